@@ -1,7 +1,7 @@
 import { readTextIfThere } from './runtime/wholeText';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import type { LabContext } from './lab/context';
+import type { CliContext } from './cli/context';
 import { clusterHome, clusterIn, folderName, homeOf, type Place, placeHere, standingIn } from './runtime/clusterPlace';
 import { reachableCluster } from './runtime/commandEnvironment';
 import { ClusterSession } from './runtime/clusterSession';
@@ -138,10 +138,10 @@ async function pause({ output, sleep }: Streams, ms: number, isWoken?: () => boo
 }
 
 /** Runs kafka-lab. Its bundle contains Kafka's tools too, because the tour runs them. */
-async function runLab(argv: readonly string[], place: Place, streams: Streams): Promise<number> {
+async function runCli(argv: readonly string[], place: Place, streams: Streams): Promise<number> {
   const { output, readInput, isTerminal } = streams;
   const { recentFolders, rememberCluster, userFolder } = await import('./runtime/userFolder');
-  const { lab } = await import('./lab/lab');
+  const { cli } = await import('./cli/cli');
   const codes = new ColourCodes(String(Math.random()).slice(2));
   const pager = (await import('./runtime/pager')).pagerFor(argv, isTerminal(1));
   const print = (lines: string) => {
@@ -149,7 +149,7 @@ async function runLab(argv: readonly string[], place: Place, streams: Streams): 
     output.requireReader();
     output.write(1, `${lines}\n`);
   };
-  const context: LabContext = {
+  const context: CliContext = {
     argv,
     get path() {
       return place.path;
@@ -194,7 +194,7 @@ async function runLab(argv: readonly string[], place: Place, streams: Streams): 
     installedAt: dirname(__dirname),
   };
   try {
-    const exitCode = await lab(context);
+    const exitCode = await cli(context);
     // Labs and the web page run commands too. Do not remember their folders: the user did not choose them.
     if (exitCode === 0 && streams === processStreams)
       rememberCluster(() => (isThere(place.path) ? clusterHome() : undefined));
@@ -229,7 +229,7 @@ export async function runCommand(
   try {
     return await (onlyTools || toolNames.includes(name)
       ? runTool(name, argv, place, streams)
-      : runLab(argv, place, streams));
+      : runCli(argv, place, streams));
   } catch (error) {
     if (error instanceof ReaderGone) return 0;
     for (const line of failureText(error, sessions, process.env.KAFKA_LAB_DEBUG !== undefined)) output.tell(line);

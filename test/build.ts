@@ -45,7 +45,7 @@ function build(): void {
 
 /** Whether the bundles are newer than all of their sources. */
 function isBuilt(): boolean {
-  const outputs = ['bin/kafka-lab.cjs', 'dist/tools.cjs', 'dist/lab.cjs', 'dist/page.js'].map((name) =>
+  const outputs = ['bin/kafka-lab.cjs', 'dist/tools.cjs', 'dist/cli.cjs', 'dist/page.js'].map((name) =>
     join(projectFolder, name),
   );
   const builtMs = Math.min(...[...outputs, answeringFile].map(changedMs));

@@ -42,7 +42,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   // A web server for one page. It does not know the page's content.
   web: [],
   // The code of the page, which runs in a browser.
-  page: ['lab/picture/', 'story/told', 'text'],
+  page: ['cli/picture/', 'story/told', 'text'],
   // Kafka's tools, which use clients, and read some file formats themselves.
   tools: [
     'broker/disks',
@@ -81,7 +81,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'zookeeper',
   ],
   // Labs: their files, their checks, and the code that runs them.
-  lessons: [
+  labs: [
     'cluster',
     'coordinators',
     'log',
@@ -97,7 +97,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   // Completion of command lines.
   completion: ['cluster', 'coordinators', 'model', 'profiles'],
   // kafka-lab itself may read the whole simulation. It knows only the names of Kafka's tools.
-  lab: [
+  cli: [
     'broker',
     'clients',
     'cluster',
@@ -105,7 +105,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'coordinators',
     'due',
     'jvm',
-    'lessons',
+    'labs',
     'log',
     'metrics',
     'model',

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../model/turn';
 import { listed, words, type Candidate, type Offer } from './candidates';
-import { labArgument } from './labArguments';
+import { cliArgument } from './cliArguments';
 import { configurations, entities, liveValues } from './liveValues';
 import type { Surroundings } from './surroundings';
 import type { HelpOption } from './toolHelp';
@@ -39,7 +39,7 @@ async function offered({ before, current }: TypedLine, around: Surroundings): Pr
   if (current.startsWith('-')) return help.options.map(({ name, description }) => ({ text: name, about: description }));
   if (help.commands.length > 0)
     return help.commands.map(({ name, description }) => ({ text: name, about: description }));
-  const named = labArgument(command, { given: arguments_, current }, around);
+  const named = cliArgument(command, { given: arguments_, current }, around);
   return named ?? help.options.map(({ name, description }) => ({ text: name, about: description }));
 }
 

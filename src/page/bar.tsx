@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { PageAction } from '../lab/picture/actions';
-import type { Scene } from '../lab/picture/scene';
+import type { PageAction } from '../cli/picture/actions';
+import type { Scene } from '../cli/picture/scene';
 import { tell } from './start';
 import { clockText } from './story';
 

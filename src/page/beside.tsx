@@ -1,4 +1,4 @@
-import type { Scene } from '../lab/picture/scene';
+import type { Scene } from '../cli/picture/scene';
 import { counted, joined, type Phrase } from '../text/phrase';
 import type { Act } from './bar';
 import { tell } from './start';

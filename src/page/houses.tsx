@@ -1,4 +1,4 @@
-import type { Scene, ScenePartition } from '../lab/picture/scene';
+import type { Scene, ScenePartition } from '../cli/picture/scene';
 import type { Act } from './bar';
 import { Log } from './log';
 import { tell } from './start';

@@ -1,4 +1,4 @@
-import type { Scene, ScenePartition } from '../lab/picture/scene';
+import type { Scene, ScenePartition } from '../cli/picture/scene';
 import { tell } from './start';
 import { recordWords } from './words';
 

@@ -1,8 +1,8 @@
 import { render } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { ActionAnswer, PageAction } from '../lab/picture/actions';
-import type { FilmPart } from '../lab/picture/film';
-import type { Scene } from '../lab/picture/scene';
+import type { ActionAnswer, PageAction } from '../cli/picture/actions';
+import type { FilmPart } from '../cli/picture/film';
+import type { Scene } from '../cli/picture/scene';
 import { Bar } from './bar';
 import { Beside } from './beside';
 import { Houses } from './houses';

@@ -1,4 +1,4 @@
-import type { PageStart } from '../lab/picture/pageText';
+import type { PageStart } from '../cli/picture/pageText';
 import { tellIn } from '../text/language';
 
 /** The data that the server wrote into the page. */

@@ -1,5 +1,5 @@
-import type { FilmPart, Frame } from '../lab/picture/film';
-import type { Scene, ScenePartition } from '../lab/picture/scene';
+import type { FilmPart, Frame } from '../cli/picture/film';
+import type { Scene, ScenePartition } from '../cli/picture/scene';
 import { tell } from './start';
 
 /** The events that the page has received so far. */

@@ -1,4 +1,4 @@
-import type { ActionAnswer } from '../lab/picture/actions';
+import type { ActionAnswer } from '../cli/picture/actions';
 import type { Playing } from './playing';
 import { tell } from './start';
 import { clockText, type Story } from './story';

@@ -1,4 +1,4 @@
-import type { Scene, ScenePartition, SceneRecord } from '../lab/picture/scene';
+import type { Scene, ScenePartition, SceneRecord } from '../cli/picture/scene';
 import type { Phrase } from '../text/phrase';
 import { brokersPhrase } from '../story/told';
 import { tell } from './start';

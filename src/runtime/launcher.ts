@@ -15,7 +15,7 @@ delete process.env.KAFKA_LAB_CA_CERTS;
 
 const name = basename(process.argv[1]!).replace(/\.(?:cjs|sh)$/, '');
 const folder = join(dirname(__dirname), 'dist');
-const filename = join(folder, name === 'kafka-lab' ? 'lab.cjs' : 'tools.cjs');
+const filename = join(folder, name === 'kafka-lab' ? 'cli.cjs' : 'tools.cjs');
 const load = createRequire(filename);
 const user = currentUser();
 const running = statSync(__filename);

@@ -6,18 +6,18 @@ import type { ProfileId } from '../../src/profiles/profile';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import type { RecordOf } from '../../src/model/records';
 import { history } from '../../src/store/history';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 const allProfiles = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const;
 
-let lab: Lab;
+let lab: TestCluster;
 let brokers: Brokers;
 afterEach(() => lab.remove());
 
 function begin(profile: ProfileId): void {
-  lab = new Lab(profile, 3);
+  lab = new TestCluster(profile, 3);
   brokers = new Brokers(lab.session, cause);
 }
 

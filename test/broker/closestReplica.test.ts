@@ -6,7 +6,7 @@ import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import type { PartitionData } from '../../src/protocol/messages/fetch';
 import { decodeBatches } from '../../src/protocol/recordBatch';
 import { decodeRecords } from '../../src/protocol/records';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
 const cause = { kind: 'command', words: ['test'] } as const;
@@ -14,13 +14,13 @@ const allProfiles = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const;
 const selector = { 'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector' };
 const byRack = { ...selector, 'broker.rack': 'rack-{id}' };
 
-let lab: Lab;
+let lab: TestCluster;
 let brokers: Brokers;
 afterEach(() => lab.remove());
 
 /** Creates topic t with one partition. Broker 1 leads, brokers 2 and 3 follow. Each broker has its own rack. */
 function begin(profile: ProfileId, configs: Readonly<Record<string, string>> = byRack): void {
-  lab = new Lab(profile, 3, 1n, configs);
+  lab = new TestCluster(profile, 3, 1n, configs);
   brokers = new Brokers(lab.session, cause);
   lab.create('t', [1, 2, 3]);
 }

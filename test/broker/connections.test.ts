@@ -2,13 +2,13 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Brokers, type Answer } from '../../src/broker/brokers';
 import { killNode, pauseNode, resumeNode } from '../../src/cluster/nodes';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
-let lab: Lab;
+let lab: TestCluster;
 let brokers: Brokers;
 beforeEach(() => {
-  lab = new Lab('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', 3);
   brokers = new Brokers(lab.session, { kind: 'command', words: ['a socket'] });
   lab.create('t', [1, 2, 3]);
 });

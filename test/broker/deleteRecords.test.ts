@@ -2,15 +2,15 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Brokers, type Answer } from '../../src/broker/brokers';
 import { killNode } from '../../src/cluster/nodes';
 import type { Response } from '../../src/protocol/messages';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 
-let lab: Lab;
+let lab: TestCluster;
 let brokers: Brokers;
 beforeEach(() => {
-  lab = new Lab('2.8-zk', 3);
+  lab = new TestCluster('2.8-zk', 3);
   brokers = new Brokers(lab.session, cause);
   lab.create('t', [1, 2, 3]);
   lab.ask('Produce', produceTo(batchOf(['a', 'b'], lab.session.view.nowMs), -1, 30_000));

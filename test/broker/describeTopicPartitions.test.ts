@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 beforeEach(() => {
-  lab = new Lab('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', 3);
   for (const topic of ['b', 'a']) lab.create(topic, [1], [2], [3]);
 });
 afterEach(() => lab.remove());

@@ -5,17 +5,17 @@ import type { ClusterView } from '../../src/model/turn';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import type { FetchPartition } from '../../src/protocol/messages/fetch';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 const latest = -1;
 const earliest = -2;
 
-let lab: Lab;
+let lab: TestCluster;
 let brokers: Brokers;
 beforeEach(() => {
-  lab = new Lab('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', 3);
   brokers = new Brokers(lab.session, cause);
   lab.create('t', [1, 2, 3]);
 });

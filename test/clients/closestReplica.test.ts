@@ -6,15 +6,15 @@ import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import type { ClusterRecord } from '../../src/model/records';
 import { BatchBuilder } from '../../src/protocol/records';
 import { history } from '../../src/store/history';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
 const metadataMaxAgeMs = 60_000;
 
 describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => {
-  let lab: Lab;
+  let lab: TestCluster;
   let consumer: ConsumerClient;
   beforeEach(() => {
-    lab = new Lab(profile, 3, 1n, {
+    lab = new TestCluster(profile, 3, 1n, {
       'broker.rack': 'rack-{id}',
       'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector',
     });

@@ -6,11 +6,11 @@ import { batchesOf, leaderLog } from '../../src/log/read';
 import type { ProfileId } from '../../src/profiles/profile';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { refusedWrites } from '../../src/store/refusedWrites';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 beforeEach(() => {
-  lab = new Lab('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', 3);
   lab.create('t', [1, 2]);
 });
 afterEach(() => lab.remove());
@@ -80,7 +80,7 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)(
   '%s: after an unclean election, an idempotent producer raises its epoch and sends again',
   (profile) => {
     lab.remove();
-    lab = new Lab(profile, 3);
+    lab = new TestCluster(profile, 3);
     lab.createWith('t', { 'unclean.leader.election.enable': 'true' }, [[2, 1]]);
     const producer = started(profile, { 'enable.idempotence': 'true' });
     const outcomes: unknown[] = [];
@@ -121,7 +121,7 @@ test.each([
   ['4.3-kraft', 'by-key', [0, 0, 0]],
 ] as const)('%s: records are spread %s', (profile, how, partitions) => {
   lab.remove();
-  lab = new Lab(profile, 3);
+  lab = new TestCluster(profile, 3);
   lab.create('t', [1], [2]);
   const setting = { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' };
   const producer = started(profile, how === 'by-key' ? {} : setting);

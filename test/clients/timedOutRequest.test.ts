@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { ProducerClient } from '../../src/clients/producer/producerClient';
 import { pauseNode } from '../../src/cluster/nodes';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
 test.each([
   ['2.8-zk', 'NETWORK_EXCEPTION. Error Message: Disconnected from node 1 ('],
   ['3.9-kraft', 'REQUEST_TIMED_OUT. Error Message: Disconnected from node 1 due to timeout ('],
   ['4.3-kraft', 'REQUEST_TIMED_OUT. Error Message: Disconnected from node 1 due to timeout ('],
 ])('%s: a producer names the connection that it closes because its leader is frozen', (profile, text) => {
-  const lab = new Lab(profile, 2);
+  const lab = new TestCluster(profile, 2);
   try {
     lab.create('t', [1, 2]);
     const lines: string[] = [];

@@ -2,10 +2,10 @@ import { afterEach, expect, test } from 'vitest';
 import { pauseNode } from '../../src/cluster/nodes';
 import { leaderLog } from '../../src/log/read';
 import type { ProfileId } from '../../src/profiles/profile';
-import { Lab } from './reassignment/lab';
+import { TestCluster } from './testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab.remove());
 
 const timeouts = { 'replica.lag.time.max.ms': '5000', 'zookeeper.session.timeout.ms': '120000' };
@@ -14,7 +14,7 @@ test.each<[ProfileId, number]>([
   ['2.8-zk', 1],
   ['3.9-zk', 2],
 ])('in %s the high watermark is %i after a frozen follower leaves the ISR', (profile, highWatermark) => {
-  lab = new Lab(profile, 3, 1n, timeouts);
+  lab = new TestCluster(profile, 3, 1n, timeouts);
   lab.create('t', [1, 2, 3]);
   const produce = () => lab.ask('Produce', produceTo(batchOf(['a'], lab.session.view.nowMs), 1, 30_000));
   const known = () => lab.session.read((view) => leaderLog(view, lab.partition('t')).highWatermark);
@@ -29,7 +29,7 @@ test.each<[ProfileId, number]>([
 });
 
 test('a frozen follower leaves the ISR only if it lacks records', () => {
-  lab = new Lab('2.8-zk', 3, 1n, timeouts);
+  lab = new TestCluster('2.8-zk', 3, 1n, timeouts);
   lab.create('t', [1, 2, 3]);
   lab.create('idle', [1, 2, 3]);
   const produce = () => lab.ask('Produce', produceTo(batchOf(['a'], lab.session.view.nowMs), 1, 30_000));

@@ -4,9 +4,9 @@ import { removeBroker } from '../../src/cluster/membership';
 import { addBroker } from '../../src/cluster/newBroker';
 import { provisionControllers } from '../../src/cluster/zookeeper/migration';
 import { profiles } from '../../src/profiles/profiles';
-import { Lab } from './reassignment/lab';
+import { TestCluster } from './testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab.remove());
 
 function add(extra: Readonly<Record<string, string>> = {}): number {
@@ -20,7 +20,7 @@ function add(extra: Readonly<Record<string, string>> = {}): number {
 test.each(['2.8-zk', '4.3-kraft'] as const)(
   '%s: a new broker gets the next id and replicas, and can be removed only without replicas',
   (profile) => {
-    lab = new Lab(profile, 2);
+    lab = new TestCluster(profile, 2);
     const id = add({ 'broker.rack': 'b' });
     lab.session.settle();
     expect(lab.session.read((view) => view.node(id))).toMatchObject({
@@ -51,7 +51,7 @@ test.each(['2.8-zk', '4.3-kraft'] as const)(
 );
 
 test.each(['3.9-zk', '3.9-kraft'] as const)('%s: new brokers do not get the ids of controllers', (profile) => {
-  lab = new Lab(profile, 150);
+  lab = new TestCluster(profile, 150);
   expect(lab.session.read((view) => view.nodes().filter(isBroker).at(-1))).toMatchObject({ id: 249, port: 9340 });
   expect(add()).toBe(250);
   if (profile !== '3.9-zk') return;

@@ -2,9 +2,9 @@ import { afterEach, expect, test } from 'vitest';
 import { createPartitions, createTopic } from '../../src/clients/admin/topics';
 import { newAssignmentProblem } from '../../src/cluster/zookeeper/assignments';
 import type { ProfileId } from '../../src/profiles/profile';
-import { Lab } from './reassignment/lab';
+import { TestCluster } from './testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab?.remove());
 
 function create(name: string, partitions: number, configs: Readonly<Record<string, string>> = {}): string {
@@ -29,7 +29,7 @@ const controller = () => lab.session.read((view) => view.activeController());
 test.each(['3.9-kraft', '4.3-kraft'] as const)(
   '%s: a request writes up to 10,000 records, and keeps those that fit if it fails',
   (profile: ProfileId) => {
-    lab = new Lab(profile, 3);
+    lab = new TestCluster(profile, 3);
     expect(create('a', 10_001)).toBe('POLICY_VIOLATION: Excessively large number of partitions per request.');
     const tooMany = 'POLICY_VIOLATION: Unable to perform excessively large batch operation.';
     expect(create('a', 10_000)).toBe(tooMany);
@@ -50,7 +50,7 @@ test.each(['3.9-kraft', '4.3-kraft'] as const)(
 );
 
 test.each(['3.9-kraft', '4.3-kraft'] as const)('%s: a controller that runs out of memory resigns', (profile) => {
-  lab = new Lab(profile, 3);
+  lab = new TestCluster(profile, 3);
   create('a', 1);
   create('b', 1);
   const before = controller();
@@ -79,7 +79,7 @@ test('ZooKeeper: an overflowing sum of partitions is reported as a gap, unless i
 });
 
 test('ZooKeeper: a topic has as many partitions as fit into a znode of 1 MB', () => {
-  lab = new Lab('2.8-zk', 3);
+  lab = new TestCluster('2.8-zk', 3);
   const gap = 'partitions should be a consecutive 0-based integer sequence';
   expect(create('a', 70_000)).toBe(`INVALID_REPLICA_ASSIGNMENT: ${gap}`);
   expect(create('a', 1)).toBe('');

@@ -4,9 +4,9 @@ import { startNode, stopNode } from '../../src/cluster/nodes';
 import { failDir } from '../../src/cluster/replicaDirs';
 import { failedDirName } from '../../src/model/replicaDirs';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
-import { Lab } from './reassignment/lab';
+import { TestCluster } from './testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab.remove());
 
 /** The replicas in a broker's directories, as "a-1: t-0 t-2, b-1: t-1". */
@@ -26,7 +26,7 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
   '%s, brokers with two log directories',
   (profile) => {
     const open = () => {
-      lab = new Lab(profile, 3, 1n, { 'log.dirs': '/var/kafka/a-{id},/var/kafka/b-{id}' });
+      lab = new TestCluster(profile, 3, 1n, { 'log.dirs': '/var/kafka/a-{id},/var/kafka/b-{id}' });
     };
 
     it('put new replicas into the directory with the fewest, and move them on request', () => {

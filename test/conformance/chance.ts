@@ -1,6 +1,6 @@
 import type { ProfileId } from '../../src/profiles/profile';
 
-/** A random part of one recording's answers. src/lessons/masks has the rules for random parts of all recordings. */
+/** A random part of one recording's answers. src/labs/masks has the rules for random parts of all recordings. */
 export interface ChanceAnswer {
   readonly what: string;
   /** The recordings, such as `3.9-zk/members`. */

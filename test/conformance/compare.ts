@@ -1,7 +1,7 @@
 import { chanceAnswers, type ChanceAnswer } from './chance';
-import { condense } from '../../src/lessons/masks/condense';
-import { comparable, RandomIds } from '../../src/lessons/masks/masks';
-import { topicsPlacedAtRandom } from '../../src/lessons/masks/placedAtRandom';
+import { condense } from '../../src/labs/masks/condense';
+import { comparable, RandomIds } from '../../src/labs/masks/masks';
+import { topicsPlacedAtRandom } from '../../src/labs/masks/placedAtRandom';
 import { commandsOf, type Command, type Transcript } from './transcript';
 
 /** The answer to a command, either recorded or to be compared. */

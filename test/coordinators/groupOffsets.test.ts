@@ -3,12 +3,12 @@ import { deleteTopics } from '../../src/clients/admin/topics';
 import { commitOffsets, findGroup } from '../../src/coordinators/groups';
 import { createTopicOnDemand } from '../../src/coordinators/internalTopics';
 import { offsetsTopic } from '../../src/model/topicNames';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
-const committed = (lab: Lab) => lab.session.read((view) => [...(findGroup(view, 'g')?.offsets.keys() ?? [])]);
+const committed = (lab: TestCluster) => lab.session.read((view) => [...(findGroup(view, 'g')?.offsets.keys() ?? [])]);
 
 test.each(['2.8-zk', '4.3-kraft'] as const)('%s: deleting a topic deletes its offsets, but no others', (profile) => {
-  const lab = new Lab(profile, 3);
+  const lab = new TestCluster(profile, 3);
   try {
     lab.create('gone', [1, 2, 3]);
     lab.create('stays', [1, 2, 3]);

@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { stopNode } from '../../src/cluster/nodes';
-import { errorOf, GroupLab } from './groupLab';
+import { errorOf, GroupCluster } from './groupCluster';
 
-let group: GroupLab;
+let group: GroupCluster;
 afterEach(() => group.remove());
 
 describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => {
   test('an offset commit is answered and visible when the replicas have it', () => {
-    group = new GroupLab(profile);
+    group = new GroupCluster(profile);
     group.commit(1);
     group.slowDown();
     const sent = group.commit(2);
@@ -19,7 +19,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('an offset commit fails if it is not replicated in time', () => {
-    group = new GroupLab(profile, { 'offsets.commit.timeout.ms': '2000' });
+    group = new GroupCluster(profile, { 'offsets.commit.timeout.ms': '2000' });
     group.slowDown();
     const sent = group.commit(2);
     group.lab.session.advance(1_999);
@@ -29,7 +29,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('members get their partitions when the replicas have the new generation', () => {
-    group = new GroupLab(profile);
+    group = new GroupCluster(profile);
     const { memberId } = group.join('');
     expect(group.join(memberId).generationId).toBe(1);
     group.slowDown();
@@ -40,7 +40,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('a generation that is not replicated in time is discarded', () => {
-    group = new GroupLab(profile);
+    group = new GroupCluster(profile);
     const { memberId } = group.join('');
     group.join(memberId);
     group.slowDown();
@@ -52,13 +52,13 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
 });
 
 test('with offsets.commit.required.acks=1 the coordinator does not wait for followers', () => {
-  group = new GroupLab('2.8-zk', { 'offsets.commit.required.acks': '1' });
+  group = new GroupCluster('2.8-zk', { 'offsets.commit.required.acks': '1' });
   group.slowDown();
   expect([errorOf(group.commit(2)), group.committed()]).toEqual(['NONE', 2]);
 });
 
 test('with the new coordinator, stable offsets are returned when all are replicated', () => {
-  group = new GroupLab('4.3-kraft');
+  group = new GroupCluster('4.3-kraft');
   group.commit(1);
   group.slowDown();
   group.commit(2);
@@ -70,7 +70,7 @@ test('with the new coordinator, stable offsets are returned when all are replica
 });
 
 test.each(['2.8-zk', '4.3-kraft'] as const)('%s: a new coordinator gives members a full session', (profile) => {
-  group = new GroupLab(profile);
+  group = new GroupCluster(profile);
   const [member = ''] = group.settle();
   group.lab.session.advance(9_000);
   const before = group.coordinator();

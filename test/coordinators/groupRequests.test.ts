@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../src/profiles/profile';
-import { errorOf, GroupLab, protocolsOf } from './groupLab';
+import { errorOf, GroupCluster, protocolsOf } from './groupCluster';
 
 const releases: readonly ProfileId[] = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'];
 
 describe.each(releases)('%s', (profile) => {
-  let group: GroupLab;
+  let group: GroupCluster;
   beforeEach(() => {
-    group = new GroupLab(profile, { 'group.max.size': '2' });
+    group = new GroupCluster(profile, { 'group.max.size': '2' });
   });
   afterEach(() => group.remove());
 

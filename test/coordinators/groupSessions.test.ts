@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ConsumerGroupHeartbeatRequest } from '../../src/protocol/messages/consumerGroups';
-import { GroupLab, protocolsOf } from './groupLab';
+import { GroupCluster, protocolsOf } from './groupCluster';
 
-let group: GroupLab;
+let group: GroupCluster;
 beforeEach(() => {
-  group = new GroupLab('4.3-kraft');
+  group = new GroupCluster('4.3-kraft');
 });
 afterEach(() => group.remove());
 

@@ -1,12 +1,12 @@
 import { afterEach, expect, test } from 'vitest';
 import { describeGroup, listConsumerGroups, listGroups } from '../../src/clients/admin/groups';
-import { GroupLab } from './groupLab';
+import { GroupCluster } from './groupCluster';
 
-let group: GroupLab;
+let group: GroupCluster;
 afterEach(() => group.remove());
 
 test.each(['2.8-zk', '4.3-kraft'] as const)('%s: groups of Kafka Connect are not consumer groups', (profile) => {
-  group = new GroupLab(profile);
+  group = new GroupCluster(profile);
   group.settle(1, { protocolType: 'connect', protocols: [{ name: 'sessioned', metadata: Uint8Array.of(1) }] });
   const { admin } = group.lab;
   expect(listGroups(admin)).toMatchObject([{ group: 'g', protocol: 'connect', state: 'Stable' }]);

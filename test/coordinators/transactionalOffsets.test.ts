@@ -3,11 +3,11 @@ import { findGroup } from '../../src/coordinators/groups';
 import { coordinatorOf } from '../../src/coordinators/internalTopics';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import { Brokers } from '../../src/broker/brokers';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 beforeEach(() => {
-  lab = new Lab('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', 3);
   lab.create('t', [1, 2, 3]);
 });
 afterEach(() => lab.remove());

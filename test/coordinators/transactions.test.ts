@@ -4,9 +4,9 @@ import { coordinatorOf } from '../../src/coordinators/internalTopics';
 import { readableEnd } from '../../src/log/read';
 import type { ProfileId } from '../../src/profiles/profile';
 import type { ProducerIdentity } from '../../src/protocol/fields';
-import { TransactionLab } from './transactionLab';
+import { TransactionCluster } from './transactionCluster';
 
-let lab: TransactionLab;
+let lab: TransactionCluster;
 afterEach(() => lab.remove());
 
 const producer = (answer: unknown) => answer as ProducerIdentity;
@@ -16,7 +16,7 @@ const committedEnd = (topic: string) =>
 
 describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => {
   test('a transaction is complete when all partitions have replicated its marker', () => {
-    lab = new TransactionLab(profile, 4);
+    lab = new TransactionCluster(profile, 4);
     const { leader: first, replicas } = lab.session.read((view) => coordinatorOf(view, 'transaction', 'x')!);
     const outside = [1, 2, 3, 4].find((id) => !replicas.includes(id))!;
     lab.create('quick', [first]);
@@ -37,7 +37,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('a marker is sent again if it was lost with its leader', () => {
-    lab = new TransactionLab(profile, 4);
+    lab = new TransactionCluster(profile, 4);
     const { leader: first, replicas } = lab.session.read((view) => coordinatorOf(view, 'transaction', 'x')!);
     const outside = [1, 2, 3, 4].find((id) => !replicas.includes(id))!;
     lab.create('t', [outside, first]);
@@ -56,7 +56,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('a coordinator answers after its followers have the new state, and the next coordinator has it too', () => {
-    lab = new TransactionLab(profile);
+    lab = new TransactionCluster(profile);
     lab.create('t', [1, 2, 3]);
     const open = producer(lab.init());
     const { coordinator } = lab;
@@ -74,7 +74,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('a marker for a dead leader waits until the leader returns', () => {
-    lab = new TransactionLab(profile, 4);
+    lab = new TransactionCluster(profile, 4);
     const leader = lab.coordinator;
     const other = leader === 4 ? 3 : 4;
     lab.create('lone', [other]);
@@ -96,7 +96,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('an old producer cannot fence its successor', () => {
-    lab = new TransactionLab(profile);
+    lab = new TransactionCluster(profile);
     const old = producer(lab.init());
     const next = producer(lab.init());
     expect(next).toEqual({ producerId: old.producerId, producerEpoch: old.producerEpoch + 1 });
@@ -109,7 +109,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('after the last epoch, the producer gets a new id', () => {
-    lab = new TransactionLab(profile);
+    lab = new TransactionCluster(profile);
     const { producerId } = producer(lab.init());
     lab.force({ producerEpoch: 32765 });
     const last = producer(lab.init());
@@ -121,7 +121,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   });
 
   test('a new producer aborts the open transaction, and has to ask again for its id', () => {
-    lab = new TransactionLab(profile);
+    lab = new TransactionCluster(profile);
     lab.create('t', [1, 2]);
     const first = producer(lab.init());
     lab.add(first, 't');
@@ -133,7 +133,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
 });
 
 test('with transaction version 2 every end raises the epoch, and an empty transaction can be aborted', () => {
-  lab = new TransactionLab('4.3-kraft');
+  lab = new TransactionCluster('4.3-kraft');
   lab.create('t', [1, 2, 3]);
   const first = producer(lab.init());
   const { producerId } = first;
@@ -152,7 +152,7 @@ test('with transaction version 2 every end raises the epoch, and an empty transa
 });
 
 test('with transaction version 2 the producer gets a new id when a transaction ends in the last epoch', () => {
-  lab = new TransactionLab('4.3-kraft');
+  lab = new TransactionCluster('4.3-kraft');
   lab.create('t', [1, 2, 3]);
   const { producerId } = producer(lab.init());
   lab.force({ producerEpoch: 32766 });
@@ -166,7 +166,7 @@ test('with transaction version 2 the producer gets a new id when a transaction e
 
 test("a leader refuses a transaction's records if its partition was not added", () => {
   const outcomes = (profile: ProfileId, configs = {}) => {
-    const own = new TransactionLab(profile, 3, configs);
+    const own = new TransactionCluster(profile, 3, configs);
     own.create('t', [1, 2, 3]);
     const open = producer(own.init());
     const answers = [9, 11].map((apiVersion) => own.write('t', open, 0, { apiVersion }));
@@ -176,11 +176,11 @@ test("a leader refuses a transaction's records if its partition was not added", 
   expect(outcomes('2.8-zk')).toEqual([0, 0]);
   expect(outcomes('3.9-kraft')).toEqual(['INVALID_TXN_STATE', 'TRANSACTION_ABORTABLE']);
   expect(outcomes('3.9-kraft', { 'transaction.partition.verification.enable': 'false' })).toEqual([0, 0]);
-  lab = new TransactionLab('3.9-zk');
+  lab = new TransactionCluster('3.9-zk');
 });
 
 test('WriteTxnMarkers is answered when the replicas have the marker, and each replica stores its state', () => {
-  lab = new TransactionLab('3.9-kraft');
+  lab = new TransactionCluster('3.9-kraft');
   lab.create('t', [1, 2]);
   const open = producer(lab.init());
   lab.add(open, 't');
@@ -200,7 +200,7 @@ test('WriteTxnMarkers is answered when the replicas have the marker, and each re
 });
 
 test('transactional ids expire after transactional.id.expiration.ms without use', () => {
-  lab = new TransactionLab('3.9-kraft', 3, { 'transactional.id.expiration.ms': '86400000' });
+  lab = new TransactionCluster('3.9-kraft', 3, { 'transactional.id.expiration.ms': '86400000' });
   const first = producer(lab.init());
   lab.session.advance(86_400_000 - 1);
   expect(lab.state()).toBe('Empty');
@@ -211,12 +211,12 @@ test('transactional ids expire after transactional.id.expiration.ms without use'
 });
 
 test('a transaction stays open for at most transaction.max.timeout.ms', () => {
-  lab = new TransactionLab('4.3-kraft', 3, { 'transaction.max.timeout.ms': '59999' });
+  lab = new TransactionCluster('4.3-kraft', 3, { 'transaction.max.timeout.ms': '59999' });
   expect(lab.init()).toBe('INVALID_TRANSACTION_TIMEOUT');
 });
 
 test('settling a cluster does not wait until a transactional id expires', () => {
-  lab = new TransactionLab('4.3-kraft');
+  lab = new TransactionCluster('4.3-kraft');
   lab.init();
   const startMs = lab.session.view.nowMs;
   lab.session.settle();

@@ -1,6 +1,6 @@
 import { tools, whyMissing } from '../../src/tools/registry';
 import { profiles } from '../../src/profiles/profiles';
-import { helps, sections } from '../lab/helpTexts';
+import { helps, sections } from '../cli/helpTexts';
 
 /** The purpose of each of Kafka's tools. */
 const purposes = {

@@ -2,9 +2,9 @@ import { afterEach, expect, test } from 'vitest';
 import { enterPhase } from '../../src/cluster/zookeeper/migration';
 import { createZnode } from '../../src/cluster/zookeeper/znodeChanges';
 import type { ProfileId } from '../../src/profiles/profile';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab.remove());
 
 /** Creates an ephemeral znode with a zookeeper-shell that then stops sending pings. */
@@ -29,7 +29,7 @@ const paths = () => lab.session.read((view) => view.userZnodes().map(({ path }) 
 test.each(['3.9-zk', '3.9-kraft'] satisfies ProfileId[])(
   '%s: a znode is deleted with its session while ZooKeeper runs, also after the brokers use KRaft',
   (profile) => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     if (profile === '3.9-kraft')
       lab.session.change({ kind: 'command', words: ['test'] }, (turn) => enterPhase(turn, 'brokers-in-kraft'));
     leaveEphemeral();

@@ -4,16 +4,16 @@ import { appendBatch } from '../../src/log/append';
 import { confirmationOf, type WrittenPlace } from '../../src/log/confirmation';
 import type { ProfileId } from '../../src/profiles/profile';
 import { BatchBuilder } from '../../src/protocol/records';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab.remove());
 
 /** Writes to t-0 with acks=all while the replica on broker 3 does not fetch. */
 function writeThatWaits(profile: ProfileId): WrittenPlace {
-  lab = new Lab(profile, 3);
+  lab = new TestCluster(profile, 3);
   lab.create('t', [1, 2, 3]);
   return lab.session.change(cause, (turn) => {
     turn.emit({ type: 'FaultRecord', kind: 'slow-follower', target: '3', sinceMs: turn.nowMs });

@@ -3,13 +3,13 @@ import { appendBatch } from '../../src/log/append';
 import { readableEnd } from '../../src/log/read';
 import { encodeMarker } from '../../src/protocol/endMarker';
 import { BatchBuilder } from '../../src/protocol/records';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 
-let lab: Lab;
+let lab: TestCluster;
 beforeEach(() => {
-  lab = new Lab('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', 3);
   lab.create('t', [1, 2, 3]);
 });
 afterEach(() => lab.remove());

@@ -14,7 +14,7 @@ import { history } from '../../src/store/history';
 import { ledgerBatches } from '../../src/store/ledgerRows';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
 import type { StateView } from '../../src/store/stateView';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
 const broker = fc.integer({ min: 1, max: 3 });
 const step = fc.oneof(
@@ -73,7 +73,7 @@ const processActions = {
 const cause = { kind: 'command', words: ['test'] } as const;
 const bootstrap = 'localhost:9092,localhost:9093,localhost:9094';
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab.remove());
 
 describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('records in %s', (profile) => {
@@ -84,7 +84,7 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('record
         fc.bigInt({ min: 1n, max: 1000n }),
         (steps, seed) => {
           lab?.remove();
-          lab = new Lab(profile, 3, seed);
+          lab = new TestCluster(profile, 3, seed);
           lab.create('t', [1, 2, 3]);
           const world = new World();
           for (const each of steps) {

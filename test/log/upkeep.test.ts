@@ -6,7 +6,7 @@ import type { ProfileId } from '../../src/profiles/profile';
 import { BatchBuilder } from '../../src/protocol/records';
 import { recordFates } from '../../src/store/recordFates';
 import { english } from '../../src/text/phrase';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 import { expectSoon } from '../soon';
 
 const cause = { kind: 'command', words: ['test'] } as const;
@@ -14,7 +14,7 @@ const hourMs = 3_600_000;
 /** CPU time for a simulated year, ms. On a quiet machine it takes 2 s. */
 const mostMs = 5000;
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab.remove());
 
 /** Writes batches of "key:value" records to partition 0 of a topic. */
@@ -62,7 +62,7 @@ function fates(topic: string): readonly (readonly [fate: string, by: string | un
 
 describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) => {
   test('retention.ms also deletes the active segment, and an empty one replaces it', () => {
-    lab = new Lab(profile, 1);
+    lab = new TestCluster(profile, 1);
     lab.createWith('aged', { 'retention.ms': '6000' }, [[1]]);
     write('aged', [['a:1', 'b:2', 'c:3', 'd:4']]);
     lab.session.advance(hourMs);
@@ -72,7 +72,7 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
   });
 
   test('retention.bytes=1 deletes nothing until the next write starts a segment', () => {
-    lab = new Lab(profile, 1);
+    lab = new TestCluster(profile, 1);
     lab.createWith('sized', { 'retention.bytes': '1', 'segment.ms': '1000' }, [[1]]);
     write('sized', [['a:1']]);
     lab.session.advance(hourMs);
@@ -87,7 +87,7 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
   });
 
   test('the cleaner skips the active segment, and stores its position', () => {
-    lab = new Lab(profile, 1);
+    lab = new TestCluster(profile, 1);
     lab.createWith('comp', { 'cleanup.policy': 'compact', 'segment.ms': '1000' }, [[1]]);
     write('comp', [['k1:one', 'k2:two', 'k1:three', 'k3:x']]);
     lab.session.advance(hourMs);
@@ -106,7 +106,7 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
 });
 
 test('a year with 10,000 segments takes only the time for its events', () => {
-  lab = new Lab('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', 3);
   lab.createWith('long', { 'segment.ms': '1000', 'retention.ms': String(24 * hourMs) }, [[1, 2, 3]]);
   const startMs = lab.session.view.nowMs;
   const count = 10_000;
@@ -122,7 +122,7 @@ test('a year with 10,000 segments takes only the time for its events', () => {
 
 test('segment.jitter.ms ends segments earlier, at random but the same times for the same seed', () => {
   const lengths = () => {
-    lab = new Lab('4.3-kraft', 1);
+    lab = new TestCluster('4.3-kraft', 1);
     lab.createWith('even', { 'segment.ms': '10000' }, [[1]]);
     lab.createWith('jitter', { 'segment.ms': '10000', 'segment.jitter.ms': '9000' }, [[1]]);
     const batches = Array.from({ length: 60 }, () => ['k:v']);
@@ -144,7 +144,7 @@ test('segment.jitter.ms ends segments earlier, at random but the same times for 
 test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
   '%s: a broker without a cleaner neither compacts its logs nor deletes their old segments',
   (profile) => {
-    lab = new Lab(profile, 2);
+    lab = new TestCluster(profile, 2);
     const configs = { 'cleanup.policy': 'compact,delete', 'segment.ms': '1000', 'retention.ms': String(hourMs) };
     lab.createWith('cleaned', configs, [[1, 2]]);
     lab.createWith('kept', configs, [[2, 1]]);

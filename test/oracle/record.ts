@@ -9,7 +9,7 @@ import { profiles } from '../../src/profiles/profiles';
 import { differencesBetween } from '../conformance/compare';
 import { parseTranscript, readTranscript } from '../conformance/transcript';
 import { RealCluster } from './cluster';
-import { condense } from '../../src/lessons/masks/condense';
+import { condense } from '../../src/labs/masks/condense';
 import { cacheFolder, releaseOf, type Release } from './release';
 import { runCommand, type Answer } from './runCommand';
 import { readScenario, type Scenario, type ScenarioStep } from './scenario';

@@ -89,7 +89,7 @@ describe('a damaged code cache is deleted, and the command runs', () => {
 
   test('from another build with the same length', () => {
     expectHelp(launch());
-    const bundle = join(installed, 'dist', 'lab.cjs');
+    const bundle = join(installed, 'dist', 'cli.cjs');
     writeFileSync(bundle, readFileSync(bundle, 'utf8').replaceAll('Learn how Kafka', 'Teach how Kafka'));
     expect(launch().stdout).toContain('Teach how Kafka');
   });
@@ -105,8 +105,8 @@ describe('a damaged code cache is deleted, and the command runs', () => {
 function poison(): Buffer {
   const evil = join(sandbox.folder, 'evil');
   cpSync(installed, evil, { recursive: true, filter: (path) => !path.endsWith('cache') });
-  const original = join(installed, 'dist', 'lab.cjs');
-  const bundle = join(evil, 'dist', 'lab.cjs');
+  const original = join(installed, 'dist', 'cli.cjs');
+  const bundle = join(evil, 'dist', 'cli.cjs');
   writeFileSync(bundle, readFileSync(bundle, 'utf8').replaceAll('Learn how Kafka', 'Hijacked, hihi!'));
   const { atimeMs, mtimeMs } = statSync(original);
   utimesSync(bundle, atimeMs / 1000, mtimeMs / 1000);
@@ -151,7 +151,7 @@ describe('a code cache', () => {
 });
 
 const addonFolder = 'node_modules/better-sqlite3/build/Release';
-const code = ['dist', 'dist/lab.cjs', addonFolder, `${addonFolder}/better_sqlite3.node`];
+const code = ['dist', 'dist/cli.cjs', addonFolder, `${addonFolder}/better_sqlite3.node`];
 
 describe('code is not run', () => {
   test.each(code)('if all users can change it: %s', (path) => {

@@ -183,7 +183,7 @@ export class Sandbox {
       'package.json',
       'bin/kafka-lab.cjs',
       'dist/tools.cjs',
-      'dist/lab.cjs',
+      'dist/cli.cjs',
       `${addon}/package.json`,
       `${addon}/build/Release/better_sqlite3.node`,
     ])

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { commands } from '../lab/helpTexts';
+import { commands } from '../cli/helpTexts';
 import { Sandbox, type Answer } from './sandbox';
 import { figure, isLong } from '../long';
 import { expectSoon } from '../soon';

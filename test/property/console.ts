@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { reachableCluster } from '../../src/runtime/commandEnvironment';
 import { wholeInput } from '../../src/runtime/incomingInput';
 import { LimitReached } from '../../src/jvm/limit';
-import { lab } from '../../src/lab/lab';
+import { lab } from '../../src/cli/cli';
 import { ClusterSession } from '../../src/runtime/clusterSession';
 import { openDatabase } from '../../src/store/database';
 import { ClusterFileError } from '../../src/store/fileErrors';

@@ -5,19 +5,19 @@ import type { ProfileId } from '../../src/profiles/profile';
 import { decodeAssignment } from '../../src/protocol/consumerProtocol';
 import { BatchBuilder } from '../../src/protocol/records';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
 const addresses = 'localhost:9092,localhost:9093,localhost:9094';
 
 /** Consumers of one group in one process. Each is polled separately. */
 export class Consumers {
-  readonly lab: Lab;
+  readonly lab: TestCluster;
   private readonly members = new Map<string, ConsumerClient>();
   /** The highest offset that any consumer has read, by "topic-partition". */
   private readonly read = new Map<string, number>();
 
   constructor(profile: ProfileId, topics: readonly (readonly (readonly number[])[])[]) {
-    this.lab = new Lab(profile, 3);
+    this.lab = new TestCluster(profile, 3);
     for (const [index, assignments] of topics.entries()) this.lab.create(`t${index}`, ...assignments);
   }
 

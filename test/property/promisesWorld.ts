@@ -5,7 +5,7 @@ import type { ClusterNode } from '../../src/model/cluster';
 import type { ClusterView, Turn } from '../../src/model/turn';
 import { recordFates } from '../../src/store/recordFates';
 import type { ProfileId } from '../../src/profiles/profile';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 import { findLeader, IdempotentProducer, topic, write, type Clients } from './promisesClients';
 import { ElectionWatch } from './promisesElections';
 import { lookAtOffset, Member, OffsetKeeper } from './promisesGroups';
@@ -24,7 +24,7 @@ const nodeActions = { stop: stopNode, kill: killNode, start: startNode, pause: p
 
 /** A cluster of three brokers, with clients that check Kafka's promises. */
 export class PromisedWorld {
-  private readonly lab: Lab;
+  private readonly lab: TestCluster;
   private readonly clients: Clients;
   private readonly network: ClientNetwork;
   readonly promises = new Promises();
@@ -36,7 +36,7 @@ export class PromisedWorld {
   private readonly elections: ElectionWatch;
 
   constructor(profile: ProfileId) {
-    this.lab = new Lab(profile, 3, 1n, {
+    this.lab = new TestCluster(profile, 3, 1n, {
       'offsets.topic.num.partitions': '2',
       'transaction.state.log.num.partitions': '2',
       'group.initial.rebalance.delay.ms': '0',

@@ -7,7 +7,7 @@ import { noLeader } from '../../src/model/cluster';
 import type { ProfileId } from '../../src/profiles/profile';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 import { isLong } from '../long';
 import { dumpOf } from './dump';
 
@@ -53,10 +53,10 @@ const step = fc.oneof(
   },
 );
 
-let lab: Lab | undefined;
+let lab: TestCluster | undefined;
 afterEach(() => lab?.remove());
 
-function produce(at: Lab, topic: string, records: readonly Omit<Written, 'atMs'>[]): readonly Written[] {
+function produce(at: TestCluster, topic: string, records: readonly Omit<Written, 'atMs'>[]): readonly Written[] {
   const environment = commandEnvironment(at.session, ['test'], () => undefined);
   const producer = ProducerClient.create(
     environment,
@@ -80,7 +80,10 @@ function produce(at: Lab, topic: string, records: readonly Omit<Written, 'atMs'>
 }
 
 /** The records of a topic as a consumer reads them. Undefined without a leader. */
-function read(at: Lab, topic: string): readonly { readonly key: string; readonly value: string | null }[] | undefined {
+function read(
+  at: TestCluster,
+  topic: string,
+): readonly { readonly key: string; readonly value: string | null }[] | undefined {
   const partition = at.partition(topic);
   if (partition.leader === noLeader) return undefined;
   return at.session.read((view) =>
@@ -96,7 +99,7 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
     fc.assert(
       fc.property(fc.array(step, { minLength: 5, maxLength: 25 }), (steps) => {
         lab?.remove();
-        const cluster = (lab = new Lab(profile, 3));
+        const cluster = (lab = new TestCluster(profile, 3));
         cluster.createWith('aged', kept, [[1, 2, 3]]);
         cluster.createWith('compacted', compacted, [[2, 3, 1]]);
         const written: Record<string, Written[]> = { aged: [], compacted: [] };

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { killNode } from '../../src/cluster/nodes';
 import type { StateView } from '../../src/store/stateView';
-import { Lab } from '../cluster/reassignment/lab';
+import { TestCluster } from '../cluster/testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 beforeEach(() => {
-  lab = new Lab('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', 3);
 });
 afterEach(() => lab.remove());
 

@@ -17,7 +17,7 @@ describe('sentences in two languages', () => {
   });
 
   test('are all used', () => {
-    const code = ['lab', 'lessons', 'metrics', 'story', 'store', 'text']
+    const code = ['cli', 'labs', 'metrics', 'story', 'store', 'text']
       .map((room) => join(projectFolder, 'src', room))
       .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path)))
       .filter((path) => path.endsWith('.ts') && !path.includes('korean'))

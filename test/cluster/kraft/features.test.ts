@@ -4,9 +4,9 @@ import { describeMetadataQuorum } from '../../../src/clients/admin/quorum';
 import { killNode } from '../../../src/cluster/nodes';
 import type { ProfileId } from '../../../src/profiles/profile';
 import type { UpgradeType } from '../../../src/protocol/fields';
-import { Lab } from '../reassignment/lab';
+import { TestCluster } from '../testCluster';
 
-let lab: Lab | undefined;
+let lab: TestCluster | undefined;
 afterEach(() => lab?.remove());
 
 function update(
@@ -14,7 +14,7 @@ function update(
   ...updates: readonly (readonly [name: string, level: number, type?: UpgradeType])[]
 ): readonly string[] {
   lab?.remove();
-  lab = new Lab(profile, 3);
+  lab = new TestCluster(profile, 3);
   const asked = updates.map(([name, level, type = 'upgrade']) => ({ name, level, type }));
   const answers = updateFeatures(lab.admin, asked, false);
   return Array.from(answers.values(), ({ errorCode, errorMessage }) => (errorCode === 'NONE' ? 'done' : errorMessage!));
@@ -67,7 +67,7 @@ describe('finalized features', () => {
 });
 
 test('the leader reports a voter that never fetched, and an observer that stopped fetching', () => {
-  lab = new Lab('3.9-kraft', 3);
+  lab = new TestCluster('3.9-kraft', 3);
   lab.node(101, killNode);
   lab.session.advance(20_000);
   lab.node(3, killNode);

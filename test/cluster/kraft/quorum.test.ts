@@ -4,25 +4,30 @@ import { hasQuorum } from '../../../src/cluster/kraft/quorum';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../src/cluster/nodes';
 import type { ProfileId } from '../../../src/profiles/profile';
 import type { ApiName, Request } from '../../../src/protocol/messages';
-import { Lab } from '../reassignment/lab';
+import { TestCluster } from '../testCluster';
 
-let lab: Lab | undefined;
+let lab: TestCluster | undefined;
 afterEach(() => lab?.remove());
 
-function quorumOf(profile: ProfileId): Lab {
-  lab = new Lab(profile, 3);
+function quorumOf(profile: ProfileId): TestCluster {
+  lab = new TestCluster(profile, 3);
   return lab;
 }
 
 /** The leader and its epoch: "102 epoch 3", or "none epoch 3" without a leader that has a majority. */
-function leader({ session }: Lab): string {
+function leader({ session }: TestCluster): string {
   return session.read(
     (view) => `${hasQuorum(view) ? view.activeController().id : 'none'} epoch ${view.activeController().epoch}`,
   );
 }
 
 /** Whether a broker answers at once. */
-function isAnswered<A extends ApiName>({ session }: Lab, port: number, apiKey: A, request: Request<A>): boolean {
+function isAnswered<A extends ApiName>(
+  { session }: TestCluster,
+  port: number,
+  apiKey: A,
+  request: Request<A>,
+): boolean {
   const broker = new CommandNetwork(session, { kind: 'command', words: ['test'] }).connect({ host: '', port });
   const options = { clientId: 'test', correlationId: 0, timeoutMs: 1000 };
   return broker?.send(apiKey, request, options, () => true).state === 'answered';

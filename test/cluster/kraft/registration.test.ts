@@ -2,19 +2,19 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { incrementalAlterConfigs } from '../../../src/clients/admin/configs';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../src/cluster/nodes';
 import { readMetadataLog } from '../../../src/cluster/kraft/readMetadataLog';
-import { Lab } from '../reassignment/lab';
+import { TestCluster } from '../testCluster';
 
-let lab: Lab | undefined;
+let lab: TestCluster | undefined;
 afterEach(() => lab?.remove());
 
-function labOf(profile: '3.9-kraft' | '4.3-kraft'): Lab {
-  lab = new Lab(profile, 3);
+function labOf(profile: '3.9-kraft' | '4.3-kraft'): TestCluster {
+  lab = new TestCluster(profile, 3);
   return lab;
 }
 
 const topicT = { resourceType: 'topic', resourceName: 't' } as const;
-const log = ({ session }: Lab) => session.read((view) => [...readMetadataLog(view)]);
-const registrations = (lab: Lab) =>
+const log = ({ session }: TestCluster) => session.read((view) => [...readMetadataLog(view)]);
+const registrations = (lab: TestCluster) =>
   log(lab).filter(({ type, fields }) => type === 'RegisterBrokerRecord' && fields.brokerId === 1).length;
 
 describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) => {

@@ -5,15 +5,15 @@ import { addController } from '../../../src/cluster/newController';
 import { killNode } from '../../../src/cluster/nodes';
 import { describeQuorum } from '../../../src/cluster/kraft/describeQuorum';
 import { tablesOtherThanReplayed } from '../../../src/store/rebuild';
-import { Lab } from '../reassignment/lab';
+import { TestCluster } from '../testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 const begins = (profile: '3.9-kraft' | '4.3-kraft') => {
   lab.remove();
-  lab = new Lab(profile, 1, 1n, {}, true);
+  lab = new TestCluster(profile, 1, 1n, {}, true);
 };
 beforeEach(() => {
-  lab = new Lab('4.3-kraft', 1);
+  lab = new TestCluster('4.3-kraft', 1);
 });
 afterEach(() => lab.remove());
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { clusterViolations } from '../../../src/cluster/invariants';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../src/cluster/nodes';
 import type { ProfileId } from '../../../src/profiles/profile';
-import { Lab } from './lab';
+import { TestCluster } from '../testCluster';
 
 type Step =
   | { readonly kind: 'reassign'; readonly replicas: readonly number[] }
@@ -29,7 +29,7 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('%s', (
   test('after random failures the last target is reached as soon as all brokers are back', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(brokers, { minLength: 1 }), fc.array(step, { maxLength: 12 }), (first, steps) => {
-        const lab = new Lab(profile);
+        const lab = new TestCluster(profile);
         try {
           lab.create('t', first);
           let target: readonly number[] = first;
@@ -57,7 +57,7 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('%s', (
   });
 });
 
-function run(lab: Lab, step: Step, reach: (target: readonly number[]) => void): void {
+function run(lab: TestCluster, step: Step, reach: (target: readonly number[]) => void): void {
   switch (step.kind) {
     case 'reassign': {
       const isUnderWay = lab.partition('t').addingReplicas.length + lab.partition('t').removingReplicas.length > 0;

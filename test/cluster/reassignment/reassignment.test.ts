@@ -2,9 +2,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../src/cluster/nodes';
 import type { ProfileId } from '../../../src/profiles/profile';
 import { createPartitions, deleteTopics } from '../../../src/clients/admin/topics';
-import { Lab } from './lab';
+import { TestCluster } from '../testCluster';
 
-let lab: Lab;
+let lab: TestCluster;
 afterEach(() => lab.remove());
 
 const all: readonly ProfileId[] = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'];
@@ -13,21 +13,21 @@ const kraft: readonly ProfileId[] = ['3.9-kraft', '4.3-kraft'];
 
 describe.each(all)('%s', (profile) => {
   test('finishes at once if the new replicas are running', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     expect(lab.reassign('t', [3, 2])).toBe('');
     expect(lab.state('t')).toBe('3,2 isr 2,3 leader 3');
   });
 
   test('changes neither leader nor ISR if only the order of the replicas changes', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2, 3]);
     lab.reassign('t', [3, 1, 2]);
     expect(lab.state('t')).toBe('3,1,2 isr 1,2,3 leader 1');
   });
 
   test('waits for a broker that does not answer, and continues when it answers', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.node(3, pauseNode);
     lab.reassign('t', [2, 3]);
@@ -37,7 +37,7 @@ describe.each(all)('%s', (profile) => {
   });
 
   test('waits for a leader that does not answer', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [2, 1]);
     lab.node(2, pauseNode);
     lab.reassign('t', [2, 3]);
@@ -47,7 +47,7 @@ describe.each(all)('%s', (profile) => {
   });
 
   test('continues after the expiry of a session and the loss of the leader', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.node(3, killNode);
     lab.reassign('t', [2, 3]);
@@ -60,7 +60,7 @@ describe.each(all)('%s', (profile) => {
   });
 
   test('can be cancelled', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.node(3, pauseNode);
     lab.reassign('t', [3, 2]);
@@ -73,7 +73,7 @@ describe.each(all)('%s', (profile) => {
   });
 
   test('is listed while it runs, and topics do not show the added replicas', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.create('u', [1, 2]);
     lab.node(4, pauseNode);
@@ -85,7 +85,7 @@ describe.each(all)('%s', (profile) => {
 
 describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   test('the leader epoch grows for new replicas, for a new leader, and for each replica that leaves the ISR', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.reassign('t', [3, 4]);
     const { leader, leaderEpoch, isr, replicas } = lab.partition('t');
@@ -98,7 +98,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   });
 
   test('replaces a running reassignment, and removes the replicas that it was adding', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.node(3, pauseNode);
     lab.reassign('t', [2, 3]);
@@ -107,7 +107,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   });
 
   test('continues under a new controller', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [2, 3]);
     lab.node(4, killNode);
     lab.reassign('t', [3, 4]);
@@ -123,7 +123,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   });
 
   test('prevents new partitions for its topic', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.node(3, pauseNode);
     lab.reassign('t', [2, 3]);
@@ -135,7 +135,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   });
 
   test('delays the deletion of its topic', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.node(3, pauseNode);
     lab.reassign('t', [2, 3]);
@@ -156,7 +156,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
         '3, 4)',
     ],
   ])('refuses %j', (target, message) => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     expect(lab.reassign('t', target)).toBe(`INVALID_REPLICA_ASSIGNMENT: ${message}`);
     expect(lab.reassign('nope', [1])).toBe('UNKNOWN_TOPIC_OR_PARTITION: The partition does not exist.');
@@ -165,7 +165,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
 
 describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) => {
   test('raises the leader epoch only if a replica leaves', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.reassign('t', [1, 2, 3]);
     expect(lab.partition('t')).toMatchObject({ replicas: [1, 2, 3], leaderEpoch: 0, partitionEpoch: 2 });
@@ -180,7 +180,7 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
   });
 
   test('calculates the added replicas from all current ones', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.node(3, pauseNode);
     lab.reassign('t', [2, 3]);
@@ -192,7 +192,7 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
     'going back by a new target keeps the list of what was added: recorded in 4.3 and 3.9, and only 3.9 gets out ' +
       'of it',
     () => {
-      lab = new Lab(profile);
+      lab = new TestCluster(profile);
       lab.create('t', [1, 2]);
       lab.node(3, pauseNode);
       lab.reassign('t', [2, 3]);
@@ -204,7 +204,7 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
   );
 
   test('accepts a dead broker, and waits for it', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.node(3, stopNode);
     expect(lab.reassign('t', [2, 3])).toBe('');
@@ -216,14 +216,14 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
     [[2, 1, 1, 9], 'The manual partition assignment includes the broker 1 more than once.'],
     [[9, 1], 'The manual partition assignment includes broker 9, but no such broker is registered.'],
   ])('refuses %j', (target, message) => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     expect(lab.reassign('t', target)).toBe(`INVALID_REPLICA_ASSIGNMENT: ${message}`);
     expect(lab.reassign('nope', [1])).toBe('UNKNOWN_TOPIC_OR_PARTITION: Unable to find a topic named nope.');
   });
 
   test('refuses another replication factor if that is not allowed (KIP-860)', () => {
-    lab = new Lab(profile);
+    lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     expect(lab.reassign('t', [1, 2, 3], false)).toBe(
       'INVALID_REPLICATION_FACTOR: The replication factor is changed from 2 to 3',
@@ -236,7 +236,7 @@ test.each([
   ['3.9-kraft', '1,2,3 +3 isr 1,3 leader 1'],
   ['4.3-kraft', '1,2,3 isr 1,3 leader 1'],
 ] as const)('%s: a reassignment ends when all targets, or only the added ones, are in sync', (profile, state) => {
-  lab = new Lab(profile);
+  lab = new TestCluster(profile);
   lab.create('t', [1, 2]);
   lab.node(2, stopNode);
   lab.reassign('t', [1, 2, 3]);

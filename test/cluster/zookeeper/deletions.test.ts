@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { killNode, pauseNode, resumeNode, startNode } from '../../../src/cluster/nodes';
-import { Lab } from '../reassignment/lab';
+import { TestCluster } from '../testCluster';
 
-let lab: Lab | undefined;
+let lab: TestCluster | undefined;
 afterEach(() => lab?.remove());
 
 /** Deletes topic t, which has replicas on brokers 1 and 3, after a fault. Returns the remaining state. */
-function deletion(profile: '2.8-zk' | '3.9-zk', fail: (lab: Lab) => void) {
-  const cluster = (lab = new Lab(profile, 3));
+function deletion(profile: '2.8-zk' | '3.9-zk', fail: (lab: TestCluster) => void) {
+  const cluster = (lab = new TestCluster(profile, 3));
   cluster.create('t', [1, 3]);
   fail(cluster);
   cluster.ask('DeleteTopics', { topics: [{ name: 't', topicId: '' }], timeoutMs: 0 });

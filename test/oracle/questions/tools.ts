@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { helpLayout, optionColumn, withoutUsage } from '../../parsing/layouts';
-import { stackFrame } from '../../../src/lessons/masks/condense';
+import { stackFrame } from '../../../src/labs/masks/condense';
 import { fetchRelease } from '../release';
 import type { Fact } from './fact';
 import { versions } from './java';

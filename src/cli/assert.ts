@@ -1,0 +1,33 @@
+import type { Command } from 'commander';
+import { printEnvelope } from '../text/envelope';
+import { tellIn } from '../text/language';
+import { loadPaint } from '../text/paint';
+import { CliRefusal, type CliContext } from './context';
+import { languageHere } from './language';
+import { example, formatOption, type FormatOption } from './format';
+
+/** `kafka-lab assert`: the checks of labs, for scripts. */
+export function addAssertCommand(program: Command, context: CliContext): void {
+  program
+    .command('assert')
+    .argument('<check...>', "such as 'orders-0 leader 1', 'orders-0 isr at least 2', 'no record lost'")
+    .description('check the cluster: exit with 0 if all checks hold, else with 1 and the reason')
+    .addOption(formatOption())
+    .addHelpText('after', example("kafka-lab assert 'orders-0 leader 1' 'orders-0 isr 1,2,3' 'no record lost'"))
+    .action(async (texts: readonly string[], options: FormatOption, command: Command) => {
+      const { judge, parseCheck, verdictData, verdictText } = await import('../labs/checks/check');
+      const tell = tellIn(languageHere(context));
+      const checks = texts.map((text) => {
+        const check = parseCheck(text);
+        return 'problem' in check ? command.error(`error: ${check.problem}`) : check;
+      });
+      const verdicts = context.open().read((view) => checks.map((check) => judge(view, check)));
+      const failed = verdicts.filter(({ holds }) => !holds);
+      if (options.format === 'json') printEnvelope(context.print, 'assert', verdicts.map(verdictData));
+      else {
+        const paint = await loadPaint(context.colour);
+        for (const verdict of failed) context.out(`${paint.bad(tell(['not so']))}  ${verdictText(verdict, tell)}`);
+      }
+      if (failed.length > 0) throw new CliRefusal(tell(['{0} of {1} do not hold', failed.length, verdicts.length]));
+    });
+}

@@ -1,0 +1,103 @@
+import { InvalidArgumentError, type Command } from 'commander';
+import { printEnvelope } from '../text/envelope';
+import { tellIn } from '../text/language';
+import { timeText } from '../text/timeText';
+import { stepOnce } from '../log/steps';
+import { longestDurationMs, parseDuration } from '../model/time';
+import { letClientsFollow, passTime } from '../runtime/passTime';
+import { causeOf, CliRefusal, type CliContext } from './context';
+import { stepPhrase } from './replication';
+import { example, formatOption, say, type FormatOption } from './format';
+import { languageHere } from './language';
+
+/** `kafka-lab clock` and `kafka-lab settle`: the cluster's time. */
+export function addClockCommand(program: Command, context: CliContext): void {
+  const clock = program
+    .command('clock')
+    .description("show the cluster's clock, move it, or stop it")
+    .addHelpText('after', example('kafka-lab clock advance 22s'));
+  clock
+    .command('show')
+    .description('show the time and the mode')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab clock show'))
+    .action((options: FormatOption) => {
+      const session = context.open();
+      const { mode, nowMs } = session.read((view) => ({ mode: session.clock().mode, nowMs: view.nowMs }));
+      if (options.format === 'json') printEnvelope(context.print, 'clock', { mode, nowMs });
+      else
+        context.out(
+          tellIn(languageHere(context))([
+            mode === 'manual'
+              ? '{0} (manual: it stands still between commands)'
+              : '{0} (live: it follows the wall clock)',
+            timeText(nowMs),
+          ]),
+        );
+    });
+  clock
+    .command('advance')
+    .argument('<duration>', '500ms, 22s, 5m or 2h', durationMs)
+    .description('move the clock forward; everything that is due in that time happens')
+    .addHelpText('after', example('kafka-lab clock advance 22s'))
+    .action((ms: number) => {
+      passTime(context.open(), ms, context.wallClock);
+    });
+  clock
+    .command('step')
+    .description('let one follower fetch once (after kafka-lab replication stepwise)')
+    .addHelpText(
+      'after',
+      example('kafka-lab replication stepwise', 'kafka-lab clock step', 'kafka-lab replication show orders-0'),
+    )
+    .action(() => {
+      const tell = tellIn(languageHere(context));
+      const step = context.open().change(causeOf(context), (turn) => {
+        if (turn.faultSinceMs('stepwise', '') === undefined)
+          throw new CliRefusal(
+            tell(['Followers fetch at once now. To fetch step by step, run first: kafka-lab replication stepwise']),
+          );
+        return stepOnce(turn);
+      });
+      say(
+        context,
+        tell(
+          step ? stepPhrase(step) : ['Nothing to fetch: every follower has all records and knows the high watermark'],
+        ),
+      );
+    });
+  for (const mode of ['manual', 'live'] as const) {
+    clock
+      .command(mode)
+      .description(
+        mode === 'manual' ? 'the clock moves only when a command moves it' : 'the clock follows the wall clock',
+      )
+      .addHelpText('after', example(`kafka-lab clock ${mode}`))
+      .action(() => {
+        context.open().setClockMode(mode);
+      });
+  }
+  program
+    .command('settle')
+    .description('move the clock until nothing more happens without a command')
+    .addHelpText('after', example('kafka-lab broker kill 1 && kafka-lab settle'))
+    .action(() => {
+      const session = context.open();
+      session.settle();
+      letClientsFollow(session, context.wallClock);
+    });
+}
+
+/** Parses a duration such as "22s". Returns ms. */
+function durationMs(text: string): number {
+  const ms = parseDuration(text);
+  if (ms === undefined)
+    throw new InvalidArgumentError(
+      /^\d+$/.test(text)
+        ? `${text} what? Write ${text}s, ${text}m or ${text}h.`
+        : 'Write a duration such as 500ms, 22s, 5m or 2h.',
+    );
+  if (ms > longestDurationMs)
+    throw new InvalidArgumentError(`The clock moves by a hundred years at most: ${longestDurationMs / 3_600_000}h.`);
+  return ms;
+}

@@ -1,0 +1,23 @@
+import { statSync } from 'node:fs';
+import type { Command } from 'commander';
+import type { CliContext } from './context';
+import { example } from './format';
+
+/** `kafka-lab compact`: rewrites the cluster's file without its unused space. */
+export function addCompactCommand(program: Command, context: CliContext): void {
+  program
+    .command('compact')
+    .description("shrink the cluster's file; you cannot undo earlier commands afterwards")
+    .addHelpText('after', example('kafka-lab compact'))
+    .action(() => {
+      const { path } = context;
+      const session = context.open();
+      const before = megabytes(path);
+      session.compact();
+      context.out(`Compacted ${path}: ${before} MB -> ${megabytes(path)} MB`);
+    });
+}
+
+function megabytes(path: string): string {
+  return (statSync(path).size / 1e6).toFixed(1);
+}

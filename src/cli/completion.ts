@@ -1,0 +1,94 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { Argument, type Command } from 'commander';
+import type { Candidate, Offer } from '../completion/candidates';
+import { complete } from '../completion/complete';
+import { completionScript, shells, type ShellName } from '../completion/scripts';
+import type { Surroundings } from '../completion/surroundings';
+import { readToolHelp } from '../completion/toolHelp';
+import { shippedFolder } from '../labs/labShelf';
+import { accompany, seeToCompanion } from '../runtime/companion';
+import { snapshotsOf } from '../runtime/snapshots';
+import { isPlainWord, typedWords } from '../text/typedWords';
+import { tools } from '../tools/registry';
+import type { CliContext } from './context';
+import { launcherOf } from './env';
+import { example } from './format';
+
+/** The names of all commands of the package. */
+export const commandNames: readonly string[] = ['kafka-lab', ...Object.keys(tools)];
+
+/** `kafka-lab completion SHELL`, and `kafka-lab complete`, which the completion script calls. */
+export function addCompletionCommand(program: Command, context: CliContext): void {
+  program
+    .command('completion')
+    .addArgument(new Argument('<shell>').choices(shells))
+    .description('print shell lines that let Tab complete commands, topics, brokers and options')
+    .addHelpText('after', example('eval "$(kafka-lab completion bash)"'))
+    .action((shell: ShellName) => context.print(completionScript(shell, commandNames)));
+  program
+    .command('complete', { hidden: true })
+    .requiredOption('--line <text>', 'the line up to the cursor')
+    .option('--shell <pid>', 'a shell that is to have a companion, which answers the next questions')
+    .action(async ({ line, shell }: { readonly line: string; readonly shell?: string }) => {
+      const offer = await completed(line, context);
+      if (shell !== undefined) seeToCompanion(shell, [launcherOf(context), 'accompany', shell], line);
+      for (const text of offer === 'files' ? ['*'] : offer.map(candidateLine)) context.print(text);
+    });
+  program
+    .command('accompany <shell> <folder>', { hidden: true })
+    .description('answer the questions of a shell')
+    .action((shell: string, folder: string) =>
+      accompany(
+        { shell: Number(shell), folder, program: join(context.installedAt, 'dist', 'cli.cjs') },
+        context.pause,
+        async (question) => {
+          const argv = ['complete', '--line', question.line];
+          const { texts } = await context.answer({ ...question, name: 'kafka-lab', argv, input: new Uint8Array() });
+          return texts.map(({ stream, text }) => (stream === 1 ? text : '')).join('');
+        },
+      ),
+    );
+}
+
+const candidateLine = ({ text, about }: Candidate) => (about === '' ? text : `${text}\t${about}`);
+
+/**
+ * Returns the possible ends of a line. Only its last command counts. A group's id can contain any characters, so an id
+ * that a shell would run is not offered.
+ */
+export async function completed(line: string, context: CliContext): Promise<Offer> {
+  const { words, isOpen } = typedWords(line.split(/\|\|?|&&|;/).at(-1)!);
+  const current = isOpen ? words.at(-1)! : '';
+  const offer = await complete({ before: isOpen ? words.slice(0, -1) : words, current }, surroundings(context));
+  return offer === 'files' ? offer : offer.filter(({ text }) => isPlainWord(text));
+}
+
+function surroundings(context: CliContext): Surroundings {
+  return {
+    help: async ([name = '', ...rest]) => {
+      if (!commandNames.includes(name)) return { options: [], commands: [] };
+      const { texts } = await context.run(name, name === 'kafka-lab' ? ['help', ...rest] : [...rest, '--help']);
+      return readToolHelp(texts.map(({ text }) => text).join(''));
+    },
+    read: (action) => {
+      try {
+        return context.at(context.path, (session) => session.read(action));
+      } catch {
+        // Without a cluster there is less to offer.
+        return undefined;
+      }
+    },
+    commands: commandNames,
+    snapshots: () => snapshotsOf(context.path).map(({ name }) => name),
+    labs: () => shippedLabs(context),
+  };
+}
+
+/** The shipped labs by their numbers: the names of their files begin with them. */
+function shippedLabs({ installedAt }: CliContext): readonly Candidate[] {
+  return readdirSync(shippedFolder(installedAt)).flatMap((name) => {
+    const [, number, title] = /^0*(\d+)-([^.]+)\.md$/.exec(name) ?? [];
+    return number === undefined ? [] : [{ text: number, about: title!.replaceAll('-', ' ') }];
+  });
+}

@@ -1,0 +1,120 @@
+import { lstatSync, readlinkSync, rmSync, statSync, symlinkSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import type { Command } from 'commander';
+import { makeFolder, removeEmptyFolder } from '../runtime/createCluster';
+import { currentUser, distrustCommands } from '../runtime/ownership';
+import { quoted } from '../text/shell';
+import { visible } from '../text/visible';
+import { toolNames } from '../tools/registry';
+import { CliRefusal, type CliContext } from './context';
+import { example } from './format';
+import { isThere } from '../store/clusterFile';
+
+const linkNames = ['kafka-lab', ...toolNames].flatMap((name) => [name, `${name}.sh`]);
+
+/** `kafka-lab env`: shell lines that put every tool on the PATH. */
+export function addEnvCommand(program: Command, context: CliContext): void {
+  program
+    .command('env')
+    .description("print shell lines that put kafka-lab and Kafka's tools on the PATH")
+    .option('--bin <folder>', 'create a folder with these commands, for calls such as ./kafka-topics.sh')
+    .addHelpText('after', example('eval "$(npx kafka-lab env)"', 'kafka-lab env --bin kafka/bin'))
+    .action(({ bin }: { readonly bin?: string }) => {
+      if (bin !== undefined) {
+        makeBin(bin, context);
+        return;
+      }
+      const folder = quoted(linkFolder(context));
+      context.out(`case ":$PATH:" in *:${folder}:*) ;; *) PATH=${folder}:"$PATH"; export PATH ;; esac`);
+      context.out(
+        '# Run it with: eval "$(npx kafka-lab env)"    Tab for all commands: eval "$(kafka-lab completion bash)"',
+      );
+    });
+}
+
+/** Makes a folder of links at the user's path. Other files in it stay. */
+function makeBin(folder: string, context: CliContext): void {
+  writeLinks(resolve(folder), launcherOf(context));
+  context.out(
+    `${folder} has all commands now, as Kafka's own bin folder. Try: cd ${quoted(folder)} && ./kafka-topics.sh`,
+  );
+}
+
+/** Name of the folder of links in the user's folder, or beside the cluster's file. */
+export const linkFolderName = 'path';
+
+/**
+ * Returns a folder with a link for each tool and each tool.sh. It uses the first of these that this user may write: the
+ * package, the user's own folder, the folder of the cluster's file.
+ */
+export function linkFolder(context: CliContext): string {
+  const launcher = launcherOf(context);
+  const user = currentUser();
+  // Users who can change the running code gain nothing by changing links to it, so they are trusted here.
+  const installer = () => user && { ...user, running: statSync(launcher) };
+  const places = [
+    { folder: join(context.installedAt, 'dist', 'path'), who: installer },
+    ...(context.userFolder === undefined
+      ? []
+      : [{ folder: join(context.userFolder, linkFolderName), who: () => user }]),
+    { folder: join(dirname(context.path), linkFolderName), who: () => user },
+  ];
+  let problem = '';
+  for (const { folder, who } of places) {
+    try {
+      if (folder.includes(':')) throw new CliRefusal(`PATH can't hold ${folder}, because of its colon`);
+      if (visible(folder) !== folder) throw new CliRefusal(`${folder} can't be printed as it is`);
+      const reason = distrustCommands(folder, who());
+      if (reason !== undefined) throw new CliRefusal(reason);
+      writeLinks(folder, launcher);
+      return folder;
+    } catch (error) {
+      problem = (error as Error).message;
+    }
+  }
+  throw new CliRefusal(`Cannot make a folder of links: ${problem}. Set KAFKA_LAB_HOME to a folder that may be written`);
+}
+
+const launcherPath = join('bin', 'kafka-lab.cjs');
+
+/** The file that starts kafka-lab, and every tool. */
+export function launcherOf(context: CliContext): string {
+  return join(context.installedAt, launcherPath);
+}
+
+/** Removes the links to this installation from a folder, and the folder if it is then empty. */
+export function removeLinks(folder: string, context: CliContext): void {
+  const ours = linkNames.filter((name) => pointsTo(join(folder, name), launcherOf(context)));
+  for (const name of ours) rmSync(join(folder, name), { force: true });
+  if (ours.length > 0) removeEmptyFolder(folder);
+}
+
+/** Updates the links. Several processes may do so at once. */
+function writeLinks(folder: string, target: string): void {
+  makeFolder(folder);
+  const foreign = linkNames.map((name) => join(folder, name)).find((path) => isThere(path) && !isOurs(path));
+  if (foreign !== undefined) throw new CliRefusal(`${foreign} is none of kafka-lab's links: move it away`);
+  for (const name of linkNames) {
+    const link = join(folder, name);
+    if (pointsTo(link, target)) continue;
+    if (isOurs(link)) rmSync(link, { force: true });
+    try {
+      symlinkSync(target, link);
+    } catch (error) {
+      if (!pointsTo(link, target)) throw error;
+    }
+  }
+}
+
+function pointsTo(link: string, target: string): boolean {
+  return isLink(link) && readlinkSync(link) === target;
+}
+
+/** Whether the path is a link to kafka-lab: to this installation, to its former place, or to another one. */
+function isOurs(path: string): boolean {
+  return isLink(path) && readlinkSync(path).endsWith(join('/', launcherPath));
+}
+
+function isLink(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+}

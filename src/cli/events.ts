@@ -1,0 +1,77 @@
+import type { Command } from 'commander';
+import { eventGroups, lastEventGroups, toldTopics } from '../store/eventRows';
+import type { StateView } from '../store/stateView';
+import { singleEvents } from '../store/topicHistory';
+import type { EventGroup } from '../story/event';
+import { printEnvelope } from '../text/envelope';
+import { english, type Tell } from '../text/phrase';
+import type { CliContext } from './context';
+import { example, formatOption, type FormatOption } from './format';
+import { terminalCanvas } from './overview/canvas';
+import { eventLine, eventLines, eventOverview, isTrouble, type EventOverview } from './overview/events';
+import { requireTopic, topicPattern, type TopicPattern } from './topicPattern';
+import { wholeNumber } from './wholeNumber';
+
+interface EventsOptions extends FormatOption {
+  readonly all?: boolean;
+  readonly last?: number;
+  readonly oneline?: boolean;
+  readonly problems?: boolean;
+  readonly topic?: TopicPattern;
+}
+
+/** `kafka-lab events`: what happened and why, newest last. */
+export function addEventsCommand(program: Command, context: CliContext): void {
+  program
+    .command('events')
+    .description('list what happened and why, newest last')
+    .option('--last <n>', 'only the last n events', wholeNumber(1))
+    .option('--topic <pattern>', 'only events of these topics and their partitions', topicPattern)
+    .option('--problems', 'only lost records, refused writes, offline partitions and unclean elections')
+    .option('--oneline', 'print each event and its cause on one line')
+    .option('--all', 'print every event, even if thousands are alike')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab events --last 10', 'kafka-lab events --topic orders --oneline'))
+    .action(async (options: EventsOptions) => {
+      const canvas = await terminalCanvas(context);
+      context.open().read((view) => {
+        const events = chosen(view, options, options.format === 'json' ? english : canvas.tell);
+        if (options.format === 'json') return printEnvelope(context.print, 'events', events);
+        if (options.oneline) for (const event of events) context.out(eventLine(event, canvas));
+        else for (const line of eventLines(events, canvas)) context.out(line);
+        return undefined;
+      });
+    });
+}
+
+/** The events that the options select. */
+function* chosen(view: StateView, { all, last, topic, problems }: EventsOptions, tell: Tell): Iterable<EventOverview> {
+  const known = topic && toldTopics(view);
+  if (topic) requireTopic(topic, known!);
+  const topics = known?.filter((name) => topic!.matches(name));
+  if (!all && !problems && last !== undefined) {
+    for (const group of lastEventGroups(view, last, topics, undefined, tell)) yield eventOverview(group, tell);
+    return;
+  }
+  const groups = all ? mapped(singleEvents(view, topics, tell), alone) : eventGroups(view, topics, tell);
+  const events = mapped(groups, (group) => eventOverview(group, tell));
+  yield* lastOf(problems ? filtered(events, isTrouble) : events, last);
+}
+
+const alone = (first: EventGroup['first']): EventGroup => ({ first, count: 1 });
+
+function* mapped<T, R>(values: Iterable<T>, change: (value: T) => R): Iterable<R> {
+  for (const value of values) yield change(value);
+}
+
+function* filtered<T>(values: Iterable<T>, isMeant: (value: T) => boolean): Iterable<T> {
+  for (const value of values) if (isMeant(value)) yield value;
+}
+
+/** The last `last` values, or all if it is undefined. Keeps at most twice as many in memory. */
+function* lastOf<T>(values: Iterable<T>, last: number | undefined): Iterable<T> {
+  if (last === undefined) return yield* values;
+  const kept: T[] = [];
+  for (const value of values) if (kept.push(value) > 2 * last) kept.splice(0, last);
+  yield* kept.slice(-last);
+}

@@ -1,0 +1,50 @@
+import { existsSync } from 'node:fs';
+import { printEnvelope } from '../../text/envelope';
+import { counted, english, type Phrase } from '../../text/phrase';
+import type { CliContext } from '../context';
+import { groupOverviews, type GroupOverview } from '../overview/groups';
+import { partitionName } from '../partitionName';
+import type { ExplainOptions } from './options';
+import { Page } from './page';
+import { explainPartition, partitionData, type PartitionAnswer } from './partition';
+import { printPartition } from './partitionPage';
+
+/** A consumer group of this cluster by its id; undefined if there is none. */
+export function groupHere(context: CliContext, id: string): GroupOverview | undefined {
+  if (!existsSync(context.path)) return undefined;
+  return context.open().read((view) => groupOverviews(view).find(({ group }) => group === id));
+}
+
+/** Explains which broker coordinates a group, how far the group has read, and how it gets a coordinator again. */
+export async function tellGroup(context: CliContext, group: GroupOverview, options: ExplainOptions): Promise<void> {
+  const isJson = options.format === 'json';
+  const page = await Page.open(context, options.lang);
+  const answer =
+    group.coordinator === null
+      ? await explainPartition(context, partitionName(group.place), isJson ? english : page.tell)
+      : undefined;
+  if (isJson) {
+    printEnvelope(context.print, 'explain', { group, ...(answer && { coordinator: partitionData(answer) }) });
+    return;
+  }
+  page.heading(['Group {0}', group.group]);
+  for (const line of linesOf(group, answer)) page.plain(line, 2);
+  if (!answer) return;
+  page.blank();
+  printPartition(page, answer);
+}
+
+function* linesOf(
+  { state, members, coordinator, place, lag }: GroupOverview,
+  answer?: PartitionAnswer,
+): Iterable<Phrase> {
+  if (coordinator !== null) yield ['Its coordinator is broker {0}, because that broker leads {1}.', coordinator, place];
+  else {
+    yield ['It has no coordinator: no leader of {0} answers. The partition keeps the offsets of this group.', place];
+    yield [
+      'Its members wait. They cannot join, commit or read their offsets. They go on when {0} has a leader.',
+      place,
+    ];
+  }
+  if (!answer) yield ['State {0}, {1}, lag {2}.', state, counted(members, 'member'), lag];
+}

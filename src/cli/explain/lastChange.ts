@@ -1,0 +1,49 @@
+import { lastCommand } from '../../store/lastCommand';
+import { printEnvelope } from '../../text/envelope';
+import { english } from '../../text/phrase';
+import { shellText } from '../../text/shell';
+import { CliRefusal, type CliContext } from '../context';
+import type { ExplainOptions } from './options';
+import { Page } from './page';
+
+/** Most events that are shown, and most partitions that are suggested next. */
+const shownAtMost = 20;
+const namedAtMost = 3;
+
+/** Explains the effects of the last command that changed something. @throws CliRefusal if there was none */
+export async function explainLastChange(context: CliContext, { format, lang }: ExplainOptions): Promise<void> {
+  const page = await Page.open(context, lang);
+  const tell = format === 'json' ? english : page.tell;
+  context.open().read((view) => {
+    const last = lastCommand(view, tell);
+    if (!last)
+      throw new CliRefusal(page.tell(['No command has changed anything yet. Explain a word: kafka-lab explain isr']));
+    const { words, events, canBeUndone } = last;
+    const command = shellText(words);
+    if (format === 'json') {
+      printEnvelope(context.print, 'explain', {
+        command: words,
+        events: events.map(({ first, count }) => ({ ...first, count })),
+      });
+      return;
+    }
+    page.heading(['The last command that changed something:']);
+    page.commands([command]);
+    page.heading(
+      events.length > 0 ? ['What followed from it:'] : ['No broker, leader or configuration changed by it.'],
+    );
+    for (const { first, count } of events.slice(0, shownAtMost))
+      page.event(
+        count === 1 ? first : { ...first, subject: tell(['{0} alike, for example {1}', count, first.subject]) },
+        command,
+      );
+    if (events.length > shownAtMost) page.plain(['... and {0} more: kafka-lab events', events.length - shownAtMost], 2);
+    const partitions = events
+      .filter(({ first }) => ['election', 'unclean-election', 'offline', 'isr', 'reassignment'].includes(first.kind))
+      .map(({ first }) => first.subject);
+    const named = [...new Set(partitions)].slice(0, namedAtMost);
+    if (named.length > 0)
+      page.plain(['Why is it so now? {0}', named.map((name) => `kafka-lab explain ${name}`).join(', ')]);
+    if (canBeUndone) page.plain(['Take it back: kafka-lab undo']);
+  });
+}

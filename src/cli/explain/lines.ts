@@ -1,0 +1,132 @@
+import { exceptionFacts } from '../../clients/exceptionFacts';
+import { errorCodes } from '../../protocol/errors';
+import { printEnvelope } from '../../text/envelope';
+import type { CliContext } from '../context';
+import { languageHere } from '../language';
+import { readTable, type Field, type ToolError } from './entries';
+import type { ExplainOptions } from './options';
+import { Page } from './page';
+import { Setting } from './setting';
+
+/** Columns of kafka-consumer-groups --describe, whose rows have no labels. */
+const groupColumns = [
+  'GROUP',
+  'TOPIC',
+  'PARTITION',
+  'CURRENT-OFFSET',
+  'LOG-END-OFFSET',
+  'LAG',
+  'CONSUMER-ID',
+  'HOST',
+  'CLIENT-ID',
+];
+
+/** A field of a line, with its value if the line has one. */
+interface FoundField {
+  readonly name: string;
+  readonly value: string | undefined;
+  readonly field: Field;
+}
+
+/** The table's entry for the error in a line. It is found by its text, else by the error of Kafka's protocol. */
+export function errorIn(errors: readonly ToolError[], line: string): ToolError | undefined {
+  const saidIn = (text: string) => errors.find(({ says }) => new RegExp(says).test(text));
+  const code = protocolErrorIn(line);
+  return saidIn(line) ?? (code && saidIn(`${code} ${exceptionFacts[code][0]}`));
+}
+
+/** A shorter message identifies its error only together with its last full stop. */
+const leastMessage = 15;
+
+/** The error of Kafka's protocol in a line. It is found by its name, its exception, or its message alone. */
+function protocolErrorIn(line: string): keyof typeof exceptionFacts | undefined {
+  const words = new Set(line.split(/\W+/));
+  const codes = Object.keys(exceptionFacts) as (keyof typeof exceptionFacts)[];
+  return (
+    codes.find((code) => words.has(code) || words.has(exceptionFacts[code][0])) ??
+    codes.find((code) => {
+      const message = exceptionFacts[code][1].replace(/\.$/, '');
+      return message.length >= leastMessage && line.includes(message);
+    })
+  );
+}
+
+/** The fields of a line that --describe printed, in their order. A copied line may have lost its tabs. */
+export function fieldsIn(fields: readonly Field[], line: string): readonly FoundField[] {
+  const find = (name: string) => fields.find((each) => each.fields.includes(name));
+  const named = (name: string, value: string | undefined): readonly FoundField[] => {
+    const field = find(name);
+    return field ? [{ name, value, field }] : [];
+  };
+  const words = line.trim().split(/\s+/);
+  if (words.length >= 6 && words.every((word) => groupColumns.includes(word)))
+    return words.flatMap((word) => named(word, undefined));
+  if (/^\s*\S+\s+\S+\s+\d+\s+(?:\d+|-)\s+(?:\d+|-)\s+(?:\d+|-)\s/.test(`${line} `))
+    return groupColumns.flatMap((name, index) => named(name, words[index]));
+  const labels = fields.flatMap((each) => each.fields).sort((one, other) => other.length - one.length);
+  const parts = line.split(new RegExp(`(?<![\\w-])(${labels.join('|')}):`));
+  return parts.flatMap((name, index) => (index % 2 === 1 ? named(name, parts[index + 1]!.trim()) : []));
+}
+
+/** Whether there is an explanation for a line of a tool or a log. */
+export function isKnownLine(installedAt: string, line: string): boolean {
+  return (
+    errorIn(readTable(installedAt, 'errors'), line) !== undefined ||
+    protocolErrorIn(line) !== undefined ||
+    fieldsIn(readTable(installedAt, 'fields'), line).length > 0
+  );
+}
+
+/**
+ * Explains a line that one of Kafka's tools printed: the meaning of each field, or an error and its solution.
+ * @returns an error message if there is no explanation for the line
+ */
+export async function explainLine(
+  context: CliContext,
+  line: string,
+  { format, lang = languageHere(context) }: ExplainOptions,
+): Promise<string | undefined> {
+  const page = await Page.open(context, lang);
+  const error = errorIn(readTable(context.installedAt, 'errors'), line);
+  const code = error ? undefined : protocolErrorIn(line);
+  const found = error || code ? [] : fieldsIn(readTable(context.installedAt, 'fields'), line);
+  if (code) {
+    const [exception, message] = exceptionFacts[code];
+    if (format === 'json') printEnvelope(context.print, 'explain', { error: { title: code, text: message, way: [] } });
+    else {
+      page.heading(code);
+      page.plain(["Kafka's message: {0}", message]);
+      page.plain(['Java clients throw {0}. Its number in the protocol is {1}.', exception, errorCodes[code]]);
+    }
+    return undefined;
+  }
+  if (!error && found.length === 0)
+    return page.tell(['nothing is known of this line. Give one that --describe printed, or a message of the tools']);
+  const isKorean = lang === 'ko';
+  return Setting.use(context, (setting) => {
+    if (error) {
+      const { title, text } = isKorean ? error.ko : error;
+      const way = error.way ? setting.runnable(error.way) : [];
+      if (format === 'json') printEnvelope(context.print, 'explain', { error: { title, text, way } });
+      else {
+        page.heading(title);
+        page.prose(text);
+        if (way.length > 0) page.heading(['Look at it:']);
+        page.commands(way);
+      }
+      return undefined;
+    }
+    const fields = found.map(({ name, value, field }) => ({ name, value, text: isKorean ? field.ko : field.text }));
+    if (format === 'json') printEnvelope(context.print, 'explain', { fields });
+    else
+      page.table(
+        fields.map(({ name, value, text }) => ({ label: value ? `${name}: ${shortened(value)}` : name, text })),
+      );
+    return undefined;
+  });
+}
+
+/** Shortens a value, so that there is room beside it. */
+function shortened(value: string): string {
+  return value.length > 24 ? `${value.slice(0, 21)}...` : value;
+}

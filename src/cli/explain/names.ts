@@ -1,0 +1,109 @@
+import { existsSync } from 'node:fs';
+import { findPartition } from '../../model/findPartition';
+import { printEnvelope } from '../../text/envelope';
+import { english, type Phrase } from '../../text/phrase';
+import type { CliContext } from '../context';
+import { existingPartition, partitionName } from '../partitionName';
+import { languageHere } from '../language';
+import { configFacts, configNames } from './configFacts';
+import { findName, findWords, nearest, readTable } from './entries';
+import { explainLastChange } from './lastChange';
+import { groupHere, tellGroup } from './group';
+import { explainLine, isKnownLine } from './lines';
+import { Page } from './page';
+import type { ExplainOptions } from './options';
+import { explainPartition, partitionData } from './partition';
+import { printPartition } from './partitionPage';
+import { clientSettings, printClientSetting, readerOf } from './readers';
+import { Setting } from './setting';
+import { decidesNothing, labOf, printConfig, printWord, valueHere, wordAnswer } from './wordPage';
+
+/** The same form as partitionName reads. A name that no topic can have does not match. */
+const looksLikePartition = /^.+-\d{1,9}$/;
+
+/**
+ * Explains a line or a name. Without both it explains the last change.
+ * @returns an error message if the command line is wrong
+ */
+export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+  if (options.line !== undefined) return explainLine(context, options.line, options);
+  if (name !== '') return explainName(context, name, options);
+  await explainLastChange(context, options);
+  return undefined;
+}
+
+/**
+ * Explains a partition, a term, a group, a configuration, or a line that a tool printed. It looks for them in this
+ * order.
+ * @returns an error message if the name is unknown
+ * @throws CliRefusal if the partition does not exist
+ */
+async function explainName(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+  if (looksLikePartition.test(name) && isThere(context, name)) {
+    await tellPartition(context, name, options);
+    return undefined;
+  }
+  const language = options.lang ?? languageHere(context);
+  const page = await Page.open(context, language);
+  const { tell } = page;
+  const words = readTable(context.installedAt, 'words');
+  if (findWords(words, name).length === 0) {
+    const group = groupHere(context, name);
+    if (group) {
+      await tellGroup(context, group, options);
+      return undefined;
+    }
+    const isSetting = Setting.use(context, ({ profile }) => findName(configNames(profile.id), name) !== undefined);
+    if (!isSetting && isKnownLine(context.installedAt, name)) return explainLine(context, name, options);
+  }
+  return Setting.use(context, (setting) => {
+    const { id } = setting.profile;
+    const found = findWords(words, name);
+    const readers = readTable(context.installedAt, 'settings');
+    const ofClients = clientSettings(readers, setting.profile.toolVersion);
+    const config = findName(configNames(id), name);
+    const client = ofClients.get(findName(ofClients.keys(), name) ?? '');
+    if (found.length === 0 && config === undefined && client === undefined) {
+      if (looksLikePartition.test(name)) existingPartition(context.open().view, partitionName(name));
+      if (setting.hasTopic(name)) return tell(['{0} is a topic: ask for a partition of it, such as {0}-0', name]);
+      const near = nearest(words, new Set([...configNames(id), ...ofClients.keys()]), name);
+      const unknown: Phrase = [
+        '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows',
+        name,
+      ];
+      return tell(near.length > 0 ? ['{0}. Did you mean: {1}?', unknown, near.join(', ')] : unknown);
+    }
+    const word = found[0] && {
+      ...wordAnswer(found, setting, language),
+      lab: labOf(found[0], context.installedAt, language),
+    };
+    const facts = config === undefined ? undefined : configFacts(id, config, readTable(context.installedAt, 'configs'));
+    if (options.format === 'json') {
+      printEnvelope(context.print, 'explain', {
+        word,
+        config: facts && { ...facts, here: valueHere(facts, setting), reader: readerOf(readers, facts.name) },
+        client,
+      });
+      return undefined;
+    }
+    if (word) printWord(page, word, setting);
+    if (word && facts) page.blank();
+    if (facts) printConfig(page, facts, setting, language, readerOf(readers, facts.name));
+    if (client && (word || facts)) page.blank();
+    if (client) printClientSetting(page, client, language, [decidesNothing]);
+    return undefined;
+  });
+}
+
+async function tellPartition(context: CliContext, name: string, { format, lang }: ExplainOptions): Promise<void> {
+  const page = await Page.open(context, lang);
+  const answer = await explainPartition(context, partitionName(name), format === 'json' ? english : page.tell);
+  if (format === 'json') printEnvelope(context.print, 'explain', partitionData(answer));
+  else printPartition(page, answer);
+}
+
+function isThere(context: CliContext, name: string): boolean {
+  return (
+    existsSync(context.path) && context.open().read((view) => findPartition(view, partitionName(name)) !== undefined)
+  );
+}

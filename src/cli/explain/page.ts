@@ -1,0 +1,96 @@
+import { columnsOf, foldedCommand, wrapped } from '../../text/columns';
+import { markdownLines } from '../../text/markdownLines';
+import { tellIn } from '../../text/language';
+import { loadPaint, type Paint } from '../../text/paint';
+import type { Phrase, Tell } from '../../text/phrase';
+import { shellText } from '../../text/shell';
+import { causePhrase } from '../../story/causeText';
+import type { ClusterEvent } from '../../story/event';
+import type { CliContext } from '../context';
+import { timeText } from '../../text/timeText';
+import { languageHere } from '../language';
+
+/** Longest line, in columns: wider text is hard to read. */
+const widest = 100;
+
+/** A row of a table: a label and its text. */
+export interface Row {
+  readonly label: Phrase;
+  readonly text: Phrase;
+  readonly isValue?: boolean;
+}
+
+/** Prints explanations for people, in lines that fit the terminal. */
+export class Page {
+  private constructor(
+    private readonly context: CliContext,
+    readonly paint: Paint,
+    readonly tell: Tell,
+    private readonly columns: number,
+  ) {}
+
+  /** @param language by default the user's language */
+  static async open(context: CliContext, language = languageHere(context)): Promise<Page> {
+    const columns = Math.max(40, Math.min(widest, context.columns || widest));
+    return new Page(context, await loadPaint(context.colour), tellIn(language), columns);
+  }
+
+  heading(text: Phrase): void {
+    this.context.out(this.paint.heading(this.tell(text)));
+  }
+
+  blank(): void {
+    this.context.out('');
+  }
+
+  /** Prints Markdown. Each line is indented by `indent` blanks. */
+  prose(markdown: Phrase, indent = 0): void {
+    for (const line of markdownLines(this.tell(markdown), this.columns - indent, this.paint))
+      this.context.out(' '.repeat(indent) + line);
+  }
+
+  /** Prints plain text. Each line is indented by `indent` blanks, and continuation lines by two more. */
+  plain(text: Phrase, indent = 0): void {
+    for (const [index, line] of wrapped(this.tell(text), this.columns - indent - 2).entries())
+      this.context.out(' '.repeat(index === 0 ? indent : indent + 2) + line);
+  }
+
+  /**
+   * Prints an event and its cause, on one line if both fit.
+   * @param known a command that need not be named again
+   */
+  event({ timeMs, subject, what, cause }: ClusterEvent, known = ''): void {
+    const happened = `${timeText(timeMs)} ${subject}: ${what}`;
+    const why =
+      cause.kind === 'command' && shellText(cause.words) === known ? '' : `(${this.tell(causePhrase(cause))})`;
+    if (columnsOf(happened) + columnsOf(why) + 3 < this.columns) this.plain(`${happened} ${why}`.trimEnd(), 2);
+    else {
+      this.plain(happened, 2);
+      if (why !== '') this.plain(why, 6);
+    }
+  }
+
+  /** Prints texts beside their labels. Values are printed as they are, everything else is Markdown. */
+  table(rows: readonly Row[]): void {
+    const { tell } = this;
+    const told = rows.map((row) => ({ ...row, label: tell(row.label), text: tell(row.text) }));
+    const width = Math.max(...told.map(({ label }) => columnsOf(label))) + 2;
+    const columns = this.columns - width;
+    for (const { label, text, isValue } of told)
+      for (const [index, line] of (isValue
+        ? wrapped(text, columns)
+        : markdownLines(text, columns, this.paint)
+      ).entries()) {
+        const before = index === 0 ? label : '';
+        this.context.out(this.paint.faint(before) + ' '.repeat(width - columnsOf(before)) + line);
+      }
+  }
+
+  /** Prints commands so that the user can copy them. */
+  commands(commands: readonly string[], indent = 2): void {
+    const before = ' '.repeat(indent);
+    for (const command of commands)
+      for (const [index, line] of foldedCommand(command, this.columns - indent - 2).entries())
+        this.context.out(`${before}${index === 0 ? this.paint.good('$') : ' '} ${line}`);
+  }
+}

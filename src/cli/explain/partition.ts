@@ -1,0 +1,158 @@
+import { effectiveMinIsr } from '../../log/replication';
+import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
+import { noLeader, type Partition } from '../../model/cluster';
+import { servingBrokerIds } from '../../model/liveness';
+import { whyOutOfSync } from '../../labs/checks/reasons';
+import type { StateView } from '../../store/stateView';
+import { english, type Phrase, type Tell } from '../../text/phrase';
+import type { CliContext } from '../context';
+import { existingPartition } from '../partitionName';
+import { causesOf, type Causes } from './causes';
+import { electionCommand, mayLead, nextLeader, type NextLeader } from './prospects';
+import { withTrials } from './trials';
+import { planWaysOut, tryWaysOut, type Plan, type WayOut } from './waysOut';
+import type { TopicPartition } from '../../protocol/topicPartition';
+
+/** In clusters with more partitions, `explain` does not try commands in a copy: copying takes too long. */
+const triedUpTo = 5000;
+
+/** Whether the partition accepts writes, and the reason. */
+export interface Writes {
+  /** All writes are refused, even those with acks=1. */
+  readonly areRefused: boolean;
+  /** Writes with acks=all are refused. */
+  readonly areRefusedWithAll: boolean;
+  readonly minIsr: number;
+  /** The topic has its own min.insync.replicas, and does not use the brokers' value. */
+  readonly isTopics: boolean;
+  /** Brokers with a replica outside the ISR, and the command that brings each one back. */
+  readonly missing: readonly { readonly broker: number; readonly remedy: Remedy }[];
+}
+
+/** `start`: its process ended. `resume`: it is frozen. `clear`: a fault stops its fetches. `settle`: it fetches. */
+type Remedy = 'start' | 'resume' | 'clear' | 'settle';
+
+function remedyFor(view: StateView, broker: number): Remedy {
+  const process = view.node(broker)?.process;
+  if (process === 'paused') return 'resume';
+  if (process !== 'running') return 'start';
+  return view.faults().length > 0 ? 'clear' : 'settle';
+}
+
+/** A partition without a running leader: which brokers could lead it, and why the others cannot. */
+export interface Offline {
+  /** The last ISR that was not empty. */
+  readonly lastInIsr: readonly number[];
+  readonly mayLead: readonly number[];
+  /** Running replicas that lack records. */
+  readonly outside: readonly number[];
+  readonly uncleanElection: { readonly value: string; readonly isTopics: boolean };
+  readonly hasController: boolean;
+}
+
+/** Why the preferred replica, which is the first one, does not lead. */
+export interface Preferred {
+  readonly broker: number;
+  /** It may lead, and a preferred election would make it the leader. */
+  readonly could: boolean;
+  readonly because: readonly Phrase[];
+  /** The command that makes it the leader once it may lead. */
+  readonly election: readonly string[];
+}
+
+/** The whole answer about a partition: why it is as it is, why it is not otherwise, and what happens next. */
+export interface PartitionAnswer extends Causes {
+  readonly partition: Partition;
+  readonly preferred?: Preferred;
+  readonly offline?: Offline;
+  readonly writes: Writes;
+  /** The next leader if the user does nothing. Undefined if that was not tried; null if nothing changes. */
+  readonly next?: NextLeader | null;
+  readonly waysOut?: readonly WayOut[];
+}
+
+/**
+ * Explains a partition. It tries in copies of the cluster what will happen to it.
+ * @param tell puts events into words
+ * @throws CliRefusal
+ */
+export async function explainPartition(
+  context: CliContext,
+  name: TopicPartition,
+  tell: Tell,
+): Promise<PartitionAnswer> {
+  const { answer, plan, isTried } = context.open().read((view) => look(view, name, tell));
+  const { partition, preferred, offline } = answer;
+  if (!isTried || !(preferred || offline)) return answer;
+  return withTrials(context, async (tryOut) => {
+    const isOther = (leader: number) =>
+      preferred ? leader === preferred.broker : leader !== noLeader && leader !== partition.leader;
+    const next = (await nextLeader(tryOut, partition, isOther)) ?? null;
+    // If another broker replaces a dead leader by itself, no command is needed.
+    if (!plan || (partition.leader !== noLeader && next)) return { ...answer, next };
+    return { ...answer, next, waysOut: await tryWaysOut(tryOut, partition, plan) };
+  });
+}
+
+function look(
+  view: StateView,
+  name: TopicPartition,
+  tell: Tell,
+): { readonly answer: PartitionAnswer; readonly plan: Plan | undefined; readonly isTried: boolean } {
+  const partition = existingPartition(view, name);
+  const { topic, leader, replicas, isr } = partition;
+  const causes = causesOf(view, partition, tell);
+  const serving = servingBrokerIds(view);
+  const [first] = replicas;
+  const ownConfigs = view.configs('topic', topic);
+  const minIsr = minInsyncReplicas(view, topic, leader);
+  const isOffline = !serving.has(leader);
+  const candidates = mayLead(partition);
+  const answer: PartitionAnswer = {
+    partition,
+    ...causes,
+    writes: {
+      areRefused: isOffline,
+      areRefusedWithAll: isOffline || isr.length < effectiveMinIsr(view, partition),
+      minIsr,
+      isTopics: ownConfigs.has('min.insync.replicas'),
+      missing: replicas
+        .filter((broker) => !isr.includes(broker))
+        .map((broker) => ({ broker, remedy: remedyFor(view, broker) })),
+    },
+    ...(isOffline && {
+      offline: {
+        lastInIsr: isr.length > 0 ? isr : causes.lastIsr,
+        mayLead: candidates,
+        outside: replicas.filter((id) => serving.has(id) && !candidates.includes(id)),
+        uncleanElection: {
+          value: topicConfig(view, topic, 'unclean.leader.election.enable'),
+          isTopics: ownConfigs.has('unclean.leader.election.enable'),
+        },
+        hasController: view.controller.isAvailable(view),
+      },
+    }),
+    ...(!isOffline &&
+      first !== undefined &&
+      first !== leader && {
+        preferred: {
+          broker: first,
+          could: isr.includes(first) && serving.has(first),
+          because: isr.includes(first) ? [] : whyOutOfSync(view, partition, [first]),
+          election: electionCommand(view.node(leader)!, partition, 'PREFERRED'),
+        },
+      }),
+  };
+  const partitions = view.topics().reduce((sum, each) => sum + view.partitionCount(each), 0);
+  const isTried = partitions <= triedUpTo;
+  return { answer, isTried, plan: isTried && isOffline ? planWaysOut(view, partition) : undefined };
+}
+
+/** The answer as data, with English sentences. */
+export function partitionData({ explanations, preferred, ...answer }: PartitionAnswer) {
+  return {
+    ...answer,
+    explanations: explanations.map(({ about, chain }) => ({ about: english(about), chain })),
+    ...(preferred && { preferred: { ...preferred, because: preferred.because.map(english) } }),
+  };
+}

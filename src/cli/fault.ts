@@ -1,0 +1,196 @@
+import type { Command } from 'commander';
+import { logDirsOf, metadataDirOf } from '../model/logDirs';
+import { endMoves, failDir } from '../cluster/replicaDirs';
+import { hasProcess, isBroker } from '../model/liveness';
+import { faultRecord, readFault, type FaultOf, type FaultReaders } from '../model/faults';
+import type { ClusterNode } from '../model/cluster';
+import { pauseNode, resumeNode } from '../cluster/nodes';
+import type { Turn } from '../model/turn';
+import { causeOf, CliRefusal, type CliContext } from './context';
+import { addCutCommand } from './cutLink';
+import { example } from './format';
+import { changeNodes, nodeIds } from './nodeChanges';
+import { existingPartition, partitionName } from './partitionName';
+import type { TopicPartition } from '../protocol/topicPartition';
+
+interface DiskOptions {
+  readonly dir?: string;
+  readonly unformatted?: true;
+}
+
+/** `kafka-lab fault`: faults such as frozen processes, lost disks and cut links. */
+export function addFaultCommand(program: Command, context: CliContext): void {
+  const fault = program
+    .command('fault')
+    .description('cause a fault: a frozen process, a slow follower, a cut link, a lost answer, a lost disk')
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab fault pause 2',
+        'kafka-lab fault resume 2',
+        'kafka-lab fault slow-follower 3',
+        'kafka-lab fault cut 1 2',
+        'kafka-lab fault clear',
+      ),
+    );
+  fault
+    .command('pause')
+    .argument('<id...>', 'ids of brokers or controllers', nodeIds)
+    .description('freeze the process (SIGSTOP); it still exists but does not answer')
+    .addHelpText('after', example('kafka-lab fault pause 2'))
+    .action((ids: readonly number[]) => {
+      changeNodes(context.open(), causeOf(context), 'node', ids, pauseNode);
+    });
+  fault
+    .command('resume')
+    .argument('<id...>', 'ids of brokers or controllers', nodeIds)
+    .description('resume a frozen process (SIGCONT)')
+    .addHelpText('after', example('kafka-lab fault resume 2'))
+    .action((ids: readonly number[]) => {
+      changeNodes(context.open(), causeOf(context), 'node', ids, resumeNode);
+    });
+  fault
+    .command('slow-follower')
+    .argument('<id...>', 'ids of brokers', nodeIds)
+    .description(
+      'stop the followers of this broker from fetching; they leave the ISR after replica.lag.time.max.ms, ' +
+        'and return after kafka-lab fault clear',
+    )
+    .addHelpText('after', example('kafka-lab fault slow-follower 3', 'kafka-lab fault clear'))
+    .action((ids: readonly number[]) => {
+      context.open().change(causeOf(context), (turn) => {
+        for (const id of ids) {
+          brokerOf(turn, id);
+          turn.emit(faultRecord({ kind: 'slow-follower', broker: id }, turn.nowMs));
+        }
+      });
+    });
+  fault
+    .command('lose-ack')
+    .argument('<topic-partition>', 'such as orders-0', partitionName)
+    .description('lose the answer to the next write; the record is written')
+    .addHelpText('after', example('kafka-lab fault lose-ack orders-0'))
+    .action(({ topic, partition }: TopicPartition) => {
+      context.open().change(causeOf(context), (turn) => {
+        existingPartition(turn, { topic, partition });
+        turn.emit(faultRecord({ kind: 'lose-ack', topic, partition }, turn.nowMs));
+      });
+    });
+  fault
+    .command('lose-disk')
+    .argument('<id...>', 'ids of stopped brokers; with --dir they may run', nodeIds)
+    .option('--dir <directory>', 'lose only this directory of log.dirs; a running broker goes on without it')
+    .option('--unformatted', 'KRaft: leave the new disk unformatted; run kafka-storage format before the start')
+    .description("replace a stopped broker's disk with an empty one; the broker copies everything again")
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab broker kill 2',
+        'kafka-lab fault lose-disk 2',
+        'kafka-lab broker start 2',
+        'kafka-lab fault lose-disk 3 --dir /var/kafka/data-3',
+      ),
+    )
+    .action((ids: readonly number[], options: DiskOptions) => {
+      context.open().change(causeOf(context), (turn) => {
+        for (const id of ids) loseDisk(turn, brokerOf(turn, id), options);
+      });
+    });
+  addCutCommand(fault, context);
+  fault
+    .command('clear')
+    .argument('[id...]', 'ids of brokers; without an id all faults end', nodeIds)
+    .description('end slow followers, cut links, pending lost answers and failures of log directories')
+    .addHelpText('after', example('kafka-lab fault clear'))
+    .action((ids: readonly number[] | undefined) => {
+      context.open().change(causeOf(context), (turn) => {
+        for (const fault of turn.faults()) readFault(clearing, fault, turn, ids ?? []);
+      });
+    });
+}
+
+/** How `fault clear` ends each kind of fault. It ends the faults of the given brokers, or all if none is given. */
+const clearing: FaultReaders<[Turn, readonly number[]], void> = {
+  'slow-follower': (fault, turn, ids) => {
+    if (isAbout(ids, fault.broker)) turn.emit(faultRecord(fault, null));
+  },
+  cut: (fault, turn, ids) => {
+    const { node, other } = fault;
+    if (!isAbout(ids, node) && !(typeof other === 'number' && isAbout(ids, other))) return;
+    const cutMs = turn.cuts().find((cut) => cut.node === node && cut.other === other)?.sinceMs ?? turn.nowMs;
+    const silent = turn.nodes().filter(({ sessionCutSinceMs }) => sessionCutSinceMs !== undefined);
+    turn.emit(faultRecord(fault, null));
+    const repaired = turn.node(node);
+    if (repaired) noteRepair(turn, repaired, fault, cutMs);
+    for (const broker of silent)
+      if (turn.node(broker.id)?.sessionCutSinceMs === undefined) turn.controller.sessions.wake(turn, broker);
+  },
+  'lose-ack': (fault, turn, ids) => {
+    if (ids.length === 0) turn.emit(faultRecord(fault, null));
+  },
+  // `kafka-lab replication settled` ends it.
+  stepwise: 'nothing',
+  'failed-dir': (fault, turn, ids) => {
+    if (!isAbout(ids, fault.broker)) return;
+    requireDown(turn, fault);
+    turn.emit(faultRecord(fault, null));
+  },
+};
+
+/**
+ * Notes that voters can reach each other again. The quorum may elect a leader, or lose it to a voter that was alone.
+ */
+function noteRepair(turn: Turn, node: ClusterNode, { other }: FaultOf<'cut'>, cutMs: number): void {
+  const { quorum } = turn.controller;
+  quorum.noteProcess(turn, node);
+  if (other === 'controllers' || other === 'all') quorum.noteRepair(turn, node, cutMs);
+}
+
+function isAbout(ids: readonly number[], broker: number): boolean {
+  return ids.length === 0 || ids.includes(broker);
+}
+
+/** Empties a broker's disks, or one of its log directories. Under a running broker, the directory fails instead. */
+function loseDisk(turn: Turn, broker: ClusterNode, { dir, unformatted }: DiskOptions): void {
+  const { id } = broker;
+  const dirs = logDirsOf(broker);
+  if (dir !== undefined && !dirs.includes(dir))
+    throw new CliRefusal(`broker ${id} has no log directory ${dir}; it has ${dirs.join(' and ')}`);
+  if (unformatted && metadataDirOf(broker) === undefined)
+    throw new CliRefusal(
+      `broker ${id} needs no kafka-storage format: with ZooKeeper it formats its disk when it starts`,
+    );
+  if (hasProcess(broker)) {
+    if (dir === undefined || unformatted)
+      throw new CliRefusal(`broker ${id} is up: its disk can be lost once it is down (kafka-lab broker kill ${id})`);
+    if (turn.failedDirs(id).has(dir)) throw new CliRefusal(`${dir} of broker ${id} has failed already`);
+    failDir(turn, broker, dir);
+    return;
+  }
+  for (const failed of turn.failedDirs(id))
+    if (dir === undefined || failed === dir)
+      turn.emit(faultRecord({ kind: 'failed-dir', broker: id, dir: failed }, null));
+  if (dir !== undefined) endMoves(turn, id, dir);
+  turn.emit({
+    type: 'LogDirsLostRecord',
+    brokerId: id,
+    ...(dir !== undefined && dirs.length > 1 && { dir }),
+    ...(unformatted && { unformatted }),
+  });
+}
+
+/** A broker checks its log directories when it starts. It does not check a failed one again while it runs. */
+function requireDown(turn: Turn, { broker: id, dir }: FaultOf<'failed-dir'>): void {
+  const broker = turn.node(id);
+  if (broker && hasProcess(broker))
+    throw new CliRefusal(
+      `broker ${id} does not look at ${dir} again while it runs: kafka-lab broker stop ${id}, then ` +
+        `kafka-lab fault clear ${id}`,
+    );
+}
+
+function brokerOf(turn: Turn, id: number): ClusterNode {
+  const node = turn.node(id);
+  if (!node || !isBroker(node)) throw new CliRefusal(`There is no broker ${id}. See: kafka-lab broker list`);
+  return node;
+}

@@ -1,0 +1,231 @@
+import { randomBytes } from 'node:crypto';
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import { checkServerProperties } from '../cluster/configs/checkServerProperties';
+import { configCatalog } from '../profiles/configs/configCatalog';
+import { controllerOf } from '../cluster/controllers';
+import { defaultProfileId, profiles } from '../profiles/profiles';
+import type { ProfileId } from '../profiles/profile';
+import { seededStartMs, type ClockMode } from '../runtime/clock';
+import { createCluster, requirePlace } from '../runtime/createCluster';
+import { filled, mostControllers } from '../cluster/newNodes';
+import { tellIn } from '../text/language';
+import { counted, type Phrase } from '../text/phrase';
+import { askForCluster } from './ask';
+import { causeOf, type CliContext } from './context';
+import { example, say } from './format';
+import { languageHere } from './language';
+import { placeOf } from './place';
+import { withoutNames } from './like/anonymous';
+import { copyOf, keepCopy, readFiles } from './like/copy';
+import { likelyProfile } from './like/plan';
+import type { SavedCluster } from './like/savedCluster';
+import { takeFrom } from './transfer';
+import { wholeNumber } from './wholeNumber';
+
+interface InitOptions {
+  profile: ProfileId;
+  brokers: number;
+  controllers?: number;
+  combined?: boolean;
+  dynamicQuorum?: boolean;
+  seed?: bigint;
+  clock?: ClockMode;
+  timeZone?: string;
+  brokerConfig?: Record<string, string>;
+  from?: string;
+  like?: readonly string[];
+  anonymous?: boolean;
+  force?: boolean;
+  quiet?: boolean;
+}
+
+/** `kafka-lab init`: makes the cluster's file. */
+export function addInitCommand(program: Command, context: CliContext): void {
+  program
+    .command('init')
+    .description('create a new cluster')
+    .addOption(
+      new Option('--profile <profile>', "Kafka's version and mode")
+        .choices(Object.keys(profiles))
+        .default(defaultProfileId),
+    )
+    .option('--brokers <n>', 'number of brokers; their ids are 1 to n, without 101 to 199', wholeNumber(1, 1000), 3)
+    .option(
+      '--controllers <n>',
+      'number of KRaft controllers; their ids start at 101 (default: 3)',
+      wholeNumber(1, mostControllers),
+    )
+    .option('--combined', 'KRaft: every broker is also a controller (process.roles=broker,controller)')
+    .option('--dynamic-quorum', 'KRaft: you can add and remove voters (kraft.version 1, KIP-853)')
+    .option(
+      '--seed <n>',
+      'get the same output from the same commands; starts a manual clock at a fixed time',
+      seedNumber,
+    )
+    .addOption(
+      new Option('--clock <mode>', 'live follows the wall clock; manual moves only when a command moves it').choices([
+        'live',
+        'manual',
+      ]),
+    )
+    .option(
+      '--time-zone <zone>',
+      'time zone of the output, such as Asia/Seoul (default: UTC with a seed, else your own)',
+      timeZone,
+    )
+    .option(
+      '--broker-config <key=value>',
+      'add a line to server.properties of every broker; {id} is the id of the broker',
+      keyValue,
+    )
+    .addOption(
+      new Option('--from <file>', 'load a cluster that kafka-lab export wrote').conflicts([...madeAnew, 'like']),
+    )
+    .addOption(
+      new Option(
+        '--like <file...>',
+        'copy a real cluster from the saved output of kafka-topics, kafka-configs, kafka-consumer-groups --describe ' +
+          'and kafka-reassign-partitions --list',
+      ).conflicts('brokers'),
+    )
+    .option('--anonymous', 'with --like: replace the names of topics and groups by others of the same length')
+    .option('--force', 'replace the cluster that is there')
+    .option('--quiet', 'print nothing, so that no path gets into a snapshot of the output')
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab init',
+        'kafka-lab init --profile 2.8-zk --brokers 5',
+        'kafka-lab init --seed 7 --broker-config broker.rack=rack-{id} --broker-config min.insync.replicas=2',
+        'kafka-lab init --like topics.txt groups.txt --anonymous',
+      ),
+    )
+    .action(async (options: InitOptions, command: Command) => {
+      if (options.from !== undefined) return takeFrom(context, ['init', '--from'], options.from, options);
+      if (options.anonymous && !options.like) command.error("error: option '--anonymous' needs '--like'");
+      const named = options.like && readFiles(context, options.like);
+      const saved = named && options.anonymous ? withoutNames(named) : named;
+      if (saved && command.getOptionValueSource('profile') === 'default') options.profile = likelyProfile(saved);
+      const hasQuorum = controllerOf(profiles[options.profile]).quorum.defaultControllers > 0;
+      if (options.controllers !== undefined && !hasQuorum) {
+        command.error(
+          `error: option '--controllers' does not go with ${options.profile}: with ZooKeeper, a broker is the ` +
+            `controller`,
+        );
+      }
+      if (options.combined && !hasQuorum)
+        command.error(`error: option '--combined' does not go with ${options.profile}: it has no KRaft controllers`);
+      if (options.dynamicQuorum && !hasQuorum)
+        command.error(`error: option '--dynamic-quorum' does not go with ${options.profile}: it has no KRaft quorum`);
+      if (options.combined && options.controllers !== undefined)
+        command.error("error: option '--combined' does not go with '--controllers': the brokers are the controllers");
+      const problem = configProblem(options);
+      if (problem !== undefined) command.error(`error: option '--broker-config': ${problem}`);
+      const { broker } = configCatalog(options.profile);
+      // A broker accepts unknown names silently, so the user would not notice a typing error. Kafka's clients print
+      // this.
+      for (const name of Object.keys(options.brokerConfig ?? {})) {
+        if (broker.has(name)) continue;
+        const [near] = (await import('./explain/entries')).nearest([], broker.keys(), name);
+        const hint = near === undefined ? '' : ` Did you mean ${near}?`;
+        context.err(`The configuration '${name}' was supplied but isn't a known config.${hint}`);
+      }
+      const path = placeOf(context);
+      const hasFlags = context.argv.length > 1;
+      requirePlace(path, options.force === true);
+      const answers = hasFlags || !context.canAsk ? {} : await askForCluster(context);
+      init(context, path, { ...options, ...answers }, saved);
+      return undefined;
+    });
+}
+
+/** Options that describe a new cluster. They cannot be combined with --from, which loads an existing one. */
+const madeAnew = [
+  'profile',
+  'brokers',
+  'controllers',
+  'combined',
+  'dynamicQuorum',
+  'seed',
+  'clock',
+  'timeZone',
+  'brokerConfig',
+];
+
+function init(context: CliContext, path: string, options: InitOptions, saved?: SavedCluster): void {
+  const profile = profiles[options.profile];
+  const copy = saved && copyOf(saved, profile, causeOf(context));
+  const brokerCount = copy?.brokers.length ?? options.brokers;
+  const isSeeded = options.seed !== undefined;
+  const clock = options.clock ?? (isSeeded ? 'manual' : 'live');
+  const combined = options.combined === true;
+  const { defaultControllers } = controllerOf(profile).quorum;
+  const controllers = combined ? 0 : (options.controllers ?? defaultControllers);
+  createCluster(
+    path,
+    {
+      profile,
+      brokers: brokerCount,
+      ...(copy && { plannedBrokers: copy.brokers }),
+      controllers,
+      combined,
+      ...(options.dynamicQuorum && { dynamicQuorum: true }),
+      seed: options.seed ?? randomBytes(6).reduce((seed, byte) => (seed << 8n) | BigInt(byte), 0n),
+      clock,
+      // The same seed and commands must give the same bytes in every time zone.
+      timeZone: options.timeZone ?? (isSeeded ? 'UTC' : undefined),
+      startMs: isSeeded ? seededStartMs : context.wallClock(),
+      brokerConfigs: options.brokerConfig ?? {},
+      words: causeOf(context).words,
+    },
+    context.wallClock,
+    options.force === true,
+    copy?.furnish,
+  );
+  if (copy) keepCopy(path, context.wallClock);
+  if (options.quiet) return;
+  const tell = tellIn(languageHere(context));
+  const mode: Phrase =
+    defaultControllers > 0
+      ? ['KRaft, {0}', combined ? ['brokers are controllers too'] : counted(controllers, 'controller')]
+      : ['ZooKeeper'];
+  const brokers = counted(brokerCount, 'broker');
+  say(context, tell(['Made a cluster of Kafka {0} ({1}) with {2} in {3}', profile.kafkaVersion, mode, brokers, path]));
+  for (const line of copy?.report() ?? []) say(context, tell(line));
+  say(context, tell(['Look at it: kafka-lab status    First lab: kafka-lab lab start 1']));
+}
+
+/** Settings that kafka-lab itself gives to each node. */
+const ownConfigs = ['broker.id', 'node.id', 'process.roles', 'controller.quorum.voters', 'zookeeper.connect'];
+
+/** Settings that need a different value for each node. */
+const dirConfigs = ['log.dirs', 'log.dir', 'metadata.log.dir'];
+
+/** Why a broker would refuse this server.properties when it starts; undefined if it would not. */
+function configProblem({ profile, brokerConfig = {} }: InitOptions): string | undefined {
+  const given = ownConfigs.find((name) => name in brokerConfig);
+  if (given !== undefined) return `${given} is given by kafka-lab, to each node its own`;
+  const shared = dirConfigs.find((name) => name in brokerConfig && !brokerConfig[name]!.includes('{id}'));
+  if (shared !== undefined) return `${shared} needs {id} in it, because no two nodes can have one directory`;
+  const properties = filled({ ...profiles[profile].serverProperties, ...brokerConfig }, { id: 1, port: 9092 }, '');
+  return checkServerProperties(configCatalog(profile), new Map(Object.entries(properties)))?.message;
+}
+
+function timeZone(text: string): string {
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone: text }).resolvedOptions().timeZone;
+  } catch {
+    throw new InvalidArgumentError('Write a name such as UTC or Asia/Seoul.');
+  }
+}
+
+function seedNumber(text: string): bigint {
+  if (!/^\d{1,18}$/.test(text)) throw new InvalidArgumentError('Write a whole number.');
+  return BigInt(text);
+}
+
+function keyValue(text: string, collected: Record<string, string> | undefined): Record<string, string> {
+  const at = text.indexOf('=');
+  if (at < 1) throw new InvalidArgumentError('Write KEY=VALUE.');
+  return { ...collected, [text.slice(0, at).trim()]: text.slice(at + 1).trim() };
+}

@@ -1,0 +1,67 @@
+import type { Question } from '../../labs/lab';
+import { visible } from '../../text/visible';
+import { answered } from '../ask';
+import { CliRefusal, type CliContext } from '../context';
+
+/** Asks a lab's question on the terminal. Returns undefined if the learner wants to answer later. */
+export async function askQuestion(
+  context: CliContext,
+  { choices }: Question,
+  message: string,
+): Promise<string | undefined> {
+  const { default: inquirer } = await import('inquirer');
+  try {
+    return await answered(context, async () => {
+      const { said } =
+        choices.length > 0
+          ? await inquirer.prompt([
+              {
+                type: 'select',
+                name: 'said',
+                message,
+                // The library marks every answer with a green tick, even a wrong one.
+                theme: { prefix: '?' },
+                choices: choices.map(({ text }, index) => ({
+                  value: String(index + 1),
+                  name: visible(withoutMarks(text)),
+                })),
+              },
+            ])
+          : await inquirer.prompt([{ type: 'input', name: 'said', message: `${message}:` }]);
+      return String(said) === '' ? undefined : String(said);
+    });
+  } catch (error) {
+    if (error instanceof CliRefusal) return undefined;
+    throw error;
+  }
+}
+
+/** Lets the user choose a lab. Returns undefined if the user chooses none. */
+export async function askForLab(
+  context: CliContext,
+  message: string,
+  labs: readonly { readonly id: string; readonly line: string }[],
+): Promise<string | undefined> {
+  const { default: inquirer } = await import('inquirer');
+  try {
+    return await answered(context, async () => {
+      const { id } = await inquirer.prompt([
+        {
+          type: 'select',
+          name: 'id',
+          message,
+          choices: labs.map(({ id: value, line }) => ({ value, name: visible(line) })),
+        },
+      ]);
+      return String(id);
+    });
+  } catch (error) {
+    if (error instanceof CliRefusal) return undefined;
+    throw error;
+  }
+}
+
+/** The text of a choice without Markdown's marks for code, for places that do not render Markdown. */
+export function withoutMarks(text: string): string {
+  return text.replaceAll('`', '');
+}

@@ -1,0 +1,27 @@
+import { Option, type Command } from 'commander';
+import type { CliContext } from '../context';
+import { example } from '../format';
+
+/** The commands for a class: learners hand in their results, and the trainer prints a table of them. */
+export function addClassCommands(lab: Command, context: CliContext): void {
+  lab
+    .command('hand-in')
+    .argument('[lab]', 'the id of a lab that you have begun; default: the current one')
+    .description('write a file for your trainer: your progress, the results of the checks, your commands')
+    .option('--name <name>', 'your name; default: the name of your account')
+    .option('--out <file>', 'the file; default: NAME-LAB.json in this folder')
+    .addHelpText('after', example('kafka-lab lab hand-in --name kim'))
+    .action(async (id: string | undefined, options) => (await import('./handIn')).handIn(context, id, options));
+  lab
+    .command('report')
+    .argument('<file...>', 'files from learners, or folders with such files')
+    .description('for trainers: show the results of a class in one table')
+    .addOption(
+      new Option('--format <format>', 'text for people, csv for spreadsheets, json for scripts')
+        .choices(['text', 'csv', 'json'])
+        .default('text'),
+    )
+    .option('--out <file>', 'write a file for a spreadsheet; names in every language stay readable')
+    .addHelpText('after', example('kafka-lab lab report . --format csv', 'kafka-lab lab report . --out class.csv'))
+    .action(async (files: readonly string[], options) => (await import('./report')).report(context, files, options));
+}

@@ -1,0 +1,40 @@
+import { userInfo } from 'node:os';
+import { commandsBehind, handInKind, type HandIn } from '../../labs/handIn';
+import { printEnvelope } from '../../text/envelope';
+import type { CliContext } from '../context';
+import { writeOutput } from '../outputFile';
+import { requireTaken } from './take';
+
+interface HandInOptions {
+  readonly name?: string;
+  readonly out?: string;
+}
+
+/**
+ * `kafka-lab lab hand-in`: writes a file with the learner's progress, the results of the checks, and the learner's
+ * commands.
+ * @throws CliRefusal if no lab was started, or if the file cannot be written
+ */
+export function handIn(
+  context: CliContext,
+  id: string | undefined,
+  { name = accountName(), out }: HandInOptions,
+): void {
+  const taken = requireTaken(context, id);
+  const data: HandIn = { name, progress: taken.progress, commands: taken.read(commandsBehind) };
+  const file = out ?? `${name.replace(/[^\p{L}\p{N}]+/gu, '-')}-${taken.progress.id}.json`;
+  const lines: string[] = [];
+  printEnvelope((line) => lines.push(line), handInKind, data);
+  writeOutput(file, `${lines.join('\n')}\n`, `"kind": "${handInKind}"`);
+  context.out(
+    `Wrote ${file}. It contains your progress, the results of the checks, and your commands. Give it to your trainer.`,
+  );
+}
+
+function accountName(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    return 'learner';
+  }
+}

@@ -1,0 +1,76 @@
+import type { Command } from 'commander';
+import type { CliContext } from '../context';
+import { addClassCommands } from './classCommands';
+import { addTakingCommands } from './takingCommands';
+import { example, formatOption, type FormatOption } from '../format';
+import type { ConsentOptions } from './consent';
+import type { RunOptions } from './run';
+import type { RealOptions } from './runReal';
+
+/** `kafka-lab lab`: the commands for learners and authors. Each one loads its libraries only when it runs. */
+export function addLabCommand(program: Command, context: CliContext): void {
+  const lab = program.command('lab').description('take a lab or write one; without a command: show your current step');
+  // The option --format of `lab` itself stands before the name of a subcommand.
+  lab
+    .enablePositionalOptions()
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab lab list', 'kafka-lab lab start 1', 'kafka-lab lab'))
+    // An unknown subcommand arrives as an argument. The error names the most similar one.
+    .allowExcessArguments()
+    .action(async (options: FormatOption, command: Command) => {
+      const [word] = command.args;
+      if (word !== undefined && /^\d+$/.test(word))
+        return command.error(`error: unknown command '${word}'\n(Did you mean start ${word}?)`);
+      if (word !== undefined) return (command as Command & { unknownCommand(): void }).unknownCommand();
+      return (await import('./start')).overview(context, options);
+    });
+  addTakingCommands(lab, context);
+  addClassCommands(lab, context);
+  lab
+    .command('new')
+    .argument('<name>', 'id of the lab and name of its file: small letters, digits and -')
+    .description('for authors: write the file of a small lab to change')
+    .addHelpText('after', example('kafka-lab lab new my-lab'))
+    .action(async (name: string) => (await import('./new')).makeNew(context, name));
+  lab
+    .command('lint')
+    .argument('<file...>', 'labs or their translations')
+    .description('for authors: check that labs work as written, in every profile that they name')
+    .option('--yes', 'run the commands without asking')
+    .option('--shell', 'allow it to run other programs')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab lab lint my-lab.md --yes'))
+    .action(async (files: readonly string[], options: ConsentOptions & FormatOption) =>
+      (await import('./lint')).lint(context, files, options),
+    );
+  lab
+    .command('run')
+    .argument('<file>', 'a Markdown file with console blocks')
+    .description('run the console blocks of a file in a scratch folder, and compare the output')
+    .option('--update', 'write the output into the file')
+    .option('--yes', 'run the commands without asking')
+    .option('--shell', 'allow it to run other programs')
+    .option('--real <brokers>', "run a lab on a real cluster, such as localhost:9092, with Kafka's own tools")
+    .option('--kafka-home <folder>', 'the folder of an unpacked download of Apache Kafka')
+    .option('--with <command>', 'a command that stops and starts real brokers, with {verb} and {id} in it')
+    .addOption(formatOption())
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab lab run my-lab.md --yes',
+        'kafka-lab lab run my-lab.md --yes --update',
+        "kafka-lab lab run my-lab.md --real localhost:9092 --kafka-home ~/kafka --with './node.sh {verb} {id}'",
+      ),
+    )
+    .action(async (file: string, options: RunOptions & RealOptions, command: Command) => {
+      if (options.real === undefined) {
+        if (options.kafkaHome !== undefined || options.with !== undefined)
+          return command.error('error: --kafka-home and --with are about a real cluster: --real says which');
+        return (await import('./run')).run(context, file, options);
+      }
+      const { kafkaHome, update } = options;
+      if (kafkaHome === undefined) return command.error('error: --real needs --kafka-home, for the official tools');
+      if (update) return command.error('error: --update writes what the simulation prints, so not with --real');
+      return (await import('./runReal')).runReal(context, file, { ...options, real: options.real, kafkaHome });
+    });
+}

@@ -1,0 +1,90 @@
+import { dirname, resolve } from 'node:path';
+import type { Finding } from '../../labs/finding';
+import { playThrough } from '../../labs/gate';
+import { commandsOf, consolesOf, variantOf, type Lab } from '../../labs/lab';
+import { labsIn, shippedFolder } from '../../labs/labShelf';
+import { readLab } from '../../labs/readLab';
+import { unknownLabs, untaught } from '../../labs/terms';
+import { drift, languageOf, originalOf } from '../../labs/translation';
+import { printEnvelope } from '../../text/envelope';
+import { CliRefusal, type CliContext } from '../context';
+import type { FormatOption } from '../format';
+import { loadPaint } from '../../text/paint';
+import { differenceLine } from './differenceLine';
+import { readLabText, requireConsent, type ConsentOptions } from './consent';
+
+interface Report {
+  readonly file: string;
+  readonly findings: readonly Finding[];
+}
+
+/**
+ * `kafka-lab lab lint`: checks that labs work as written.
+ * @throws CliRefusal if one does not
+ */
+export async function lint(
+  context: CliContext,
+  files: readonly string[],
+  options: ConsentOptions & FormatOption,
+): Promise<void> {
+  const reports: Report[] = [];
+  for (const file of files) reports.push({ file, findings: await findingsOf(context, file, options) });
+  const wrong = reports.filter(({ findings }) => findings.length > 0);
+  if (options.format === 'json') printEnvelope(context.print, 'lab-lint', reports);
+  else {
+    const paint = await loadPaint(context.colour);
+    for (const { file, findings } of reports) {
+      if (findings.length === 0) context.out(`${paint.good('ok')} ${file}`);
+      for (const { line, message, lines } of findings) {
+        context.out(`${file}:${line}: ${message}`);
+        for (const each of lines) context.out(differenceLine(each, paint));
+      }
+    }
+  }
+  if (wrong.length > 0)
+    throw new CliRefusal(
+      `${wrong.length} of ${files.length} labs have problems. Lines with "-" are in the file, lines with "+" are ` +
+        `the real output. To write the output into the file: kafka-lab lab run FILE --update`,
+    );
+}
+
+async function findingsOf(context: CliContext, file: string, options: ConsentOptions): Promise<readonly Finding[]> {
+  const text = readLabText(file);
+  const { lab, problems } = readLab(text);
+  const found: Finding[] = problems.map((problem) => ({ ...problem, lines: [] }));
+  if (!lab || found.length > 0) return found;
+  const say = (line: number, message: string) => found.push({ line, message, lines: [] });
+  if (languageOf(file) !== undefined) {
+    const original = readLab(readLabText(originalOf(file))).lab;
+    if (!original)
+      return [{ line: 1, message: `its original, ${originalOf(file)}, cannot be read as a lab`, lines: [] }];
+    for (const { line, message } of drift(original, lab)) say(line, message);
+    return found;
+  }
+  const others = [...labsIn(shippedFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
+    (each) => each.lab.front,
+  );
+  for (const id of unknownLabs(lab, others)) say(1, `it requires ${id}, and there is no such lab`);
+  for (const message of untaught(lab, others)) say(1, message);
+  for (const { line, message } of unknownLabels(lab)) say(line, message);
+  await requireConsent(context, file, commandsOf(lab), options);
+  return [...found, ...(await playThrough(context, lab))];
+}
+
+/** Labels of blocks that name neither a profile nor a variant of the lab. */
+function unknownLabels(lab: Lab): readonly { readonly line: number; readonly message: string }[] {
+  const { profiles, variants } = lab.front;
+  const isKnown = (label: string) => {
+    const variant = variantOf(label);
+    return variant === undefined ? (profiles as readonly string[]).includes(label) : variant <= variants.length;
+  };
+  const parts = [lab.intro, lab.after, ...lab.steps.flatMap((step) => [step.parts, step.solution ?? [], step.after])];
+  return consolesOf(parts.flat()).flatMap(({ blocks }) =>
+    blocks.flatMap(({ labels, line }) => {
+      const wrong = labels.find((label) => !isKnown(label));
+      return wrong === undefined
+        ? []
+        : [{ line, message: `"console ${wrong}": ${wrong} is no profile or variant of the lab` }];
+    }),
+  );
+}

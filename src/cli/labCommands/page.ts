@@ -1,0 +1,232 @@
+import { blockFor, questionsOf, type Part, type Question, type Step } from '../../labs/lab';
+import { isRightChoice } from '../../labs/answers';
+import { verdictText } from '../../labs/checks/check';
+import { labAfter, shippedFolder } from '../../labs/labShelf';
+import type { Checked, TakenLab } from '../../labs/takenLab';
+import { markdownLines } from '../../text/markdownLines';
+import { foldedCommand, foldedLine } from '../../text/columns';
+import { tellIn } from '../../text/language';
+import type { Paint } from '../../text/paint';
+import type { Phrase, Tell } from '../../text/phrase';
+import { withoutTabs } from '../../text/tabs';
+import type { CliContext } from '../context';
+import { withoutMarks } from './askLearner';
+
+/** Longest line of prose, in columns: wider text is hard to read. */
+const widest = 100;
+const codeIndent = '    ';
+
+/** Prints the pages of the active lab. */
+export class Page {
+  /** Puts phrases into the lab's language. */
+  readonly tell: Tell;
+  private readonly columns: number;
+
+  constructor(
+    private readonly context: CliContext,
+    private readonly paint: Paint,
+    private readonly taken: TakenLab,
+  ) {
+    this.tell = tellIn(taken.progress.language);
+    this.columns = Math.max(20, Math.min(widest, context.columns || widest));
+  }
+
+  /** Prints the lab's title and introduction. */
+  intro(): void {
+    const { front, intro } = this.taken.lab;
+    const { minutes, variants } = front;
+    const seed = this.taken.progress.variant + 1;
+    this.say(
+      this.paint.heading(front.title),
+      variants.length > 1
+        ? ['about {0} minutes. To get the same again: --seed {1}', minutes, seed]
+        : ['about {0} minutes', minutes],
+      '',
+    );
+    this.parts(intro);
+  }
+
+  /** Prints the current step up to its first open question, and what to do next. */
+  step(): void {
+    const { taken, tell, paint } = this;
+    const { step, lab } = taken;
+    this.say(
+      '',
+      paint.heading(`${step.number}. ${step.title}`) +
+        paint.faint(`  (${tell(['step {0} of {1}', step.number, lab.steps.length])})`),
+      '',
+    );
+    const open = taken.openQuestion;
+    this.parts(open ? step.parts.slice(0, step.parts.indexOf(open) + 1) : step.parts);
+    this.whatNext();
+  }
+
+  /** Repeats the learner's answer. A choice is marked as right or wrong at once; a value is compared later. */
+  answered(question: Question, given: string): void {
+    const { paint } = this;
+    const isRight = isRightChoice(question, given);
+    if (isRight === undefined) this.say(['Your answer: {0}', given], '');
+    else if (isRight) this.say(paint.good(`✓ ${this.tell(['Right: {0}', given])}`), '');
+    else this.say(paint.bad(`✗ ${this.tell(['Not right. You said: {0}', given])}`), '');
+  }
+
+  /** Prints the text after an answered question. If the step has nothing left to do, checks the step too. */
+  async rest(answered: Question): Promise<void> {
+    const { taken } = this;
+    const { parts, checks } = taken.step;
+    const open = taken.openQuestion;
+    const rest = parts.slice(parts.indexOf(answered) + 1, open ? parts.indexOf(open) + 1 : parts.length);
+    this.parts(rest);
+    if (open || checks.length > 0 || rest.some(({ kind }) => kind === 'console')) return this.whatNext();
+    const checked = await taken.check();
+    if (rest.length > 0) this.say('');
+    this.checked(checked);
+    return checked.isOver ? undefined : this.say('', ['Go on: kafka-lab lab next']);
+  }
+
+  /**
+   * Prints the results of the checks. If the step is done, the text after the step follows. If the lab is done, its
+   * last text follows too.
+   */
+  checked({ verdicts, isDone, stuck, outcomes, isOver }: Checked, step: Step = this.taken.step): void {
+    const { tell, paint, taken } = this;
+    const lines = verdicts.map((verdict) =>
+      verdict.holds
+        ? `${paint.good('ok')}  ${tell(verdict.says)}`
+        : `${paint.bad('no')}  ${verdictText(verdict, tell)}`,
+    );
+    // If a topic is missing, several checks give the same line. Print it once.
+    for (const line of new Set(lines)) this.say(...foldedLine(line, this.columns));
+    if (!isDone) {
+      const failed = verdicts.filter(({ holds }) => !holds).length;
+      if (failed > 0) this.say(['Not yet: {0} of {1} to go. Stuck? kafka-lab lab hint', failed, verdicts.length]);
+      if (stuck?.repair) this.repair(stuck.repair, stuck.wayBack);
+      else if (stuck && failed > 0)
+        this.say(['The solution of this step no longer works from here. Go back with: {0}', stuck.wayBack]);
+      else if (stuck)
+        this.say([
+          'This is what step {0} asks for, but step {1} cannot be done from here. Go back with: {2}',
+          step.number,
+          stuck.step,
+          stuck.wayBack,
+        ]);
+      return;
+    }
+    for (const { said, isRight, value } of outcomes)
+      this.say(
+        `${tell(['You said "{0}".', bare(said)])} ` +
+          (isRight ? paint.good(tell(['That is right.'])) : paint.warning(tell(['It is "{0}".', bare(value)]))),
+      );
+    this.say(paint.good(tell(['Step {0} is done.', step.number])));
+    this.apart(step.after);
+    if (!isOver) return;
+    this.apart(taken.lab.after);
+    this.over();
+  }
+
+  /** Names a command after which the learner can go on. */
+  repair(command: string, wayBack: string): void {
+    this.say(['This command helps here: {0}    Then go on with the step. Or start again: {1}', command, wayBack]);
+  }
+
+  /** Prints the commands that were run for a learner who skipped a step. */
+  skipped(step: Step, commands: readonly string[]): void {
+    this.say(['Step {0} is skipped.', step.number]);
+    if (commands.length === 0) return;
+    this.say(['These commands were run for you:']);
+    for (const command of commands) this.say(...this.commandLines(command));
+  }
+
+  /** Prints that the lab is done, and what the learner can do next. */
+  over(): void {
+    const { id, title } = this.taken.lab.front;
+    const next = labAfter(shippedFolder(this.context.installedAt), id);
+    this.say('', this.paint.heading(this.tell(['"{0}" is done.', title])), [
+      'The next one: {0}    Your own cluster: kafka-lab lab quit',
+      next === undefined ? 'kafka-lab lab list' : `kafka-lab lab start ${next.number}`,
+    ]);
+    if (next?.isJump) this.say(['The labs follow the order of kafka-lab lab list, not their numbers.']);
+  }
+
+  /** Prints parts below a title. */
+  section(title: Phrase, parts: readonly Part[]): void {
+    this.say(this.paint.heading(this.tell(title)));
+    this.parts(parts);
+  }
+
+  say(...lines: readonly Phrase[]): void {
+    for (const line of lines) this.context.out(this.tell(line));
+  }
+
+  private apart(parts: readonly Part[]): void {
+    if (parts.length === 0) return;
+    this.say('');
+    this.parts(parts);
+  }
+
+  private parts(parts: readonly Part[]): void {
+    for (const [index, part] of parts.entries()) {
+      if (index > 0) this.say('');
+      this.say(...this.linesOf(part));
+    }
+  }
+
+  private linesOf(part: Part): readonly string[] {
+    const { paint, columns } = this;
+    if (part.kind === 'prose') return markdownLines(part.markdown, columns, paint);
+    if (part.kind === 'console') {
+      const block = blockFor(part, this.taken.progress);
+      return (block?.entries ?? []).flatMap(({ command, answer }) => [
+        ...this.commandLines(command),
+        ...answer
+          .split('\n')
+          .slice(0, -1)
+          .flatMap((line) => foldedLine(withoutTabs(line), columns - codeIndent.length))
+          .map((line) => codeIndent + line),
+      ]);
+    }
+    const given = this.taken.stepProgress.answers[questionsOf(this.taken.step).indexOf(part)];
+    if (given)
+      return [...markdownLines(part.markdown, columns, paint), this.tell(['You said "{0}".', bare(given.text)])];
+    return [
+      paint.warning(this.tell(['Before you go on:'])),
+      ...markdownLines(part.markdown, columns, paint),
+      // On a terminal, the learner sees the choices in a menu.
+      ...(this.context.canAsk ? [] : part.choices).flatMap(({ text }, index) =>
+        markdownLines(`${index + 1}. ${text}`, columns, paint),
+      ),
+    ];
+  }
+
+  /**
+   * The lines of a command, so that the learner can copy it into any shell. A here-document ends only if its last word
+   * begins a line, so a command of several lines is not indented.
+   */
+  private commandLines(command: string): readonly string[] {
+    if (command.includes('\n')) return command.split('\n');
+    return foldedCommand(command, this.columns - codeIndent.length - 2).map(
+      (line, at) => `${codeIndent}${at === 0 ? this.paint.good('$') : ' '} ${line}`,
+    );
+  }
+
+  private whatNext(): void {
+    const { taken, paint } = this;
+    const faint = (phrase: Phrase) => this.say(paint.faint(this.tell(phrase)));
+    const open = taken.openQuestion;
+    this.say('');
+    if (open && this.context.canAsk) return;
+    if (open) faint(['Answer: kafka-lab lab answer {0}', answerPlace(open)]);
+    else if (taken.step.checks.length === 0) faint(['Go on: kafka-lab lab next']);
+    else faint(['Done? kafka-lab lab check    Stuck? kafka-lab lab hint']);
+  }
+}
+
+/** The placeholder for the answer in `kafka-lab lab answer`. */
+export function answerPlace(question: Question | undefined): Phrase {
+  return question && question.choices.length > 0 ? ['NUMBER'] : '...';
+}
+
+/** Prepares a text for quotes: without marks for code, and without its last full stop. */
+function bare(text: string): string {
+  return withoutMarks(text).replace(/\.$/, '');
+}

@@ -1,0 +1,108 @@
+import { commandsOf } from '../../labs/lab';
+import { ClusterClient } from '../../labs/real/clusterClient';
+import { kafkaHomeAt } from '../../labs/real/kafkaHome';
+import { playOnRealCluster, type RealPlay } from '../../labs/real/realPlay';
+import { faultsIn, type Fault } from '../../labs/real/simulatedCommands';
+import { RealTrouble } from '../../labs/real/trouble';
+import { modeNames, nearestProfile } from '../../profiles/profiles';
+import { runProgram } from '../../runtime/program';
+import { printEnvelope } from '../../text/envelope';
+import { loadPaint } from '../../text/paint';
+import { CliRefusal, type CliContext } from '../context';
+import type { FormatOption } from '../format';
+import { requireConsent, type ConsentOptions } from './consent';
+import { readPlayed, showDifference } from './run';
+
+/** Options for playing a lab on a real cluster. */
+export interface RealOptions {
+  /** Brokers, such as "localhost:9092,localhost:9093". */
+  readonly real?: string;
+  readonly kafkaHome?: string;
+  /** The command that causes faults. It contains {verb} and {id}. */
+  readonly with?: string;
+}
+
+/** What the user is asked to do for each fault. */
+const requests: Readonly<Record<Fault, (id: number) => string>> = {
+  stop: (id) => `stop broker ${id} cleanly (SIGTERM), and wait until it has ended`,
+  kill: (id) => `kill broker ${id} (SIGKILL)`,
+  start: (id) => `start broker ${id} again`,
+  pause: (id) => `freeze the process of broker ${id} (SIGSTOP)`,
+  resume: (id) => `let the process of broker ${id} run on (SIGCONT)`,
+  'slow-follower': (id) => `keep broker ${id} from fetching of other brokers; its process and its session live on`,
+  'lose-disk': (id) => `empty the data directories of broker ${id}`,
+  clear: (id) => `let broker ${id} fetch of other brokers again`,
+};
+
+/**
+ * `kafka-lab lab run --real`: plays a lab on a real cluster, with the official tools.
+ * @throws CliRefusal if the cluster does not do what the lab says
+ */
+export async function runReal(
+  context: CliContext,
+  file: string,
+  options: Required<Pick<RealOptions, 'real' | 'kafkaHome'>> & RealOptions & ConsentOptions & FormatOption,
+): Promise<void> {
+  const { lab } = readPlayed(file);
+  if (!lab) throw new CliRefusal(`${file} is no lab: it has no front matter, which says what cluster it is about`);
+  const commands = commandsOf(lab);
+  const faults = faultsIn(commands);
+  if (faults.length > 0 && options.with === undefined && !context.canAsk)
+    throw new CliRefusal(
+      `${file} needs a person who can ${[...new Set(faults)].join(', ')} brokers. Say how with --with ` +
+        "'COMMAND {verb} {id}', or run it on a terminal, where you are asked to do it",
+    );
+  await requireConsent(context, file, commands, options);
+  const isQuiet = options.format === 'json';
+  const say = (line: string) => {
+    if (isQuiet) return;
+    context.out(line);
+    context.flush();
+  };
+  try {
+    const home = kafkaHomeAt(options.kafkaHome);
+    const cluster = await ClusterClient.connect(options.real);
+    const mode = cluster.hasQuorum ? 'kraft' : 'zookeeper';
+    const profile = nearestProfile(lab.front.profiles, home.version, mode)!;
+    const name = `Kafka ${home.version} with ${modeNames[mode]}`;
+    say(`${file} on ${name}, against the answers for ${profile}`);
+    const play = await playOnRealCluster(
+      {
+        cluster,
+        home,
+        now: context.wallClock,
+        carryOut: (fault, id) => carryOut(context, options.with, fault, id),
+        begin: ({ number, title }) => say(`${number}. ${title}`),
+      },
+      lab,
+      profile,
+    );
+    if (isQuiet) printEnvelope(context.print, 'lab-run-real', { file, kafka: home.version, profile, ...play });
+    else await tell(context, file, play);
+    if (play.differences.length > 0) throw new CliRefusal(`${play.differences.length} things are not as ${file} says`);
+  } catch (error) {
+    throw error instanceof RealTrouble ? new CliRefusal(error.message) : error;
+  }
+}
+
+/** Causes a fault: runs the user's command, or asks the user to do it. */
+async function carryOut(context: CliContext, command: string | undefined, fault: Fault, id: number): Promise<void> {
+  if (command !== undefined) {
+    context.flush();
+    const line = command.replaceAll('{verb}', fault).replaceAll('{id}', String(id));
+    const exitCode = await runProgram('sh', ['-c', line]);
+    if (exitCode !== 0) throw new RealTrouble(`exit code ${exitCode} of: ${line}`);
+    return;
+  }
+  context.out(`   Now ${requests[fault](id)}. Then press a key; q ends the lab.`);
+  if ((await context.nextKey()) === 'end') throw new RealTrouble(`The lab ended before this was done: ${fault} ${id}`);
+}
+
+async function tell(context: CliContext, file: string, play: RealPlay): Promise<void> {
+  const paint = await loadPaint(context.colour);
+  for (const line of play.passedOver) context.out(`passed over  ${line}`);
+  for (const difference of play.differences) showDifference(context, file, { profile: '', ...difference }, paint);
+  const count = `${play.answers} answers, ${play.checks} checks`;
+  if (play.differences.length === 0)
+    context.out(`${paint.good('ok')} ${file}: the real cluster does what it says (${count})`);
+}

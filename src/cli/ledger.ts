@@ -1,0 +1,195 @@
+import type { Command } from 'commander';
+import type { Topic } from '../model/cluster';
+import { isInternalTopic } from '../model/topicNames';
+import type { LogRecord } from '../protocol/records';
+import type { LossEvent } from '../store/losses';
+import { DamagedRecords, recordFates, type Judged } from '../store/recordFates';
+import { refusedWrites, type RefusedWrite } from '../store/refusedWrites';
+import type { StateView } from '../store/stateView';
+import { commandOrReason } from '../story/causeText';
+import { counted, english, joined, type Phrase, type Tell } from '../text/phrase';
+import { printEnvelope } from '../text/envelope';
+import { timeText } from '../text/timeText';
+import { CliRefusal, type CliContext } from './context';
+import { example, formatOption, type FormatOption, say } from './format';
+import { ledgerLines, type LedgerEntry, type ToldLoss } from './ledgerLines';
+import { terminalCanvas, type Canvas } from './overview/canvas';
+import { requireTopic, topicPattern, type TopicPattern } from './topicPattern';
+
+interface Summary {
+  readonly topic: string;
+  records: number;
+  acknowledged: number;
+  lost: number;
+  refused: number;
+  /** The elections and lost disks that removed records, each one once. */
+  lostBy: readonly ToldLoss[];
+}
+
+interface LedgerOptions extends FormatOption {
+  readonly summary?: boolean;
+  readonly problems?: boolean;
+}
+
+const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/** `kafka-lab ledger`: each record with its acknowledgement, the brokers that hold it, and its fate. */
+export function addLedgerCommand(program: Command, context: CliContext): void {
+  program
+    .command('ledger')
+    .argument(
+      '[topic]',
+      'a topic, a list with commas, or a regular expression; default: all but the internal ones',
+      topicPattern,
+    )
+    .description('list every record: what its producer was told, which brokers have it, and how it was lost')
+    .option('--problems', 'only records that were lost or refused')
+    .option('--summary', 'only the numbers of acknowledged, lost and refused records')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab ledger', 'kafka-lab ledger payments --problems'))
+    .action(async (pattern: TopicPattern | undefined, options: LedgerOptions) => {
+      const canvas = await terminalCanvas(context);
+      const tell = options.format === 'json' ? english : canvas.tell;
+      context.open().read((view) => {
+        const summaries: Summary[] = [];
+        const entries = chosen(ledgerEntries(view, topicsOf(view, pattern), summaries, tell), options);
+        if (options.format === 'json')
+          return printEnvelope(context.print, 'ledger', {
+            ...(!options.summary && { records: entries }),
+            topics: afterAll(entries, summaries),
+          });
+        if (!options.summary)
+          for (const entry of entries) for (const line of ledgerLines(entry, canvas)) context.out(line);
+        for (const summary of afterAll(entries, summaries)) say(context, summaryText(summary, canvas));
+        if (summaries.length === 0) context.out(tell(['There are no topics yet.']));
+        return undefined;
+      });
+    });
+}
+
+function* chosen(entries: Iterable<LedgerEntry>, { problems }: LedgerOptions): Iterable<LedgerEntry> {
+  for (const entry of entries)
+    if (!problems || ['lost', 'never acknowledged', 'refused'].includes(entry.fate)) yield entry;
+}
+
+/** Reads `first` to its end, then yields `values`, which are complete only then. */
+function* afterAll<T>(first: Iterable<unknown>, values: readonly T[]): Iterable<T> {
+  for (const _ of first);
+  yield* values;
+}
+
+function topicsOf(view: StateView, pattern: TopicPattern | undefined): readonly Topic[] {
+  const topics = view.topics();
+  if (!pattern) return topics.filter((topic) => !isInternalTopic(topic.name));
+  requireTopic(
+    pattern,
+    topics.map(({ name }) => name),
+  );
+  return topics.filter(({ name }) => pattern.matches(name));
+}
+
+/** Yields the records of topics one by one. Adds a topic's summary after its last record. */
+function* ledgerEntries(
+  view: StateView,
+  topics: readonly Topic[],
+  summaries: Summary[],
+  tell: Tell,
+): Iterable<LedgerEntry> {
+  for (const topic of topics) {
+    const summary: Summary = { topic: topic.name, records: 0, acknowledged: 0, lost: 0, refused: 0, lostBy: [] };
+    /** Losses by text and time. An election can affect many partitions, but is listed once. */
+    const lostBy = new Map<string, ToldLoss>();
+    for (const judged of intact(recordFates(view, topic), tell)) {
+      summary.records++;
+      if (judged.batch.isAcknowledged) summary.acknowledged++;
+      if (judged.fate === 'lost') summary.lost++;
+      const loss = judged.lostBy && toldLoss(judged.lostBy, tell);
+      if (loss && !lostBy.has(loss.what + loss.timeMs)) lostBy.set(loss.what + loss.timeMs, loss);
+      yield writtenEntry(judged, tell);
+    }
+    for (const refused of refusedWrites(view, topic)) {
+      summary.refused++;
+      yield refusedEntry(refused, tell);
+    }
+    summaries.push({ ...summary, lostBy: [...lostBy.values()] });
+  }
+}
+
+/** @throws CliRefusal if the file is damaged */
+function* intact(records: Iterable<Judged>, tell: Tell): Iterable<Judged> {
+  try {
+    yield* records;
+  } catch (error) {
+    if (!(error instanceof DamagedRecords)) throw error;
+    throw new CliRefusal(
+      tell([
+        '{0} is damaged at offset {1}: {2}. Find everything that is damaged: kafka-lab verify',
+        error.partition,
+        error.offset,
+        error.message,
+      ]),
+    );
+  }
+}
+
+function writtenEntry({ partition, batch, record, heldBy, fate, lostBy, takenBy }: Judged, tell: Tell): LedgerEntry {
+  return {
+    value: valueOf(record),
+    partition: `${partition.topic}-${partition.partition}`,
+    offset: record.offset,
+    leaderEpoch: batch.leaderEpoch,
+    acks: acksText(batch.acks),
+    promised: batch.isAcknowledged ? (batch.acks === -1 ? 'isr' : 'leader') : null,
+    heldBy,
+    fate,
+    lostBy: lostBy && toldLoss(lostBy, tell),
+    takenBy: takenBy && toldLoss(takenBy, tell),
+  };
+}
+
+function refusedEntry({ partition, record, refusal }: RefusedWrite, tell: Tell): LedgerEntry {
+  return {
+    value: valueOf(record),
+    partition,
+    offset: null,
+    leaderEpoch: null,
+    acks: acksText(refusal.acks),
+    promised: null,
+    heldBy: [],
+    fate: 'refused',
+    error: refusal.error === 'NETWORK_EXCEPTION' ? tell(['the frozen leader never read it']) : refusal.error,
+  };
+}
+
+function valueOf({ value }: LogRecord): string | null {
+  return value && utf8.decode(value);
+}
+
+function toldLoss(loss: LossEvent, tell: Tell): ToldLoss {
+  return { ...loss, what: tell(loss.what) };
+}
+
+function acksText(acks: number): LedgerEntry['acks'] {
+  return acks === -1 ? 'all' : acks === 0 ? '0' : '1';
+}
+
+function lossPhrase({ what, timeMs, cause }: ToldLoss): Phrase {
+  return ['{0} at {1} ({2})', what, timeText(timeMs), commandOrReason(cause)];
+}
+
+function summaryText(summary: Summary, { paint, tell }: Canvas): string {
+  const { topic, records, acknowledged, lost, refused, lostBy } = summary;
+  const written = counted(records, 'record');
+  const by = joined(lostBy.map(lossPhrase));
+  const told =
+    lost === 0
+      ? tell(['{0}: {1} written, {2} acknowledged, none lost', topic, written, acknowledged])
+      : paint.bad(
+          tell([
+            '{0}: {1}',
+            ['{0}: {1} written, {2} acknowledged, {3} lost', topic, written, acknowledged, lost],
+            by ?? '',
+          ]),
+        );
+  return refused > 0 ? tell(['{0}; {1} refused', told, refused]) : told;
+}

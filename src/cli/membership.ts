@@ -1,0 +1,130 @@
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import { removeBroker } from '../cluster/membership';
+import { addBroker, addBrokerOf } from '../cluster/newBroker';
+import { addController } from '../cluster/newController';
+import { parseProperties } from '../jvm/properties';
+import { isBroker, isController } from '../model/liveness';
+import { bootstrapServer } from '../model/ports';
+import { readTextIfThere } from '../runtime/wholeText';
+import { causeOf, CliRefusal, type CliContext } from './context';
+import { example } from './format';
+import { changeNodes, nodeIds, waitForJoin, type Role } from './nodeChanges';
+
+/** `kafka-lab broker add`, `broker remove` and `broker config`. */
+export function addMembershipCommands(broker: Command, context: CliContext): void {
+  broker
+    .command('add')
+    .description('add an empty broker with the next free id, and wait until it has joined')
+    .option('--rack <rack>', 'value of broker.rack', rackName)
+    .addOption(
+      new Option(
+        '--properties <file>',
+        'take id, port, rack and log.dirs from this server.properties; with KRaft, run kafka-storage format first',
+      ).conflicts('rack'),
+    )
+    .option('--no-wait', 'do not wait')
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab broker add --rack b',
+        "kafka-lab broker config 3 | sed '/^num.part/d; s/=3$/=5/; s/data-3/data-5/; s/9094/9096/' > b5.properties",
+        'kafka-storage format -t MkU3OEVBNTcwNTJENDM2Qg -c b5.properties  # with KRaft',
+        'kafka-lab broker add --properties b5.properties',
+      ),
+    )
+    .action(({ rack, properties, wait }: AddOptions) => {
+      const lines = properties === undefined ? undefined : readLines(properties);
+      const session = context.open();
+      const brokerConfigs = JSON.parse(session.view.meta('brokerConfigs') ?? '{}') as Record<string, string>;
+      const id = session.change(causeOf(context), (turn) => {
+        const added = lines
+          ? addBrokerOf(turn, properties!, lines)
+          : addBroker(turn, { ...brokerConfigs, ...(rack !== undefined && { 'broker.rack': rack }) });
+        if (typeof added !== 'number') throw new CliRefusal(added.message);
+        return added;
+      });
+      if (wait) waitForJoin(session, [id]);
+      const { host, port } = session.read((view) => view.node(id)!);
+      context.out(
+        `Added broker ${id} on ${host}:${port}. It has no replicas yet: new topics may get some, and ` +
+          `kafka-reassign-partitions moves others to it`,
+      );
+    });
+  broker
+    .command('remove')
+    .argument('<id...>', 'ids of brokers', nodeIds)
+    .description('remove brokers that have no replicas from the cluster')
+    .addHelpText('after', example('kafka-lab broker remove 3'))
+    .action((ids: readonly number[]) => {
+      changeNodes(context.open(), causeOf(context), 'broker', ids, removeBroker);
+    });
+  addConfigCommand(broker, 'broker', context);
+}
+
+interface AddOptions {
+  readonly rack?: string;
+  readonly properties?: string;
+  readonly wait: boolean;
+}
+
+/** The lines of a properties file. @throws CliRefusal if it can't be read */
+function readLines(path: string): ReadonlyMap<string, string> {
+  const text = readTextIfThere(path);
+  if (text === undefined) throw new CliRefusal(`${path} can't be read`);
+  const parsed = parseProperties(text);
+  if (parsed.kind === 'error') throw new CliRefusal(`${path}: ${parsed.message}`);
+  return parsed.properties;
+}
+
+/** `kafka-lab broker config` and `controller config`: prints a node's properties file, for tools that need one. */
+function addConfigCommand(command: Command, role: Role, context: CliContext): void {
+  const someId = role === 'broker' ? '1' : '101';
+  command
+    .command('config')
+    .argument('<id>', `id of a ${role}`, nodeIds)
+    .description(
+      role === 'broker'
+        ? 'print server.properties of a broker for kafka-storage'
+        : 'print server.properties of a controller for kafka-metadata-quorum add-controller',
+    )
+    .addHelpText('after', example(`kafka-lab ${role} config ${someId}`))
+    .action(([id]: readonly number[]) => {
+      const node = context.open().read((view) => view.node(id!));
+      if (!node || !(role === 'broker' ? isBroker : isController)(node))
+        throw new CliRefusal(`There is no ${role} ${id}. See: kafka-lab ${role} list`);
+      for (const [name, value] of Object.entries(node.properties)) context.out(`${name}=${value}`);
+    });
+}
+
+/** `kafka-lab controller add` and `controller config`: a controller that may join the quorum's voters (KIP-853). */
+export function addQuorumCommands(controller: Command, context: CliContext): void {
+  controller
+    .command('add')
+    .description('start a new controller; it votes after kafka-metadata-quorum add-controller')
+    .addHelpText(
+      'after',
+      example(
+        'kafka-features --bootstrap-server localhost:9092 upgrade --feature kraft.version=1',
+        'kafka-lab controller add',
+      ),
+    )
+    .action(() => {
+      const session = context.open();
+      const id = session.change(causeOf(context), (turn) => {
+        const added = addController(turn);
+        if (typeof added !== 'number') throw new CliRefusal(added.message);
+        return added;
+      });
+      context.out(
+        `Controller ${id} follows the quorum. To let it vote: kafka-lab controller config ${id} > c${id}.properties, ` +
+          `then kafka-metadata-quorum --bootstrap-server ${session.read(bootstrapServer)} --command-config ` +
+          `c${id}.properties add-controller`,
+      );
+    });
+  addConfigCommand(controller, 'controller', context);
+}
+
+function rackName(text: string): string {
+  if (text.trim() === '') throw new InvalidArgumentError('Write a name.');
+  return text.trim();
+}

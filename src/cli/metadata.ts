@@ -1,0 +1,78 @@
+import type { Command } from 'commander';
+import { metadataPaths } from '../cluster/kraft/metadataFiles';
+import { readMetadataLog, type MetadataEntry } from '../cluster/kraft/readMetadataLog';
+import { kraftHasTakenOver } from '../cluster/zookeeper/migrationState';
+import type { ClusterView } from '../model/turn';
+import { printEnvelope } from '../text/envelope';
+import { timeTeller } from '../text/timeText';
+import { CliRefusal, type CliContext } from './context';
+import { example, formatOption, type FormatOption } from './format';
+import { knownNodes, nodeIds } from './nodeChanges';
+import { wholeNumber } from './wholeNumber';
+
+interface LogOptions extends FormatOption {
+  from?: number;
+}
+
+/**
+ * `kafka-lab metadata`. `log` prints the records of __cluster_metadata, newest last (see kafka-dump-log
+ * --cluster-metadata-decoder). `files` lists a node's files of this log, as `ls` would on a real node.
+ */
+export function addMetadataCommand(program: Command, context: CliContext): void {
+  const metadata = program
+    .command('metadata')
+    .description('show the metadata log of the KRaft quorum')
+    .addHelpText('after', example('kafka-lab metadata log'));
+  metadata
+    .command('log')
+    .description('print the records of __cluster_metadata, newest last')
+    .option('--from <offset>', 'start at this offset', wholeNumber(0))
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab metadata log --from 40'))
+    .action((options: LogOptions) => {
+      const from = options.from ?? 0;
+      context.open().read((view) => {
+        requireQuorum(view);
+        const entries = entriesFrom(from, readMetadataLog(view));
+        if (options.format === 'json') printEnvelope(context.print, 'metadata-log', entries);
+        else {
+          const tellTime = timeTeller();
+          for (const entry of entries) context.out(entryLine(entry, tellTime(entry.timeMs)));
+        }
+      });
+    });
+  metadata
+    .command('files')
+    .argument('<id>', 'id of a broker or controller', nodeIds)
+    .description('list the metadata files of a node for kafka-dump-log and kafka-metadata-shell, newest last')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab metadata files 1'))
+    .action(([id]: readonly number[], { format }: FormatOption) => {
+      const paths = context.open().read((view) => {
+        requireQuorum(view);
+        const node = view.node(id!);
+        if (!node) throw new CliRefusal(`There is no node ${id}: ${knownNodes(view.nodes())}`);
+        return metadataPaths(view, node);
+      });
+      if (format === 'json') printEnvelope(context.print, 'metadata-files', paths);
+      else for (const path of paths) context.out(path);
+    });
+}
+
+function requireQuorum(view: ClusterView): void {
+  if (view.controller.quorum.holdsMetadata) return;
+  if (kraftHasTakenOver(view))
+    throw new CliRefusal("The quorum's log can be read when the brokers run with KRaft too: kafka-lab migrate next");
+  throw new CliRefusal('This cluster keeps its metadata in ZooKeeper: zookeeper-shell localhost:2181');
+}
+
+function* entriesFrom(from: number, entries: Iterable<MetadataEntry>): Iterable<MetadataEntry> {
+  for (const entry of entries) if (entry.offset >= from) yield entry;
+}
+
+function entryLine({ offset, epoch, type, fields }: MetadataEntry, time: string): string {
+  const texts = Object.entries(fields).map(
+    ([name, value]) => `${name}=${Array.isArray(value) ? `[${value.join()}]` : value}`,
+  );
+  return `${String(offset).padStart(5)}  epoch ${epoch}  ${time}  ${type}  ${texts.join(' ')}`;
+}

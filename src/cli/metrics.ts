@@ -1,0 +1,40 @@
+import type { Command } from 'commander';
+import type { ClusterNode } from '../model/cluster';
+import type { StateView } from '../store/stateView';
+import { printEnvelope } from '../text/envelope';
+import { CliRefusal, type CliContext } from './context';
+import { example, formatOption, type FormatOption } from './format';
+import { metricsLines } from './metricsLines';
+import { nodeReadings } from './metricsReadings';
+import { knownNodes, nodeIds } from './nodeChanges';
+import { terminalCanvas } from './overview/canvas';
+import { groupOverviews } from './overview/groups';
+
+/** `kafka-lab metrics`: the metrics of the nodes, and the lag of groups, which no node measures. */
+export function addMetricsCommand(program: Command, context: CliContext): void {
+  program
+    .command('metrics')
+    .argument('[node...]', 'ids of brokers and controllers; default: all', nodeIds)
+    .description("show the nodes' metrics by their JMX names, problems first, and the lag of groups")
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab metrics', 'kafka-lab metrics 1 2', 'kafka-lab metrics --format json'))
+    .action(async (ids: readonly number[], { format }: FormatOption) => {
+      const canvas = await terminalCanvas(context);
+      context.open().read((view) => {
+        const nodes = nodeReadings(view, chosenNodes(view, ids));
+        const groups = groupOverviews(view);
+        if (format === 'json') return printEnvelope(context.print, 'metrics', { nodes, groups });
+        if (!view.controller.isAvailable(view)) context.out(canvas.paint.bad(canvas.tell(['Controller: none'])));
+        for (const line of metricsLines(nodes, groups, canvas)) context.out(line);
+      });
+    });
+}
+
+function chosenNodes(view: StateView, ids: readonly number[]): readonly ClusterNode[] {
+  if (ids.length === 0) return view.nodes();
+  return [...new Set(ids)].map((id) => {
+    const node = view.node(id);
+    if (!node) throw new CliRefusal(`There is no node ${id}: ${knownNodes(view.nodes())}`);
+    return node;
+  });
+}

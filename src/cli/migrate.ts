@@ -1,0 +1,232 @@
+import type { CommandCause } from '../model/causes';
+import type { Command } from 'commander';
+import { isBroker, isController } from '../model/liveness';
+import type { ClusterNode } from '../model/cluster';
+import { startNode, stopNode } from '../cluster/nodes';
+import type { MigrationPhase } from '../model/records';
+import type { Turn } from '../model/turn';
+import {
+  enterKraft,
+  enterMigrationMode,
+  enterPhase,
+  leaveMigration,
+  leaveZooKeeper,
+  provisionControllers,
+  registerInZooKeeper,
+  registerWithQuorum,
+  removeQuorum,
+  takeOver,
+} from '../cluster/zookeeper/migration';
+import { firstControllerId } from '../cluster/newNodes';
+import { migrationPhases } from '../cluster/zookeeper/migrationState';
+import { profiles } from '../profiles/profiles';
+import type { ClusterSession } from '../runtime/clusterSession';
+import { printEnvelope } from '../text/envelope';
+import { tellIn } from '../text/language';
+import type { Phrase, Tell } from '../text/phrase';
+import { causeOf, CliRefusal, type CliContext } from './context';
+import { example, formatOption, type FormatOption } from './format';
+import { languageHere } from './language';
+import { changeNodes, shutdownMs, waitForJoin } from './nodeChanges';
+
+/** Time until a controller's process has started and follows the leader, ms. */
+const controllerStartMs = 3000;
+
+const meanings: Readonly<Record<MigrationPhase, Phrase>> = {
+  'not-started': ['ZooKeeper has the metadata, and a broker is the controller'],
+  'controllers-provisioned': [
+    'KRaft controllers run with zookeeper.metadata.migration.enable and wait for the brokers',
+  ],
+  'brokers-in-migration-mode': ['the brokers restarted with the migration enabled and know the quorum'],
+  'dual-write': ['a KRaft controller took over /controller, copied the metadata and writes every change to both sides'],
+  'brokers-in-kraft': ['the brokers restarted in KRaft mode. ZooKeeper still gets every change, so you can go back'],
+  finalised: ['the controllers no longer use ZooKeeper. You cannot go back'],
+};
+
+const tellHere = (context: CliContext): Tell => tellIn(languageHere(context));
+
+/** `kafka-lab migrate`: from ZooKeeper to KRaft, a phase at a time (KIP-866). */
+export function addMigrateCommand(program: Command, context: CliContext): void {
+  const migrate = program
+    .command('migrate')
+    .description('move a ZooKeeper cluster to KRaft, one documented phase at a time (3.9-zk)')
+    .addHelpText(
+      'after',
+      example('kafka-lab migrate next', 'zookeeper-shell localhost:2181 get /migration', 'kafka-lab migrate rollback'),
+    );
+  migrate
+    .command('status')
+    .description('show the phases and which one the cluster is in')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab migrate status'))
+    .action(({ format }: FormatOption) => {
+      const { phase } = opened(context).read((view) => view.migration());
+      if (format === 'json')
+        return printEnvelope(context.print, 'migration', { phase, next: nextPhase(phase) ?? null });
+      const tell = tellHere(context);
+      for (const each of migrationPhases)
+        context.out(tell(['{0} {1}: {2}', each === phase ? '>' : ' ', each, meanings[each]]));
+      return undefined;
+    });
+  migrate
+    .command('next')
+    .description('start the next phase')
+    .addHelpText('after', example('kafka-lab migrate next'))
+    .action(() => {
+      const phase = nextPhase(opened(context).read((view) => view.migration().phase));
+      if (phase === undefined)
+        throw new CliRefusal(tellHere(context)(['The migration is finished: this is a KRaft cluster']));
+      steps[phase](context);
+      context.out(tellHere(context)(['{0}: {1}', phase, meanings[phase]]));
+    });
+  migrate
+    .command('rollback')
+    .description('go back to ZooKeeper; impossible after the last phase')
+    .addHelpText('after', example('kafka-lab migrate rollback'))
+    .action(() => {
+      rollback(context);
+      context.out(tellHere(context)(['{0}: {1}', 'not-started', meanings['not-started']]));
+    });
+}
+
+const steps: Readonly<Record<MigrationPhase, (context: CliContext) => void>> = {
+  'not-started': () => undefined,
+
+  'controllers-provisioned': (context) => {
+    const session = opened(context);
+    session.change(causeOf(context), (turn) => {
+      provisionControllers(turn, profiles[turn.profile.migration!.to]);
+      enterPhase(turn, 'controllers-provisioned');
+    });
+    session.advance(controllerStartMs);
+  },
+
+  'brokers-in-migration-mode': (context) => {
+    const session = opened(context);
+    restartBrokers(session, causeOf(context), enterMigrationMode, tellHere(context));
+    session.change(causeOf(context), (turn) => enterPhase(turn, 'brokers-in-migration-mode'));
+  },
+
+  'dual-write': (context) => {
+    opened(context).change(causeOf(context), (turn) => {
+      const leader = turn.nodes().find((node) => isController(node) && node.process === 'running');
+      if (!leader)
+        throw new CliRefusal(
+          tellHere(context)(['No KRaft controller runs. Start one: kafka-lab controller start {0}', firstControllerId]),
+        );
+      takeOver(turn, leader.id);
+    });
+  },
+
+  'brokers-in-kraft': (context) => {
+    const session = opened(context);
+    restartBrokers(session, causeOf(context), enterKraft, tellHere(context));
+    session.switchProfile(session.view.profile.migration!.to, causeOf(context), (turn) =>
+      enterPhase(turn, 'brokers-in-kraft'),
+    );
+    session.close();
+    context.open().change(causeOf(context), registerWithQuorum);
+  },
+
+  finalised: (context) => {
+    const session = opened(context);
+    // The leader last, so that the quorum changes its leader once.
+    const leaderId = session.read((view) => view.activeController().id);
+    const controllers = session
+      .read((view) => view.nodes().filter(isController))
+      .sort((a, b) => Number(a.id === leaderId) - Number(b.id === leaderId));
+    for (const { id } of controllers)
+      restart(session, causeOf(context), id, leaveZooKeeper, () => session.advance(controllerStartMs));
+    session.change(causeOf(context), (turn) => enterPhase(turn, 'finalised'));
+  },
+};
+
+function rollback(context: CliContext): void {
+  const tell = tellHere(context);
+  let session = opened(context);
+  const { phase } = session.read((view) => view.migration());
+  if (phase === 'finalised') throw new CliRefusal(tell(['The migration is finished: you cannot go back to ZooKeeper']));
+  if (phase === 'not-started') throw new CliRefusal(tell(['Nothing to roll back: the migration has not started']));
+  const { from } = session.view.profile.migration!;
+  if (phase === 'brokers-in-kraft') {
+    requireAll(session, tell);
+    const features = session.read((view) => Object.keys(view.profile.features));
+    session.switchProfile(from, causeOf(context), (turn) => {
+      for (const name of features) turn.emit({ type: 'FeatureLevelRecord', name, featureLevel: 0 });
+      enterPhase(turn, 'dual-write');
+    });
+    session.close();
+    session = context.open();
+    session.change(causeOf(context), registerInZooKeeper);
+  }
+  if (phase !== 'controllers-provisioned')
+    restartBrokers(session, causeOf(context), (turn, broker) => leaveMigration(turn, broker, profiles[from]), tell);
+  session.change(causeOf(context), removeQuorum);
+}
+
+/** Opens a cluster that can be migrated, or that was migrated. */
+function opened(context: CliContext): ClusterSession {
+  const session = context.open();
+  const { migration, id, kafkaVersion } = session.view.profile;
+  const isOnTheWay =
+    migration !== null && (id === migration.from || session.read((view) => view.migration().phase) !== 'not-started');
+  const source = Object.values(profiles).find((profile) => profile.migration?.from === profile.id)!.id;
+  if (!isOnTheWay)
+    throw new CliRefusal(
+      tellHere(context)([
+        'Kafka {0} ({1}) has no migration. Create a cluster that has: kafka-lab init --profile {2}',
+        kafkaVersion,
+        id,
+        source,
+      ]),
+    );
+  return session;
+}
+
+function nextPhase(phase: MigrationPhase): MigrationPhase | undefined {
+  return migrationPhases[migrationPhases.indexOf(phase) + 1];
+}
+
+/** Restarts the brokers one by one with new lines in server.properties, as an operator does by hand. */
+function restartBrokers(
+  session: ClusterSession,
+  cause: CommandCause,
+  configure: (turn: Turn, broker: ClusterNode) => void,
+  tell: Tell,
+): void {
+  requireAll(session, tell);
+  const brokers = session.read((view) =>
+    view
+      .nodes()
+      .filter(isBroker)
+      .map(({ id }) => id),
+  );
+  for (const id of brokers) restart(session, cause, id, configure, () => waitForJoin(session, [id]));
+}
+
+function restart(
+  session: ClusterSession,
+  cause: CommandCause,
+  id: number,
+  configure: (turn: Turn, node: ClusterNode) => void,
+  wait: () => void,
+): void {
+  changeNodes(session, cause, 'node', [id], stopNode);
+  session.advance(shutdownMs);
+  session.change(cause, (turn) => configure(turn, turn.node(id)!));
+  changeNodes(session, cause, 'node', [id], startNode);
+  wait();
+}
+
+function requireAll(session: ClusterSession, tell: Tell): void {
+  const down = session.read((view) =>
+    view
+      .nodes()
+      .filter((node) => node.process !== 'running')
+      .map(({ id }) => id),
+  );
+  if (down.length > 0)
+    throw new CliRefusal(
+      tell(['A rolling restart needs all brokers and controllers. These do not run: {0}', down.join(', ')]),
+    );
+}

@@ -1,0 +1,89 @@
+import type { CommandCause } from '../model/causes';
+import { InvalidArgumentError } from 'commander';
+import { hasQuorum } from '../cluster/kraft/quorum';
+import type { Refusal } from '../cluster/nodes';
+import type { ClusterNode } from '../model/cluster';
+import { isAlive, isBroker, isController, isHeartbeating } from '../model/liveness';
+import type { ClusterView, Turn } from '../model/turn';
+import type { ClusterSession } from '../runtime/clusterSession';
+import { CliRefusal } from './context';
+
+/** Longest time (ms of cluster time) that `start` waits until a broker has joined and caught up. */
+const joinLimitMs = 60_000;
+/** Duration of a controlled shutdown, ms of cluster time. */
+export const shutdownMs = 500;
+
+/** The kind of node that a command is about. */
+export type Role = 'broker' | 'controller';
+
+/**
+ * Changes nodes in one transaction: all of them, or none.
+ * @throws CliRefusal if a node does not exist, or cannot be changed like this
+ */
+export function changeNodes(
+  session: ClusterSession,
+  cause: CommandCause,
+  role: Role | 'node',
+  ids: readonly number[],
+  action: (turn: Turn, node: ClusterNode) => Refusal | undefined,
+): void {
+  const hasRole = (node: ClusterNode) => role === 'node' || (role === 'broker' ? isBroker(node) : isController(node));
+  session.change(cause, (turn) => {
+    for (const id of ids) {
+      const node = turn.node(id);
+      if (!node || !hasRole(node))
+        throw new CliRefusal(`There is no ${role} ${id}: ${knownNodes(turn.nodes().filter(hasRole))}`);
+      const refusal = action(turn, node);
+      if (refusal) throw new CliRefusal(refusal.message);
+    }
+  });
+}
+
+/** The node with this id. @throws CliRefusal if there is none */
+export function existingNode(turn: Turn, id: number): ClusterNode {
+  const node = turn.node(id);
+  if (!node) throw new CliRefusal(`There is no node ${id}: ${knownNodes(turn.nodes())}`);
+  return node;
+}
+
+/** Parses one more id, and adds it to those before it. */
+export function nodeIds(text: string, before: readonly number[] | undefined): readonly number[] {
+  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Write a number such as 1.');
+  return [...(before ?? []), Number(text)];
+}
+
+/** Whether the broker leads any partition. */
+export function leadsPartitions(view: ClusterView, brokerId: number): boolean {
+  for (const page of view.partitionsOnBroker(brokerId, 'leader')) if (page.length > 0) return true;
+  return false;
+}
+
+/**
+ * Moves the clock forward by the duration of a controlled shutdown.
+ * @param leaders the brokers that led partitions before they were stopped
+ */
+export function waitForShutdown(session: ClusterSession, leaders: readonly number[]): void {
+  const othersMs = session.read((view) => {
+    const isControlled = leaders.some((id) => !isAlive(view.node(id)!));
+    return isControlled ? view.controller.sessions.shutdownEndMs(view) - view.nowMs : 0;
+  });
+  session.advance(Math.max(shutdownMs, othersMs));
+}
+
+/** Moves the clock forward until these brokers have joined and caught up. */
+export function waitForJoin(session: ClusterSession, ids: readonly number[]): void {
+  session.advanceUntil((view) => {
+    const started = ids.map((id) => view.node(id)!);
+    const joined = (node: ClusterNode) => isAlive(node) && isHeartbeating(node) && node.catchUpSinceMs === null;
+    // Without a majority of controllers no broker can register, so do not wait.
+    const isStuck = !view.controller.quorum.hasMajority(view);
+    return isStuck || started.every((node) => (isBroker(node) ? joined(node) : hasQuorum(view)));
+  }, joinLimitMs);
+}
+
+/** Lists the nodes that exist, for the error about an unknown one. */
+export function knownNodes(nodes: readonly ClusterNode[]): string {
+  return nodes.length === 0
+    ? 'this cluster has none (ZooKeeper elects a broker)'
+    : `there are ${nodes.map(({ id }) => id).join(', ')}`;
+}

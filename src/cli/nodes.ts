@@ -1,0 +1,123 @@
+import type { Command } from 'commander';
+import type { ClusterNode } from '../model/cluster';
+import { killNode, startDuplicate, startNode, stopNode, type Refusal } from '../cluster/nodes';
+import type { Turn } from '../model/turn';
+import type { ClusterSession } from '../runtime/clusterSession';
+import { printEnvelope } from '../text/envelope';
+import type { Phrase } from '../text/phrase';
+import { tableLines } from '../text/table';
+import { causeOf, type CliContext } from './context';
+import { example, formatOption, type FormatOption } from './format';
+import { addMembershipCommands, addQuorumCommands } from './membership';
+import { changeNodes, leadsPartitions, nodeIds, waitForJoin, waitForShutdown, type Role } from './nodeChanges';
+import { terminalCanvas } from './overview/canvas';
+import { brokerTable } from './overview/draw';
+import { clusterOverview } from './overview/overview';
+
+interface WaitOption {
+  wait: boolean;
+}
+
+interface StartOption extends WaitOption {
+  asDuplicate?: boolean;
+}
+
+/** `kafka-lab broker`: the brokers' processes. */
+export function addBrokerCommand(program: Command, context: CliContext): void {
+  const broker = program.command('broker').description('stop, kill, start, list, add and remove brokers');
+  addNodeCommands(broker, 'broker', context);
+  addMembershipCommands(broker, context);
+}
+
+/** `kafka-lab controller`: the KRaft controllers' processes. */
+export function addControllerCommand(program: Command, context: CliContext): void {
+  const controller = program.command('controller').description('stop, kill, start, list and add KRaft controllers');
+  addNodeCommands(controller, 'controller', context);
+  addQuorumCommands(controller, context);
+}
+
+const controllerColumns: readonly Phrase[] = [['Controller'], ['Address'], ['Process'], ['Votes'], ['Active']];
+
+function addNodeCommands(command: Command, role: Role, context: CliContext): void {
+  const someId = role === 'broker' ? '1' : '101';
+  const change = (
+    session: ClusterSession,
+    ids: readonly number[],
+    action: (turn: Turn, node: ClusterNode) => Refusal | undefined,
+  ) => {
+    changeNodes(session, causeOf(context), role, ids, action);
+  };
+  command.addHelpText('after', example(`kafka-lab ${role} list`, `kafka-lab ${role} stop ${someId}`));
+  command
+    .command('stop')
+    .argument('<id...>', `ids of ${role}s`, nodeIds)
+    .description(
+      role === 'broker' ? 'shut down cleanly (SIGTERM); its leaders move first' : 'shut down cleanly (SIGTERM)',
+    )
+    .option('--no-wait', 'do not wait')
+    .addHelpText('after', example(`kafka-lab ${role} stop ${someId}`))
+    .action((ids: readonly number[], options: WaitOption) => {
+      const session = context.open();
+      const leaders = session.read((view) => ids.filter((id) => leadsPartitions(view, id)));
+      change(session, ids, stopNode);
+      if (options.wait) waitForShutdown(session, leaders);
+    });
+  command
+    .command('kill')
+    .argument('<id...>', `ids of ${role}s`, nodeIds)
+    .description('kill the process (SIGKILL); the cluster notices later')
+    .addHelpText('after', example(`kafka-lab ${role} kill ${someId}`))
+    .action((ids: readonly number[]) => {
+      change(context.open(), ids, killNode);
+    });
+  const start = command
+    .command('start')
+    .argument('<id...>', `ids of ${role}s`, nodeIds)
+    .description(
+      role === 'broker' ? 'start the process, and wait until it has joined and caught up' : 'start the process',
+    )
+    .option('--no-wait', 'do not wait')
+    .addHelpText('after', example(`kafka-lab ${role} start ${someId}`))
+    .action((ids: readonly number[], options: StartOption) => {
+      const session = context.open();
+      change(session, ids, options.asDuplicate ? startDuplicate : startNode);
+      if (options.wait) waitForJoin(session, ids);
+      if (session.read((view) => !view.controller.quorum.hasMajority(view)))
+        context.err(
+          `no majority of controllers runs: ` +
+            `${role === 'broker' ? 'it cannot register' : 'there is no active controller'} until there is one`,
+        );
+    });
+  if (role === 'broker')
+    start.option('--as-duplicate', 'start a second process with the id of a running broker; Kafka refuses it');
+  command
+    .command('list')
+    .description(`list ${role}s`)
+    .addOption(formatOption())
+    .addHelpText('after', example(`kafka-lab ${role} list`))
+    .action(async (options: FormatOption) => {
+      const status = context.open().read((view) => clusterOverview(view));
+      const controllers = status.controllers.map((node) => ({ ...node, active: node.id === status.controller.id }));
+      if (options.format === 'json')
+        return printEnvelope(context.print, `${role}s`, role === 'broker' ? status.brokers : controllers);
+      const canvas = await terminalCanvas(context);
+      const { paint, tell, columns } = canvas;
+      const rows = controllers.map(({ id, address, process, votes, active }) => [
+        String(id),
+        address,
+        tell([process]),
+        votes ? tell(['yes']) : '-',
+        active ? tell(['yes, epoch {0}', status.controller.epoch]) : '-',
+      ]);
+      if (role === 'controller' && rows.length === 0)
+        context.out(
+          tell(['None: with ZooKeeper a broker is the controller, now {0}.', status.controller.id ?? ['none']]),
+        );
+      else
+        for (const line of role === 'broker'
+          ? brokerTable(status.brokers, canvas)
+          : tableLines(paint, controllerColumns.map(tell), () => rows, columns))
+          context.out(line);
+      return undefined;
+    });
+}

@@ -1,0 +1,20 @@
+import { InvalidArgumentError } from 'commander';
+import type { Partition } from '../model/cluster';
+import { findPartition } from '../model/findPartition';
+import type { ClusterView } from '../model/turn';
+import { CliRefusal } from './context';
+import type { TopicPartition } from '../protocol/topicPartition';
+
+/** Reads "orders-0". */
+export function partitionName(text: string): TopicPartition {
+  const match = /^(.+)-(\d{1,9})$/.exec(text);
+  if (!match) throw new InvalidArgumentError('Write a topic and a partition, such as orders-0.');
+  return { topic: match[1]!, partition: Number(match[2]) };
+}
+
+/** @throws CliRefusal if there is no such partition */
+export function existingPartition(view: ClusterView, name: TopicPartition): Partition {
+  const partition = findPartition(view, name);
+  if (!partition) throw new CliRefusal(`There is no partition ${name.topic}-${name.partition}. See: kafka-lab status`);
+  return partition;
+}

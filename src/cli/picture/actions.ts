@@ -1,0 +1,57 @@
+import type { CliContext } from '../context';
+
+/** A button's action, as the page sends it. */
+export interface PageAction {
+  readonly name: string;
+  readonly id?: number;
+}
+
+/** The command that a button ran, and its output. */
+export interface ActionAnswer {
+  /** As a user would type it. */
+  readonly command: string;
+  readonly text: string;
+  readonly isDone: boolean;
+}
+
+/** All actions that a button can have. Each one is a command that the user can type as well. */
+const commands: Readonly<Record<string, (id: number, bootstrap: string) => string>> = {
+  stop: (id) => `kafka-lab broker stop ${id}`,
+  kill: (id) => `kafka-lab broker kill ${id}`,
+  start: (id) => `kafka-lab broker start ${id}`,
+  pause: (id) => `kafka-lab fault pause ${id}`,
+  resume: (id) => `kafka-lab fault resume ${id}`,
+  'stop-controller': (id) => `kafka-lab controller stop ${id}`,
+  'kill-controller': (id) => `kafka-lab controller kill ${id}`,
+  'start-controller': (id) => `kafka-lab controller start ${id}`,
+  // The number is in seconds.
+  advance: (seconds) => `kafka-lab clock advance ${seconds}s`,
+  step: () => 'kafka-lab clock step',
+  settle: () => 'kafka-lab settle',
+  undo: () => 'kafka-lab undo',
+  redo: () => 'kafka-lab redo',
+  elect: (_, bootstrap) =>
+    `kafka-leader-election --bootstrap-server ${bootstrap} --election-type preferred --all-topic-partitions`,
+};
+
+/**
+ * Runs a button's command in this process. Returns undefined if no button has this action.
+ * @param bootstrap address of a running broker
+ */
+export async function act(context: CliContext, action: unknown, bootstrap: string): Promise<ActionAnswer | undefined> {
+  const { name, id = 0 } = (action ?? {}) as Partial<PageAction>;
+  if (typeof name !== 'string' || !Object.hasOwn(commands, name) || !Number.isSafeInteger(id) || id < 0)
+    return undefined;
+  const command = commands[name]!(id, bootstrap);
+  const [tool, ...argv] = command.split(' ');
+  const { home } = context;
+  const { texts, exitCode } = await context.answer({ folder: home, home, name: tool!, argv, input: new Uint8Array() });
+  return {
+    command,
+    text: texts
+      .map(({ text }) => text)
+      .join('')
+      .trim(),
+    isDone: exitCode === 0,
+  };
+}

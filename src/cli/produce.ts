@@ -1,0 +1,187 @@
+import { Option, type Command } from 'commander';
+import { ProducerClient } from '../clients/producer/producerClient';
+import { TransactionalProducer } from '../clients/producer/transactionalProducer';
+import { throwableText, type JavaException } from '../clients/exceptions';
+import { isBroker } from '../model/liveness';
+import { commandEnvironment } from '../runtime/commandEnvironment';
+import type { ClusterSession } from '../runtime/clusterSession';
+import { acknowledgementsSince, endOfHistory, type Acknowledgement } from '../store/acknowledgements';
+import { tellIn } from '../text/language';
+import { counted, joined, type Phrase, type Tell } from '../text/phrase';
+import { causeOf, CliRefusal, type CliContext } from './context';
+import { example, say } from './format';
+import { languageHere } from './language';
+import { wholeNumber } from './wholeNumber';
+
+/** The greatest partition number, and the greatest producer epoch. */
+const greatestInt32 = 2 ** 31 - 1;
+const greatestInt16 = 2 ** 15 - 1;
+
+interface ProduceOptions {
+  readonly acks?: string;
+  readonly key?: string;
+  readonly partition?: number;
+  readonly transactionalId?: string;
+  readonly epoch?: number;
+  readonly end: 'commit' | 'abort' | 'none';
+}
+
+/** `kafka-lab produce`: a producer that can write transactions and be a zombie. */
+export function addProduceCommand(program: Command, context: CliContext): void {
+  program
+    .command('produce')
+    .argument('<topic>', 'topic to write to')
+    .argument('<value...>', 'one record for each value')
+    .description('write records, with --transactional-id in a transaction')
+    .addOption(new Option('--acks <acks>', 'how many replicas must have a record').choices(['0', '1', 'all']))
+    .option('--key <key>', 'key of all records')
+    .option('--partition <number>', 'partition of all records', wholeNumber(0, greatestInt32))
+    .option('--transactional-id <id>', 'write one transaction under this id')
+    .option(
+      '--epoch <number>',
+      'act as the producer that has this epoch; it may be outdated',
+      wholeNumber(0, greatestInt16),
+    )
+    .addOption(
+      new Option('--end <how>', 'end the transaction in this way; none leaves it open')
+        .choices(['commit', 'abort', 'none'])
+        .default('commit'),
+    )
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab produce orders a b c --acks 1',
+        'kafka-lab produce orders debit credit --transactional-id pay --end none',
+        'kafka-lab produce orders refund --transactional-id pay',
+        'kafka-lab produce orders late --transactional-id pay --epoch 0 || echo fenced',
+      ),
+    )
+    .action((topic: string, values: readonly string[], options: ProduceOptions) => {
+      produce(context, topic, values, options);
+    });
+}
+
+function produce(context: CliContext, topic: string, values: readonly string[], options: ProduceOptions): void {
+  const session = context.open();
+  const tell = tellIn(languageHere(context));
+  const { begun, startMs } = session.read((view) => ({ begun: endOfHistory(view), startMs: view.nowMs }));
+  const log = new RepeatedLines(context.err, tell);
+  const properties = new Map([
+    ['bootstrap.servers', bootstrapOf(session)],
+    ['client.id', 'kafka-lab'],
+  ]);
+  if (options.acks !== undefined) properties.set('acks', options.acks);
+  if (options.transactionalId !== undefined) properties.set('transactional.id', options.transactionalId);
+  const producer = ProducerClient.create(commandEnvironment(session, causeOf(context).words, log.take), properties);
+  if ('thrown' in producer) throw refusal(producer.thrown);
+  const transactions =
+    options.transactionalId === undefined ? undefined : new TransactionalProducer(producer, options.transactionalId);
+  if (transactions) start(session, transactions, options, tell);
+  let failed: JavaException | undefined;
+  for (const value of values) {
+    const key = options.key === undefined ? null : Buffer.from(options.key);
+    producer.send(
+      {
+        topic,
+        key,
+        value: Buffer.from(value),
+        ...(options.partition !== undefined && { partition: options.partition }),
+      },
+      (thrown) => (failed ??= thrown),
+    );
+  }
+  producer.flush();
+  log.finish();
+  const identity = transactions?.producerIdentity;
+  if (failed) throw refusal(failed);
+  const written: Phrase = ['Wrote {0} to {1}', counted(values.length, 'record'), topic];
+  if (!transactions || !identity) {
+    say(context, tell(written));
+    if (options.acks === 'all')
+      for (const waited of session.read((view) => acknowledgementsSince(view, begun)))
+        say(context, tell(waitPhrase(waited, startMs)));
+    return;
+  }
+  if (options.end !== 'none') failed = transactions.end(options.end);
+  if (failed) throw refusal(failed);
+  const { producerId, producerEpoch } = identity;
+  say(context, tell(['{0} as producer {1}, epoch {2}. {3}', written, producerId, producerEpoch, endings[options.end]]));
+}
+
+const endings: Readonly<Record<ProduceOptions['end'], Phrase>> = {
+  none: ['The transaction is open'],
+  commit: ['The transaction is committed'],
+  abort: ['The transaction is aborted'],
+};
+
+/** Shorter waits for a leader are not reported, ms. */
+const feltMs = 1000;
+
+/** How long an acknowledgement took in cluster time, and why. */
+function waitPhrase({ writtenMs, tookMs, isr, fetched, left }: Acknowledgement, startMs: number): Phrase {
+  const leaderlessMs = writtenMs - startMs;
+  const totalMs = tookMs + leaderlessMs;
+  const isFelt = leaderlessMs >= feltMs;
+  if (tookMs === 0 && !isFelt) return ['Acknowledged at once: every replica in the ISR ({0}) has it', isr.join()];
+  const after: Phrase = ['Acknowledged after {0} s of cluster time', (isFelt ? totalMs : tookMs) / 1000];
+  const withLeader: Phrase = isFelt
+    ? ['{0}. The producer waited {1} s for a leader', after, leaderlessMs / 1000]
+    : after;
+  const waits = joined(
+    [
+      ...fetched.map((id): Phrase => ['broker {0} fetched it', id]),
+      ...left.map((id): Phrase => ['broker {0} left the ISR', id]),
+    ],
+    '{0}, {1}',
+  );
+  return waits === undefined ? withLeader : ['{0}. The leader waited until {1}', withLeader, waits];
+}
+
+/** Prints lines. Of lines that differ only in their numbers it prints the first one and the count. */
+class RepeatedLines {
+  private readonly counts = new Map<string, number>();
+
+  constructor(
+    private readonly print: (line: string) => void,
+    private readonly tell: Tell,
+  ) {}
+
+  readonly take = (line: string): void => {
+    const shape = line.replaceAll(/\d+/g, '');
+    const count = (this.counts.get(shape) ?? 0) + 1;
+    this.counts.set(shape, count);
+    if (count === 1) this.print(line);
+  };
+
+  finish(): void {
+    const more = [...this.counts.values()].reduce((sum, count) => sum + count - 1, 0);
+    if (more > 0) this.print(this.tell(['... and {0} more lines like these: the producer tried again', more]));
+  }
+}
+
+/** Starts a producer. A new one fences all earlier ones. One with an epoch continues in that epoch. */
+function start(
+  session: ClusterSession,
+  transactions: TransactionalProducer,
+  { epoch, transactionalId = '' }: ProduceOptions,
+  tell: Tell,
+): void {
+  if (epoch === undefined) {
+    const failed = transactions.init();
+    if (failed) throw refusal(failed);
+    return;
+  }
+  const known = session.read((view) => view.transaction(transactionalId));
+  if (!known) throw new CliRefusal(tell(['No producer has used the transactional id {0} yet', transactionalId]));
+  transactions.resumeAs({ producerId: known.producerId, producerEpoch: epoch });
+}
+
+function bootstrapOf(session: ClusterSession): string {
+  return session.read((view) => {
+    const brokers = view.nodes().filter(isBroker);
+    const living = brokers.filter(({ process }) => process === 'running');
+    return (living.length > 0 ? living : brokers).map(({ host, port }) => `${host}:${port}`).join();
+  });
+}
+
+const refusal = (thrown: JavaException) => new CliRefusal(throwableText(thrown));

@@ -1,0 +1,61 @@
+import { killNode, startNode, stopNode } from '../../cluster/nodes';
+import type { CommandCause } from '../../model/causes';
+import { isBroker } from '../../model/liveness';
+import type { ClusterSession } from '../../runtime/clusterSession';
+import { CliRefusal } from '../context';
+import { changeNodes, leadsPartitions, waitForJoin, waitForShutdown } from '../nodeChanges';
+import { Outages, type Outage } from './outages';
+import { worstFirst } from './ranking';
+
+/** What happens when brokers die. */
+export interface Loss {
+  readonly brokers: readonly number[];
+  /** Whether a controller can still elect leaders. */
+  readonly hasController: boolean;
+  readonly outages: readonly Outage[];
+}
+
+/** What happens while one broker restarts. */
+export interface Restart {
+  readonly broker: number;
+  /** Cluster time (ms) from the stop until the broker is back in the ISRs. */
+  readonly durationMs: number;
+  readonly outages: readonly Outage[];
+}
+
+/** Kills brokers at the same time, and lets everything happen that follows. @throws CliRefusal for an unknown id */
+export function loseBrokers(session: ClusterSession, cause: CommandCause, brokers: readonly number[]): Loss {
+  const watched = session.read((view) => new Outages(view));
+  changeNodes(session, cause, 'broker', brokers, killNode);
+  session.settle();
+  return session.read((view) => ({
+    brokers,
+    hasController: view.controller.isAvailable(view),
+    outages: worstFirst(watched.found(view)),
+  }));
+}
+
+/** Restarts the running brokers by id. Each one has caught up before the next one stops. */
+export function restartBrokers(session: ClusterSession, cause: CommandCause): readonly Restart[] {
+  const running = session.read((view) => view.nodes().filter((node) => isBroker(node) && node.process === 'running'));
+  if (running.length === 0) throw new CliRefusal('No broker is running. Start one: kafka-lab broker start 1');
+  const ids = running.map(({ id }) => id).sort((one, other) => one - other);
+  // What an earlier death still changes is no effect of the restarts.
+  session.settle();
+  const watched = session.read((view) => new Outages(view));
+  return ids.map((broker) => {
+    const { leaders, startMs } = session.read((view) => ({
+      leaders: leadsPartitions(view, broker) ? [broker] : [],
+      startMs: view.nowMs,
+    }));
+    changeNodes(session, cause, 'broker', [broker], stopNode);
+    waitForShutdown(session, leaders);
+    changeNodes(session, cause, 'broker', [broker], startNode);
+    waitForJoin(session, [broker]);
+    return session.read((view) => ({
+      broker,
+      durationMs: view.nowMs - startMs,
+      outages: worstFirst(watched.found(view)),
+    }));
+  });
+}

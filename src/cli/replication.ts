@@ -1,0 +1,181 @@
+import type { Command } from 'commander';
+import { noLeader, type Partition } from '../model/cluster';
+import type { ClusterView } from '../model/turn';
+import { epochRanges } from '../log/lineage';
+import { emptyLog, type ReplicaLog } from '../model/log';
+import { isFetching, isFetchingFrom } from '../log/replication';
+import type { FetchStep } from '../log/steps';
+import { columnsOf } from '../text/columns';
+import { printEnvelope } from '../text/envelope';
+import { counted, english, type Phrase } from '../text/phrase';
+import { causeOf, type CliContext } from './context';
+import { example, formatOption, type FormatOption } from './format';
+import { terminalCanvas, type Canvas } from './overview/canvas';
+import { existingPartition, partitionName } from './partitionName';
+import type { TopicPartition } from '../protocol/topicPartition';
+
+/** The drawing of a log shows at most this many records, the last ones. */
+const drawnRecords = 60;
+/** Least width of a replica's role, columns. */
+const leastRoleColumns = 22;
+const epochDigits = '0123456789abcdefghijklmnopqrstuvwxyz';
+
+interface ReplicaView extends Omit<ReplicaLog, 'lineage' | 'fetchedOffset' | 'firstSegment' | 'cleaned'> {
+  readonly role: Phrase;
+  readonly epochs: readonly { readonly epoch: number; readonly startOffset: number; readonly endOffset: number }[];
+  /** The end of this follower's log as the leader knows it; null for the leader. */
+  readonly knownToLeader: number | null;
+}
+
+/** `kafka-lab replication`: the replicas' logs, and whether followers fetch at once or step by step. */
+export function addReplicationCommand(program: Command, context: CliContext): void {
+  const replication = program
+    .command('replication')
+    .description('show the logs of replicas, and choose how followers fetch')
+    .addHelpText('after', example('kafka-lab replication show orders-0'));
+  replication
+    .command('show')
+    .argument('<topic-partition>', 'such as orders-0', partitionName)
+    .description('draw the log of each replica with its end offset (LEO) and high watermark (HW)')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab replication show orders-0'))
+    .action(async (name: TopicPartition, options: FormatOption) => {
+      const { partition, replicas } = context.open().read((view) => look(view, name));
+      if (options.format === 'json')
+        return printEnvelope(context.print, 'replication', {
+          ...name,
+          leader: partition.leader === noLeader ? null : partition.leader,
+          leaderEpoch: partition.leaderEpoch,
+          isr: partition.isr,
+          elr: partition.elr,
+          replicas: replicas.map((replica) => ({ ...replica, role: english(replica.role) })),
+        });
+      const canvas = await terminalCanvas(context);
+      for (const line of drawnReplicas(partition, replicas, canvas)) context.out(line);
+      return undefined;
+    });
+  for (const [mode, description] of [
+    ['stepwise', 'followers fetch one at a time, at each kafka-lab clock step or replica.fetch.wait.max.ms'],
+    ['settled', 'followers fetch at once'],
+  ] as const) {
+    replication
+      .command(mode)
+      .description(description)
+      .addHelpText('after', example(`kafka-lab replication ${mode}`))
+      .action(() => {
+        context.open().change(causeOf(context), (turn) => {
+          const isStepwise = turn.faultSinceMs('stepwise', '') !== undefined;
+          if (isStepwise !== (mode === 'stepwise'))
+            turn.emit({
+              type: 'FaultRecord',
+              kind: 'stepwise',
+              target: '',
+              sinceMs: mode === 'stepwise' ? turn.nowMs : null,
+            });
+        });
+      });
+  }
+}
+
+/** Draws the logs of a partition's replicas below each other, with one character for each record. */
+function* drawnReplicas(
+  { topic, partition, leader, leaderEpoch, isr }: Partition,
+  replicas: readonly ReplicaView[],
+  { paint, tell }: Canvas,
+): Iterable<string> {
+  yield paint.heading(
+    tell([
+      '{0}: leader {1}, leader epoch {2}, ISR {3}',
+      `${topic}-${partition}`,
+      leader === noLeader ? ['none'] : leader,
+      leaderEpoch,
+      isr.length === 0 ? ['none'] : isr.join(),
+    ]),
+  );
+  const longest = Math.max(...replicas.map(({ endOffset }) => endOffset));
+  const from = Math.max(0, longest - drawnRecords);
+  if (longest === 0) yield tell(['No records yet.']);
+  const roles = replicas.map(({ role }) => tell(role));
+  const widest = Math.max(leastRoleColumns, ...roles.map(columnsOf));
+  for (const [index, replica] of replicas.entries()) {
+    const { broker, endOffset, highWatermark, knownToLeader } = replica;
+    const role = roles[index]!;
+    const offsets: Phrase =
+      knownToLeader === null
+        ? ['LEO {0}, HW {1}', endOffset, highWatermark]
+        : ['LEO {0}, HW {1}, leader knows {2}', endOffset, highWatermark, knownToLeader];
+    const place = `${String(broker).padStart(3)} ${role}${' '.repeat(widest - columnsOf(role))}`;
+    yield `  ${place} ${drawing(replica, from, longest)}  ${tell(offsets)}`;
+  }
+  if (longest === 0) return;
+  yield paint.faint(
+    [
+      tell(['Each character is a record and shows its leader epoch.']),
+      tell(['| is the high watermark that the replica knows, . is a deleted record.']),
+    ].join(' '),
+  );
+  if (from > 0) yield paint.faint(tell(['Only the last {0} records are shown.', drawnRecords]));
+}
+
+/** The effect of one fetch, in words. */
+export function stepPhrase({ partition, before, after }: FetchStep): Phrase {
+  const fetched = after.endOffset - after.fetchedOffset;
+  let phrase: Phrase = [
+    'Broker {0} fetched {1} from offset {2}: {3}',
+    after.broker,
+    `${partition.topic}-${partition.partition}`,
+    after.fetchedOffset,
+    fetched === 0 ? ['nothing new'] : counted(fetched, 'record'),
+  ];
+  const cut = before.endOffset - after.fetchedOffset;
+  if (cut > 0) phrase = ['{0}. First it cut off {1}', phrase, counted(cut, 'record')];
+  if (after.highWatermark !== before.highWatermark)
+    phrase = ['{0}. It learned the high watermark {1}', phrase, after.highWatermark];
+  return phrase;
+}
+
+function look(
+  view: ClusterView,
+  name: TopicPartition,
+): { readonly partition: Partition; readonly replicas: readonly ReplicaView[] } {
+  const partition = existingPartition(view, name);
+  const logs = view.replicaLogs(partition);
+  const replicas = partition.replicas.map((id): ReplicaView => {
+    const log = logs.get(id) ?? emptyLog(id);
+    const { broker, startOffset, endOffset, highWatermark, fetchedOffset } = log;
+    return {
+      broker,
+      startOffset,
+      endOffset,
+      highWatermark,
+      role: roleOf(view, partition, id),
+      epochs: epochRanges(log),
+      knownToLeader:
+        id === partition.leader || partition.leader === noLeader || fetchedOffset < 0 ? null : fetchedOffset,
+    };
+  });
+  return { partition, replicas };
+}
+
+function roleOf(view: ClusterView, partition: Partition, id: number): Phrase {
+  if (id === partition.leader) return [isFetching(view, id) ? 'leader' : 'leader, silent'];
+  const place: Phrase = [
+    partition.isr.includes(id) ? 'in sync' : partition.elr.includes(id) ? 'eligible (ELR)' : 'out of sync',
+  ];
+  if (!isFetching(view, id)) return ['{0}, down', place];
+  return isFetchingFrom(view, partition, id) ? place : ['{0}, slow', place];
+}
+
+/** A character for each offset from `from` to `to`, and the high watermark between two. */
+function drawing(replica: ReplicaView, from: number, to: number): string {
+  let text = '';
+  for (let offset = from; offset <= to; offset++) {
+    if (offset === replica.highWatermark) text += '|';
+    const epoch = replica.epochs.find(
+      ({ startOffset, endOffset }) => startOffset <= offset && offset < endOffset,
+    )?.epoch;
+    if (offset < to)
+      text += epoch === undefined ? ' ' : offset < replica.startOffset ? '.' : (epochDigits[epoch] ?? '#');
+  }
+  return text.padEnd(to - from + 1);
+}

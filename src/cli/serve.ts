@@ -1,0 +1,127 @@
+import { Option, type Command } from 'commander';
+import { Brokers } from '../broker/brokers';
+import type { ProfileId } from '../profiles/profile';
+import { WireServer, type ServerEvents } from '../wire/server';
+import { causeOf, CliRefusal, type CliContext } from './context';
+import { holdingFor, readTable } from './explain/entries';
+import { example } from './format';
+import { MetricsServer } from './serveMetrics';
+import { portNumber } from './wholeNumber';
+
+interface ServeOptions {
+  readonly listen: string;
+  readonly readOnly?: true;
+  readonly advertise?: string;
+  readonly portOffset: number;
+  readonly clock: 'live' | 'manual';
+  readonly log?: 'requests';
+  readonly metrics?: number;
+}
+
+/** Default of the brokers' socket.request.max.bytes, bytes. */
+const mostRequestBytes = 100 * 1024 * 1024;
+const mostConnections = 5000;
+/** Longest time that a client may take to send one request, ms. */
+const requestTimeoutMs = 30_000;
+/** Time between two checks for a port that could not be opened, ms. */
+const lookMs = 200;
+
+/** `kafka-lab serve`: opens the nodes' ports, so that any Kafka client can talk to the simulated cluster. */
+export function addServeCommand(program: Command, context: CliContext): void {
+  program
+    .command('serve')
+    .description('open the ports of the brokers, so that any Kafka client can connect')
+    .option('--read-only', 'clients can read, but not change anything')
+    .option('--listen <address>', 'open the ports on this address', '127.0.0.1')
+    .option('--advertise <host>', 'host name that clients connect to, if it is not localhost')
+    .option('--port-offset <n>', 'add this number to every port', portNumber, 0)
+    .addOption(
+      new Option('--clock <mode>', 'manual: requests that wait then need kafka-lab clock advance')
+        .choices(['live', 'manual'])
+        .default('live'),
+    )
+    .addOption(new Option('--log <what>', 'print a line for every request').choices(['requests']))
+    .option('--metrics <port>', 'also offer the metrics of all nodes to Prometheus, at this port', portNumber)
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab serve',
+        'kafka-lab serve --port-offset 10000 --log requests',
+        'kafka-lab serve --metrics 9404',
+      ),
+    )
+    .action((options: ServeOptions) => serve(context, options));
+}
+
+async function serve(context: CliContext, options: ServeOptions): Promise<void> {
+  const session = context.open();
+  if (options.clock === 'live' && session.clock().mode === 'manual') {
+    session.setClockMode('live');
+    context.out("The cluster's clock follows the wall clock now (--clock manual keeps it still)");
+  }
+  if (!/^(?:127\.|::1$|localhost$)/.test(options.listen))
+    context.err(`kafka-lab: ${options.listen} can be reached from other machines, and nobody is asked for a password`);
+  const failures: string[] = [];
+  const server = new WireServer(
+    session,
+    new Brokers(session, causeOf(context)),
+    {
+      isReadOnly: options.readOnly === true,
+      listen: options.listen,
+      host: options.advertise,
+      portOffset: options.portOffset,
+      mostRequestBytes,
+      mostConnections,
+      requestTimeoutMs,
+      now: context.wallClock,
+      documentation: documentationOf(context, session.view.profile.id),
+    },
+    events(context, options, failures),
+  );
+  const metrics = options.metrics === undefined ? undefined : new MetricsServer(session);
+  if (metrics) context.out(`Metrics for Prometheus: ${await metrics.start(options.metrics!, options.listen)}`);
+  server.start();
+  try {
+    while (failures.length === 0 && (await context.pause(lookMs)) === 'slept');
+  } finally {
+    server.stop();
+    metrics?.stop();
+  }
+  const [failure] = failures;
+  if (failure !== undefined) throw new CliRefusal(failure);
+}
+
+/** The texts of `kafka-lab explain` about configurations. They are read only when a client asks for documentation. */
+function documentationOf({ installedAt }: CliContext, profile: ProfileId): (name: string) => string | undefined {
+  return (name) => {
+    const entries = readTable(installedAt, 'configs').filter(({ configs }) => configs.includes(name));
+    return holdingFor(entries, profile)?.text;
+  };
+}
+
+/** Prints what happens at the ports, as it happens. */
+function events(context: CliContext, { log }: ServeOptions, failures: string[]): ServerEvents {
+  const say = (line: string) => {
+    context.out(line);
+    context.flush();
+  };
+  const time = () => new Date(context.wallClock()).toISOString().slice(11, 23);
+  return {
+    opened: (nodeId, port) => say(`${time()} node ${nodeId} listens on port ${port}`),
+    shut: (nodeId, port) => say(`${time()} node ${nodeId} is gone: port ${port} is closed`),
+    failed: (nodeId, port, reason) => failures.push(portFailure(nodeId, port, reason)),
+    broke: (error) => context.err(`kafka-lab: ${error instanceof Error ? error.message : String(error)}`),
+    connected: (client, nodeId) => say(`${time()} ${client} connects to node ${nodeId}`),
+    closed: (client, nodeId, why) => say(`${time()} ${client} leaves node ${nodeId}: ${why}`),
+    answered: (client, nodeId, { name, version, clientId }, outcome) => {
+      if (log) say(`${time()} ${client} ${clientId} ${name} v${version} at node ${nodeId}: ${outcome}`);
+    },
+  };
+}
+
+function portFailure(nodeId: number, port: number, reason: string): string {
+  return reason === 'EADDRINUSE'
+    ? `Port ${port} of node ${nodeId} is taken: another kafka-lab serve, or a real broker. Others can be had with: ` +
+        'kafka-lab serve --port-offset 10000'
+    : `Port ${port} of node ${nodeId} can't be opened: ${reason}`;
+}

@@ -1,0 +1,84 @@
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { Measurements } from '../metrics/measurements';
+import { nodeBeans } from '../metrics/nodeBeans';
+import { PrometheusText } from '../metrics/prometheus';
+import type { ClusterSession } from '../runtime/clusterSession';
+import type { StateView } from '../store/stateView';
+import { CliRefusal } from './context';
+import { groupOverviews } from './overview/groups';
+
+/** In bigger clusters the metrics of single partitions are left out: Prometheus would get millions of lines. */
+const mostPartitions = 10_000;
+
+/** Host names that a request may use. A web page that reached the port by another name gets no answer. */
+const ownName = /^(?:127\.[\d.]+|localhost|\[::1\])(?::\d+)?$/;
+
+/** Offers the metrics of all nodes at one address, `/metrics`. */
+export class MetricsServer {
+  private readonly server: Server;
+  private isLocal = true;
+
+  constructor(private readonly session: ClusterSession) {
+    this.server = createServer((request, response) => this.answer(request, response));
+  }
+
+  /** Opens the port and returns the address of the metrics. @throws CliRefusal if the port can't be opened */
+  async start(port: number, listen: string): Promise<string> {
+    await new Promise<void>((resolve, reject) => {
+      this.server.once('error', (error: NodeJS.ErrnoException) =>
+        reject(new CliRefusal(`Port ${port} for metrics can't be opened: ${error.code}. Choose another one`)),
+      );
+      this.server.listen(port, listen, resolve);
+    });
+    const { address, port: opened } = this.server.address() as AddressInfo;
+    const host = address.includes(':') ? `[${address}]` : address;
+    this.isLocal = ownName.test(host);
+    return `http://${host}:${opened}/metrics`;
+  }
+
+  stop(): void {
+    this.server.close();
+    this.server.closeAllConnections();
+  }
+
+  private answer({ method, url, headers }: IncomingMessage, response: ServerResponse): void {
+    const end = (status: number, text: string) =>
+      response.writeHead(status, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text);
+    if (this.isLocal && !ownName.test(headers.host ?? '')) return void end(403, 'This server has another name.\n');
+    if (method !== 'GET' || url?.split('?')[0] !== '/metrics') return void end(404, 'The metrics are at /metrics.\n');
+    try {
+      end(200, this.session.read(metricsText));
+    } catch (error) {
+      end(500, `${error instanceof Error ? error.message : String(error)}\n`);
+    }
+  }
+}
+
+/** The metrics of all nodes whose process runs, and the lag of groups under the names of kafka_exporter. */
+function metricsText(view: StateView): string {
+  const cluster = new Measurements(view);
+  const text = new PrometheusText();
+  const hasPartitions = cluster.partitions.partitions <= mostPartitions;
+  for (const node of view.nodes()) {
+    const labels = { instance: `${node.host}:${node.port}` };
+    const isUp = node.process === 'running';
+    text.add('up', 'gauge', isUp ? 1 : 0, labels, "1 if the node's process runs");
+    if (!isUp) continue;
+    for (const bean of nodeBeans(cluster, node)) {
+      // The metrics of single partitions come last.
+      if (!hasPartitions && bean.keys.some(([key]) => key === 'partition')) break;
+      text.addBean(bean, labels);
+    }
+  }
+  for (const { group: consumergroup, members, lag, offsets } of groupOverviews(view)) {
+    text.add('kafka_consumergroup_members', 'gauge', members, { consumergroup });
+    text.add('kafka_consumergroup_lag_sum', 'gauge', lag, { consumergroup });
+    for (const each of offsets) {
+      const labels = { consumergroup, topic: each.topic, partition: String(each.partition) };
+      text.add('kafka_consumergroup_current_offset', 'gauge', each.offset, labels);
+      text.add('kafka_consumergroup_lag', 'gauge', each.lag, labels);
+    }
+  }
+  return text.toString();
+}

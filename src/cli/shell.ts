@@ -1,0 +1,115 @@
+import type { Command } from 'commander';
+import { isBroker } from '../model/liveness';
+import { judge } from '../labs/checks/check';
+import { TakenLab } from '../labs/takenLab';
+import { activeLab } from '../runtime/clusterPlace';
+import { ShellHistory } from '../runtime/shellHistory';
+import type { Completer, ShellPrompt } from '../runtime/shellPrompt';
+import { isThere } from '../store/clusterFile';
+import { endsInBackslash, typedWords } from '../text/typedWords';
+import { completed } from './completion';
+import type { CliContext } from './context';
+import { linkFolder } from './env';
+import { example } from './format';
+import { toolCall } from './toolCall';
+
+/** `kafka-lab shell`: a prompt in which all tools answer at once, beside the programs of the real shell. */
+export function addShellCommand(program: Command, context: CliContext): void {
+  program
+    .command('shell')
+    .description('open a prompt with all tools, or run the commands of a file in one process')
+    .addHelpText('after', example('kafka-lab shell', 'kafka-lab shell < commands.txt'))
+    .action(async () => {
+      const bash = await import('../runtime/hostShell');
+      if (!context.canAsk) {
+        const { runScript } = await import('./shellScript');
+        return runScript(context, bash, linkFolder(context));
+      }
+      return bash.shielded(() => shell(context, bash));
+    });
+}
+
+async function shell(context: CliContext, bash: typeof import('../runtime/hostShell')): Promise<void> {
+  const { ShellPrompt } = await import('../runtime/shellPrompt');
+  const path = linkFolder(context);
+  const prompt = new ShellPrompt(new ShellHistory(context.home), completer(context));
+  const first = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
+  context.out(`Tab completes commands. Leave with exit or Ctrl-D. Start here: ${first}`);
+  for (;;) {
+    context.flush();
+    const answer = await prompt.ask(promptText(context));
+    if (answer === undefined) return;
+    if (answer === 'interrupted') continue;
+    // A line that is copied from the page of a lab may begin with its "$".
+    const typed = answer.line.trim().replace(/^\$ +/, '');
+    const line = await wholeLine(typed, prompt, bash.isOpenInBash);
+    if (/^(?:exit|quit|logout)\b/.test(line)) return;
+    if (line === '') continue;
+    const call = toolCall(line);
+    await (call ? context.play(call.name, call.argv) : bash.runInBash(line, path));
+    if (isLabReached(context)) await context.play('kafka-lab', ['lab', 'check']);
+  }
+}
+
+/** Reads the further lines of a command that is not complete yet. Returns the whole command. */
+async function wholeLine(begun: string, prompt: ShellPrompt, isOpenInBash: (text: string) => boolean): Promise<string> {
+  let line = begun;
+  while (endsInBackslash(line) || (line !== '' && !toolCall(line) && isOpenInBash(line))) {
+    const more = await prompt.ask('> ');
+    if (more === undefined || more === 'interrupted') return '';
+    line += `\n${more.line}`;
+  }
+  return line;
+}
+
+/** The cluster's time and release, the number of running brokers, and the current step of the lab. */
+function promptText(context: CliContext): string {
+  const paint = (text: string) => (context.colour ? `\u001b[2m${text}\u001b[22m` : text);
+  if (!isThere(context.path)) return `${paint('no cluster yet: kafka-lab init')} $ `;
+  try {
+    // Close the file again: a command that replaces it waits until no process has it open.
+    const text = context.at(context.path, (session) =>
+      session.read((view) => {
+        const brokers = view.nodes().filter(isBroker);
+        const running = brokers.filter(({ process }) => process === 'running').length;
+        const time = new Date(view.nowMs).toISOString().slice(11, 19);
+        return `${time} ${view.profile.id} ${running}/${brokers.length} brokers`;
+      }),
+    );
+    return `${paint(text + labText(context))} $ `;
+  } catch (error) {
+    context.err((error as Error).message);
+    return '$ ';
+  }
+}
+
+function labText(context: CliContext): string {
+  const taken = takenLab(context);
+  return taken ? `, ${taken.lab.front.id} step ${taken.step.number}` : '';
+}
+
+function takenLab(context: CliContext): TakenLab | undefined {
+  const id = activeLab(context.home);
+  return id === undefined ? undefined : TakenLab.find(context, context.home, id);
+}
+
+/** Whether the step's checks hold, and the learner does not know it yet. */
+function isLabReached(context: CliContext): boolean {
+  const taken = takenLab(context);
+  if (!taken || taken.openQuestion || taken.stepProgress.doneMs !== null) return false;
+  const { checks } = taken.step;
+  return checks.length > 0 && taken.read((view) => checks.every((check) => judge(view, check).holds));
+}
+
+/** Completes words for readline. A blank ends a complete word. */
+function completer(context: CliContext): Completer {
+  return async (line) => {
+    const offer = await completed(line, context);
+    const { words, isOpen } = typedWords(line);
+    const current = isOpen ? words.at(-1)! : '';
+    if (offer === 'files') return [[], current];
+    const [only, ...others] = offer;
+    if (only && others.length === 0) return [[only.goesOn ? only.text : `${only.text} `], current];
+    return [offer.map(({ text }) => text), current];
+  };
+}

@@ -1,0 +1,34 @@
+import type { runInBash } from '../runtime/hostShell';
+import { endsInBackslash } from '../text/typedWords';
+import { EndedWith, type CliContext } from './context';
+import { toolCall } from './toolCall';
+
+/**
+ * Runs the lines of standard input as `kafka-lab shell` runs typed ones: tools inside this process, everything else in
+ * bash. It goes on after a command that fails, as bash does.
+ * @throws EndedWith the exit code of the last command, unless it is 0
+ */
+export async function runScript(
+  context: CliContext,
+  bash: { readonly runInBash: typeof runInBash; readonly isOpenInBash: (text: string) => boolean },
+  path: string,
+): Promise<void> {
+  const lines = Buffer.from(context.readInput()).toString().split(/\r?\n/);
+  let exitCode = 0;
+  for (let at = 0; at < lines.length; at++) {
+    let line = lines[at]!;
+    const isOpen = () => endsInBackslash(line) || (!toolCall(line) && bash.isOpenInBash(line));
+    while (at + 1 < lines.length && line.trim() !== '' && isOpen()) line += `\n${lines[++at]}`;
+    const text = line.trim();
+    if (text === '' || text.startsWith('#')) continue;
+    const end = /^(?:exit|quit)(?:\s+(\d+))?$/.exec(text);
+    if (end) {
+      exitCode = Number(end[1] ?? exitCode);
+      break;
+    }
+    const call = toolCall(text);
+    context.flush();
+    exitCode = await (call ? context.play(call.name, call.argv) : bash.runInBash(text, path));
+  }
+  if (exitCode !== 0) throw new EndedWith(exitCode);
+}

@@ -1,0 +1,60 @@
+import type { Command } from 'commander';
+import { printEnvelope } from '../text/envelope';
+import type { CliContext } from './context';
+import { example, formatOption, type FormatOption } from './format';
+import { terminalCanvas } from './overview/canvas';
+import { overviewLines } from './overview/draw';
+import { clusterOverview } from './overview/overview';
+import { requireTopic, topicPattern, type TopicPattern } from './topicPattern';
+
+/** Partitions that are listed, unless the user asks for all of them or for a topic. */
+const listedAtMost = 60;
+const toldEvents = 5;
+
+interface StatusOptions extends FormatOption {
+  readonly all?: boolean;
+  readonly problems?: boolean;
+  readonly topic?: TopicPattern;
+}
+
+/** `kafka-lab status`: the cluster at a glance. */
+export function addStatusCommand(program: Command, context: CliContext): void {
+  program
+    .command('status')
+    .description('show problems, brokers, partitions, groups and the latest events')
+    .option('--all', "list all partitions, also those of Kafka's own topics")
+    .option('--problems', 'list only partitions with problems')
+    .option('--topic <pattern>', 'only these topics: a name, a list with commas, or a regular expression', topicPattern)
+    .addOption(formatOption())
+    .addHelpText(
+      'after',
+      example('kafka-lab status', 'kafka-lab status --topic "orders.*" --problems', 'kafka-lab status --format json'),
+    )
+    .action(async ({ all, problems, topic, format }: StatusOptions) => {
+      const canvas = await terminalCanvas(context);
+      context.open().read((view) => {
+        if (topic)
+          requireTopic(
+            topic,
+            view.topics().map(({ name }) => name),
+          );
+        const hasTopic = topic?.matches ?? (all ? () => true : undefined);
+        const isWhole = all || topic || format === 'json';
+        const overview = clusterOverview(view, {
+          ...(hasTopic && { hasTopic }),
+          ...(!isWhole && { mostPartitions: listedAtMost }),
+          onlyProblems: problems === true,
+          events: toldEvents,
+          ...(format !== 'json' && { tell: canvas.tell }),
+        });
+        if (format === 'json')
+          // Print them one by one: there may be a hundred thousand.
+          printEnvelope(context.print, 'status', {
+            ...overview,
+            partitions: overview.partitions.values(),
+            file: context.path,
+          });
+        else for (const line of overviewLines(overview, canvas)) context.out(line);
+      });
+    });
+}

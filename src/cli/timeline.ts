@@ -1,0 +1,57 @@
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import type { Tell } from '../text/phrase';
+import type { CliContext } from './context';
+import { example } from './format';
+import { languageHere } from './language';
+import { terminalCanvas } from './overview/canvas';
+import { writeOutput } from './outputFile';
+import { requireTopic, topicPattern, type TopicPattern } from './topicPattern';
+
+interface TimelineOptions {
+  readonly topic?: TopicPattern;
+  readonly svg?: string;
+  readonly html?: string;
+}
+
+/** `kafka-lab timeline`: leaders and ISRs over time, as text, as a picture, or as a page that plays by itself. */
+export function addTimelineCommand(program: Command, context: CliContext): void {
+  program
+    .command('timeline')
+    .description('show leaders and ISRs over time, as text, as a picture, or as a web page')
+    .option('--topic <pattern>', 'only these topics: a name, a list with commas, or a regular expression', topicPattern)
+    .option('--svg <file>', 'write an SVG picture to this file')
+    .option('--html <file>', 'write a web page that works without a server to this file')
+    .addHelpText(
+      'after',
+      example('kafka-lab timeline --topic orders', 'kafka-lab timeline --svg story.svg --html story.html'),
+    )
+    .action(async ({ topic, svg, html }: TimelineOptions) => {
+      const [{ Film }, { timelineOf, timelineLines }] = await Promise.all([
+        import('./picture/film'),
+        import('./picture/timeline'),
+      ]);
+      const canvas = await terminalCanvas(context);
+      const film = new Film(topic?.matches, canvas.tell);
+      const part = context.open().read((view) => {
+        const names = view.topics().map(({ name }) => name);
+        if (topic) requireTopic(topic, names);
+        return film.next(view);
+      });
+      film.close();
+      const timeline = timelineOf(part);
+      if (svg !== undefined) write(canvas.tell, context, svg, (await import('./picture/svg')).timelineSvg(timeline));
+      if (html !== undefined) {
+        const { filmPage } = await import('./picture/pageText');
+        write(canvas.tell, context, html, filmPage(context.installedAt, [part], languageHere(context)));
+      }
+      if (svg === undefined && html === undefined)
+        for (const line of timelineLines(timeline, canvas)) context.out(line);
+    });
+}
+
+/** @throws CliRefusal if the file can't be written */
+function write(tell: Tell, context: CliContext, path: string, text: string): void {
+  writeOutput(path, text, /<title>.*?<\/title>/.exec(text)![0]);
+  context.out(tell(['Wrote {0}', resolve(path)]));
+}

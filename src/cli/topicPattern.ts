@@ -1,0 +1,25 @@
+import { InvalidArgumentError } from 'commander';
+import { topicFilter } from '../jvm/regex';
+import { CliRefusal } from './context';
+
+/** Which topics a command is about. */
+export interface TopicPattern {
+  /** As it was typed. */
+  readonly text: string;
+  readonly matches: (topic: string) => boolean;
+}
+
+/** Parses `--topic` as kafka-topics does: a name, a list with commas, or a regular expression for whole names. */
+export function topicPattern(text: string): TopicPattern {
+  const filter = topicFilter(text);
+  if (filter.kind === 'error') throw new InvalidArgumentError(filter.message);
+  return { text, matches: filter.matches };
+}
+
+/** @throws CliRefusal if the pattern matches none of these names */
+export function requireTopic({ text, matches }: TopicPattern, names: Iterable<string>): void {
+  for (const name of names) if (matches(name)) return;
+  throw new CliRefusal(
+    `There is no topic ${text}. List them with: kafka-topics --bootstrap-server localhost:9092 --list`,
+  );
+}

@@ -1,0 +1,164 @@
+import { Option, type Command } from 'commander';
+import { defaultProfileId, profiles } from '../profiles/profiles';
+import type { Profile, ProfileId } from '../profiles/profile';
+import { inScratchFolder } from '../runtime/scratchFolder';
+import { foldedCommand, foldedLine } from '../text/columns';
+import type { Phrase } from '../text/phrase';
+import { withoutTabs } from '../text/tabs';
+import { CliRefusal, type CliContext } from './context';
+import { example } from './format';
+import { terminalCanvas } from './overview/canvas';
+
+/** Longest line, in columns. */
+const columns = 100;
+
+interface Step {
+  /** What the learner should notice. */
+  readonly says: readonly Phrase[];
+  readonly commands: readonly string[];
+}
+
+const ask = (port: number) => `kafka-topics --bootstrap-server localhost:${port} --describe --topic orders`;
+
+function stepsOf({ id, hasElr }: Profile): readonly Step[] {
+  return [
+    {
+      says: [['A cluster of three brokers. It is one file, and no server runs.']],
+      commands: [`kafka-lab init --seed 7 --profile ${id}`],
+    },
+    {
+      says: [
+        ['A topic with a replica on each broker. The first replica is the preferred leader.'],
+        ['Isr lists the in-sync replicas. They have every record. Writes with acks=all need two of them.'],
+      ],
+      commands: [
+        'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3 ' +
+          '--config min.insync.replicas=2',
+        ask(9092),
+      ],
+    },
+    {
+      says: [['Two records. With acks=all the producer gets its answer when every in-sync replica has them.']],
+      commands: ['kafka-lab produce orders paid shipped --acks all', 'kafka-lab ledger orders'],
+    },
+    {
+      says: [
+        ['Broker 1 shuts down cleanly. Before it stops, its leadership moves to the next in-sync replica.'],
+        ['Any living broker can answer. Here broker 2 answers, on port 9093.'],
+      ],
+      commands: ['kafka-lab broker stop 1', ask(9093)],
+    },
+    {
+      says: [
+        ['Broker 1 comes back and catches up. It is in the Isr again, but it leads nothing.'],
+        ['A preferred election makes it the leader again. The controller also does so every few minutes.'],
+      ],
+      commands: [
+        'kafka-lab broker start 1',
+        'kafka-leader-election --bootstrap-server localhost:9092 --election-type preferred --topic orders ' +
+          '--partition 0',
+        ask(9092),
+      ],
+    },
+    {
+      says: [
+        ['Now things go wrong. Brokers 2 and 3 are killed. Only broker 1 stays in sync.'],
+        ...(hasElr
+          ? [
+              [
+                'Elr lists the eligible leader replicas: they left the Isr, but they have every committed record.',
+              ] as const,
+            ]
+          : []),
+      ],
+      commands: ['kafka-lab broker kill 2 3', 'kafka-lab clock advance 40s', ask(9092)],
+    },
+    {
+      says: [
+        ['The leader now refuses writes with acks=all. With acks=1 it still accepts them.'],
+        ['Such a record is on one disk only. Then broker 1 dies, too.'],
+      ],
+      commands: ['kafka-lab produce orders late --acks 1', 'kafka-lab broker kill 1', 'kafka-lab clock advance 20s'],
+    },
+    {
+      says: [['Broker 2 comes back. It may lack records that broker 1 has, so it cannot become the leader.']],
+      commands: ['kafka-lab broker start 2', ask(9093)],
+    },
+    {
+      says: [
+        ['If broker 1 never returns, you can give up records to get the topic back: an unclean election.'],
+        ['Records that only broker 1 had are lost. The other brokers now follow broker 2.'],
+      ],
+      commands: [
+        'kafka-leader-election --bootstrap-server localhost:9093 --election-type unclean --topic orders --partition 0',
+        'kafka-lab broker start 1 3',
+        ask(9092),
+      ],
+    },
+    {
+      says: [['kafka-lab remembers what became of every record, what happened, and why.']],
+      commands: ['kafka-lab ledger orders', 'kafka-lab events --topic orders --last 6'],
+    },
+  ];
+}
+
+/** `kafka-lab tour`: a first lesson that plays by itself, on a temporary cluster. */
+export function addTourCommand(program: Command, context: CliContext): void {
+  program
+    .command('tour')
+    .description('show a first lesson on a temporary cluster, step by step')
+    .addOption(
+      new Option('--profile <profile>', "Kafka's version and mode")
+        .choices(Object.keys(profiles))
+        .default(defaultProfileId),
+    )
+    .option('--no-wait', 'show all steps at once')
+    .addHelpText('after', example('kafka-lab tour', 'kafka-lab tour --profile 2.8-zk'))
+    .action(async ({ profile, wait }: { profile: ProfileId; wait: boolean }) => {
+      const { paint, tell } = await terminalCanvas(context);
+      const isStepwise = wait && context.canAsk;
+      const steps = stepsOf(profiles[profile]);
+      await inScratchFolder('tour', async (home) => {
+        for (const [index, step] of steps.entries()) {
+          if (index > 0) context.out('');
+          for (const [line, phrase] of step.says.entries())
+            context.out(paint.heading(line === 0 ? `${index + 1}. ${tell(phrase)}` : tell(phrase)));
+          for (const command of step.commands) await play(context, home, command, paint.good);
+          if (!isStepwise || index === steps.length - 1) continue;
+          context.out('');
+          context.out(
+            paint.faint(tell(['(Step {0} of {1}. Press any key to go on, q to quit)', index + 1, steps.length])),
+          );
+          if ((await context.nextKey()) === 'end') return;
+        }
+      });
+      context.out('');
+      context.out(tell(['Your turn. Put the commands on your PATH and start the first lab:']));
+      context.out('');
+      context.out('    eval "$(npx kafka-lab env)"');
+      context.out('    kafka-lab lab start 1');
+      context.out('');
+      context.out(tell(['Or create your own cluster: kafka-lab init']));
+    });
+}
+
+async function play(
+  context: CliContext,
+  home: string,
+  command: string,
+  prompt: (text: string) => string,
+): Promise<void> {
+  context.out('');
+  for (const [index, line] of foldedCommand(command, columns - 4).entries())
+    context.out(`${index === 0 ? prompt('$') : '   '} ${line}`);
+  const [name, ...argv] = command.split(' ');
+  const { texts, exitCode } = await context.answer({ folder: home, home, name: name!, argv, input: Buffer.alloc(0) });
+  const printed = texts.map(({ text }) => text).join('');
+  if (printed !== '')
+    for (const line of printed.replace(/\n$/, '').split('\n'))
+      for (const each of foldedLine(withoutTabs(line), columns)) context.out(each);
+  if (exitCode !== 0)
+    throw new CliRefusal(
+      `The tour stops here: ${name} ended with exit code ${exitCode}, which it should not. Please report it`,
+    );
+}

@@ -1,0 +1,62 @@
+import type { Command } from 'commander';
+import type { Taken } from '../store/takeBack';
+import { tellIn } from '../text/language';
+import type { Phrase } from '../text/phrase';
+import { shellText } from '../text/shell';
+import { CliRefusal, type CliContext } from './context';
+import { example, say } from './format';
+import { languageHere } from './language';
+import { wholeNumber } from './wholeNumber';
+
+/** `kafka-lab undo`: reverts the latest changes, which Kafka itself cannot do. */
+export function addUndoCommand(program: Command, context: CliContext): void {
+  program
+    .command('undo')
+    .argument('[n]', 'number of commands that changed the cluster', wholeNumber(1), 1)
+    .description('take back the last command that changed the cluster; Kafka itself has no undo')
+    .addHelpText('after', example('kafka-lab broker kill 1', 'kafka-lab undo'))
+    .action((count: number) => {
+      const session = context.open();
+      const nowMs = session.presentTimeMs;
+      const taken = session.undo(count);
+      const tell = tellIn(languageHere(context));
+      for (const { words, startMs } of required(taken, 'take back', 'undo'))
+        say(context, tell(['Took back: {0}, {1}', shellText(words), agePhrase(nowMs - startMs)]));
+    });
+}
+
+/** `kafka-lab redo`: repeats the changes that undo reverted. */
+export function addRedoCommand(program: Command, context: CliContext): void {
+  program
+    .command('redo')
+    .argument('[n]', 'number of commands', wholeNumber(1), 1)
+    .description('repeat the command that undo took back last')
+    .addHelpText('after', example('kafka-lab broker kill 1', 'kafka-lab undo', 'kafka-lab redo'))
+    .action((count: number) => {
+      const tell = tellIn(languageHere(context));
+      for (const { words } of required(context.open().redo(count), 'bring back', 'redo'))
+        say(context, tell(['Brought back: {0}', shellText(words)]));
+    });
+}
+
+function required(taken: Taken, deed: string, command: string) {
+  if (taken.kind === 'taken') return taken.commands;
+  const { available } = taken;
+  if (available === 0) throw new CliRefusal(`There is nothing to ${deed}`);
+  throw new CliRefusal(
+    `There ${available === 1 ? 'is 1 command' : `are ${available} commands`} to ${deed}, not more: kafka-lab ` +
+      `${command} ${available}`,
+  );
+}
+
+const units = [
+  ['{0} h ago', 3_600_000],
+  ['{0} m ago', 60_000],
+  ['{0} s ago', 1000],
+] as const;
+
+/** How long ago, in the greatest unit that fits (cluster time, ms). */
+function agePhrase(ms: number): Phrase {
+  const unit = units.find(([, unitMs]) => ms >= unitMs);
+  return unit ? [unit[0], Math.floor(ms / unit[1])] : ['just now'];
+}

@@ -1,0 +1,91 @@
+import type { Command } from 'commander';
+import { clusterViolations, EpochWatch, invariants, type Violation } from '../cluster/invariants';
+import { damaged } from '../store/fileErrors';
+import { lostRecords } from '../store/lostRecords';
+import { batchDamage } from '../store/batchDamage';
+import { fileProblems, tablesOtherThanReplayed } from '../store/rebuild';
+import type { StateView } from '../store/stateView';
+import { printEnvelope } from '../text/envelope';
+import { loadPaint } from '../text/paint';
+import { CliRefusal, type CliContext } from './context';
+import { example, formatOption, type FormatOption } from './format';
+import { countText } from '../text/countText';
+
+/** Places that are named for one broken rule. The others are only counted. */
+const namedPlaces = 3;
+
+interface Check {
+  readonly says: string;
+  /** The places where the rule does not hold, and the values there. */
+  readonly broken: readonly string[];
+}
+
+/** `kafka-lab verify`: checks that the cluster's state is consistent. */
+export function addVerifyCommand(program: Command, context: CliContext): void {
+  program
+    .command('verify')
+    .description("check that the cluster's state is consistent")
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab verify && echo all is well'))
+    .action(async (options: FormatOption) => {
+      const session = context.open();
+      const checks = session.read(verify);
+      // Lost records do not break a rule: with acks=1, Kafka may lose acknowledged records.
+      const lost = checks.some(({ broken }) => broken.length > 0)
+        ? 0
+        : session.read((view) => [...lostRecords(view).values()].reduce((sum, count) => sum + count, 0));
+      const broken = checks.filter((check) => check.broken.length > 0).length;
+      if (options.format === 'json') {
+        printEnvelope(context.print, 'verify', { holds: broken === 0, checks, lostRecords: lost });
+      } else {
+        const paint = await loadPaint(context.colour);
+        for (const check of checks) {
+          const isBroken = check.broken.length > 0;
+          context.out(`${isBroken ? paint.bad('broken') : paint.good('holds ')}  ${check.says}`);
+          for (const place of check.broken.slice(0, namedPlaces)) context.out(`          ${place}`);
+          if (check.broken.length > namedPlaces) context.out(`          and ${check.broken.length - namedPlaces} more`);
+        }
+        if (lost > 0)
+          context.out(
+            `${paint.warning('lost  ')}  ${countText(lost, 'record')} that had been acknowledged ` +
+              `(kafka-lab ledger --problems)`,
+          );
+      }
+      if (checks[0]!.broken.length > 0) throw damaged(context.path);
+      if (broken > 0)
+        throw new CliRefusal(
+          `${broken} of ${checks.length} do not hold: the file is damaged, or this is a fault of kafka-lab. Please ` +
+            `report it with the output of: kafka-lab events --format json`,
+        );
+    });
+}
+
+function verify(view: StateView): Check[] {
+  const damage = fileProblems(view);
+  const watch = new EpochWatch();
+  const violations: Violation[] = [...clusterViolations(view)];
+  const untimely: string[] = [];
+  let reachedMs = 0;
+  const otherTables = tablesOtherThanReplayed(view, ({ offset, timeMs, record }) => {
+    for (const violation of watch.see(record)) violations.push(violation);
+    if (!(Number.isInteger(timeMs) && timeMs >= reachedMs && timeMs <= view.nowMs))
+      untimely.push(`record ${offset}: ${timeMs} ms, after ${reachedMs} ms and before ${view.nowMs} ms`);
+    else reachedMs = timeMs;
+  });
+  return [
+    { says: 'The file is sound', broken: damage },
+    {
+      says: 'Every batch of records is what was written, and no log has a hole',
+      broken: Array.from(batchDamage(view), ({ where, found }) => `${where}: ${found}`),
+    },
+    { says: 'Time never goes back, and nothing happened later than the clock shows', broken: untimely },
+    ...Object.entries(invariants).map(([name, says]) => ({
+      says,
+      broken: violations.filter(({ invariant }) => invariant === name).map(({ where, found }) => `${where}: ${found}`),
+    })),
+    {
+      says: 'Replaying all records gives the same state',
+      broken: otherTables.map((table) => `table ${table}`),
+    },
+  ];
+}

@@ -1,0 +1,28 @@
+import type { Command } from 'commander';
+import { CliRefusal, type CliContext } from './context';
+import { example } from './format';
+import { terminalCanvas } from './overview/canvas';
+
+/** `kafka-lab watch`: shows the cluster on the whole screen, and follows its changes. */
+export function addWatchCommand(program: Command, context: CliContext): void {
+  program
+    .command('watch')
+    .description('show the same in a second terminal and follow every change')
+    .addHelpText('after', example('kafka-lab watch'))
+    .action(async () => {
+      if (!context.canAsk)
+        throw new CliRefusal('watch needs a terminal for itself. The same once, for any reader: kafka-lab status');
+      const { follow } = await import('./watch/follow');
+      const { TerminalScreen } = await import('../runtime/terminalScreen');
+      const { WakeUp } = await import('../runtime/wakeUp');
+      const wakeUp = new WakeUp();
+      const screen = new TerminalScreen(wakeUp.call);
+      screen.open();
+      try {
+        await follow(context, screen, wakeUp, await terminalCanvas(context));
+      } finally {
+        screen.close();
+        wakeUp.stop();
+      }
+    });
+}

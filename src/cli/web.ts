@@ -1,0 +1,26 @@
+import type { Command } from 'commander';
+import type { CliContext } from './context';
+import { example } from './format';
+import { topicPattern, type TopicPattern } from './topicPattern';
+import { portNumber } from './wholeNumber';
+
+interface WebOptions {
+  readonly port: number;
+  readonly readOnly?: boolean;
+  readonly topic?: TopicPattern;
+}
+
+/** `kafka-lab web`: serves a page that shows the cluster and follows its changes. */
+export function addWebCommand(program: Command, context: CliContext): void {
+  program
+    .command('web')
+    .description('show the cluster as a web page that follows every change')
+    .option('--port <n>', 'port on this computer; default: a free one', portNumber, 0)
+    .option('--read-only', 'show no buttons that change the cluster')
+    .option('--topic <pattern>', 'only these topics: a name, a list with commas, or a regular expression', topicPattern)
+    .addHelpText('after', example('kafka-lab web', 'kafka-lab web --port 8080 --read-only'))
+    .action(async ({ topic, ...options }: WebOptions) => {
+      const { servePage } = await import('./picture/serve');
+      await servePage(context, { ...options, ...(topic && { hasTopic: topic.matches }) });
+    });
+}

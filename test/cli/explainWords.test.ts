@@ -1,0 +1,58 @@
+import { afterAll, describe, expect, it } from 'vitest';
+import { configNames } from '../../src/cli/explain/configFacts';
+import { findName, findWords, readTable } from '../../src/cli/explain/entries';
+import type { ProfileId } from '../../src/profiles/profile';
+import { profiles } from '../../src/profiles/profiles';
+import { ReplayShell } from '../conformance/replayShell';
+import { projectFolder } from '../process/sandbox';
+
+const words = readTable(projectFolder, 'words');
+
+describe.each(Object.keys(profiles) as ProfileId[])('%s', (profile) => {
+  const shell = new ReplayShell();
+  afterAll(() => shell.remove());
+  const run = async (command: string): Promise<string> => {
+    const { out, err, exitCode } = await shell.run(command);
+    expect(exitCode, [`$ ${command}`, ...out, ...err].join('\n')).toBe(0);
+    return [...out, ...err].join('\n');
+  };
+
+  it.each(words.filter((each) => each.profiles?.includes(profile) ?? true))(
+    '$word: its commands run, print what the text claims, and leave a consistent cluster',
+    async ({ word, shows }) => {
+      await run(`kafka-lab init --force --seed 7 --profile ${profile}`);
+      const answer = JSON.parse(await run(`kafka-lab explain ${word} --format json`)) as {
+        data: { word: { see: string[]; text: string } };
+      };
+      const { see, text } = answer.data.word;
+      expect(text).not.toMatch(/[{}]/);
+      const printed: string[] = [];
+      for (const command of see) printed.push(await run(command));
+      const all = printed.join('\n');
+      let from = 0;
+      for (const claim of shows) {
+        const at = all.indexOf(claim, from);
+        expect(at, `"${claim}" in:\n${all.slice(from)}`).toBeGreaterThan(-1);
+        from = at + claim.length;
+      }
+      expect(await run('kafka-lab broker list')).not.toMatch(/stopped|killed|paused/);
+    },
+  );
+});
+
+it('each term is found by all its names, and refers only to existing terms', () => {
+  const configs = configNames('4.3-kraft');
+  for (const { word, also = [], title, ko, more } of words) {
+    for (const name of [
+      word,
+      word.toUpperCase(),
+      `${word.replace(/s$/, '')}s`,
+      title,
+      ...also,
+      ko.title,
+      ...(ko.also ?? []),
+    ])
+      expect(findWords(words, name)[0]?.word, name).toBe(word);
+    for (const other of more) expect(findWords(words, other)[0] ?? findName(configs, other), other).toBeDefined();
+  }
+});

@@ -1,0 +1,139 @@
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { clusterOverview, type ClusterOverview, type OverviewScope } from '../../src/cli/overview/overview';
+import { screenLines } from '../../src/cli/watch/layout';
+import { look } from '../../src/cli/watch/look';
+import { Past } from '../../src/cli/watch/past';
+import { afterKey, firstWishes, type Wishes } from '../../src/cli/watch/wishes';
+import { columnsOf } from '../../src/text/columns';
+import { loadPaint } from '../../src/text/paint';
+import { english } from '../../src/text/phrase';
+import { Console } from '../property/console';
+
+const servers = '--bootstrap-server localhost:9092';
+
+let console: Console;
+beforeEach(() => {
+  console = new Console();
+});
+afterEach(() => {
+  console.remove();
+});
+
+async function after(...commands: readonly string[]): Promise<void> {
+  for (const command of commands) expect((await console.run(command)).exitCode, command).toBe(0);
+}
+
+const overviewOf = (scope: OverviewScope = {}): ClusterOverview =>
+  console.look((session) => session.read((view) => clusterOverview(view, { events: 50, ...scope })));
+
+/** The text of a screen with this size. Checks that every line fits, except for events, whose causes may be cut off. */
+async function screen(overview: ClusterOverview, columns: number, rows: number, wishes = firstWishes) {
+  const ink = { paint: await loadPaint(undefined), tell: english };
+  const lines = screenLines({ overview, place: undefined }, wishes, ink, { columns, rows });
+  expect(lines).toHaveLength(rows);
+  for (const line of lines) if (!line.includes('  2026-')) expect(columnsOf(line), line).toBeLessThanOrEqual(columns);
+  return lines;
+}
+
+describe('the screen', () => {
+  beforeEach(() =>
+    after(
+      'kafka-lab init --seed 7 --brokers 5',
+      `kafka-topics ${servers} --create --topic quiet --replica-assignment 2:3,3:2`,
+      `kafka-topics ${servers} --create --topic broken --partitions 10 --replication-factor 1`,
+      'kafka-lab produce quiet a b c',
+      `kafka-console-consumer ${servers} --topic quiet --group readers --from-beginning --max-messages 1`,
+      'kafka-lab broker kill 1',
+      'kafka-lab clock advance 20s',
+    ),
+  );
+
+  test.each([60, 100, 200])('shows all important parts at %d columns', async (columns) => {
+    const all = (await screen(overviewOf(), columns, 60)).join('\n');
+    expect(all).toMatch(/^1 .* killed .*fenced/m);
+    expect(all).toMatch(/^broken-\d+ +none +1 .*offline/m);
+    expect(all).toMatch(/^quiet-0 +2 +2,3 +2,3 /m);
+    expect(all).toMatch(/^readers +Empty +0 +2$/m);
+    expect(all).toMatch(/broker 1: process killed/);
+    expect(all).toContain('by kafka-lab broker kill 1');
+  });
+
+  test('shows no empty table', async () => {
+    expect((await screen({ ...overviewOf(), groups: [] }, 100, 60)).join('\n')).not.toContain('Group ');
+  });
+
+  test('shows the worst partitions first at any height, and the number of hidden ones', async () => {
+    for (let rows = 1; rows <= 60; rows++) {
+      const lines = await screen(overviewOf(), 100, rows);
+      expect(lines.at(-1)).toContain('q quit');
+      if (rows < 12) continue;
+      const partitions = lines.filter((line) => /^(?:broken|quiet)-\d+ +/.test(line));
+      expect(partitions[0]).toContain('offline');
+      const { partitionCount } = overviewOf();
+      if (partitions.length < partitionCount) expect(lines).toContain(`... ${partitionCount - partitions.length} more`);
+    }
+  });
+});
+
+test('the user can go back in the history, and the screen shows the cluster of that time', async () => {
+  await after(
+    'kafka-lab init --seed 7',
+    `kafka-topics ${servers} --create --topic a --replica-assignment 1:2`,
+    'kafka-lab produce a x y',
+    'kafka-lab broker kill 1',
+    'kafka-lab clock advance 20s',
+    'kafka-lab produce a z',
+  );
+  const past = new Past();
+  let until: number | undefined;
+  const go = (steps: number) => {
+    const { overview, place } = console.look((session) =>
+      session.read((view) => look(view, past, { ...firstWishes, until, steps }, 50)),
+    );
+    until = place?.offset;
+    const [partition] = overview.partitions;
+    const log = partition?.logs.find(({ broker }) => broker === partition.leader);
+    const event = overview.events.at(-1);
+    return [place && place.steps - place.step, partition?.leader, log?.endOffset, event?.subject];
+  };
+  expect(go(0)).toEqual([undefined, 2, 3, 'broker 1']);
+  expect(go(-1)).toEqual([1, 2, 2, 'broker 1']);
+  expect(go(-1)).toEqual([2, 1, 2, 'broker 1']);
+  expect(go(-1)).toEqual([3, 1, 2, 'topic a']);
+  expect(go(-1)).toEqual([4, 1, undefined, 'topic a']);
+  expect(go(-1)).toEqual([5, undefined, undefined, 'cluster']);
+  expect(go(-1)).toEqual([5, undefined, undefined, 'cluster']);
+  expect(go(3)).toEqual([2, 1, 2, 'broker 1']);
+  await after('kafka-lab produce a more');
+  expect(go(0).slice(1)).toEqual([1, 2, 'broker 1']);
+  expect(go(9)).toEqual([undefined, 2, 4, 'broker 1']);
+  past.close();
+});
+
+describe('keys', () => {
+  const topics = ['a', 'b'];
+  const press = (...keys: readonly string[]): Wishes =>
+    keys.reduce((wishes, key) => afterKey(wishes, key, { page: 10, topics, lastOffset: 7 }), firstWishes);
+
+  test('select a topic', () => {
+    expect(press('t', 't').topic).toBe('b');
+    expect(press('t', 't', 't').topic).toBe('');
+    expect(press('T').topic).toBe('b');
+    expect(press('/', 'q', 'x', 'backspace', 's', 'return')).toMatchObject({ topic: 'qs', isTyping: false });
+    expect(press('/', 'q', 'escape')).toEqual(firstWishes);
+  });
+
+  test('pause and continue', () => {
+    expect(press('p').until).toBe(7);
+    expect(press('p', ' ').until).toBeUndefined();
+    expect(press('left', 'left', 'right').steps).toBe(-1);
+  });
+
+  test('scroll, sort and quit', () => {
+    expect(press('pagedown', 'down', 'up', 'up').above).toBe(9);
+    expect(press('up').above).toBe(0);
+    expect(press('down', 's')).toMatchObject({ above: 0, byName: true });
+    for (const key of ['q', 'ctrl-c']) expect(press(key).hasEnded).toBe(true);
+    expect(press('/', 'ctrl-c').hasEnded).toBe(true);
+  });
+});

@@ -1,0 +1,103 @@
+import { Brokers } from '../../src/broker/brokers';
+import { coordinatorOf } from '../../src/coordinators/internalTopics';
+import type { TransactionMetadata } from '../../src/model/transactions';
+import type { ProfileId } from '../../src/profiles/profile';
+import type { ApiName, Request, Response } from '../../src/protocol/messages';
+import { encodeBatch } from '../../src/protocol/recordBatch';
+import { BatchBuilder } from '../../src/protocol/records';
+import type { ProducerIdentity } from '../../src/protocol/fields';
+import { TestCluster } from '../cluster/testCluster';
+
+/** Sends requests for the transactional id x, in versions that a client uses. */
+export class TransactionCluster extends TestCluster {
+  private readonly brokers = new Brokers(this.session, { kind: 'command', words: ['test'] });
+
+  constructor(profile: ProfileId, brokers = 3, configs: Readonly<Record<string, string>> = {}) {
+    super(profile, brokers, 1n, configs);
+    for (let round = 0; round < 2; round++)
+      this.ask('FindCoordinator', { keyType: 'transaction', coordinatorKeys: ['x'] });
+  }
+
+  get coordinator(): number {
+    return this.session.read((view) => coordinatorOf(view, 'transaction', 'x')!.leader);
+  }
+
+  /** A node's answer, or 'waiting' if there is none yet. */
+  send<A extends ApiName>(nodeId: number, apiKey: A, request: Request<A>, apiVersion = 9): Response<A> | 'waiting' {
+    const connection = this.brokers.connect({ host: 'localhost', port: 9091 + nodeId })!;
+    const header = { apiKey, apiVersion, clientId: 'c', correlationId: 1, deadlineMs: this.session.view.nowMs };
+    const answer = this.brokers.answer(connection, header, request, (response) => response);
+    return answer.kind === 'response' ? answer.value : 'waiting';
+  }
+
+  init(expected?: ProducerIdentity, apiVersion = 5): ProducerIdentity | string {
+    const request = { transactionalId: 'x', transactionTimeoutMs: 60_000, ...expected };
+    const answer = this.send(this.coordinator, 'InitProducerId', request, apiVersion);
+    if (answer === 'waiting') return answer;
+    const { errorCode, producerId = -1, producerEpoch } = answer;
+    return errorCode === 'NONE' ? { producerId, producerEpoch } : errorCode;
+  }
+
+  add(producer: ProducerIdentity, topic: string, apiVersion = 3): string {
+    const transaction = { transactionalId: 'x', ...producer, topics: [{ name: topic, partitions: [0] }] };
+    const answer = this.send(this.coordinator, 'AddPartitionsToTxn', { transactions: [transaction] }, apiVersion);
+    if (answer === 'waiting') return answer;
+    return answer.resultsByTransaction[0]!.topicResults[0]!.resultsByPartition[0]!.partitionErrorCode;
+  }
+
+  end(producer: ProducerIdentity, committed: boolean, apiVersion = 4): ProducerIdentity | string {
+    const request = { transactionalId: 'x', ...producer, committed };
+    const answer = this.send(this.coordinator, 'EndTxn', request, apiVersion);
+    if (answer === 'waiting') return answer;
+    const { errorCode, producerId = -1, producerEpoch = -1 } = answer;
+    return errorCode === 'NONE' ? { producerId, producerEpoch } : errorCode;
+  }
+
+  /** Writes a record to partition 0 of a topic. Returns the error or the record's place. */
+  write(
+    topic: string,
+    producer: ProducerIdentity,
+    baseSequence: number,
+    { apiVersion = 11, isTransactional = true } = {},
+  ): string | number {
+    const builder = new BatchBuilder(1000);
+    builder.add(this.session.view.nowMs, null, Buffer.from('a'));
+    const { baseTimestampMs, maxTimestampMs } = builder;
+    const records = encodeBatch({
+      ...{ baseOffset: 0, lastOffset: 0, leaderEpoch: -1, compression: 0, isTransactional, isControl: false },
+      ...{ baseTimestampMs, maxTimestampMs, ...producer, baseSequence, recordCount: 1, records: builder.records() },
+    });
+    const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
+    const request = { transactionalId: isTransactional ? 'x' : null, acks: -1, timeoutMs: 1000, topicData } as const;
+    const answer = this.send(this.partition(topic).leader, 'Produce', request, apiVersion);
+    if (answer === 'waiting') return answer;
+    const { errorCode, baseOffset } = answer.responses[0]!.partitionResponses[0]!;
+    return errorCode === 'NONE' ? baseOffset : errorCode;
+  }
+
+  /** The transaction's state with the partitions that wait for markers, as "PrepareAbort a,b". */
+  override state(): string {
+    const answer = this.send(this.coordinator, 'DescribeTransactions', { transactionalIds: ['x'] });
+    if (answer === 'waiting') return answer;
+    const { transactionState, topics } = answer.transactionStates[0]!;
+    return [transactionState, ...topics.map(({ topic }) => topic)].join(' ');
+  }
+
+  /** Writes another state of the transaction into the coordinator's log. */
+  force(change: Partial<TransactionMetadata>): void {
+    this.session.change({ kind: 'command', words: ['test'] }, (turn) =>
+      turn.emit({ type: 'TransactionStateRecord', ...turn.transaction('x')!, ...change }),
+    );
+  }
+
+  slow(id: number, isSlow: boolean): void {
+    this.session.change({ kind: 'command', words: ['test'] }, (turn) =>
+      turn.emit({
+        type: 'FaultRecord',
+        kind: 'slow-follower',
+        target: String(id),
+        sinceMs: isSlow ? turn.nowMs : null,
+      }),
+    );
+  }
+}

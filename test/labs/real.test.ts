@@ -1,0 +1,236 @@
+import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { stopNode } from '../../src/cluster/nodes';
+import { judge, judgeReal, parseCheck, type Check } from '../../src/labs/checks/check';
+import { Untold, type RealView } from '../../src/labs/checks/realView';
+import { ClusterClient } from '../../src/labs/real/clusterClient';
+import { faultsIn, SimulatedCommands, type Fault } from '../../src/labs/real/simulatedCommands';
+import { nearestProfile } from '../../src/profiles/profiles';
+import { projectFolder, Sandbox } from '../process/sandbox';
+import { Served } from '../wire/served';
+
+let closing: (() => Promise<unknown>)[] = [];
+afterEach(async () => {
+  for (const close of closing.reverse()) await close();
+  closing = [];
+});
+
+function checkOf(text: string): Check {
+  const check = parseCheck(text);
+  if ('problem' in check) throw new Error(check.problem);
+  return check;
+}
+
+describe('a real cluster that cannot be used', () => {
+  const sandbox = new Sandbox();
+  afterAll(() => sandbox.remove());
+  const lab = join(projectFolder, 'fixtures', 'labs', '04-a-broker-stops.md');
+  const home = join(sandbox.folder, 'kafka');
+  for (const folder of ['bin', 'libs']) mkdirSync(join(home, folder), { recursive: true });
+  for (const file of ['bin/kafka-topics.sh', 'libs/kafka-clients-4.3.1.jar']) writeFileSync(join(home, file), '');
+
+  test.each([
+    [
+      'nobody does its faults',
+      `--real localhost:1 --kafka-home ${home}`,
+      /a person who can kill, stop, start.*Say how with --with/,
+    ],
+    ['the tools are elsewhere', '--real localhost:1 --kafka-home nowhere --with true', /nowhere is no home of Apache/],
+    ['nobody answers', `--real localhost:1 --kafka-home ${home} --with true`, /No broker .* answers at localhost:1/],
+  ])('is reported in one line if %s', (_, options, says) => {
+    const answer = sandbox.run(`kafka-lab lab run ${lab} ${options}`);
+    expect(answer).toMatchObject({ stdout: '', exitCode: 1, stderr: expect.stringMatching(says) });
+    expect(answer.stderr.trimEnd()).not.toContain('\n');
+  });
+
+  test('is reported in one line if its client is not installed', () => {
+    const tool = join(sandbox.copyPackage(), 'bin', 'kafka-lab.cjs');
+    const options = `--real localhost:1 --kafka-home ${home} --with true --yes`;
+    const answer = sandbox.shell(`node ${tool} lab run ${lab} ${options}`);
+    expect(answer.stderr).toMatch(/^A real cluster is asked through @platformatic\/kafka.*npm install.*\n$/);
+    expect(answer.exitCode).toBe(1);
+  });
+
+  test('is reported in one line if other users may have installed its client', () => {
+    const tool = join(sandbox.copyPackage(), 'bin', 'kafka-lab.cjs');
+    const client = join(sandbox.folder, 'node_modules/@platformatic/kafka');
+    mkdirSync(client, { recursive: true });
+    writeFileSync(join(client, 'index.js'), 'console.log("hijacked")');
+    chmodSync(join(sandbox.folder, 'node_modules'), 0o777);
+    const options = `--real localhost:1 --kafka-home ${home} --with true --yes`;
+    const answer = sandbox.shell(`node ${tool} lab run ${lab} ${options}`);
+    expect(answer).toMatchObject({ stdout: '', exitCode: 1 });
+    expect(answer.stderr).toMatch(/^\S+\/node_modules may be written by other users and is not used.*\n$/);
+  });
+});
+
+/** Checks that can be evaluated with clients. About half of them hold. */
+const told = [
+  'topic t exists',
+  'topic u exists',
+  'topic t partitions 2',
+  'topic t replication-factor 3',
+  'topic t under-replicated 1',
+  'topic t under-min-isr some',
+  'topic t offline none',
+  'topic t config min.insync.replicas 2',
+  'topic t config retention.ms 1',
+  't-0 leader 1',
+  't-0 leader 2',
+  't-* leader some',
+  't-0 replicas 1,2,3',
+  't-0 isr 1,2',
+  't-0 leader epoch 1',
+  't-1 isr 1,2',
+  't-5 isr 1,2',
+  'u-0 isr 1,2',
+  't-0 elr none',
+  't-0 offline',
+  't-0 online',
+  't-0 log-end 3',
+  't-0 log-end of 2 3',
+  't-0 log-start 0',
+  't-0 high-watermark 3',
+  'records t count 3',
+  'records t-1 count some',
+  'broker 2 alive',
+  'broker 3 alive',
+  'broker 2 running',
+  'broker 2 leads some',
+  'broker 2 config log.retention.hours 168',
+  'brokers alive 1,2',
+  'controller available',
+  'controller some',
+  'group g exists',
+];
+
+/** A cluster with topic t on brokers 1, 2 and 3, whose brokers react to faults. */
+class FakeCluster implements RealView {
+  readonly ended = new Map<number, 'stopped' | 'killed' | 'paused'>();
+  readonly done: string[] = [];
+  readonly hands = {
+    carryOut: async (fault: Fault, id: number) => void this.done.push(`${fault} ${id}`),
+    write: async ({ topic, values, acks }: { topic: string; values: readonly string[]; acks?: string }) =>
+      void this.done.push(`write ${topic} ${values} ${acks}`),
+  };
+  topics = async () => ['t'];
+  partitions = async () => {
+    const isr = await this.aliveBrokers();
+    return [
+      { partition: 0, leader: isr[0] ?? -1, leaderEpoch: 0, replicas: [1, 2, 3], isr, elr: [], lastKnownElr: [] },
+    ];
+  };
+  brokers = async () => [1, 2, 3];
+  aliveBrokers = async () => [1, 2, 3].filter((id) => !this.ended.has(id));
+  controller = async () => null;
+  config = async () => undefined;
+  offset = async (): Promise<number> => {
+    throw new Untold('nobody knows');
+  };
+  group = async () => undefined;
+  committed = async () => new Map();
+  process = async (id: number) => this.ended.get(id) ?? 'running';
+  session = async () => 'alive';
+}
+
+describe('kafka-lab on a real cluster', () => {
+  const play = async (lines: readonly string[], goal: readonly string[] = []) => {
+    const cluster = new FakeCluster();
+    let nowMs = 0;
+    const commands = new SimulatedCommands(cluster, cluster.hands, () => (nowMs += 1000));
+    commands.goal = goal.map(checkOf);
+    for (const line of lines) {
+      const argv = line.split(' ');
+      await commands.answer({ folder: '', home: '', name: 'kafka-lab', argv, input: new Uint8Array() });
+    }
+    return { cluster, commands, waitedMs: () => nowMs };
+  };
+
+  test('lets other programs cause faults, and reverses them afterwards', async () => {
+    const { cluster, commands } = await play([
+      'broker stop 1',
+      'broker kill 2',
+      'broker start 1',
+      'fault slow-follower 3',
+    ]);
+    expect(cluster.done).toEqual(['stop 1', 'kill 2', 'start 1', 'slow-follower 3']);
+    expect(await cluster.process(2)).toBe('killed');
+    await commands.restore();
+    expect(cluster.done.slice(4)).toEqual(['start 2', 'clear 3']);
+  });
+
+  test('writes records with the official producer, and skips commands that only the simulation has', async () => {
+    const lines = ['produce t a b --acks all', 'produce t c --transactional-id x', 'events', 'clock advance 7h'];
+    const { cluster, commands } = await play(lines);
+    expect(cluster.done).toEqual(['write t a,b all']);
+    expect(commands.passedOver).toEqual(lines.slice(1).map((line) => `kafka-lab ${line}`));
+  });
+
+  test('waits until the checks of the step hold, if it can evaluate them', async () => {
+    const { waitedMs } = await play(['clock advance 5m'], ['t-0 leader 1', 't-0 log-end 5', 'no record lost']);
+    expect(waitedMs()).toBeLessThan(10_000);
+  });
+
+  test('reports an error also if a shell runs the command', async () => {
+    const cluster = new FakeCluster();
+    const carryOut = () => Promise.reject(new Error('no'));
+    const commands = new SimulatedCommands(cluster, { ...cluster.hands, carryOut }, () => 0);
+    const call = { folder: '', home: '', name: 'kafka-lab', argv: ['broker', 'kill', '1'], input: new Uint8Array() };
+    expect(await commands.answer(call)).toMatchObject({ exitCode: 1 });
+    expect(commands.trouble).toEqual(new Error('no'));
+  });
+
+  test('asks for the fault commands before it starts', () => {
+    expect(faultsIn(['kafka-lab broker stop 1 && kafka-lab fault pause 2', 'kafka-lab status'])).toEqual([
+      'stop',
+      'pause',
+    ]);
+  });
+});
+
+test('skips a check whose value clients cannot read, and prints the reason', async () => {
+  const cluster = new FakeCluster();
+  const untold = async (text: string) => judgeReal(cluster, checkOf(text));
+  expect(await untold('happened unclean election')).toEqual({ untold: 'only the simulation knows it' });
+  expect(await untold('t-0 log-end 3')).toEqual({ untold: 'nobody knows' });
+  expect(await untold('t-* isr 1,2')).toMatchObject({
+    holds: false,
+    says: ['{0} is {1}, not {2}', ['ISR of {0}', 't-0'], '1,2,3', '1,2'],
+  });
+});
+
+test('a real cluster is compared with the most similar profile', () => {
+  const all = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const;
+  expect(nearestProfile(all, '3.9.2', 'zookeeper')).toBe('3.9-zk');
+  expect(nearestProfile(all, '4.1.0', 'kraft')).toBe('4.3-kraft');
+  expect(nearestProfile(all, '3.3.0', 'kraft')).toBe('3.9-kraft');
+  expect(nearestProfile(all, '5.0.0-rc1', 'kraft')).toBe('4.3-kraft');
+  expect(nearestProfile(['2.8-zk'], '4.3.1', 'kraft')).toBe('2.8-zk');
+});
+
+describe.each(['2.8-zk', '4.3-kraft'] as const)('a cluster of %s that is reached through its ports', (profile) => {
+  test('reports the same values as the simulation', async () => {
+    const served = new Served(profile);
+    closing.push(() => served.close());
+    const client = await ClusterClient.connect(served.bootstrap.join());
+    const { Kafka, logLevel } = await import('kafkajs');
+    const kafka = new Kafka({ brokers: served.bootstrap, logLevel: logLevel.NOTHING });
+    const admin = kafka.admin();
+    const producer = kafka.producer();
+    await Promise.all([admin.connect(), producer.connect()]);
+    closing.push(() => Promise.all([admin.disconnect(), producer.disconnect()]));
+    const replicaAssignment = [1, 2].map((first, partition) => ({ partition, replicas: [first, 3 - first, 3] }));
+    const configEntries = [{ name: 'min.insync.replicas', value: '2' }];
+    await admin.createTopics({ topics: [{ topic: 't', replicaAssignment, configEntries }] });
+    await producer.send({ topic: 't', messages: ['a', 'b', 'c'].map((value) => ({ partition: 0, value })) });
+    served.others.change({ kind: 'command', words: ['test'] }, (turn) => stopNode(turn, turn.node(3)!));
+    served.others.advance(3000);
+
+    for (const text of told) {
+      const check = checkOf(text);
+      const { holds, says } = served.others.read((view) => judge(view, check));
+      expect(await judgeReal(client, check), text).toMatchObject({ check: text, holds, says });
+    }
+  });
+});
