@@ -1,13 +1,12 @@
-import { readTextIfThere } from './runtime/wholeText';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { CliContext } from './cli/context';
 import { clusterHome, clusterIn, folderName, homeOf, type Place, placeHere, standingIn } from './runtime/clusterPlace';
-import { reachableCluster } from './runtime/commandEnvironment';
 import { ClusterSession } from './runtime/clusterSession';
+import { reachableCluster } from './runtime/commandEnvironment';
+import type { ToolAnswer, ToolCall } from './runtime/commandShell';
 import { failureText } from './runtime/failureText';
 import { requireTrusted } from './runtime/ownership';
-import type { ToolAnswer, ToolCall } from './runtime/commandShell';
 import {
   gatheringStreams,
   type Output,
@@ -16,6 +15,7 @@ import {
   type Streams,
   terminalColumns,
 } from './runtime/streams';
+import { readTextIfThere } from './runtime/wholeText';
 import { isThere, requireCluster } from './store/clusterFile';
 import type { Connection } from './store/connection';
 import { openDatabase } from './store/database';

@@ -1,15 +1,15 @@
-import { controllerPort } from '../model/ports';
+import type { CommandCause } from '../model/causes';
 import { isOpenToClients } from '../model/linkedNodes';
 import { hasProcess, isController } from '../model/liveness';
+import { controllerPort } from '../model/ports';
 import type { ClusterView } from '../model/turn';
 import { apiVersions } from '../profiles/apiVersions';
 import type { ProfileId } from '../profiles/profile';
 import { failure } from '../protocol/errors';
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { Address, RequestHeader } from '../protocol/network';
-import { Held, type BrokerConnection, type Call, type Handler, type Outcome } from './handler';
+import { type BrokerConnection, type Call, type Handler, Held, type Outcome } from './handler';
 import { handlerOf } from './handlers';
-import type { CommandCause } from '../model/causes';
 import type { ClusterHost } from './host';
 
 /** Clients run on the same host as the cluster. */

@@ -1,7 +1,7 @@
-import { emptyLog } from '../model/log';
+import type { Partition } from '../model/cluster';
 import { brokerConfig } from '../model/effectiveConfig';
 import { isAlive } from '../model/liveness';
-import type { Partition } from '../model/cluster';
+import { emptyLog } from '../model/log';
 import type { ClusterView } from '../model/turn';
 
 const rackAwareSelector = 'org.apache.kafka.common.replica.RackAwareReplicaSelector';

@@ -1,12 +1,12 @@
+import type { CommandCause } from '../model/causes';
+import { isZooKeeperAt } from '../model/ports';
 import type { ClusterView } from '../model/turn';
+import { apiVersions } from '../profiles/apiVersions';
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { Address, ClientClock, InFlight, Network, NodeConnection, SendOptions } from '../protocol/network';
-import { apiVersions } from '../profiles/apiVersions';
-import { Brokers, type Answer } from './brokers';
+import { type Answer, Brokers } from './brokers';
 import type { BrokerConnection } from './handler';
-import type { CommandCause } from '../model/causes';
 import type { ClusterHost } from './host';
-import { isZooKeeperAt } from '../model/ports';
 
 /** How long a waiting request lets other clients work first, ms of real time. */
 const giveWayMs = 1000;

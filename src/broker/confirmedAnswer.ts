@@ -1,6 +1,6 @@
 import { acknowledge, confirmationOf, type WrittenPlace } from '../log/confirmation';
 import type { Turn } from '../model/turn';
-import { failure, noError, type Failure } from '../protocol/errors';
+import { type Failure, failure, noError } from '../protocol/errors';
 import type { ApiName } from '../protocol/messages';
 import type { Outcome } from './handler';
 import { onceAllAreDone } from './heldAnswer';

@@ -1,7 +1,7 @@
+import type { ClusterView, Turn } from '../model/turn';
 import type { Failure } from '../protocol/errors';
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { RequestHeader } from '../protocol/network';
-import type { ClusterView, Turn } from '../model/turn';
 
 /** A client's connection to one listener of one node. */
 export interface BrokerConnection {

@@ -1,50 +1,50 @@
 import type { ApiName, Request } from '../protocol/messages';
 import type { Handler } from './handler';
-import { alterConfigsHandler, incrementalAlterConfigsHandler } from './handlers/alterConfigs';
 import { createAclsHandler, deleteAclsHandler, describeAclsHandler } from './handlers/acls';
+import { alterConfigsHandler, incrementalAlterConfigsHandler } from './handlers/alterConfigs';
 import { alterPartitionReassignmentsHandler } from './handlers/alterPartitionReassignments';
 import { apiVersionsHandler } from './handlers/apiVersions';
-import { describeClientQuotasHandler, alterClientQuotasHandler } from './handlers/clientQuotas';
+import { alterClientQuotasHandler, describeClientQuotasHandler } from './handlers/clientQuotas';
+import { consumerGroupDescribeHandler, consumerGroupHeartbeatHandler } from './handlers/consumerGroups';
 import { createPartitionsHandler } from './handlers/createPartitions';
 import { createTopicsHandler } from './handlers/createTopics';
+import { deleteRecordsHandler } from './handlers/deleteRecords';
 import { deleteTopicsHandler } from './handlers/deleteTopics';
 import { describeClusterHandler } from './handlers/describeCluster';
 import { describeConfigsHandler } from './handlers/describeConfigs';
 import { describeQuorumHandler } from './handlers/describeQuorum';
 import { describeTopicPartitionsHandler } from './handlers/describeTopicPartitions';
-import { consumerGroupDescribeHandler, consumerGroupHeartbeatHandler } from './handlers/consumerGroups';
 import { electLeadersHandler } from './handlers/electLeaders';
-import { deleteGroupsHandler, describeGroupsHandler, listGroupsHandler } from './handlers/groupAdmin';
-import { listConfigResourcesHandler } from './handlers/listConfigResources';
-import { listPartitionReassignmentsHandler } from './handlers/listPartitionReassignments';
-import { describeLogDirsHandler, alterReplicaLogDirsHandler } from './handlers/logDirs';
-import { metadataHandler, creatingMetadataHandler } from './handlers/metadata';
-import { addRaftVoterHandler, removeRaftVoterHandler } from './handlers/quorumMembers';
-import { describeUserScramCredentialsHandler, alterUserScramCredentialsHandler } from './handlers/scramCredentials';
-import { unregisterBrokerHandler } from './handlers/unregisterBroker';
-import { updateFeaturesHandler } from './handlers/updateFeatures';
-import { deleteRecordsHandler } from './handlers/deleteRecords';
 import { fetchHandler } from './handlers/fetch';
 import { findCoordinatorHandler } from './handlers/findCoordinator';
-import { joinGroupHandler, syncGroupHandler, heartbeatHandler, leaveGroupHandler } from './handlers/groups';
+import { deleteGroupsHandler, describeGroupsHandler, listGroupsHandler } from './handlers/groupAdmin';
+import { heartbeatHandler, joinGroupHandler, leaveGroupHandler, syncGroupHandler } from './handlers/groups';
 import { initProducerIdHandler } from './handlers/initProducerId';
+import { listConfigResourcesHandler } from './handlers/listConfigResources';
 import { listOffsetsHandler } from './handlers/listOffsets';
+import { listPartitionReassignmentsHandler } from './handlers/listPartitionReassignments';
+import { alterReplicaLogDirsHandler, describeLogDirsHandler } from './handlers/logDirs';
+import { creatingMetadataHandler, metadataHandler } from './handlers/metadata';
 import { offsetForLeaderEpochHandler } from './handlers/offsetForLeaderEpoch';
 import {
   offsetCommitHandler,
-  offsetFetchHandler,
   offsetDeleteHandler,
+  offsetFetchHandler,
   txnOffsetCommitHandler,
 } from './handlers/offsets';
 import { produceHandler } from './handlers/produce';
 import { describeProducersHandler, writeTxnMarkersHandler } from './handlers/producers';
+import { addRaftVoterHandler, removeRaftVoterHandler } from './handlers/quorumMembers';
+import { alterUserScramCredentialsHandler, describeUserScramCredentialsHandler } from './handlers/scramCredentials';
 import {
   addOffsetsToTxnHandler,
   addPartitionsToTxnHandler,
+  describeTransactionsHandler,
   endTxnHandler,
   listTransactionsHandler,
-  describeTransactionsHandler,
 } from './handlers/transactions';
+import { unregisterBrokerHandler } from './handlers/unregisterBroker';
+import { updateFeaturesHandler } from './handlers/updateFeatures';
 
 const handlers: { readonly [A in ApiName]: Handler<A> } = {
   Metadata: metadataHandler,

@@ -1,4 +1,4 @@
-import { AfterReplication, isFailure, type Answer } from '../coordinators/transactionStates';
+import { AfterReplication, type Answer, isFailure } from '../coordinators/transactionStates';
 import type { ErrorCode, Failure } from '../protocol/errors';
 import type { ApiName, Response } from '../protocol/messages';
 import { Held, type Outcome } from './handler';

@@ -1,7 +1,7 @@
-import { defaultProfileId, modeNames, profiles } from '../profiles/profiles';
 import type { ProfileId } from '../profiles/profile';
+import { defaultProfileId, modeNames, profiles } from '../profiles/profiles';
 import { visible } from '../text/visible';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 
 /** The answers to the questions that `init` asks if it has no flags. */
 export interface InitAnswers {

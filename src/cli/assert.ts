@@ -2,9 +2,9 @@ import type { Command } from 'commander';
 import { printEnvelope } from '../text/envelope';
 import { tellIn } from '../text/language';
 import { loadPaint } from '../text/paint';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
+import { example, type FormatOption, formatOption } from './format';
 import { languageHere } from './language';
-import { example, formatOption, type FormatOption } from './format';
 
 /** `kafka-lab assert`: the checks of labs, for scripts. */
 export function addAssertCommand(program: Command, context: CliContext): void {

@@ -1,14 +1,14 @@
-import { InvalidArgumentError, type Command } from 'commander';
-import { printEnvelope } from '../text/envelope';
-import { tellIn } from '../text/language';
-import { timeText } from '../text/timeText';
+import { type Command, InvalidArgumentError } from 'commander';
 import { stepOnce } from '../log/steps';
 import { longestDurationMs, parseDuration } from '../model/time';
 import { letClientsFollow, passTime } from '../runtime/passTime';
-import { causeOf, CliRefusal, type CliContext } from './context';
-import { stepPhrase } from './replication';
-import { example, formatOption, say, type FormatOption } from './format';
+import { printEnvelope } from '../text/envelope';
+import { tellIn } from '../text/language';
+import { timeText } from '../text/timeText';
+import { type CliContext, CliRefusal, causeOf } from './context';
+import { example, type FormatOption, formatOption, say } from './format';
 import { languageHere } from './language';
+import { stepPhrase } from './replication';
 
 /** `kafka-lab clock` and `kafka-lab settle`: the cluster's time. */
 export function addClockCommand(program: Command, context: CliContext): void {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Argument, type Command } from 'commander';
 import type { Candidate, Offer } from '../completion/candidates';
 import { complete } from '../completion/complete';
-import { completionScript, shells, type ShellName } from '../completion/scripts';
+import { completionScript, type ShellName, shells } from '../completion/scripts';
 import type { Surroundings } from '../completion/surroundings';
 import { readToolHelp } from '../completion/toolHelp';
 import { shippedFolder } from '../labs/labShelf';

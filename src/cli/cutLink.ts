@@ -1,9 +1,9 @@
-import { InvalidArgumentError, type Command } from 'commander';
-import { noLeader, type ClusterNode } from '../model/cluster';
-import { faultRecord, type FaultOf, type LinkGroup } from '../model/faults';
+import { type Command, InvalidArgumentError } from 'commander';
+import { type ClusterNode, noLeader } from '../model/cluster';
+import { type FaultOf, faultRecord, type LinkGroup } from '../model/faults';
 import { isController } from '../model/liveness';
 import type { Turn } from '../model/turn';
-import { causeOf, CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal, causeOf } from './context';
 import { example } from './format';
 import { existingNode } from './nodeChanges';
 

@@ -5,12 +5,12 @@ import { removeCluster, removeEmptyHome, requireRemovable } from '../runtime/rem
 import { ShellHistory } from '../runtime/shellHistory';
 import { removeSnapshots, snapshotsOf } from '../runtime/snapshots';
 import { onDisk } from '../store/fileErrors';
+import { countText } from '../text/countText';
 import { confirm } from './ask';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 import { linkFolderName, removeLinks } from './env';
 import { example } from './format';
 import { requireOwnPlace } from './place';
-import { countText } from '../text/countText';
 
 /** `kafka-lab destroy`: removes the cluster's file, and the files that env and init made beside it. */
 export function addDestroyCommand(program: Command, context: CliContext): void {

@@ -1,5 +1,5 @@
-import type { CliContext } from './context';
 import { quoted } from '../text/shell';
+import type { CliContext } from './context';
 
 /** Where the user's other clusters are; undefined if none is known. */
 export function clustersElsewhere({ recentFolders }: CliContext): string | undefined {

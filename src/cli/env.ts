@@ -3,12 +3,12 @@ import { dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { makeFolder, removeEmptyFolder } from '../runtime/createCluster';
 import { currentUser, distrustCommands } from '../runtime/ownership';
+import { isThere } from '../store/clusterFile';
 import { quoted } from '../text/shell';
 import { visible } from '../text/visible';
 import { toolNames } from '../tools/registry';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 import { example } from './format';
-import { isThere } from '../store/clusterFile';
 
 const linkNames = ['kafka-lab', ...toolNames].flatMap((name) => [name, `${name}.sh`]);
 

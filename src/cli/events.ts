@@ -6,10 +6,10 @@ import type { EventGroup } from '../story/event';
 import { printEnvelope } from '../text/envelope';
 import { english, type Tell } from '../text/phrase';
 import type { CliContext } from './context';
-import { example, formatOption, type FormatOption } from './format';
+import { example, type FormatOption, formatOption } from './format';
 import { terminalCanvas } from './overview/canvas';
-import { eventLine, eventLines, eventOverview, isTrouble, type EventOverview } from './overview/events';
-import { requireTopic, topicPattern, type TopicPattern } from './topicPattern';
+import { type EventOverview, eventLine, eventLines, eventOverview, isTrouble } from './overview/events';
+import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
 import { wholeNumber } from './wholeNumber';
 
 interface EventsOptions extends FormatOption {

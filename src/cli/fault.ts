@@ -1,17 +1,17 @@
 import type { Command } from 'commander';
-import { logDirsOf, metadataDirOf } from '../model/logDirs';
-import { endMoves, failDir } from '../cluster/replicaDirs';
-import { hasProcess, isBroker } from '../model/liveness';
-import { faultRecord, readFault, type FaultOf, type FaultReaders } from '../model/faults';
-import type { ClusterNode } from '../model/cluster';
 import { pauseNode, resumeNode } from '../cluster/nodes';
+import { endMoves, failDir } from '../cluster/replicaDirs';
+import type { ClusterNode } from '../model/cluster';
+import { type FaultOf, type FaultReaders, faultRecord, readFault } from '../model/faults';
+import { hasProcess, isBroker } from '../model/liveness';
+import { logDirsOf, metadataDirOf } from '../model/logDirs';
 import type { Turn } from '../model/turn';
-import { causeOf, CliRefusal, type CliContext } from './context';
+import type { TopicPartition } from '../protocol/topicPartition';
+import { type CliContext, CliRefusal, causeOf } from './context';
 import { addCutCommand } from './cutLink';
 import { example } from './format';
 import { changeNodes, nodeIds } from './nodeChanges';
 import { existingPartition, partitionName } from './partitionName';
-import type { TopicPartition } from '../protocol/topicPartition';
 
 interface DiskOptions {
   readonly dir?: string;

@@ -3,18 +3,18 @@ import type { Topic } from '../model/cluster';
 import { isInternalTopic } from '../model/topicNames';
 import type { LogRecord } from '../protocol/records';
 import type { LossEvent } from '../store/losses';
-import { DamagedRecords, recordFates, type Judged } from '../store/recordFates';
-import { refusedWrites, type RefusedWrite } from '../store/refusedWrites';
+import { DamagedRecords, type Judged, recordFates } from '../store/recordFates';
+import { type RefusedWrite, refusedWrites } from '../store/refusedWrites';
 import type { StateView } from '../store/stateView';
 import { commandOrReason } from '../story/causeText';
-import { counted, english, joined, type Phrase, type Tell } from '../text/phrase';
 import { printEnvelope } from '../text/envelope';
+import { counted, english, joined, type Phrase, type Tell } from '../text/phrase';
 import { timeText } from '../text/timeText';
-import { CliRefusal, type CliContext } from './context';
-import { example, formatOption, type FormatOption, say } from './format';
-import { ledgerLines, type LedgerEntry, type ToldLoss } from './ledgerLines';
-import { terminalCanvas, type Canvas } from './overview/canvas';
-import { requireTopic, topicPattern, type TopicPattern } from './topicPattern';
+import { type CliContext, CliRefusal } from './context';
+import { example, type FormatOption, formatOption, say } from './format';
+import { type LedgerEntry, ledgerLines, type ToldLoss } from './ledgerLines';
+import { type Canvas, terminalCanvas } from './overview/canvas';
+import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
 
 interface Summary {
   readonly topic: string;

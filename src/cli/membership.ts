@@ -1,4 +1,4 @@
-import { InvalidArgumentError, Option, type Command } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { removeBroker } from '../cluster/membership';
 import { addBroker, addBrokerOf } from '../cluster/newBroker';
 import { addController } from '../cluster/newController';
@@ -6,9 +6,9 @@ import { parseProperties } from '../jvm/properties';
 import { isBroker, isController } from '../model/liveness';
 import { bootstrapServer } from '../model/ports';
 import { readTextIfThere } from '../runtime/wholeText';
-import { causeOf, CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal, causeOf } from './context';
 import { example } from './format';
-import { changeNodes, nodeIds, waitForJoin, type Role } from './nodeChanges';
+import { changeNodes, nodeIds, type Role, waitForJoin } from './nodeChanges';
 
 /** `kafka-lab broker add`, `broker remove` and `broker config`. */
 export function addMembershipCommands(broker: Command, context: CliContext): void {

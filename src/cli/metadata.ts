@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
 import { metadataPaths } from '../cluster/kraft/metadataFiles';
-import { readMetadataLog, type MetadataEntry } from '../cluster/kraft/readMetadataLog';
+import { type MetadataEntry, readMetadataLog } from '../cluster/kraft/readMetadataLog';
 import { kraftHasTakenOver } from '../cluster/zookeeper/migrationState';
 import type { ClusterView } from '../model/turn';
 import { printEnvelope } from '../text/envelope';
 import { timeTeller } from '../text/timeText';
-import { CliRefusal, type CliContext } from './context';
-import { example, formatOption, type FormatOption } from './format';
+import { type CliContext, CliRefusal } from './context';
+import { example, type FormatOption, formatOption } from './format';
 import { knownNodes, nodeIds } from './nodeChanges';
 import { wholeNumber } from './wholeNumber';
 

@@ -1,6 +1,6 @@
-import { metricName, metricsOf } from '../metrics/metricsOf';
 import { Measurements } from '../metrics/measurements';
 import { Meter } from '../metrics/meter';
+import { metricName, metricsOf } from '../metrics/metricsOf';
 import type { ClusterNode } from '../model/cluster';
 import { jmxPort } from '../model/jmxPort';
 import type { StateView } from '../store/stateView';

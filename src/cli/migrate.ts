@@ -1,10 +1,6 @@
-import type { CommandCause } from '../model/causes';
 import type { Command } from 'commander';
-import { isBroker, isController } from '../model/liveness';
-import type { ClusterNode } from '../model/cluster';
+import { firstControllerId } from '../cluster/newNodes';
 import { startNode, stopNode } from '../cluster/nodes';
-import type { MigrationPhase } from '../model/records';
-import type { Turn } from '../model/turn';
 import {
   enterKraft,
   enterMigrationMode,
@@ -17,15 +13,19 @@ import {
   removeQuorum,
   takeOver,
 } from '../cluster/zookeeper/migration';
-import { firstControllerId } from '../cluster/newNodes';
 import { migrationPhases } from '../cluster/zookeeper/migrationState';
+import type { CommandCause } from '../model/causes';
+import type { ClusterNode } from '../model/cluster';
+import { isBroker, isController } from '../model/liveness';
+import type { MigrationPhase } from '../model/records';
+import type { Turn } from '../model/turn';
 import { profiles } from '../profiles/profiles';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { printEnvelope } from '../text/envelope';
 import { tellIn } from '../text/language';
 import type { Phrase, Tell } from '../text/phrase';
-import { causeOf, CliRefusal, type CliContext } from './context';
-import { example, formatOption, type FormatOption } from './format';
+import { type CliContext, CliRefusal, causeOf } from './context';
+import { example, type FormatOption, formatOption } from './format';
 import { languageHere } from './language';
 import { changeNodes, shutdownMs, waitForJoin } from './nodeChanges';
 

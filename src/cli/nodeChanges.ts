@@ -1,7 +1,7 @@
-import type { CommandCause } from '../model/causes';
 import { InvalidArgumentError } from 'commander';
 import { hasQuorum } from '../cluster/kraft/quorum';
 import type { Refusal } from '../cluster/nodes';
+import type { CommandCause } from '../model/causes';
 import type { ClusterNode } from '../model/cluster';
 import { isAlive, isBroker, isController, isHeartbeating } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';

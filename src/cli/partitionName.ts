@@ -2,8 +2,8 @@ import { InvalidArgumentError } from 'commander';
 import type { Partition } from '../model/cluster';
 import { findPartition } from '../model/findPartition';
 import type { ClusterView } from '../model/turn';
-import { CliRefusal } from './context';
 import type { TopicPartition } from '../protocol/topicPartition';
+import { CliRefusal } from './context';
 
 /** Reads "orders-0". */
 export function partitionName(text: string): TopicPartition {

@@ -1,5 +1,5 @@
 import { distrustCluster } from '../runtime/ownership';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 
 /**
  * Returns the path for a new cluster. Commands may work here on a cluster in a folder above, which is not replaced from

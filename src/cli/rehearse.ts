@@ -1,15 +1,15 @@
 import type { Command } from 'commander';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { printEnvelope } from '../text/envelope';
-import { causeOf, type CliContext } from './context';
+import { type CliContext, causeOf } from './context';
 import { withTrials } from './explain/trials';
-import { example, formatOption, type FormatOption } from './format';
+import { example, type FormatOption, formatOption } from './format';
 import { nodeIds } from './nodeChanges';
 import { terminalCanvas } from './overview/canvas';
 import { lossLines, restartLines } from './rehearse/lines';
 import type { Outage } from './rehearse/outages';
 import { countsOf } from './rehearse/ranking';
-import { loseBrokers, restartBrokers, type Restart } from './rehearse/trials';
+import { loseBrokers, type Restart, restartBrokers } from './rehearse/trials';
 
 interface RehearseOptions extends FormatOption {
   readonly all?: boolean;

@@ -1,18 +1,18 @@
 import type { Command } from 'commander';
-import { noLeader, type Partition } from '../model/cluster';
-import type { ClusterView } from '../model/turn';
 import { epochRanges } from '../log/lineage';
-import { emptyLog, type ReplicaLog } from '../model/log';
 import { isFetching, isFetchingFrom } from '../log/replication';
 import type { FetchStep } from '../log/steps';
+import { noLeader, type Partition } from '../model/cluster';
+import { emptyLog, type ReplicaLog } from '../model/log';
+import type { ClusterView } from '../model/turn';
+import type { TopicPartition } from '../protocol/topicPartition';
 import { columnsOf } from '../text/columns';
 import { printEnvelope } from '../text/envelope';
 import { counted, english, type Phrase } from '../text/phrase';
-import { causeOf, type CliContext } from './context';
-import { example, formatOption, type FormatOption } from './format';
-import { terminalCanvas, type Canvas } from './overview/canvas';
+import { type CliContext, causeOf } from './context';
+import { example, type FormatOption, formatOption } from './format';
+import { type Canvas, terminalCanvas } from './overview/canvas';
 import { existingPartition, partitionName } from './partitionName';
-import type { TopicPartition } from '../protocol/topicPartition';
 
 /** The drawing of a log shows at most this many records, the last ones. */
 const drawnRecords = 60;

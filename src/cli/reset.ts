@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { resetCluster } from '../runtime/resetCluster';
 import { confirm } from './ask';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 import { example } from './format';
 
 /** `kafka-lab reset`: restores the cluster as it was after `init` or `import`. */

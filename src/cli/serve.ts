@@ -1,8 +1,8 @@
-import { Option, type Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { Brokers } from '../broker/brokers';
 import type { ProfileId } from '../profiles/profile';
-import { WireServer, type ServerEvents } from '../wire/server';
-import { causeOf, CliRefusal, type CliContext } from './context';
+import { type ServerEvents, WireServer } from '../wire/server';
+import { type CliContext, CliRefusal, causeOf } from './context';
 import { holdingFor, readTable } from './explain/entries';
 import { example } from './format';
 import { MetricsServer } from './serveMetrics';

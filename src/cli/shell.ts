@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { isBroker } from '../model/liveness';
 import { judge } from '../labs/checks/check';
 import { TakenLab } from '../labs/takenLab';
+import { isBroker } from '../model/liveness';
 import { activeLab } from '../runtime/clusterPlace';
 import { ShellHistory } from '../runtime/shellHistory';
 import type { Completer, ShellPrompt } from '../runtime/shellPrompt';

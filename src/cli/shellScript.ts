@@ -1,6 +1,6 @@
 import type { runInBash } from '../runtime/hostShell';
 import { endsInBackslash } from '../text/typedWords';
-import { EndedWith, type CliContext } from './context';
+import { type CliContext, EndedWith } from './context';
 import { toolCall } from './toolCall';
 
 /**

@@ -1,22 +1,22 @@
-import { InvalidArgumentError, type Command } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import {
   deleteSnapshot,
   importedName,
   isSnapshotName,
   restoreSnapshot,
+  type Snapshot,
   saveSnapshot,
   snapshotsOf,
-  type Snapshot,
 } from '../runtime/snapshots';
 import { DamagedFileError } from '../store/fileErrors';
-import { momentIn, type Moment } from '../store/moment';
+import { type Moment, momentIn } from '../store/moment';
 import { printEnvelope } from '../text/envelope';
 import { loadPaint } from '../text/paint';
 import { shellText } from '../text/shell';
 import { tableLines } from '../text/table';
 import { timeText } from '../text/timeText';
-import { CliRefusal, type CliContext } from './context';
-import { example, formatOption, type FormatOption } from './format';
+import { type CliContext, CliRefusal } from './context';
+import { example, type FormatOption, formatOption } from './format';
 
 /** `kafka-lab snapshot`: saves states of the cluster beside it, and restores them. */
 export function addSnapshotCommand(program: Command, context: CliContext): void {

@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
 import { printEnvelope } from '../text/envelope';
 import type { CliContext } from './context';
-import { example, formatOption, type FormatOption } from './format';
+import { example, type FormatOption, formatOption } from './format';
 import { terminalCanvas } from './overview/canvas';
 import { overviewLines } from './overview/draw';
 import { clusterOverview } from './overview/overview';
-import { requireTopic, topicPattern, type TopicPattern } from './topicPattern';
+import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
 
 /** Partitions that are listed, unless the user asks for all of them or for a topic. */
 const listedAtMost = 60;

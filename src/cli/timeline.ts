@@ -4,9 +4,9 @@ import type { Tell } from '../text/phrase';
 import type { CliContext } from './context';
 import { example } from './format';
 import { languageHere } from './language';
-import { terminalCanvas } from './overview/canvas';
 import { writeOutput } from './outputFile';
-import { requireTopic, topicPattern, type TopicPattern } from './topicPattern';
+import { terminalCanvas } from './overview/canvas';
+import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
 
 interface TimelineOptions {
   readonly topic?: TopicPattern;

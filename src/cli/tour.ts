@@ -1,11 +1,11 @@
-import { Option, type Command } from 'commander';
-import { defaultProfileId, profiles } from '../profiles/profiles';
+import { type Command, Option } from 'commander';
 import type { Profile, ProfileId } from '../profiles/profile';
+import { defaultProfileId, profiles } from '../profiles/profiles';
 import { inScratchFolder } from '../runtime/scratchFolder';
 import { foldedCommand, foldedLine } from '../text/columns';
 import type { Phrase } from '../text/phrase';
 import { withoutTabs } from '../text/tabs';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 import { example } from './format';
 import { terminalCanvas } from './overview/canvas';
 

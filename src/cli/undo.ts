@@ -3,7 +3,7 @@ import type { Taken } from '../store/takeBack';
 import { tellIn } from '../text/language';
 import type { Phrase } from '../text/phrase';
 import { shellText } from '../text/shell';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 import { example, say } from './format';
 import { languageHere } from './language';
 import { wholeNumber } from './wholeNumber';

@@ -1,15 +1,15 @@
 import type { Command } from 'commander';
 import { clusterViolations, EpochWatch, invariants, type Violation } from '../cluster/invariants';
+import { batchDamage } from '../store/batchDamage';
 import { damaged } from '../store/fileErrors';
 import { lostRecords } from '../store/lostRecords';
-import { batchDamage } from '../store/batchDamage';
 import { fileProblems, tablesOtherThanReplayed } from '../store/rebuild';
 import type { StateView } from '../store/stateView';
+import { countText } from '../text/countText';
 import { printEnvelope } from '../text/envelope';
 import { loadPaint } from '../text/paint';
-import { CliRefusal, type CliContext } from './context';
-import { example, formatOption, type FormatOption } from './format';
-import { countText } from '../text/countText';
+import { type CliContext, CliRefusal } from './context';
+import { example, type FormatOption, formatOption } from './format';
 
 /** Places that are named for one broken rule. The others are only counted. */
 const namedPlaces = 3;

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { CliRefusal, type CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 import { example } from './format';
 import { terminalCanvas } from './overview/canvas';
 

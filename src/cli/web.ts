@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { CliContext } from './context';
 import { example } from './format';
-import { topicPattern, type TopicPattern } from './topicPattern';
+import { type TopicPattern, topicPattern } from './topicPattern';
 import { portNumber } from './wholeNumber';
 
 interface WebOptions {

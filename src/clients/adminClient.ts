@@ -1,32 +1,32 @@
-import { exponentialBackoffMs } from './backoff';
-import { logLine } from '../text/logLine';
-import { noError, type Failure } from '../protocol/errors';
+import { type Failure, noError } from '../protocol/errors';
 import type { EndpointType } from '../protocol/fields';
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { Address, InFlight, NodeConnection } from '../protocol/network';
+import { logLine } from '../text/logLine';
 import {
-  clientIdOf,
-  readAdminSettings,
   type AdminClientSettings,
   type AdminTimeouts,
   type CallOptions,
+  clientIdOf,
+  readAdminSettings,
 } from './adminSettings';
+import { exponentialBackoffMs } from './backoff';
 import {
   answers,
   awaitAnswer,
+  type ClientIdentity,
+  logAs,
   reach,
   resolveBootstrap,
   warnUnreachable,
-  type ClientIdentity,
-  logAs,
 } from './bootstrap';
 import { findBroker, type NotSent } from './brokerSearch';
 import { unsupported } from './callNames';
-import type { ClientEnvironment } from './environment';
 import { controllersAnswer, onlyForBrokers } from './controllerCalls';
+import type { ClientEnvironment } from './environment';
+import { exceptionOf, type JavaException, throwableText, timeoutException } from './exceptions';
 import { Patience } from './patience';
-import { exceptionOf, throwableText, timeoutException, type JavaException } from './exceptions';
-import { clientVersions, type ClientVersion } from './versions';
+import { type ClientVersion, clientVersions } from './versions';
 
 /** The exception with which a call fails. */
 export class CallFailed extends Error {

@@ -1,8 +1,8 @@
-import type { EndpointType } from '../protocol/fields';
 import { javaHashMapOrder } from '../jvm/hashOrder';
-import { checkWord, ConfigRefused, readFlag, readNumber, type Properties } from './configDef';
-import type { JavaException } from './exceptions';
+import type { EndpointType } from '../protocol/fields';
 import type { AdminClientDefinitions } from './adminDefinitions';
+import { ConfigRefused, checkWord, type Properties, readFlag, readNumber } from './configDef';
+import type { JavaException } from './exceptions';
 
 /** The bootstrap list and settings of an admin client. */
 export interface AdminClientSettings {

@@ -1,5 +1,5 @@
 import { logLine } from '../text/logLine';
-import { staticBackoffWarning, type Properties } from './configDef';
+import { type Properties, staticBackoffWarning } from './configDef';
 import type { ClientEnvironment } from './environment';
 import { clientVersions } from './versions';
 

@@ -1,5 +1,5 @@
-import { logLine } from '../text/logLine';
 import type { Address, InFlight, NodeConnection } from '../protocol/network';
+import { logLine } from '../text/logLine';
 import type { ClientEnvironment } from './environment';
 import type { JavaException } from './exceptions';
 import { Patience } from './patience';

@@ -1,6 +1,6 @@
 import type { MetadataResponseBroker } from '../protocol/messages/metadata';
 import type { NodeConnection } from '../protocol/network';
-import { answers, reconnectPauseMs, warnUnreachable, type ClientIdentity } from './bootstrap';
+import { answers, type ClientIdentity, reconnectPauseMs, warnUnreachable } from './bootstrap';
 import type { Patience } from './patience';
 
 /** Why a call to a certain broker was never sent: the client found no such broker, or the broker does not answer. */

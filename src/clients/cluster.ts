@@ -1,9 +1,9 @@
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { MetadataResponseBroker, MetadataResponseTopic } from '../protocol/messages/metadata';
 import type { Address, InFlight, NodeConnection } from '../protocol/network';
+import { answers, awaitAnswer, type ClientIdentity, reach, reconnectPauseMs, warnUnreachable } from './bootstrap';
 import { unsupported } from './callNames';
 import type { JavaException } from './exceptions';
-import { answers, awaitAnswer, reach, reconnectPauseMs, warnUnreachable, type ClientIdentity } from './bootstrap';
 
 /** A node with its open connection. */
 export interface ConnectedNode {

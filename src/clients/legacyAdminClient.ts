@@ -1,11 +1,11 @@
 import type { ApiVersion, MetadataResponseBroker } from '../protocol/messages/metadata';
+import { logLine } from '../text/logLine';
 import type { AdminClientSettings } from './adminSettings';
 import { readAdminSettings } from './adminSettings';
-import { awaitAnswer, reach, resolveBootstrap, warnUnreachable, type ClientIdentity } from './bootstrap';
-import type { ClientEnvironment } from './environment';
+import { awaitAnswer, type ClientIdentity, reach, resolveBootstrap, warnUnreachable } from './bootstrap';
 import { unsupported } from './callNames';
-import { throwableText, type JavaException } from './exceptions';
-import { logLine } from '../text/logLine';
+import type { ClientEnvironment } from './environment';
+import { type JavaException, throwableText } from './exceptions';
 import { clientVersions } from './versions';
 
 const requestTimeoutMs = 5000;

@@ -1,8 +1,8 @@
 import { factsByRelease } from '../profiles/releases';
 import type { ErrorCode } from '../protocol/errors';
-import { transactionTimeoutReasons } from './transactionTimeouts';
 import type { AdminClientDefinitions } from './adminDefinitions';
-import { drivenCall, namedCall, type CallName } from './callNames';
+import { type CallName, drivenCall, namedCall } from './callNames';
+import { transactionTimeoutReasons } from './transactionTimeouts';
 
 /** Differences in behaviour and messages between the releases of Kafka's Java clients. */
 export interface ClientVersion {

@@ -1,11 +1,11 @@
-import { addedAssignmentProblem, newAssignmentProblem, placeNew, requirePlace } from '../cluster/zookeeper/assignments';
 import { placeShifted, type RackedBroker } from '../cluster/placement/shiftedPlacer';
+import { addedAssignmentProblem, newAssignmentProblem, placeNew, requirePlace } from '../cluster/zookeeper/assignments';
 import { collides, hasCollisionChars, topicNameProblem } from '../model/topicNames';
-import { logLine } from '../text/logLine';
-import { failure, noError, type Failure } from '../protocol/errors';
-import type { QuotaEntity, TopicInZooKeeper, ZooKeeper } from '../zookeeper/zooKeeper';
+import { type Failure, failure, noError } from '../protocol/errors';
 import type { ScramMechanism } from '../protocol/security';
-import { salted, type NewPassword } from './admin/scramCredentials';
+import { logLine } from '../text/logLine';
+import type { QuotaEntity, TopicInZooKeeper, ZooKeeper } from '../zookeeper/zooKeeper';
+import { type NewPassword, salted } from './admin/scramCredentials';
 import type { NewTopic } from './admin/topics';
 import type { ClientEnvironment } from './environment';
 import type { JavaException } from './exceptions';

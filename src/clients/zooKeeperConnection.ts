@@ -1,7 +1,7 @@
 import { logLine } from '../text/logLine';
 import type { ZooKeeper } from '../zookeeper/zooKeeper';
 import { isLocal } from './bootstrap';
-import { parseConnectString, type ConnectString } from './connectString';
+import { type ConnectString, parseConnectString } from './connectString';
 import type { ClientEnvironment } from './environment';
 import type { JavaException } from './exceptions';
 import { clientVersions } from './versions';

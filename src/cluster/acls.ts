@@ -1,6 +1,6 @@
 import { randomUuid } from '../jvm/uuid';
 import type { ClusterView, Turn } from '../model/turn';
-import { failure, noError, type Failure } from '../protocol/errors';
+import { type Failure, failure, noError } from '../protocol/errors';
 import type { AclFilter } from '../protocol/messages/security';
 import type { AclBinding, AclEntry, AclResource } from '../protocol/security';
 import { answeringBroker } from './nodeConfigs';

@@ -1,6 +1,6 @@
 import type { MigrationPhase } from '../model/records';
-import type { Profile } from '../profiles/profile';
 import type { Controller } from '../model/turn';
+import type { Profile } from '../profiles/profile';
 import { kraftController } from './kraft/kraftController';
 import { dualWriteController } from './zookeeper/dualWrite';
 import { zooKeeperController } from './zookeeper/zooKeeperController';

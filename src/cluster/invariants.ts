@@ -1,12 +1,12 @@
-import { aliveBrokerIds } from '../model/liveness';
 import { noLeader, type Partition } from '../model/cluster';
+import { aliveBrokerIds } from '../model/liveness';
 import { nothing } from '../model/nothing';
 import {
-  readRecord,
   type ClusterRecord,
   type PartitionChangeRecord,
   type PartitionRecord,
   type RecordReaders,
+  readRecord,
 } from '../model/records';
 import type { ClusterView } from '../model/turn';
 

@@ -1,9 +1,9 @@
 import { javaIntHashSetOrder } from '../jvm/hashOrder';
 import { scalaSetOrder } from '../jvm/scalaOrder';
 import { isCaughtUp } from '../log/replication';
+import { type ClusterNode, noLeader } from '../model/cluster';
 import { brokerConfigMs } from '../model/effectiveConfig';
 import { servingBrokerIds } from '../model/liveness';
-import { noLeader, type ClusterNode } from '../model/cluster';
 import type { ClusterView, Turn } from '../model/turn';
 
 /**

@@ -1,8 +1,8 @@
-import { isBroker } from '../model/liveness';
 import type { ClusterNode } from '../model/cluster';
-import { brokerIdAfter } from './newNodes';
-import { refused, stopNode, type Refusal } from './nodes';
+import { isBroker } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
+import { brokerIdAfter } from './newNodes';
+import { type Refusal, refused, stopNode } from './nodes';
 
 /** How many partitions the error lists. */
 const namedPartitions = 3;

@@ -12,10 +12,10 @@ import {
   firstControllerId,
   mostControllers,
   newDirectoryId,
-  withoutVoters,
   type Place,
+  withoutVoters,
 } from './newNodes';
-import { refused, startNode, type Refusal } from './nodes';
+import { type Refusal, refused, startNode } from './nodes';
 
 /** Lines of a server.properties. */
 type Lines = Readonly<Record<string, string>>;

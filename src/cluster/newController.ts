@@ -1,10 +1,10 @@
 import { isController } from '../model/liveness';
+import { bootstrapServer, controllerPort, freePort } from '../model/ports';
 import type { Turn } from '../model/turn';
 import { modeNames } from '../profiles/profiles';
 import { isDynamicQuorum } from './kraft/features';
-import { bootstrapServer, controllerPort, freePort } from '../model/ports';
 import { filled, firstControllerId, firstControllerPort, newDirectoryId, withoutVoters } from './newNodes';
-import { refused, startNode, type Refusal } from './nodes';
+import { type Refusal, refused, startNode } from './nodes';
 
 /**
  * Adds a controller to the cluster. It follows the metadata log, and votes once it is one of the voters

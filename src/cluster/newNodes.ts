@@ -1,10 +1,10 @@
 import { randomUuid } from '../jvm/uuid';
-import type { Profile } from '../profiles/profile';
-import type { ClusterNode } from '../model/cluster';
-import type { PlainRecord } from '../model/records';
-import type { ClusterPlan } from '../model/clusterPlan';
 import type { Chance } from '../model/chance';
+import type { ClusterNode } from '../model/cluster';
+import type { ClusterPlan } from '../model/clusterPlan';
+import type { PlainRecord } from '../model/records';
 import type { Turn } from '../model/turn';
+import type { Profile } from '../profiles/profile';
 
 /** The id of the first separate KRaft controller. A ZooKeeper cluster gets such controllers during its migration. */
 export const firstControllerId = 101;

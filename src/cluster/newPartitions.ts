@@ -1,7 +1,7 @@
 import { noLeader, type Topic } from '../model/cluster';
 import { aliveBrokerIds } from '../model/liveness';
-import type { ClusterView } from '../model/turn';
 import type { PartitionRecord } from '../model/records';
+import type { ClusterView } from '../model/turn';
 
 /**
  * The first state of new partitions. Their live replicas are in sync, and the first of these leads.

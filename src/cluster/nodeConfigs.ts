@@ -1,9 +1,9 @@
-import { configCatalog, type ConfigCatalog } from '../profiles/configs/configCatalog';
-import { completedStaticConfigs, effectiveConfigs, type BrokerConfigState } from './configs/brokerConfigState';
-import type { ConfigTexts } from './configs/configValue';
-import { isAlive, isBroker } from '../model/liveness';
 import type { ClusterNode } from '../model/cluster';
+import { isAlive, isBroker } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
+import { type ConfigCatalog, configCatalog } from '../profiles/configs/configCatalog';
+import { type BrokerConfigState, completedStaticConfigs, effectiveConfigs } from './configs/brokerConfigState';
+import type { ConfigTexts } from './configs/configValue';
 
 /** The release's configurations, from the tables in profiles/configs. */
 export function catalogOf(view: ClusterView): ConfigCatalog {

@@ -1,8 +1,8 @@
-import { aliveBrokerIds, hasProcess, isAlive, isBroker, isHeartbeating, noteLaggards } from '../model/liveness';
 import type { ClusterNode } from '../model/cluster';
+import { aliveBrokerIds, hasProcess, isAlive, isBroker, isHeartbeating, noteLaggards } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
+import { formatCommand, type StorageProblem, storageProblem, takeDirectoryId } from './metaProperties';
 import { setProcess } from './processes';
-import { formatCommand, storageProblem, takeDirectoryId, type StorageProblem } from './metaProperties';
 import { whyDirsAreTooFew } from './replicaDirs';
 
 /** Why a command on a node is refused, in kafka-lab's words. */

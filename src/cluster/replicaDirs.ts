@@ -1,10 +1,10 @@
+import { copiesOn } from '../log/dirMoves';
 import type { ClusterNode, Partition } from '../model/cluster';
-import { isAlive, isBroker } from '../model/liveness';
 import { faultRecord } from '../model/faults';
+import { isAlive, isBroker } from '../model/liveness';
+import { logDirsOf, metadataDirOf } from '../model/logDirs';
 import type { CopiedLog, FutureReplica, ReplicaPlace } from '../model/replicaDirs';
 import type { ClusterView, Turn } from '../model/turn';
-import { logDirsOf, metadataDirOf } from '../model/logDirs';
-import { copiesOn } from '../log/dirMoves';
 import { setProcess } from './processes';
 
 /** Live brokers with several log directories. For the others, replicas need no directory. */

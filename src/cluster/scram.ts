@@ -1,5 +1,5 @@
-import type { ScramCredential, ScramMechanism } from '../protocol/security';
 import type { ScramCredentialUpsertion } from '../protocol/messages/security';
+import type { ScramCredential, ScramMechanism } from '../protocol/security';
 
 const digests: Readonly<Record<ScramMechanism, string>> = { 'SCRAM-SHA-256': 'sha256', 'SCRAM-SHA-512': 'sha512' };
 

@@ -1,12 +1,12 @@
-import { brokerConfigMs } from '../model/effectiveConfig';
-import type { Partition } from '../model/cluster';
-import { unlinkedSinceMs } from '../model/linkedNodes';
-import type { ClusterView, Turn } from '../model/turn';
-import { orderedIsr } from './isr';
 import { commonEndOffset } from '../log/lineage';
-import { emptyLog } from '../model/log';
 import { batchesOf } from '../log/read';
 import { isServed } from '../log/replication';
+import type { Partition } from '../model/cluster';
+import { brokerConfigMs } from '../model/effectiveConfig';
+import { unlinkedSinceMs } from '../model/linkedNodes';
+import { emptyLog } from '../model/log';
+import type { ClusterView, Turn } from '../model/turn';
+import { orderedIsr } from './isr';
 
 /**
  * The next time (ms) at which leaders remove a slow follower from an ISR, because it has lagged for

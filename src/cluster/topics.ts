@@ -1,9 +1,9 @@
 import { randomUuid } from '../jvm/uuid';
-import { failure, type Failure } from '../protocol/errors';
-import { controllerConfig } from '../model/effectiveConfig';
 import type { Topic } from '../model/cluster';
+import { controllerConfig } from '../model/effectiveConfig';
 import { collides, hasCollisionChars, topicNameProblem } from '../model/topicNames';
 import type { Assignments, ClusterView, CreationCheck, Turn } from '../model/turn';
+import { type Failure, failure } from '../protocol/errors';
 
 /** A topic as a client requests it. Missing counts default to the cluster's configuration. */
 export interface NewTopic {

@@ -1,6 +1,6 @@
 import { hasProcess } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
-import { words, type Candidate, type Offer } from './candidates';
+import { type Candidate, type Offer, words } from './candidates';
 import { liveValues } from './liveValues';
 import type { Surroundings } from './surroundings';
 

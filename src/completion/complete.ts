@@ -1,5 +1,5 @@
 import type { ClusterView } from '../model/turn';
-import { listed, words, type Candidate, type Offer } from './candidates';
+import { type Candidate, listed, type Offer, words } from './candidates';
 import { cliArgument } from './cliArguments';
 import { configurations, entities, liveValues } from './liveValues';
 import type { Surroundings } from './surroundings';

@@ -1,11 +1,11 @@
-import { controllerPort } from '../model/ports';
 import { allGroups } from '../coordinators/groups';
 import type { ClusterNode, Topic } from '../model/cluster';
 import { isBroker, isController } from '../model/liveness';
+import { controllerPort } from '../model/ports';
 import type { ClusterView } from '../model/turn';
 import { configCatalog } from '../profiles/configs/configCatalog';
 import type { ConfigDefinition, ConfigTable } from '../profiles/configs/configDefinition';
-import { listed, words, type Candidate } from './candidates';
+import { type Candidate, listed, words } from './candidates';
 
 /** Words from the cluster's current state. There can be many topics, so only those that start with `begun` are read. */
 export const liveValues = {

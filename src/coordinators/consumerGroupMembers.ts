@@ -1,14 +1,14 @@
 import type { ClusterView, Turn } from '../model/turn';
 import { crc32c } from '../protocol/crc32c';
-import { noError, type Failure } from '../protocol/errors';
+import { type Failure, noError } from '../protocol/errors';
 import {
   type ConsumerGroup,
+  type ConsumerMember,
   currentValue,
   memberTombstones,
   newMember,
-  type ConsumerMember,
-  type OwnedPartition,
   numbersByTopicId,
+  type OwnedPartition,
 } from './consumerGroup';
 import type { ConsumerRecordValues } from './consumerGroupRecords';
 import type { GroupRecord } from './groupRecords';

@@ -1,7 +1,7 @@
 import type { GroupMetadata, JoiningMember } from '../model/groups';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
-import { failure, noError, type Failure } from '../protocol/errors';
-import { memberStates, type ConsumerGroup, type ConsumerMember } from './consumerGroup';
+import { type Failure, failure, noError } from '../protocol/errors';
+import { type ConsumerGroup, type ConsumerMember, memberStates } from './consumerGroup';
 import { ConsumerGroupChange, groupConfigMs } from './consumerGroupMembers';
 import { keepHeard } from './groupMemory';
 import { findGroup } from './groups';

@@ -1,22 +1,22 @@
 import type { ClusterView, Turn } from '../model/turn';
 import { decodeSubscription } from '../protocol/consumerProtocol';
-import { failure, noError, type Failure } from '../protocol/errors';
+import { type Failure, failure, noError } from '../protocol/errors';
 import type { ConsumerGroupHeartbeatRequest } from '../protocol/messages/consumerGroups';
 import {
+  type ConsumerGroup,
+  type ConsumerMember,
   currentValue,
   isSamePartition,
   memberStates,
   memberTombstones,
-  type ConsumerGroup,
-  type ConsumerMember,
 } from './consumerGroup';
 import { ConsumerGroupChange, type MemberHeartbeat } from './consumerGroupMembers';
 import { noteHeard, removeConsumerMember } from './consumerGroupSessions';
 import { findGroup } from './groups';
 import { leavingEpochs } from './heartbeatFields';
 import { coordinatorConfig } from './internalTopics';
-import type { Group } from './loadedGroups';
 import type { Joiner } from './joining';
+import type { Group } from './loadedGroups';
 import { aboutClassic, classicAssignment, groupToJoin, keepsProtocolsApart } from './protocolChange';
 
 /** The result of a heartbeat: the member's new state, and whether its partitions have changed. */

@@ -3,8 +3,8 @@ import { batchesOf, leaderLog } from '../log/read';
 import type { Partition } from '../model/cluster';
 import { brokerConfig, brokerConfigMs, controllerConfig } from '../model/effectiveConfig';
 import type { ClusterView } from '../model/turn';
+import { type ErrorCode, type Failure, failure, noError } from '../protocol/errors';
 import type { Acks } from '../protocol/fields';
-import { failure, noError, type ErrorCode, type Failure } from '../protocol/errors';
 import { coordinatorOf } from './internalTopics';
 
 /*

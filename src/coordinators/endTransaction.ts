@@ -1,9 +1,9 @@
 import type { TransactionMetadata } from '../model/transactions';
 import type { Turn } from '../model/turn';
-import { failure, type Failure } from '../protocol/errors';
+import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import { prepareEnd } from './producerRequests';
-import { isChanging, knownTransaction, ledCoordinator, memoryOf, type Answer } from './transactionStates';
+import { type Answer, isChanging, knownTransaction, ledCoordinator, memoryOf } from './transactionStates';
 
 type Outcome = 'commit' | 'abort';
 

@@ -1,10 +1,10 @@
 import type { GroupMetadata, JoiningMember } from '../model/groups';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
+import { loadConsumerGroup, nextReleaseEvent, removeConsumerMember } from './consumerGroupSessions';
 import { outcomeOf, storeError } from './coordinatorWrites';
 import { classicGroup, isFromOther, loadedGroup, remember, withPresentPhase } from './groupMemory';
 import { findGroup } from './groups';
 import { coordinatorConfig, coordinatorOf } from './internalTopics';
-import { loadConsumerGroup, nextReleaseEvent, removeConsumerMember } from './consumerGroupSessions';
 import { completeJoin, prepareRebalance, removeMembers } from './rebalance';
 
 /** How long (ms) a new member waits for its first generation (GroupCoordinator.NewMemberJoinTimeoutMs). */

@@ -1,10 +1,10 @@
+import { BinaryReader, BinaryWriter, BufferUnderflow } from '../protocol/binary';
 import {
+  type ConsumerGroupRecord,
   consumerKeys,
   decodeConsumerRecord,
   encodeConsumerRecord,
-  type ConsumerGroupRecord,
 } from './consumerGroupRecords';
-import { BinaryReader, BinaryWriter, BufferUnderflow } from '../protocol/binary';
 
 /** A group's committed offset for one partition. */
 export interface CommittedOffset {

@@ -1,24 +1,24 @@
-import { failure, noError, type ErrorCode, type Failure } from '../protocol/errors';
+import { isServed } from '../log/replication';
 import type { GroupMetadata } from '../model/groups';
+import { offsetsTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
+import { BufferUnderflow } from '../protocol/binary';
+import { decodeSubscription } from '../protocol/consumerProtocol';
+import { type ErrorCode, type Failure, failure, noError } from '../protocol/errors';
+import type { ProducerIdentity } from '../protocol/fields';
+import { partitionText, type TopicPartition } from '../protocol/topicPartition';
+import { consumerTombstones } from './consumerGroup';
+import { coordinatorAcks, hasCoordinatorRuntime } from './coordinatorWrites';
+import { classicGroup, remember } from './groupMemory';
 import {
-  encodeGroupRecord,
   type CommittedOffset,
+  encodeGroupRecord,
   type GroupMember,
   type GroupMetadataValue,
   type GroupRecord,
 } from './groupRecords';
-import { consumerTombstones } from './consumerGroup';
-import { coordinatorAcks, hasCoordinatorRuntime } from './coordinatorWrites';
-import { classicGroup, remember } from './groupMemory';
-import { groupsIn, readableGroupsIn, type Group } from './loadedGroups';
 import { appendToCoordinator, coordinatorOf } from './internalTopics';
-import { offsetsTopic } from '../model/topicNames';
-import { BufferUnderflow } from '../protocol/binary';
-import { decodeSubscription } from '../protocol/consumerProtocol';
-import { isServed } from '../log/replication';
-import { type TopicPartition, partitionText } from '../protocol/topicPartition';
-import type { ProducerIdentity } from '../protocol/fields';
+import { type Group, groupsIn, readableGroupsIn } from './loadedGroups';
 
 /** A group's state in ListGroups and DescribeGroups. Between two rebalances it is Empty or Stable. */
 export type GroupState = 'Empty' | 'Stable' | 'Assigning' | 'Reconciling' | Exclude<GroupMetadata['phase'], 'Heard'>;

@@ -1,4 +1,4 @@
-import { failure, noError, type Failure } from '../protocol/errors';
+import { type Failure, failure, noError } from '../protocol/errors';
 import type { ConsumerGroupHeartbeatRequest } from '../protocol/messages/consumerGroups';
 import { serverAssignors } from './serverAssignors';
 

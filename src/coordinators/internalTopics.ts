@@ -1,15 +1,15 @@
-import { failure, type Failure } from '../protocol/errors';
-import { brokerConfig } from '../model/effectiveConfig';
-import type { Partition } from '../model/cluster';
 import { createTopic } from '../cluster/topics';
-import { isInternalTopic, offsetsTopic, transactionsTopic } from '../model/topicNames';
-import type { ClusterView, Turn } from '../model/turn';
 import { coordinatorPartition } from '../jvm/murmur2';
 import { appendBatch, type ProducedBatch } from '../log/append';
 import { acknowledge, confirmationOf, type WrittenPlace } from '../log/confirmation';
-import { BatchBuilder } from '../protocol/records';
 import { isServed } from '../log/replication';
+import type { Partition } from '../model/cluster';
+import { brokerConfig } from '../model/effectiveConfig';
+import { isInternalTopic, offsetsTopic, transactionsTopic } from '../model/topicNames';
+import type { ClusterView, Turn } from '../model/turn';
+import { type Failure, failure } from '../protocol/errors';
 import type { Acks, ProducerIdentity } from '../protocol/fields';
+import { BatchBuilder } from '../protocol/records';
 
 /**
  * Creates a missing topic that a client needs (AutoTopicCreationManager). The asked broker's configuration decides

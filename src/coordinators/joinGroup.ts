@@ -4,8 +4,8 @@ import { classicGroup, emptyGroup, remember } from './groupMemory';
 import { findGroup } from './groups';
 import { coordinatorConfig } from './internalTopics';
 import type { AcceptedJoin, Joiner, JoinRefusal } from './joining';
-import { memberProblem } from './requestChecks';
 import { completeIfJoined, prepareRebalance } from './rebalance';
+import { memberProblem } from './requestChecks';
 import { replaceStaticMember } from './staticMembers';
 
 /** A client's JoinGroup request. */

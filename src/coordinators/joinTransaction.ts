@@ -2,11 +2,11 @@ import { rememberedProducer } from '../log/producerChecks';
 import type { Partition } from '../model/cluster';
 import { brokerConfig } from '../model/effectiveConfig';
 import type { ClusterView, Turn } from '../model/turn';
-import { failure, type ErrorCode, type Failure } from '../protocol/errors';
+import { type ErrorCode, type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import { coordinatorOf } from './internalTopics';
-import { transactionVersion } from './transactionLog';
 import { addPartitions, verifyPartitions } from './producerRequests';
+import { transactionVersion } from './transactionLog';
 import { AfterReplication, isFailure } from './transactionStates';
 
 /**

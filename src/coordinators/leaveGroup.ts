@@ -5,8 +5,8 @@ import type { ConsumerGroup } from './consumerGroup';
 import { removeConsumerMember } from './consumerGroupSessions';
 import { classicGroup } from './groupMemory';
 import { findGroup } from './groups';
-import { memberProblem } from './requestChecks';
 import { removeMembers } from './rebalance';
+import { memberProblem } from './requestChecks';
 
 /**
  * Members leave (GroupCoordinator.handleLeaveGroup). An administrator removes a static member by its group.instance.id

@@ -1,11 +1,11 @@
 import { batchesOf, leaderLog } from '../log/read';
-import { hasCoordinatorRuntime, readableEndOf } from './coordinatorWrites';
 import type { Partition } from '../model/cluster';
 import type { ClusterView } from '../model/turn';
 import { intactRecords } from '../protocol/intactRecords';
+import { partitionText, type TopicPartition } from '../protocol/topicPartition';
 import { ConsumerGroup } from './consumerGroup';
-import { decodeGroupRecord, type CommittedOffset, type GroupMetadataValue, type GroupRecord } from './groupRecords';
-import { type TopicPartition, partitionText } from '../protocol/topicPartition';
+import { hasCoordinatorRuntime, readableEndOf } from './coordinatorWrites';
+import { type CommittedOffset, decodeGroupRecord, type GroupMetadataValue, type GroupRecord } from './groupRecords';
 
 /** A group as its coordinator has it. It comes from the coordinator's log, so it is lost if the log is lost. */
 export interface Group {

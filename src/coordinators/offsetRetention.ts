@@ -1,11 +1,11 @@
+import { isServed } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import { controllerConfig } from '../model/effectiveConfig';
 import type { ClusterView, Turn } from '../model/turn';
-import { isServed } from '../log/replication';
-import { expireOffsets, isAbandoned, stateOf, subscribedTopics } from './groups';
+import { partitionText, type TopicPartition } from '../protocol/topicPartition';
 import type { CommittedOffset } from './groupRecords';
-import { groupsIn, type Group } from './loadedGroups';
-import { type TopicPartition, partitionText } from '../protocol/topicPartition';
+import { expireOffsets, isAbandoned, stateOf, subscribedTopics } from './groups';
+import { type Group, groupsIn } from './loadedGroups';
 
 /** offsets.retention.minutes, ms */
 const retentionMs = (view: ClusterView) => Number(controllerConfig(view, 'offsets.retention.minutes')) * 60_000;

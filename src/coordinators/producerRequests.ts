@@ -2,7 +2,7 @@ import type { Partition } from '../model/cluster';
 import { brokerConfig, brokerConfigMs } from '../model/effectiveConfig';
 import type { TransactionMetadata } from '../model/transactions';
 import type { ClusterView, Turn } from '../model/turn';
-import { failure, type Failure } from '../protocol/errors';
+import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import type { TopicPartition } from '../protocol/topicPartition';
 import { coordinatorOf } from './internalTopics';
@@ -10,6 +10,7 @@ import { takeProducerId } from './producerIds';
 import { transactionVersion } from './transactionLog';
 import { sendMarkers } from './transactionMarkers';
 import {
+  type Answer,
   changeState,
   followed,
   isChanging,
@@ -17,7 +18,6 @@ import {
   knownTransaction,
   ledCoordinator,
   memoryOf,
-  type Answer,
 } from './transactionStates';
 
 /** The highest epoch that a client gets. The coordinator needs a higher one to fence the client. */

@@ -2,14 +2,14 @@ import { controllerConfig } from '../model/effectiveConfig';
 import type { GroupMetadata, JoiningMember } from '../model/groups';
 import type { ClusterView, Turn } from '../model/turn';
 import { decodeAssignment, decodeSubscription, encodeAssignment } from '../protocol/consumerProtocol';
-import { failure, noError, type Failure } from '../protocol/errors';
+import { type Failure, failure, noError } from '../protocol/errors';
 import {
   byTopicId,
   ConsumerGroup,
+  type ConsumerMember,
   consumerTombstones,
   currentValue,
   memberStates,
-  type ConsumerMember,
 } from './consumerGroup';
 import { ConsumerGroupChange } from './consumerGroupMembers';
 import { keepHeard } from './groupMemory';

@@ -1,8 +1,8 @@
 import {
-  isSamePartition,
-  memberStates,
   type ConsumerGroup,
   type ConsumerMember,
+  isSamePartition,
+  memberStates,
   type OwnedPartition,
 } from './consumerGroup';
 

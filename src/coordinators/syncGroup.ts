@@ -6,8 +6,8 @@ import { storeError, unreplicatedWrite } from './coordinatorWrites';
 import { classicGroup, remember, settledGeneration } from './groupMemory';
 import { findGroup, writeGroup } from './groups';
 import { noteHeartbeat } from './heartbeat';
-import { memberProblem } from './requestChecks';
 import { prepareRebalance } from './rebalance';
+import { memberProblem } from './requestChecks';
 
 /** The answer to a member's SyncGroup: its partitions, or an error. */
 export type SyncAnswer =

@@ -3,7 +3,7 @@ import { effectiveMinIsr, isServed } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import type { TransactionMemory, TransactionMetadata } from '../model/transactions';
 import type { ClusterView, Turn } from '../model/turn';
-import { failure, type ErrorCode, type Failure } from '../protocol/errors';
+import { type ErrorCode, type Failure, failure } from '../protocol/errors';
 import { appendToCoordinator, coordinatorOf } from './internalTopics';
 import { loadTransactions, transactionKey, transactionValue, transactionVersion } from './transactionLog';
 

@@ -1,7 +1,7 @@
 import { dropSlowFollower, nextLagShrinkMs } from '../cluster/slowFollowers';
 import { nextStep, stepOnce } from '../log/steps';
 import { brokerConfigMs } from '../model/effectiveConfig';
-import { readFault, type FaultReaders } from '../model/faults';
+import { type FaultReaders, readFault } from '../model/faults';
 import { isCutBy } from '../model/links';
 import { isBroker } from '../model/liveness';
 import type { ClusterView, DueEvent } from '../model/turn';

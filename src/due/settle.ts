@@ -1,11 +1,11 @@
-import { readFault, type FaultReaders } from '../model/faults';
-import { nothing } from '../model/nothing';
-import { readRecord, type ClusterRecord, type RecordReaders } from '../model/records';
-import type { Turn } from '../model/turn';
-import { forgetTopic } from '../coordinators/groups';
 import { brokersWithDirs, makeReplicas } from '../cluster/replicaDirs';
-import { noLeader, type Partition } from '../model/cluster';
+import { forgetTopic } from '../coordinators/groups';
 import { forgetFollowers, replicate } from '../log/replication';
+import { noLeader, type Partition } from '../model/cluster';
+import { type FaultReaders, readFault } from '../model/faults';
+import { nothing } from '../model/nothing';
+import { type ClusterRecord, type RecordReaders, readRecord } from '../model/records';
+import type { Turn } from '../model/turn';
 
 /** The partition got a leader, its leader changed the ISR, or the controller changed something else. */
 type Change = 'leader' | 'isr' | 'other';

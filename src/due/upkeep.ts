@@ -1,12 +1,12 @@
 import { expireOffsetsIn, firstExpiryMs } from '../coordinators/offsetRetention';
 import { clean, cleanableMs } from '../log/compaction';
+import { isServed } from '../log/replication';
 import { deleteOldSegments, mayBeTooLarge, oldestExpiresMs } from '../log/retention';
 import type { Partition } from '../model/cluster';
 import { brokerConfig, brokerConfigMs } from '../model/effectiveConfig';
 import { LogConfig } from '../model/logConfig';
-import type { ClusterView, DueEvent, Turn } from '../model/turn';
-import { isServed } from '../log/replication';
 import { offsetsTopic } from '../model/topicNames';
+import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { nextTickMs } from './ticks';
 
 /** A broker's periodic tasks for the logs that it leads. */

@@ -1,9 +1,9 @@
-import { JacksonError, JacksonReader } from './jacksonReader';
 import { readNumber } from './jacksonNumber';
-import { readString } from './jacksonString';
 import type { JacksonException } from './jacksonReader';
-import type { JsonNode } from './jsonNode';
+import { JacksonError, JacksonReader } from './jacksonReader';
 import type { JacksonRelease } from './jacksonRelease';
+import { readString } from './jacksonString';
+import type { JsonNode } from './jsonNode';
 
 /** A value, or Jackson's exception. `text` is its message with the position of the error on a second line. */
 export type ParsedJson =

@@ -1,6 +1,6 @@
-import { javaDoubleText, javaIntMax, javaLongMax, javaLongMin } from './numbers';
-import type { JsonNumber } from './jsonNode';
 import type { JacksonError, JacksonReader } from './jacksonReader';
+import type { JsonNumber } from './jsonNode';
+import { javaDoubleText, javaIntMax, javaLongMax, javaLongMin } from './numbers';
 
 const isDigit = (character: string): boolean => character >= '0' && character <= '9';
 

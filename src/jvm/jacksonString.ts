@@ -1,5 +1,5 @@
-import { described } from './jacksonReader';
 import type { JacksonReader } from './jacksonReader';
+import { described } from './jacksonReader';
 
 const escapes: Readonly<Record<string, string>> = {
   '"': '"',

@@ -1,6 +1,6 @@
-import { parseJavaInt } from './numbers';
-import type { JsonNode } from './jsonNode';
 import { jsonNodeText } from './jacksonText';
+import type { JsonNode } from './jsonNode';
+import { parseJavaInt } from './numbers';
 
 /** com.fasterxml.jackson.databind.JsonMappingException: a JSON value has the wrong type. */
 export class JsonMappingError extends Error {}

@@ -1,9 +1,9 @@
 import { readClass } from './patternClass';
 import { literal, readEscape, readGroupName, readProperty } from './patternEscape';
 import { PatternMatcher } from './patternMatch';
-import { alternatives, nothing, sequence, set, type Counts, type PatternNode } from './patternNode';
-import { PatternReader, PatternSyntaxError } from './patternReader';
+import { alternatives, type Counts, nothing, type PatternNode, sequence, set } from './patternNode';
 import type { PatternFlag } from './patternReader';
+import { PatternReader, PatternSyntaxError } from './patternReader';
 
 /** A compiled Java pattern, or the PatternSyntaxException's message of two or three lines. */
 export type CompiledPattern =

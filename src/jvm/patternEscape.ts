@@ -1,4 +1,4 @@
-import { alternatives, sequence, set, type PatternNode } from './patternNode';
+import { alternatives, type PatternNode, sequence, set } from './patternNode';
 import type { PatternReader } from './patternReader';
 
 /**

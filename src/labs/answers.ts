@@ -1,6 +1,6 @@
 import type { StateView } from '../store/stateView';
 import { answerTo, isAnswer, missedShape } from './checks/check';
-import { questionsOf, type Question, type Step } from './lab';
+import { type Question, questionsOf, type Step } from './lab';
 import { LabStop } from './preparation';
 import type { GivenAnswer } from './progress';
 

@@ -1,8 +1,8 @@
 import { parseDocument } from 'yaml';
-import { profiles } from '../profiles/profiles';
 import type { ProfileId } from '../profiles/profile';
-import type { FrontMatter, Problem } from './lab';
+import { profiles } from '../profiles/profiles';
 import { isLabId } from '../runtime/clusterPlace';
+import type { FrontMatter, Problem } from './lab';
 
 /** A file's front matter, and the beginning of the rest. */
 export interface Split {

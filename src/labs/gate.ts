@@ -3,9 +3,9 @@ import { history } from '../store/history';
 import { answerTo, judge, verdictText } from './checks/check';
 import { deadEnds } from './detours';
 import type { Finding } from './finding';
-import { blocksIn, questionsOf, type ConsoleBlock, type Hint, type Lab, type Setting, type Step } from './lab';
+import { blocksIn, type ConsoleBlock, type Hint, type Lab, questionsOf, type Setting, type Step } from './lab';
 import { differencesOf, isComparedIn, playBlock } from './play';
-import { Stage, type Host } from './stage';
+import { type Host, Stage } from './stage';
 import { act, commandsIn } from './wayOn';
 
 /** The result of playing a lab once: its problems, and everything that was printed and recorded. */

@@ -1,7 +1,7 @@
 import { history } from '../store/history';
 import type { StateView } from '../store/stateView';
 import { shellText } from '../text/shell';
-import { progressIn, type Progress } from './progress';
+import { type Progress, progressIn } from './progress';
 
 /** The results that a learner hands in. */
 export interface HandIn {

@@ -1,6 +1,6 @@
 import { controllerOf } from '../cluster/controllers';
-import { profiles } from '../profiles/profiles';
 import type { ProfileId } from '../profiles/profile';
+import { profiles } from '../profiles/profiles';
 import { seededStartMs } from '../runtime/clock';
 import { createCluster } from '../runtime/createCluster';
 import type { FrontMatter } from './lab';

@@ -8,7 +8,7 @@ import { beginning, isClusters, isThere } from '../store/clusterFile';
 import { ClusterFileError, onDisk } from '../store/fileErrors';
 import type { Lab } from './lab';
 import { inLanguage } from './labShelf';
-import { progressName, readProgress, writeProgress, type Progress } from './progress';
+import { type Progress, progressName, readProgress, writeProgress } from './progress';
 import { readLab } from './readLab';
 import { savedText } from './savedText';
 import { languageOf, translationOf, translationsOf } from './translation';

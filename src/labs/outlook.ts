@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
-import type { Lab, Setting, Step } from './lab';
-import type { LabFolder } from './labFolder';
 import { ShellGone } from '../runtime/commandShell';
 import { bringBack } from '../runtime/keptClusters';
+import type { Lab, Setting, Step } from './lab';
+import type { LabFolder } from './labFolder';
 import { requireOwnTools } from './preparation';
-import { Stage, type Host } from './stage';
-import { objectionTo, toolsIn } from './vetting';
 import { possibleRepairs } from './repairs';
-import { act, actAndSift, deadEndIn, failedCheck, solutionOf, traceIn, wayThrough, type DeadEnd } from './wayOn';
+import { type Host, Stage } from './stage';
+import { objectionTo, toolsIn } from './vetting';
+import { act, actAndSift, type DeadEnd, deadEndIn, failedCheck, solutionOf, traceIn, wayThrough } from './wayOn';
 
 /** Commands that run until the user ends them. */
 const staying = /\bkafka-lab (?:serve|shell|tour|watch|web)\b/;

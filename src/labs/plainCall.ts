@@ -1,4 +1,4 @@
-import { tokensOf, type Token } from './vetting';
+import { type Token, tokensOf } from './vetting';
 
 /** A command that needs no shell: a call of one of the package's commands, or a text for a file. */
 export type PlainCall =

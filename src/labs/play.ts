@@ -1,5 +1,5 @@
 import { diffLines } from 'diff';
-import { blocksIn, variantOf, type ConsoleBlock, type Lab, type Setting, type Step } from './lab';
+import { blocksIn, type ConsoleBlock, type Lab, type Setting, type Step, variantOf } from './lab';
 
 /** Where commands run: in the simulation, or on a real cluster. */
 export interface Playground {

@@ -1,6 +1,6 @@
 import { english, type Phrase } from '../text/phrase';
 import { quoted } from '../text/shell';
-import { Stage, type Host } from './stage';
+import { type Host, Stage } from './stage';
 import { objectionTo } from './vetting';
 
 /** The lab cannot go on. The message tells the learner what to do. */

@@ -1,11 +1,11 @@
 import type { Tokens } from 'marked';
-import { parseCheck, parseValue, type Check } from './checks/check';
+import { type Check, parseCheck, parseValue } from './checks/check';
 import { consoleEntries } from './consoleText';
 import { readFrontMatter, splitFrontMatter } from './frontMatter';
 import {
-  consolesOf,
   type ConsoleBlock,
   type ConsoleGroup,
+  consolesOf,
   type Hint,
   type Lab,
   type Part,
@@ -13,7 +13,7 @@ import {
   type Question,
   type Step,
 } from './lab';
-import { fenceOf, nestedConsoleBlocks, piecesOf, type Fence, type Piece } from './markdown';
+import { type Fence, fenceOf, nestedConsoleBlocks, type Piece, piecesOf } from './markdown';
 
 /** The readable part of a lab's file, and its errors. */
 export interface ReadLab {

@@ -1,13 +1,13 @@
 import type { StateView } from '../store/stateView';
-import { answerIn, outcomesOf, type Outcome } from './answers';
-import { judge, verdictText, type Verdict } from './checks/check';
-import { questionsOf, type Hint, type Lab, type Question, type Step } from './lab';
+import { answerIn, type Outcome, outcomesOf } from './answers';
+import { judge, type Verdict, verdictText } from './checks/check';
 import { nextHint } from './hints';
+import { type Hint, type Lab, type Question, questionsOf, type Step } from './lab';
 import { makeLabCluster } from './labCluster';
 import { LabFolder } from './labFolder';
 import { Outlook, type Stuck } from './outlook';
-import { newStep, wasFinished, type Progress, type StepProgress } from './progress';
 import { LabStop, prepare } from './preparation';
+import { newStep, type Progress, type StepProgress, wasFinished } from './progress';
 import type { Host } from './stage';
 
 /** The result of checking the current step. */

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { consoleText } from './consoleText';
-import { consolesOf, questionsOf, type Lab, type Part, type Problem, type Question, type Step } from './lab';
+import { consolesOf, type Lab, type Part, type Problem, type Question, questionsOf, type Step } from './lab';
 import { trimmed } from './play';
 
 /** The file name of a translation contains its language: `04-a-broker-stops.ko.md` beside `04-a-broker-stops.md`. */

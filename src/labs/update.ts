@@ -1,6 +1,6 @@
 import { consoleText } from './consoleText';
 import { blockFor, type ConsoleBlock, type ConsoleGroup, type Setting } from './lab';
-import { isComparedIn, trimmed, type PlayedBlock } from './play';
+import { isComparedIn, type PlayedBlock, trimmed } from './play';
 import { readConsoleGroups } from './readLab';
 
 /** The output of a play in one setting, block by block. */

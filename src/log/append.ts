@@ -1,18 +1,18 @@
-import { failure, type Failure } from '../protocol/errors';
-import { brokerConfig } from '../model/effectiveConfig';
-import { LogConfig } from '../model/logConfig';
 import type { Partition } from '../model/cluster';
-import type { ClusterView, Turn } from '../model/turn';
-import { acknowledge, confirmationOf, type WrittenPlace } from './confirmation';
-import { codecNumber, compress, decompress } from '../protocol/compression';
-import { batchSize } from '../protocol/recordBatch';
-import { placeOfNext } from './segments';
+import { brokerConfig } from '../model/effectiveConfig';
 import { emptyLog, type StoredBatch } from '../model/log';
-import { effectiveMinIsr, replicate } from './replication';
-import { checksumOf } from './storedBatch';
-import { checkProducer } from './producerChecks';
-import { validateRecords, type InvalidRecords } from './validate';
+import { LogConfig } from '../model/logConfig';
+import type { ClusterView, Turn } from '../model/turn';
+import { codecNumber, compress, decompress } from '../protocol/compression';
+import { type Failure, failure } from '../protocol/errors';
 import type { Acks } from '../protocol/fields';
+import { batchSize } from '../protocol/recordBatch';
+import { acknowledge, confirmationOf, type WrittenPlace } from './confirmation';
+import { checkProducer } from './producerChecks';
+import { effectiveMinIsr, replicate } from './replication';
+import { placeOfNext } from './segments';
+import { checksumOf } from './storedBatch';
+import { type InvalidRecords, validateRecords } from './validate';
 
 /** A batch as the producer sends it, without a position in the log. */
 export interface ProducedBatch {

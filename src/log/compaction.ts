@@ -1,12 +1,12 @@
 import type { Partition } from '../model/cluster';
-import { emptyLog, type CleanedBatch, type ReplicaLog } from '../model/log';
+import { type CleanedBatch, emptyLog, type ReplicaLog } from '../model/log';
 import { LogConfig } from '../model/logConfig';
 import type { ClusterView, Turn } from '../model/turn';
 import { intactRecords } from '../protocol/intactRecords';
 import { batchesOf, EndMarkers, readableEnd, transactional } from './read';
-import { replicateFrom } from './replication';
-import { activeSegment, segmentsOf, type Segment } from './segments';
 import { RecordFilter } from './recordFilter';
+import { replicateFrom } from './replication';
+import { activeSegment, type Segment, segmentsOf } from './segments';
 
 /** The segments of a log from the cleaner's view (LogCleanerManager.cleanableOffsets, LogToClean). */
 interface Dirt {

@@ -1,6 +1,6 @@
 import { noLeader, type Partition } from '../model/cluster';
 import type { ClusterView, Turn } from '../model/turn';
-import { failure, type Failure } from '../protocol/errors';
+import { type Failure, failure } from '../protocol/errors';
 import { epochAt } from './lineage';
 import { effectiveMinIsr } from './replication';
 

@@ -4,7 +4,7 @@ import type { StoredBatch } from '../model/log';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView } from '../model/turn';
 import { endMarkerEpoch } from '../protocol/endMarker';
-import { failure, type Failure } from '../protocol/errors';
+import { type Failure, failure } from '../protocol/errors';
 import { decodeRecords } from '../protocol/records';
 import { holds } from './lineage';
 import { leaderLog } from './read';

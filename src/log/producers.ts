@@ -1,11 +1,11 @@
-import type { Partition } from '../model/cluster';
-import { emptyLog, type BatchHeader, type ReplicaLog } from '../model/log';
-import type { ClusterView } from '../model/turn';
 import { javaHashOrder, javaLongHash } from '../jvm/hashOrder';
+import type { Partition } from '../model/cluster';
+import { type BatchHeader, emptyLog, type ReplicaLog } from '../model/log';
+import type { ClusterView } from '../model/turn';
 import { holds } from './lineage';
 import { producerExpirationMs } from './producerChecks';
-import { markerEpoch } from './storedBatch';
 import { openTransactions, transactional } from './read';
+import { markerEpoch } from './storedBatch';
 
 /** A replica's state of one producer (ProducerStateEntry). */
 export interface ProducerState {

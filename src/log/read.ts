@@ -1,8 +1,8 @@
 import { noLeader, type Partition } from '../model/cluster';
+import { type BatchHeader, emptyLog, type ReplicaLog, type StoredBatch } from '../model/log';
 import type { ClusterView } from '../model/turn';
-import { epochRanges, holds } from './lineage';
-import { emptyLog, type BatchHeader, type ReplicaLog, type StoredBatch } from '../model/log';
 import { decodeRecords, type LogRecord } from '../protocol/records';
+import { epochRanges, holds } from './lineage';
 
 /** A consumer's isolation.level. */
 export type Isolation = 'read_uncommitted' | 'read_committed';

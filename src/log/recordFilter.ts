@@ -4,7 +4,7 @@ import type { ClusterView } from '../model/turn';
 import { compress } from '../protocol/compression';
 import { CorruptBatchError } from '../protocol/recordBatch';
 import { BatchBuilder, decodeRecords, type LogRecord } from '../protocol/records';
-import { producersAt, type ProducerState } from './producers';
+import { type ProducerState, producersAt } from './producers';
 import { checksumOf } from './storedBatch';
 
 /** The rules of a cleaning. */

@@ -1,12 +1,12 @@
+import { noLeader, type Partition } from '../model/cluster';
 import { neededIsr } from '../model/effectiveConfig';
 import { isLinked, knowsEpoch } from '../model/linkedNodes';
 import { isAlive, isSameIncarnation } from '../model/liveness';
-import { noLeader, type Partition } from '../model/cluster';
+import { emptyLog, type ReplicaLog, type Truncation } from '../model/log';
 import type { RecordOf } from '../model/records';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
 import { commonEndOffset, startOfLeaderEpoch, truncate } from './lineage';
-import { emptyLog, type ReplicaLog, type Truncation } from '../model/log';
 import { fetchRate } from './replicationThrottle';
 import { firstFileOf } from './segments';
 

@@ -1,8 +1,8 @@
-import { brokerConfig } from '../model/effectiveConfig';
 import type { Partition } from '../model/cluster';
+import { brokerConfig } from '../model/effectiveConfig';
+import { emptyLog } from '../model/log';
 import type { ClusterView } from '../model/turn';
 import { commonEndOffset, epochRanges } from './lineage';
-import { emptyLog } from '../model/log';
 
 /**
  * Both in ms. A replication quota averages over the time since the first fetch, but at least over `measuredMs`

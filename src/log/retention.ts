@@ -1,5 +1,5 @@
 import type { Partition } from '../model/cluster';
-import { emptyLog, type Deletion, type ReplicaLog } from '../model/log';
+import { type Deletion, emptyLog, type ReplicaLog } from '../model/log';
 import { LogConfig } from '../model/logConfig';
 import type { OldestSegment } from '../model/logView';
 import type { ClusterView, Turn } from '../model/turn';

@@ -1,8 +1,8 @@
 import { murmur2 } from '../jvm/murmur2';
 import type { Partition } from '../model/cluster';
 import type { ReplicaLog } from '../model/log';
-import type { BatchPlace } from '../model/logView';
 import { LogConfig } from '../model/logConfig';
+import type { BatchPlace } from '../model/logView';
 import type { ClusterView } from '../model/turn';
 import { epochRanges } from './lineage';
 

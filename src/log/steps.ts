@@ -1,7 +1,7 @@
 import type { Partition } from '../model/cluster';
-import type { ClusterView, Turn } from '../model/turn';
-import { isInternalTopic } from '../model/topicNames';
 import { emptyLog, type ReplicaLog } from '../model/log';
+import { isInternalTopic } from '../model/topicNames';
+import type { ClusterView, Turn } from '../model/turn';
 import { fetchOnce, isFetchingFrom, isServed, recordFetch, sameLog } from './replication';
 
 /** The next fetch of a follower, and its result. */

@@ -1,6 +1,6 @@
 import type { StoredBatch } from '../model/log';
-import { batchChecksum, CorruptBatchError, type RecordBatch } from '../protocol/recordBatch';
 import { endMarkerEpoch } from '../protocol/endMarker';
+import { batchChecksum, CorruptBatchError, type RecordBatch } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
 
 /** A batch in the form of Kafka's log files and requests. */

@@ -1,10 +1,10 @@
-import { LogConfig } from '../model/logConfig';
 import type { Partition } from '../model/cluster';
-import type { ClusterView } from '../model/turn';
+import { LogConfig } from '../model/logConfig';
 import { isInternalTopic } from '../model/topicNames';
-import { failure, type Failure } from '../protocol/errors';
-import { decodeRecords } from '../protocol/records';
+import type { ClusterView } from '../model/turn';
+import { type Failure, failure } from '../protocol/errors';
 import type { RecordBatch } from '../protocol/recordBatch';
+import { decodeRecords } from '../protocol/records';
 
 /** The error of one record, with its index in the batch. */
 export interface RecordError {

@@ -4,7 +4,7 @@ import type { ClusterNode } from '../model/cluster';
 import { isAlive, isBroker, isController } from '../model/liveness';
 import { emptyLog } from '../model/log';
 import type { StateView } from '../store/stateView';
-import { Meter, type Mark } from './meter';
+import { type Mark, Meter } from './meter';
 import { NodeHistory, type NodeMarks } from './nodeMarks';
 import { PartitionCounts } from './partitionCounts';
 

@@ -1,7 +1,7 @@
 import type { ClusterNode } from '../model/cluster';
 import { isBroker, isController } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
-import { jmxName, type JmxName, type Metric, type MetricOwner } from './metric';
+import { type JmxName, jmxName, type Metric, type MetricOwner } from './metric';
 import { metrics } from './table';
 
 /** The metrics of the table that a node has, whatever its process does. */

@@ -1,4 +1,4 @@
-import { noLeader, type ClusterNode } from '../model/cluster';
+import { type ClusterNode, noLeader } from '../model/cluster';
 import { isBroker, isController } from '../model/liveness';
 import { hasWholeRaftNumbers } from '../profiles/metricReleases';
 import type { Measurements } from './measurements';

@@ -1,11 +1,11 @@
-import { isServed } from '../log/replication';
 import { readableEnd } from '../log/read';
+import { isServed } from '../log/replication';
 import { bytesOfLog, segmentsOf } from '../log/segments';
 import type { ClusterNode, Partition } from '../model/cluster';
+import { neededIsr } from '../model/effectiveConfig';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import type { ClusterView } from '../model/turn';
 import type { MetricBean } from './metric';
-import { neededIsr } from '../model/effectiveConfig';
 
 /** What a broker reports for each of its replicas (kafka.cluster.Partition and the log). */
 interface PartitionMetric {

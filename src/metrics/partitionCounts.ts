@@ -1,7 +1,7 @@
 import { noLeader, type Topic } from '../model/cluster';
 import type { PartitionTexts } from '../model/clusterState';
-import type { ClusterView } from '../model/turn';
 import { neededIsr } from '../model/effectiveConfig';
+import type { ClusterView } from '../model/turn';
 
 /** What a broker knows of its partitions (kafka.server.ReplicaManager). */
 export interface BrokerPartitions {

@@ -1,13 +1,13 @@
-import type { LogView } from './logView';
-import type { AclBinding, ScramCredential } from '../protocol/security';
 import type { Profile } from '../profiles/profile';
-import type { ActiveController, ClusterNode, Partition, Topic } from './cluster';
-import type { FutureReplica, ReplicaPlace } from './replicaDirs';
-import type { Cut } from './faults';
-import type { FormattedDir, QuorumVoter } from './storage';
-import type { LoggedRecord, MigrationPhase, RecordType } from './records';
-import type { ZnodeAcl } from './znodeRecord';
 import type { ConfigResourceType } from '../protocol/fields';
+import type { AclBinding, ScramCredential } from '../protocol/security';
+import type { ActiveController, ClusterNode, Partition, Topic } from './cluster';
+import type { Cut } from './faults';
+import type { LogView } from './logView';
+import type { LoggedRecord, MigrationPhase, RecordType } from './records';
+import type { FutureReplica, ReplicaPlace } from './replicaDirs';
+import type { FormattedDir, QuorumVoter } from './storage';
+import type { ZnodeAcl } from './znodeRecord';
 
 /** Pages of partitions, because a big cluster should not be in memory as a whole. Writing between pages is allowed. */
 export type PartitionPages = Iterable<readonly Partition[]>;

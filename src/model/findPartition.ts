@@ -1,6 +1,6 @@
+import type { TopicPartition } from '../protocol/topicPartition';
 import type { Partition } from './cluster';
 import type { ClusterState } from './clusterState';
-import type { TopicPartition } from '../protocol/topicPartition';
 
 /** The partition with this topic name and number; undefined if there is none. */
 export function findPartition(state: ClusterState, { topic: name, partition }: TopicPartition): Partition | undefined {

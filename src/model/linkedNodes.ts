@@ -1,5 +1,5 @@
-import { cutSinceMs } from './links';
 import type { Partition } from './cluster';
+import { cutSinceMs } from './links';
 import type { ClusterView } from './turn';
 
 /** Whether a node can open connections to another one. */

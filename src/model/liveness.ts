@@ -1,4 +1,4 @@
-import { noLeader, type ClusterNode } from './cluster';
+import { type ClusterNode, noLeader } from './cluster';
 import type { ClusterView, Turn } from './turn';
 
 /** Its process exists. It may be frozen. */

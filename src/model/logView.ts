@@ -1,8 +1,8 @@
 import type { Partition } from './cluster';
 import type { FaultKind, LastingFault } from './faults';
 import type { GroupMetadata } from './groups';
-import type { TransactionMetadata } from './transactions';
 import type { BatchHeader, CleanedBatch, ReplicaLog, StoredBatch } from './log';
+import type { TransactionMetadata } from './transactions';
 
 /** A range of a partition's entries from one leader epoch. `endOffset` is exclusive. */
 export interface EntryRange {

@@ -1,17 +1,17 @@
+import type { Acks, ConfigResourceType } from '../protocol/fields';
 import type { AclBinding, AclResource, ScramCredential, ScramMechanism } from '../protocol/security';
-import type { ProducerIdsRecord } from './producerIdsRecord';
 import type { Cause } from './causes';
-import type { FaultRecord } from './faults';
-import type { ReplicaLogsRecord } from './log';
-import type { GroupMetadata } from './groups';
-import type { AssignReplicasToDirsRecord } from './replicaDirs';
-import type { RefusedWriteRecord } from './refusedWrite';
+import type { ProcessState } from './cluster';
 import type { ConsumerRedirectRecord } from './consumerRedirect';
+import type { FaultRecord } from './faults';
+import type { GroupMetadata } from './groups';
+import type { ReplicaLogsRecord } from './log';
+import type { ProducerIdsRecord } from './producerIdsRecord';
+import type { RefusedWriteRecord } from './refusedWrite';
+import type { AssignReplicasToDirsRecord } from './replicaDirs';
 import type { FormatDirectoryRecord, LogDirsLostRecord, VotersRecord } from './storage';
 import type { TransactionMetadata } from './transactions';
-import type { ProcessState } from './cluster';
 import type { ZnodeRecord } from './znodeRecord';
-import type { Acks, ConfigResourceType } from '../protocol/fields';
 
 /**
  * Every change of a cluster, as data. Types have the names of KRaft's metadata records if there is one, also in

@@ -1,15 +1,15 @@
+import type { Failure } from '../protocol/errors';
+import type { ElectionType } from '../protocol/fields';
+import type { TopicPartition } from '../protocol/topicPartition';
 import type { DueCause } from './causes';
 import type { Chance } from './chance';
-import type { ClusterPlan } from './clusterPlan';
-import type { UserControl } from './users';
-import type { Failure } from '../protocol/errors';
 import type { ActiveController, ClusterNode, Partition, Topic } from './cluster';
+import type { ClusterPlan } from './clusterPlan';
 import type { ClusterState } from './clusterState';
 import type { FeatureUpdate } from './features';
 import type { BatchKeeper } from './logView';
 import type { PartitionChangeRecord, PlainRecord } from './records';
-import type { TopicPartition } from '../protocol/topicPartition';
-import type { ElectionType } from '../protocol/fields';
+import type { UserControl } from './users';
 
 /** Read access for decisions: the state, and the controller of the cluster's mode. */
 export interface ClusterView extends ClusterState {

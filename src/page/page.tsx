@@ -7,10 +7,10 @@ import { Bar } from './bar';
 import { Beside } from './beside';
 import { Houses } from './houses';
 import './page.css';
-import { withNextPart, noStory, sceneAt, type Story } from './story';
-import { start, tell } from './start';
-import { Timeline } from './timeline';
 import { usePlaying } from './playing';
+import { start, tell } from './start';
+import { noStory, type Story, sceneAt, withNextPart } from './story';
+import { Timeline } from './timeline';
 
 /** The URL of a request to the server. It contains the token from the page's own address. */
 const asking = (path: string) => `${path}${location.search}`;

@@ -1,6 +1,6 @@
 import type { Scene, ScenePartition, SceneRecord } from '../cli/picture/scene';
-import type { Phrase } from '../text/phrase';
 import { brokersPhrase } from '../story/told';
+import type { Phrase } from '../text/phrase';
 import { tell } from './start';
 
 type Broker = Scene['brokers'][number];

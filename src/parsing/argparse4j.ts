@@ -1,19 +1,19 @@
+import { type ArgparseError, argparseError } from './argparseError';
 import { argparseHelp } from './argparseHelp';
 import {
-  argumentName,
-  argumentsOf,
-  exclusiveGroupOf,
-  groupsOf,
-  takesValue,
   type ArgparseArgument,
   type ArgparseGroup,
   type ArgparseParser,
   type ArgparsePositional,
+  argumentName,
+  argumentsOf,
+  exclusiveGroupOf,
+  groupsOf,
   type ParserPath,
+  takesValue,
 } from './argparseParser';
 import { suggestions } from './argparseSuggestions';
-import { argparseError, type ArgparseError } from './argparseError';
-import { convertWord, type ArgparseValue } from './argparseValues';
+import { type ArgparseValue, convertWord } from './argparseValues';
 
 /** The result of parsing. Its lines go to standard output (help) or to standard error (error). */
 export type ArgparseResult =

@@ -1,14 +1,14 @@
 import {
-  argumentName,
-  argumentsOf,
-  exclusiveGroupOf,
-  groupsOf,
-  takesValue,
   type ArgparseArgument,
   type ArgparseGroup,
   type ArgparseParser,
   type ArgparsePositional,
+  argumentName,
+  argumentsOf,
+  exclusiveGroupOf,
+  groupsOf,
   type ParserPath,
+  takesValue,
 } from './argparseParser';
 import { fillText, formatWidth, helpRow } from './argparseText';
 

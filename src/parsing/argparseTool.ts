@@ -1,10 +1,10 @@
 import { parseArgparse } from './argparse4j';
+import { type ArgparseError, argparseError } from './argparseError';
 import { argparseHelp } from './argparseHelp';
 import type { ArgparseParser } from './argparseParser';
+import type { ArgparseValue } from './argparseValues';
 import type { OutputLine, ParseOutcome } from './parseOutcome';
 import { readToEnd, ToolEnd } from './toolEnd';
-import { argparseError, type ArgparseError } from './argparseError';
-import type { ArgparseValue } from './argparseValues';
 
 /** A tool that uses argparse4j: its parser, and the function that reads the values. */
 export interface ArgparseTool<O> {

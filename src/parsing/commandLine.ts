@@ -1,9 +1,9 @@
 import { joptHelp } from './joptHelp';
 import type { JoptOption } from './joptOption';
-import { parseJopt, type JoptError, type JoptValue, type OptionSet } from './joptSimple';
+import { type JoptError, type JoptValue, type OptionSet, parseJopt } from './joptSimple';
 import type { OutputLine, ParseOutcome } from './parseOutcome';
 import { readToEnd, ToolEnd } from './toolEnd';
-import { combinationTexts, versionLines, type ToolProfile, type ToolVersion } from './toolVersion';
+import { combinationTexts, type ToolProfile, type ToolVersion, versionLines } from './toolVersion';
 
 /** What printUsageAndExit prints (printUsageAndDie in 2.8): a message, then the usage text. */
 export function usageLines(message: string, options: readonly JoptOption[]): readonly OutputLine[] {

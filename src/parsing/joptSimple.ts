@@ -1,4 +1,4 @@
-import { parseJavaDouble, parseJavaInt, parseJavaLong, type ParsedNumber } from '../jvm/numbers';
+import { type ParsedNumber, parseJavaDouble, parseJavaInt, parseJavaLong } from '../jvm/numbers';
 import type { JoptArgument, JoptOption } from './joptOption';
 import { javaOptionOrder } from './optionOrder';
 

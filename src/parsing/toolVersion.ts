@@ -1,4 +1,4 @@
-import { jackson210, jackson216, jackson221, type JacksonRelease } from '../jvm/jacksonRelease';
+import { type JacksonRelease, jackson210, jackson216, jackson221 } from '../jvm/jacksonRelease';
 import { byRelease, type Release } from '../profiles/releases';
 
 /** The generation of Kafka's command-line tools. Tables of options and messages have it as their key. */

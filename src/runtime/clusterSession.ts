@@ -2,24 +2,24 @@ import { controllerOf } from '../cluster/controllers';
 import { dueEvents } from '../due/dueEvents';
 import type { Cause } from '../model/causes';
 import type { ClusterView, Turn } from '../model/turn';
-import { profiles } from '../profiles/profiles';
 import type { Profile, ProfileId } from '../profiles/profile';
-import { LatestCommands } from '../store/latestCommands';
-import { migrationPhase } from '../store/migrationPhase';
+import { profiles } from '../profiles/profiles';
 import type { Connection } from '../store/connection';
 import { widenCache } from '../store/database';
 import { type ClusterFileError, damaged, guarded } from '../store/fileErrors';
+import { LatestCommands } from '../store/latestCommands';
+import { migrationPhase } from '../store/migrationPhase';
 import { isDamaged } from '../store/rebuild';
 import { Replay } from '../store/replay';
 import { StateView } from '../store/stateView';
-import { bringForward, takeBack, type Taken } from '../store/takeBack';
+import { bringForward, type Taken, takeBack } from '../store/takeBack';
 import type { ClockMode, ClockState } from './clock';
 import { comesTrue } from './comesTrue';
 import { FileChanges } from './fileChanges';
 import { LivingClients } from './livingClients';
 import { DueWatch } from './runaway';
 import { SessionTime } from './sessionTime';
-import { Writer, type Changes } from './writer';
+import { type Changes, Writer } from './writer';
 
 /**
  * One process's access to a cluster's file. Each request is one transaction, which first runs all due events in the

@@ -1,9 +1,9 @@
-import { quoted } from '../text/shell';
-import { lstatSync, realpathSync, statSync, type Stats } from 'node:fs';
+import { lstatSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { release } from 'node:os';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { journalSuffixes } from '../store/clusterFile';
 import { ClusterFileError } from '../store/fileErrors';
+import { quoted } from '../text/shell';
 
 /** The user of a process, and the folders of other users that this user trusts. */
 export interface Who {

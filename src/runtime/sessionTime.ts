@@ -2,7 +2,7 @@ import { LimitReached } from '../jvm/limit';
 import { lastInstantMs, longestDurationMs } from '../model/time';
 import { damaged } from '../store/fileErrors';
 import type { StateView } from '../store/stateView';
-import { clusterTimeMs, readClock, type ClockState } from './clock';
+import { type ClockState, clusterTimeMs, readClock } from './clock';
 import { Runaway } from './runaway';
 import type { Writer } from './writer';
 

@@ -1,7 +1,7 @@
 import { fstatSync, readSync, writeSync } from 'node:fs';
 import { IOException } from '../jvm/ioException';
 import { visible } from '../text/visible';
-import { incomingInput, wholeInput, type Incoming } from './incomingInput';
+import { type Incoming, incomingInput, wholeInput } from './incomingInput';
 import { interruptedExitCode, Signals } from './signals';
 import { Pieces } from './wholeText';
 

@@ -1,4 +1,4 @@
-import { watch, type FSWatcher } from 'node:fs';
+import { type FSWatcher, watch } from 'node:fs';
 
 /** Wakes a sleeping command when something happens: a key press, or a change in a file's folder. */
 export class WakeUp {

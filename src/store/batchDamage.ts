@@ -1,10 +1,10 @@
-import { asRecordBatch } from '../log/storedBatch';
 import { epochRanges } from '../log/lineage';
+import { asRecordBatch } from '../log/storedBatch';
 import type { ReplicaLog, StoredBatch } from '../model/log';
 import { CorruptBatchError, requireIntact } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
 import { cleanedCopies } from './removals';
-import { batchFromRow, type BatchRow } from './rows';
+import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
 
 /** A batch that differs from what was written, or records that are missing although a replica should have them. */

@@ -3,7 +3,7 @@ import type { BatchHeader, ReplicaLog, StoredBatch } from '../model/log';
 import type { BatchPlace, EntryRange, OldestSegment } from '../model/logView';
 import { batchOverheadBytes } from '../protocol/recordBatch';
 import { DisksView } from './disksView';
-import { batchFromRow, type BatchRow } from './rows';
+import { type BatchRow, batchFromRow } from './rows';
 
 type Place = Pick<Partition, 'topicKey' | 'partition'>;
 

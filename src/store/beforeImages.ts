@@ -1,10 +1,10 @@
 import type { Statement } from 'better-sqlite3';
-import { dirsLost, inDir } from './disksView';
-import { lastProducerIdOf } from './producerRows';
-import { whereKey, type RowImage, type Value } from './images';
-import { idsFromText } from './rows';
 import type { Partition } from '../model/cluster';
-import { readRecord, type ClusterRecord, type PartitionChangeRecord, type RecordReaders } from '../model/records';
+import { type ClusterRecord, type PartitionChangeRecord, type RecordReaders, readRecord } from '../model/records';
+import { dirsLost, inDir } from './disksView';
+import { type RowImage, type Value, whereKey } from './images';
+import { lastProducerIdOf } from './producerRows';
+import { idsFromText } from './rows';
 import type { StateView } from './stateView';
 
 /** How many images are joined into one text. */

@@ -3,8 +3,8 @@ import Database from 'better-sqlite3';
 import type { Connection } from './connection';
 import {
   ClusterFileError,
-  damaged,
   DamagedFileError,
+  damaged,
   guarded,
   onDisk,
   openElsewhere,

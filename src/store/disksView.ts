@@ -1,7 +1,7 @@
 import type { ClusterNode, Partition } from '../model/cluster';
+import { type Cut, type FaultOf, type LastingFault, typedFault } from '../model/faults';
 import { allDirsOf } from '../model/logDirs';
-import { readFailedDir, type CopiedLog, type FutureReplica, type ReplicaPlace } from '../model/replicaDirs';
-import { typedFault, type Cut, type FaultOf, type LastingFault } from '../model/faults';
+import { type CopiedLog, type FutureReplica, type ReplicaPlace, readFailedDir } from '../model/replicaDirs';
 import type { FormattedDir, QuorumVoter } from '../model/storage';
 import { TopicsView } from './topicsView';
 

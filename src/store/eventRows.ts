@@ -1,7 +1,7 @@
 import type { ClusterEvent, EventGroup, EventKind, Told } from '../story/event';
 import { english, type Phrase, type Tell } from '../text/phrase';
-import { causeOfText } from './history';
 import type { Statements } from './connection';
+import { causeOfText } from './history';
 
 /**
  * Up to this many similar events of one cause are stored one by one. Beyond that, only the first ones and the count.

@@ -1,7 +1,7 @@
 import type { EventGroup } from '../story/event';
 import { english } from '../text/phrase';
-import type { CommandStart } from './latestCommands';
 import { lastEventGroups } from './eventRows';
+import type { CommandStart } from './latestCommands';
 import type { StateView } from './stateView';
 
 /** How many events are searched for those of the last command. */

@@ -1,6 +1,6 @@
 import type { Topic } from '../model/cluster';
 import type { StoredBatch } from '../model/log';
-import { batchFromRow, type BatchRow } from './rows';
+import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
 
 /**

@@ -1,14 +1,14 @@
 import type { Partition } from '../model/cluster';
+import type { FaultKind, LastingFault } from '../model/faults';
 import type { GroupMetadata } from '../model/groups';
 import type { ReplicaLog } from '../model/log';
-import type { FaultKind, LastingFault } from '../model/faults';
 import type { LogView } from '../model/logView';
 import type { TransactionMetadata } from '../model/transactions';
 import { BatchReader } from './batchReader';
 import { LogMemo } from './logMemo';
 import { lastProducerIdOf } from './producerRows';
-import { logFromRow, partitionColumns, partitionFromRow, type LogRow, type PartitionRow } from './rows';
-import { selectTransactions, transactionFromRow, type TransactionRow } from './transactionRows';
+import { type LogRow, logFromRow, type PartitionRow, partitionColumns, partitionFromRow } from './rows';
+import { selectTransactions, type TransactionRow, transactionFromRow } from './transactionRows';
 
 /** Reads replicas' logs and the coordinators' state from the cluster's file. */
 export class LogsView extends BatchReader implements LogView {

@@ -2,9 +2,9 @@ import { extend, holds } from '../log/lineage';
 import { noLeader, type Topic } from '../model/cluster';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import type { ClusterRecord, RecordCause } from '../model/records';
-import type { Phrase } from '../text/phrase';
 import { changed, firstState, type PartitionState } from '../story/partitionStory';
-import { history, type HistoryEntry } from './history';
+import type { Phrase } from '../text/phrase';
+import { type HistoryEntry, history } from './history';
 import type { LedgerBatch } from './ledgerRows';
 import type { StateView } from './stateView';
 

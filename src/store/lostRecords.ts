@@ -1,7 +1,7 @@
 import { epochRanges, holds } from '../log/lineage';
 import { noLeader, type Partition } from '../model/cluster';
-import { isInternalTopic } from '../model/topicNames';
 import { emptyLog, type ReplicaLog } from '../model/log';
+import { isInternalTopic } from '../model/topicNames';
 import type { StateView } from './stateView';
 
 /**

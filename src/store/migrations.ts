@@ -3,11 +3,11 @@ import { checksumOf } from '../log/storedBatch';
 import type { StoredBatch } from '../model/log';
 import { batchOverheadBytes, CorruptBatchError } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
-import { Statements, type Connection } from './connection';
 import { Retelling } from '../story/retelling';
+import { type Connection, Statements } from './connection';
 import { EventWriter } from './eventRows';
 import { history } from './history';
-import { batchFromRow, type BatchRow } from './rows';
+import { type BatchRow, batchFromRow } from './rows';
 import { batchTables, schema, schemaVersion, undoTables } from './schema';
 
 /** Converts a file from one layout version to the next. */

@@ -1,7 +1,7 @@
 import type { RecordCause } from '../model/records';
 import type { Connection } from './connection';
 import { memoryDatabase } from './database';
-import { history, type HistoryEntry } from './history';
+import { type HistoryEntry, history } from './history';
 import { Replay } from './replay';
 import { schema } from './schema';
 import { StateView } from './stateView';

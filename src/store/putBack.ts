@@ -1,5 +1,5 @@
 import type { Statement } from 'better-sqlite3';
-import { whereKey, type AddedImage, type Image, type PartitionImage } from './images';
+import { type AddedImage, type Image, type PartitionImage, whereKey } from './images';
 import { idsFromText } from './rows';
 import type { StateView } from './stateView';
 

@@ -1,11 +1,11 @@
+import { Retelling } from '../story/retelling';
 import type { Connection } from './connection';
 import { memoryDatabase } from './database';
 import { EventWriter } from './eventRows';
-import { history, type HistoryEntry } from './history';
+import { type HistoryEntry, history } from './history';
 import { Replay } from './replay';
 import { schema } from './schema';
 import { StateView } from './stateView';
-import { Retelling } from '../story/retelling';
 
 /**
  * Tables that do not follow from records: the history, the batches, the clock, the random generator, and the data for

@@ -5,10 +5,10 @@ import type { Partition, Topic } from '../model/cluster';
 import type { ReplicaLog } from '../model/log';
 import { CorruptBatchError, requireIntact } from '../protocol/recordBatch';
 import { decodeRecords, type LogRecord } from '../protocol/records';
-import { ledgerBatches, type LedgerBatch } from './ledgerRows';
-import { Losses, type LossEvent } from './losses';
+import { type LedgerBatch, ledgerBatches } from './ledgerRows';
+import { type LossEvent, Losses } from './losses';
 import { decisiveLogs } from './lostRecords';
-import { leftoversOf, Removals, type Leftover } from './removals';
+import { type Leftover, leftoversOf, Removals } from './removals';
 import type { StateView } from './stateView';
 
 /** The present state of a record that was once written. */

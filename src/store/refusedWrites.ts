@@ -1,7 +1,7 @@
-import { history, type HistoryEntry } from './history';
-import type { RefusedWriteRecord } from '../model/refusedWrite';
 import type { Topic } from '../model/cluster';
+import type { RefusedWriteRecord } from '../model/refusedWrite';
 import { decodeRecords, type LogRecord } from '../protocol/records';
+import { type HistoryEntry, history } from './history';
 import type { StateView } from './stateView';
 
 /** A record that its leader refused, and that no later attempt wrote. */

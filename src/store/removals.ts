@@ -3,10 +3,10 @@ import type { Partition, Topic } from '../model/cluster';
 import type { StoredBatch } from '../model/log';
 import { requireIntact } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
-import { deletionRanges } from './eventRanges';
-import { history, type HistoryEntry } from './history';
-import type { LossEvent } from './losses';
 import type { Statements } from './connection';
+import { deletionRanges } from './eventRanges';
+import { type HistoryEntry, history } from './history';
+import type { LossEvent } from './losses';
 
 interface Deleted extends LossEvent {
   /** The first remaining offset. */

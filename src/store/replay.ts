@@ -1,13 +1,13 @@
-import { readRecord, type ClusterRecord, type RecordReaders } from '../model/records';
 import { emptyLog } from '../model/log';
+import { type ClusterRecord, type RecordReaders, readRecord } from '../model/records';
 import { LogTables } from './logTables';
 import { PartitionTables } from './partitionTables';
 import { lastProducerIdOf, producerReaders } from './producerRows';
 import { securityReaders } from './securityRows';
-import { writeZnode } from './znodeRows';
 import type { StateView } from './stateView';
 import { storageReaders } from './storageRows';
 import { writeTransaction } from './transactionRows';
+import { writeZnode } from './znodeRows';
 
 /** Applies records to the tables. Only this class changes the state, so it alone defines what a record means. */
 export class Replay {

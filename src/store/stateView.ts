@@ -1,18 +1,18 @@
 import type { ActiveController, ClusterNode, Partition } from '../model/cluster';
+import type { ClusterState, StoredZnodeAcl, UserZnode } from '../model/clusterState';
+import { withLinks } from '../model/links';
 import type { ClusterRecord, LoggedRecord, MigrationPhase, RecordType } from '../model/records';
 import type { ClusterView, Controller } from '../model/turn';
-import type { ClusterState, StoredZnodeAcl, UserZnode } from '../model/clusterState';
-import type { ScramCredential } from '../protocol/security';
-import { withLinks } from '../model/links';
 import type { Profile } from '../profiles/profile';
+import type { ConfigResourceType } from '../protocol/fields';
+import type { ScramCredential } from '../protocol/security';
 import type { Connection } from './connection';
 import { EarlierPartitions } from './earlierPartitions';
 import { LogsView } from './logsView';
 import { RecordCount } from './recordCount';
 import { RecordWriter } from './recordWriter';
-import { nodeFromRow, type NodeRow } from './rows';
+import { type NodeRow, nodeFromRow } from './rows';
 import { readAcls, readQuotas, readScramCredentials, type StoredAcl } from './securityRows';
-import type { ConfigResourceType } from '../protocol/fields';
 
 /** The configurations of up to this many resources are kept in memory. */
 const mostConfigsKept = 1000;

@@ -1,6 +1,6 @@
-import { BeforeImages } from './beforeImages';
-import { historyNames, metaRows, type CommandStart } from './latestCommands';
 import type { ClusterRecord } from '../model/records';
+import { BeforeImages } from './beforeImages';
+import { type CommandStart, historyNames, metaRows } from './latestCommands';
 import { PutBack } from './putBack';
 import type { Replay } from './replay';
 import { historyTables } from './schema';

@@ -1,10 +1,10 @@
-import type { ClusterEvent, Told } from '../story/event';
 import type { ClusterRecord } from '../model/records';
-import { english, type Tell } from '../text/phrase';
+import type { ClusterEvent, Told } from '../story/event';
 import { Retelling } from '../story/retelling';
-import { topicRanges } from './eventRanges';
-import { history, type HistoryEntry } from './history';
+import { english, type Tell } from '../text/phrase';
 import type { Statements } from './connection';
+import { topicRanges } from './eventRanges';
+import { type HistoryEntry, history } from './history';
 
 /** All events one by one, oldest first. `topics` selects the events of these topics and their partitions. */
 export function* singleEvents(

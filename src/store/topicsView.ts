@@ -1,7 +1,7 @@
-import type { PartitionPages, PartitionTexts, ReplicaRole } from '../model/clusterState';
 import type { Partition, Topic } from '../model/cluster';
+import type { PartitionPages, PartitionTexts, ReplicaRole } from '../model/clusterState';
 import { Statements } from './connection';
-import { partitionColumns, partitionFromRow, type PartitionRow } from './rows';
+import { type PartitionRow, partitionColumns, partitionFromRow } from './rows';
 
 /** How many partitions of a big result are read at once. */
 const pageSize = 1000;

@@ -1,4 +1,4 @@
-import type { TransactionMetadata, TransactionMemory, TransactionState } from '../model/transactions';
+import type { TransactionMemory, TransactionMetadata, TransactionState } from '../model/transactions';
 import type { Statements } from './connection';
 
 export interface TransactionRow {

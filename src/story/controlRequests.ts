@@ -1,6 +1,6 @@
 import { noLeader } from '../model/cluster';
 import { nothing } from '../model/nothing';
-import { readRecord, type ClusterRecord, type RecordReaders } from '../model/records';
+import { type ClusterRecord, type RecordReaders, readRecord } from '../model/records';
 import { joined, type Phrase } from '../text/phrase';
 import type { StoryFacts } from './facts';
 import type { PartitionState } from './partitionStory';

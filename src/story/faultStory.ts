@@ -1,4 +1,4 @@
-import { readFault, type FaultOf, type FaultKind, type FaultRecord } from '../model/faults';
+import { type FaultKind, type FaultOf, type FaultRecord, readFault } from '../model/faults';
 import type { Phrase } from '../text/phrase';
 import type { Told } from './event';
 import type { StoryFacts } from './facts';

@@ -1,6 +1,6 @@
 import { noLeader } from '../model/cluster';
 import { nothing } from '../model/nothing';
-import { readRecord, type ClusterRecord, type MigrationPhase, type RecordReaders } from '../model/records';
+import { type ClusterRecord, type MigrationPhase, type RecordReaders, readRecord } from '../model/records';
 import { livesByControlRequests, type StoryFacts } from './facts';
 import { changed, firstState, type PartitionState } from './partitionStory';
 

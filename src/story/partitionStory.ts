@@ -1,6 +1,6 @@
 import { noLeader, type Partition } from '../model/cluster';
 import type { PartitionChangeRecord, PartitionRecord } from '../model/records';
-import { joined as together, type Phrase } from '../text/phrase';
+import { type Phrase, joined as together } from '../text/phrase';
 import type { EventKind, Told } from './event';
 
 /** The facts that a story needs about a partition's state before a record. */

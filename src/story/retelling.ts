@@ -1,6 +1,6 @@
 import type { ClusterRecord } from '../model/records';
 import { StoryMemory } from './memory';
-import { Story, type Listener } from './story';
+import { type Listener, Story } from './story';
 
 /**
  * Creates the events of a history from its beginning, without the cluster itself. It keeps the state from earlier

@@ -1,10 +1,10 @@
 import { noLeader } from '../model/cluster';
-import { readRecord, type ClusterRecord, type PartitionRecord, type RecordType } from '../model/records';
+import { type ClusterRecord, type PartitionRecord, type RecordType, readRecord } from '../model/records';
 import { counted, english, joined, type Phrase } from '../text/phrase';
 import { ControlRequests } from './controlRequests';
 import type { Told } from './event';
 import type { StoryFacts } from './facts';
-import { changed, firstState, ToldChange, type PartitionState } from './partitionStory';
+import { changed, firstState, type PartitionState, ToldChange } from './partitionStory';
 import { tellers } from './tellers';
 import { ofNode, ofTopic, plain } from './told';
 

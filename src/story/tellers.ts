@@ -6,8 +6,8 @@ import type { Told } from './event';
 import type { StoryFacts } from './facts';
 import { faultTold } from './faultStory';
 import { logStory } from './logStory';
-import { userTellers } from './userStory';
 import { nodeOf, nodePhrase, ofNode, ofTopic, plain } from './told';
+import { userTellers } from './userStory';
 
 const processTexts: Readonly<Record<ProcessState, Phrase>> = {
   running: ['process started'],

@@ -1,5 +1,5 @@
 import { korean } from './korean/sentences';
-import { english, teller, type Tell } from './phrase';
+import { english, type Tell, teller } from './phrase';
 
 /** Digits whose Korean names end in a consonant: yeong, il, sam, yuk, chil, pal. */
 const consonantDigits = '013678';

@@ -1,18 +1,18 @@
-import { repeatedIn } from '../protocol/repeated';
 import { parseJson } from '../jvm/jackson';
 import {
+  JsonMappingError,
+  type JsonWords,
   jsonField,
   jsonFields,
   jsonInt,
   jsonItems,
-  JsonMappingError,
   jsonString,
-  type JsonWords,
 } from '../jvm/kafkaJson';
 import { adminExceptions, jacksonReleases } from '../parsing/toolVersion';
+import { repeatedIn } from '../protocol/repeated';
+import type { TopicPartition } from '../protocol/topicPartition';
 import { Thrown } from './thrown';
 import type { ToolContext } from './tool';
-import type { TopicPartition } from '../protocol/topicPartition';
 
 /** Messages about a file that the tool cannot use. */
 export interface ElectionFileWords {

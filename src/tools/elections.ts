@@ -1,14 +1,14 @@
 import { electLeaders as askForElections, type PartitionElection } from '../clients/admin/elections';
-import { CallFailed, type AdminClient } from '../clients/adminClient';
+import { type AdminClient, CallFailed } from '../clients/adminClient';
 import { exceptionOf, throwableText } from '../clients/exceptions';
-import type { ElectionType } from '../protocol/fields';
 import { javaTopicPartitionOrder, topicPartitionHash } from '../jvm/hashOrder';
 import { scalaMutableOrder } from '../jvm/scalaOrder';
 import { adminExceptions } from '../parsing/toolVersion';
+import type { ElectionType } from '../protocol/fields';
+import { partitionText, type TopicPartition } from '../protocol/topicPartition';
 import { executionException, runtimeException } from './futureCalls';
 import { Thrown } from './thrown';
 import type { ToolContext } from './tool';
-import { type TopicPartition, partitionText } from '../protocol/topicPartition';
 
 /** Messages of the two election tools. %s stands for the partitions. */
 export interface ElectionWords {

@@ -1,4 +1,4 @@
-import { throwableText, type JavaException } from '../clients/exceptions';
+import { type JavaException, throwableText } from '../clients/exceptions';
 import { logLine } from '../text/logLine';
 import type { ToolContext } from './tool';
 import { toolsVersions } from './versions';

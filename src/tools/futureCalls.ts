@@ -1,5 +1,5 @@
 import { CallFailed } from '../clients/adminClient';
-import { throwableText, type JavaException } from '../clients/exceptions';
+import { type JavaException, throwableText } from '../clients/exceptions';
 import { Thrown } from './thrown';
 
 /** Waits for an admin call like Future.get, which wraps errors in an ExecutionException. @throws Thrown */

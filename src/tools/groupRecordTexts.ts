@@ -1,8 +1,8 @@
 import {
-  keyVersionOf,
   type CommittedOffset,
   type GroupMetadataValue,
   type GroupRecord,
+  keyVersionOf,
 } from '../coordinators/groupRecords';
 import { javaStringHash } from '../jvm/hashOrder';
 import { scalaMutableOrder } from '../jvm/scalaOrder';

@@ -1,5 +1,5 @@
-import { Thrown } from './thrown';
 import { readProperties } from './propertiesFile';
+import { Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
 /** Reads a properties file (Utils.loadProps). @throws Thrown if it is missing or malformed */

@@ -1,6 +1,6 @@
-import { failure, type Failure } from '../protocol/errors';
+import { type Failure, failure } from '../protocol/errors';
 import { answeringLists, refusedParts } from './refusals';
-import { requestChecks, type RequestCheck } from './requestChecks';
+import { type RequestCheck, requestChecks } from './requestChecks';
 import type { Place } from './requestConditions';
 import type { Field, Message } from './schema';
 import type { Shape } from './shapes';

@@ -1,6 +1,6 @@
 import { MalformedMessage, MessageReader, MessageWriter } from './bytes';
 import type { Field, Versions } from './schema';
-import { scalarFallback, typeCodec, type Codec } from './types';
+import { type Codec, scalarFallback, typeCodec } from './types';
 
 type Structure = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,6 @@
 import type { RequestRules } from '../profiles/profile';
 import type { ErrorCode } from '../protocol/errors';
-import { conditions, type Condition } from './requestConditions';
+import { type Condition, conditions } from './requestConditions';
 
 /*
  * The checks that brokers and controllers make before they execute a request (KafkaApis, ControllerApis,

@@ -1,11 +1,11 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Brokers } from '../broker/brokers';
 import type { ClusterHost } from '../broker/host';
-import { controllerPort } from '../model/ports';
 import { hasProcess, isBroker, isController } from '../model/liveness';
+import { controllerPort } from '../model/ports';
 import type { ClusterView } from '../model/turn';
 import { Connection, type ConnectionEvents } from './connection';
-import { Requests, type AskedRequest, type RequestOptions } from './requests';
+import { type AskedRequest, type RequestOptions, Requests } from './requests';
 
 /** The cluster behind the server, with its change counter. */
 export interface ServedCluster extends ClusterHost {

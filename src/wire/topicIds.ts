@@ -1,6 +1,6 @@
+import { zeroUuid } from '../protocol/fields';
 import type { ApiName } from '../protocol/messages';
 import type { Shape } from './shapes';
-import { zeroUuid } from '../protocol/fields';
 
 /**
  * The place of the topics in a message, and the name of their name field. With `within`, each element of that list has

@@ -1,23 +1,23 @@
-import type { CommandCause } from '../model/causes';
 import type { ClusterHost } from '../broker/host';
 import { addAcl, matchesAcl, removeAcls } from '../cluster/acls';
 import { credentialOf, credentialText } from '../cluster/scram';
 import { createTopic } from '../cluster/topics';
-import { createZnode, deleteZnode, endShellSessions, setZnode, setZnodeAcl } from '../cluster/zookeeper/znodeChanges';
-import { isAllowed, znodeAcl } from '../cluster/zookeeper/znodeRights';
 import { aclPaths } from '../cluster/zookeeper/aclZnodes';
+import { createZnode, deleteZnode, endShellSessions, setZnode, setZnodeAcl } from '../cluster/zookeeper/znodeChanges';
 import { handedOutChildren } from '../cluster/zookeeper/znodeChildren';
+import { isAllowed, znodeAcl } from '../cluster/zookeeper/znodeRights';
 import { znodeStat } from '../cluster/zookeeper/znodeStat';
 import { znodeAt } from '../cluster/zookeeper/znodeTree';
+import type { CommandCause } from '../model/causes';
 import { isAlive, isBroker } from '../model/liveness';
+import { isZooKeeperAt } from '../model/ports';
+import type { ClusterView, Turn } from '../model/turn';
+import type { Identity, ZnodeOutcome, ZnodeStat } from '../model/znode';
+import type { ZnodeAcl } from '../model/znodeRecord';
 import type { Failure } from '../protocol/errors';
 import type { AclFilter, ScramCredentialUpsertion } from '../protocol/messages/security';
 import type { AclBinding, ScramMechanism } from '../protocol/security';
-import type { ZnodeAcl } from '../model/znodeRecord';
-import type { ClusterView, Turn } from '../model/turn';
 import type { NewZnode, QuotaEntity, TopicInZooKeeper, ZnodeContent, ZooKeeper } from './zooKeeper';
-import type { Identity, ZnodeOutcome, ZnodeStat } from '../model/znode';
-import { isZooKeeperAt } from '../model/ports';
 
 /**
  * The ZooKeeper of the simulated cluster. Its znodes are a view of the cluster's state, and the cluster follows every

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { Brokers, type Answer } from '../../src/broker/brokers';
+import { type Answer, Brokers } from '../../src/broker/brokers';
 import type { FaultKind } from '../../src/model/logView';
 import type { ProfileId } from '../../src/profiles/profile';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';

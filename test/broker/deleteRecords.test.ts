@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { Brokers, type Answer } from '../../src/broker/brokers';
+import { type Answer, Brokers } from '../../src/broker/brokers';
 import { killNode } from '../../src/cluster/nodes';
 import type { Response } from '../../src/protocol/messages';
 import { TestCluster } from '../cluster/testCluster';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { Brokers, type Answer } from '../../src/broker/brokers';
+import { type Answer, Brokers } from '../../src/broker/brokers';
 import { killNode, pauseNode } from '../../src/cluster/nodes';
 import type { ClusterView } from '../../src/model/turn';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';

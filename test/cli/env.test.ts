@@ -13,8 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { CliContext } from '../../src/cli/context';
 import { lab } from '../../src/cli/cli';
+import type { CliContext } from '../../src/cli/context';
 import { isRoot } from '../process/sandbox';
 
 let folder: string;

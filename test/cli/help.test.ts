@@ -2,7 +2,7 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { quoted } from '../../src/text/shell';
-import { ReplayShell, type Answer } from '../conformance/replayShell';
+import { type Answer, ReplayShell } from '../conformance/replayShell';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import { commands, helps, sections } from './helpTexts';
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import type { CliContext } from '../../src/cli/context';
 import { lab } from '../../src/cli/cli';
+import type { CliContext } from '../../src/cli/context';
 
 /** Runs kafka-lab in this process to get a help text. */
 async function help(...argv: string[]): Promise<string> {

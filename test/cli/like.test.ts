@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { recordings } from '../conformance/transcript';
-import { Sandbox, type Answer } from '../process/sandbox';
+import { type Answer, Sandbox } from '../process/sandbox';
 
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { ClusterRecord } from '../../src/model/records';
 import { Statements } from '../../src/store/connection';
 import { memoryDatabase } from '../../src/store/database';
-import { eventGroups, EventWriter, lastEventGroups } from '../../src/store/eventRows';
+import { EventWriter, eventGroups, lastEventGroups } from '../../src/store/eventRows';
 import { schema } from '../../src/store/schema';
-import { ToldChange, type PartitionState } from '../../src/story/partitionStory';
+import { type PartitionState, ToldChange } from '../../src/story/partitionStory';
 import { Retelling } from '../../src/story/retelling';
 import { english } from '../../src/text/phrase';
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { clusterOverview, type ClusterOverview, type OverviewScope } from '../../src/cli/overview/overview';
+import { type ClusterOverview, clusterOverview, type OverviewScope } from '../../src/cli/overview/overview';
 import { screenLines } from '../../src/cli/watch/layout';
 import { look } from '../../src/cli/watch/look';
 import { Past } from '../../src/cli/watch/past';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { assignorClasses } from '../../src/clients/assignors/assignors';
 import type { Assignor, LastAssignment } from '../../src/clients/assignors/assignor';
+import { assignorClasses } from '../../src/clients/assignors/assignors';
 import { readConsumerSettings, subscriptionProblem } from '../../src/clients/consumer/consumerSettings';
 import { throwableText } from '../../src/clients/exceptions';
 import { clientVersions } from '../../src/clients/versions';
-import { profiles } from '../../src/profiles/profiles';
 import type { Profile } from '../../src/profiles/profile';
+import { profiles } from '../../src/profiles/profiles';
 import { decodeSubscription, encodeSubscription } from '../../src/protocol/consumerProtocol';
 // Answers of the three releases' assignors for random groups over several rebalances, and of consumers with unusual
 // lists of assignors (npm run facts -- assignors). An answer is omitted if it equals the one of the release before.

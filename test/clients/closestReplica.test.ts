@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ConsumerClient } from '../../src/clients/consumer/consumerClient';
-import { appendBatch } from '../../src/log/append';
 import { killNode } from '../../src/cluster/nodes';
-import { commandEnvironment } from '../../src/runtime/commandEnvironment';
+import { appendBatch } from '../../src/log/append';
 import type { ClusterRecord } from '../../src/model/records';
 import { BatchBuilder } from '../../src/protocol/records';
+import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { history } from '../../src/store/history';
 import { TestCluster } from '../cluster/testCluster';
 

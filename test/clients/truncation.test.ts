@@ -2,8 +2,8 @@ import { afterEach, expect, test } from 'vitest';
 import { ConsumerClient } from '../../src/clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../src/clients/consumer/consumerFailure';
 import type { ProfileId } from '../../src/profiles/profile';
-import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { ClusterSession } from '../../src/runtime/clusterSession';
+import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { openDatabase } from '../../src/store/database';
 import { Console } from '../property/console';
 

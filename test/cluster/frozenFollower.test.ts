@@ -2,8 +2,8 @@ import { afterEach, expect, test } from 'vitest';
 import { pauseNode } from '../../src/cluster/nodes';
 import { leaderLog } from '../../src/log/read';
 import type { ProfileId } from '../../src/profiles/profile';
-import { TestCluster } from './testCluster';
 import { batchOf, produceTo } from '../wire/requests';
+import { TestCluster } from './testCluster';
 
 let lab: TestCluster;
 afterEach(() => lab.remove());

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EpochWatch, partitionViolations, type InvariantFacts } from '../../src/cluster/invariants';
+import { EpochWatch, type InvariantFacts, partitionViolations } from '../../src/cluster/invariants';
 import type { Partition } from '../../src/model/cluster';
 import type { ClusterRecord } from '../../src/model/records';
 

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
-import { isAlive, isBroker, isController } from '../../src/model/liveness';
 import { removeBroker } from '../../src/cluster/membership';
 import { addBroker } from '../../src/cluster/newBroker';
 import { provisionControllers } from '../../src/cluster/zookeeper/migration';
+import { isAlive, isBroker, isController } from '../../src/model/liveness';
 import { profiles } from '../../src/profiles/profiles';
 import { TestCluster } from './testCluster';
 

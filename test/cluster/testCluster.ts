@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createTopic } from '../../src/clients/admin/topics';
 import { AdminClient } from '../../src/clients/adminClient';
-import type { ClusterNode, Partition } from '../../src/model/cluster';
 import type { Refusal } from '../../src/cluster/nodes';
+import type { ClusterNode, Partition } from '../../src/model/cluster';
 import type { Turn } from '../../src/model/turn';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
+import { ClusterSession } from '../../src/runtime/clusterSession';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { createCluster } from '../../src/runtime/createCluster';
-import { ClusterSession } from '../../src/runtime/clusterSession';
 import { openDatabase } from '../../src/store/database';
 
 const addresses = [9092, 9093, 9094, 9095, 9096].map((port) => `localhost:${port}`).join();

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { answerCall } from '../../src/commands';
-import { tools } from '../../src/tools/registry';
 import { endsInBackslash, typedWords } from '../../src/text/typedWords';
+import { tools } from '../../src/tools/registry';
 
 const folder = mkdtempSync(join(tmpdir(), 'completion-'));
 const none = new Uint8Array();

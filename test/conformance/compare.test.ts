@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Comparison, differencesBetween } from './compare';
-import { commandsOf, parseTranscript, readTranscript, recordings, type Command, type Transcript } from './transcript';
+import { type Command, commandsOf, parseTranscript, readTranscript, recordings, type Transcript } from './transcript';
 
 const groups = parseTranscript(
   [

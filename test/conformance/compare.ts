@@ -1,8 +1,8 @@
-import { chanceAnswers, type ChanceAnswer } from './chance';
 import { condense } from '../../src/labs/masks/condense';
 import { comparable, RandomIds } from '../../src/labs/masks/masks';
 import { topicsPlacedAtRandom } from '../../src/labs/masks/placedAtRandom';
-import { commandsOf, type Command, type Transcript } from './transcript';
+import { type ChanceAnswer, chanceAnswers } from './chance';
+import { type Command, commandsOf, type Transcript } from './transcript';
 
 /** The answer to a command, either recorded or to be compared. */
 export type Answer = Pick<Command, 'out' | 'err' | 'endsLine'> & { readonly exitCode: number | 'timeout' | null };

@@ -1,7 +1,7 @@
 import { birthCommands, faultCommands } from './clusterCommands';
-import { Comparison, isPassedOver, type Difference } from './compare';
+import { Comparison, type Difference, isPassedOver } from './compare';
 import { ReplayShell } from './replayShell';
-import { readTranscript, type Recording } from './transcript';
+import { type Recording, readTranscript } from './transcript';
 
 export interface Replayed {
   readonly commands: number;

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { answerCall } from '../../src/commands';
 import { CommandShell } from '../../src/runtime/commandShell';
-import { toolNames } from '../../src/tools/registry';
 import { quoted } from '../../src/text/shell';
+import { toolNames } from '../../src/tools/registry';
 import { projectFolder } from '../process/sandbox';
 import { answerLines, type Command } from './transcript';
 

@@ -1,10 +1,10 @@
-import { Brokers, type Answer } from '../../src/broker/brokers';
+import { type Answer, Brokers } from '../../src/broker/brokers';
 import { coordinatorOf } from '../../src/coordinators/internalTopics';
+import type { ProfileId } from '../../src/profiles/profile';
 import { encodeSubscription } from '../../src/protocol/consumerProtocol';
 import type { ErrorCode } from '../../src/protocol/errors';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import type { JoinGroupRequest, JoinGroupResponse } from '../../src/protocol/messages/groups';
-import type { ProfileId } from '../../src/profiles/profile';
 import { TestCluster } from '../cluster/testCluster';
 
 /** Larger than every version of a request. */

@@ -2,10 +2,10 @@ import { Brokers } from '../../src/broker/brokers';
 import { coordinatorOf } from '../../src/coordinators/internalTopics';
 import type { TransactionMetadata } from '../../src/model/transactions';
 import type { ProfileId } from '../../src/profiles/profile';
+import type { ProducerIdentity } from '../../src/protocol/fields';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import { encodeBatch } from '../../src/protocol/recordBatch';
 import { BatchBuilder } from '../../src/protocol/records';
-import type { ProducerIdentity } from '../../src/protocol/fields';
 import { TestCluster } from '../cluster/testCluster';
 
 /** Sends requests for the transactional id x, in versions that a client uses. */

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { Brokers } from '../../src/broker/brokers';
 import { findGroup } from '../../src/coordinators/groups';
 import { coordinatorOf } from '../../src/coordinators/internalTopics';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
-import { Brokers } from '../../src/broker/brokers';
 import { TestCluster } from '../cluster/testCluster';
 
 let lab: TestCluster;

@@ -1,5 +1,5 @@
-import { tools, whyMissing } from '../../src/tools/registry';
 import { profiles } from '../../src/profiles/profiles';
+import { tools, whyMissing } from '../../src/tools/registry';
 import { helps, sections } from '../cli/helpTexts';
 
 /** The purpose of each of Kafka's tools. */

@@ -8,9 +8,9 @@ import {
   javaTopicPartitionOrder,
   topicPartitionHash,
 } from '../../src/jvm/hashOrder';
+import { expectSoon } from '../soon';
 // Answers of JDK 17.
 import facts from './facts/hashOrder.json';
-import { expectSoon } from '../soon';
 
 test("hash codes match Java's", () => {
   for (const [text, hash, withPartition3] of facts.hashes as [string, number, number][]) {

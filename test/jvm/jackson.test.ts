@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseJson } from '../../src/jvm/jackson';
 import type { ParsedJson } from '../../src/jvm/jackson';
+import { parseJson } from '../../src/jvm/jackson';
 import { jackson210, jackson216, jackson221 } from '../../src/jvm/jacksonRelease';
 import { jacksonText, jsonNodeText } from '../../src/jvm/jacksonText';
 // Answers of readTree in Jackson 2.10.5, 2.16.2 and 2.21.2: the node's text and type, or getMessage() with R for

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { javaDoubleText, parseJavaDouble, parseJavaInt, parseJavaLong, parseJavaShort } from '../../src/jvm/numbers';
 import type { ParsedNumber } from '../../src/jvm/numbers';
+import { javaDoubleText, parseJavaDouble, parseJavaInt, parseJavaLong, parseJavaShort } from '../../src/jvm/numbers';
 // Answers of JDK 17: the text of the value, or the message of the NumberFormatException.
 import facts from './facts/numbers.json';
 

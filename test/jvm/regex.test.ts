@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { compileJavaPattern } from '../../src/jvm/pattern';
 import { topicFilter } from '../../src/jvm/regex';
-// Answers of JDK 17: the names that each pattern matches, or the message of the PatternSyntaxException.
-import facts from './facts/regex.json';
+import { expectSoon } from '../soon';
 // Answers of JDK 17 for random and for expensive patterns, each with a text "aaa...!" of the given length.
 import backtracking from './facts/backtracking.json';
-import { expectSoon } from '../soon';
+// Answers of JDK 17: the names that each pattern matches, or the message of the PatternSyntaxException.
+import facts from './facts/regex.json';
 
 function matches(pattern: string, text: string): boolean {
   const compiled = compileJavaPattern(pattern);

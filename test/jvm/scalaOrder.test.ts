@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { javaStringHash, topicPartitionHash } from '../../src/jvm/hashOrder';
 import { scalaMutableOrder, scalaSetOrder, scalaSetText, scalaTrieOrder } from '../../src/jvm/scalaOrder';
+import { expectSoon } from '../soon';
 // Answers of Scala 2.13.5 (Kafka 2.8.2) and 2.13.15 (Kafka 3.9.2), which are the same.
 import facts from './facts/scalaOrder.json';
-import { expectSoon } from '../soon';
 
 test.each([
   ['strings', facts.strings, javaStringHash as (item: unknown) => number],

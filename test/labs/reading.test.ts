@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseCheck, parseValue } from '../../src/labs/checks/check';
 import { consoleEntries, consoleText, isIncomplete } from '../../src/labs/consoleText';
+import { readLab } from '../../src/labs/readLab';
 import { drift, translated } from '../../src/labs/translation';
 import { objectionTo } from '../../src/labs/vetting';
-import { readLab } from '../../src/labs/readLab';
-import { markdownLines } from '../../src/text/markdownLines';
 import { columnsOf, foldedCommand } from '../../src/text/columns';
+import { markdownLines } from '../../src/text/markdownLines';
 
 const seed = { seed: 7, numRuns: 300 };
 const front = '---\nid: tried\ntitle: Tried\nminutes: 1\nprofiles: [4.3-kraft]\n---\n\n';

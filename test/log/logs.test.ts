@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { commonEndOffset, epochAt, extend, truncate } from '../../src/log/lineage';
+import { fetchOnce, nextHighWatermark } from '../../src/log/replication';
 import { emptyLog, type ReplicaLog, type StoredBatch } from '../../src/model/log';
 import { batchSize } from '../../src/protocol/recordBatch';
 import { BatchBuilder, decodeRecords } from '../../src/protocol/records';
-import { fetchOnce, nextHighWatermark } from '../../src/log/replication';
 
 /** Creates a log whose epochs start at these offsets. In log(1, 7, [0, 0], [2, 5]) epoch 2 has the offsets 5 to 7. */
 function log(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { fetchRate, throttledFetchMs } from '../../src/log/replicationThrottle';
 import type { Partition } from '../../src/model/cluster';
 import type { ClusterView } from '../../src/model/turn';
-import { fetchRate, throttledFetchMs } from '../../src/log/replicationThrottle';
 import { kafka43kraft } from '../../src/profiles/kafka43kraft';
 
 const mb = 1_048_576;

@@ -1,12 +1,12 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, readdirSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { createConnection, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { RawClient } from '../wire/served';
 import { batchOf, produceTo } from '../wire/requests';
+import { RawClient } from '../wire/served';
 import { RealCluster } from './cluster';
 import { fetchRelease } from './release';
 import { ServedCluster } from './servedCluster';

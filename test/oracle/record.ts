@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { condense } from '../../src/labs/masks/condense';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { differencesBetween } from '../conformance/compare';
 import { parseTranscript, readTranscript } from '../conformance/transcript';
 import { RealCluster } from './cluster';
-import { condense } from '../../src/labs/masks/condense';
-import { cacheFolder, releaseOf, type Release } from './release';
-import { runCommand, type Answer } from './runCommand';
+import { cacheFolder, type Release, releaseOf } from './release';
+import { type Answer, runCommand } from './runCommand';
 import { readScenario, type Scenario, type ScenarioStep } from './scenario';
 import { ToolHost } from './toolHost';
 

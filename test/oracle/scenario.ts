@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { ProfileId } from '../../src/profiles/profile';
-import { isDynamicQuorum } from '../conformance/transcript';
 import { profiles } from '../../src/profiles/profiles';
+import { isDynamicQuorum } from '../conformance/transcript';
 
 export type ScenarioStep =
   | { readonly kind: 'command'; readonly text: string; readonly stdin: readonly string[] }

@@ -1,7 +1,8 @@
 // Hooks for Node's module loader. They resolve `./name` to `./name.ts`, and remove the types from .ts files.
-import { transform } from 'esbuild';
+
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { transform } from 'esbuild';
 
 export function resolve(specifier, context, next) {
   if (specifier.startsWith('.') && context.parentURL) {

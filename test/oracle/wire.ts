@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { messages, type Field, type Message, type Versions } from '../../src/wire/schema';
+import { type Field, type Message, messages, type Versions } from '../../src/wire/schema';
 
 /*
  * npm run check:wire -- kafka-clients-3.9.2.jar ...: compares src/wire/definitions with the definitions of the

@@ -1,4 +1,4 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ToolVersion } from '../../src/parsing/toolVersion';
 import { helpLayout } from './layouts';

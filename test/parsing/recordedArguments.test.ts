@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parsers, toolProfiles } from './tools';
-import { recordedCommands, type RecordedCommand } from './recordings';
 import type { OutputLine } from '../../src/parsing/parseOutcome';
+import { type RecordedCommand, recordedCommands } from './recordings';
+import { parsers, toolProfiles } from './tools';
 
 /** Shortens a usage text like the recordings: `<usage>` with the names of its options. */
 function condense(lines: readonly string[]): readonly string[] {

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import { Sandbox, type Answer } from './sandbox';
 import { figure, isLong } from '../long';
+import { type Answer, Sandbox } from './sandbox';
 
 const writers = 8;
 /** Minimum number of topics for each process, and the minimum duration (wall time, ms). */

@@ -5,8 +5,8 @@ import {
   ftruncateSync,
   mkdirSync,
   openSync,
-  readFileSync,
   readdirSync,
+  readFileSync,
   readlinkSync,
   statSync,
   symlinkSync,
@@ -16,9 +16,9 @@ import {
 import { dirname, join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { expectSoon } from '../soon';
 import { expectRefusal } from './refusal';
 import { canMountDisks, canRunWithoutRights, Sandbox } from './sandbox';
-import { expectSoon } from '../soon';
 
 const list = 'kafka-topics --bootstrap-server localhost:9092 --list';
 const create = 'kafka-topics --bootstrap-server localhost:9092 --create --topic';

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { corrupted } from './corrupted';
-import { Sandbox, type Answer } from './sandbox';
 import { figure, isLong } from '../long';
+import { corrupted } from './corrupted';
+import { type Answer, Sandbox } from './sandbox';
 
 const profiles = ['4.3-kraft', '2.8-zk'];
 const filesEach = isLong ? 150 : 8;

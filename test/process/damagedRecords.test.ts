@@ -2,7 +2,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { Sandbox, type Answer } from './sandbox';
+import { type Answer, Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();
 const whole = join(sandbox.folder, 'whole.db');

@@ -13,9 +13,9 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { schemaVersion } from '../../src/store/schema';
+import { isLong } from '../long';
 import { expectRefusal } from './refusal';
 import { Sandbox } from './sandbox';
-import { isLong } from '../long';
 
 /** Snapshots, export and import save a whole cluster at one moment. */
 

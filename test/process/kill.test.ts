@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { SeededChance } from '../../src/runtime/seededChance';
-import { Sandbox } from './sandbox';
 import { figure, isLong } from '../long';
+import { Sandbox } from './sandbox';
 
 /** Half of the 500 kills of a long run. The second test has the others. */
 const kills = isLong ? 250 : 8;

@@ -2,8 +2,8 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { SeededChance } from '../../src/runtime/seededChance';
-import { Sandbox } from './sandbox';
 import { figure, isLong } from '../long';
+import { Sandbox } from './sandbox';
 
 const kills = isLong ? 200 : 10;
 /** Checking the whole cluster takes longer than a kill, so it is done once for several kills. */

@@ -14,8 +14,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { Sandbox, type Answer } from './sandbox';
 import { figure, isLong } from '../long';
+import { type Answer, Sandbox } from './sandbox';
 
 const isRoot = process.getuid?.() === 0;
 const stranger = 4321;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { profiles } from '../../src/profiles/profiles';
-import { Sandbox, type Answer } from './sandbox';
 import { expectSoon } from '../soon';
+import { type Answer, Sandbox } from './sandbox';
 
 const broker = 'localhost:9092';
 const server = `--bootstrap-server ${broker}`;

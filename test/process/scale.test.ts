@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commands } from '../cli/helpTexts';
-import { Sandbox, type Answer } from './sandbox';
 import { figure, isLong } from '../long';
 import { expectSoon } from '../soon';
+import { type Answer, Sandbox } from './sandbox';
 
 /**
  * `npm run test:long` measures the limits in the README. `npm test` uses a smaller cluster, which also reveals

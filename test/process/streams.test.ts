@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { expectRefusal } from './refusal';
-import { Sandbox, type Answer } from './sandbox';
+import { type Answer, Sandbox } from './sandbox';
 
 const list = 'kafka-topics --bootstrap-server localhost:9092 --list';
 const create = 'kafka-topics --bootstrap-server localhost:9092 --create --topic';

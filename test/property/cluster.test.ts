@@ -6,8 +6,8 @@ import { history } from '../../src/store/history';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
 import { singleEvents } from '../../src/store/topicHistory';
 import type { ClusterEvent } from '../../src/story/event';
-import { actions, clusters, take, withCluster } from './walk';
 import { figure, isLong } from '../long';
+import { actions, clusters, take, withCluster } from './walk';
 
 const numRuns = isLong ? 1000 : 100;
 

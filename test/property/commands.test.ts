@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clusterViolations } from '../../src/cluster/invariants';
-import { planText, walks, type Walk } from './commands';
-import { Console } from './console';
 import { figure, isLong } from '../long';
 import { expectSoon } from '../soon';
+import { planText, type Walk, walks } from './commands';
+import { Console } from './console';
 
 /** A long run has 20,000 commands, and runs each of them twice. */
 const [numRuns, length] = isLong ? [534, 50] : [16, 40];

@@ -1,11 +1,11 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { lab } from '../../src/cli/cli';
+import { LimitReached } from '../../src/jvm/limit';
+import { ClusterSession } from '../../src/runtime/clusterSession';
 import { reachableCluster } from '../../src/runtime/commandEnvironment';
 import { wholeInput } from '../../src/runtime/incomingInput';
-import { LimitReached } from '../../src/jvm/limit';
-import { lab } from '../../src/cli/cli';
-import { ClusterSession } from '../../src/runtime/clusterSession';
 import { openDatabase } from '../../src/store/database';
 import { ClusterFileError } from '../../src/store/fileErrors';
 import { tools, whyMissing } from '../../src/tools/registry';

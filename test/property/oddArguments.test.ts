@@ -3,10 +3,10 @@ import { clusterViolations } from '../../src/cluster/invariants';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
-import { drawer, fill, oddCommand, optionsOf, runHere } from './oddArguments';
-import { withCluster } from './walk';
 import { isLong } from '../long';
 import { expectSoon } from '../soon';
+import { drawer, fill, oddCommand, optionsOf, runHere } from './oddArguments';
+import { withCluster } from './walk';
 
 const clusters = isLong ? 25 : 4;
 const commandsForEach = 40;

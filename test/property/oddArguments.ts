@@ -1,10 +1,10 @@
-import { recordedFiles, recordedCommands } from '../parsing/recordings';
 import { LimitReached } from '../../src/jvm/limit';
+import type { ClusterSession } from '../../src/runtime/clusterSession';
 import { reachableCluster } from '../../src/runtime/commandEnvironment';
 import { wholeInput } from '../../src/runtime/incomingInput';
-import type { ClusterSession } from '../../src/runtime/clusterSession';
 import { tools, whyMissing } from '../../src/tools/registry';
 import type { ToolContext } from '../../src/tools/tool';
+import { recordedCommands, recordedFiles } from '../parsing/recordings';
 
 /** A call of a tool. All files that it names and its standard input have the same text. */
 export interface OddCommand {

@@ -2,8 +2,8 @@ import type { ErrorCode } from '../../src/protocol/errors';
 import type { CoordinatorType } from '../../src/protocol/fields';
 import { encodeBatch } from '../../src/protocol/recordBatch';
 import { BatchBuilder } from '../../src/protocol/records';
-import { ask, sleep, type ClientNetwork, type Work } from './promisesNetwork';
 import type { Promises, SentTransaction } from './promisesModel';
+import { ask, type ClientNetwork, sleep, type Work } from './promisesNetwork';
 
 /** The topic of all clients. */
 export const topic = 't';

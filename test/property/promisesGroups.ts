@@ -1,5 +1,5 @@
 import type { ErrorCode } from '../../src/protocol/errors';
-import { findCoordinator, isRetriable, topic, type Clients } from './promisesClients';
+import { type Clients, findCoordinator, isRetriable, topic } from './promisesClients';
 import { ask, sleep, type Work } from './promisesNetwork';
 
 const backoffMs = 100;

@@ -1,4 +1,4 @@
-import { Brokers, type Answer } from '../../src/broker/brokers';
+import { type Answer, Brokers } from '../../src/broker/brokers';
 import type { BrokerConnection } from '../../src/broker/handler';
 import type { ClusterView } from '../../src/model/turn';
 import { apiVersions } from '../../src/profiles/apiVersions';

@@ -1,9 +1,9 @@
+import { controlTypeOf } from '../../src/protocol/controlTypes';
 import type { IsolationLevel } from '../../src/protocol/fields';
 import type { AbortedTransaction, PartitionData } from '../../src/protocol/messages/fetch';
-import { controlTypeOf } from '../../src/protocol/controlTypes';
 import { decodeBatches, type RecordBatch } from '../../src/protocol/recordBatch';
 import { decodeRecords } from '../../src/protocol/records';
-import { findLeader, isRetriable, topic, type Clients } from './promisesClients';
+import { type Clients, findLeader, isRetriable, topic } from './promisesClients';
 import type { ReadRecord } from './promisesModel';
 import { ask, sleep, type Work } from './promisesNetwork';
 

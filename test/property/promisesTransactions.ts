@@ -1,5 +1,5 @@
 import type { ErrorCode } from '../../src/protocol/errors';
-import { findCoordinator, isRetriable, topic, write, type Clients, type Identity } from './promisesClients';
+import { type Clients, findCoordinator, type Identity, isRetriable, topic, write } from './promisesClients';
 import type { SentTransaction } from './promisesModel';
 import { ask, sleep, type Work } from './promisesNetwork';
 

@@ -1,18 +1,18 @@
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/cluster/nodes';
 import { stepOnce } from '../../src/log/steps';
-import type { FaultKind } from '../../src/model/faults';
 import type { ClusterNode } from '../../src/model/cluster';
+import type { FaultKind } from '../../src/model/faults';
 import type { ClusterView, Turn } from '../../src/model/turn';
-import { recordFates } from '../../src/store/recordFates';
 import type { ProfileId } from '../../src/profiles/profile';
+import { recordFates } from '../../src/store/recordFates';
 import { TestCluster } from '../cluster/testCluster';
-import { findLeader, IdempotentProducer, topic, write, type Clients } from './promisesClients';
+import { type Clients, findLeader, IdempotentProducer, topic, write } from './promisesClients';
 import { ElectionWatch } from './promisesElections';
 import { lookAtOffset, Member, OffsetKeeper } from './promisesGroups';
 import { Promises } from './promisesModel';
 import { ask, ClientNetwork, type Work } from './promisesNetwork';
 import { listOffset, Reader } from './promisesReaders';
-import { brokers, partitions, transactionalIds, type NodeAction, type Step } from './promisesSteps';
+import { brokers, type NodeAction, partitions, type Step, transactionalIds } from './promisesSteps';
 import { Transactions } from './promisesTransactions';
 
 const isolations = ['read_uncommitted', 'read_committed'] as const;

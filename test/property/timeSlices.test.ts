@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ProducerClient } from '../../src/clients/producer/producerClient';
-import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import type { ClusterSession } from '../../src/runtime/clusterSession';
+import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { history } from '../../src/store/history';
 import { ask } from '../ask';
 import { isLong } from '../long';

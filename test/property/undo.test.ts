@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { planText, walks, type Step } from './commands';
+import { figure, isLong } from '../long';
+import { planText, type Step, walks } from './commands';
 import { Console } from './console';
 import { dumpOf } from './dump';
-import { figure, isLong } from '../long';
 
 const [numRuns, length] = isLong ? [100, 50] : [8, 30];
 const seed = process.env.KAFKA_LAB_SEED === undefined ? undefined : Number(process.env.KAFKA_LAB_SEED);

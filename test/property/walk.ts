@@ -2,16 +2,16 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { ask } from '../ask';
-import type { ClusterNode } from '../../src/model/cluster';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/cluster/nodes';
+import type { ClusterNode } from '../../src/model/cluster';
 import type { Turn } from '../../src/model/turn';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
-import { createCluster } from '../../src/runtime/createCluster';
 import { seededStartMs } from '../../src/runtime/clock';
 import { ClusterSession } from '../../src/runtime/clusterSession';
+import { createCluster } from '../../src/runtime/createCluster';
 import { openDatabase } from '../../src/store/database';
+import { ask } from '../ask';
 
 /** An action of a user, a fault, or a move of the clock. Numbers are taken modulo the number of existing items. */
 export type Action =

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Film } from '../../src/cli/picture/film';
-import { sceneOf, type Scene, type ScenePartition } from '../../src/cli/picture/scene';
+import { type Scene, type ScenePartition, sceneOf } from '../../src/cli/picture/scene';
 import { Sandbox } from '../process/sandbox';
 import { actions, clusters, take, withCluster } from '../property/walk';
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { apiVersions } from '../../src/profiles/apiVersions';
-import { profiles } from '../../src/profiles/profiles';
 import type { ProfileId } from '../../src/profiles/profile';
+import { profiles } from '../../src/profiles/profiles';
 import { MalformedMessage, MessageReader, MessageWriter } from '../../src/wire/bytes';
 import { codecOf } from '../../src/wire/codec';
-import { messages, type Message } from '../../src/wire/schema';
+import { type Message, messages } from '../../src/wire/schema';
 import { anyOf } from './anyMessage';
 
 const everyMessage = [...messages.values()].map((message) => message());

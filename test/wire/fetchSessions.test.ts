@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { FetchSessions } from '../../src/wire/fetchSessions';
 import { batchOf, produceTo } from './requests';
-import { Served, type RawClient } from './served';
+import { type RawClient, Served } from './served';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
+import fc from 'fast-check';
 import { apiVersions } from '../../src/profiles/apiVersions';
-import { profiles } from '../../src/profiles/profiles';
 import type { ProfileId } from '../../src/profiles/profile';
+import { profiles } from '../../src/profiles/profiles';
 import { MessageWriter } from '../../src/wire/bytes';
 import { codecOf } from '../../src/wire/codec';
 import { messages } from '../../src/wire/schema';

@@ -1,5 +1,5 @@
-import { Kafka, logLevel } from 'kafkajs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Kafka, logLevel } from 'kafkajs';
 import { afterEach } from 'vitest';
 import type { ProfileId } from '../../src/profiles/profile';
 import { Served } from './served';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../src/profiles/profile';
 import { errorCodes } from '../../src/protocol/errors';
-import { requestChecks, type RequestCheck } from '../../src/wire/requestChecks';
+import { type RequestCheck, requestChecks } from '../../src/wire/requestChecks';
 import { messages } from '../../src/wire/schema';
 import { converse } from './conversation';
 import { questions } from './questions';

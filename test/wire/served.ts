@@ -14,7 +14,7 @@ import { openDatabase } from '../../src/store/database';
 import { MessageReader, MessageWriter } from '../../src/wire/bytes';
 import { codecOf } from '../../src/wire/codec';
 import { messages } from '../../src/wire/schema';
-import { WireServer, type ServerOptions } from '../../src/wire/server';
+import { type ServerOptions, WireServer } from '../../src/wire/server';
 
 /**
  * The port offset of the next cluster in this process. Each served cluster has its own range, apart from the usual

@@ -3,9 +3,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/cluster/nodes';
 import type { Turn } from '../../src/model/turn';
 import type { ProfileId } from '../../src/profiles/profile';
-import { batchOf, produceTo } from './requests';
-import { Served, type RawClient } from './served';
 import { expectSoon } from '../soon';
+import { batchOf, produceTo } from './requests';
+import { type RawClient, Served } from './served';
 
 /** Timeouts for events that the server notices by itself, long enough for a busy machine. */
 const patient = { timeout: 60_000, interval: 10 };

@@ -1,6 +1,6 @@
 import { addAcl, entryOf, hasAuthorizer, matchesAcl, removeAcls } from '../../cluster/acls';
 import type { Turn } from '../../model/turn';
-import { failure, noError, type Failure } from '../../protocol/errors';
+import { type Failure, failure, noError } from '../../protocol/errors';
 import type { AclCreation } from '../../protocol/messages/security';
 import type { AclBinding } from '../../protocol/security';
 import type { Handler } from '../handler';

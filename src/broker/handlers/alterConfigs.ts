@@ -1,4 +1,3 @@
-import { repeatedIn } from '../../protocol/repeated';
 import { validateClientMetrics } from '../../cluster/configs/clientMetricsConfigs';
 import { validateGroupConfigs } from '../../cluster/configs/groupConfigs';
 import { validateBrokerConfigs } from '../../cluster/configs/validateBrokerConfigs';
@@ -8,9 +7,10 @@ import { isElrEnabled } from '../../cluster/kraft/features';
 import { answeringBroker, brokerConfigState, catalogOf, controllerTexts } from '../../cluster/nodeConfigs';
 import { uncleanElectionEnabled } from '../../model/effectiveConfig';
 import type { ClusterView, Turn } from '../../model/turn';
-import { failure, noError, type Failure } from '../../protocol/errors';
+import { type Failure, failure, noError } from '../../protocol/errors';
 import type { ConfigResourceType } from '../../protocol/fields';
 import type { IncrementalAlterConfigsRequest } from '../../protocol/messages/configs';
+import { repeatedIn } from '../../protocol/repeated';
 import type { Handler } from '../handler';
 
 type Changes = ReadonlyMap<string, string | null>;

@@ -1,6 +1,6 @@
 import { findKeptPartition } from '../../model/findPartition';
 import type { Turn } from '../../model/turn';
-import { failure, noError, type Failure } from '../../protocol/errors';
+import { type Failure, failure, noError } from '../../protocol/errors';
 import type { Handler } from '../handler';
 
 /** AlterPartitionReassignments: starts and cancels reassignments. */

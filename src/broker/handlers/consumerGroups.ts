@@ -1,4 +1,4 @@
-import { type ConsumerMember, type OwnedPartition, numbersByTopicId } from '../../coordinators/consumerGroup';
+import { type ConsumerMember, numbersByTopicId, type OwnedPartition } from '../../coordinators/consumerGroup';
 import { groupConfigMs } from '../../coordinators/consumerGroupMembers';
 import { heartbeat, leaveConsumerGroup } from '../../coordinators/consumerGroups';
 import { hasCoordinatorRuntime, storeError } from '../../coordinators/coordinatorWrites';
@@ -7,7 +7,7 @@ import { fieldProblem } from '../../coordinators/heartbeatFields';
 import { coordinatorProblem } from '../../coordinators/requestChecks';
 import { randomUuid } from '../../jvm/uuid';
 import type { ClusterView, Turn } from '../../model/turn';
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import type {
   ConsumerDescribedGroup,
   ConsumerDescribedMember,

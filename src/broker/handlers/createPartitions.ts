@@ -1,6 +1,6 @@
 import { createPartitions } from '../../cluster/topics';
 import type { Turn } from '../../model/turn';
-import { failure, noError, type Failure } from '../../protocol/errors';
+import { type Failure, failure, noError } from '../../protocol/errors';
 import type { CreatePartitionsTopic } from '../../protocol/messages/topics';
 import { isWaitedFor } from '../delayedCreatePartitions';
 import type { Handler } from '../handler';

@@ -1,6 +1,6 @@
-import { validateNewTopicConfigs } from '../../cluster/configs/validateTopicConfigs';
 import type { BrokerConfigState } from '../../cluster/configs/brokerConfigState';
 import { topicConfigDescriber } from '../../cluster/configs/describeTopicConfigs';
+import { validateNewTopicConfigs } from '../../cluster/configs/validateTopicConfigs';
 import { answeringBroker, brokerConfigState, catalogOf, controllerTexts } from '../../cluster/nodeConfigs';
 import { createTopic, type NewTopic } from '../../cluster/topics';
 import type { Turn } from '../../model/turn';

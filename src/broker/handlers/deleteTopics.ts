@@ -1,6 +1,6 @@
 import { controllerConfig } from '../../model/effectiveConfig';
 import type { Turn } from '../../model/turn';
-import { failure, noError, type Failure } from '../../protocol/errors';
+import { type Failure, failure, noError } from '../../protocol/errors';
 import type { Handler } from '../handler';
 
 /** DeleteTopics, by name. */

@@ -1,6 +1,6 @@
-import { controllerPort } from '../../model/ports';
 import { leaderThatIsLookedFor, voters } from '../../cluster/kraft/quorum';
 import { isAlive, isBroker } from '../../model/liveness';
+import { controllerPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
 import type { DescribeClusterBroker } from '../../protocol/messages/metadata';
 import type { Handler } from '../handler';

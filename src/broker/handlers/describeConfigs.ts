@@ -6,12 +6,12 @@ import { describeGroupConfigs } from '../../cluster/configs/groupConfigs';
 import { answeringBroker, brokerConfigState, catalogOf } from '../../cluster/nodeConfigs';
 import { javaStringHash } from '../../jvm/hashOrder';
 import { scalaMutableOrder } from '../../jvm/scalaOrder';
-import { topicNameProblem } from '../../model/topicNames';
 import type { RecordType } from '../../model/records';
+import { topicNameProblem } from '../../model/topicNames';
 import type { ClusterView } from '../../model/turn';
 import { loggerLevels } from '../../profiles/brokerLoggers';
-import { failure, noError, type Failure } from '../../protocol/errors';
-import type { ConfigSource, ConfigResourceType } from '../../protocol/fields';
+import { type Failure, failure, noError } from '../../protocol/errors';
+import type { ConfigResourceType, ConfigSource } from '../../protocol/fields';
 import type { DescribeConfigsResource, DescribeConfigsResult } from '../../protocol/messages/configs';
 import type { Handler } from '../handler';
 

@@ -1,13 +1,13 @@
 import { isInternalTopic } from '../../model/topicNames';
 import type { ClusterView } from '../../model/turn';
-import { announcedTopics } from '../announced';
-import { offlineReplicas } from '../offlineReplicas';
 import type {
   Cursor,
   DescribeTopicPartitionsResponse,
   DescribeTopicPartitionsResponseTopic,
 } from '../../protocol/messages/metadata';
+import { announcedTopics } from '../announced';
 import type { Handler } from '../handler';
+import { offlineReplicas } from '../offlineReplicas';
 
 /** The most partitions in one page: the default of max.request.partition.size.limit. */
 const largestPage = 2000;

@@ -1,11 +1,11 @@
 import { findKeptPartition } from '../../model/findPartition';
 import type { Turn } from '../../model/turn';
-import { failure, noError, type Failure } from '../../protocol/errors';
+import { type Failure, failure, noError } from '../../protocol/errors';
 import type { ElectionType } from '../../protocol/fields';
 import type { ElectLeadersRequest } from '../../protocol/messages/replicas';
 import { perTopic } from '../../protocol/perTopic';
-import type { Handler } from '../handler';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import type { Handler } from '../handler';
 
 type Elected = Failure & TopicPartition;
 

@@ -1,6 +1,6 @@
-import { asRecordBatch } from '../../log/storedBatch';
 import { endOfEpoch } from '../../log/lineage';
 import { abortedTransactions, batchesOf, readableEnd } from '../../log/read';
+import { asRecordBatch } from '../../log/storedBatch';
 import type { Partition } from '../../model/cluster';
 import { emptyLog, type ReplicaLog } from '../../model/log';
 import type { ClusterView, Turn } from '../../model/turn';
@@ -8,7 +8,7 @@ import type { ErrorCode } from '../../protocol/errors';
 import type { FetchPartition, FetchRequest, FetchResponse, PartitionData } from '../../protocol/messages/fetch';
 import { batchSize, encodeBatch } from '../../protocol/recordBatch';
 import { closestReplica } from '../closestReplica';
-import { Held, type Call, type Handler } from '../handler';
+import { type Call, type Handler, Held } from '../handler';
 import { heldPartition, ledPartition } from '../ledPartition';
 
 /** From this version on a consumer sends its rack, and followers answer consumers (KIP-392). */

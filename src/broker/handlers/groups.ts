@@ -1,22 +1,22 @@
-import { classicMemberProblem, joinAsClassic, syncAsClassic } from '../../coordinators/consumerGroups';
 import { noteMustJoin } from '../../coordinators/consumerGroupSessions';
+import { classicMemberProblem, joinAsClassic, syncAsClassic } from '../../coordinators/consumerGroups';
 import { hasCoordinatorRuntime, storeError } from '../../coordinators/coordinatorWrites';
 import { classicGroup, subscriptionOf } from '../../coordinators/groupMemory';
 import { findGroup, noteNewGroup } from '../../coordinators/groups';
 import { heartbeatAnswer, isHeartbeatNews, noteHeartbeat } from '../../coordinators/heartbeat';
 import { coordinatorConfig } from '../../coordinators/internalTopics';
-import { joinGroup, type Join } from '../../coordinators/joinGroup';
+import { type Join, joinGroup } from '../../coordinators/joinGroup';
 import type { AcceptedJoin, Joiner } from '../../coordinators/joining';
 import { leaveGroup } from '../../coordinators/leaveGroup';
 import { makeRoomForClassic } from '../../coordinators/protocolChange';
 import { coordinatorProblem, memberProblem } from '../../coordinators/requestChecks';
-import { isSyncOver, presentAnswer, syncGroup, type SyncAnswer } from '../../coordinators/syncGroup';
+import { isSyncOver, presentAnswer, type SyncAnswer, syncGroup } from '../../coordinators/syncGroup';
 import { javaUuidText } from '../../jvm/uuid';
 import type { GroupMetadata, JoiningMember } from '../../model/groups';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
 import type { JoinGroupRequest, JoinGroupResponse, SyncGroupResponse } from '../../protocol/messages/groups';
-import { Held, type Call, type Handler, type Outcome } from '../handler';
+import { type Call, type Handler, Held, type Outcome } from '../handler';
 import { onceReplicated } from './onceReplicated';
 
 /** From this version of JoinGroup on, a new member gets its id first and joins again with it (KIP-394). */

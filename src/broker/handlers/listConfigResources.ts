@@ -1,6 +1,6 @@
 import { isAlive, isBroker } from '../../model/liveness';
 import type { ClusterView } from '../../model/turn';
-import { resourceTypes as typeNumbers, type ConfigResourceType } from '../../protocol/fields';
+import { type ConfigResourceType, resourceTypes as typeNumbers } from '../../protocol/fields';
 import { announcedTopics } from '../announced';
 import type { Handler } from '../handler';
 

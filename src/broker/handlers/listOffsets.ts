@@ -4,9 +4,9 @@ import type { Partition } from '../../model/cluster';
 import { findPartition } from '../../model/findPartition';
 import { emptyLog } from '../../model/log';
 import type { ClusterView } from '../../model/turn';
-import { offsetTimestamps, type IsolationLevel } from '../../protocol/fields';
-import { CorruptBatchError } from '../../protocol/recordBatch';
+import { type IsolationLevel, offsetTimestamps } from '../../protocol/fields';
 import type { ListOffsetsPartition, ListOffsetsPartitionResponse } from '../../protocol/messages/records';
+import { CorruptBatchError } from '../../protocol/recordBatch';
 import type { Handler } from '../handler';
 import { ledPartition } from '../ledPartition';
 

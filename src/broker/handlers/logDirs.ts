@@ -1,9 +1,9 @@
-import { findPartition } from '../../model/findPartition';
-import { logDirsOf } from '../../model/logDirs';
+import { keepReplicas, moveReplica } from '../../cluster/replicaDirs';
 import { copiesOn, copyReplicas, nextCopyMs, stateOfCopy } from '../../log/dirMoves';
 import { bytesOfLog } from '../../log/segments';
 import type { ClusterNode, Partition } from '../../model/cluster';
-import { keepReplicas, moveReplica } from '../../cluster/replicaDirs';
+import { findPartition } from '../../model/findPartition';
+import { logDirsOf } from '../../model/logDirs';
 import type { FutureReplica } from '../../model/replicaDirs';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';

@@ -1,14 +1,14 @@
-import { isInternalTopic, topicNameProblem } from '../../model/topicNames';
 import { createTopicOnDemand } from '../../coordinators/internalTopics';
 import { noLeader, type Topic } from '../../model/cluster';
 import type { PartitionTexts } from '../../model/clusterState';
 import { isAlive, isBroker } from '../../model/liveness';
+import { isInternalTopic, topicNameProblem } from '../../model/topicNames';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
 import type { MetadataRequest, MetadataResponse, MetadataResponseTopic } from '../../protocol/messages/metadata';
 import { announcedTopics } from '../announced';
-import { offlineReplicas, type OfflineReplicas } from '../offlineReplicas';
 import type { Handler } from '../handler';
+import { type OfflineReplicas, offlineReplicas } from '../offlineReplicas';
 
 /**
  * Metadata: live brokers, the controller's id, and the topics that brokers know. If allowed, a missing topic is

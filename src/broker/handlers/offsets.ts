@@ -3,9 +3,9 @@ import { hasCoordinatorRuntime, outcomeOf, storeError, unreplicatedWrite } from 
 import { commitOffsets, deleteOffsets, readableGroup } from '../../coordinators/groups';
 import { noteHeartbeat } from '../../coordinators/heartbeat';
 import { coordinatorOf } from '../../coordinators/internalTopics';
-import { commitError, commitProblem, isMetadataTooLarge, type Committer } from '../../coordinators/offsetCommits';
+import { type JoiningClient, joinTransaction } from '../../coordinators/joinTransaction';
+import { type Committer, commitError, commitProblem, isMetadataTooLarge } from '../../coordinators/offsetCommits';
 import { coordinatorProblem } from '../../coordinators/requestChecks';
-import { joinTransaction, type JoiningClient } from '../../coordinators/joinTransaction';
 import { findPartition } from '../../model/findPartition';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
@@ -21,7 +21,7 @@ import type {
 import type { TxnOffsetCommitResponse } from '../../protocol/messages/transactions';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
-import { Held, type Handler, type Outcome } from '../handler';
+import { type Handler, Held, type Outcome } from '../handler';
 import { onceReplicated } from './onceReplicated';
 
 /** OffsetCommit, from a member of the generation or from a client outside the group. */

@@ -1,13 +1,13 @@
-import { javaHashOrder } from '../../jvm/hashOrder';
-import { uuidHash } from '../../jvm/uuid';
-import { failure } from '../../protocol/errors';
 import { isDynamicQuorum } from '../../cluster/kraft/features';
 import { changeVoters, voters } from '../../cluster/kraft/quorum';
+import { javaHashOrder } from '../../jvm/hashOrder';
+import { uuidHash } from '../../jvm/uuid';
 import type { ClusterNode } from '../../model/cluster';
 import { isController } from '../../model/liveness';
 import type { ClusterView } from '../../model/turn';
-import type { Handler } from '../handler';
+import { failure } from '../../protocol/errors';
 import { zeroUuid } from '../../protocol/fields';
+import type { Handler } from '../handler';
 
 /** AddRaftVoter (AddVoterHandler): an observing controller becomes a voter if it answers and has caught up. */
 export const addRaftVoterHandler: Handler<'AddRaftVoter'> = {

@@ -1,6 +1,6 @@
 import { credentialOf } from '../../cluster/scram';
 import type { ClusterView } from '../../model/turn';
-import { failure, noError, type Failure } from '../../protocol/errors';
+import { type Failure, failure, noError } from '../../protocol/errors';
 import type { ScramCredentialDeletion, ScramCredentialUpsertion } from '../../protocol/messages/security';
 import type { Handler } from '../handler';
 

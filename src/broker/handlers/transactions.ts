@@ -1,14 +1,14 @@
 import { endTransaction } from '../../coordinators/endTransaction';
-import { transactionVersion } from '../../coordinators/transactionLog';
 import { addPartitions, verifyPartitions } from '../../coordinators/producerRequests';
-import { followed, ledCoordinator, knownTransaction, type Answer } from '../../coordinators/transactionStates';
-import { compileJavaPattern } from '../../jvm/pattern';
+import { transactionVersion } from '../../coordinators/transactionLog';
+import { type Answer, followed, knownTransaction, ledCoordinator } from '../../coordinators/transactionStates';
 import { coordinatorPartition } from '../../jvm/murmur2';
+import { compileJavaPattern } from '../../jvm/pattern';
 import { findPartition } from '../../model/findPartition';
 import { offsetsTopic } from '../../model/topicNames';
 import type { TransactionMetadata } from '../../model/transactions';
 import type { ClusterView, Turn } from '../../model/turn';
-import { failure, type ErrorCode } from '../../protocol/errors';
+import { type ErrorCode, failure } from '../../protocol/errors';
 import type { AddPartitionsToTxnTransaction, TransactionState } from '../../protocol/messages/transactions';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';

@@ -3,7 +3,7 @@ import { lastNodeEvent, topicEventAt } from '../../store/eventRows';
 import type { StateView } from '../../store/stateView';
 import { topicHistory } from '../../store/topicHistory';
 import type { ClusterEvent, EventKind } from '../../story/event';
-import { changed, firstState, ToldChange, type PartitionState } from '../../story/partitionStory';
+import { changed, firstState, type PartitionState, ToldChange } from '../../story/partitionStory';
 import type { Phrase, Tell } from '../../text/phrase';
 
 /**

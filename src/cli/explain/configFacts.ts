@@ -1,4 +1,4 @@
-import { configCatalog, type ConfigCatalog } from '../../profiles/configs/configCatalog';
+import { type ConfigCatalog, configCatalog } from '../../profiles/configs/configCatalog';
 import type { ConfigTable } from '../../profiles/configs/configDefinition';
 import type { ProfileId } from '../../profiles/profile';
 import type { Decision } from './entries';

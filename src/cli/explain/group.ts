@@ -2,11 +2,11 @@ import { existsSync } from 'node:fs';
 import { printEnvelope } from '../../text/envelope';
 import { counted, english, type Phrase } from '../../text/phrase';
 import type { CliContext } from '../context';
-import { groupOverviews, type GroupOverview } from '../overview/groups';
+import { type GroupOverview, groupOverviews } from '../overview/groups';
 import { partitionName } from '../partitionName';
 import type { ExplainOptions } from './options';
 import { Page } from './page';
-import { explainPartition, partitionData, type PartitionAnswer } from './partition';
+import { explainPartition, type PartitionAnswer, partitionData } from './partition';
 import { printPartition } from './partitionPage';
 
 /** A consumer group of this cluster by its id; undefined if there is none. */

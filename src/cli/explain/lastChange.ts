@@ -2,7 +2,7 @@ import { lastCommand } from '../../store/lastCommand';
 import { printEnvelope } from '../../text/envelope';
 import { english } from '../../text/phrase';
 import { shellText } from '../../text/shell';
-import { CliRefusal, type CliContext } from '../context';
+import { type CliContext, CliRefusal } from '../context';
 import type { ExplainOptions } from './options';
 import { Page } from './page';
 

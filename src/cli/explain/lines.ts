@@ -3,7 +3,7 @@ import { errorCodes } from '../../protocol/errors';
 import { printEnvelope } from '../../text/envelope';
 import type { CliContext } from '../context';
 import { languageHere } from '../language';
-import { readTable, type Field, type ToolError } from './entries';
+import { type Field, readTable, type ToolError } from './entries';
 import type { ExplainOptions } from './options';
 import { Page } from './page';
 import { Setting } from './setting';

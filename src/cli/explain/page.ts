@@ -1,13 +1,13 @@
+import { causePhrase } from '../../story/causeText';
+import type { ClusterEvent } from '../../story/event';
 import { columnsOf, foldedCommand, wrapped } from '../../text/columns';
-import { markdownLines } from '../../text/markdownLines';
 import { tellIn } from '../../text/language';
+import { markdownLines } from '../../text/markdownLines';
 import { loadPaint, type Paint } from '../../text/paint';
 import type { Phrase, Tell } from '../../text/phrase';
 import { shellText } from '../../text/shell';
-import { causePhrase } from '../../story/causeText';
-import type { ClusterEvent } from '../../story/event';
-import type { CliContext } from '../context';
 import { timeText } from '../../text/timeText';
+import type { CliContext } from '../context';
 import { languageHere } from '../language';
 
 /** Longest line, in columns: wider text is hard to read. */

@@ -1,17 +1,17 @@
-import { effectiveMinIsr } from '../../log/replication';
-import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
-import { noLeader, type Partition } from '../../model/cluster';
-import { servingBrokerIds } from '../../model/liveness';
 import { whyOutOfSync } from '../../labs/checks/reasons';
+import { effectiveMinIsr } from '../../log/replication';
+import { noLeader, type Partition } from '../../model/cluster';
+import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
+import { servingBrokerIds } from '../../model/liveness';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import type { StateView } from '../../store/stateView';
 import { english, type Phrase, type Tell } from '../../text/phrase';
 import type { CliContext } from '../context';
 import { existingPartition } from '../partitionName';
-import { causesOf, type Causes } from './causes';
-import { electionCommand, mayLead, nextLeader, type NextLeader } from './prospects';
+import { type Causes, causesOf } from './causes';
+import { electionCommand, mayLead, type NextLeader, nextLeader } from './prospects';
 import { withTrials } from './trials';
-import { planWaysOut, tryWaysOut, type Plan, type WayOut } from './waysOut';
-import type { TopicPartition } from '../../protocol/topicPartition';
+import { type Plan, planWaysOut, tryWaysOut, type WayOut } from './waysOut';
 
 /** In clusters with more partitions, `explain` does not try commands in a copy: copying takes too long. */
 const triedUpTo = 5000;

@@ -1,5 +1,6 @@
 import { noLeader } from '../../model/cluster';
 import { causePhrase } from '../../story/causeText';
+import { brokersPhrase } from '../../story/told';
 import { counted, type Phrase } from '../../text/phrase';
 import { shellText } from '../../text/shell';
 import { timeText } from '../../text/timeText';
@@ -8,7 +9,6 @@ import type { Page } from './page';
 import type { Offline, PartitionAnswer, Preferred } from './partition';
 import type { NextLeader } from './prospects';
 import type { WayOut } from './waysOut';
-import { brokersPhrase } from '../../story/told';
 
 /** Most lost records that are named one by one. */
 const namedAtMost = 3;

@@ -1,10 +1,10 @@
-import { controllerConfig } from '../../model/effectiveConfig';
+import { lastElection } from '../../labs/checks/reasons';
 import type { ClusterNode, Partition } from '../../model/cluster';
+import { controllerConfig } from '../../model/effectiveConfig';
 import { findPartition } from '../../model/findPartition';
 import type { RecordCause } from '../../model/records';
-import { lastElection } from '../../labs/checks/reasons';
-import type { TryOut } from './trials';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import type { TryOut } from './trials';
 
 /** The next leader of a partition if the user does nothing. */
 export interface NextLeader {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { isAlive, isBroker } from '../../model/liveness';
 import { controllerConfig } from '../../model/effectiveConfig';
+import { isAlive, isBroker } from '../../model/liveness';
 import { configCatalog } from '../../profiles/configs/configCatalog';
 import type { Profile } from '../../profiles/profile';
 import { defaultProfileId, profiles } from '../../profiles/profiles';

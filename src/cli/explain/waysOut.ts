@@ -1,4 +1,4 @@
-import { noLeader, type ClusterNode, type Partition } from '../../model/cluster';
+import { type ClusterNode, noLeader, type Partition } from '../../model/cluster';
 import { findPartition } from '../../model/findPartition';
 import { isController, servingBrokerIds } from '../../model/liveness';
 import type { ClusterSession } from '../../runtime/clusterSession';

@@ -1,7 +1,7 @@
 import type { Question } from '../../labs/lab';
 import { visible } from '../../text/visible';
 import { answered } from '../ask';
-import { CliRefusal, type CliContext } from '../context';
+import { type CliContext, CliRefusal } from '../context';
 
 /** Asks a lab's question on the terminal. Returns undefined if the learner wants to answer later. */
 export async function askQuestion(

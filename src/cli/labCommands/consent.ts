@@ -1,10 +1,10 @@
 import { LimitReached } from '../../jvm/limit';
 import { isShipped } from '../../labs/labShelf';
-import { objectionTo } from '../../labs/vetting';
 import { savedText } from '../../labs/savedText';
+import { objectionTo } from '../../labs/vetting';
 import { readBytes } from '../../runtime/wholeText';
 import { confirm } from '../ask';
-import { CliRefusal, type CliContext } from '../context';
+import { type CliContext, CliRefusal } from '../context';
 
 /** The user's consent to run the commands of another author's file. */
 export interface ConsentOptions {

@@ -1,5 +1,5 @@
 import { userInfo } from 'node:os';
-import { commandsBehind, handInKind, type HandIn } from '../../labs/handIn';
+import { commandsBehind, type HandIn, handInKind } from '../../labs/handIn';
 import { printEnvelope } from '../../text/envelope';
 import type { CliContext } from '../context';
 import { writeOutput } from '../outputFile';

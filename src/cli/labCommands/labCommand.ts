@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../context';
+import { example, type FormatOption, formatOption } from '../format';
 import { addClassCommands } from './classCommands';
-import { addTakingCommands } from './takingCommands';
-import { example, formatOption, type FormatOption } from '../format';
 import type { ConsentOptions } from './consent';
 import type { RunOptions } from './run';
 import type { RealOptions } from './runReal';
+import { addTakingCommands } from './takingCommands';
 
 /** `kafka-lab lab`: the commands for learners and authors. Each one loads its libraries only when it runs. */
 export function addLabCommand(program: Command, context: CliContext): void {

@@ -1,17 +1,17 @@
 import { dirname, resolve } from 'node:path';
 import type { Finding } from '../../labs/finding';
 import { playThrough } from '../../labs/gate';
-import { commandsOf, consolesOf, variantOf, type Lab } from '../../labs/lab';
+import { commandsOf, consolesOf, type Lab, variantOf } from '../../labs/lab';
 import { labsIn, shippedFolder } from '../../labs/labShelf';
 import { readLab } from '../../labs/readLab';
 import { unknownLabs, untaught } from '../../labs/terms';
 import { drift, languageOf, originalOf } from '../../labs/translation';
 import { printEnvelope } from '../../text/envelope';
-import { CliRefusal, type CliContext } from '../context';
-import type { FormatOption } from '../format';
 import { loadPaint } from '../../text/paint';
+import { type CliContext, CliRefusal } from '../context';
+import type { FormatOption } from '../format';
+import { type ConsentOptions, readLabText, requireConsent } from './consent';
 import { differenceLine } from './differenceLine';
-import { readLabText, requireConsent, type ConsentOptions } from './consent';
 
 interface Report {
   readonly file: string;

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { templateOf } from '../../labs/template';
-import { CliRefusal, type CliContext } from '../context';
 import { isLabId } from '../../runtime/clusterPlace';
+import { type CliContext, CliRefusal } from '../context';
 
 /**
  * `kafka-lab lab new`: writes a template for a lab into the working directory.

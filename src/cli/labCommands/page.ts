@@ -1,11 +1,11 @@
-import { blockFor, questionsOf, type Part, type Question, type Step } from '../../labs/lab';
 import { isRightChoice } from '../../labs/answers';
 import { verdictText } from '../../labs/checks/check';
+import { blockFor, type Part, type Question, questionsOf, type Step } from '../../labs/lab';
 import { labAfter, shippedFolder } from '../../labs/labShelf';
 import type { Checked, TakenLab } from '../../labs/takenLab';
-import { markdownLines } from '../../text/markdownLines';
 import { foldedCommand, foldedLine } from '../../text/columns';
 import { tellIn } from '../../text/language';
+import { markdownLines } from '../../text/markdownLines';
 import type { Paint } from '../../text/paint';
 import type { Phrase, Tell } from '../../text/phrase';
 import { withoutTabs } from '../../text/tabs';

@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { handInIn, handInKind, resultOf, type Result } from '../../labs/handIn';
+import { handInIn, handInKind, type Result, resultOf } from '../../labs/handIn';
 import { savedText } from '../../labs/savedText';
 import { readBytes } from '../../runtime/wholeText';
 import { beginning } from '../../store/clusterFile';
@@ -8,7 +8,7 @@ import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
 import { tableLines } from '../../text/table';
 import { visible } from '../../text/visible';
-import { CliRefusal, NotDone, type CliContext } from '../context';
+import { type CliContext, CliRefusal, NotDone } from '../context';
 import { writeOutput } from '../outputFile';
 
 interface ReportOptions {

@@ -1,26 +1,26 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { splitFrontMatter } from '../../labs/frontMatter';
-import { blocksIn, commandsOf, type ConsoleBlock, type Lab, type Setting } from '../../labs/lab';
+import { blocksIn, type ConsoleBlock, commandsOf, type Lab, type Setting } from '../../labs/lab';
 import {
+  type Act,
   actsOf,
+  type Difference,
   differencesOf,
   isComparedIn,
-  playBlock,
-  type Act,
-  type Difference,
   type PlayedBlock,
+  playBlock,
 } from '../../labs/play';
 import { readConsoleGroups, readLab } from '../../labs/readLab';
 import { savedLike } from '../../labs/savedText';
 import { Stage } from '../../labs/stage';
 import { languageOf, originalOf, translationsOf } from '../../labs/translation';
-import { updatedText, withBlocksOf, type PlayedSetting } from '../../labs/update';
+import { type PlayedSetting, updatedText, withBlocksOf } from '../../labs/update';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint, type Paint } from '../../text/paint';
-import { CliRefusal, type CliContext } from '../context';
+import { type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
+import { type ConsentOptions, readLabText, requireConsent } from './consent';
 import { differenceLine } from './differenceLine';
-import { readLabText, requireConsent, type ConsentOptions } from './consent';
 
 /** The options of `lab run`. */
 export interface RunOptions extends ConsentOptions, FormatOption {

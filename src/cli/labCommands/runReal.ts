@@ -2,15 +2,15 @@ import { commandsOf } from '../../labs/lab';
 import { ClusterClient } from '../../labs/real/clusterClient';
 import { kafkaHomeAt } from '../../labs/real/kafkaHome';
 import { playOnRealCluster, type RealPlay } from '../../labs/real/realPlay';
-import { faultsIn, type Fault } from '../../labs/real/simulatedCommands';
+import { type Fault, faultsIn } from '../../labs/real/simulatedCommands';
 import { RealTrouble } from '../../labs/real/trouble';
 import { modeNames, nearestProfile } from '../../profiles/profiles';
 import { runProgram } from '../../runtime/program';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
-import { CliRefusal, type CliContext } from '../context';
+import { type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
-import { requireConsent, type ConsentOptions } from './consent';
+import { type ConsentOptions, requireConsent } from './consent';
 import { readPlayed, showDifference } from './run';
 
 /** Options for playing a lab on a real cluster. */

@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { LabFolder } from '../../labs/labFolder';
-import { findLab, inLanguage, labsIn, shippedFolder, type ShelvedLab } from '../../labs/labShelf';
+import { findLab, inLanguage, labsIn, type ShelvedLab, shippedFolder } from '../../labs/labShelf';
+import { LabStop } from '../../labs/preparation';
 import { wasFinished } from '../../labs/progress';
 import { readLab } from '../../labs/readLab';
-import { LabStop } from '../../labs/preparation';
 import { TakenLab } from '../../labs/takenLab';
 import type { ProfileId } from '../../profiles/profile';
 import { activeLab, setActiveLab } from '../../runtime/clusterPlace';
@@ -13,11 +13,11 @@ import { tellIn } from '../../text/language';
 import { loadPaint } from '../../text/paint';
 import type { Phrase } from '../../text/phrase';
 import { tableLines } from '../../text/table';
-import { CliRefusal, type CliContext } from '../context';
+import { type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
 import { languageHere } from '../language';
 import { askForLab } from './askLearner';
-import { readLabText, requireConsent, type ConsentOptions } from './consent';
+import { type ConsentOptions, readLabText, requireConsent } from './consent';
 import { Page } from './page';
 import { ask, printTaken, refusal, status } from './take';
 

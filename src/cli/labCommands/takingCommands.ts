@@ -1,7 +1,7 @@
-import { InvalidArgumentError, Option, type Command } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { profiles } from '../../profiles/profiles';
 import type { CliContext } from '../context';
-import { example, formatOption, type FormatOption } from '../format';
+import { example, type FormatOption, formatOption } from '../format';
 import { wholeNumber } from '../wholeNumber';
 
 /** The commands for learners. */

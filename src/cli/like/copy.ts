@@ -1,13 +1,13 @@
 import { resolve } from 'node:path';
-import type { PlannedBroker } from '../../model/clusterPlan';
+import { savedText } from '../../labs/savedText';
 import type { CommandCause } from '../../model/causes';
+import type { PlannedBroker } from '../../model/clusterPlan';
 import type { Profile } from '../../profiles/profile';
 import type { ClusterSession } from '../../runtime/clusterSession';
 import { importedName, saveSnapshot } from '../../runtime/snapshots';
 import { readBytes } from '../../runtime/wholeText';
-import { savedText } from '../../labs/savedText';
 import { counted, type Phrase } from '../../text/phrase';
-import { CliRefusal, type CliContext } from '../context';
+import { type CliContext, CliRefusal } from '../context';
 import { commitGroups, furnish, type LeftOut } from './furnish';
 import { plannedBrokers } from './plan';
 import { deadBrokers, letDie, markDeletions, setPartitions } from './present';

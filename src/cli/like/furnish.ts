@@ -1,10 +1,10 @@
 import { topicConfigDescriber } from '../../cluster/configs/describeTopicConfigs';
 import { answeringBroker, brokerConfigState, catalogOf } from '../../cluster/nodeConfigs';
-import { createTopicOnDemand } from '../../coordinators/internalTopics';
 import { commitOffsets, writeGroup } from '../../coordinators/groups';
+import { createTopicOnDemand } from '../../coordinators/internalTopics';
 import { randomUuid } from '../../jvm/uuid';
-import { emptyLog } from '../../model/log';
 import { aliveBrokerIds } from '../../model/liveness';
+import { emptyLog } from '../../model/log';
 import { offsetsTopic } from '../../model/topicNames';
 import type { Turn } from '../../model/turn';
 import { isUnseen } from './plan';

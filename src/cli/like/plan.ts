@@ -2,7 +2,7 @@ import { checkServerProperties } from '../../cluster/configs/checkServerProperti
 import { filled } from '../../cluster/newNodes';
 import type { PlannedBroker } from '../../model/clusterPlan';
 import { configCatalog } from '../../profiles/configs/configCatalog';
-import { printedElr, type PrintedElr } from '../../profiles/printedElr';
+import { type PrintedElr, printedElr } from '../../profiles/printedElr';
 import type { Profile, ProfileId } from '../../profiles/profile';
 import { profiles } from '../../profiles/profiles';
 import type { SavedCluster } from './savedCluster';

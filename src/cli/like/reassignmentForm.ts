@@ -1,4 +1,4 @@
-import { idList, type Form } from './form';
+import { type Form, idList } from './form';
 
 const line =
   /^(\S+-\d{1,9}):\s*replicas:\s*([\d,\s]+)\.(?:\s*adding:\s*([\d,\s]+)\.)?(?:\s*removing:\s*([\d,\s]+)\.)?$/;

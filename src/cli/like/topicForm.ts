@@ -1,5 +1,5 @@
 import { noLeader } from '../../model/cluster';
-import { idList, type Form, type Take } from './form';
+import { type Form, idList, type Take } from './form';
 import type { SavedPartition } from './savedCluster';
 
 const fieldNames = [

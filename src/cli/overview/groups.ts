@@ -1,5 +1,5 @@
-import { stateOf, type GroupState } from '../../coordinators/groups';
-import { groupsIn, type Group } from '../../coordinators/loadedGroups';
+import { type GroupState, stateOf } from '../../coordinators/groups';
+import { type Group, groupsIn } from '../../coordinators/loadedGroups';
 import { leaderLog } from '../../log/read';
 import { isServed } from '../../log/replication';
 import type { Partition } from '../../model/cluster';

@@ -1,16 +1,16 @@
 import { isSameVoter, voters } from '../../cluster/kraft/quorum';
-import { controllerPort } from '../../model/ports';
-import { noLeader, type ClusterNode } from '../../model/cluster';
-import { isBroker, isController } from '../../model/liveness';
+import { type ClusterNode, noLeader } from '../../model/cluster';
 import type { LastingFault } from '../../model/faults';
-import { readClock, type ClockMode } from '../../runtime/clock';
+import { isBroker, isController } from '../../model/liveness';
+import { controllerPort } from '../../model/ports';
+import { type ClockMode, readClock } from '../../runtime/clock';
 import type { StateView } from '../../store/stateView';
 import type { Tell } from '../../text/phrase';
-import { brokerOverview, type BrokerOverview } from './brokers';
-import { lastEvents, type EventOverview } from './events';
-import { groupOverviews, type GroupOverview } from './groups';
-import { staleLeaders, type StaleLeader } from './staleLeaders';
+import { type BrokerOverview, brokerOverview } from './brokers';
+import { type EventOverview, lastEvents } from './events';
+import { type GroupOverview, groupOverviews } from './groups';
 import { overviewPartitions, type PartitionCounts, type PartitionOverview, type PartitionScope } from './partitions';
+import { type StaleLeader, staleLeaders } from './staleLeaders';
 
 /**
  * An overview of the cluster at one moment. It is plain data that JSON can hold. `kafka-lab status` prints it as text

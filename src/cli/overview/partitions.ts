@@ -1,6 +1,6 @@
-import { minInsyncReplicas } from '../../model/effectiveConfig';
 import { noLeader, type Topic } from '../../model/cluster';
 import type { PartitionTexts } from '../../model/clusterState';
+import { minInsyncReplicas } from '../../model/effectiveConfig';
 import { aliveBrokerIds } from '../../model/liveness';
 import { emptyLog, type ReplicaLog } from '../../model/log';
 import { isInternalTopic } from '../../model/topicNames';

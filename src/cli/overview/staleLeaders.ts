@@ -1,6 +1,6 @@
-import type { Phrase } from '../../text/phrase';
 import { isSameIncarnation } from '../../model/liveness';
 import type { ClusterView } from '../../model/turn';
+import type { Phrase } from '../../text/phrase';
 import type { PartitionOverview } from './partitions';
 
 /** A broker that still acts as the leader of a partition, because it does not know that another broker was elected. */

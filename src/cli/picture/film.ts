@@ -1,15 +1,15 @@
-import { MetadataLogReader, type MetadataEntry } from '../../cluster/kraft/readMetadataLog';
+import { type MetadataEntry, MetadataLogReader } from '../../cluster/kraft/readMetadataLog';
+import { eventsAfter } from '../../store/eventRows';
 import type { HistoryEntry } from '../../store/history';
 import { PastCluster } from '../../store/pastCluster';
 import type { StateView } from '../../store/stateView';
-import { eventsAfter } from '../../store/eventRows';
 import { causePhrase, causeText } from '../../story/causeText';
 import type { EventGroup } from '../../story/event';
 import { english, type Tell } from '../../text/phrase';
-import { eventOverview, isTrouble, type EventOverview } from '../overview/events';
+import { type EventOverview, eventOverview, isTrouble } from '../overview/events';
 import { KnownTopics } from '../overview/knownTopics';
 import type { TopicPartitions } from '../overview/partitions';
-import { sceneOf, type Scene, type ScenePartition } from './scene';
+import { type Scene, type ScenePartition, sceneOf } from './scene';
 
 /** The cluster after one event. */
 export interface Frame {

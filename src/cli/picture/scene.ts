@@ -1,8 +1,8 @@
 import { znodeAt } from '../../cluster/zookeeper/znodeTree';
 import { byTopicPartition } from '../../protocol/topicPartition';
-import { DamagedRecords, recordFates, type Fate } from '../../store/recordFates';
+import { DamagedRecords, type Fate, recordFates } from '../../store/recordFates';
 import type { StateView } from '../../store/stateView';
-import { clusterOverview, type ClusterOverview } from '../overview/overview';
+import { type ClusterOverview, clusterOverview } from '../overview/overview';
 import type { PartitionOverview, PartitionScope } from '../overview/partitions';
 
 /** A record as the page draws it. */

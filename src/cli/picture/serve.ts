@@ -1,15 +1,15 @@
 import { dueEvents } from '../../due/dueEvents';
 import { fileMark } from '../../runtime/fileMark';
 import { WakeUp } from '../../runtime/wakeUp';
-import { PageServer, type PageEvent } from '../../web/server';
-import { CliRefusal, type CliContext } from '../context';
 import { tellIn } from '../../text/language';
+import { type PageEvent, PageServer } from '../../web/server';
+import { type CliContext, CliRefusal } from '../context';
 import { languageHere } from '../language';
 import { sleepUntilChange } from '../sleepUntilChange';
 import { act } from './actions';
 import { Film, type FilmPart } from './film';
 import { pageCode, pageText } from './pageText';
-import { sceneOf, type Scene } from './scene';
+import { type Scene, sceneOf } from './scene';
 
 /** Options of the page's server. */
 export interface PageOptions {

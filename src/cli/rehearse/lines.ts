@@ -1,6 +1,6 @@
+import { wrapped } from '../../text/columns';
 import { counted, type Phrase } from '../../text/phrase';
 import { tableLines } from '../../text/table';
-import { wrapped } from '../../text/columns';
 import type { Canvas } from '../overview/canvas';
 import { secondsText } from '../overview/draw';
 import type { Outage } from './outages';

@@ -2,7 +2,7 @@ import { minInsyncReplicas } from '../../model/effectiveConfig';
 import { isAlive, isBroker } from '../../model/liveness';
 import type { PartitionChangeRecord } from '../../model/records';
 import { endOfHistory } from '../../store/acknowledgements';
-import { history, type HistoryEntry } from '../../store/history';
+import { type HistoryEntry, history } from '../../store/history';
 import { lostRecords } from '../../store/lostRecords';
 import type { StateView } from '../../store/stateView';
 

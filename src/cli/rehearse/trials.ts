@@ -4,7 +4,7 @@ import { isBroker } from '../../model/liveness';
 import type { ClusterSession } from '../../runtime/clusterSession';
 import { CliRefusal } from '../context';
 import { changeNodes, leadsPartitions, waitForJoin, waitForShutdown } from '../nodeChanges';
-import { Outages, type Outage } from './outages';
+import { type Outage, Outages } from './outages';
 import { worstFirst } from './ranking';
 
 /** What happens when brokers die. */

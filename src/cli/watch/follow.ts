@@ -1,16 +1,16 @@
 import { fileMark } from '../../runtime/fileMark';
 import type { Screen } from '../../runtime/terminalScreen';
 import type { WakeUp } from '../../runtime/wakeUp';
+import { NoClusterError } from '../../store/fileErrors';
 import { cutLine } from '../../text/columns';
 import type { Tell } from '../../text/phrase';
 import { visible } from '../../text/visible';
-import { NoClusterError } from '../../store/fileErrors';
 import type { CliContext } from '../context';
 import { clustersElsewhere } from '../elsewhere';
 import type { ClusterOverview } from '../overview/overview';
 import { sleepUntilChange } from '../sleepUntilChange';
-import { headLines, screenLines, type Ink } from './layout';
-import { look, type Found } from './look';
+import { headLines, type Ink, screenLines } from './layout';
+import { type Found, look } from './look';
 import { Past } from './past';
 import { afterKey, firstWishes, type Wishes } from './wishes';
 

@@ -3,7 +3,7 @@ import type { Phrase } from '../../text/phrase';
 import type { BrokerOverview } from '../overview/brokers';
 import type { Canvas } from '../overview/canvas';
 import { brokerTable, groupTable, headTexts } from '../overview/draw';
-import { eventLine, eventLines, type EventOverview } from '../overview/events';
+import { type EventOverview, eventLine, eventLines } from '../overview/events';
 import type { ClusterOverview } from '../overview/overview';
 import { partitionTable } from '../overview/partitionTable';
 import type { Found } from './look';

@@ -4,8 +4,8 @@ import { lastOffset } from '../../store/pastSteps';
 import type { StateView } from '../../store/stateView';
 import { english, type Tell } from '../../text/phrase';
 import { lastEvents } from '../overview/events';
-import { clusterOverview, type ClusterOverview } from '../overview/overview';
-import { placeFrom, type Past, type PastPlace } from './past';
+import { type ClusterOverview, clusterOverview } from '../overview/overview';
+import { type Past, type PastPlace, placeFrom } from './past';
 import type { Shown, Wishes } from './wishes';
 
 /** The cluster as the screen shows it: now, or at an earlier moment. */

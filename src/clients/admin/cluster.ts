@@ -1,7 +1,7 @@
 import type { DescribeClusterResponse } from '../../protocol/messages/metadata';
 import { type AdminClient, throwFailure } from '../adminClient';
-import { exceptionOf } from '../exceptions';
 import { logAs } from '../bootstrap';
+import { exceptionOf } from '../exceptions';
 
 /**
  * Errors of unregisterBroker that the admin client does not log: the node does not offer the request, or no controller

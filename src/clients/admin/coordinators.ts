@@ -1,7 +1,7 @@
-import { failure, type ErrorCode, type Failure } from '../../protocol/errors';
+import { type ErrorCode, type Failure, failure } from '../../protocol/errors';
 import type { CoordinatorType } from '../../protocol/fields';
 import type { Coordinator } from '../../protocol/messages/groups';
-import { BrokerLeft, CallFailed, type AdminClient } from '../adminClient';
+import { type AdminClient, BrokerLeft, CallFailed } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
 import { timeoutException } from '../exceptions';
 import { Patience } from '../patience';

@@ -1,8 +1,8 @@
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import type { ElectionType } from '../../protocol/fields';
 import { perTopic } from '../../protocol/perTopic';
-import { throwFailure, type AdminClient } from '../adminClient';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { type AdminClient, throwFailure } from '../adminClient';
 
 /** The result of one partition's election. */
 export interface PartitionElection extends TopicPartition, Failure {}

@@ -1,6 +1,6 @@
-import { failure, type ErrorCode } from '../../protocol/errors';
+import { type ErrorCode, failure } from '../../protocol/errors';
 import type { MetadataResponseBroker } from '../../protocol/messages/metadata';
-import { BrokerLeft, CallFailed, type AdminClient } from '../adminClient';
+import { type AdminClient, BrokerLeft, CallFailed } from '../adminClient';
 import { exceptionOf, type JavaException } from '../exceptions';
 import { Patience } from '../patience';
 import type { BrokerCall } from './coordinators';

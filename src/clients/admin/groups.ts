@@ -1,16 +1,16 @@
 import { decodeAssignment } from '../../protocol/consumerProtocol';
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import type { MemberPartitions } from '../../protocol/messages/consumerGroups';
 import type { DescribedGroup } from '../../protocol/messages/groups';
 import { perTopic } from '../../protocol/perTopic';
-import { CallFailed, type AdminClient } from '../adminClient';
+import type { TopicPartition } from '../../protocol/topicPartition';
+import { type AdminClient, CallFailed } from '../adminClient';
 import { nodeText } from '../nodeText';
 import { clientVersions } from '../versions';
 import { askCoordinator, type BrokerCall } from './coordinators';
 import { askEach } from './everyBroker';
 import { outcomeOf } from './outcomes';
 import { describeNodes } from './topics';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /** A group in a list (org.apache.kafka.clients.admin.GroupListing). */
 export interface GroupListing {

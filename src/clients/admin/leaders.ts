@@ -1,12 +1,12 @@
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import { perKey } from '../../protocol/perTopic';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import type { AdminClient } from '../adminClient';
 import { drivenCall } from '../callNames';
-import { unlessLeft, type BrokerCall } from './coordinators';
-import { timeoutException, type JavaException } from '../exceptions';
+import { type JavaException, timeoutException } from '../exceptions';
 import { Patience } from '../patience';
 import { clientVersions } from '../versions';
-import type { TopicPartition } from '../../protocol/topicPartition';
+import { type BrokerCall, unlessLeft } from './coordinators';
 import { outcomeOf } from './outcomes';
 
 /** Leaders of these topics' partitions, by "topic-partition": broker id, or -1. @throws CallFailed */

@@ -1,10 +1,10 @@
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import type { DescribeLogDirsRequest } from '../../protocol/messages/replicas';
 import { perTopic } from '../../protocol/perTopic';
-import type { AdminClient } from '../adminClient';
-import { exceptionOf } from '../exceptions';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
+import { exceptionOf } from '../exceptions';
 
 /** A replica in one of a broker's directories (org.apache.kafka.clients.admin.ReplicaInfo). */
 export interface ReplicaInfo extends TopicPartition {

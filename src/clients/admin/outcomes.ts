@@ -1,4 +1,4 @@
-import { failure, type ErrorCode, type Failure } from '../../protocol/errors';
+import { type ErrorCode, type Failure, failure } from '../../protocol/errors';
 import { CallFailed } from '../adminClient';
 
 /** Errors that the client itself detects, by exception. */

@@ -1,8 +1,8 @@
 import type { Failure } from '../../protocol/errors';
 import { brokerIdList } from '../../protocol/fields';
 import { perTopic } from '../../protocol/perTopic';
-import { throwFailure, type AdminClient } from '../adminClient';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { type AdminClient, throwFailure } from '../adminClient';
 
 /** A current reassignment (org.apache.kafka.clients.admin.PartitionReassignment). */
 export interface OngoingReassignment extends TopicPartition {

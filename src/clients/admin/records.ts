@@ -1,12 +1,12 @@
 import type { Failure } from '../../protocol/errors';
 import { failure } from '../../protocol/errors';
-import { offsetTimestamps, type IsolationLevel, type OffsetPlace } from '../../protocol/fields';
+import { type IsolationLevel, type OffsetPlace, offsetTimestamps } from '../../protocol/fields';
 import { perTopic } from '../../protocol/perTopic';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import type { AdminClient } from '../adminClient';
+import { logAs } from '../bootstrap';
 import { clientVersions } from '../versions';
 import { askLeaders, askLeadersPatiently, messageOf } from './leaders';
-import type { TopicPartition } from '../../protocol/topicPartition';
-import { logAs } from '../bootstrap';
 
 /**
  * A position in the log, or the first record at or after a timestamp, ms (org.apache.kafka.clients.admin.OffsetSpec).

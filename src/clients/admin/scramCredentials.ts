@@ -5,8 +5,8 @@ import type {
 } from '../../protocol/messages/security';
 import type { ScramMechanism } from '../../protocol/security';
 import { type AdminClient, CallFailed, throwFailure } from '../adminClient';
-import type { ClientChance } from '../environment';
 import type { CallOptions } from '../adminSettings';
+import type { ClientChance } from '../environment';
 
 /** A new password for a mechanism, with the number of hash iterations. */
 export interface NewPassword {

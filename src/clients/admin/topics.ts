@@ -1,4 +1,4 @@
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import { type BrokerIds, type Uuid, zeroUuid } from '../../protocol/fields';
 import type { MetadataResponseBroker } from '../../protocol/messages/metadata';
 import type { AdminClient } from '../adminClient';

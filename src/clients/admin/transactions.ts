@@ -1,14 +1,14 @@
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import type { ProducerState, TransactionState } from '../../protocol/messages/transactions';
-import type { CallOptions } from '../adminSettings';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import { logLine } from '../../text/logLine';
-import { CallFailed, type AdminClient } from '../adminClient';
+import { type AdminClient, CallFailed } from '../adminClient';
+import type { CallOptions } from '../adminSettings';
 import { exceptionOf, throwableText } from '../exceptions';
 import { askCoordinator } from './coordinators';
 import { askEach } from './everyBroker';
 import { askLeadersPatiently, messageOf } from './leaders';
 import { describeNodes } from './topics';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /** A transaction with its coordinator's id. */
 export interface ListedTransaction {

@@ -1,10 +1,10 @@
 import type { Profile } from '../../profiles/profile';
 import type { JavaException } from '../exceptions';
+import { clientVersions } from '../versions';
 import type { Assignor } from './assignor';
 import { rangeAssignor } from './range';
 import { roundRobinAssignor } from './roundRobin';
 import { cooperativeStickyAssignor, stickyAssignor } from './sticky/sticky';
-import { clientVersions } from '../versions';
 
 const packageName = 'org.apache.kafka.clients.consumer.';
 

@@ -1,4 +1,4 @@
-import { nobodyHasAnything, sortedMembers, subscribedTopics, type Assignor } from './assignor';
+import { type Assignor, nobodyHasAnything, sortedMembers, subscribedTopics } from './assignor';
 
 /** RangeAssignor: members get consecutive partitions of each topic, in the order of the members. */
 export const rangeAssignor: Assignor = {

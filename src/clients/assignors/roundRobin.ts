@@ -1,4 +1,4 @@
-import { nobodyHasAnything, sortedMembers, subscribedTopics, type Assignor } from './assignor';
+import { type Assignor, nobodyHasAnything, sortedMembers, subscribedTopics } from './assignor';
 
 /** RoundRobinAssignor: members get the partitions of all topics one by one, in turn. */
 export const roundRobinAssignor: Assignor = {

@@ -1,29 +1,29 @@
 import type { NodeConnection } from '../../protocol/network';
+import type { TopicPartition } from '../../protocol/topicPartition';
+import { warnOfStaticBackoff } from '../backoffWarning';
 import { resolveBootstrap } from '../bootstrap';
 import { ClusterMetadata } from '../cluster';
-import { warnOfStaticBackoff } from '../backoffWarning';
 import { missingInstance, type Properties } from '../configDef';
 import type { ClientEnvironment } from '../environment';
 import type { JavaException } from '../exceptions';
 import { Patience } from '../patience';
 import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
+import { ConsumerProtocolMembership } from './consumerProtocolMembership';
 import {
+  type ConsumerSettings,
   emptyGroupProblem,
   heartbeatProblem,
   readConsumerSettings,
   subscriptionProblem,
-  type ConsumerSettings,
 } from './consumerSettings';
-import { ConsumerProtocolMembership } from './consumerProtocolMembership';
-import { Fetcher, type ConsumedRecord } from './fetcher';
+import { type ConsumedRecord, Fetcher } from './fetcher';
 import type { GroupCoordinatorClient } from './groupCoordinatorClient';
 import { GroupMembership } from './membership';
 import { OffsetFetcher } from './offsetFetcher';
-import { offsetsOf, outOfRange, position, type OffsetToCommit, type Position } from './position';
+import { type OffsetToCommit, offsetsOf, outOfRange, type Position, position } from './position';
 import type { RebalanceListener } from './rebalanceListener';
-import { TopicMetadata, type Subscription } from './topicMetadata';
-import type { TopicPartition } from '../../protocol/topicPartition';
+import { type Subscription, TopicMetadata } from './topicMetadata';
 
 const reachLimitMs = 60_000;
 

@@ -1,8 +1,10 @@
 import { randomUuid } from '../../jvm/uuid';
-import { failure, type ErrorCode, type Failure } from '../../protocol/errors';
+import { type ErrorCode, type Failure, failure } from '../../protocol/errors';
 import type { HeartbeatTopicPartitions } from '../../protocol/messages/consumerGroups';
 import type { NodeConnection } from '../../protocol/network';
 import { perTopic } from '../../protocol/perTopic';
+import type { TopicPartition } from '../../protocol/topicPartition';
+import { logAs } from '../bootstrap';
 import type { ClusterMetadata } from '../cluster';
 import { exceptionOf } from '../exceptions';
 import { clientVersions } from '../versions';
@@ -10,8 +12,6 @@ import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
 import { GroupCoordinatorClient } from './groupCoordinatorClient';
 import type { TopicMetadata } from './topicMetadata';
-import type { TopicPartition } from '../../protocol/topicPartition';
-import { logAs } from '../bootstrap';
 
 /** The most answers in a row. No change of a group needs that many. */
 const mostRounds = 20;

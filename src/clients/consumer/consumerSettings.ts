@@ -1,10 +1,10 @@
 import { parseJavaDuration } from '../../jvm/dates';
 import type { Profile } from '../../profiles/profile';
+import { type IsolationLevel, isolationLevels } from '../../protocol/fields';
 import { logLine } from '../../text/logLine';
 import type { Assignor } from '../assignors/assignor';
 import { readAssignors } from '../assignors/assignors';
-import { isolationLevels, type IsolationLevel } from '../../protocol/fields';
-import { ConfigRefused, readFlag, readNumber, type Properties } from '../configDef';
+import { ConfigRefused, type Properties, readFlag, readNumber } from '../configDef';
 import type { ClientEnvironment } from '../environment';
 import type { JavaException } from '../exceptions';
 import { clientVersions } from '../versions';

@@ -3,12 +3,12 @@ import type { InFlight } from '../../protocol/network';
 import { perKey, perTopic } from '../../protocol/perTopic';
 import { CorruptBatchError, decodeBatches, type RecordBatch } from '../../protocol/recordBatch';
 import { decodeRecords, type LogRecord } from '../../protocol/records';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import type { ClusterMetadata } from '../cluster';
 import type { JavaException } from '../exceptions';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
 import type { Position } from './position';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /** A record that the consumer returns. */
 export interface ConsumedRecord extends LogRecord, TopicPartition {}

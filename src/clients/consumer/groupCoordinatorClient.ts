@@ -2,11 +2,11 @@ import type { ApiName, Request, Response } from '../../protocol/messages';
 import type { OffsetFetchResponsePartitions } from '../../protocol/messages/offsets';
 import type { InFlight, NodeConnection } from '../../protocol/network';
 import { perTopic } from '../../protocol/perTopic';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import type { ClusterMetadata } from '../cluster';
 import type { ConsumerSettings } from './consumerSettings';
 import type { OffsetToCommit } from './position';
 import type { TopicMetadata } from './topicMetadata';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /** A committed offset. */
 export type CommittedOffset = TopicPartition &

@@ -4,8 +4,8 @@ import type {
   JoinGroupResponseMember,
   SyncGroupRequestAssignment,
 } from '../../protocol/messages/groups';
-import { subscribedTopics, type Assignor, type LastAssignment, type PartitionCounts } from '../assignors/assignor';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { type Assignor, type LastAssignment, type PartitionCounts, subscribedTopics } from '../assignors/assignor';
 
 /** The data of a joining member. */
 export interface Joining {

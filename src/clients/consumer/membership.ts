@@ -1,16 +1,16 @@
 import { decodeAssignment } from '../../protocol/consumerProtocol';
-import { failure, type ErrorCode } from '../../protocol/errors';
+import { type ErrorCode, failure } from '../../protocol/errors';
 import type { Response } from '../../protocol/messages';
 import type { JoinGroupResponse } from '../../protocol/messages/groups';
 import type { InFlight, NodeConnection } from '../../protocol/network';
+import { byTopicPartition, type TopicPartition } from '../../protocol/topicPartition';
 import type { LastAssignment } from '../assignors/assignor';
+import { logAs } from '../bootstrap';
 import { exceptionOf } from '../exceptions';
 import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
 import { GroupCoordinatorClient } from './groupCoordinatorClient';
 import { assignmentsOf, offeredProtocols } from './groupProtocols';
-import { byTopicPartition, type TopicPartition } from '../../protocol/topicPartition';
-import { logAs } from '../bootstrap';
 
 /**
  * A consumer's membership in a group of the classic protocol

@@ -3,13 +3,13 @@ import type { NodeConnection } from '../../protocol/network';
 import { perKey, perTopic } from '../../protocol/perTopic';
 import { logAs } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../cluster';
-import { clientVersions, type ClientVersion } from '../versions';
+import { type ClientVersion, clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings, OffsetReset } from './consumerSettings';
 import type { CommittedOffset } from './groupCoordinatorClient';
-import { positionText, seek, type Position } from './position';
+import { type Position, positionText, seek } from './position';
 import type { TopicMetadata } from './topicMetadata';
-import { divergingText, truncated, type Truncation } from './truncation';
+import { divergingText, type Truncation, truncated } from './truncation';
 
 /**
  * org.apache.kafka.clients.consumer.internals.OffsetFetcher: finds a consumer's start offsets, and checks whether a new

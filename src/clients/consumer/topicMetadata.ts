@@ -1,12 +1,12 @@
 import { brokerIdList } from '../../protocol/fields';
 import type { MetadataResponsePartition, MetadataResponseTopic } from '../../protocol/messages/metadata';
 import type { NodeConnection } from '../../protocol/network';
-import { networkClient, logAs } from '../bootstrap';
+import { logAs, networkClient } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../cluster';
+import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
 import type { LeaderAndEpoch } from './position';
-import { clientVersions } from '../versions';
 
 /** A consumer's subscription: topics by name, or by a pattern. */
 export type TopicSubscription =

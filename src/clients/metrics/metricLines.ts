@@ -1,5 +1,5 @@
 import type { Profile } from '../../profiles/profile';
-import { nodeMetrics, type MetricNames } from './versions';
+import { type MetricNames, nodeMetrics } from './versions';
 
 /** Metrics of one group with the same tags, by name. Numbers are printed with three decimals, texts unchanged. */
 export interface MetricGroup {

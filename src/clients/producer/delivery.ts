@@ -1,6 +1,6 @@
 import type { InFlight } from '../../protocol/network';
 import type { ConnectedNode } from '../cluster';
-import { splitBatch, type ReadyBatch } from './readyBatch';
+import { type ReadyBatch, splitBatch } from './readyBatch';
 import type { Refused } from './refusedBatch';
 
 /** A batch that is being sent. */

@@ -1,8 +1,8 @@
-import type { ProducerSettings } from './producerSettings';
 import { compress } from '../../protocol/compression';
+import type { ProducerIdentity } from '../../protocol/fields';
 import { encodeBatch } from '../../protocol/recordBatch';
 import type { BatchBuilder } from '../../protocol/records';
-import type { ProducerIdentity } from '../../protocol/fields';
+import type { ProducerSettings } from './producerSettings';
 
 /**
  * Encodes a batch as its producer sends it.

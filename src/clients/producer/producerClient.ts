@@ -1,18 +1,18 @@
-import { serializedSize, type Header } from '../../protocol/records';
+import type { ProducerIdentity } from '../../protocol/fields';
+import { type Header, serializedSize } from '../../protocol/records';
+import { logLine } from '../../text/logLine';
+import { warnOfStaticBackoff } from '../backoffWarning';
 import { resolveBootstrap } from '../bootstrap';
 import { ClusterMetadata } from '../cluster';
 import { missingInstance, type Properties } from '../configDef';
-import { warnOfStaticBackoff } from '../backoffWarning';
 import type { ClientEnvironment } from '../environment';
 import type { JavaException } from '../exceptions';
-import { PartitionChoice } from './partitionChoice';
-import { ProducerMetadata, type PartitionLeader } from './producerMetadata';
-import { logLine } from '../../text/logLine';
-import { readProducerSettings, type ProducerSettings } from './producerSettings';
 import { clientVersions } from '../versions';
+import { PartitionChoice } from './partitionChoice';
+import { type PartitionLeader, ProducerMetadata } from './producerMetadata';
+import { type ProducerSettings, readProducerSettings } from './producerSettings';
 import { finishBatch, newBatch, type ReadyBatch, type SendCallback } from './readyBatch';
 import { Sender } from './sender';
-import type { ProducerIdentity } from '../../protocol/fields';
 
 const greatestEpoch = 32767;
 

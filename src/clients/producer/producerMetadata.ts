@@ -1,7 +1,7 @@
-import { networkClient, logAs } from '../bootstrap';
+import { logAs, networkClient } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../cluster';
+import { type JavaException, timeoutException } from '../exceptions';
 import { Patience } from '../patience';
-import { timeoutException, type JavaException } from '../exceptions';
 import { clientVersions } from '../versions';
 
 /** The pause before the next metadata request, ms (retry.backoff.ms). */

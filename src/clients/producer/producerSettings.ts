@@ -1,8 +1,8 @@
 import type { Profile } from '../../profiles/profile';
 import { codecNumber, compressionTypes } from '../../protocol/compression';
 import type { Acks } from '../../protocol/fields';
-import { checkPartitioner, checkWord, ConfigRefused, readFlag, readNumber, type Properties } from '../configDef';
-import { throwableText, type JavaException } from '../exceptions';
+import { ConfigRefused, checkPartitioner, checkWord, type Properties, readFlag, readNumber } from '../configDef';
+import { type JavaException, throwableText } from '../exceptions';
 import { clientVersions } from '../versions';
 import { producerVersions } from './versions';
 

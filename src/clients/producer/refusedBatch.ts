@@ -1,8 +1,8 @@
 import type { Profile } from '../../profiles/profile';
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import type { PartitionProduceResponse } from '../../protocol/messages/records';
 import { exceptionOf, type JavaException } from '../exceptions';
-import { clientVersions, type ClientVersion } from '../versions';
+import { type ClientVersion, clientVersions } from '../versions';
 
 /** Errors after which a producer looks up the partition's leader (InvalidMetadataException) and retries. */
 export const doubtsLeader: ReadonlySet<string> = new Set([

@@ -1,8 +1,8 @@
 import type { Failure } from '../../protocol/errors';
+import { logAs } from '../bootstrap';
 import type { ClusterMetadata } from '../cluster';
 import { exceptionOf } from '../exceptions';
 import { clientVersions } from '../versions';
-import { logAs } from '../bootstrap';
 
 const sender = 'org.apache.kafka.clients.producer.internals.Sender';
 

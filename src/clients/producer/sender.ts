@@ -1,18 +1,18 @@
-import { noError, type Failure } from '../../protocol/errors';
-import { timeoutException } from '../exceptions';
 import { longestDurationMs } from '../../model/time';
+import { type Failure, noError } from '../../protocol/errors';
+import type { ProducerIdentity } from '../../protocol/fields';
 import type { InFlight } from '../../protocol/network';
+import { exponentialBackoffMs } from '../backoff';
+import { timeoutException } from '../exceptions';
 import { Patience, pauseBeforeLastMs } from '../patience';
+import { type ClientVersion, clientVersions } from '../versions';
+import { type Delivery, splitDelivery } from './delivery';
+import { encodeBuilt } from './producedBatch';
 import type { ProducerMetadata } from './producerMetadata';
 import type { ProducerSettings } from './producerSettings';
-import { exponentialBackoffMs } from '../backoff';
-import { clientVersions, type ClientVersion } from '../versions';
-import { encodeBuilt } from './producedBatch';
-import { splitDelivery, type Delivery } from './delivery';
 import { finishBatch, type ReadyBatch } from './readyBatch';
-import { doubtsLeader, lostAnswer, retriable, tellsOfGap, undelivered, type Refused } from './refusedBatch';
+import { doubtsLeader, lostAnswer, type Refused, retriable, tellsOfGap, undelivered } from './refusedBatch';
 import { warnOfRetry, warnOfSplit } from './retryWarnings';
-import type { ProducerIdentity } from '../../protocol/fields';
 
 /**
  * org.apache.kafka.clients.producer.internals.Sender: sends the batches of each partition one after the other. Each

@@ -1,11 +1,11 @@
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
+import type { ProducerIdentity } from '../../protocol/fields';
 import type { ApiName, Request, Response } from '../../protocol/messages';
 import type { ConnectedNode } from '../cluster';
-import { exceptionOf, timeoutException, type JavaException } from '../exceptions';
+import { exceptionOf, type JavaException, timeoutException } from '../exceptions';
 import { Patience } from '../patience';
-import type { ProducerClient } from './producerClient';
 import { clientVersions } from '../versions';
-import type { ProducerIdentity } from '../../protocol/fields';
+import type { ProducerClient } from './producerClient';
 
 /** Errors after which a producer retries. */
 const retriable: ReadonlySet<string> = new Set([

@@ -1,6 +1,6 @@
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
-import { parseConfig, type ConfigTexts } from './configValue';
 import type { ConfigValue } from './checkConfigValue';
+import { type ConfigTexts, parseConfig } from './configValue';
 
 /** The configurations of one broker by their source, as text. */
 export interface BrokerConfigState {

@@ -2,9 +2,9 @@ import { parseJavaInt } from '../../jvm/numbers';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import { compressions } from '../../profiles/configs/sharedValidators';
 import { brokerValue } from './brokerConfigState';
-import { illegalArgument, requirementFailed, type ConfigFailure } from './configFailure';
-import { parseConfigs, type ConfigTexts } from './configValue';
 import type { ConfigValue } from './checkConfigValue';
+import { type ConfigFailure, illegalArgument, requirementFailed } from './configFailure';
+import { type ConfigTexts, parseConfigs } from './configValue';
 import { checkListeners, parsePairs } from './listeners';
 import { retentionMs, rollMs } from './topicDefaults';
 

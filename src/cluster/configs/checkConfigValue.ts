@@ -1,6 +1,6 @@
 import { javaDoubleText } from '../../jvm/numbers';
 import type { ConfigDefinition, ConfigValidator } from '../../profiles/configs/configDefinition';
-import { configException, invalidValue, type ConfigFailure } from './configFailure';
+import { type ConfigFailure, configException, invalidValue } from './configFailure';
 
 /** A value with its Java type: LONG is a bigint, LIST an array, and DOUBLE, INT and SHORT are numbers. */
 export type ConfigValue = null | boolean | number | bigint | string | readonly string[];

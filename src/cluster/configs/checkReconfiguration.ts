@@ -4,8 +4,8 @@ import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import type { ReconfigurationCheck } from '../../profiles/configs/configRules';
 import { brokerValue } from './brokerConfigState';
 import { checkLocalLimit } from './checkTopicConfigs';
-import { configException, type ConfigFailure } from './configFailure';
-import { isKnownClass, type ConfigTexts } from './configValue';
+import { type ConfigFailure, configException } from './configFailure';
+import { type ConfigTexts, isKnownClass } from './configValue';
 import { checkListenerChange, listenerNames } from './listeners';
 import { retentionMs } from './topicDefaults';
 

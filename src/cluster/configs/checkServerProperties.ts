@@ -2,7 +2,7 @@ import { logDirsOf } from '../../model/logDirs';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import { brokerValue } from './brokerConfigState';
 import { checkBrokerConfigs } from './checkBrokerConfigs';
-import { illegalArgument, requirementFailed, type ConfigFailure } from './configFailure';
+import { type ConfigFailure, illegalArgument, requirementFailed } from './configFailure';
 import type { ConfigTexts } from './configValue';
 
 /**

@@ -1,9 +1,9 @@
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import { brokerValue } from './brokerConfigState';
-import { configException, invalidConfiguration, invalidValue, type ConfigFailure } from './configFailure';
-import { parseConfigs, type ConfigTexts } from './configValue';
 import type { ConfigValue } from './checkConfigValue';
+import { type ConfigFailure, configException, invalidConfiguration, invalidValue } from './configFailure';
+import { type ConfigTexts, parseConfigs } from './configValue';
 import { topicDefaults } from './topicDefaults';
 
 /**

@@ -1,10 +1,10 @@
 import { javaHashMapOrder } from '../../jvm/hashOrder';
-import { compileJavaPattern } from '../../jvm/pattern';
 import { parseJavaInt } from '../../jvm/numbers';
+import { compileJavaPattern } from '../../jvm/pattern';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
-import { failure, type Failure } from '../../protocol/errors';
-import { configText, parseConfig, parseConfigs, type ConfigTexts } from './configValue';
-import { describedConfig, type DescribedConfig } from './describedConfig';
+import { type Failure, failure } from '../../protocol/errors';
+import { type ConfigTexts, configText, parseConfig, parseConfigs } from './configValue';
+import { type DescribedConfig, describedConfig } from './describedConfig';
 
 const matchParameters: readonly string[] = [
   'client_instance_id',

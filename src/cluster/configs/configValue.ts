@@ -1,7 +1,7 @@
 import { javaDoubleText, parseJavaDouble, parseJavaInt, parseJavaLong, parseJavaShort } from '../../jvm/numbers';
 import type { ConfigDefinition, ConfigTable } from '../../profiles/configs/configDefinition';
-import { checkConfigValue, type ConfigValue } from './checkConfigValue';
-import { invalidValue, type ConfigFailure } from './configFailure';
+import { type ConfigValue, checkConfigValue } from './checkConfigValue';
+import { type ConfigFailure, invalidValue } from './configFailure';
 
 /** Texts by name, from server.properties or dynamic configurations. */
 export type ConfigTexts = ReadonlyMap<string, string>;

@@ -3,9 +3,9 @@ import { scalaMutableOrder } from '../../jvm/scalaOrder';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import type { ConfigDefinition } from '../../profiles/configs/configDefinition';
 import { listenerMechanismNames } from '../../profiles/configs/dynamicListenerConfigs';
-import { brokerConfigSynonyms, effectiveConfigs, type BrokerConfigState } from './brokerConfigState';
+import { type BrokerConfigState, brokerConfigSynonyms, effectiveConfigs } from './brokerConfigState';
 import { configText, parseConfig } from './configValue';
-import { brokerSynonymsOf, describedConfig, responseOrder, type DescribedConfig } from './describedConfig';
+import { brokerSynonymsOf, type DescribedConfig, describedConfig, responseOrder } from './describedConfig';
 
 /** The name without the prefix `listener.name.<listener>.`; undefined if it has none. */
 export function withoutListenerPrefix(name: string): string | undefined {

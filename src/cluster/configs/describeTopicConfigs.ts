@@ -1,8 +1,8 @@
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import type { ConfigDefinition } from '../../profiles/configs/configDefinition';
-import { brokerConfigSynonyms, effectiveConfigs, type BrokerConfigState } from './brokerConfigState';
-import { configText, parseConfig, type ConfigTexts } from './configValue';
-import { brokerSynonymsOf, describedConfig, responseOrder, type DescribedConfig } from './describedConfig';
+import { type BrokerConfigState, brokerConfigSynonyms, effectiveConfigs } from './brokerConfigState';
+import { type ConfigTexts, configText, parseConfig } from './configValue';
+import { brokerSynonymsOf, type DescribedConfig, describedConfig, responseOrder } from './describedConfig';
 import { topicDefaults } from './topicDefaults';
 
 /**

@@ -2,8 +2,8 @@ import { javaHashMapOrder, javaStringHash } from '../../jvm/hashOrder';
 import { scalaMutableOrder } from '../../jvm/scalaOrder';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import type { ConfigRules } from '../../profiles/configs/configRules';
-import type { BrokerConfigState } from './brokerConfigState';
 import type { ConfigSource } from '../../protocol/fields';
+import type { BrokerConfigState } from './brokerConfigState';
 
 /** A possible source of a configuration's value, with the value there. */
 export interface ConfigSynonym {

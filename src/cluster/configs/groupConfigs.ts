@@ -1,10 +1,10 @@
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import type { ConfigDefinition } from '../../profiles/configs/configDefinition';
-import { failure, type Failure } from '../../protocol/errors';
-import { brokerValue, effectiveConfigs, type BrokerConfigState } from './brokerConfigState';
-import { configText, parseConfig, parseConfigs, type ConfigTexts } from './configValue';
-import { brokerSynonymsOf, describedConfig, type ConfigSynonym, type DescribedConfig } from './describedConfig';
+import { type Failure, failure } from '../../protocol/errors';
+import { type BrokerConfigState, brokerValue, effectiveConfigs } from './brokerConfigState';
+import { type ConfigTexts, configText, parseConfig, parseConfigs } from './configValue';
+import { brokerSynonymsOf, type ConfigSynonym, type DescribedConfig, describedConfig } from './describedConfig';
 
 /**
  * In the order of their checks. "consumer.x" must be between the broker's "group.consumer.min.x" and

@@ -3,9 +3,9 @@ import { parseJavaInt } from '../../jvm/numbers';
 import { scalaSetOrder } from '../../jvm/scalaOrder';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import { brokerValue } from './brokerConfigState';
-import { configException, illegalArgument, requirementFailed, type ConfigFailure } from './configFailure';
-import type { ConfigTexts } from './configValue';
 import type { ConfigValue } from './checkConfigValue';
+import { type ConfigFailure, configException, illegalArgument, requirementFailed } from './configFailure';
+import type { ConfigTexts } from './configValue';
 
 const securityProtocols: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 

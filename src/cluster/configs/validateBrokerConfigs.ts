@@ -2,12 +2,12 @@ import { javaHashMapOrder, javaStringHash } from '../../jvm/hashOrder';
 import { scalaMutableOrder, scalaSetOrder, scalaSetText } from '../../jvm/scalaOrder';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import { dynamicSecurityNames } from '../../profiles/configs/dynamicListenerConfigs';
-import { failure, type Failure } from '../../protocol/errors';
-import { effectiveConfigs, overriddenConfigs, type BrokerConfigState } from './brokerConfigState';
+import { type Failure, failure } from '../../protocol/errors';
+import { type BrokerConfigState, effectiveConfigs, overriddenConfigs } from './brokerConfigState';
 import { checkBrokerConfigs } from './checkBrokerConfigs';
 import { checkReconfiguration } from './checkReconfiguration';
-import { configException, isForeseen, type ConfigFailure } from './configFailure';
-import { parseConfig, type ConfigTexts } from './configValue';
+import { type ConfigFailure, configException, isForeseen } from './configFailure';
+import { type ConfigTexts, parseConfig } from './configValue';
 import { withoutListenerPrefix } from './describeBrokerConfigs';
 import { changedTexts, refusal, refuseLongValue } from './validateTopicConfigs';
 

@@ -1,5 +1,5 @@
 import type { Profile } from '../../profiles/profile';
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 
 const levels: ReadonlySet<string> = new Set(['DEBUG', 'ERROR', 'FATAL', 'INFO', 'TRACE', 'WARN']);
 

@@ -3,8 +3,8 @@ import { javaIntMax, javaLongMax, parseJavaDouble } from '../../jvm/numbers';
 import { sanitized } from '../../jvm/sanitized';
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import type { ConfigTable } from '../../profiles/configs/configDefinition';
-import { failure, type Failure } from '../../protocol/errors';
-import { illegalArgument, type ConfigFailure } from './configFailure';
+import { type Failure, failure } from '../../protocol/errors';
+import { type ConfigFailure, illegalArgument } from './configFailure';
 
 /** The entity of a quota, such as `{ user: 'alice', 'client-id': null }`. Null is the default of that type. */
 export interface QuotaEntity {

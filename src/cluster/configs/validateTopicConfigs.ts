@@ -1,7 +1,7 @@
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import { checkTopicConfigsAtController } from './checkTopicConfigs';
-import { isForeseen, type ConfigFailure } from './configFailure';
+import { type ConfigFailure, isForeseen } from './configFailure';
 import type { ConfigTexts } from './configValue';
 
 const tooLong = (max: number): Failure =>

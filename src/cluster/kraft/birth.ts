@@ -1,5 +1,5 @@
-import type { PlainRecord } from '../../model/records';
 import type { ClusterPlan } from '../../model/clusterPlan';
+import type { PlainRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import {
   controllerPlaces,
@@ -9,12 +9,12 @@ import {
   initialConfigs,
   newDirectoryId,
   nodeUp,
+  type Place,
   plannedControllerId,
   plannedPlaces,
   upSinceMs,
   votersText,
   withoutVoters,
-  type Place,
 } from '../newNodes';
 import { metadataEndOffset } from './metadataLog';
 import { voters, votersRecord } from './quorum';

@@ -1,11 +1,11 @@
-import { minInsyncReplicas, uncleanElectionEnabled } from '../../model/effectiveConfig';
-import { aliveBrokerIds, noteLaggards } from '../../model/liveness';
 import type { ClusterNode, Partition } from '../../model/cluster';
 import type { PartitionPages } from '../../model/clusterState';
-import { changePartition, type PartitionChangeRules, type PartitionTarget } from './partitionChange';
+import { minInsyncReplicas, uncleanElectionEnabled } from '../../model/effectiveConfig';
+import { aliveBrokerIds, noteLaggards } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
-import { isElrEnabled } from './features';
 import { kraftHasTakenOver } from '../zookeeper/migrationState';
+import { isElrEnabled } from './features';
+import { changePartition, type PartitionChangeRules, type PartitionTarget } from './partitionChange';
 
 /** Changes partitions like a KRaft controller. Data that all changes need is read only once. */
 export interface Changer {

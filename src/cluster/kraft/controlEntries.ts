@@ -3,8 +3,8 @@ import type { QuorumVoter } from '../../model/storage';
 import type { ClusterView } from '../../model/turn';
 import { encodeMessage } from '../../protocol/flexibleMessage';
 import { kraftVersion, kraftVoters, leaderChange } from '../../protocol/metadataRecords';
-import type { ControlRecord } from './quorumBatch';
 import { voters } from './quorum';
+import type { ControlRecord } from './quorumBatch';
 import type { MetadataEntry } from './readMetadataLog';
 
 /** Control records of the quorum. Only the quorum itself reads them. */

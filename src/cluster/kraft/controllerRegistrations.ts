@@ -1,5 +1,5 @@
-import type { RecordType } from '../../model/records';
 import { isController } from '../../model/liveness';
+import type { RecordType } from '../../model/records';
 import type { Turn } from '../../model/turn';
 
 const types: readonly RecordType[] = ['RegisterNodeRecord', 'NodeProcessRecord', 'RegisterControllerRecord'];

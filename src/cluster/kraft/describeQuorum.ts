@@ -1,11 +1,11 @@
 import type { ClusterNode } from '../../model/cluster';
+import { unlinkedSinceMs } from '../../model/linkedNodes';
+import { controllerPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
+import { zeroUuid } from '../../protocol/fields';
 import { isDynamicQuorum } from './features';
 import { lastNoOpMs, metadataEndOffset } from './metadataLog';
 import { isSameVoter, voters } from './quorum';
-import { unlinkedSinceMs } from '../../model/linkedNodes';
-import { controllerPort } from '../../model/ports';
-import { zeroUuid } from '../../protocol/fields';
 
 /** The leader's state of a replica that fetches the metadata log. */
 export interface ReplicaState {

@@ -1,12 +1,12 @@
 import { javaHashMapOrder } from '../../jvm/hashOrder';
-import { metadataVersions } from '../../profiles/metadataVersions';
-import { failure, type Failure } from '../../protocol/errors';
-import type { RecordOf } from '../../model/records';
 import type { FeatureUpdate } from '../../model/features';
+import type { RecordOf } from '../../model/records';
 import type { ClusterView, FeatureControl, Turn } from '../../model/turn';
+import { metadataVersions } from '../../profiles/metadataVersions';
+import { type Failure, failure } from '../../protocol/errors';
+import type { UpgradeType } from '../../protocol/fields';
 import { metadataEndOffset } from './metadataLog';
 import { voters, votersRecord } from './quorum';
-import type { UpgradeType } from '../../protocol/fields';
 
 type FeatureLevel = RecordOf<'FeatureLevelRecord'>;
 

@@ -5,7 +5,7 @@ import { BatchBuilder } from '../../protocol/records';
 import { controlRecordOf, isControlEntry } from './controlEntries';
 import { metadataEndOffset, noOpIntervalMs } from './metadataLog';
 import { controlBatch, quorumBatch } from './quorumBatch';
-import { readMetadataLog, type MetadataEntry } from './readMetadataLog';
+import { type MetadataEntry, readMetadataLog } from './readMetadataLog';
 import { wholeRecord } from './wholeRecords';
 
 /** An idle quorum writes two NoOpRecords a second. At most this many in a row are listed. */

@@ -1,4 +1,5 @@
 import { nothing } from '../../model/nothing';
+import type { ClusterRecord, RecordReaders } from '../../model/records';
 import {
   aclOperations,
   aclPermissionTypes,
@@ -6,7 +7,6 @@ import {
   patternTypes,
   scramMechanisms,
 } from '../../protocol/security';
-import type { ClusterRecord, RecordReaders } from '../../model/records';
 
 type Field = string | number | boolean | null | readonly number[];
 

@@ -2,7 +2,7 @@ import type { ClusterNode } from '../../model/cluster';
 import { logDirsOf, metadataDirOf } from '../../model/logDirs';
 import type { ClusterView } from '../../model/turn';
 import { metaPropertiesOf } from '../metaProperties';
-import { metadataBatches, type MetadataBatch } from './metadataBatches';
+import { type MetadataBatch, metadataBatches } from './metadataBatches';
 import { bootstrapFile, lastHeardMs, snapshotFile, snapshotFileName, snapshotsOf } from './snapshots';
 
 const firstSegment = '00000000000000000000.log';

@@ -1,5 +1,5 @@
-import { readTypes, type RecordType } from '../../model/records';
 import type { ActiveController } from '../../model/cluster';
+import { type RecordType, readTypes } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import { metadataFields } from './metadataFields';
 

@@ -1,7 +1,7 @@
 import { javaIntHashSetOrder } from '../../jvm/hashOrder';
-import type { Profile } from '../../profiles/profile';
 import { noLeader, type Partition } from '../../model/cluster';
 import type { PartitionChangeRecord } from '../../model/records';
+import type { Profile } from '../../profiles/profile';
 
 /** The leaders that an election may choose: only the first replica, any safe one, or any live one if none is safe. */
 export type Election = 'preferred' | 'online' | 'unclean';

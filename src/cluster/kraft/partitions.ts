@@ -1,7 +1,7 @@
 import { javaMapCopyCapacity, javaTopicPartitionOrder } from '../../jvm/hashOrder';
-import { failure } from '../../protocol/errors';
 import { noLeader } from '../../model/cluster';
 import type { PartitionControl } from '../../model/turn';
+import { failure } from '../../protocol/errors';
 import { newPartitions } from '../newPartitions';
 import { changer, forEach, removeFromIsrs } from './changer';
 import { cancelReassignment, startReassignment } from './reassignment';

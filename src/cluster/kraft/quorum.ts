@@ -1,12 +1,12 @@
 import type { DueCause } from '../../model/causes';
+import { type ActiveController, type ClusterNode, noLeader } from '../../model/cluster';
 import { controllerConfig } from '../../model/effectiveConfig';
 import { isController } from '../../model/liveness';
-import { noLeader, type ActiveController, type ClusterNode } from '../../model/cluster';
 import type { QuorumVoter, VotersRecord } from '../../model/storage';
 import type { ClusterView, QuorumControl, Turn } from '../../model/turn';
 import { registerControllers } from './controllerRegistrations';
-import { hasPossibleLeader, isFollowedByMajority } from './quorumLinks';
 import { unlistedRecords } from './metadataLog';
+import { hasPossibleLeader, isFollowedByMajority } from './quorumLinks';
 
 /** The cause of the election of another controller. */
 function electionCause(view: ClusterView): DueCause {

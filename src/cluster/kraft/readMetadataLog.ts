@@ -1,7 +1,7 @@
-import { readRecord, type ClusterRecord, type RecordOf } from '../../model/records';
+import { type ClusterRecord, type RecordOf, readRecord } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import { CopiedMetadata } from './copiedMetadata';
-import { metadataFields, type MetadataFields } from './metadataFields';
+import { type MetadataFields, metadataFields } from './metadataFields';
 import { metadataRecordTypes, noOpIntervalMs, unlistedRecords } from './metadataLog';
 
 /** A record of __cluster_metadata. */

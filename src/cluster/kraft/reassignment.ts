@@ -1,7 +1,7 @@
-import { failure, type Failure } from '../../protocol/errors';
-import { registeredBrokerIds } from '../../model/liveness';
 import type { Partition } from '../../model/cluster';
+import { registeredBrokerIds } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
+import { type Failure, failure } from '../../protocol/errors';
 import type { Changer } from './changer';
 import { replicaListProblem } from './replicaLists';
 

@@ -1,4 +1,4 @@
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 
 /**
  * The error of one partition's manual replicas (ReplicationControlManager.validateManualPartitionAssignment, which

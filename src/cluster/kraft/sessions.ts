@@ -1,8 +1,8 @@
-import { failure } from '../../protocol/errors';
+import type { ClusterNode } from '../../model/cluster';
 import { brokerConfig, brokerConfigMs } from '../../model/effectiveConfig';
 import { isAlive, isBroker, isHeartbeating } from '../../model/liveness';
-import type { ClusterNode } from '../../model/cluster';
 import type { ClusterView, SessionControl, Turn } from '../../model/turn';
+import { failure } from '../../protocol/errors';
 import { brokerStartUpMs, setProcess } from '../processes';
 import { changer, cleanUpLastIncarnation, forEach, forgetEligible, removeFromIsrs } from './changer';
 import { metadataEndOffset } from './metadataLog';

@@ -1,8 +1,8 @@
 import { encodeMessage } from '../../protocol/flexibleMessage';
-import { encodeMetadataRecord, snapshotHeader, type MetadataRecord } from '../../protocol/metadataRecords';
+import { encodeMetadataRecord, type MetadataRecord, snapshotHeader } from '../../protocol/metadataRecords';
 import { batchOverheadBytes, type RecordBatch } from '../../protocol/recordBatch';
 import { BatchBuilder } from '../../protocol/records';
-import { controlBatch, quorumBatch, type ControlRecord } from './quorumBatch';
+import { type ControlRecord, controlBatch, quorumBatch } from './quorumBatch';
 
 /** RaftSnapshotWriter writes lists of this many records, and never splits one. */
 const recordsAtOnce = 1024;

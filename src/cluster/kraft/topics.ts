@@ -1,6 +1,6 @@
-import { failure, type Failure } from '../../protocol/errors';
 import { aliveBrokerIds, isBroker, registeredBrokerIds } from '../../model/liveness';
 import type { Assignments, TopicControl, Turn } from '../../model/turn';
+import { type Failure, failure } from '../../protocol/errors';
 import { placeStriped } from '../placement/stripedPlacer';
 import { resign } from './quorum';
 import { replicaListProblem } from './replicaLists';

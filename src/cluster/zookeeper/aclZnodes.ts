@@ -1,5 +1,5 @@
 import { javaHashMapOrder } from '../../jvm/hashOrder';
-import { jacksonText, type Encodable } from '../../jvm/jacksonText';
+import { type Encodable, jacksonText } from '../../jvm/jacksonText';
 import type { RecordOf } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import type { AclEntry, AclResource } from '../../protocol/security';

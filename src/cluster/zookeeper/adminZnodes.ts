@@ -3,10 +3,10 @@ import { jackson210 } from '../../jvm/jacksonRelease';
 import { controllerConfig } from '../../model/effectiveConfig';
 import { findKeptPartition } from '../../model/findPartition';
 import type { Turn } from '../../model/turn';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import { followOrder } from './reassignment';
 import { dropOrders, reassignmentOrders, reassignmentZnode } from './reassignmentZnode';
 import { writer } from './writer';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /**
  * Follows the requests under /admin that were written while there was no controller. A new controller checks for them

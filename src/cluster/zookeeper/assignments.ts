@@ -1,7 +1,7 @@
 import { LimitReached } from '../../jvm/limit';
 import { scalaSetOrder } from '../../jvm/scalaOrder';
 import type { Assignments } from '../../model/turn';
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 
 /** The bytes for partitions in a topic's znode: jute.maxbuffer without the rest of the text. */
 const maxAssignmentBytes = 0xfffff - 300;

@@ -1,5 +1,5 @@
-import type { PlainRecord } from '../../model/records';
 import type { ClusterPlan } from '../../model/clusterPlan';
+import type { PlainRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import { filled, firstBrokerPort, initialConfigs, nodeUp, plannedPlaces, upSinceMs } from '../newNodes';
 import { zxidOf } from './zxids';

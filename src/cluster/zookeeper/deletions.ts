@@ -2,7 +2,7 @@ import { noLeader, type Partition, type Topic } from '../../model/cluster';
 import { servingBrokerIds } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 import { isBeingReassigned } from './reassignment';
-import { writer, type Writer } from './writer';
+import { type Writer, writer } from './writer';
 
 /**
  * TopicDeletionManager: deletes a marked topic once every broker with one of its replicas has deleted it, and no

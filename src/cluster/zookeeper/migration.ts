@@ -1,10 +1,10 @@
+import type { ClusterNode } from '../../model/cluster';
+import { isBroker, isController } from '../../model/liveness';
+import type { MigrationPhase } from '../../model/records';
+import type { Turn } from '../../model/turn';
 import type { Profile } from '../../profiles/profile';
 import { metadataEndOffset, unlistedRecords } from '../kraft/metadataLog';
 import { countCopied } from '../kraft/readMetadataLog';
-import { isBroker, isController } from '../../model/liveness';
-import type { ClusterNode } from '../../model/cluster';
-import type { MigrationPhase } from '../../model/records';
-import type { Turn } from '../../model/turn';
 import { controllerPlaces, filled, newDirectoryId, nodeUp, votersText } from '../newNodes';
 import { removeTopic } from './deletions';
 import { kraftHasTakenOver, leaderWhileMigrating, migrationPhases } from './migrationState';

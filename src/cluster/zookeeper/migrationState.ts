@@ -1,5 +1,5 @@
+import { type ActiveController, noLeader } from '../../model/cluster';
 import { isController } from '../../model/liveness';
-import { noLeader, type ActiveController } from '../../model/cluster';
 import type { MigrationPhase } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import { metadataRecordTypes } from '../kraft/metadataLog';

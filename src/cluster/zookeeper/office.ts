@@ -1,5 +1,5 @@
-import { isAlive, isBroker, isHeartbeating } from '../../model/liveness';
 import { noLeader } from '../../model/cluster';
+import { isAlive, isBroker, isHeartbeating } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 import { followPendingOrders } from './adminZnodes';
 import { resumeDeletions } from './deletions';

@@ -1,9 +1,9 @@
 import { javaStringHash } from '../../jvm/hashOrder';
 import { scalaMutableOrder } from '../../jvm/scalaOrder';
-import { failure } from '../../protocol/errors';
-import { controllerConfig } from '../../model/effectiveConfig';
 import { noLeader, type Partition } from '../../model/cluster';
+import { controllerConfig } from '../../model/effectiveConfig';
 import type { PartitionControl } from '../../model/turn';
+import { failure } from '../../protocol/errors';
 import { newPartitions } from '../newPartitions';
 import { requireRoom } from './assignments';
 import { resumeDeletions } from './deletions';

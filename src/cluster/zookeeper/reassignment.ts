@@ -1,6 +1,6 @@
-import { failure, type Failure } from '../../protocol/errors';
 import { noLeader, type Partition } from '../../model/cluster';
 import type { ClusterView, Turn } from '../../model/turn';
+import { type Failure, failure } from '../../protocol/errors';
 import { dropOrders } from './reassignmentZnode';
 import type { Writer } from './writer';
 

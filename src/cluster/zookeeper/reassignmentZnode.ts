@@ -1,7 +1,7 @@
 import { parseJson } from '../../jvm/jackson';
-import type { JsonNode } from '../../jvm/jsonNode';
 import { jackson210 } from '../../jvm/jacksonRelease';
 import { jacksonText } from '../../jvm/jacksonText';
+import type { JsonNode } from '../../jvm/jsonNode';
 import type { ClusterView, Turn } from '../../model/turn';
 
 /**

@@ -1,8 +1,8 @@
-import { failure } from '../../protocol/errors';
+import { type ClusterNode, noLeader } from '../../model/cluster';
 import { brokerConfig, brokerConfigMs } from '../../model/effectiveConfig';
 import { isAlive } from '../../model/liveness';
-import { noLeader, type ClusterNode } from '../../model/cluster';
 import type { ClusterView, SessionControl, Turn } from '../../model/turn';
+import { failure } from '../../protocol/errors';
 import { brokerStartUpMs, setProcess } from '../processes';
 import { resumeDeletions } from './deletions';
 import { electController, takeOffice, takeStock } from './office';

@@ -1,8 +1,7 @@
-import { failure, type Failure } from '../../protocol/errors';
 import { aliveBrokerIds, isAlive, isBroker } from '../../model/liveness';
 import type { Assignments, ClusterView, TopicControl, Turn } from '../../model/turn';
+import { type Failure, failure } from '../../protocol/errors';
 import { placeShifted, type ShiftStart } from '../placement/shiftedPlacer';
-import { resumeDeletions } from './deletions';
 import {
   addedAssignmentProblem,
   newAssignmentProblem,
@@ -10,6 +9,7 @@ import {
   requirePlace,
   unknownBrokersProblem,
 } from './assignments';
+import { resumeDeletions } from './deletions';
 import { isBeingReassigned } from './reassignment';
 import { isStarted } from './znodeTree';
 

@@ -1,7 +1,7 @@
 import { nothing } from '../../model/nothing';
-import { readRecord, type LoggedRecord, type RecordOf, type RecordReaders } from '../../model/records';
+import { type LoggedRecord, type RecordOf, type RecordReaders, readRecord } from '../../model/records';
 import { AclWrites } from './aclZnodes';
-import { ConfigWrites, type ConfigChange } from './configWrites';
+import { type ConfigChange, ConfigWrites } from './configWrites';
 import type { ZnodeWrite } from './znodeWrite';
 import { firstSession, zxidOf } from './zxids';
 

@@ -1,7 +1,7 @@
-import { uncleanElectionEnabled } from '../../model/effectiveConfig';
-import { aliveBrokerIds, noteLaggards } from '../../model/liveness';
 import { noLeader, type Partition } from '../../model/cluster';
 import type { ReplicaRole } from '../../model/clusterState';
+import { uncleanElectionEnabled } from '../../model/effectiveConfig';
+import { aliveBrokerIds, noteLaggards } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 
 /** Changes partitions like ZooKeeper's controller. Data that all changes need is read only once. */

@@ -1,17 +1,17 @@
 import { controllerConfig } from '../../model/effectiveConfig';
-import type { ZnodeAcl } from '../../model/znodeRecord';
 import type { ClusterView, Turn } from '../../model/turn';
+import type { Identity, ZnodeError, ZnodeOutcome } from '../../model/znode';
+import type { ZnodeAcl } from '../../model/znodeRecord';
 import { resign } from '../kraft/quorum';
 import { askForDeletion, electPreferredByZnode, reassignByZnode } from './adminZnodes';
-import { childrenEverMade, znodeStat } from './znodeStat';
+import { electController } from './office';
+import { reassignmentZnode } from './reassignmentZnode';
+import { deleteRegistration } from './sessions';
 import { parentPath } from './znodePaths';
 import { isAllowed, keptAcl, znodeAcl } from './znodeRights';
+import { childrenEverMade, znodeStat } from './znodeStat';
 import { isEphemeral, isKafkasZnode, znodeAt } from './znodeTree';
-import { reassignmentZnode } from './reassignmentZnode';
-import { electController } from './office';
-import { deleteRegistration } from './sessions';
 import { shellSession } from './zxids';
-import type { Identity, ZnodeError, ZnodeOutcome } from '../../model/znode';
 
 /** A znode to create. */
 export interface NewZnode {

@@ -1,4 +1,4 @@
-import { readTypes, type RecordType } from '../../model/records';
+import { type RecordType, readTypes } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import { authorizerPaths } from './aclZnodes';
 import { WriteFold } from './writeFold';

@@ -1,10 +1,10 @@
 import { javaPropertiesOrder } from '../../jvm/concurrentHashOrder';
-import { producerIdBlockSize } from '../producerIdBlocks';
 import { javaStringHash } from '../../jvm/hashOrder';
-import { jacksonText, type Encodable } from '../../jvm/jacksonText';
+import { type Encodable, jacksonText } from '../../jvm/jacksonText';
 import { scalaMutableOrder, scalaSetOrder } from '../../jvm/scalaOrder';
-import type { Profile } from '../../profiles/profile';
 import type { ActiveController, ClusterNode, Partition, Topic } from '../../model/cluster';
+import type { Profile } from '../../profiles/profile';
+import { producerIdBlockSize } from '../producerIdBlocks';
 
 /** What Kafka writes into its znodes (kafka.zk.ZkData), with the order that its Scala maps give the fields. */
 

@@ -1,8 +1,8 @@
-import type { ZnodeAcl } from '../../model/znodeRecord';
 import type { ClusterView } from '../../model/turn';
+import type { Identity } from '../../model/znode';
+import type { ZnodeAcl } from '../../model/znodeRecord';
 import { znodeStat } from './znodeStat';
 import { znodeAt } from './znodeTree';
-import type { Identity } from '../../model/znode';
 
 /** A letter of ZnodeAcl's permissions. */
 export type Permission = 'c' | 'd' | 'r' | 'w' | 'a';

@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../model/turn';
+import type { ZnodeStat } from '../../model/znode';
 import { znodeWrites } from './znodeHistory';
 import type { Znode } from './znodeTree';
-import type { ZnodeStat } from '../../model/znode';
 
 /** The first child versions of ZooKeeper's own znodes. They start below zero. */
 const builtInCversion: Readonly<Record<string, number>> = {

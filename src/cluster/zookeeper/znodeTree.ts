@@ -1,15 +1,13 @@
 import { javaDoubleText } from '../../jvm/numbers';
-import { claimedBlocks, producerIdBlockSize } from '../producerIdBlocks';
+import { type ClusterNode, noLeader, type Partition, type Topic } from '../../model/cluster';
 import { isAlive, isBroker } from '../../model/liveness';
-import { noLeader, type ClusterNode, type Partition, type Topic } from '../../model/cluster';
 import type { ClusterView } from '../../model/turn';
+import { claimedBlocks, producerIdBlockSize } from '../producerIdBlocks';
 import { credentialText } from '../scram';
 import { aclTops, aclZnode } from './aclZnodes';
 import { configEntityPath, quotaEntityPath } from './configPaths';
-import { configZnodes } from './znodeHistory';
-import { quotaStats } from './znodeQuotas';
-import { offsetOf } from './zxids';
 import { kraftControllerEpoch } from './migrationState';
+import { configZnodes } from './znodeHistory';
 import {
   brokerJson,
   clusterIdJson,
@@ -22,6 +20,8 @@ import {
   producerIdBlockJson,
   topicJson,
 } from './znodeJson';
+import { quotaStats } from './znodeQuotas';
+import { offsetOf } from './zxids';
 
 /** A znode as ZooKeeper shows it. Its children have no order. */
 export interface Znode {

@@ -1,11 +1,11 @@
 import type { StateView } from '../../store/stateView';
 import { english, joined, type Phrase, type Tell } from '../../text/phrase';
 import type { Aspect } from './aspect';
-import { fits, parsePattern, valueText, type Pattern, type Value } from './pattern';
 import { Missing } from './missing';
+import { fits, type Pattern, parsePattern, type Value, valueText } from './pattern';
 import { comparison } from './phrases';
-import { Untold, type RealView } from './realView';
-import { readSubject, type AskedFor, type EachPartition } from './subjects';
+import { type RealView, Untold } from './realView';
+import { type AskedFor, type EachPartition, readSubject } from './subjects';
 
 /** A question about a value of the cluster: "leader of orders-0". */
 export interface Question {

@@ -1,6 +1,6 @@
 import { describeBrokerConfigs } from '../../cluster/configs/describeBrokerConfigs';
 import { brokerConfigState, catalogOf } from '../../cluster/nodeConfigs';
-import { noLeader, type ClusterNode } from '../../model/cluster';
+import { type ClusterNode, noLeader } from '../../model/cluster';
 import { isAlive, isBroker, isHeartbeating } from '../../model/liveness';
 import { lastNodeEvent } from '../../store/eventRows';
 import type { StateView } from '../../store/stateView';

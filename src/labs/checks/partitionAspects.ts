@@ -1,16 +1,16 @@
+import { leaderLog } from '../../log/read';
 import { noLeader, type Partition } from '../../model/cluster';
 import { findPartition } from '../../model/findPartition';
 import { aliveBrokerIds } from '../../model/liveness';
-import { leaderLog } from '../../log/read';
 import { emptyLog, type ReplicaLog } from '../../model/log';
+import { partitionText, type TopicPartition } from '../../protocol/topicPartition';
 import type { StateView } from '../../store/stateView';
 import { counted, type Phrase } from '../../text/phrase';
 import type { Aspect, SubjectKind } from './aspect';
 import { Missing } from './missing';
-import { wantedIds, type Value, type ValueKind } from './pattern';
+import { type Value, type ValueKind, wantedIds } from './pattern';
 import type { RealPartition, RealView } from './realView';
 import { missingTopic, troubleOf, troublesOf, whyInSync, whyLeading, whyNotLeading, whyOutOfSync } from './reasons';
-import { type TopicPartition, partitionText } from '../../protocol/topicPartition';
 
 type PartitionAspect = Aspect<TopicPartition>;
 

@@ -1,5 +1,5 @@
 import type { Phrase } from '../../text/phrase';
-import { valueText, type Pattern, type Value, type ValueKind } from './pattern';
+import { type Pattern, type Value, type ValueKind, valueText } from './pattern';
 
 /** The states of subjects. They are words, so they are translated. */
 const states = [

@@ -1,6 +1,6 @@
 import type { Partition } from '../../model/cluster';
-import { Missing } from './missing';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { Missing } from './missing';
 
 /** A partition as clients see it. The ELR is empty if the cluster has none. */
 export type RealPartition = Pick<

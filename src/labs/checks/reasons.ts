@@ -1,12 +1,12 @@
-import { isAlive, isHeartbeating } from '../../model/liveness';
 import type { Partition } from '../../model/cluster';
+import { isAlive, isHeartbeating } from '../../model/liveness';
+import type { RecordCause } from '../../model/records';
 import { lastNodeEvent } from '../../store/eventRows';
 import type { StateView } from '../../store/stateView';
 import { topicHistory } from '../../store/topicHistory';
 import { causePhrase, commandOrReason } from '../../story/causeText';
 import { nodePhrase } from '../../story/told';
 import type { Phrase } from '../../text/phrase';
-import type { RecordCause } from '../../model/records';
 import { Missing } from './missing';
 
 /** The error of a check about a topic that does not exist. */

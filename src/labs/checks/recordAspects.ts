@@ -1,6 +1,6 @@
 import type { Topic } from '../../model/cluster';
 import { isInternalTopic } from '../../model/topicNames';
-import { DamagedRecords, recordFates, type Judged } from '../../store/recordFates';
+import { DamagedRecords, type Judged, recordFates } from '../../store/recordFates';
 import { refusedWrites } from '../../store/refusedWrites';
 import type { StateView } from '../../store/stateView';
 import { commandOrReason } from '../../story/causeText';

@@ -1,10 +1,10 @@
 import type { Aspect, SubjectKind } from './aspect';
-import { brokerChecks, brokersChecks, controllerChecks, nodeChecks } from './nodeAspects';
 import { groupChecks } from './groupAspects';
-import { happenings, happeningAspect, type HappeningName } from './happenings';
+import { type HappeningName, happeningAspect, happenings } from './happenings';
+import { brokerChecks, brokersChecks, controllerChecks, nodeChecks } from './nodeAspects';
 import { partitionChecks } from './partitionAspects';
 import type { Pattern } from './pattern';
-import { recordChecks, type RecordsOf } from './recordAspects';
+import { type RecordsOf, recordChecks } from './recordAspects';
 import { topicChecks } from './topicAspects';
 import { znodeChecks } from './znodeAspects';
 

@@ -1,13 +1,13 @@
 import { topicConfigDescriber } from '../../cluster/configs/describeTopicConfigs';
 import { answeringBroker, brokerConfigState, catalogOf } from '../../cluster/nodeConfigs';
 import type { Topic } from '../../model/cluster';
-import { aliveBrokerIds } from '../../model/liveness';
 import { minInsyncReplicas } from '../../model/effectiveConfig';
+import { aliveBrokerIds } from '../../model/liveness';
 import type { StateView } from '../../store/stateView';
 import { english, type Phrase } from '../../text/phrase';
-import { existenceStates, type Aspect, type SubjectKind } from './aspect';
+import { type Aspect, existenceStates, type SubjectKind } from './aspect';
 import { Missing } from './missing';
-import { realConfig, type RealPartition, type RealView } from './realView';
+import { type RealPartition, type RealView, realConfig } from './realView';
 import { missingTopic, whyOutOfSync } from './reasons';
 
 function topicOf(view: StateView, name: string): Topic {

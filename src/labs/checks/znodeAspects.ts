@@ -1,4 +1,4 @@
-import { znodeAt, type Znode } from '../../cluster/zookeeper/znodeTree';
+import { type Znode, znodeAt } from '../../cluster/zookeeper/znodeTree';
 import type { StateView } from '../../store/stateView';
 import { existenceStates, type SubjectKind } from './aspect';
 import { Missing } from './missing';

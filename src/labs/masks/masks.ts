@@ -1,6 +1,6 @@
+import { zeroUuid } from '../../protocol/fields';
 import { metadataLog, observers } from './quorum';
 import { isTable, tableCells } from './tables';
-import { zeroUuid } from '../../protocol/fields';
 
 /** What is random in an answer because of the commands before it. */
 export interface Chance {

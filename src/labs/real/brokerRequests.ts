@@ -1,7 +1,7 @@
 import type * as Library from '@platformatic/kafka';
+import type { Address } from '../../protocol/network';
 import { Untold } from '../checks/realView';
 import { RealTrouble } from './trouble';
-import type { Address } from '../../protocol/network';
 
 type Kafka = typeof Library;
 

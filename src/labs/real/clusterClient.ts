@@ -1,8 +1,8 @@
 import type * as Library from '@platformatic/kafka';
-import { Untold, type Committed, type RealGroup, type RealPartition, type RealView } from '../checks/realView';
-import { BrokerRequests } from './brokerRequests';
 import { resourceTypes } from '../../protocol/fields';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { type Committed, type RealGroup, type RealPartition, type RealView, Untold } from '../checks/realView';
+import { BrokerRequests } from './brokerRequests';
 
 const describeQuorumKey = 55;
 /** With this replica id a follower answers too, from its own log (ListOffsetsRequest.DEBUGGING_REPLICA_ID). */

@@ -1,14 +1,14 @@
 import type { ProfileId } from '../../profiles/profile';
-import { judgeReal, verdictText, type Check } from '../checks/check';
+import { type Check, judgeReal, verdictText } from '../checks/check';
 import { commandsOf, type Lab, type Step } from '../lab';
 import { condense } from '../masks/condense';
 import { comparable, RandomIds } from '../masks/masks';
 import { topicsPlacedAtRandom } from '../masks/placedAtRandom';
-import { actsOf, differencesOf, playBlock, type Difference, type PlayedBlock, type Playground } from '../play';
+import { actsOf, type Difference, differencesOf, type PlayedBlock, type Playground, playBlock } from '../play';
 import type { ClusterClient } from './clusterClient';
-import { writeRecords, type KafkaHome } from './kafkaHome';
+import { type KafkaHome, writeRecords } from './kafkaHome';
 import { RealStage } from './realStage';
-import { SimulatedCommands, type Fault, type Hands } from './simulatedCommands';
+import { type Fault, type Hands, SimulatedCommands } from './simulatedCommands';
 import { RealTrouble } from './trouble';
 
 /** How long checks may take to hold after a step's commands, ms. A real cluster needs time. */

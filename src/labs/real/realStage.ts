@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { CommandShell, type ToolAnswer, type ToolCall } from '../../runtime/commandShell';
 import { inScratchFolder } from '../../runtime/scratchFolder';
 import { ended, type Playground } from '../play';
-import { linkTools, type KafkaHome } from './kafkaHome';
+import { type KafkaHome, linkTools } from './kafkaHome';
 
 /** Longest time for a command, ms. It may wait for the user, or until the controller checks its leaders again. */
 const longestCommandMs = 1_800_000;

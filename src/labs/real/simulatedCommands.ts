@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ToolAnswer, ToolCall } from '../../runtime/commandShell';
 import { parseDuration } from '../../model/time';
-import { judgeReal, type Check } from '../checks/check';
+import type { ToolAnswer, ToolCall } from '../../runtime/commandShell';
+import { type Check, judgeReal } from '../checks/check';
 import type { RealView } from '../checks/realView';
 import type { ClusterClient } from './clusterClient';
 

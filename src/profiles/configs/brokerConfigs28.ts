@@ -1,4 +1,4 @@
-import { atLeast, listOf, oneOf, type ConfigRow } from './configDefinition';
+import { atLeast, type ConfigRow, listOf, oneOf } from './configDefinition';
 import { kafkaVersion28 } from './sharedValidators';
 
 /** Broker configurations of 2.8 (`KafkaConfig`). */

@@ -1,5 +1,5 @@
-import { atLeast, between, changeRows, listOf, nonEmpty, oneOf, type ConfigRow } from './configDefinition';
 import { brokerConfigs28 } from './brokerConfigs28';
+import { atLeast, between, type ConfigRow, changeRows, listOf, nonEmpty, oneOf } from './configDefinition';
 import { compressions, gzipLevel, kafkaVersion39 } from './sharedValidators';
 
 /** Broker configurations of 3.9. New ones are at the end, unlike in the release. */

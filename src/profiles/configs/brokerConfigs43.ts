@@ -1,5 +1,5 @@
-import { atLeast, between, changeRows, distinctList, nonEmptyList, type ConfigRow } from './configDefinition';
 import { brokerConfigs39 } from './brokerConfigs39';
+import { atLeast, between, type ConfigRow, changeRows, distinctList, nonEmptyList } from './configDefinition';
 
 /** Broker configurations of 4.3. New ones are at the end, unlike in the release. */
 export const brokerConfigs43 = (): readonly ConfigRow[] =>

@@ -1,4 +1,4 @@
-import { changeRows, distinctList, type ConfigRow } from './configDefinition';
+import { type ConfigRow, changeRows, distinctList } from './configDefinition';
 
 /** Client metrics subscriptions of 3.9 (KIP-714, `ClientMetricsConfigs`). */
 export const clientMetricsConfigs39 = (): readonly ConfigRow[] => [

@@ -3,14 +3,14 @@ import { brokerConfigs28 } from './brokerConfigs28';
 import { brokerConfigs39 } from './brokerConfigs39';
 import { brokerConfigs43 } from './brokerConfigs43';
 import { clientMetricsConfigs39, clientMetricsConfigs43 } from './clientMetricsConfigs';
-import { configTable, type ConfigRow, type ConfigTable } from './configDefinition';
-import { configRules, type ConfigRules } from './configRules';
+import { type ConfigRow, type ConfigTable, configTable } from './configDefinition';
+import { type ConfigRules, configRules } from './configRules';
 import {
+  type DynamicBrokerConfigs,
   dynamicBrokerConfigs28,
   dynamicBrokerConfigs39,
   dynamicBrokerConfigs43,
   throttleRows,
-  type DynamicBrokerConfigs,
 } from './dynamicBrokerConfigs';
 import { groupConfigs43 } from './groupConfigs43';
 import { ipQuotaRows, scramRows, userAndClientQuotaRows } from './quotaConfigs';

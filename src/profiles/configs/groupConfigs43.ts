@@ -1,4 +1,4 @@
-import { atLeast, oneOf, type ConfigRow } from './configDefinition';
+import { atLeast, type ConfigRow, oneOf } from './configDefinition';
 
 /** Group configurations of 4.3 (`GroupConfig`). */
 export const groupConfigs43 = (): readonly ConfigRow[] => [

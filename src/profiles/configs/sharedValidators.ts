@@ -1,4 +1,4 @@
-import { oneOf, type ConfigValidator } from './configDefinition';
+import { type ConfigValidator, oneOf } from './configDefinition';
 
 /** `BrokerCompressionType`. */
 export const compressions = oneOf('uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer');

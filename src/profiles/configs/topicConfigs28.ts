@@ -1,4 +1,4 @@
-import { atLeast, between, listOf, oneOf, throttledReplicas, type ConfigRow } from './configDefinition';
+import { atLeast, between, type ConfigRow, listOf, oneOf, throttledReplicas } from './configDefinition';
 import { compressions, kafkaVersion28 } from './sharedValidators';
 
 /** Topic configurations of 2.8 (`LogConfig`). */

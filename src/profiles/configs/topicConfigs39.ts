@@ -1,6 +1,6 @@
-import { atLeast, between, changeRows, type ConfigRow } from './configDefinition';
-import { topicConfigs28 } from './topicConfigs28';
+import { atLeast, between, type ConfigRow, changeRows } from './configDefinition';
 import { gzipLevel, kafkaVersion39 } from './sharedValidators';
+import { topicConfigs28 } from './topicConfigs28';
 
 /** Topic configurations of 3.9. */
 export const topicConfigs39 = (): readonly ConfigRow[] =>

@@ -1,4 +1,4 @@
-import { atLeast, changeRows, distinctList, type ConfigRow } from './configDefinition';
+import { atLeast, type ConfigRow, changeRows, distinctList } from './configDefinition';
 import { topicConfigs39 } from './topicConfigs39';
 
 /** Topic configurations of 4.3. */

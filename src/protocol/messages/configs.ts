@@ -1,5 +1,5 @@
 import type { ErrorCode } from '../errors';
-import type { ConfigOperation, ConfigSource, QuotaMatch, ConfigResourceType } from '../fields';
+import type { ConfigOperation, ConfigResourceType, ConfigSource, QuotaMatch } from '../fields';
 
 export interface DescribeConfigsRequest {
   readonly resources: readonly DescribeConfigsResource[];

@@ -1,10 +1,10 @@
 import { identityHash } from '../../jvm/identityHash';
 import {
-  aclOperations,
-  aclResourceTypes,
   type AclOperation,
   type AclPermissionType,
   type AclResourceType,
+  aclOperations,
+  aclResourceTypes,
   type PatternType,
 } from '../../protocol/security';
 import type { HashPlaces, Places } from './versions';

@@ -1,16 +1,16 @@
-import { parseCommandLine, type CommandLine } from '../../parsing/commandLine';
+import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { parseKeyValues } from '../../parsing/keyValues';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import {
-  aclOperations,
   type AclEntry,
   type AclOperation,
   type AclResource,
   type AclResourceType,
+  aclOperations,
   type PatternType,
 } from '../../protocol/security';
-import { operationName, versions, type AclsVersion, type OptionName } from './versions';
+import { type AclsVersion, type OptionName, operationName, versions } from './versions';
 
 /** A resource with its entries. */
 export interface ResourceAcls extends AclResource {

@@ -1,7 +1,7 @@
 import { javaStringHash } from '../../jvm/hashOrder';
 import { scalaMutableOrder, scalaSetOrder } from '../../jvm/scalaOrder';
 import type { AclBinding, AclEntry, AclResource } from '../../protocol/security';
-import { constantHashes, type ConstantHashes } from './constantHashes';
+import { type ConstantHashes, constantHashes } from './constantHashes';
 import type { AclsOptions, AskedAcls, ResourceAcls } from './options';
 import type { AclsVersion } from './versions';
 

@@ -1,15 +1,15 @@
 import { aclFilter } from '../../clients/admin/acls';
-import { throwableText, type JavaException } from '../../clients/exceptions';
+import { type JavaException, throwableText } from '../../clients/exceptions';
 import type { AclBinding, AclEntry, AclResource } from '../../protocol/security';
 import { failInJvm, failUncaught } from '../failures';
 import { runCommand } from '../runCommand';
 import { readInput } from '../standardInput';
 import { Thrown, type ThrownIn } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { parseAclsOptions, type AclsOptions, type ResourceAcls } from './options';
-import { ordersOf, type AclOrders } from './orders';
-import { openService, type AclService } from './service';
-import { versions, type AclsVersion } from './versions';
+import { type AclsOptions, parseAclsOptions, type ResourceAcls } from './options';
+import { type AclOrders, ordersOf } from './orders';
+import { type AclService, openService } from './service';
+import { type AclsVersion, versions } from './versions';
 
 /** kafka-acls (kafka.admin.AclCommand, org.apache.kafka.tools.AclCommand since 4.0). */
 export const acls: Tool = (context) =>

@@ -3,7 +3,7 @@ import { identityHash } from '../../jvm/identityHash';
 import { scalaSetOrder } from '../../jvm/scalaOrder';
 import { defaultOptions, flag, text } from '../../parsing/joptOption';
 import { factsByRelease } from '../../profiles/releases';
-import { aclOperations, type AclOperation, type AclResourceType } from '../../protocol/security';
+import { type AclOperation, type AclResourceType, aclOperations } from '../../protocol/security';
 
 const commonOptions = [
   ...defaultOptions,

@@ -4,12 +4,12 @@ import { clientVersions } from '../../clients/versions';
 import { javaHashOrder, javaStringHash } from '../../jvm/hashOrder';
 import { apiVersions, type ApiVersion as KnownApi } from '../../profiles/apiVersions';
 import type { ApiVersion, MetadataResponseBroker } from '../../protocol/messages/metadata';
-import { Thrown } from '../thrown';
 import { clientSettings } from '../clientSettings';
 import { failInJvm, failUncaught } from '../failures';
 import { runCommand } from '../runCommand';
+import { Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { parseBrokerApiVersionsOptions, type BrokerApiVersionsOptions } from './options';
+import { type BrokerApiVersionsOptions, parseBrokerApiVersionsOptions } from './options';
 import { versions } from './versions';
 
 /** kafka-broker-api-versions (BrokerApiVersionsCommand). */

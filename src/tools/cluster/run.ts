@@ -1,11 +1,11 @@
 import { describeCluster, unregisterBroker } from '../../clients/admin/cluster';
-import { CallFailed, type AdminClient } from '../../clients/adminClient';
+import { type AdminClient, CallFailed } from '../../clients/adminClient';
 import { openEitherAdmin } from '../adminSession';
 import { failUncaught } from '../failures';
 import { get } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
-import { parseClusterOptions, type ClusterOptions } from './options';
+import { type ClusterOptions, parseClusterOptions } from './options';
 import { endpointTable } from './render';
 
 /** kafka-cluster (kafka.tools.ClusterTool in 2.8, org.apache.kafka.tools.ClusterTool since). */

@@ -2,10 +2,10 @@ import { alterConfigs, incrementalAlterConfigs } from '../../clients/admin/confi
 import type { AdminClient } from '../../clients/adminClient';
 import { javaStringHash } from '../../jvm/hashOrder';
 import { scalaSetOrder, scalaSetText } from '../../jvm/scalaOrder';
-import { Thrown } from '../thrown';
 import { get } from '../futureCalls';
 import { invalidConfiguration } from '../javaExceptions';
 import { loadProperties } from '../loadProperties';
+import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import { toolsVersions } from '../versions';
 import type { ConfigsOptions } from './options';

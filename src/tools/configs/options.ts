@@ -3,7 +3,7 @@ import { parseCommandLine } from '../../parsing/commandLine';
 import { javaSplit } from '../../parsing/javaSplit';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import { defaultsFlags, versions, type ConfigsVersion, type Line, type OptionName } from './versions';
+import { type ConfigsVersion, defaultsFlags, type Line, type OptionName, versions } from './versions';
 
 /** The options of kafka-configs. */
 export interface ConfigsOptions {

@@ -3,10 +3,10 @@ import { type AdminClient, throwFailure } from '../../clients/adminClient';
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { topicNameProblem } from '../../model/topicNames';
 import type { Profile } from '../../profiles/profile';
-import type { ConfigSource, ConfigResourceType } from '../../protocol/fields';
+import type { ConfigResourceType, ConfigSource } from '../../protocol/fields';
 import type { ConfigResource, DescribeConfigsResourceResult } from '../../protocol/messages/configs';
-import { Thrown } from '../thrown';
 import { get } from '../futureCalls';
+import { Thrown } from '../thrown';
 import { versions } from './versions';
 
 /** How long the tool waits for a description, ms. */

@@ -1,12 +1,12 @@
-import { throwableText, type JavaException } from '../../clients/exceptions';
+import { type JavaException, throwableText } from '../../clients/exceptions';
 import { openEitherAdmin } from '../adminSession';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
 import { alter } from './alter';
 import { describe } from './describe';
-import { parseConfigsOptions, type ConfigsOptions } from './options';
-import { versions } from './versions';
+import { type ConfigsOptions, parseConfigsOptions } from './options';
 import { configsThroughZooKeeper } from './throughZooKeeper';
+import { versions } from './versions';
 
 /**
  * Exceptions about wrong input. They are printed in one line. Others are printed with the arguments and the stack

@@ -1,7 +1,7 @@
 import {
   alterClientQuotas,
-  describeClientQuotas,
   type ClientQuota,
+  describeClientQuotas,
   type QuotaEntity,
   type QuotaFilterComponent,
 } from '../../clients/admin/clientQuotas';

@@ -1,5 +1,5 @@
-import { byteArrayText } from '../../jvm/byteArrayText';
 import type { JavaException } from '../../clients/exceptions';
+import { byteArrayText } from '../../jvm/byteArrayText';
 import { javaDoubleText } from '../../jvm/numbers';
 
 /** A record cannot be printed. Contains the exception, and the part that was already formatted. */

@@ -1,9 +1,9 @@
-import { timestampType } from '../../protocol/recordBatch';
 import type { ConsumedRecord } from '../../clients/consumer/fetcher';
 import { decodeGroupRecord, type GroupRecord } from '../../coordinators/groupRecords';
-import { groupKey, groupValue, scalaGroupText } from '../groupRecordTexts';
 import type { Properties } from '../../parsing/keyValues';
 import type { ToolVersion } from '../../parsing/toolVersion';
+import { timestampType } from '../../protocol/recordBatch';
+import { groupKey, groupValue, scalaGroupText } from '../groupRecordTexts';
 import { deserializerNamed, Unprintable } from './deserializers';
 import { versions } from './versions';
 

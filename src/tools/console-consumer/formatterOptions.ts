@@ -1,9 +1,9 @@
 import type { CommandLine } from '../../parsing/commandLine';
-import { parseKeyValues, type Properties } from '../../parsing/keyValues';
+import { type Properties, parseKeyValues } from '../../parsing/keyValues';
 import type { ReadFile } from '../../parsing/toolEnd';
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { unusableClass } from '../namedClass';
-import { versions, type consoleConsumerOptions } from './versions';
+import { type consoleConsumerOptions, versions } from './versions';
 
 /** Names of the options of kafka-console-consumer. */
 export type OptionName = (typeof consoleConsumerOptions)[ToolVersion][number]['name'];

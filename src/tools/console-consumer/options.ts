@@ -1,13 +1,13 @@
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { javaLongMax, parseJavaLong } from '../../jvm/numbers';
 import { parseCommandLine } from '../../parsing/commandLine';
-import { parseKeyValues, type Properties } from '../../parsing/keyValues';
+import { type Properties, parseKeyValues } from '../../parsing/keyValues';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { Later, ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import { unusableClass } from '../namedClass';
 import { deserializerInterface, deserializerNamed } from './deserializers';
-import { deserializers, formatterInterface, readFormatter, type Line, type OptionName } from './formatterOptions';
+import { deserializers, formatterInterface, type Line, type OptionName, readFormatter } from './formatterOptions';
 import { consoleConsumerOptions, versions } from './versions';
 
 /** The options of kafka-console-consumer. */

@@ -1,18 +1,18 @@
 import { ConsumerClient } from '../../clients/consumer/consumerClient';
-import type { Subscription } from '../../clients/consumer/topicMetadata';
 import { ConsumerFailure } from '../../clients/consumer/consumerFailure';
 import type { ConsumedRecord } from '../../clients/consumer/fetcher';
-import { throwableText, type JavaException } from '../../clients/exceptions';
+import type { Subscription } from '../../clients/consumer/topicMetadata';
+import { type JavaException, throwableText } from '../../clients/exceptions';
 import { compileJavaPattern } from '../../jvm/pattern';
 import { logLine } from '../../text/logLine';
 import { failInJvm } from '../failures';
+import { unusableClass } from '../namedClass';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { unusableClass } from '../namedClass';
 import { deserializerInterface, Unprintable } from './deserializers';
-import { formatterNamed, type Formatter } from './formatter';
-import { parseConsoleConsumerOptions, type ConsoleConsumerOptions } from './options';
+import { type Formatter, formatterNamed } from './formatter';
+import { type ConsoleConsumerOptions, parseConsoleConsumerOptions } from './options';
 import { versions } from './versions';
 
 /** A consumer without --timeout-ms wakes up at least this often (wall time, ms), because it also has to commit. */

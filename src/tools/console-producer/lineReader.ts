@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import type { Header } from '../../protocol/records';
 import type { Properties } from '../../parsing/keyValues';
+import type { Header } from '../../protocol/records';
 import { Thrown } from '../thrown';
 
 /** A record read from a line of the standard input. */

@@ -1,6 +1,6 @@
-import { parseCommandLine, type CommandLine } from '../../parsing/commandLine';
+import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { hasPorts } from '../../parsing/hostPorts';
-import { parseKeyValues, type Properties } from '../../parsing/keyValues';
+import { type Properties, parseKeyValues } from '../../parsing/keyValues';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';

@@ -1,4 +1,4 @@
-import { throwableText, type JavaException } from '../../clients/exceptions';
+import { type JavaException, throwableText } from '../../clients/exceptions';
 import { ProducerClient, type ProducerRecord } from '../../clients/producer/producerClient';
 import { IOException } from '../../jvm/ioException';
 import { logLine } from '../../text/logLine';
@@ -7,8 +7,8 @@ import { executionException } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { lineReader, LineSplitter, ReaderError } from './lineReader';
-import { parseConsoleProducerOptions, type ConsoleProducerOptions } from './options';
+import { LineSplitter, lineReader, ReaderError } from './lineReader';
+import { type ConsoleProducerOptions, parseConsoleProducerOptions } from './options';
 import { versions } from './versions';
 
 /** Shortest sleep (wall time, ms) between two checks of unsent records if the cluster does not change. */

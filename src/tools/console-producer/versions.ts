@@ -1,8 +1,8 @@
-import { defaultOptions, flag, integer, long, on, text } from '../../parsing/joptOption';
 import type { JavaException } from '../../clients/exceptions';
+import { defaultOptions, flag, integer, long, on, text } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
-import { unusableClass } from '../namedClass';
 import { illegalArgument } from '../javaExceptions';
+import { unusableClass } from '../namedClass';
 
 const commonOptions = [
   ...defaultOptions,

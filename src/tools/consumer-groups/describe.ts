@@ -1,26 +1,26 @@
+import { findCoordinator as askForCoordinator } from '../../clients/admin/coordinators';
 import {
-  describeGroup,
-  listGroupOffsets,
   type CommittedOffset,
+  describeGroup,
   type GroupDescription,
+  listGroupOffsets,
   type MemberDescription,
 } from '../../clients/admin/groups';
-import { findCoordinator as askForCoordinator } from '../../clients/admin/coordinators';
 import { isLookedUpAgain, lookupTimeout, partitionLeaders } from '../../clients/admin/leaders';
 import { listOffsets, type OffsetSpec } from '../../clients/admin/records';
-import { failure } from '../../protocol/errors';
 import { CallFailed } from '../../clients/adminClient';
 import { exceptionOf } from '../../clients/exceptions';
 import { clientVersions } from '../../clients/versions';
 import { javaTopicPartitionOrder } from '../../jvm/hashOrder';
-import { Thrown } from '../thrown';
-import type { Session } from './session';
-import { shouldPrint, throughFutures } from './messages';
-import { printMembers, printState } from './describeMembers';
-import { missing, printRows, widest } from './table';
-import type { ConsumerGroupsOptions } from './options';
-import type { GroupsWords } from './versions';
+import { failure } from '../../protocol/errors';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { Thrown } from '../thrown';
+import { printMembers, printState } from './describeMembers';
+import { shouldPrint, throughFutures } from './messages';
+import type { ConsumerGroupsOptions } from './options';
+import type { Session } from './session';
+import { missing, printRows, widest } from './table';
+import type { GroupsWords } from './versions';
 
 /** Describes groups (--describe). */
 export function describeGroups(

@@ -1,12 +1,12 @@
 import type { GroupDescription, MemberDescription } from '../../clients/admin/groups';
 import { describeNodes } from '../../clients/admin/topics';
 import { perTopic } from '../../protocol/perTopic';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import { shouldPrint } from './messages';
 import type { ConsumerGroupsOptions } from './options';
 import type { Session } from './session';
 import { cells, missing, printRows, widest } from './table';
 import type { GroupsWords } from './versions';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /**
  * Prints the members of one group (--describe --members). If one member is static, the table has a column for static

@@ -1,6 +1,6 @@
 import type { GroupDescription } from '../../clients/admin/groups';
 import { CallFailed } from '../../clients/adminClient';
-import { throwableText, type JavaException } from '../../clients/exceptions';
+import { type JavaException, throwableText } from '../../clients/exceptions';
 import { printError } from '../failures';
 import { runtimeException } from '../futureCalls';
 import { Thrown } from '../thrown';

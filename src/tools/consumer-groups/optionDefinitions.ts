@@ -1,4 +1,4 @@
-import { defaultOptions, flag, on, text, long } from '../../parsing/joptOption';
+import { defaultOptions, flag, long, on, text } from '../../parsing/joptOption';
 
 /** Options of all releases. */
 export const commonOptions = [

@@ -1,19 +1,19 @@
 import { parseJavaInt } from '../../jvm/numbers';
-import { parseCommandLine, usageLines, type CommandLine } from '../../parsing/commandLine';
+import { type CommandLine, parseCommandLine, usageLines } from '../../parsing/commandLine';
 import { javaSplit } from '../../parsing/javaSplit';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import { Ended } from '../thrown';
+import { type ResetScenario, readScenario, scenarios } from './scenario';
 import {
+  type ConsumerGroupsAction,
+  type ConsumerGroupsRules,
   consumerGroupsOptions,
   consumerGroupsRules,
   levels,
-  scopes,
-  type ConsumerGroupsAction,
-  type ConsumerGroupsRules,
   type OptionName,
+  scopes,
 } from './versions';
-import { readScenario, scenarios, type ResetScenario } from './scenario';
 
 /** The options of kafka-consumer-groups. */
 export interface ConsumerGroupsOptions {

@@ -1,8 +1,6 @@
-import { printError } from '../failures';
 import { alterGroupOffsets } from '../../clients/admin/groups';
 import { partitionLeaders } from '../../clients/admin/leaders';
 import { exceptionOf } from '../../clients/exceptions';
-import { failure, type ErrorCode } from '../../protocol/errors';
 import { parseJavaDuration, parseKafkaDateTime } from '../../jvm/dates';
 import {
   javaHashMapOrder,
@@ -11,16 +9,18 @@ import {
   topicPartitionHash,
 } from '../../jvm/hashOrder';
 import { scalaSetOrder } from '../../jvm/scalaOrder';
+import { type ErrorCode, failure } from '../../protocol/errors';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import { logLine } from '../../text/logLine';
+import { printError } from '../failures';
 import { Thrown } from '../thrown';
 import { committedOffsets, describe, endOffsets } from './describe';
 import { OwnThrown, throughFutures } from './messages';
+import { type ConsumerGroupsOptions, resetScenarioMissing, usageError } from './options';
 import { own, readPlan } from './resetPlan';
-import { resetScenarioMissing, usageError, type ConsumerGroupsOptions } from './options';
 import type { NewOffset, Session } from './session';
 import { printRows, widest } from './table';
 import type { GroupsWords } from './versions';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /** --reset-offsets: calculates the new offsets, commits them unless it is a dry run, and prints them. */
 export function resetOffsets(

@@ -1,9 +1,9 @@
+import { type JavaException, throwableText } from '../../clients/exceptions';
 import { parseJavaInt, parseJavaLong } from '../../jvm/numbers';
-import { throwableText, type JavaException } from '../../clients/exceptions';
 import { printError } from '../failures';
 import { runtimeException } from '../futureCalls';
 import { OwnThrown } from './messages';
-import { usageError, type ConsumerGroupsOptions } from './options';
+import { type ConsumerGroupsOptions, usageError } from './options';
 import type { NewOffset, Session } from './session';
 import type { GroupsWords } from './versions';
 

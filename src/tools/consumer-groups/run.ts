@@ -1,23 +1,23 @@
 import { deleteGroup, deleteGroupOffsets, groupTypeText, listConsumerGroups } from '../../clients/admin/groups';
 import { outcomeOf } from '../../clients/admin/outcomes';
-import { exceptionOf, throwableText, type JavaException } from '../../clients/exceptions';
-import { failure, type Failure } from '../../protocol/errors';
+import { exceptionOf, type JavaException, throwableText } from '../../clients/exceptions';
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { re2Problem, stackOverflow } from '../../jvm/re2Syntax';
+import { type Failure, failure } from '../../protocol/errors';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import { openAdmin } from '../adminSession';
-import { runtimeException } from '../futureCalls';
-import { beforeCommand, Thrown, type ThrownIn } from '../thrown';
 import { failInJvm, printError } from '../failures';
+import { runtimeException } from '../futureCalls';
 import { runCommand } from '../runCommand';
+import { beforeCommand, Thrown, type ThrownIn } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { describeGroups, requireCoordinator } from './describe';
 import { throughFutures } from './messages';
-import { parseConsumerGroupsOptions, type ConsumerGroupsOptions } from './options';
+import { type ConsumerGroupsOptions, parseConsumerGroupsOptions } from './options';
 import { findPartitions, resetOffsets } from './resetOffsets';
 import type { Session } from './session';
 import { cells, printRows } from './table';
-import { groupsWords, type GroupsWords } from './versions';
-import type { TopicPartition } from '../../protocol/topicPartition';
+import { type GroupsWords, groupsWords } from './versions';
 
 /**
  * kafka-consumer-groups (kafka.admin.ConsumerGroupCommand in 2.8,

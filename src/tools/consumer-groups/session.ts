@@ -1,6 +1,6 @@
 import type { AdminClient } from '../../clients/adminClient';
-import type { ToolContext } from '../tool';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import type { ToolContext } from '../tool';
 
 /** One run of the tool with its admin client. */
 export interface Session {

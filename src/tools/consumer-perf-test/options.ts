@@ -1,5 +1,5 @@
-import { parseCommandLine, type CommandLine } from '../../parsing/commandLine';
-import { parseKeyValues, type Properties } from '../../parsing/keyValues';
+import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
+import { type Properties, parseKeyValues } from '../../parsing/keyValues';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { Later, ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';

@@ -1,9 +1,7 @@
 import { ConsumerClient } from '../../clients/consumer/consumerClient';
-import type { Subscription } from '../../clients/consumer/topicMetadata';
 import { ConsumerFailure } from '../../clients/consumer/consumerFailure';
-import { simpleDateFormat } from '../../jvm/simpleDateFormat';
-import { compileJavaPattern } from '../../jvm/pattern';
-import type { ToolVersion } from '../../parsing/toolVersion';
+import type { Subscription } from '../../clients/consumer/topicMetadata';
+import { type MetricGroup, metricLines, ofNodes, touched } from '../../clients/metrics/metricLines';
 import {
   consumerMetrics,
   consumerPartitionMetrics,
@@ -11,14 +9,16 @@ import {
   coordinatorMetrics,
   fetchMetrics,
 } from '../../clients/metrics/versions';
-import { metricLines, ofNodes, touched, type MetricGroup } from '../../clients/metrics/metricLines';
+import { compileJavaPattern } from '../../jvm/pattern';
+import { simpleDateFormat } from '../../jvm/simpleDateFormat';
+import type { ToolVersion } from '../../parsing/toolVersion';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { parseConsumerPerfTestOptions, type ConsumerPerfTestOptions } from './options';
+import { type ConsumerPerfTestOptions, parseConsumerPerfTestOptions } from './options';
 import { ConsumerProgress } from './progress';
 import { versions } from './versions';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 const rates = 'MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec';
 

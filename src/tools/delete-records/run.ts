@@ -1,4 +1,3 @@
-import { repeatedIn } from '../../protocol/repeated';
 import { deleteRecords as askForDeletion, type RecordsToDelete } from '../../clients/admin/records';
 import type { AdminClient } from '../../clients/adminClient';
 import { exceptionOf, throwableText } from '../../clients/exceptions';
@@ -6,9 +5,10 @@ import { javaTopicPartitionOrder } from '../../jvm/hashOrder';
 import { parseJson } from '../../jvm/jackson';
 import type { JsonNode } from '../../jvm/jsonNode';
 import { adminExceptions, jacksonReleases } from '../../parsing/toolVersion';
+import { repeatedIn } from '../../protocol/repeated';
 import { openAdmin } from '../adminSession';
-import { Thrown } from '../thrown';
 import { runCommand } from '../runCommand';
+import { Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { parseDeleteRecordsOptions } from './options';
 

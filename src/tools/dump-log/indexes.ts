@@ -1,11 +1,11 @@
 import type { FileBatch, FileIndexes } from '../../broker/disks';
 import { batchSize } from '../../protocol/recordBatch';
+import { illegalArgument } from '../javaExceptions';
 import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { Findings } from './findings';
 import type { DumpLogOptions } from './options';
 import type { DumpWords } from './versions';
-import { illegalArgument } from '../javaExceptions';
 
 /** A segment file: its name on the command line, and its first offset. */
 interface IndexFile {

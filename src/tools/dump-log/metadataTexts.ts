@@ -3,8 +3,8 @@ import { controlTypeOf, controlTypes } from '../../protocol/controlTypes';
 import { endMarkerEpoch } from '../../protocol/endMarker';
 import {
   decodeMessage,
-  fieldsOf,
   type FieldType,
+  fieldsOf,
   type MessageDefinition,
   type MessageFields,
   type MessageValue,

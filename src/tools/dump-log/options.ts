@@ -1,5 +1,5 @@
-import { javaSplit } from '../../parsing/javaSplit';
 import { parseCommandLine } from '../../parsing/commandLine';
+import { javaSplit } from '../../parsing/javaSplit';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import { dumpLogOptions } from './versions';

@@ -1,18 +1,18 @@
-import { decodeGroupRecord } from '../../coordinators/groupRecords';
 import type { FileBatch } from '../../broker/disks';
+import { decodeGroupRecord } from '../../coordinators/groupRecords';
 import { batchSize, CorruptBatchError, isIntact, timestampType } from '../../protocol/recordBatch';
 import { decodeRecords, type LogRecord } from '../../protocol/records';
-import { Thrown } from '../thrown';
 import { failInJvm } from '../failures';
 import { noSuchFile } from '../javaExceptions';
 import { runCommand } from '../runCommand';
+import { Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { decoderNamed, type Decoder } from './decoders';
+import { type Decoder, decoderNamed } from './decoders';
 import { Findings } from './findings';
-import { controlText, metadataText } from './metadataTexts';
 import { dumpIndex, dumpProducers, dumpTimeIndex, dumpTransactions } from './indexes';
-import { parseDumpLogOptions, type DumpLogOptions } from './options';
-import { dumpWords, type DumpWords } from './versions';
+import { controlText, metadataText } from './metadataTexts';
+import { type DumpLogOptions, parseDumpLogOptions } from './options';
+import { type DumpWords, dumpWords } from './versions';
 
 /** kafka-dump-log (kafka.tools.DumpLogSegments, org.apache.kafka.tools.DumpLogSegments since 4.0). */
 export const dumpLog: Tool = (context) => {

@@ -1,11 +1,11 @@
-import { defaultOptions, flag, integer, text } from '../../parsing/joptOption';
-import type { CommittedOffset, GroupRecord } from '../../coordinators/groupRecords';
 import type { JavaException } from '../../clients/exceptions';
+import type { CommittedOffset, GroupRecord } from '../../coordinators/groupRecords';
+import { defaultOptions, flag, integer, text } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
-import { isOtherClass } from '../namedClass';
 import type { CorruptBatchError } from '../../protocol/recordBatch';
-import { earlyGroupText, groupKey, groupValue } from '../groupRecordTexts';
 import { CutOffRecord, recordsRemain } from '../../protocol/records';
+import { earlyGroupText, groupKey, groupValue } from '../groupRecordTexts';
+import { isOtherClass } from '../namedClass';
 
 /** The packages of the decoder classes. */
 const earlyPackage = 'kafka.serializer.';

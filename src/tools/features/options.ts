@@ -1,5 +1,5 @@
 import type { ArgparseError } from '../../parsing/argparseError';
-import { parseArgparseTool, type ArgparseLine } from '../../parsing/argparseTool';
+import { type ArgparseLine, parseArgparseTool } from '../../parsing/argparseTool';
 import { parseCommandLine } from '../../parsing/commandLine';
 import type { OutputLine, ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';

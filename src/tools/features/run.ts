@@ -1,17 +1,17 @@
-import { describeFeatures, updateFeatures, type FeatureUpdate } from '../../clients/admin/features';
-import { CallFailed, type AdminClient } from '../../clients/adminClient';
-import { exceptionOf, throwableText, type JavaException } from '../../clients/exceptions';
+import { describeFeatures, type FeatureUpdate, updateFeatures } from '../../clients/admin/features';
+import { type AdminClient, CallFailed } from '../../clients/adminClient';
+import { exceptionOf, type JavaException, throwableText } from '../../clients/exceptions';
 import { openEitherAdmin } from '../adminSession';
 import { failUncaught } from '../failures';
 import { featureDependencies, versionMapping } from '../featureMapping';
 import { get } from '../futureCalls';
 import { runCommand } from '../runCommand';
+import { refused } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { parseFeaturesOptions, type FeaturesOptions } from './options';
+import { toolsVersions } from '../versions';
+import { type FeaturesOptions, parseFeaturesOptions } from './options';
 import { describedFeatures } from './render';
 import { requestedUpdates, type UpdateOptions } from './updates';
-import { refused } from '../thrown';
-import { toolsVersions } from '../versions';
 
 /** kafka-features (kafka.admin.FeatureCommand in 2.8, org.apache.kafka.tools.FeatureCommand since). */
 export const features: Tool = (context) => {

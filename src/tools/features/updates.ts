@@ -2,10 +2,10 @@ import type { FeatureUpdate } from '../../clients/admin/features';
 import { metadataVersionNamed, versionBeforeKraft } from '../../profiles/metadataVersions';
 import type { UpgradeType } from '../../protocol/fields';
 import { defaultLevels, nameAndLevel, unknownVersion } from '../featureMapping';
+import { refused } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { FeaturesOptions } from './options';
 import { versions } from './versions';
-import { refused } from '../thrown';
 
 /** Options of the commands that change features. */
 export type UpdateOptions = FeaturesOptions & { command: 'upgrade' | 'downgrade' | 'disable' };

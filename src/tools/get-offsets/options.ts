@@ -1,11 +1,11 @@
 import type { OffsetSpec } from '../../clients/admin/records';
-import { offsetTimestamps, type OffsetPlace } from '../../protocol/fields';
 import { parseJavaInt, parseJavaLong } from '../../jvm/numbers';
-import { parseCommandLine, type CommandLine } from '../../parsing/commandLine';
+import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { hasPorts } from '../../parsing/hostPorts';
 import { javaSplit } from '../../parsing/javaSplit';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';
+import { type OffsetPlace, offsetTimestamps } from '../../protocol/fields';
 import { getOffsetsOptions, versions } from './versions';
 
 /**

@@ -2,18 +2,18 @@ import { isLookedUpAgain, lookupTimeout, partitionLeaders } from '../../clients/
 import { listOffsets } from '../../clients/admin/records';
 import { listTopics } from '../../clients/admin/topics';
 import type { AdminClient } from '../../clients/adminClient';
-import { exceptionOf, throwableText, timeoutException, type JavaException } from '../../clients/exceptions';
+import { exceptionOf, type JavaException, throwableText, timeoutException } from '../../clients/exceptions';
 import { Patience } from '../../clients/patience';
 import { topicFilter } from '../../jvm/regex';
-import { openAdmin } from '../adminSession';
-import { get } from '../futureCalls';
-import { Thrown } from '../thrown';
-import { failInJvm } from '../failures';
-import { runCommand } from '../runCommand';
-import type { Tool, ToolContext } from '../tool';
-import { parseGetOffsetsOptions, type GetOffsetsOptions, type OffsetsRule } from './options';
-import { toolsVersions } from '../versions';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { openAdmin } from '../adminSession';
+import { failInJvm } from '../failures';
+import { get } from '../futureCalls';
+import { runCommand } from '../runCommand';
+import { Thrown } from '../thrown';
+import type { Tool, ToolContext } from '../tool';
+import { toolsVersions } from '../versions';
+import { type GetOffsetsOptions, type OffsetsRule, parseGetOffsetsOptions } from './options';
 
 const terse = 'org.apache.kafka.tools.TerseException';
 const clientId = 'GetOffsetShell';

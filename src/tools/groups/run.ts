@@ -1,10 +1,10 @@
-import { groupTypeText, listGroups, type GroupListing } from '../../clients/admin/groups';
+import { type GroupListing, groupTypeText, listGroups } from '../../clients/admin/groups';
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { openAdmin } from '../adminSession';
 import { failUncaught, logStackTrace } from '../failures';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
-import { parseGroupsOptions, type GroupsOptions } from './options';
+import { type GroupsOptions, parseGroupsOptions } from './options';
 
 /** kafka-groups (org.apache.kafka.tools.GroupsCommand, since 4.0). */
 export const groups: Tool = (context) =>

@@ -1,9 +1,9 @@
-import { parseCommandLine, type CommandLine } from '../../parsing/commandLine';
+import { simpleDateFormat } from '../../jvm/simpleDateFormat';
+import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { javaSplit } from '../../parsing/javaSplit';
 import { joptHelp } from '../../parsing/joptHelp';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import { simpleDateFormat } from '../../jvm/simpleDateFormat';
 import { jmxOptions, jmxRules } from './versions';
 
 const formats = ['properties', 'csv', 'tsv'] as const;

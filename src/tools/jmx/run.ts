@@ -4,9 +4,9 @@ import { usageLines } from '../../parsing/commandLine';
 import { runCommand } from '../runCommand';
 import { Ended, refused, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { parseObjectName, type ObjectQuery } from './objectName';
-import { parseJmxOptions, type JmxOptions } from './options';
-import { readObjects, reportLines, type Found } from './report';
+import { type ObjectQuery, parseObjectName } from './objectName';
+import { type JmxOptions, parseJmxOptions } from './options';
+import { type Found, readObjects, reportLines } from './report';
 import { jmxOptions, jmxRules } from './versions';
 
 /** How long the tool tries to connect, and to find the objects, ms. */

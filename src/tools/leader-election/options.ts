@@ -1,7 +1,7 @@
-import { parseCommandLine, type CommandLine } from '../../parsing/commandLine';
+import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import { adminExceptions, type ToolProfile, type ToolVersion } from '../../parsing/toolVersion';
-import { leaderElectionOptions, versions, type OptionName } from './versions';
+import { leaderElectionOptions, type OptionName, versions } from './versions';
 
 /** The options of kafka-leader-election. */
 export interface LeaderElectionOptions {

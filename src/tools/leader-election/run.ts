@@ -1,11 +1,11 @@
 import { AdminClient } from '../../clients/adminClient';
 import { clientSettings } from '../clientSettings';
 import { readElectionFile } from '../electionFile';
-import { electLeaders, type ElectionWords } from '../elections';
+import { type ElectionWords, electLeaders } from '../elections';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { parseLeaderElectionOptions, type LeaderElectionOptions } from './options';
+import { type LeaderElectionOptions, parseLeaderElectionOptions } from './options';
 import { versions } from './versions';
 
 /** Default timeout of the tool, ms. Since 3.x a properties file can change it. */

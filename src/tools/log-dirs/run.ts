@@ -5,7 +5,7 @@ import { openAdmin } from '../adminSession';
 import { get } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
-import { parseLogDirsOptions, type LogDirsOptions } from './options';
+import { type LogDirsOptions, parseLogDirsOptions } from './options';
 import { versions } from './versions';
 
 /** kafka-log-dirs (kafka.admin.LogDirsCommand in 2.8, org.apache.kafka.tools.LogDirsCommand since). */

@@ -1,7 +1,7 @@
 import type { Disks } from '../../broker/disks';
+import { zeroUuid } from '../../protocol/fields';
 import type { Listener } from '../../protocol/messages/quorum';
 import { refused } from '../thrown';
-import { zeroUuid } from '../../protocol/fields';
 
 interface NewController {
   readonly id: number;

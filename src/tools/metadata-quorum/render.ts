@@ -1,9 +1,9 @@
 import type { QuorumInfo } from '../../clients/admin/quorum';
 import type { Profile } from '../../profiles/profile';
+import { zeroUuid } from '../../protocol/fields';
 import type { Listener, ReplicaState } from '../../protocol/messages/quorum';
 import { prettyTable } from '../prettyTable';
 import { versions } from './versions';
-import { zeroUuid } from '../../protocol/fields';
 
 /** The value of an unknown time, ms. */
 const unknownMs = -1;

@@ -6,11 +6,11 @@ import { openEitherAdmin } from '../adminSession';
 import { get } from '../futureCalls';
 import { loadProperties } from '../loadProperties';
 import { runCommand } from '../runCommand';
+import { refused } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { newController } from './newController';
-import { parseMetadataQuorumOptions, type MetadataQuorumOptions } from './options';
+import { type MetadataQuorumOptions, parseMetadataQuorumOptions } from './options';
 import { listenerText, replicationTable, statusLines } from './render';
-import { refused } from '../thrown';
 
 /** kafka-metadata-quorum (org.apache.kafka.tools.MetadataQuorumCommand). */
 export const metadataQuorum: Tool = (context) => {

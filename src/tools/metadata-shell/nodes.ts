@@ -3,8 +3,8 @@ import { metadataVersionText } from '../../profiles/metadataVersions';
 import type { Profile } from '../../profiles/profile';
 import { resourceTypes } from '../../protocol/fields';
 import type { MessageFields } from '../../protocol/flexibleMessage';
-import type { ShellNode } from './glob';
 import type { MetadataImage, TopicImage } from '../../protocol/metadataImage';
+import type { ShellNode } from './glob';
 import { aclText, brokerText, controllerText, credentialText, nameOf, partitionText, provenanceText } from './texts';
 import { versions } from './versions';
 

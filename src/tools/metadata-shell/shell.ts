@@ -1,11 +1,11 @@
-import { argparseHelp } from '../../parsing/argparseHelp';
 import { parseArgparse } from '../../parsing/argparse4j';
+import { argparseHelp } from '../../parsing/argparseHelp';
 import type { ArgparseCommand } from '../../parsing/argparseParser';
 import type { ArgparseValue } from '../../parsing/argparseValues';
 import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import { childrenOf, findNodes, type ShellNode } from './glob';
-import { listingLines, type Listing } from './listing';
+import { type Listing, listingLines } from './listing';
 import { commands, versions } from './versions';
 
 const nodePackage = 'org.apache.kafka.image.node';

@@ -1,6 +1,6 @@
-import { aclOperations, aclPermissionTypes, aclResourceTypes, patternTypes } from '../../protocol/security';
 import type { MessageFields, MessageValue } from '../../protocol/flexibleMessage';
 import type { MetadataImage } from '../../protocol/metadataImage';
+import { aclOperations, aclPermissionTypes, aclResourceTypes, patternTypes } from '../../protocol/security';
 
 const listText = (value: MessageValue | undefined) => `[${((value ?? []) as readonly MessageValue[]).join(', ')}]`;
 

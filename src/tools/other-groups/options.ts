@@ -1,7 +1,7 @@
 import { parseCommandLine } from '../../parsing/commandLine';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import { groupKinds, type GroupKind } from './versions';
+import { type GroupKind, groupKinds } from './versions';
 
 /** The options of kafka-share-groups and kafka-streams-groups. */
 export interface OtherGroupsOptions {

@@ -8,8 +8,8 @@ import { failInJvm, printError } from '../failures';
 import { getAtRuntime } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
-import { parseOtherGroupsOptions, type OtherGroupsOptions } from './options';
-import { groupKinds, type GroupKind } from './versions';
+import { type OtherGroupsOptions, parseOtherGroupsOptions } from './options';
+import { type GroupKind, groupKinds } from './versions';
 
 /** kafka-share-groups (org.apache.kafka.tools.consumer.group.ShareGroupCommand). No share group is simulated. */
 export const shareGroups: Tool = (context) => runTool(context, 'share');

@@ -1,6 +1,6 @@
 import { openAdmin } from '../adminSession';
-import { readElectionFile, type ElectionFileWords } from '../electionFile';
-import { electLeaders, type ElectionWords } from '../elections';
+import { type ElectionFileWords, readElectionFile } from '../electionFile';
+import { type ElectionWords, electLeaders } from '../elections';
 import { runCommand } from '../runCommand';
 import type { Tool } from '../tool';
 import { parsePreferredReplicaElectionOptions } from './options';

@@ -3,9 +3,9 @@ import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
 import { topicPartitionHash } from '../../jvm/hashOrder';
 import { jacksonText } from '../../jvm/jacksonText';
 import { scalaSetOrder, scalaSetText } from '../../jvm/scalaOrder';
+import { partitionText, type TopicPartition } from '../../protocol/topicPartition';
 import { orThrow, Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
-import { type TopicPartition, partitionText } from '../../protocol/topicPartition';
 
 const commandFailed: JavaException = {
   exception: 'kafka.common.AdminCommandFailedException',

@@ -1,4 +1,4 @@
-import { argparseToolHelp, parseArgparseTool, type ArgparseLine, type ArgparseTool } from '../../parsing/argparseTool';
+import { type ArgparseLine, type ArgparseTool, argparseToolHelp, parseArgparseTool } from '../../parsing/argparseTool';
 import { javaSplit } from '../../parsing/javaSplit';
 import type { Properties } from '../../parsing/keyValues';
 import type { ParseOutcome } from '../../parsing/parseOutcome';

@@ -1,18 +1,18 @@
-import { throwableText, type JavaException } from '../../clients/exceptions';
+import { type JavaException, throwableText } from '../../clients/exceptions';
+import { type MetricGroup, metricLines, ofNodes, touched } from '../../clients/metrics/metricLines';
+import { producerMetrics, producerTopicMetrics } from '../../clients/metrics/versions';
 import { ProducerClient } from '../../clients/producer/producerClient';
 import { TransactionalProducer } from '../../clients/producer/transactionalProducer';
 import { LimitReached } from '../../jvm/limit';
+import type { ToolVersion } from '../../parsing/toolVersion';
 import { failInJvm } from '../failures';
+import { illegalArgument } from '../javaExceptions';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { parseProducerPerfTestOptions, type ProducerPerfTestOptions } from './options';
+import { type ProducerPerfTestOptions, parseProducerPerfTestOptions } from './options';
 import { PerfStats } from './stats';
 import { versions } from './versions';
-import { producerMetrics, producerTopicMetrics } from '../../clients/metrics/versions';
-import { metricLines, ofNodes, touched, type MetricGroup } from '../../clients/metrics/metricLines';
-import type { ToolVersion } from '../../parsing/toolVersion';
-import { illegalArgument } from '../javaExceptions';
 
 const most = { records: 1_000_000, bytes: 1_000_000_000, seconds: 10_000 } as const;
 /** The length of Java's longest array, and the approximate limit for the tool's heap of 512 MB. */

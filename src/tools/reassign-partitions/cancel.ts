@@ -1,12 +1,12 @@
 import { alterReassignments } from '../../clients/admin/reassignments';
 import { exceptionOf } from '../../clients/exceptions';
+import { partitionText } from '../../protocol/topicPartition';
 import { terse } from './failure';
 import { activeMoves, startMoves } from './moves';
 import { sortedPartitions } from './partitions';
 import { readPlan } from './plan';
 import type { AdminSession } from './session';
 import { clearAllThrottles } from './throttles';
-import { partitionText } from '../../protocol/topicPartition';
 
 /**
  * `--cancel`: cancelAssignment. Cancels the running reassignments that the file names. Their partitions return to the

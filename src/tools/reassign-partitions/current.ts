@@ -1,12 +1,12 @@
 import { exceptionOf } from '../../clients/exceptions';
-import { failure } from '../../protocol/errors';
 import { jacksonText } from '../../jvm/jacksonText';
+import { failure } from '../../protocol/errors';
+import { partitionText, type TopicPartition } from '../../protocol/topicPartition';
 import { executionFailed } from './failure';
 import { describeMoves } from './moves';
 import { partitionSetOrder, replicaText, sortedPartitions } from './partitions';
 import { anyLogDir, type Target } from './plan';
 import type { AdminSession, Session } from './session';
-import { type TopicPartition, partitionText } from '../../protocol/topicPartition';
 
 /** Current replicas of whole topics (getReplicaAssignmentForTopics). Fails if a topic does not exist. */
 export function topicAssignments(session: Session, topics: readonly string[]): readonly Target[] {

@@ -1,14 +1,14 @@
 import { alterReassignments } from '../../clients/admin/reassignments';
 import { exceptionOf } from '../../clients/exceptions';
+import { partitionText } from '../../protocol/topicPartition';
 import { assignmentJson, currentLogDirs, partitionAssignments } from './current';
 import { commandFailed, terse } from './failure';
 import { startMoves } from './moves';
+import type { ReassignPartitionsOptions } from './options';
 import { brokerSetOrder, partitionSetOrder, sortedPartitions } from './partitions';
 import { readExecutablePlan, type Target } from './plan';
 import type { AdminSession } from './session';
 import { partitionMoves, throttleLogDirs, throttleReassignment } from './throttles';
-import type { ReassignPartitionsOptions } from './options';
-import { partitionText } from '../../protocol/topicPartition';
 
 /** Printed after a throttle is set, because only --verify removes it. */
 export const mustVerify =

@@ -1,12 +1,12 @@
 import { exceptionOf } from '../../clients/exceptions';
-import { proposePlacement } from './placement';
+import type { RackedBroker } from '../../cluster/placement/shiftedPlacer';
+import { Thrown } from '../thrown';
 import { assignmentJson, currentLogDirs, topicAssignments } from './current';
 import { operationFailed } from './failure';
 import { partitionSetOrder } from './partitions';
+import { proposePlacement } from './placement';
 import { readMoveRequest, type Target } from './plan';
 import type { AdminSession, Session } from './session';
-import { Thrown } from '../thrown';
-import type { RackedBroker } from '../../cluster/placement/shiftedPlacer';
 
 /** `--generate`: generateAssignment. Prints a proposal without changing anything. */
 export function generate(session: AdminSession, text: string, brokerList: string, isRackAware: boolean): void {

@@ -1,6 +1,6 @@
+import { partitionText } from '../../protocol/topicPartition';
 import { sortedPartitions } from './partitions';
 import type { AdminSession } from './session';
-import { partitionText } from '../../protocol/topicPartition';
 
 /** `--list`: curReassignmentsToString. */
 export function list(session: AdminSession): void {

@@ -1,11 +1,11 @@
 import { alterReplicaLogDirs, describeReplicaLogDirs } from '../../clients/admin/logDirs';
 import { Patience } from '../../clients/patience';
 import { perKey } from '../../protocol/perTopic';
+import { partitionText } from '../../protocol/topicPartition';
 import { commandFailed, terse } from './failure';
-import { replicaText, sortedReplicas, type Replica } from './partitions';
+import { type Replica, replicaText, sortedReplicas } from './partitions';
 import type { Move } from './plan';
 import type { AdminSession } from './session';
-import { partitionText } from '../../protocol/topicPartition';
 
 /** Pause before retrying moves whose replicas do not exist yet, ms. */
 const retryMs = 100;

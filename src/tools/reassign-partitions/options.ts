@@ -1,7 +1,7 @@
-import { parseCommandLine, type CommandLine } from '../../parsing/commandLine';
+import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';
-import { reassignPartitionsOptions, versions, type OptionName } from './versions';
+import { type OptionName, reassignPartitionsOptions, versions } from './versions';
 
 const actions = ['generate', 'execute', 'verify', 'cancel', 'list'] as const;
 type ReassignAction = (typeof actions)[number];

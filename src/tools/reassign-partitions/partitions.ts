@@ -1,7 +1,7 @@
 import { javaIntHashSetOrder, javaTopicPartitionOrder, topicPartitionHash } from '../../jvm/hashOrder';
 import { scalaSetOrder, scalaTrieOrder } from '../../jvm/scalaOrder';
+import { byTopicPartition, partitionText, type TopicPartition } from '../../protocol/topicPartition';
 import type { ReassignVersion } from './versions';
-import { byTopicPartition, type TopicPartition, partitionText } from '../../protocol/topicPartition';
 
 /** TopicPartitionReplica */
 export interface Replica extends TopicPartition {

@@ -1,7 +1,7 @@
 import type { ClientChance } from '../../clients/environment';
 import { placeShifted, type RackedBroker } from '../../cluster/placement/shiftedPlacer';
 import { placeStriped } from '../../cluster/placement/stripedPlacer';
-import { failure, type Failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 
 /**
  * Places the replicas of one topic with the tool's own algorithm: AdminUtils (shifted, up to 3.9) or

@@ -2,8 +2,8 @@ import {
   javaHashMapOrder,
   javaIntHashSetOrder,
   javaStringHash,
-  topicPartitionHash,
   javaTopicPartitionOrder,
+  topicPartitionHash,
 } from '../../jvm/hashOrder';
 import { parseJson } from '../../jvm/jackson';
 import type { JsonNode } from '../../jvm/jsonNode';
@@ -11,12 +11,12 @@ import { JsonMappingError, jsonField, jsonFields, jsonInt, jsonItems, jsonList, 
 import { parseJavaInt } from '../../jvm/numbers';
 import { javaSplit } from '../../parsing/javaSplit';
 import { jacksonReleases } from '../../parsing/toolVersion';
+import { partitionText, type TopicPartition } from '../../protocol/topicPartition';
+import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import { commandFailed, operationFailed } from './failure';
 import { duplicates, type Replica } from './partitions';
-import { versions, type ReassignVersion } from './versions';
-import { Thrown } from '../thrown';
-import { type TopicPartition, partitionText } from '../../protocol/topicPartition';
+import { type ReassignVersion, versions } from './versions';
 
 /** The new replicas of a partition. */
 export interface Target extends TopicPartition {

@@ -1,4 +1,4 @@
-import { throwableText, type JavaException } from '../../clients/exceptions';
+import { type JavaException, throwableText } from '../../clients/exceptions';
 import { openAdmin } from '../adminSession';
 import { failInJvm } from '../failures';
 import { get } from '../futureCalls';

@@ -1,13 +1,13 @@
 import { describeCluster } from '../../clients/admin/cluster';
 import { incrementalAlterConfigs } from '../../clients/admin/configs';
-import type { ConfigResource } from '../../protocol/messages/configs';
 import { listReassignments, type OngoingReassignment } from '../../clients/admin/reassignments';
 import { describeNodes, describeTopics, type TopicDescription } from '../../clients/admin/topics';
 import type { AdminClient } from '../../clients/adminClient';
 import { exceptionOf } from '../../clients/exceptions';
+import type { ConfigResource } from '../../protocol/messages/configs';
 import type { ToolContext } from '../tool';
 import { executionFailed } from './failure';
-import { versions, type ReassignVersion } from './versions';
+import { type ReassignVersion, versions } from './versions';
 
 /** One run of the tool. Its subclasses reach the cluster through an admin client or through ZooKeeper. */
 export abstract class Session {

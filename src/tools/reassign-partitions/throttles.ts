@@ -3,11 +3,11 @@ import { CallFailed } from '../../clients/adminClient';
 import { javaHashMapOrder, javaStringHash } from '../../jvm/hashOrder';
 import { scalaSetOrder } from '../../jvm/scalaOrder';
 import { perTopic } from '../../protocol/perTopic';
+import { partitionText } from '../../protocol/topicPartition';
+import { Thrown } from '../thrown';
 import { brokerSetOrder, type Replica } from './partitions';
 import type { Target } from './plan';
 import type { Session } from './session';
-import { Thrown } from '../thrown';
-import { partitionText } from '../../protocol/topicPartition';
 
 const leaderRate = 'leader.replication.throttled.rate';
 const followerRate = 'follower.replication.throttled.rate';

@@ -1,10 +1,10 @@
+import { partitionText } from '../../protocol/topicPartition';
+import { Thrown } from '../thrown';
 import { printMoveStates } from './moves';
 import { sortedPartitions } from './partitions';
 import { readPlan, type Target } from './plan';
 import type { AdminSession } from './session';
 import { clearAllThrottles } from './throttles';
-import { Thrown } from '../thrown';
-import { partitionText } from '../../protocol/topicPartition';
 
 /** `--verify`: verifyAssignment. Removes the throttles when no reassignment in the cluster is running any more. */
 export function verify(session: AdminSession, text: string, preservesThrottles: boolean): void {

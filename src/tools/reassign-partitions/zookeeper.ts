@@ -1,8 +1,10 @@
-import { ordersJson, parseOrders, reassignmentZnode } from '../../cluster/zookeeper/reassignmentZnode';
-import type { ConfigResource } from '../../protocol/messages/configs';
 import { ZooKeeperClient } from '../../clients/zooKeeper';
 import { connectToZooKeeper } from '../../clients/zooKeeperConnection';
+import { ordersJson, parseOrders, reassignmentZnode } from '../../cluster/zookeeper/reassignmentZnode';
+import type { ConfigResource } from '../../protocol/messages/configs';
+import { partitionText } from '../../protocol/topicPartition';
 import type { ZooKeeper } from '../../zookeeper/zooKeeper';
+import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import { assignmentJson } from './current';
 import { isUnderWay, mustVerify, rollbackText, startedText } from './execute';
@@ -10,12 +12,10 @@ import { commandFailed, terse } from './failure';
 import { brokersWithRacks, printProposal } from './generate';
 import type { ReassignPartitionsOptions } from './options';
 import { partitionSetOrder } from './partitions';
-import { readExecutablePlan, readMoveRequest, readPlan, readText, type Plan, type Target } from './plan';
+import { type Plan, readExecutablePlan, readMoveRequest, readPlan, readText, type Target } from './plan';
 import { Session } from './session';
 import { clearAllThrottles, partitionMoves, throttleReassignment } from './throttles';
 import { statusLines } from './verify';
-import { Thrown } from '../thrown';
-import { partitionText } from '../../protocol/topicPartition';
 
 const sessionTimeoutMs = 30_000;
 

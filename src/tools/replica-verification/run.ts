@@ -1,10 +1,11 @@
 import { describeReplicaLogDirs } from '../../clients/admin/logDirs';
 import { listOffsets } from '../../clients/admin/records';
 import { describeTopics, listTopics } from '../../clients/admin/topics';
-import { CallFailed, type AdminClient } from '../../clients/adminClient';
+import { type AdminClient, CallFailed } from '../../clients/adminClient';
 import { javaTopicPartitionOrder } from '../../jvm/hashOrder';
 import { topicFilter } from '../../jvm/regex';
 import { simpleDateFormat } from '../../jvm/simpleDateFormat';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import { logLine } from '../../text/logLine';
 import { openAdmin } from '../adminSession';
 import { runCommand } from '../runCommand';
@@ -12,7 +13,6 @@ import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { parseReplicaVerificationOptions, type ReplicaVerificationOptions } from './options';
 import { versions } from './versions';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /** A partition and its brokers. */
 interface Replicated extends TopicPartition {

@@ -7,14 +7,14 @@ import {
   versionBeforeKraft,
 } from '../../profiles/metadataVersions';
 import { defaultLevels, nameAndLevel, unknownVersion } from '../featureMapping';
+import { illegalArgument } from '../javaExceptions';
 import { refused, Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
-import { directories, type Config } from './directories';
+import { type Config, directories } from './directories';
 import { initialControllers } from './initialControllers';
 import type { StorageOptions } from './options';
 import { scramRecord } from './scramArguments';
 import { versions } from './versions';
-import { illegalArgument } from '../javaExceptions';
 
 export type FormatOptions = StorageOptions & { command: 'format' };
 

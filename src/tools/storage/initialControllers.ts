@@ -1,6 +1,6 @@
 import { parseUuid } from '../../jvm/uuid';
-import { Thrown } from '../thrown';
 import { illegalArgument } from '../javaExceptions';
+import { Thrown } from '../thrown';
 
 /**
  * Reads the directory ids of the voters in `--initial-controllers`, by node id (DynamicVoters.parse).

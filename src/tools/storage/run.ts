@@ -1,15 +1,15 @@
 import type { MetaProperties } from '../../broker/disks';
 import { parseUuid, randomUuid } from '../../jvm/uuid';
-import { featureDependencies, versionMapping } from '../featureMapping';
 import { logLine } from '../../text/logLine';
+import { failInJvm } from '../failures';
+import { featureDependencies, versionMapping } from '../featureMapping';
 import { loadProperties } from '../loadProperties';
 import { runCommand } from '../runCommand';
-import type { Tool, ToolContext } from '../tool';
-import { directories, type Config } from './directories';
-import { alreadyFormatted, format, type FormatOptions } from './format';
-import { parseStorageOptions, type StorageOptions } from './options';
-import { failInJvm } from '../failures';
 import { refused, Thrown } from '../thrown';
+import type { Tool, ToolContext } from '../tool';
+import { type Config, directories } from './directories';
+import { alreadyFormatted, type FormatOptions, format } from './format';
+import { parseStorageOptions, type StorageOptions } from './options';
 import { versions } from './versions';
 
 /**

@@ -5,7 +5,7 @@ import { CallFailed } from '../../clients/adminClient';
 import { throwableText } from '../../clients/exceptions';
 import { javaHashMapOrder, javaMapCopyCapacity } from '../../jvm/hashOrder';
 import type { DescribeConfigsResourceResult, DescribeConfigsResult } from '../../protocol/messages/configs';
-import { throwFirst, Thrown } from '../thrown';
+import { Thrown, throwFirst } from '../thrown';
 import type { ToolContext } from '../tool';
 import { toolsVersions } from '../versions';
 import type { TopicsOptions } from './options';

@@ -1,11 +1,11 @@
 import { javaIntHashSetOrder } from '../../jvm/hashOrder';
 import { parseJavaInt } from '../../jvm/numbers';
-import { parseCommandLine, type CommandLine } from '../../parsing/commandLine';
+import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { javaSplit } from '../../parsing/javaSplit';
 import { scalaOptionOrder } from '../../parsing/optionOrder';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import { adminExceptions, type ToolProfile, type ToolVersion } from '../../parsing/toolVersion';
-import { limitOption, topicsOptions, versions, type OptionName, type TopicsVersion } from './versions';
+import { limitOption, type OptionName, type TopicsVersion, topicsOptions, versions } from './versions';
 
 const actions = ['create', 'list', 'alter', 'describe', 'delete'] as const;
 type TopicsAction = (typeof actions)[number];

@@ -1,4 +1,3 @@
-import { checkTopicConfigs } from '../../cluster/configs/checkTopicConfigs';
 import {
   createPartitions,
   createTopic,
@@ -8,12 +7,14 @@ import {
 } from '../../clients/admin/topics';
 import type { JavaException } from '../../clients/exceptions';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
+import { checkTopicConfigs } from '../../cluster/configs/checkTopicConfigs';
+import { hasCollisionChars } from '../../model/topicNames';
 import { configCatalog } from '../../profiles/configs/configCatalog';
 import { openAdmin } from '../adminSession';
 import { failUncaught, logStackTrace } from '../failures';
 import { illegalArgument } from '../javaExceptions';
 import { runCommand } from '../runCommand';
-import { beforeCommand, orThrow, throwFirst, Thrown, type ThrownIn } from '../thrown';
+import { beforeCommand, orThrow, Thrown, type ThrownIn, throwFirst } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { toolsVersions } from '../versions';
 import { describe } from './describe';
@@ -22,7 +23,6 @@ import { collisionWarning } from './render';
 import { existingTopics, matchingTopics, type Session } from './selection';
 import { topicsThroughZooKeeper } from './throughZooKeeper';
 import { versions } from './versions';
-import { hasCollisionChars } from '../../model/topicNames';
 
 /** kafka-topics (kafka.admin.TopicCommand in 2.8, org.apache.kafka.tools.TopicCommand since). */
 export const topics: Tool = (context) =>

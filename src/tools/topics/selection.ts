@@ -1,13 +1,13 @@
-import type { AdminClient } from '../../clients/adminClient';
 import { listTopics } from '../../clients/admin/topics';
+import type { AdminClient } from '../../clients/adminClient';
 import { topicFilter } from '../../jvm/regex';
 import { parseUuid } from '../../jvm/uuid';
+import { zeroUuid } from '../../protocol/fields';
 import { illegalArgument } from '../javaExceptions';
 import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { TopicsOptions } from './options';
 import { versions } from './versions';
-import { zeroUuid } from '../../protocol/fields';
 
 /** One run of kafka-topics with its client. */
 export interface Session {

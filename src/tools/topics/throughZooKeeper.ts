@@ -1,11 +1,12 @@
 import { exceptionOf } from '../../clients/exceptions';
 import { fullHeap, type ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
-import type { Failure } from '../../protocol/errors';
 import { checkTopicConfigs } from '../../cluster/configs/checkTopicConfigs';
-import { hasCollisionChars, isInternalTopic } from '../../model/topicNames';
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { topicFilter } from '../../jvm/regex';
+import { hasCollisionChars, isInternalTopic } from '../../model/topicNames';
 import { configCatalog } from '../../profiles/configs/configCatalog';
+import type { Failure } from '../../protocol/errors';
+import { illegalArgument } from '../javaExceptions';
 import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { TopicsOptions } from './options';
@@ -17,7 +18,6 @@ import {
   showsTopics,
   topicLine,
 } from './render';
-import { illegalArgument } from '../javaExceptions';
 
 type Action = (context: ToolContext, admin: ZooKeeperAdmin, options: TopicsOptions) => void;
 

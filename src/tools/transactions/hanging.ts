@@ -1,5 +1,5 @@
-import { describeTopics, listTopics } from '../../clients/admin/topics';
 import { outcomeOf } from '../../clients/admin/outcomes';
+import { describeTopics, listTopics } from '../../clients/admin/topics';
 import { describeProducers, describeTransaction, listTransactions } from '../../clients/admin/transactions';
 import type { AdminClient } from '../../clients/adminClient';
 import type { CommandOf } from './options';

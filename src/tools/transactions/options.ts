@@ -1,4 +1,4 @@
-import { parseArgparseTool, type ArgparseLine } from '../../parsing/argparseTool';
+import { type ArgparseLine, parseArgparseTool } from '../../parsing/argparseTool';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import { builtVersion, type ToolProfile } from '../../parsing/toolVersion';
 import { parsers } from './versions';

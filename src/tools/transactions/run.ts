@@ -8,17 +8,17 @@ import {
 } from '../../clients/admin/transactions';
 import type { AdminClient } from '../../clients/adminClient';
 import type { JavaException } from '../../clients/exceptions';
-import { failure } from '../../protocol/errors';
 import { javaHashMapOrder, javaIntHashSetOrder } from '../../jvm/hashOrder';
 import { compileJavaPattern } from '../../jvm/pattern';
+import { failure } from '../../protocol/errors';
 import { openAdmin } from '../adminSession';
-import { refused, type ThrownIn } from '../thrown';
 import { failUncaught } from '../failures';
-import { runCommand } from '../runCommand';
 import { prettyTable } from '../prettyTable';
+import { runCommand } from '../runCommand';
+import { refused, type ThrownIn } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { hangingTransactions } from './hanging';
-import { parseTransactionsOptions, type CommandOf, type TransactionsOptions } from './options';
+import { type CommandOf, parseTransactionsOptions, type TransactionsOptions } from './options';
 import { refuse } from './refusal';
 
 interface Session {

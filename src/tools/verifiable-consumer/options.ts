@@ -1,4 +1,4 @@
-import { argparseToolHelp, parseArgparseTool, type ArgparseLine, type ArgparseTool } from '../../parsing/argparseTool';
+import { type ArgparseLine, type ArgparseTool, argparseToolHelp, parseArgparseTool } from '../../parsing/argparseTool';
 import type { Properties } from '../../parsing/keyValues';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ReadFile } from '../../parsing/toolEnd';

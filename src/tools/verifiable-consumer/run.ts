@@ -3,6 +3,7 @@ import { ConsumerFailure } from '../../clients/consumer/consumerFailure';
 import type { ConsumedRecord } from '../../clients/consumer/fetcher';
 import { throwableText } from '../../clients/exceptions';
 import { perKey } from '../../protocol/perTopic';
+import type { TopicPartition } from '../../protocol/topicPartition';
 import { logLine } from '../../text/logLine';
 import { failInJvm } from '../failures';
 import { runCommand } from '../runCommand';
@@ -10,7 +11,6 @@ import { orThrow } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { parseVerifiableConsumerOptions, type VerifiableConsumerOptions } from './options';
 import { versions } from './versions';
-import type { TopicPartition } from '../../protocol/topicPartition';
 
 /** Default of max.poll.records. */
 const maxPollRecords = 500;

@@ -3,7 +3,7 @@ import { ProducerClient } from '../../clients/producer/producerClient';
 import type { RecordMetadata } from '../../clients/producer/readyBatch';
 import { LimitReached } from '../../jvm/limit';
 import { javaDoubleText } from '../../jvm/numbers';
-import { argparseToolHelp, parseArgparseTool, type ArgparseTool } from '../../parsing/argparseTool';
+import { type ArgparseTool, argparseToolHelp, parseArgparseTool } from '../../parsing/argparseTool';
 import type { Properties } from '../../parsing/keyValues';
 import { failInJvm } from '../failures';
 import { runCommand } from '../runCommand';

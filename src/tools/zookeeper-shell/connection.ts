@@ -1,5 +1,5 @@
 import { isLocal } from '../../clients/bootstrap';
-import { parseConnectString, type ConnectString } from '../../clients/connectString';
+import { type ConnectString, parseConnectString } from '../../clients/connectString';
 import type { ShellRelease } from './command';
 import { ShellCrash } from './failures';
 

@@ -1,7 +1,7 @@
 import { pathProblem } from '../../clients/znodePaths';
 import type { ZnodeContent } from '../../zookeeper/zooKeeper';
-import { refusal, ShellFailure } from './failures';
 import type { Shell } from './command';
+import { refusal, ShellFailure } from './failures';
 
 /** Returns the path if it is valid. @throws ShellFailure if it is not */
 export function validPath(path: string): string {

@@ -1,5 +1,5 @@
-import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import { pathProblem } from '../../clients/znodePaths';
+import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import { parseJavaInt, parseJavaLong } from '../../jvm/numbers';
 import type { Shell, ShellCommand } from './command';
 import { refusal, ShellCrash, ShellFailure } from './failures';

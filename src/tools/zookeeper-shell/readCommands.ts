@@ -1,5 +1,5 @@
-import type { ZnodeStat } from '../../zookeeper/zooKeeper';
 import { javaDateText } from '../../jvm/dates';
+import type { ZnodeStat } from '../../zookeeper/zooKeeper';
 import type { Shell, ShellCommand } from './command';
 import { refusal, ShellFailure } from './failures';
 import { below, readZnode, subtree, validPath } from './paths';

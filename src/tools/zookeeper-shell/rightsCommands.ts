@@ -1,5 +1,5 @@
-import type { ZnodeAcl } from '../../zookeeper/zooKeeper';
 import { parseJavaInt } from '../../jvm/numbers';
+import type { ZnodeAcl } from '../../zookeeper/zooKeeper';
 import type { Shell, ShellCommand } from './command';
 import { refusal, ShellCrash } from './failures';
 import { subtree, validPath } from './paths';

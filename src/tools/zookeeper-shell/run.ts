@@ -2,8 +2,8 @@ import { parseJavaInt } from '../../jvm/numbers';
 import { logLine } from '../../text/logLine';
 import { readInput } from '../standardInput';
 import type { Tool, ToolContext } from '../tool';
-import { ShellCrash } from './failures';
 import type { ShellRelease } from './command';
+import { ShellCrash } from './failures';
 import { InteractiveShell } from './shell';
 import { versions } from './versions';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkTopicConfigs, checkTopicConfigsAtController } from '../../../src/cluster/configs/checkTopicConfigs';
-import type { ConfigFailure } from '../../../src/cluster/configs/configFailure';
 import { effectiveConfigs } from '../../../src/cluster/configs/brokerConfigState';
 import { checkServerProperties } from '../../../src/cluster/configs/checkServerProperties';
+import { checkTopicConfigs, checkTopicConfigsAtController } from '../../../src/cluster/configs/checkTopicConfigs';
+import type { ConfigFailure } from '../../../src/cluster/configs/configFailure';
 import { checkDynamicBrokerConfigs } from '../../../src/cluster/configs/validateBrokerConfigs';
 import { configCatalog } from '../../../src/profiles/configs/configCatalog';
 import type { ProfileId } from '../../../src/profiles/profile';

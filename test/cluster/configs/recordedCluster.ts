@@ -1,14 +1,14 @@
-import type { Failure } from '../../../src/protocol/errors';
 import {
+  type BrokerConfigState,
   completedStaticConfigs,
   effectiveConfigs,
-  type BrokerConfigState,
 } from '../../../src/cluster/configs/brokerConfigState';
 import type { ConfigTexts } from '../../../src/cluster/configs/configValue';
 import { changedTexts } from '../../../src/cluster/configs/validateTopicConfigs';
-import { configCatalog, type ConfigCatalog } from '../../../src/profiles/configs/configCatalog';
+import { type ConfigCatalog, configCatalog } from '../../../src/profiles/configs/configCatalog';
 import type { ProfileId } from '../../../src/profiles/profile';
 import { profiles } from '../../../src/profiles/profiles';
+import type { Failure } from '../../../src/protocol/errors';
 
 /** The configurations of internal topics, which brokers create. */
 const internalTopics: readonly (readonly [string, ConfigTexts])[] = [

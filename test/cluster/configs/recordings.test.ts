@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { Failure } from '../../../src/protocol/errors';
 import { describeClientMetrics, validateClientMetrics } from '../../../src/cluster/configs/clientMetricsConfigs';
 import {
   describeBrokerConfigs,
@@ -12,11 +11,12 @@ import { validateBrokerConfigs } from '../../../src/cluster/configs/validateBrok
 import { parseQuotaValue, validateQuotas } from '../../../src/cluster/configs/validateQuotas';
 import { validateTopicConfigs } from '../../../src/cluster/configs/validateTopicConfigs';
 import { javaHashMapOrder } from '../../../src/jvm/hashOrder';
-import { profiles } from '../../../src/profiles/profiles';
 import type { ProfileId } from '../../../src/profiles/profile';
-import { commandsOf, readTranscript, recordings, type Command } from '../../conformance/transcript';
-import { applyChanges, printed, readAlteration, RecordedCluster, type Alteration } from './recordedCluster';
+import { profiles } from '../../../src/profiles/profiles';
+import type { Failure } from '../../../src/protocol/errors';
 import type { ConfigSource } from '../../../src/protocol/fields';
+import { type Command, commandsOf, readTranscript, recordings } from '../../conformance/transcript';
+import { type Alteration, applyChanges, printed, RecordedCluster, readAlteration } from './recordedCluster';
 
 /** Formats an entry like kafka-configs. */
 function line({ name, value, isSensitive, synonyms }: DescribedConfig): string {

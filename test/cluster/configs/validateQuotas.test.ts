@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import {
   isResolvableIp,
   parseQuotaValue,
-  validateQuotas,
   type QuotaEntity,
+  validateQuotas,
 } from '../../../src/cluster/configs/validateQuotas';
 import { configCatalog } from '../../../src/profiles/configs/configCatalog';
 import type { ProfileId } from '../../../src/profiles/profile';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { incrementalAlterConfigs } from '../../../src/clients/admin/configs';
-import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../src/cluster/nodes';
 import { readMetadataLog } from '../../../src/cluster/kraft/readMetadataLog';
+import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../src/cluster/nodes';
 import { TestCluster } from '../testCluster';
 
 let lab: TestCluster | undefined;

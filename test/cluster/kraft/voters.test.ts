@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { updateFeatures } from '../../../src/clients/admin/features';
 import { addRaftVoter, removeRaftVoter } from '../../../src/clients/admin/quorum';
+import { describeQuorum } from '../../../src/cluster/kraft/describeQuorum';
 import { addController } from '../../../src/cluster/newController';
 import { killNode } from '../../../src/cluster/nodes';
-import { describeQuorum } from '../../../src/cluster/kraft/describeQuorum';
 import { tablesOtherThanReplayed } from '../../../src/store/rebuild';
 import { TestCluster } from '../testCluster';
 

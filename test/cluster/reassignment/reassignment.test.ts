@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import { createPartitions, deleteTopics } from '../../../src/clients/admin/topics';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../src/cluster/nodes';
 import type { ProfileId } from '../../../src/profiles/profile';
-import { createPartitions, deleteTopics } from '../../../src/clients/admin/topics';
 import { TestCluster } from '../testCluster';
 
 let lab: TestCluster;

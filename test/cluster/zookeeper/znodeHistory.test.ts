@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { ClusterRecord, LoggedRecord, RecordType } from '../../../src/model/records';
-import type { ClusterView } from '../../../src/model/turn';
 import { configZnodes, znodeWrites } from '../../../src/cluster/zookeeper/znodeHistory';
 import { childrenEverMade, znodeStat } from '../../../src/cluster/zookeeper/znodeStat';
+import type { ClusterRecord, LoggedRecord, RecordType } from '../../../src/model/records';
+import type { ClusterView } from '../../../src/model/turn';
 
 /** A view that has only its log. Each inner list has the records of one cause. */
 function viewOf(...causes: readonly (readonly ClusterRecord[])[]): ClusterView {

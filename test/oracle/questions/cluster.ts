@@ -1,8 +1,8 @@
-import { RecordedCluster } from '../../cluster/configs/recordedCluster';
 import type { ProfileId } from '../../../src/profiles/profile';
 import { profiles } from '../../../src/profiles/profiles';
-import { jsonFact, type Fact } from './fact';
-import { askAll, askJava, versions, type Version } from './java';
+import { RecordedCluster } from '../../cluster/configs/recordedCluster';
+import { type Fact, jsonFact } from './fact';
+import { askAll, askJava, type Version, versions } from './java';
 
 type Row = readonly unknown[];
 

@@ -1,5 +1,5 @@
+import { type Fact, jsonFact } from './fact';
 import { askAll, askJava, versions } from './java';
-import { jsonFact, type Fact } from './fact';
 
 const folder = 'test/jvm/facts';
 

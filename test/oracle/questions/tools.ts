@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { helpLayout, optionColumn, withoutUsage } from '../../parsing/layouts';
 import { stackFrame } from '../../../src/labs/masks/condense';
+import { helpLayout, optionColumn, withoutUsage } from '../../parsing/layouts';
 import { fetchRelease } from '../release';
 import type { Fact } from './fact';
 import { versions } from './java';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { profiles } from '../../../src/profiles/profiles';
-import { Thrown } from '../../../src/tools/thrown';
 import { readExecutablePlan, readMoveRequest } from '../../../src/tools/reassign-partitions/plan';
+import { Thrown } from '../../../src/tools/thrown';
 import type { ToolContext } from '../../../src/tools/tool';
 // Exceptions of parseExecuteAssignmentArgs and parseGenerateAssignmentArgs in 2.8.2, 3.9.2 and 4.3.1: class and
 // message, or nothing.

@@ -1,7 +1,7 @@
+import type { TopicPartition } from '../../../protocol/topicPartition';
 import type { PartitionCounts } from '../assignor';
 import { Movements } from './movements';
 import { removeFrom } from './partitions';
-import type { TopicPartition } from '../../../protocol/topicPartition';
 
 /** The state of a general assignment while it is computed. */
 interface Sharing {

@@ -1,9 +1,9 @@
 import { javaTopicPartitionOrder } from '../../../jvm/hashOrder';
+import { byTopicPartition, type TopicPartition } from '../../../protocol/topicPartition';
 import type { PartitionCounts } from '../assignor';
 import { Balance } from './balance';
-import { noGeneration, type Claimant, type Ownership } from './owned';
-import { unassignedOf, type Partitions } from './partitions';
-import { byTopicPartition, type TopicPartition } from '../../../protocol/topicPartition';
+import { type Claimant, noGeneration, type Ownership } from './owned';
+import { type Partitions, unassignedOf } from './partitions';
 
 /** A partition's owner in one generation. */
 interface Owner {

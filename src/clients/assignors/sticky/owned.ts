@@ -1,6 +1,6 @@
-import type { MemberSubscription, PartitionCounts } from '../assignor';
-import { removeFrom, type Partitions } from './partitions';
 import type { TopicPartition } from '../../../protocol/topicPartition';
+import type { MemberSubscription, PartitionCounts } from '../assignor';
+import { type Partitions, removeFrom } from './partitions';
 
 /** A member's report of its previous partitions. `generation` is null if the report has none. */
 export interface Claim {

@@ -1,5 +1,5 @@
-import type { PartitionCounts } from '../assignor';
 import type { TopicPartition } from '../../../protocol/topicPartition';
+import type { PartitionCounts } from '../assignor';
 
 /** Has one object for each partition, so that partitions can be compared and used as keys. */
 export class Partitions {

@@ -2,13 +2,13 @@ import { javaComputedMapOrder, javaHashMapOrder } from '../../../jvm/hashOrder';
 import { BinaryReader, BinaryWriter, BufferUnderflow } from '../../../protocol/binary';
 import { readPartitions, writePartitions } from '../../../protocol/consumerProtocol';
 import { perKey } from '../../../protocol/perTopic';
+import type { TopicPartition } from '../../../protocol/topicPartition';
 import type { Assignor, LastAssignment, MemberSubscription, PartitionCounts, Subscriptions } from '../assignor';
 import { assignGenerally, startOfClaims, startOfOwned } from './general';
-import { latestOwnership, noGeneration, ownership, type Claim } from './owned';
+import { type Claim, latestOwnership, noGeneration, ownership } from './owned';
 import { Partitions, removeFrom } from './partitions';
 import { assignUniformly, type StickyAssignment } from './uniform';
 import { assignUniformlyBefore } from './uniformBefore';
-import type { TopicPartition } from '../../../protocol/topicPartition';
 
 /** The rules of sticky assignments: those of 2.8, or those since 3.x. */
 export type StickyRules = 'latest-generation' | 'each-generation';

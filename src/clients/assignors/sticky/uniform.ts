@@ -1,7 +1,7 @@
+import { byTopicPartition, type TopicPartition } from '../../../protocol/topicPartition';
 import type { PartitionCounts } from '../assignor';
 import type { Ownership } from './owned';
-import { removeFrom, unassignedOf, type Partitions } from './partitions';
-import { byTopicPartition, type TopicPartition } from '../../../protocol/topicPartition';
+import { type Partitions, removeFrom, unassignedOf } from './partitions';
 
 /** The members' partitions, and those that another member must release first. */
 export interface StickyAssignment {

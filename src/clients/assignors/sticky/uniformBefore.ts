@@ -1,8 +1,8 @@
+import type { TopicPartition } from '../../../protocol/topicPartition';
 import type { PartitionCounts } from '../assignor';
 import type { Ownership } from './owned';
-import { removeFrom, type Partitions } from './partitions';
+import { type Partitions, removeFrom } from './partitions';
 import type { StickyAssignment } from './uniform';
-import type { TopicPartition } from '../../../protocol/topicPartition';
 
 /**
  * AbstractStickyAssignor.constrainedAssign of 2.8. Members keep partitions up to the larger share. Members below the
