@@ -4,14 +4,15 @@ import type { Transcript } from './transcript';
  * @param clock the words of init for how time begins */
 export function birthCommands(
   profile: string,
-  { brokers, racks, dynamicQuorum, properties }: Transcript,
+  { brokers, controllers, racks, dynamicQuorum, properties }: Transcript,
   clock = '--seed 7 --clock manual',
 ): readonly string[] {
   const first = racks.length > 0 ? `--brokers 1 --broker-config broker.rack=${racks[0]}` : `--brokers ${brokers}`;
   const configs = properties.map((text) => `--broker-config '${text}'`).join(' ');
   const quorum = dynamicQuorum ? ' --dynamic-quorum' : '';
+  const voters = controllers === 3 || profile.endsWith('zk') ? '' : ` --controllers ${controllers}`;
   return [
-    `kafka-lab init --profile ${profile} ${first}${quorum} ${clock} ${configs}`,
+    `kafka-lab init --profile ${profile} ${first}${voters}${quorum} ${clock} ${configs}`,
     ...racks.slice(1).map((rack) => `kafka-lab broker add --rack ${rack}`),
   ];
 }
@@ -41,6 +42,10 @@ export function faultCommands(profile: string, verb: string, words: readonly str
       return [`kafka-lab fault lose-disk ${words[0]} --dir ${words[1]}`, 'kafka-lab clock advance 9s'];
     case 'replace-dir':
       return [`kafka-lab fault lose-disk ${words[0]} --dir ${words[1]}`];
+    case 'cut':
+    case 'delay':
+    case 'clear':
+      return [`kafka-lab fault ${verb} ${words.join(' ')}`];
     default:
       return words.map((id) => `kafka-lab fault ${verb} ${id}`);
   }

@@ -22,6 +22,7 @@ export type Step = Command | { readonly kind: 'fault'; readonly verb: string; re
 /** A recording: commands and faults on a new cluster of one profile. docs/CONTRIBUTING.md describes the file format. */
 export interface Transcript {
   readonly brokers: number;
+  readonly controllers: number;
   /** A rack for each broker. Empty for none. */
   readonly racks: readonly string[];
   readonly dynamicQuorum: boolean;
@@ -127,7 +128,19 @@ export function parseTranscript(source: string): Transcript {
     }
   }
   const dynamicQuorum = isDynamicQuorum(source);
-  return { brokers: Number(head ?? 3), racks: racks?.split(' ') ?? [], dynamicQuorum, properties, steps };
+  return {
+    brokers: Number(head ?? 3),
+    controllers: controllerCount(source),
+    racks: racks?.split(' ') ?? [],
+    dynamicQuorum,
+    properties,
+    steps,
+  };
+}
+
+/** The number of KRaft controllers of a recording or scenario. */
+export function controllerCount(source: string): number {
+  return Number(/^# controllers: (\d+)$/m.exec(source)?.[1] ?? 3);
 }
 
 /** Whether the recording or scenario starts with a dynamic quorum. */

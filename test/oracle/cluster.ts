@@ -1,7 +1,17 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import type { NodeNetwork } from './nodeNetwork';
 import type { Release } from './release';
 
 /** The id of every recorded cluster, so that recordings do not differ. */
@@ -43,6 +53,8 @@ export interface ClusterShape {
   readonly properties: readonly string[];
   /** Additional lines for one broker. They override the others. */
   readonly ofBroker?: (id: number) => readonly string[];
+  /** Gives each node its own network namespace, so that links can break. */
+  readonly network?: NodeNetwork | undefined;
 }
 
 /**
@@ -67,6 +79,11 @@ export class RealCluster {
    */
   async start(): Promise<void> {
     mkdirSync(join(this.folder, 'cwd'), { recursive: true });
+    const brokers = Array.from({ length: this.shape.brokers }, (_, index) => index + 1);
+    const ports = new Map(brokers.map((id) => [String(id), [9091 + id, jmxPort(id)]]));
+    if (this.mode === 'zk') ports.set('zookeeper', [2181]);
+    else for (const id of this.controllers) ports.set(String(id), [controllerPort(id), jmxPort(id)]);
+    await this.shape.network?.open(ports);
     if (this.shape.mode === 'zk') {
       const config = join(this.folder, 'zookeeper.properties');
       const lines = [`dataDir=${join(this.folder, 'zk')}`, 'clientPort=2181', 'maxClientCnxns=0'];
@@ -74,11 +91,10 @@ export class RealCluster {
       this.spawn('zk', 'zookeeper-server-start', config);
       await wait(3000);
     } else for (const id of this.controllers) this.launch(id);
-    const brokers = Array.from({ length: this.shape.brokers }, (_, index) => index + 1);
     // Start them one after the other, so that their order of registration is always the same.
     for (const id of brokers) {
       this.launch(id);
-      await wait(this.shape.mode === 'kraft' ? 500 : 2500);
+      await (this.shape.mode === 'kraft' ? wait(500) : this.isUp(id, 1));
     }
     for (const id of brokers) await this.isUp(id, 1);
     await wait(2000);
@@ -144,7 +160,15 @@ export class RealCluster {
       }
     }
     await Promise.all([...this.processes.values()].map((child) => this.end(child, 'SIGKILL', 90_000)));
+    this.shape.network?.close();
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  /** Copies the logs of all nodes into a folder. */
+  keepLogs(target: string): void {
+    mkdirSync(target, { recursive: true });
+    for (const name of this.processes.keys())
+      copyFileSync(join(this.folder, `${name}.log`), join(target, `${name}.log`));
   }
 
   get mode(): ClusterShape['mode'] {
@@ -219,7 +243,9 @@ export class RealCluster {
 
   private spawn(name: string, tool: string, config: string): void {
     const log = openSync(join(this.folder, `${name}.log`), 'a');
-    const child = spawn(join(this.release.bin, `${tool}.sh`), [config], {
+    const command = [join(this.release.bin, `${tool}.sh`), config];
+    const [program, ...words] = this.shape.network?.inside(/\d+/.exec(name)?.[0] ?? 'zookeeper', command) ?? command;
+    const child = spawn(program!, words, {
       cwd: this.folder,
       stdio: ['ignore', log, log],
       env: { ...process.env, KAFKA_OPTS: [`-Dkafka.logs.dir=${this.folder}`, ...jmxOptions(name)].join(' ') },
@@ -252,10 +278,14 @@ export class RealCluster {
 }
 
 /** Node 1 has the JMX port 9999, and the others have the ones after it; controllers begin at 19999. */
+function jmxPort(id: number): number {
+  return id < firstController ? 9998 + id : 19999 + id - firstController;
+}
+
 function jmxOptions(name: string): readonly string[] {
   const id = Number(/^node-(\d+)$/.exec(name)?.[1] ?? Number.NaN);
   if (Number.isNaN(id)) return [];
-  const port = id < firstController ? 9998 + id : 19999 + id - firstController;
+  const port = jmxPort(id);
   const agent = '-Dcom.sun.management.jmxremote';
   return [
     `${agent}.port=${port}`,

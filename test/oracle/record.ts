@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -10,17 +10,20 @@ import { profiles } from '../../src/profiles/profiles';
 import { differencesBetween } from '../conformance/compare';
 import { parseTranscript, readTranscript } from '../conformance/transcript';
 import { RealCluster } from './cluster';
+import { enterOwnNetwork, NodeNetwork } from './nodeNetwork';
 import { cacheFolder, type Release, releaseOf } from './release';
 import { type Answer, runCommand } from './runCommand';
 import { readScenario, type Scenario, type ScenarioStep } from './scenario';
 import { ToolHost } from './toolHost';
 
-const usage = `npm run record -- PROFILE SCENARIO... [--out FOLDER] [--compare] [--hosted]
+const usage = `npm run record -- PROFILE SCENARIO... [--out FOLDER] [--compare] [--hosted] [--logs FOLDER]
 
 Runs scenarios against a real Apache Kafka and writes what it answered: into fixtures/transcripts, or into
 FOLDER/PROFILE/NAME.trn.
 --compare writes nothing and tells what is answered otherwise than in the recording that stands there.
 --hosted runs the tools in one JVM that stays: three times as fast, to look for what is not known yet.
+--logs keeps the nodes' logs, and the time of each step, in FOLDER/PROFILE/NAME.
+A scenario that cuts or delays links needs Linux with user namespaces, iproute2 and nftables.
 PROFILE is one of ${Object.keys(profiles).join(', ')}; SCENARIO a file, or a name in test/oracle/scenarios.
 Needs JDK 17 and Maven, 1 GB of memory for each node, the ports 9092 and up, 19092 and up and 2181, and a quiet
 machine: where milliseconds decide, a busy one gives another answer. Releases are kept in ${cacheFolder} (ORACLE_DIR).`;
@@ -83,20 +86,41 @@ function openTransaction({ home }: Release, words: readonly string[]): void {
   if (status !== 0) throw new Error(`no transaction was opened: ${stderr}`);
 }
 
+/** The words of the scenario's faults with one of these verbs. */
+function faultWords({ steps }: Scenario, verbs: readonly string[]): (readonly string[])[] {
+  return steps.flatMap((step) => (step.kind === 'fault' && verbs.includes(step.verb) ? [step.words] : []));
+}
+
+const linkVerbs: readonly string[] = ['cut', 'delay', 'clear'];
+const breaksLinks = (scenario: Scenario): boolean => faultWords(scenario, linkVerbs).length > 0;
+
 /** Runs a scenario and returns the text of the recording. */
-async function record(profile: ProfileId, scenario: Scenario, release: Release, isHosted: boolean): Promise<string> {
+async function record(
+  profile: ProfileId,
+  scenario: Scenario,
+  release: Release,
+  isHosted: boolean,
+  logFolder: string | undefined,
+): Promise<string> {
   const mode = profile.endsWith('-zk') ? 'zk' : 'kraft';
   const properties = scenario.steps.flatMap((step) => (step.kind === 'property' ? [step.text] : []));
   const folder = mkdtempSync(join(tmpdir(), 'kafka-oracle-'));
-  const cluster = new RealCluster(release, { mode, properties, ...scenario }, folder);
+  const slowNodes = faultWords(scenario, ['delay']).map(([id]) => id!);
+  const network = breaksLinks(scenario) ? new NodeNetwork(slowNodes) : undefined;
+  const times: string[] = [];
+  const fileText = (_: string, name: string): string => readFileSync(join(folder, 'cwd', name), 'utf8').trim();
+  const cluster = new RealCluster(release, { mode, properties, network, ...scenario }, folder);
   let tools: ToolHost | undefined;
   const lines = [`# Apache Kafka ${release.version} (${mode}), ${scenario.brokers} brokers`];
   const take = async (step: ScenarioStep): Promise<void> => {
+    times.push(`${new Date().toISOString()} ${'text' in step ? step.text : [step.verb, ...step.words].join(' ')}\n`);
     if (step.kind === 'comment') lines.push(`# ${step.text}`);
     else if (step.kind === 'property') lines.push(`^ ${step.text}`);
     else if (step.kind === 'fault') {
       lines.push(`% ${[step.verb, ...step.words].join(' ')}`, '');
-      await carryOut(cluster, release, step.verb, step.words);
+      const words = step.words.map((word) => word.replace(/^\$\(<(.+)\)$/, fileText));
+      if (linkVerbs.includes(step.verb)) network!.change(step.verb, words);
+      else await carryOut(cluster, release, step.verb, words);
     } else {
       const stdin = step.stdin.map((line) => `${line}\n`).join('');
       // Scenarios use the path that the cluster's folder has in the simulation.
@@ -113,6 +137,10 @@ async function record(profile: ProfileId, scenario: Scenario, release: Release, 
     for (const step of scenario.steps) await take(step);
   } finally {
     tools?.close();
+    if (logFolder !== undefined) {
+      cluster.keepLogs(logFolder);
+      writeFileSync(join(logFolder, 'steps.log'), times.join(''));
+    }
     await cluster.close();
   }
   return `${lines.join('\n').replaceAll(folder, '/var/kafka')}\n`;
@@ -122,6 +150,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     out: { type: 'string' },
+    logs: { type: 'string' },
     compare: { type: 'boolean' },
     hosted: { type: 'boolean' },
     help: { type: 'boolean' },
@@ -134,12 +163,19 @@ if (values.help || names.length === 0 || !(profile! in profiles)) {
 }
 const id = profile as ProfileId;
 const target = join(resolve(values.out ?? join(project, 'fixtures', 'transcripts')), id);
+const paths = names.map((name) => (existsSync(name) ? name : join(import.meta.dirname, 'scenarios', `${name}.scn`)));
+if (paths.some((path) => breaksLinks(readScenario(path, id)))) enterOwnNetwork('record.ts');
 let wrong = 0;
-for (const name of names) {
-  const path = existsSync(name) ? name : join(import.meta.dirname, 'scenarios', `${name}.scn`);
+for (const path of paths) {
   const scenario = basename(path, '.scn');
   const file = join(target, `${scenario}.trn`);
-  const text = await record(id, readScenario(path, id), releaseOf(id), values.hosted ?? false);
+  const text = await record(
+    id,
+    readScenario(path, id),
+    releaseOf(id),
+    values.hosted ?? false,
+    values.logs && join(values.logs, id, scenario),
+  );
   if (values.compare) {
     const differences = differencesBetween(readTranscript(file), parseTranscript(text), `${id}/${scenario}`);
     for (const { command, stream, real, simulator } of differences)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
-import { isDynamicQuorum } from '../conformance/transcript';
+import { controllerCount, isDynamicQuorum } from '../conformance/transcript';
 
 export type ScenarioStep =
   | { readonly kind: 'command'; readonly text: string; readonly stdin: readonly string[] }
@@ -12,6 +12,7 @@ export type ScenarioStep =
 /** The steps for a new cluster of one profile. The format is that of a recording without answers. */
 export interface Scenario {
   readonly brokers: number;
+  readonly controllers: number;
   /** A rack for each broker. Empty for none. */
   readonly racks: readonly string[];
   /** The quorum is dynamic from the start (KIP-853). */
@@ -31,10 +32,11 @@ export function readScenario(path: string, profile: ProfileId): Scenario {
  * - `< line` of its standard input
  * - `% stop 3`, a fault: stop, kill, start, pause, resume, or sleep SECONDS. With killnow the next step comes before
  *   the cluster notices. With open-tx TOPIC ID TIMEOUT_MS VALUE... a producer dies within its transaction.
+ * - `% cut 1 2`, `% delay 2 200ms` and `% clear` have the words of `kafka-lab fault`. `$(<FILE)` is an id from a file.
  * - `^ key=value`, a line for every server.properties
  * - `# comment`
  * - `@ zk 4.3-kraft`: the next line is only for these profiles, modes or versions
- * - `# brokers: 4`, `# racks: a b c d` and `# quorum: dynamic` describe the cluster
+ * - `# brokers: 4`, `# controllers: 1`, `# racks: a b c d` and `# quorum: dynamic` describe the cluster
  *
  * @throws Error with the invalid line
  */
@@ -64,7 +66,13 @@ export function parseScenario(source: string, profile: ProfileId): Scenario {
   const brokers = /^# brokers: (\d+)/m.exec(source)?.[1];
   const racks = /^# racks: (.*)/m.exec(source)?.[1];
   const dynamicQuorum = isDynamicQuorum(source);
-  return { brokers: Number(brokers ?? 3), racks: racks?.split(' ') ?? [], dynamicQuorum, steps };
+  return {
+    brokers: Number(brokers ?? 3),
+    controllers: controllerCount(source),
+    racks: racks?.split(' ') ?? [],
+    dynamicQuorum,
+    steps,
+  };
 }
 
 function readStep(line: string, text: string, stdin: readonly string[]): ScenarioStep {
