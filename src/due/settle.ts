@@ -10,6 +10,8 @@ import type { Turn } from '../model/turn';
 /** The partition got a leader, its leader changed the ISR, or the controller changed something else. */
 type Change = 'leader' | 'isr' | 'other';
 
+const manyChanges = 5000;
+
 interface ChangedLog {
   readonly topicId: string;
   readonly partitionId: number;
@@ -120,14 +122,15 @@ export class Unsettled {
       for (const partition of turn.partitionsWithLogsOn(broker)) replicate(turn, partition);
   }
 
-  /** Changed partitions that have records, with the kinds of change. */
+  /** Changed partitions that may have records, with the kinds of change. */
   private changedLogs(turn: Turn): Iterable<ChangedLog> {
-    const withLogs = turn.partitionsWithLogs();
+    // Listing all logs is only faster than looking at each partition if many have changed.
+    const withLogs = this.changes.length > manyChanges ? turn.partitionsWithLogs() : undefined;
     const found = new Map<string, ChangedLog>();
     this.changedTopics.forEach((topicId, index) => {
       const partitionId = this.changedPartitions[index]!;
       const name = `${topicId}-${partitionId}`;
-      if (!withLogs.has(name)) return;
+      if (withLogs && !withLogs.has(name)) return;
       const known = found.get(name) ?? { topicId, partitionId, changes: new Set() };
       known.changes.add(this.changes[index]!);
       found.set(name, known);

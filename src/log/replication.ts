@@ -19,6 +19,7 @@ export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedTo = 
   // Records before the leader's log start cannot be fetched. The follower starts a new log there.
   const from = Math.max(commonEndOffset(leader, follower), leader.startOffset);
   const { endOffset } = leader;
+  const { original } = follower.original?.endOffset === leader.original?.endOffset ? follower : leader;
   return {
     broker: follower.broker,
     startOffset: leader.startOffset,
@@ -29,6 +30,7 @@ export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedTo = 
     // A new log has its first segment there. Otherwise the follower deletes the same segments as the leader.
     firstSegment: Math.max(from > follower.endOffset ? from : follower.firstSegment, deletedTo),
     cleaned: leader.cleaned,
+    ...(original && { original }),
   };
 }
 

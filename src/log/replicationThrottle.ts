@@ -1,6 +1,6 @@
 import type { Partition } from '../model/cluster';
 import { brokerConfig } from '../model/effectiveConfig';
-import { emptyLog } from '../model/log';
+import { emptyLog, originalBytes } from '../model/log';
 import type { ClusterView } from '../model/turn';
 import { commonEndOffset, epochRanges } from './lineage';
 
@@ -10,6 +10,7 @@ import { commonEndOffset, epochRanges } from './lineage';
  */
 const measuredMs = 1000;
 const rememberedMs = 11_000;
+const defaultResponseMaxBytes = 10_485_760;
 
 /**
  * How long a throttled broker needs to fetch its missing records, ms; null if it misses none or has no throttle. Kafka
@@ -18,20 +19,26 @@ const rememberedMs = 11_000;
  * or at one fetch per `rememberedMs` if that is faster.
  */
 export function throttledFetchMs(view: ClusterView, brokerId: number): number | null {
+  if (view.hasNoLogs()) return null;
   const fetchMaxBytes = Number(brokerConfig(view, view.node(brokerId), 'replica.fetch.max.bytes'));
+  const responseMaxBytes =
+    Number(brokerConfig(view, view.node(brokerId), 'replica.fetch.response.max.bytes')) || defaultResponseMaxBytes;
+  const leaders = new Set<number>();
   const missing: number[] = [];
   let rate = Number.POSITIVE_INFINITY;
-  for (const partition of view.partitionsWithLogsOn(brokerId)) {
+  for (const partition of [...view.partitionsOnBroker(brokerId, 'out-of-sync')].flat()) {
     const limit = fetchRate(view, partition, brokerId);
     if (limit === undefined) continue;
     const bytes = missingBytes(view, partition, brokerId);
     if (bytes === 0) continue;
     missing.push(bytes);
+    leaders.add(partition.leader);
     rate = Math.min(rate, limit);
   }
   if (missing.length === 0) return null;
   const total = missing.reduce((sum, bytes) => sum + bytes);
-  const firstFetch = missing.reduce((sum, bytes) => sum + Math.min(bytes, fetchMaxBytes), 0);
+  const asked = missing.reduce((sum, bytes) => sum + Math.min(bytes, fetchMaxBytes), 0);
+  const firstFetch = Math.min(asked, leaders.size * responseMaxBytes);
   const atOnce = Math.max(firstFetch, bytesAtOnce(rate));
   const lastingRate = Math.max(rate, (firstFetch / rememberedMs) * 1000);
   return Math.round((Math.max(0, total - atOnce) / lastingRate) * 1000);
@@ -78,12 +85,14 @@ function throttle(
   return replicas.includes('*') || replicas.includes(`${partition}:${broker}`) ? Number(rate) : undefined;
 }
 
-function missingBytes(view: ClusterView, partition: Partition, follower: number): number {
+/** The bytes that a broker has to fetch until it has the whole log of the leader. */
+export function missingBytes(view: ClusterView, partition: Partition, follower: number): number {
   const logs = view.replicaLogs(partition);
   const leader = logs.get(partition.leader);
   if (!leader) return 0;
-  const from = commonEndOffset(leader, logs.get(follower) ?? emptyLog(follower));
-  let bytes = 0;
+  const own = logs.get(follower) ?? emptyLog(follower);
+  const from = commonEndOffset(leader, own);
+  let bytes = from < (leader.original?.endOffset ?? 0) ? Math.max(0, originalBytes(leader) - originalBytes(own)) : 0;
   for (const range of epochRanges(leader, from))
     bytes += view.bytesOf({ topicKey: partition.topicKey, partition: partition.partition, ...range });
   return bytes;

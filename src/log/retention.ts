@@ -1,5 +1,5 @@
 import type { Partition } from '../model/cluster';
-import { type Deletion, emptyLog, type ReplicaLog } from '../model/log';
+import { type Deletion, emptyLog, originalBytes, type ReplicaLog } from '../model/log';
 import { LogConfig } from '../model/logConfig';
 import type { OldestSegment } from '../model/logView';
 import type { ClusterView, Turn } from '../model/turn';
@@ -54,7 +54,7 @@ function oldSegments(
   let tooMuch =
     retentionBytes === Number.POSITIVE_INFINITY
       ? Number.NEGATIVE_INFINITY
-      : bytesOfLog(view, partition, log) - retentionBytes;
+      : bytesOfLog(view, partition, log) - originalBytes(log) - retentionBytes;
   let found: ReturnType<typeof oldSegments>;
   for (const { endOffset, bytes, maxTimestampMs, isActive } of segmentsOf(view, partition, log)) {
     const isBelowStart = !isActive && endOffset <= log.startOffset;

@@ -1,6 +1,6 @@
 import { murmur2 } from '../jvm/murmur2';
 import type { Partition } from '../model/cluster';
-import type { ReplicaLog } from '../model/log';
+import { originalBytes, type ReplicaLog } from '../model/log';
 import { LogConfig } from '../model/logConfig';
 import type { BatchPlace } from '../model/logView';
 import type { ClusterView } from '../model/turn';
@@ -100,7 +100,7 @@ export function activeSegment(
 
 /** The size of a log's segments, bytes. */
 export function bytesOfLog(view: ClusterView, { topicKey, partition }: Place, log: ReplicaLog): number {
-  let bytes = 0;
+  let bytes = originalBytes(log);
   for (const range of epochRanges(log, log.firstSegment))
     bytes += view.bytesOf({ topicKey, partition, cleaning: log.cleaned?.cleaning, ...range });
   return bytes;

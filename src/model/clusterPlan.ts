@@ -7,12 +7,27 @@ export interface PlannedBroker {
   readonly properties: Readonly<Record<string, string>>;
 }
 
+/** What a copy takes over from the controllers of a real cluster, as far as it is known. */
+export interface PlannedControl {
+  readonly clusterId?: string | undefined;
+  /** KRaft: ids of the quorum's voters. Those that are also brokers have both roles. */
+  readonly voters?: readonly number[] | undefined;
+  /** The active controller, and its epoch in KRaft. */
+  readonly activeId?: number | undefined;
+  readonly epoch?: number | undefined;
+  /** KRaft: finalized levels by name. Other features are off. */
+  readonly features?: Readonly<Record<string, number>> | undefined;
+  /** KRaft: lines added to the server.properties of separate controllers. */
+  readonly properties?: Readonly<Record<string, string>> | undefined;
+}
+
 /** The settings of a new cluster. */
 export interface ClusterPlan {
   /** Brokers get the ids 1..brokers, unless `plannedBrokers` names them. */
   readonly brokers: number;
   /** The brokers by id, if each has its own properties. `brokers` is their number. */
   readonly plannedBrokers?: readonly PlannedBroker[] | undefined;
+  readonly control?: PlannedControl | undefined;
   /** KRaft controllers get the ids 101 and up. 0 in ZooKeeper mode, or if the brokers are controllers too. */
   readonly controllers: number;
   /** KRaft: every broker is a controller as well. */

@@ -30,6 +30,8 @@ export interface ReplicaLog {
   readonly firstSegment: number;
   /** The result of the log's last cleaning; null before the first one. */
   readonly cleaned: Cleaned | null;
+  /** Only in a copy of a real cluster: the original's log up to this offset. It has a size, but no records. */
+  readonly original?: { readonly endOffset: number; readonly bytes: number };
 }
 
 /** A compacted log. Batches that a cleaning removed or shortened are read in their new form. */
@@ -141,4 +143,9 @@ export function emptyLog(broker: number): ReplicaLog {
     firstSegment: 0,
     cleaned: null,
   };
+}
+
+/** The bytes that a log has taken over from a real cluster. They are deleted with its first segment. */
+export function originalBytes({ original, firstSegment, endOffset }: ReplicaLog): number {
+  return original && firstSegment < original.endOffset && original.endOffset <= endOffset ? original.bytes : 0;
 }

@@ -193,7 +193,7 @@ function clusterBytes(
   db.exec('BEGIN IMMEDIATE');
   db.exec(schema);
   const chance = SeededChance.fromSeed(cluster.seed);
-  const clusterId = profile.clusterId ?? uuidText(chance.bytes(16));
+  const clusterId = cluster.control?.clusterId ?? profile.clusterId ?? uuidText(chance.bytes(16));
   // The brokers' settings are left out, because every command reads this text. A copy of another cluster is reset to
   // its snapshot instead.
   const { plannedBrokers: _, ...plan } = cluster;

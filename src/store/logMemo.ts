@@ -2,8 +2,10 @@ import type { Partition, Topic } from '../model/cluster';
 import type { ClusterState } from '../model/clusterState';
 
 /** Read access to partitions. */
-interface Partitions extends Pick<ClusterState, 'partitionsHoldingRecords' | 'partition'> {
+interface Partitions extends Pick<ClusterState, 'partition'> {
   topicByKey(key: number): Topic;
+  partitionsWithBatches(): readonly Partition[];
+  hasBatches(topic: number, partition: number): boolean;
 }
 
 interface Known {
@@ -36,11 +38,11 @@ export class LogMemo {
   *ofEachLog<T>(view: Partitions, derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
     if (!this.isComplete) {
       this.isComplete = true;
-      for (const partition of view.partitionsHoldingRecords()) this.keep(partition, derive(partition));
+      for (const partition of view.partitionsWithBatches()) this.keep(partition, derive(partition));
     }
     for (const [name, [topic, number]] of this.changed) {
       this.known.delete(name);
-      const partition = view.partition(view.topicByKey(topic), number);
+      const partition = view.hasBatches(topic, number) && view.partition(view.topicByKey(topic), number);
       if (partition) this.keep(partition, derive(partition));
     }
     this.changed.clear();

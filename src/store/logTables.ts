@@ -54,7 +54,7 @@ export class LogTables {
         log.fetchedOffset,
         lineageText(log.lineage),
         log.firstSegment,
-        cleanedText(log.cleaned),
+        cleanedText(log),
       );
   }
 }

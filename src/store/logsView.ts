@@ -50,9 +50,10 @@ export class LogsView extends BatchReader implements LogView {
 
   partitionsWithLogsOn(brokerId: number): readonly Partition[] {
     const rows = this.sql(
-      `SELECT ${partitionColumns} FROM (SELECT DISTINCT topic, partition FROM log) l
-       JOIN replica r ON r.broker = ? AND r.topic = l.topic AND r.partition = l.partition
-       JOIN partition p ON p.topic = l.topic AND p.partition = l.partition ORDER BY p.topic, p.partition`,
+      `SELECT ${partitionColumns} FROM replica r CROSS JOIN partition p ON p.topic = r.topic
+       AND p.partition = r.partition WHERE r.broker = ?
+       AND EXISTS (SELECT 1 FROM log l WHERE l.topic = r.topic AND l.partition = r.partition)
+       ORDER BY r.topic, r.partition`,
     )
       .raw()
       .all(brokerId) as PartitionRow[];
@@ -131,6 +132,22 @@ export class LogsView extends BatchReader implements LogView {
         `l.topic AND p.partition = l.partition ORDER BY p.topic, p.partition`,
     );
     return (rows.raw().all() as PartitionRow[]).map((row) => partitionFromRow(row, this.topicByKey(row[0])));
+  }
+
+  /** Partitions that a batch was written to. A copy of a real cluster has many logs without one. */
+  partitionsWithBatches(): readonly Partition[] {
+    const rows = this.sql(
+      `WITH RECURSIVE written (key) AS (SELECT min(topic) FROM batch UNION ALL
+         SELECT (SELECT min(topic) FROM batch WHERE topic > key) FROM written WHERE key IS NOT NULL)
+       SELECT ${partitionColumns} FROM written CROSS JOIN partition p ON p.topic = key
+       WHERE EXISTS (SELECT 1 FROM batch b WHERE b.topic = p.topic AND b.partition = p.partition)
+       ORDER BY p.topic, p.partition`,
+    );
+    return (rows.raw().all() as PartitionRow[]).map((row) => partitionFromRow(row, this.topicByKey(row[0])));
+  }
+
+  hasBatches(topic: number, partition: number): boolean {
+    return this.sql('SELECT 1 FROM batch WHERE topic = ? AND partition = ?').get(topic, partition) !== undefined;
   }
 
   nextProducerId(): number {

@@ -171,11 +171,12 @@ export function lineageFromText(text: string): EpochStart[] {
 }
 
 /**
- * A cleaning as text, such as "17:4:0,3": its number, the first dirty offset, and the segments below it. Empty before
- * the first cleaning.
+ * The text of column `cleaned`, such as "17:4:0,3": the cleaning's number, the first dirty offset, and the segments
+ * below it. Empty before the first cleaning. A copied log adds the end offset and the bytes of its original: "/9/700".
  */
-export function cleanedText(cleaned: Cleaned | null): string {
-  return cleaned ? `${cleaned.cleaning}:${cleaned.endOffset}:${cleaned.segments.join()}` : '';
+export function cleanedText({ cleaned, original }: ReplicaLog): string {
+  const text = cleaned ? `${cleaned.cleaning}:${cleaned.endOffset}:${cleaned.segments.join()}` : '';
+  return original ? `${text}/${original.endOffset}/${original.bytes}` : text;
 }
 
 function cleanedFromText(text: string): Cleaned | null {
@@ -186,6 +187,7 @@ function cleanedFromText(text: string): Cleaned | null {
 
 /** Converts a row to a replica's log. */
 export function logFromRow(row: LogRow): ReplicaLog {
+  const [cleaned = '', endOffset, bytes] = row.cleaned.split('/');
   return {
     broker: row.broker,
     startOffset: row.start_offset,
@@ -194,7 +196,8 @@ export function logFromRow(row: LogRow): ReplicaLog {
     fetchedOffset: row.fetched_offset,
     lineage: lineageFromText(row.lineage),
     firstSegment: row.first_segment,
-    cleaned: cleanedFromText(row.cleaned),
+    cleaned: cleanedFromText(cleaned),
+    ...(endOffset && { original: { endOffset: Number(endOffset), bytes: Number(bytes) } }),
   };
 }
 

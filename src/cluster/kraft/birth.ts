@@ -22,32 +22,36 @@ import { voters, votersRecord } from './quorum';
 /** The first records of a new quorum's log, in their order: BootstrapMetadata, then registrations. */
 export function* kraftBirth(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord> {
   const { profile } = turn;
-  const { brokerConfigs, combined, dynamicQuorum } = plan;
+  const { brokerConfigs, combined, dynamicQuorum, control = {} } = plan;
   const sinceMs = upSinceMs(plan);
   const directoryId = () => newDirectoryId(plan.directoryChance, profile);
   const brokers = plannedPlaces(plan, firstBrokerPort);
-  const controllers = combined
-    ? plannedPlaces(plan, firstControllerPort)
-    : controllerPlaces(plan.controllers, plannedControllerId(plan));
+  const controllers =
+    control.voters?.map((id, index) => ({ id, port: firstControllerPort + index })) ??
+    (combined
+      ? plannedPlaces(plan, firstControllerPort)
+      : controllerPlaces(plan.controllers, plannedControllerId(plan)));
   const quorum = votersText(controllers);
   const ports = controllers.map(({ port }) => port);
   const complete = (properties: Readonly<Record<string, string>>, place: Place) => {
     const whole = filled({ ...properties, ...brokerConfigs }, place, quorum);
     return dynamicQuorum ? withoutVoters(whole, ports) : whole;
   };
-  if (!combined) {
-    for (const controller of controllers) {
-      const properties = complete(profile.controllerProperties, controller);
+  for (const controller of controllers) {
+    if (!brokers.some(({ id }) => id === controller.id)) {
+      const properties = complete({ ...profile.controllerProperties, ...control.properties }, controller);
       yield* nodeUp(controller, 'controller', properties, sinceMs, directoryId());
     }
   }
   for (const [index, broker] of brokers.entries()) {
     const planned = plan.plannedBrokers?.[index];
-    const roles = combined ? combinedProperties(broker.port, controllers[index]!.port) : {};
+    const voter = controllers.find(({ id }) => id === broker.id);
+    const roles = voter ? combinedProperties(broker.port, voter.port) : {};
     const properties = complete({ ...(planned?.properties ?? profile.serverProperties), ...roles }, broker);
-    yield* nodeUp(broker, combined ? 'combined' : 'broker', properties, sinceMs, directoryId());
+    yield* nodeUp(broker, voter ? 'combined' : 'broker', properties, sinceMs, directoryId());
   }
-  yield { type: 'ControllerChangeRecord', controllerId: controllers[0]!.id, epoch: 1, sinceMs, unlisted: 1 };
+  const { activeId = controllers[0]!.id, epoch = 1 } = control;
+  yield { type: 'ControllerChangeRecord', controllerId: activeId, epoch, sinceMs, unlisted: 1 };
   if (dynamicQuorum) {
     yield { type: 'FeatureLevelRecord', name: 'kraft.version', featureLevel: 1 };
     yield votersRecord(voters(turn));
@@ -57,8 +61,10 @@ export function* kraftBirth(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord
   const metadataFirst = features.sort(
     ([a], [b]) => Number(b === 'metadata.version') - Number(a === 'metadata.version'),
   );
-  for (const [name, { initial }] of metadataFirst)
-    if (initial > 0) yield { type: 'FeatureLevelRecord', name, featureLevel: initial };
+  for (const [name, { initial, min, max }] of metadataFirst) {
+    const featureLevel = control.features ? Math.min(Math.max(control.features[name] ?? 0, min), max) : initial;
+    if (featureLevel > 0 && name !== 'kraft.version') yield { type: 'FeatureLevelRecord', name, featureLevel };
+  }
   yield* initialConfigs(turn, plan);
   for (const { id } of controllers) yield { type: 'RegisterControllerRecord', controllerId: id };
   for (const { id } of brokers) {

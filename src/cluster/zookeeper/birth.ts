@@ -4,7 +4,7 @@ import type { Turn } from '../../model/turn';
 import { filled, firstBrokerPort, initialConfigs, nodeUp, plannedPlaces, upSinceMs } from '../newNodes';
 import { zxidOf } from './zxids';
 
-/** The first broker becomes controller before the others start. */
+/** The first broker becomes controller before the others start, unless the plan names another one. */
 export function* zooKeeperBirth(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord> {
   const sinceMs = upSinceMs(plan);
   const brokers = plannedPlaces(plan, firstBrokerPort);
@@ -13,7 +13,8 @@ export function* zooKeeperBirth(turn: Turn, plan: ClusterPlan): Iterable<PlainRe
     const properties = filled({ ...lines, ...plan.brokerConfigs }, broker, '');
     yield* nodeUp(broker, 'broker', properties, sinceMs);
     yield { type: 'RegisterBrokerRecord', brokerId: broker.id, brokerEpoch: zxidOf(turn.nextOffset()), fenced: false };
-    if (broker === brokers[0]) yield { type: 'ControllerChangeRecord', controllerId: broker.id, epoch: 1, sinceMs };
+    if (broker.id === (plan.control?.activeId ?? brokers[0]!.id))
+      yield { type: 'ControllerChangeRecord', controllerId: broker.id, epoch: 1, sinceMs };
   }
   yield* initialConfigs(turn, plan);
 }
