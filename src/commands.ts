@@ -17,9 +17,8 @@ import {
 } from './runtime/streams';
 import { readTextIfThere } from './runtime/wholeText';
 import { isThere, requireCluster } from './store/clusterFile';
-import type { Connection } from './store/connection';
-import { openDatabase } from './store/database';
 import { ClusterFileError, damaged } from './store/fileErrors';
+import { openStore } from './store/sqliteStore';
 import { ColourCodes } from './text/visible';
 import { properCall, toolNames, tools, whyMissing } from './tools/registry';
 import type { ToolContext } from './tools/tool';
@@ -43,16 +42,13 @@ function openSession(path: string, output: Output, words?: readonly string[]): C
     requireTrusted(path, homeOf(path));
     requireCluster(path);
   }
-  let db: Connection | undefined;
   try {
-    db = openDatabase(path);
-    const session = new ClusterSession(db, path, Date.now, output.tell, words);
+    const session = new ClusterSession(openStore(path), Date.now, output.tell, words);
     sessions.push(session);
     const zone = session.view.meta('timeZone');
     if (zone !== undefined) process.env.TZ = zone;
     return session;
   } catch (error) {
-    db?.close();
     // The file lacks something that every cluster has.
     throw error instanceof ClusterFileError ? error : damaged(path);
   }

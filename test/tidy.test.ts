@@ -5,6 +5,9 @@ import { profiles } from '../src/profiles/profiles';
 import { toolNames } from '../src/tools/registry';
 import { projectFolder } from './process/sandbox';
 
+/** The parts of store that deal with files as a whole. Code reads a cluster through model/storedCluster. */
+const clusterFiles = ['store/clusterFile', 'store/fileErrors', 'store/moment'];
+
 /**
  * The folders that each folder of src may import (see the picture in docs/ARCHITECTURE.md). A name with a slash allows
  * only a part of that folder. main.ts and commands.ts connect everything and are not in the table.
@@ -17,7 +20,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   // Requests, responses, and the encoding of records and batches.
   protocol: [],
   // The simulation: data types and views, logs, decisions about metadata, coordinators, and events that fall due.
-  model: ['jvm', 'profiles', 'protocol'],
+  model: ['jvm', 'profiles', 'protocol', 'text/phrase'],
   log: ['jvm', 'model', 'profiles', 'protocol'],
   cluster: ['jvm', 'log', 'model', 'profiles', 'protocol'],
   coordinators: ['cluster', 'jvm', 'log', 'model', 'profiles', 'protocol'],
@@ -63,9 +66,9 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
   // Descriptions of events, made from the records.
   story: ['model', 'text'],
-  store: ['jvm', 'log', 'model', 'profiles', 'protocol', 'story', 'text/phrase'],
+  store: ['cluster/controllers', 'jvm', 'log', 'model', 'profiles', 'protocol', 'story', 'text/phrase'],
   // What nodes measure, computed from the state and the history.
-  metrics: ['cluster', 'log', 'model', 'profiles', 'store', 'text/korean/'],
+  metrics: ['cluster', 'log', 'model', 'profiles', 'text/korean/'],
   runtime: [
     'broker',
     'clients',
@@ -75,7 +78,10 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'metrics',
     'model',
     'profiles',
-    'store',
+    ...clusterFiles,
+    'store/database',
+    'store/sqliteStore',
+    'store/wholeCopy',
     'story',
     'text',
     'zookeeper',
@@ -89,7 +95,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'profiles',
     'protocol',
     'runtime',
-    'store',
+    ...clusterFiles,
     'story',
     'text',
     'tools/registry',
@@ -112,7 +118,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'profiles',
     'protocol',
     'runtime',
-    'store',
+    ...clusterFiles,
     'story',
     'text',
     'tools/registry',
@@ -129,7 +135,7 @@ const mostLines = 250;
 
 /** Longer files with their current maximum. This list may only shrink. */
 const longFiles: Readonly<Record<string, number>> = {
-  'runtime/clusterSession.ts': 322,
+  'runtime/clusterSession.ts': 260,
   'clients/exceptionFacts.ts': 351,
 };
 
@@ -211,13 +217,11 @@ describe('the folders of src', () => {
     ).toEqual([]);
   });
 
-  test('only store and runtime contain SQL', () => {
+  test('only store contains SQL', () => {
     const inQuotes = /['"`]\s*(?:SELECT|INSERT|UPDATE|DELETE|CREATE|PRAGMA|WITH)\s/;
-    expect(
-      files
-        .filter(({ room, text }) => room !== 'store' && room !== 'runtime' && inQuotes.test(text))
-        .map(({ path }) => path),
-    ).toEqual([]);
+    expect(files.filter(({ room, text }) => room !== 'store' && inQuotes.test(text)).map(({ path }) => path)).toEqual(
+      [],
+    );
   });
 
   test('no code compares versions: each difference has a name in a profile', () => {

@@ -13,7 +13,7 @@ export function addCompactCommand(program: Command, context: CliContext): void {
       const { path } = context;
       const session = context.open();
       const before = megabytes(path);
-      session.compact();
+      session.store.compact();
       context.out(`Compacted ${path}: ${before} MB -> ${megabytes(path)} MB`);
     });
 }

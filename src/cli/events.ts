@@ -1,8 +1,6 @@
 import type { Command } from 'commander';
-import { eventGroups, lastEventGroups, toldTopics } from '../store/eventRows';
-import type { StateView } from '../store/stateView';
-import { singleEvents } from '../store/topicHistory';
-import type { EventGroup } from '../story/event';
+import type { EventGroup } from '../model/event';
+import type { StoredCluster } from '../model/storedCluster';
 import { printEnvelope } from '../text/envelope';
 import { english, type Tell } from '../text/phrase';
 import type { CliContext } from './context';
@@ -45,15 +43,19 @@ export function addEventsCommand(program: Command, context: CliContext): void {
 }
 
 /** The events that the options select. */
-function* chosen(view: StateView, { all, last, topic, problems }: EventsOptions, tell: Tell): Iterable<EventOverview> {
-  const known = topic && toldTopics(view);
+function* chosen(
+  view: StoredCluster,
+  { all, last, topic, problems }: EventsOptions,
+  tell: Tell,
+): Iterable<EventOverview> {
+  const known = topic && view.events.topics();
   if (topic) requireTopic(topic, known!);
   const topics = known?.filter((name) => topic!.matches(name));
   if (!all && !problems && last !== undefined) {
-    for (const group of lastEventGroups(view, last, topics, undefined, tell)) yield eventOverview(group, tell);
+    for (const group of view.events.lastGroups(last, topics, undefined, tell)) yield eventOverview(group, tell);
     return;
   }
-  const groups = all ? mapped(singleEvents(view, topics, tell), alone) : eventGroups(view, topics, tell);
+  const groups = all ? mapped(view.events.each(topics, tell), alone) : view.events.groups(topics, tell);
   const events = mapped(groups, (group) => eventOverview(group, tell));
   yield* lastOf(problems ? filtered(events, isTrouble) : events, last);
 }

@@ -1,11 +1,10 @@
 import type { Command } from 'commander';
 import type { Topic } from '../model/cluster';
+import type { Judged, LossEvent, RefusedWrite } from '../model/ledger';
+import { DamagedRecords } from '../model/ledger';
+import type { StoredCluster } from '../model/storedCluster';
 import { isInternalTopic } from '../model/topicNames';
 import type { LogRecord } from '../protocol/records';
-import type { LossEvent } from '../store/losses';
-import { DamagedRecords, type Judged, recordFates } from '../store/recordFates';
-import { type RefusedWrite, refusedWrites } from '../store/refusedWrites';
-import type { StateView } from '../store/stateView';
 import { commandOrReason } from '../story/causeText';
 import { printEnvelope } from '../text/envelope';
 import { counted, english, joined, type Phrase, type Tell } from '../text/phrase';
@@ -78,7 +77,7 @@ function* afterAll<T>(first: Iterable<unknown>, values: readonly T[]): Iterable<
   yield* values;
 }
 
-function topicsOf(view: StateView, pattern: TopicPattern | undefined): readonly Topic[] {
+function topicsOf(view: StoredCluster, pattern: TopicPattern | undefined): readonly Topic[] {
   const topics = view.topics();
   if (!pattern) return topics.filter((topic) => !isInternalTopic(topic.name));
   requireTopic(
@@ -90,7 +89,7 @@ function topicsOf(view: StateView, pattern: TopicPattern | undefined): readonly 
 
 /** Yields the records of topics one by one. Adds a topic's summary after its last record. */
 function* ledgerEntries(
-  view: StateView,
+  view: StoredCluster,
   topics: readonly Topic[],
   summaries: Summary[],
   tell: Tell,
@@ -99,7 +98,7 @@ function* ledgerEntries(
     const summary: Summary = { topic: topic.name, records: 0, acknowledged: 0, lost: 0, refused: 0, lostBy: [] };
     /** Losses by text and time. An election can affect many partitions, but is listed once. */
     const lostBy = new Map<string, ToldLoss>();
-    for (const judged of intact(recordFates(view, topic), tell)) {
+    for (const judged of intact(view.ledger.fates(topic), tell)) {
       summary.records++;
       if (judged.batch.isAcknowledged) summary.acknowledged++;
       if (judged.fate === 'lost') summary.lost++;
@@ -107,7 +106,7 @@ function* ledgerEntries(
       if (loss && !lostBy.has(loss.what + loss.timeMs)) lostBy.set(loss.what + loss.timeMs, loss);
       yield writtenEntry(judged, tell);
     }
-    for (const refused of refusedWrites(view, topic)) {
+    for (const refused of view.ledger.refusedWrites(topic)) {
       summary.refused++;
       yield refusedEntry(refused, tell);
     }

@@ -1,5 +1,4 @@
-import type { LossEvent } from '../store/losses';
-import type { Judged } from '../store/recordFates';
+import type { Judged, LossEvent } from '../model/ledger';
 import { columnsOf } from '../text/columns';
 import type { Phrase } from '../text/phrase';
 import type { Canvas } from './overview/canvas';

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { ClusterNode } from '../model/cluster';
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import { printEnvelope } from '../text/envelope';
 import { type CliContext, CliRefusal } from './context';
 import { example, type FormatOption, formatOption } from './format';
@@ -30,7 +30,7 @@ export function addMetricsCommand(program: Command, context: CliContext): void {
     });
 }
 
-function chosenNodes(view: StateView, ids: readonly number[]): readonly ClusterNode[] {
+function chosenNodes(view: StoredCluster, ids: readonly number[]): readonly ClusterNode[] {
   if (ids.length === 0) return view.nodes();
   return [...new Set(ids)].map((id) => {
     const node = view.node(id);

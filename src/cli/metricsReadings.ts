@@ -3,7 +3,7 @@ import { Meter } from '../metrics/meter';
 import { metricName, metricsOf } from '../metrics/metricsOf';
 import type { ClusterNode } from '../model/cluster';
 import { jmxPort } from '../model/jmxPort';
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import type { Sentence } from '../text/korean/sentences';
 
 /** A metric of one node with its value. */
@@ -31,7 +31,7 @@ export interface NodeReadings {
 }
 
 /** Reads the metrics of these nodes, the most urgent ones first. */
-export function nodeReadings(view: StateView, nodes: readonly ClusterNode[]): readonly NodeReadings[] {
+export function nodeReadings(view: StoredCluster, nodes: readonly ClusterNode[]): readonly NodeReadings[] {
   const cluster = new Measurements(view);
   return nodes.map((node) => ({
     id: node.id,

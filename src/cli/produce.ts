@@ -2,10 +2,10 @@ import { type Command, Option } from 'commander';
 import { type JavaException, throwableText } from '../clients/exceptions';
 import { ProducerClient } from '../clients/producer/producerClient';
 import { TransactionalProducer } from '../clients/producer/transactionalProducer';
+import type { Acknowledgement } from '../model/ledger';
 import { isBroker } from '../model/liveness';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { commandEnvironment } from '../runtime/commandEnvironment';
-import { type Acknowledgement, acknowledgementsSince, endOfHistory } from '../store/acknowledgements';
 import { tellIn } from '../text/language';
 import { counted, joined, type Phrase, type Tell } from '../text/phrase';
 import { type CliContext, CliRefusal, causeOf } from './context';
@@ -64,7 +64,7 @@ export function addProduceCommand(program: Command, context: CliContext): void {
 function produce(context: CliContext, topic: string, values: readonly string[], options: ProduceOptions): void {
   const session = context.open();
   const tell = tellIn(languageHere(context));
-  const { begun, startMs } = session.read((view) => ({ begun: endOfHistory(view), startMs: view.nowMs }));
+  const { begun, startMs } = session.read((view) => ({ begun: view.past.nextOffset(), startMs: view.nowMs }));
   const log = new RepeatedLines(context.err, tell);
   const properties = new Map([
     ['bootstrap.servers', bootstrapOf(session)],
@@ -98,7 +98,7 @@ function produce(context: CliContext, topic: string, values: readonly string[], 
   if (!transactions || !identity) {
     say(context, tell(written));
     if (options.acks === 'all')
-      for (const waited of session.read((view) => acknowledgementsSince(view, begun)))
+      for (const waited of session.read((view) => view.ledger.acknowledgementsSince(begun)))
         say(context, tell(waitPhrase(waited, startMs)));
     return;
   }

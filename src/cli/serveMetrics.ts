@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { Measurements } from '../metrics/measurements';
 import { nodeBeans } from '../metrics/nodeBeans';
 import { PrometheusText } from '../metrics/prometheus';
+import type { StoredCluster } from '../model/storedCluster';
 import type { ClusterSession } from '../runtime/clusterSession';
-import type { StateView } from '../store/stateView';
 import { CliRefusal } from './context';
 import { groupOverviews } from './overview/groups';
 
@@ -56,7 +56,7 @@ export class MetricsServer {
 }
 
 /** The metrics of all nodes whose process runs, and the lag of groups under the names of kafka_exporter. */
-function metricsText(view: StateView): string {
+function metricsText(view: StoredCluster): string {
   const cluster = new Measurements(view);
   const text = new PrometheusText();
   const hasPartitions = cluster.partitions.partitions <= mostPartitions;

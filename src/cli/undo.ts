@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { Taken } from '../store/takeBack';
+import type { Taken } from '../model/store';
 import { tellIn } from '../text/language';
 import type { Phrase } from '../text/phrase';
 import { shellText } from '../text/shell';

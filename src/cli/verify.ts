@@ -1,10 +1,7 @@
 import type { Command } from 'commander';
 import { clusterViolations, EpochWatch, invariants, type Violation } from '../cluster/invariants';
-import { batchDamage } from '../store/batchDamage';
+import type { StoredCluster } from '../model/storedCluster';
 import { damaged } from '../store/fileErrors';
-import { lostRecords } from '../store/lostRecords';
-import { fileProblems, tablesOtherThanReplayed } from '../store/rebuild';
-import type { StateView } from '../store/stateView';
 import { countText } from '../text/countText';
 import { printEnvelope } from '../text/envelope';
 import { loadPaint } from '../text/paint';
@@ -33,7 +30,7 @@ export function addVerifyCommand(program: Command, context: CliContext): void {
       // Lost records do not break a rule: with acks=1, Kafka may lose acknowledged records.
       const lost = checks.some(({ broken }) => broken.length > 0)
         ? 0
-        : session.read((view) => [...lostRecords(view).values()].reduce((sum, count) => sum + count, 0));
+        : session.read((view) => [...view.ledger.lostCounts().values()].reduce((sum, count) => sum + count, 0));
       const broken = checks.filter((check) => check.broken.length > 0).length;
       if (options.format === 'json') {
         printEnvelope(context.print, 'verify', { holds: broken === 0, checks, lostRecords: lost });
@@ -60,13 +57,13 @@ export function addVerifyCommand(program: Command, context: CliContext): void {
     });
 }
 
-function verify(view: StateView): Check[] {
-  const damage = fileProblems(view);
+function verify(view: StoredCluster): Check[] {
+  const damage = view.audit.fileProblems();
   const watch = new EpochWatch();
   const violations: Violation[] = [...clusterViolations(view)];
   const untimely: string[] = [];
   let reachedMs = 0;
-  const otherTables = tablesOtherThanReplayed(view, ({ offset, timeMs, record }) => {
+  const otherTables = view.audit.tablesOtherThanReplayed(({ offset, timeMs, record }) => {
     for (const violation of watch.see(record)) violations.push(violation);
     if (!(Number.isInteger(timeMs) && timeMs >= reachedMs && timeMs <= view.nowMs))
       untimely.push(`record ${offset}: ${timeMs} ms, after ${reachedMs} ms and before ${view.nowMs} ms`);
@@ -76,7 +73,7 @@ function verify(view: StateView): Check[] {
     { says: 'The file is sound', broken: damage },
     {
       says: 'Every batch of records is what was written, and no log has a hole',
-      broken: Array.from(batchDamage(view), ({ where, found }) => `${where}: ${found}`),
+      broken: Array.from(view.audit.batchDamage(), ({ where, found }) => `${where}: ${found}`),
     },
     { says: 'Time never goes back, and nothing happened later than the clock shows', broken: untimely },
     ...Object.entries(invariants).map(([name, says]) => ({

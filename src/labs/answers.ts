@@ -1,4 +1,4 @@
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import { answerTo, isAnswer, missedShape } from './checks/check';
 import { type Question, questionsOf, type Step } from './lab';
 import { LabStop } from './preparation';
@@ -34,7 +34,7 @@ export function isRightChoice({ choices }: Question, answer: string): boolean | 
 }
 
 /** Compares the answers of a step with what the cluster shows now. */
-export function outcomesOf(view: StateView, step: Step, answers: readonly GivenAnswer[]): readonly Outcome[] {
+export function outcomesOf(view: StoredCluster, step: Step, answers: readonly GivenAnswer[]): readonly Outcome[] {
   return questionsOf(step).map((question, index): Outcome => {
     const said = answers[index]!.text;
     const right = question.choices.filter((choice) => choice.isRight).map((choice) => choice.text);

@@ -1,5 +1,4 @@
 import type { ProfileId } from '../profiles/profile';
-import { history } from '../store/history';
 import { answerTo, judge, verdictText } from './checks/check';
 import { deadEnds } from './detours';
 import type { Finding } from './finding';
@@ -59,7 +58,7 @@ class Rehearsal {
     for (const block of blocksIn(lab.intro, this.setting)) await this.playBlock(block, []);
     for (const step of lab.steps) await this.playStep(step);
     for (const block of blocksIn(lab.after, this.setting)) await this.playBlock(block, []);
-    const records = stage.read((view) => Array.from(history(view), (entry) => JSON.stringify(entry)));
+    const records = stage.read((view) => Array.from(view.past.records(), (entry) => JSON.stringify(entry)));
     return { findings: this.findings, transcript: [...this.printed, ...records].join('\n') };
   }
 

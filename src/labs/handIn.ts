@@ -1,5 +1,4 @@
-import { history } from '../store/history';
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import { shellText } from '../text/shell';
 import { type Progress, progressIn } from './progress';
 
@@ -15,9 +14,9 @@ export interface HandIn {
 export const handInKind = 'lab-hand-in';
 
 /** The commands that caused the records of a cluster, each one once. */
-export function commandsBehind(view: StateView): HandIn['commands'] {
+export function commandsBehind(view: StoredCluster): HandIn['commands'] {
   const commands = new Map<number, HandIn['commands'][number]>();
-  for (const { cause, timeMs } of history(view))
+  for (const { cause, timeMs } of view.past.records())
     if (cause.kind === 'command' && !commands.has(cause.id))
       commands.set(cause.id, { timeMs, text: shellText(cause.words) });
   return [...commands.values()];

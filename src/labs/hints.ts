@@ -1,18 +1,18 @@
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import { judge } from './checks/check';
 import type { Hint, Step } from './lab';
 
-function applies(view: StateView, { condition }: Hint): boolean {
+function applies(view: StoredCluster, { condition }: Hint): boolean {
   return condition === undefined || judge(view, condition).holds;
 }
 
 /** Index of the first hint of a step that applies and was not shown yet; -1 if there is none. */
-export function nextHint(view: StateView, { hints }: Step, shown: readonly number[]): number {
+export function nextHint(view: StoredCluster, { hints }: Step, shown: readonly number[]): number {
   return hints.findIndex((hint, index) => !shown.includes(index) && applies(view, hint));
 }
 
 /** The latest of the hints that were shown and still apply; undefined if there is none. */
-export function earlierHint(view: StateView, { hints }: Step, shown: readonly number[]): Hint | undefined {
+export function earlierHint(view: StoredCluster, { hints }: Step, shown: readonly number[]): Hint | undefined {
   return [...shown]
     .reverse()
     .flatMap((index) => hints[index] ?? [])

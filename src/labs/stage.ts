@@ -1,12 +1,12 @@
 import { copyFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { StoredCluster } from '../model/storedCluster';
 import type { ProfileId } from '../profiles/profile';
 import { clusterIn, folderName } from '../runtime/clusterPlace';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { CommandShell, type ToolAnswer, type ToolCall } from '../runtime/commandShell';
 import { keepCluster } from '../runtime/keptClusters';
 import { inScratchFolder } from '../runtime/scratchFolder';
-import type { StateView } from '../store/stateView';
 import { toolNames } from '../tools/registry';
 import type { FrontMatter } from './lab';
 import { makeLabCluster } from './labCluster';
@@ -109,7 +109,7 @@ export class Stage {
   }
 
   /** Reads the present cluster. */
-  read<T>(action: (view: StateView) => T): T {
+  read<T>(action: (view: StoredCluster) => T): T {
     return this.host.at(this.cluster, (session) => session.read(action));
   }
 

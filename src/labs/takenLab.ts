@@ -1,4 +1,4 @@
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import { answerIn, type Outcome, outcomesOf } from './answers';
 import { judge, type Verdict, verdictText } from './checks/check';
 import { nextHint } from './hints';
@@ -220,7 +220,7 @@ export class TakenLab {
   }
 
   /** Reads the lab's cluster. */
-  read<T>(action: (view: StateView) => T): T {
+  read<T>(action: (view: StoredCluster) => T): T {
     return this.host.at(this.folder.cluster, (session) => session.read(action));
   }
 

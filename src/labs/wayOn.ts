@@ -1,5 +1,4 @@
-import { history } from '../store/history';
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import { judge, type Verdict } from './checks/check';
 import { blocksIn, type Lab, type Setting, type Step } from './lab';
 import type { Stage } from './stage';
@@ -77,6 +76,6 @@ export function traceOf(stage: Stage): string {
 }
 
 /** The same for an open cluster. */
-export function traceIn(view: StateView): string {
-  return [view.nowMs, ...Array.from(history(view), ({ record }) => JSON.stringify(record))].join('\n');
+export function traceIn(view: StoredCluster): string {
+  return [view.nowMs, ...Array.from(view.past.records(), ({ record }) => JSON.stringify(record))].join('\n');
 }

@@ -1,13 +1,13 @@
 import type { ClusterNode } from '../model/cluster';
 import { jmxPort } from '../model/jmxPort';
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import { Measurements } from './measurements';
 import type { MetricBean } from './metric';
 import { nodeBeans } from './nodeBeans';
 
 /** The JMX agents of the nodes, for kafka-jmx. A node answers only while its process runs. */
 export class JmxServers {
-  constructor(private readonly host: { read<T>(action: (view: StateView) => T): T }) {}
+  constructor(private readonly host: { read<T>(action: (view: StoredCluster) => T): T }) {}
 
   /** Whether a node listens there. An empty host is this machine. */
   isListening(host: string, port: number): boolean {
@@ -23,7 +23,7 @@ export class JmxServers {
   }
 }
 
-function nodeAt(view: StateView, host: string, port: number): ClusterNode | undefined {
+function nodeAt(view: StoredCluster, host: string, port: number): ClusterNode | undefined {
   const isHere = (node: ClusterNode) => ['', 'localhost', '127.0.0.1', node.host].includes(host);
   return view.nodes().find((node) => node.process === 'running' && jmxPort(node) === port && isHere(node));
 }

@@ -3,7 +3,7 @@ import { isServed } from '../log/replication';
 import type { ClusterNode } from '../model/cluster';
 import { isAlive, isBroker, isController } from '../model/liveness';
 import { emptyLog } from '../model/log';
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import { type Mark, Meter } from './meter';
 import { NodeHistory, type NodeMarks } from './nodeMarks';
 import { PartitionCounts } from './partitionCounts';
@@ -17,7 +17,7 @@ export class Measurements {
   private nodeHistory: NodeHistory | undefined;
   private describedQuorum: QuorumDescription | undefined;
 
-  constructor(readonly view: StateView) {}
+  constructor(readonly view: StoredCluster) {}
 
   get partitions(): PartitionCounts {
     return (this.countedPartitions ??= new PartitionCounts(this.view));

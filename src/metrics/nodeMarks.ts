@@ -1,7 +1,6 @@
 import { noLeader } from '../model/cluster';
 import type { ClusterRecord, RecordType } from '../model/records';
-import { causesOfRules } from '../store/causesOfRules';
-import type { StateView } from '../store/stateView';
+import type { StoredCluster } from '../model/storedCluster';
 import type { Mark } from './meter';
 
 /** What the process of a node has counted since it started. */
@@ -38,9 +37,9 @@ export class NodeHistory {
   private readonly isReadByAll: boolean;
   private activeController = noLeader;
 
-  constructor(view: StateView) {
+  constructor(view: StoredCluster) {
     this.isReadByAll = view.controller.quorum.holdsMetadata;
-    this.shrinksByLeaders = causesOfRules(view, ['stopped-fetching', 'fell-behind']);
+    this.shrinksByLeaders = view.past.causesOfRules(['stopped-fetching', 'fell-behind']);
     for (const { record, timeMs, cause } of view.history(readTypes)) this.read(record, timeMs, cause);
   }
 

@@ -1,18 +1,9 @@
-import { controllerOf } from '../cluster/controllers';
 import { dueEvents } from '../due/dueEvents';
 import type { Cause } from '../model/causes';
+import type { ClusterStore, Taken } from '../model/store';
+import type { StoredCluster } from '../model/storedCluster';
 import type { ClusterView, Turn } from '../model/turn';
-import type { Profile, ProfileId } from '../profiles/profile';
-import { profiles } from '../profiles/profiles';
-import type { Connection } from '../store/connection';
-import { widenCache } from '../store/database';
-import { type ClusterFileError, damaged, guarded } from '../store/fileErrors';
-import { LatestCommands } from '../store/latestCommands';
-import { migrationPhase } from '../store/migrationPhase';
-import { isDamaged } from '../store/rebuild';
-import { Replay } from '../store/replay';
-import { StateView } from '../store/stateView';
-import { bringForward, type Taken, takeBack } from '../store/takeBack';
+import type { ProfileId } from '../profiles/profile';
 import type { ClockMode, ClockState } from './clock';
 import { comesTrue } from './comesTrue';
 import { FileChanges } from './fileChanges';
@@ -26,8 +17,7 @@ import { type Changes, Writer } from './writer';
  * order of their times. Several processes may use a file at the same time.
  */
 export class ClusterSession {
-  private readonly replay: Replay;
-  readonly view: StateView;
+  readonly view: ClusterStore['view'];
   /** What this session has committed. A later error does not undo it. */
   committed: Changes = { requests: 0, records: 0 };
   /** No event is due before this time, ms, unless something changes the cluster; undefined if not known. */
@@ -38,57 +28,45 @@ export class ClusterSession {
   /** Group members whose processes run. */
   readonly clients: LivingClients;
   isStaying = false;
-  private readonly commands: LatestCommands;
   private gathering: Writer | undefined;
   /** This transaction has changed the clock's mode or the profile. */
   private hasSetMeta = false;
 
   constructor(
-    private readonly db: Connection,
-    private readonly path: string,
+    readonly store: ClusterStore,
     private readonly wallClock: () => number,
     /** Prints a line if an internal error stops the cluster's clock. */
     tell: (line: string) => void = () => undefined,
     /** The command as typed; undefined if undo should ignore it. */
     private readonly words?: readonly string[],
   ) {
-    const meta = new Map(
-      (guarded(path, () => db.prepare('SELECT name, value FROM meta').all()) as { name: string; value: string }[]).map(
-        (row) => [row.name, row.value],
-      ),
-    );
-    const profile = profiles[meta.get('profile') as ProfileId] as Profile | undefined;
-    if (profile === undefined) throw damaged(path);
-    const controller = controllerOf(profile, migrationPhase(db, path));
-    this.view = new StateView(db, profile, controller, meta.get('clusterId') ?? '');
-    this.clients = new LivingClients(this.view);
-    this.replay = new Replay(this.view);
-    this.commands = new LatestCommands(this.view, words);
-    this.changes = new FileChanges(this.view);
-    this.time = new SessionTime(this.view, path, wallClock, tell);
+    this.view = store.view;
+    this.clients = new LivingClients(store);
+    this.changes = new FileChanges(store);
+    this.time = new SessionTime(store, wallClock, tell);
     try {
       this.view.nowMs = this.time.presentMs();
     } catch (error) {
-      db.close();
+      store.close();
       throw error;
     }
   }
 
   /** Reads the present state in one transaction, or in the one that is open. It only writes if events are due. */
-  read<T>(action: (view: StateView) => T): T {
-    if (this.db.inTransaction) return action(this.view);
-    return guarded(this.path, () => {
-      this.begin('BEGIN');
+  read<T>(action: (view: StoredCluster) => T): T {
+    if (this.store.inTransaction) return action(this.view);
+    return this.store.guarded(() => {
+      this.begin('read');
       if (this.somethingIsDue()) {
-        this.db.exec('ROLLBACK');
+        this.store.commit();
         this.change({ kind: 'due', rule: 'time-passed' }, () => undefined);
-        this.begin('BEGIN');
+        this.begin('read');
       }
       try {
         this.view.nowMs = this.time.presentMs();
         return action(this.view);
       } finally {
-        this.db.exec('COMMIT');
+        this.store.commit();
       }
     });
   }
@@ -159,26 +137,26 @@ export class ClusterSession {
   switchProfile(id: ProfileId, cause: Cause, action: (turn: Turn) => void): void {
     this.write((writer) => {
       writer.turn(cause, action);
-      this.view.setMeta('profile', id);
+      this.store.setMeta('profile', id);
       this.hasSetMeta = true;
     });
   }
 
   setClockMode(mode: ClockMode): void {
     this.write(() => {
-      this.view.setMeta('clockMode', mode);
+      this.store.setMeta('clockMode', mode);
       this.hasSetMeta = true;
     });
   }
 
   /** Undoes the latest commands that changed something, with everything since then, including the time that passed. */
   undo(count: number): Taken {
-    return this.goThrough(() => takeBack(this.view, count));
+    return this.undoOrRedo(() => this.store.undo(count));
   }
 
   /** Redoes undone commands, as long as nothing else has changed. */
   redo(count: number): Taken {
-    return this.goThrough(() => bringForward(this.view, this.replay, count));
+    return this.undoOrRedo(() => this.store.redo(count));
   }
 
   /** The state of the clock. @throws ClusterFileError when the file has no valid one */
@@ -191,44 +169,12 @@ export class ClusterSession {
     return this.time.presentMs();
   }
 
-  /** Called after an error: the reason, if the file is damaged, and undefined if kafka-lab is at fault. */
-  damage(): ClusterFileError | undefined {
-    return isDamaged(this.view) ? damaged(this.path) : undefined;
-  }
-
-  /**
-   * Rewrites the file without unused space, completely or not at all. Undo and redo of earlier commands are no longer
-   * possible. Needs twice the disk space meanwhile.
-   */
-  compact(): void {
-    guarded(this.path, () => {
-      this.begin('BEGIN IMMEDIATE');
-      this.commands.clear();
-      this.db.exec('COMMIT');
-      this.db.exec('VACUUM');
-      this.db.pragma('wal_checkpoint(TRUNCATE)');
-    });
-  }
-
-  /** The last process that closes a file merges its journal into it. */
   close(): void {
-    try {
-      this.db.close();
-    } catch {
-      // An unfinished read keeps the journal open. The next command merges it.
-    }
+    this.store.close();
   }
 
-  /** Begins a transaction. Stored values are only dropped if another process has changed the file. */
-  private begin(statement: 'BEGIN' | 'BEGIN IMMEDIATE'): void {
-    this.db.exec(statement);
-    if (this.changes.areNews()) this.forget();
-  }
-
-  private forget(): void {
-    this.view.forget();
-    this.replay.forget();
-    this.quietUntilMs = undefined;
+  private begin(access: 'read' | 'write'): void {
+    if (this.store.begin(access)) this.quietUntilMs = undefined;
   }
 
   private somethingIsDue(): boolean {
@@ -247,38 +193,34 @@ export class ClusterSession {
    * @param isAsked whether a command caused the action, and not a due event
    */
   private write<T>(action: (writer: Writer) => T, isAsked = true): T {
-    return guarded(this.path, () => {
-      widenCache(this.db);
+    return this.store.guarded(() => {
       for (;;) {
-        this.begin('BEGIN IMMEDIATE');
+        this.begin('write');
         try {
           const clock = this.time.clock();
           const wallMs = this.wallClock();
-          const writer = new Writer(this.view, this.replay, this.watch, this.clients, this.quietUntilMs);
+          const writer = new Writer(this.store, this.watch, this.clients, this.quietUntilMs);
           this.view.nowMs = clock.nowMs;
           if (!this.time.reachPresent(writer, clock)) continue;
-          this.commands.keepDue(writer.images);
           const begun = { nowMs: this.view.nowMs, chance: writer.chanceText, emitted: writer.emitted };
-          const clockMeta = { nowMs: String(begun.nowMs), wallMs: String(wallMs), chance: begun.chance };
-          const start = isAsked ? this.commands.startAt(clockMeta) : undefined;
+          const clockMeta = () => ({
+            nowMs: String(this.view.nowMs),
+            wallMs: String(wallMs),
+            chance: writer.chanceText,
+          });
+          writer.appender.beginCommand(isAsked ? this.words : undefined, clockMeta());
           this.hasSetMeta = false;
           const result = action(writer);
-          writer.save();
-          this.view.setMeta('nowMs', String(this.view.nowMs));
-          this.view.setMeta('wallMs', String(wallMs));
+          for (const [name, value] of Object.entries(clockMeta())) this.store.setMeta(name, value);
           const hasRecords = writer.emitted > begun.emitted;
           const hasMoved = this.view.nowMs !== begun.nowMs || this.hasSetMeta;
-          this.commands.note(
-            {
-              start,
-              hasRecords,
-              hasEffect: hasRecords || hasMoved || writer.chanceText !== begun.chance,
-              // A command of a Kafka tool only waits for an answer. A kafka-lab command moves the clock on purpose.
-              isChange: isAsked && (writer.requests > 0 || (hasMoved && this.words?.[0] === 'kafka-lab')),
-            },
-            writer.images,
-          );
-          this.db.exec('COMMIT');
+          writer.appender.finishCommand({
+            hasRecords,
+            hasEffect: hasRecords || hasMoved || writer.chanceText !== begun.chance,
+            // A command of a Kafka tool only waits for an answer. A kafka-lab command moves the clock on purpose.
+            isChange: isAsked && (writer.requests > 0 || (hasMoved && this.words?.[0] === 'kafka-lab')),
+          });
+          this.store.commit();
           if (hasRecords || hasMoved) this.changes.note();
           this.quietUntilMs = writer.quietUntilMs;
           this.committed = {
@@ -287,11 +229,9 @@ export class ClusterSession {
           };
           return result;
         } finally {
-          if (this.db.inTransaction) {
-            this.db.exec('ROLLBACK');
-            this.view.newRecords.drop();
-            this.commands.forget();
-            this.forget();
+          if (this.store.inTransaction) {
+            this.store.rollBack();
+            this.quietUntilMs = undefined;
           }
         }
       }
@@ -302,19 +242,18 @@ export class ClusterSession {
    * Runs undo or redo in one transaction. Nothing changes if there are too few commands. A live clock continues from
    * the restored time.
    */
-  private goThrough(take: () => Taken): Taken {
-    return guarded(this.path, () => {
-      widenCache(this.db);
-      this.begin('BEGIN IMMEDIATE');
+  private undoOrRedo(take: () => Taken): Taken {
+    return this.store.guarded(() => {
+      this.begin('write');
       try {
         const taken = take();
         if (taken.kind === 'too-few') return taken;
-        if (this.time.clock().mode === 'live') this.view.setMeta('wallMs', String(this.wallClock()));
-        this.db.exec('COMMIT');
+        if (this.time.clock().mode === 'live') this.store.setMeta('wallMs', String(this.wallClock()));
+        this.store.commit();
         return taken;
       } finally {
-        if (this.db.inTransaction) this.db.exec('ROLLBACK');
-        this.forget();
+        if (this.store.inTransaction) this.store.rollBack();
+        this.quietUntilMs = undefined;
       }
     });
   }

@@ -17,9 +17,9 @@ import type { ClusterPlan } from '../model/clusterPlan';
 import type { Profile, ProfileId } from '../profiles/profile';
 import { profiles } from '../profiles/profiles';
 import { isThere, journalsOf, requireOwnFile } from '../store/clusterFile';
-import { holdAlone, memoryDatabase } from '../store/database';
+import { holdAlone, mergeJournal } from '../store/database';
 import { ClusterFileError, onDisk } from '../store/fileErrors';
-import { schema } from '../store/schema';
+import { newStoreBytes } from '../store/sqliteStore';
 import type { ClockMode } from './clock';
 import { ClusterSession } from './clusterSession';
 import { draftName, removeDrafts } from './drafts';
@@ -160,7 +160,7 @@ function putInPlace(draft: string, path: string, replaces: boolean, force: strin
   if (replaces && isThere(path)) {
     holdAlone(path, (db) => {
       // If the command is killed before the last step, the existing cluster must keep all of its changes.
-      db?.pragma('wal_checkpoint(TRUNCATE)');
+      if (db) mergeJournal(db);
       for (const journal of journalsOf(path)) unlinkSync(journal);
       renameSync(draft, path);
     });
@@ -178,10 +178,6 @@ function putInPlace(draft: string, path: string, replaces: boolean, force: strin
   }
 }
 
-/** Position in SQLite's header of the journal mode. The value stands for a write-ahead log. */
-const writtenByAt = 18;
-const writeAheadLog = [2, 2];
-
 function clusterBytes(
   path: string,
   cluster: NewCluster,
@@ -189,9 +185,6 @@ function clusterBytes(
   furnish?: (session: ClusterSession) => void,
 ): Uint8Array {
   const { profile } = cluster;
-  const db = memoryDatabase();
-  db.exec('BEGIN IMMEDIATE');
-  db.exec(schema);
   const chance = SeededChance.fromSeed(cluster.seed);
   const clusterId = cluster.control?.clusterId ?? profile.clusterId ?? uuidText(chance.bytes(16));
   // The brokers' settings are left out, because every command reads this text. A copy of another cluster is reset to
@@ -209,18 +202,13 @@ function clusterBytes(
     brokerConfigs: JSON.stringify(cluster.brokerConfigs),
     made: JSON.stringify({ ...plan, profile: profile.id, seed: String(cluster.seed) } satisfies MadeAs),
   };
-  const insert = db.prepare('INSERT INTO meta (name, value) VALUES (?, ?)');
-  for (const [name, value] of Object.entries(meta)) insert.run(name, value);
-  db.exec('COMMIT');
-  const session = new ClusterSession(db, path, wallClock);
-  session.change({ kind: 'command', words: cluster.words }, (turn) => {
-    // A separate generator, so that drawing ids here does not change later random choices.
-    const directoryChance = SeededChance.fromSeed(cluster.seed + 1n);
-    for (const record of turn.controller.birth(turn, { ...cluster, directoryChance })) turn.emit(record);
+  return newStoreBytes(path, meta, (store) => {
+    const session = new ClusterSession(store, wallClock);
+    session.change({ kind: 'command', words: cluster.words }, (turn) => {
+      // A separate generator, so that drawing ids here does not change later random choices.
+      const directoryChance = SeededChance.fromSeed(cluster.seed + 1n);
+      for (const record of turn.controller.birth(turn, { ...cluster, directoryChance })) turn.emit(record);
+    });
+    furnish?.(session);
   });
-  furnish?.(session);
-  const bytes = db.serialize();
-  bytes.set(writeAheadLog, writtenByAt);
-  session.close();
-  return bytes;
 }

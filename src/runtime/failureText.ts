@@ -30,7 +30,7 @@ function reasonOf(error: unknown, sessions: readonly ClusterSession[]): string |
   if (error instanceof LimitReached) return `kafka-lab: ${error.message}`;
   if (error instanceof ClusterFileError) return error.message;
   for (const session of sessions) {
-    const damage = session.damage();
+    const damage = session.view.audit.isDamaged() ? session.store.damaged() : undefined;
     if (damage !== undefined) return damage.message;
   }
   return undefined;

@@ -1,5 +1,4 @@
-import { openDatabase } from '../store/database';
-import { fileProblems, isDamaged } from '../store/rebuild';
+import { openStore, SqliteStore } from '../store/sqliteStore';
 import { copyFile, copyInto, damagedCopy, prepareCopy } from '../store/wholeCopy';
 import { ClusterSession } from './clusterSession';
 import { putCluster } from './createCluster';
@@ -16,13 +15,13 @@ import { requireTrusted } from './ownership';
  */
 export function keepCluster(path: string, copy: string, wallClock = Date.now, force?: string): void {
   requireTrusted(path);
-  const db = openDatabase(path);
+  const store = openStore(path);
   try {
-    const session = new ClusterSession(db, path, wallClock);
+    const session = new ClusterSession(store, wallClock);
     if (session.clock().mode === 'live') session.advance(0);
-    putCluster(copy, (draft) => copyInto(db, draft), force === undefined, force);
+    putCluster(copy, (draft) => copyInto(store.db, draft), force === undefined, force);
   } finally {
-    db.close();
+    store.close();
   }
 }
 
@@ -43,12 +42,12 @@ export function bringBack(copy: string, path: string, wallClock = Date.now, forc
     (draft) => {
       const { digest, isSealed } = copyFile(copy, draft);
       prepareCopy(draft, copy, (db) => {
-        const { view } = new ClusterSession(db, copy, wallClock);
+        const { view, store } = new ClusterSession(new SqliteStore(db, copy), wallClock);
         // If kafka-lab did not write the file last, replaying its records must also give its state.
-        const isBroken = isSealed ? fileProblems(view).length > 0 : isDamaged(view);
+        const isBroken = isSealed ? view.audit.fileProblems().length > 0 : view.audit.isDamaged();
         if (isBroken) throw damagedCopy(copy);
-        db.prepare("UPDATE meta SET value = ? WHERE name = 'wallMs'").run(String(wallClock()));
-        if (isImported) db.prepare("INSERT OR REPLACE INTO meta (name, value) VALUES ('origin', ?)").run(digest);
+        store.setMeta('wallMs', String(wallClock()));
+        if (isImported) store.setMeta('origin', digest);
       });
     },
     force === undefined,

@@ -1,4 +1,4 @@
-import type { StateView } from '../store/stateView';
+import type { ClusterStore } from '../model/store';
 import { isRunning, processMark } from './runningProcess';
 
 /**
@@ -8,31 +8,32 @@ import { isRunning, processMark } from './runningProcess';
 export class LivingClients {
   private readonly own = new Set<string>();
 
-  constructor(private readonly view: StateView) {}
+  constructor(private readonly store: ClusterStore) {}
 
   /** Notes that a member runs in this process, or has left. */
   note(memberId: string, isHere: boolean): void {
     if (isHere) this.own.add(memberId);
-    else if (this.own.delete(memberId) && this.view.meta(nameOf(memberId)) !== undefined)
-      this.view.sql('DELETE FROM meta WHERE name = ?').run(nameOf(memberId));
+    else if (this.own.delete(memberId) && this.store.view.meta(nameOf(memberId)) !== undefined)
+      this.store.setMeta(nameOf(memberId), undefined);
   }
 
   has(memberId: string): boolean {
     if (this.own.has(memberId)) return true;
-    const mark = this.view.meta(nameOf(memberId));
+    const mark = this.store.view.meta(nameOf(memberId));
     return mark !== undefined && isRunning(mark);
   }
 
   /** Whether a member runs in another process. */
   get areElsewhere(): boolean {
-    const marks = this.view.sql("SELECT value FROM meta WHERE name LIKE 'client %'").pluck().all() as string[];
+    const marks = this.store.metaValues(nameOf(''));
     return marks.some((mark) => mark !== processMark(process.pid) && isRunning(mark));
   }
 
   /** Stores this process's members for other processes, which may move the clock while this one sleeps. */
   announce(): void {
     for (const memberId of this.own)
-      if (this.view.meta(nameOf(memberId)) === undefined) this.view.setMeta(nameOf(memberId), processMark(process.pid));
+      if (this.store.view.meta(nameOf(memberId)) === undefined)
+        this.store.setMeta(nameOf(memberId), processMark(process.pid));
   }
 }
 

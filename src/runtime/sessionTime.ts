@@ -1,7 +1,6 @@
 import { LimitReached } from '../jvm/limit';
+import type { ClusterStore } from '../model/store';
 import { lastInstantMs, longestDurationMs } from '../model/time';
-import { damaged } from '../store/fileErrors';
-import type { StateView } from '../store/stateView';
 import { type ClockState, clusterTimeMs, readClock } from './clock';
 import { Runaway } from './runaway';
 import type { Writer } from './writer';
@@ -12,8 +11,7 @@ export class SessionTime {
   private stoppedAtMs: number | undefined;
 
   constructor(
-    private readonly view: StateView,
-    private readonly path: string,
+    private readonly store: ClusterStore,
     private readonly wallClock: () => number,
     private readonly tell: (line: string) => void,
   ) {}
@@ -24,8 +22,8 @@ export class SessionTime {
 
   /** @throws ClusterFileError when the file has no valid clock */
   clock(): ClockState {
-    const clock = readClock((name) => this.view.meta(name));
-    if (!clock) throw damaged(this.path);
+    const clock = readClock((name) => this.store.view.meta(name));
+    if (!clock) throw this.store.damaged();
     return clock;
   }
 
@@ -54,7 +52,7 @@ export class SessionTime {
 
   /** The time `ms` from now, at most 100 years. @throws LimitReached at the end of cluster time */
   later(ms: number): number {
-    const laterMs = this.view.nowMs + Math.min(ms, longestDurationMs);
+    const laterMs = this.store.view.nowMs + Math.min(ms, longestDurationMs);
     if (laterMs > lastInstantMs)
       throw new LimitReached(
         `the cluster's time ends with ${new Date(lastInstantMs).toISOString()}. Make a new cluster with: kafka-lab ` +

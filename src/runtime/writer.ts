@@ -5,18 +5,11 @@ import { isTick } from '../due/ticks';
 import type { Cause } from '../model/causes';
 import type { Partition } from '../model/cluster';
 import { isAlive, isHeartbeating } from '../model/liveness';
-import type { CleanedBatch } from '../model/log';
 import type { ClusterRecord } from '../model/records';
+import type { Appender, ClusterStore } from '../model/store';
 import { lastInstantMs } from '../model/time';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
-import { keepBatch, keepCleanedBatch } from '../store/batchWriter';
-import { BeforeImages } from '../store/beforeImages';
-import { EventWriter } from '../store/eventRows';
-import type { Replay } from '../store/replay';
-import type { StateView } from '../store/stateView';
-import { viewFacts } from '../store/viewFacts';
-import { Story } from '../story/story';
 import type { DueWatch } from './runaway';
 import { SeededChance } from './seededChance';
 
@@ -28,99 +21,70 @@ export interface Changes {
   readonly records: number;
 }
 
-/** The state of one write transaction: the end of the history, the random generator, and its turns. */
+/** Runs the turns of one write transaction: those of a command, and those of due events. */
 export class Writer {
+  readonly appender: Appender;
+  private readonly view: ClusterStore['view'];
   private readonly chance: SeededChance;
-  private readonly chanceBefore: string;
-  private readonly events: EventWriter;
-  private readonly story: Story;
-  private offset: number;
-  emitted = 0;
+  private readonly firstOffset: number;
   requests = 0;
   records = 0;
-  /** The table rows from before the changes. */
-  readonly images: BeforeImages;
 
   constructor(
-    private readonly view: StateView,
-    private readonly replay: Replay,
+    store: ClusterStore,
     private readonly watch: DueWatch,
     private readonly clients: Pick<ReadonlySet<string>, 'has'>,
     /** No event is due before this time, ms; undefined if not known. */
     public quietUntilMs: number | undefined,
   ) {
-    this.images = new BeforeImages(view);
-    this.chanceBefore = view.meta('chance') ?? '0';
-    this.chance = SeededChance.fromText(this.chanceBefore);
-    this.events = new EventWriter(view);
-    this.story = new Story(viewFacts(view), this.events.listen);
-    this.offset = (view.sql('SELECT coalesce(max(offset), -1) + 1 AS next FROM record').get() as { next: number }).next;
+    this.view = store.view;
+    this.appender = store.appender();
+    this.firstOffset = this.appender.nextOffset;
+    this.chance = SeededChance.fromText(store.view.meta('chance') ?? '0');
+  }
+
+  /** The number of records that the transaction has written. */
+  get emitted(): number {
+    return this.appender.nextOffset - this.firstOffset;
   }
 
   turn<T>(cause: Cause, action: (turn: Turn) => T): T {
-    let causeId: number | undefined;
-    const { view, replay, chance } = this;
+    const { view, appender, chance, emitted } = this;
+    const isAsked = cause.kind === 'command';
+    const laggards = new Set<number>();
+    let unsettled = new Unsettled();
     const emit = (record: ClusterRecord, before?: Partition): void => {
-      if (causeId === undefined) {
-        causeId = Number(
-          view.sql('INSERT INTO cause (time_ms, data) VALUES (?, ?)').run(view.nowMs, JSON.stringify(cause))
-            .lastInsertRowid,
-        );
-      }
-      // A trial is rolled back, so its events are not reported.
-      if (!isTrial) this.story.tell(record, this.offset, before);
-      view.newRecords.add(this.offset++, view.nowMs, record, causeId);
-      this.images.note(record, before);
-      replay.apply(record);
-      this.emitted++;
+      appender.append(cause, record, before);
       this.quietUntilMs = undefined;
       unsettled.note(record, before);
     };
-    let unsettled = new Unsettled();
-    let isTrial = false;
-    const isAsked = cause.kind === 'command';
-    const keep: Turn['keepBatch'] = (partition, batch) => {
-      keepBatch(view, partition, batch, this.offset);
-      if (isAsked && !isTrial && batch.control === 'none' && !isInternalTopic(partition.topic))
+    const keepBatch: Turn['keepBatch'] = (partition, batch) => {
+      appender.keepBatch(partition, batch);
+      if (isAsked && batch.control === 'none' && !isInternalTopic(partition.topic))
         this.records += batch.lastOffset - batch.baseOffset + 1;
     };
-    const laggards = new Set<number>();
     const trial = <R>(tried: () => R): R => {
-      const before = { offset: this.offset, emitted: this.emitted, chance: chance.toText(), laggards: [...laggards] };
-      const imagesBefore = this.images.mark();
-      const unsettledBefore = unsettled;
-      const causeBefore = causeId;
+      const before = { records: this.records, chance: chance.toText(), laggards: [...laggards], unsettled };
       unsettled = new Unsettled();
-      isTrial = true;
-      view.newRecords.flush();
-      view.db.exec('SAVEPOINT trial');
       try {
-        return tried();
+        return appender.trial(tried);
       } finally {
-        view.newRecords.drop();
-        view.db.exec('ROLLBACK TO trial; RELEASE trial');
-        view.forget();
-        this.offset = before.offset;
-        this.images.cutTo(imagesBefore);
-        this.emitted = before.emitted;
+        this.records = before.records;
         chance.restore(before.chance);
         laggards.clear();
         for (const id of before.laggards) laggards.add(id);
-        isTrial = false;
-        unsettled = unsettledBefore;
-        causeId = causeBefore;
+        unsettled = before.unsettled;
       }
     };
     // The turn inherits from the view, so reads need no wrapper.
-    const turn: Turn = Object.assign(Object.create(view) as StateView, {
+    const turn: Turn = Object.assign(Object.create(view) as ClusterView, {
       chance,
       laggards,
       emit,
-      keepBatch: keep,
-      keepCleanedBatch: (partition: Partition, batch: CleanedBatch) =>
-        keepCleanedBatch(view, partition, batch, this.offset),
+      keepBatch,
+      keepCleanedBatch: appender.keepCleanedBatch.bind(appender),
       trial,
-      nextOffset: () => this.offset,
+      nextOffset: () => appender.nextOffset,
     });
     const result = action(turn);
     unsettled.settle(turn);
@@ -130,12 +94,8 @@ export class Writer {
         emit({ type: 'BrokerCatchUpRecord', brokerId: id, sinceMs: view.nowMs });
     }
     if (this.emitted > 0) noteImbalance(turn);
-    view.newRecords.flush();
-    if (causeId !== undefined) {
-      if (isAsked) this.requests++;
-      this.story.finishCause(this.offset - 1);
-      this.events.finish(causeId);
-    }
+    appender.finishCause();
+    if (isAsked && this.emitted > emitted) this.requests++;
     return result;
   }
 
@@ -228,12 +188,5 @@ export class Writer {
   /** The state of the random generator, as text. */
   get chanceText(): string {
     return this.chance.toText();
-  }
-
-  /** Writes the values of the whole transaction to the file. */
-  save(): void {
-    const after = this.chanceText;
-    if (after !== this.chanceBefore) this.view.setMeta('chance', after);
-    this.view.recordCount.keep();
   }
 }

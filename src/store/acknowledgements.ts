@@ -1,25 +1,7 @@
+import type { Acknowledgement } from '../model/ledger';
 import type { AppendRecord } from '../model/records';
 import { history } from './history';
 import type { StateView } from './stateView';
-
-/** A batch that was acknowledged by the whole ISR, and what the acknowledgement waited for. */
-export interface Acknowledgement {
-  /** Cluster time at which the leader wrote it, ms. */
-  readonly writtenMs: number;
-  /** Cluster time between the write and the acknowledgement, ms. */
-  readonly tookMs: number;
-  /** The ISR now. */
-  readonly isr: readonly number[];
-  /** Brokers that fetched the batch while the acknowledgement waited. */
-  readonly fetched: readonly number[];
-  /** Brokers that held up the acknowledgement until they left the ISR. */
-  readonly left: readonly number[];
-}
-
-/** The offset of the next history record. */
-export function endOfHistory(view: StateView): number {
-  return ((view.sql('SELECT max(offset) FROM record').pluck().get() as number | null) ?? -1) + 1;
-}
 
 interface Waiting {
   readonly record: AppendRecord;

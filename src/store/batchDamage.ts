@@ -1,18 +1,12 @@
 import { epochRanges } from '../log/lineage';
 import { asRecordBatch } from '../log/storedBatch';
 import type { ReplicaLog, StoredBatch } from '../model/log';
+import type { BatchDamage } from '../model/storedCluster';
 import { CorruptBatchError, requireIntact } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
 import { cleanedCopies } from './removals';
 import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
-
-/** A batch that differs from what was written, or records that are missing although a replica should have them. */
-export interface BatchDamage {
-  /** Such as "orders-0 at offset 5". */
-  readonly where: string;
-  readonly found: string;
-}
 
 /** Checks every batch that was ever written, one at a time, and that the replicas' logs have no gaps. */
 export function* batchDamage(view: StateView): Iterable<BatchDamage> {

@@ -120,6 +120,11 @@ function returnToWal(path: string): void {
   }
 }
 
+/** Moves all commits from the journal into the file itself. */
+export function mergeJournal(db: Connection): void {
+  db.pragma('wal_checkpoint(TRUNCATE)');
+}
+
 /** Identifies the file that a path leads to, so that a replacement is noticed. */
 function fileAt(path: string): string {
   const { dev, ino } = onDisk(path, 'read', () => statSync(path));

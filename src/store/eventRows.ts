@@ -1,4 +1,5 @@
-import type { ClusterEvent, EventGroup, EventKind, Told } from '../story/event';
+import type { ClusterEvent, EventGroup, EventKind } from '../model/event';
+import type { Told } from '../story/event';
 import { english, type Phrase, type Tell } from '../text/phrase';
 import type { Statements } from './connection';
 import { causeOfText } from './history';

@@ -1,32 +1,12 @@
 import type { Cause } from '../model/causes';
-import type { ClusterRecord, RecordCause, RecordType } from '../model/records';
+import type { HistoryEntry, HistoryPart } from '../model/history';
+import type { ClusterRecord, RecordCause } from '../model/records';
 import type { Statements } from './connection';
-
-/** A record of the history with its cause. */
-export interface HistoryEntry {
-  readonly offset: number;
-  /** Cluster time, ms. */
-  readonly timeMs: number;
-  readonly record: ClusterRecord;
-  readonly cause: RecordCause;
-}
 
 type HistoryRow = readonly [offset: number, timeMs: number, data: string, cause: number];
 
 /** How many records are read at once. */
 const pageSize = 1000;
-
-/** A part of the history. */
-export interface HistoryPart {
-  readonly firstOffset?: number;
-  readonly lastOffset?: number;
-  /** Records of partitions with this number. Records of topics and of all partitions are included. */
-  readonly partition?: number | undefined;
-  /** Records with this topic id. Records of lost disks are included, because they concern every topic. */
-  readonly topicId?: string;
-  /** Only records of this type. */
-  readonly type?: RecordType;
-}
 
 /** The records of the history, or of a part of it, oldest first. Reads them in pages. */
 export function* history(file: Statements, part: HistoryPart = {}): Iterable<HistoryEntry> {

@@ -1,4 +1,4 @@
-import type { EventGroup } from '../story/event';
+import type { LastCommand } from '../model/history';
 import { english } from '../text/phrase';
 import { lastEventGroups } from './eventRows';
 import type { CommandStart } from './latestCommands';
@@ -6,14 +6,6 @@ import type { StateView } from './stateView';
 
 /** How many events are searched for those of the last command. */
 const lookedThrough = 300;
-
-/** A command that changed something, and the events since then. */
-export interface LastCommand {
-  /** The arguments as the user typed them. */
-  readonly words: readonly string[];
-  readonly events: readonly EventGroup[];
-  readonly canBeUndone: boolean;
-}
 
 /** The last command that changed something, with the events since then; undefined if none is known. */
 export function lastCommand(view: StateView, tell = english): LastCommand | undefined {

@@ -1,3 +1,4 @@
+import type { CommandEffect } from '../model/store';
 import type { BeforeImages } from './beforeImages';
 import { historyTables } from './schema';
 import type { StateView } from './stateView';
@@ -20,16 +21,10 @@ export interface CommandStart {
   readonly topicKey: number;
 }
 
-/** The effect of a transaction, for LatestCommands. */
-export interface Deed {
-  /** The state at the command's beginning, if this transaction starts a new command (see startAt). */
-  readonly start: string | undefined;
-  /** The transaction changed something. */
-  readonly hasEffect: boolean;
-  /** The command made a decision. False if only the clock moved on while a command was reading. */
-  readonly isChange: boolean;
-  /** The transaction wrote records. */
-  readonly hasRecords: boolean;
+/** A command as typed, and its CommandStart as text. */
+export interface NewCommand {
+  readonly words: readonly string[];
+  readonly start: string;
 }
 
 /** Stores the latest commands and the table rows from before each of them, for undo. */
@@ -38,11 +33,7 @@ export class LatestCommands {
   private own: { readonly id: number; readonly start: string } | undefined;
   private hasTooMuch = false;
 
-  /** @param words the command of this process, as typed; undefined if undo should ignore it */
-  constructor(
-    private readonly view: StateView,
-    private readonly words: readonly string[] | undefined,
-  ) {}
+  constructor(private readonly view: StateView) {}
 
   /** Call it after a rollback, because the row of this process's command may be gone. */
   forget(): void {
@@ -50,20 +41,21 @@ export class LatestCommands {
   }
 
   /**
-   * The state at the beginning of the command, as text. Undefined if this transaction continues the latest command. A
+   * The command with the state at its beginning. Undefined if this transaction continues the latest command. A
    * new one also begins if another command came in between.
    * @param meta values of table `meta` that are not written yet
    */
-  startAt(meta: Readonly<Record<string, string>>): string | undefined {
-    if (this.words === undefined || this.goesOn()) return undefined;
+  startAt(words: readonly string[], meta: Readonly<Record<string, string>>): NewCommand | undefined {
+    if (this.goesOn()) return undefined;
     const next = Object.fromEntries(
       historyNames.map((table) => [table, this.lastOf(table) + 1]),
     ) as CommandStart['next'];
-    return JSON.stringify({
+    const start = JSON.stringify({
       meta: { ...metaRows(this.view), ...meta },
       next,
       topicKey: lastTopicKey(this.view),
     } satisfies CommandStart);
+    return { words, start };
   }
 
   /** Adds the changes of due events to the command before them. */
@@ -74,7 +66,7 @@ export class LatestCommands {
   }
 
   /** Stores the effect of a transaction. */
-  note({ start, hasEffect, isChange, hasRecords }: Deed, images: BeforeImages): void {
+  note(start: NewCommand | undefined, { hasEffect, isChange, hasRecords }: CommandEffect, images: BeforeImages): void {
     if (!hasEffect) return;
     if (hasRecords || start !== undefined) this.clearUndone();
     if (this.hasTooMuch) return this.forgetAll();
@@ -97,10 +89,10 @@ export class LatestCommands {
     for (const table of ['command', ...historyNames]) this.view.sql(`DELETE FROM undone_${table}`).run();
   }
 
-  private begin(start: string): void {
+  private begin({ words, start }: NewCommand): void {
     const inserted = this.view
       .sql('INSERT INTO command (words, changes, start, bytes) VALUES (?, 0, ?, 0)')
-      .run(JSON.stringify(this.words), start);
+      .run(JSON.stringify(words), start);
     this.own = { id: Number(inserted.lastInsertRowid), start };
     this.forgetOld();
   }

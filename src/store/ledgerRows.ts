@@ -1,16 +1,7 @@
 import type { Topic } from '../model/cluster';
-import type { StoredBatch } from '../model/log';
+import type { LedgerBatch } from '../model/ledger';
 import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
-
-/**
- * A batch as the ledger needs it: with the offset of its AppendRecord, and whether its producer got an acknowledgement.
- */
-export interface LedgerBatch extends StoredBatch {
-  readonly partition: number;
-  readonly record: number;
-  readonly isAcknowledged: boolean;
-}
 
 /**
  * All batches that were ever written to a topic, by partition and in the order of writing. Do not write while reading

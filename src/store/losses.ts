@@ -1,22 +1,13 @@
 import { extend, holds } from '../log/lineage';
 import { noLeader, type Topic } from '../model/cluster';
+import type { HistoryEntry } from '../model/history';
+import type { LedgerBatch, LossEvent } from '../model/ledger';
 import { emptyLog, type ReplicaLog } from '../model/log';
-import type { ClusterRecord, RecordCause } from '../model/records';
+import type { ClusterRecord } from '../model/records';
 import { changed, firstState, type PartitionState } from '../story/partitionStory';
 import type { Phrase } from '../text/phrase';
-import { type HistoryEntry, history } from './history';
-import type { LedgerBatch } from './ledgerRows';
+import { history } from './history';
 import type { StateView } from './stateView';
-
-/** The cause of a loss of records: the election of a replica without them, or a lost disk. */
-export interface LossEvent {
-  /** Its offset in the history. */
-  readonly record: number;
-  readonly timeMs: number;
-  readonly what: Phrase;
-  /** The command or due event that caused it. */
-  readonly cause: RecordCause;
-}
 
 /** An elected leader, with its log at that time. */
 interface Election {

@@ -1,53 +1,37 @@
-import type { RecordCause } from '../model/records';
+import type { HistoryEntry, PastMoment } from '../model/history';
+import type { PastCluster, StoredCluster } from '../model/storedCluster';
 import type { Connection } from './connection';
-import { memoryDatabase } from './database';
-import { type HistoryEntry, history } from './history';
+import { history } from './history';
 import { Replay } from './replay';
 import { schema } from './schema';
-import { StateView } from './stateView';
-
-/** The moment after the last record of one cause. */
-export interface PastMoment {
-  /** The offset of that record in the history. */
-  readonly offset: number;
-  /** Cluster time, ms. */
-  readonly timeMs: number;
-  readonly cause: RecordCause;
-}
+import type { StateView } from './stateView';
 
 /** Larger batches, in bytes, are copied without their records. */
 const mostCopiedBytes = 4096;
 
-/**
- * A copy of a cluster in memory that replays the history, so that code can read each past moment as if it were now. The
- * source view is a parameter of each call, because it may have been reopened in between.
- */
-export class PastCluster {
-  private readonly db: Connection = memoryDatabase();
-  /** The cluster at the current moment of the replay. It does not support partitionsOnBroker. */
-  readonly view: StateView;
+type Source = StateView & StoredCluster;
+
+/** Replays the history of a cluster's file into a database in memory. */
+export class ReplayedCluster implements PastCluster {
+  private readonly db: Connection;
   private readonly replay: Replay;
   private last: { readonly offset: number; readonly text: string } | undefined;
 
-  constructor(source: StateView) {
+  /** @param view the view of an empty database */
+  constructor(readonly view: Source) {
+    this.db = view.db;
     // Nothing here is ever rolled back. One transaction for everything is faster than one for each record.
     this.db.exec(`${schema}; BEGIN`);
-    this.view = new StateView(this.db, source.profile, source.controller, source.clusterId);
-    this.replay = new Replay(this.view, false);
+    this.replay = new Replay(view, false);
   }
 
-  /** Whether the cluster's history still has the records replayed so far. It does not after an undo. */
-  isPastOf(source: StateView): boolean {
+  isPastOf(source: Source): boolean {
     const { profile, clusterId } = this.view;
     if (clusterId !== source.clusterId || profile !== source.profile) return false;
     return this.last === undefined || recordText(source, this.last.offset) === this.last.text;
   }
 
-  /**
-   * Replays the next records, one cause at a time. Read `view` before asking for the next moment.
-   * @param see receives each record
-   */
-  *moments(source: StateView, see: (entry: HistoryEntry) => void): Iterable<PastMoment> {
+  *moments(source: Source, see: (entry: HistoryEntry) => void): Iterable<PastMoment> {
     this.copyBatches(source);
     let reached: PastMoment | undefined;
     for (const entry of history(source, { firstOffset: (this.last?.offset ?? -1) + 1 })) {
@@ -64,14 +48,14 @@ export class PastCluster {
     this.db.close();
   }
 
-  private stop(source: StateView, moment: PastMoment): PastMoment {
+  private stop(source: Source, moment: PastMoment): PastMoment {
     this.last = { offset: moment.offset, text: recordText(source, moment.offset) };
     this.view.nowMs = moment.timeMs;
     return moment;
   }
 
   /** Copies all batches at once. Batches of later records do no harm, because no log contains them yet. */
-  private copyBatches(source: StateView): void {
+  private copyBatches(source: Source): void {
     for (const table of ['batch', 'cleaned_batch']) {
       const from = this.db.prepare(`SELECT coalesce(max(id), 0) FROM ${table}`).pluck().get() as number;
       const rows = source.db.prepare(`SELECT * FROM ${table} WHERE id > ?`).raw();

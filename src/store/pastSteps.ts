@@ -1,10 +1,5 @@
+import type { PastStep } from '../model/history';
 import type { Statements } from './connection';
-
-/** A command or a due event, with everything until the next one. */
-export interface PastStep {
-  /** The offset of its last record in the history. */
-  readonly lastOffset: number;
-}
 
 interface CauseRow {
   readonly first: number;

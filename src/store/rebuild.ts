@@ -1,8 +1,9 @@
+import type { HistoryEntry } from '../model/history';
 import { Retelling } from '../story/retelling';
 import type { Connection } from './connection';
 import { memoryDatabase } from './database';
 import { EventWriter } from './eventRows';
-import { type HistoryEntry, history } from './history';
+import { history } from './history';
 import { Replay } from './replay';
 import { schema } from './schema';
 import { StateView } from './stateView';

@@ -2,40 +2,16 @@ import { holds } from '../log/lineage';
 import { EndMarkers } from '../log/read';
 import { asRecordBatch } from '../log/storedBatch';
 import type { Partition, Topic } from '../model/cluster';
+import type { Fate, Judged, LedgerBatch, LossEvent } from '../model/ledger';
+import { DamagedRecords } from '../model/ledger';
 import type { ReplicaLog } from '../model/log';
 import { CorruptBatchError, requireIntact } from '../protocol/recordBatch';
-import { decodeRecords, type LogRecord } from '../protocol/records';
-import { type LedgerBatch, ledgerBatches } from './ledgerRows';
-import { type LossEvent, Losses } from './losses';
+import { decodeRecords } from '../protocol/records';
+import { ledgerBatches } from './ledgerRows';
+import { Losses } from './losses';
 import { decisiveLogs } from './lostRecords';
 import { type Leftover, leftoversOf, Removals } from './removals';
 import type { StateView } from './stateView';
-
-/** The present state of a record that was once written. */
-export type Fate = 'committed' | 'waiting' | 'never acknowledged' | 'lost' | 'deleted' | 'compacted' | 'aborted';
-
-/** A record with its fate. */
-export interface Judged {
-  readonly partition: Partition;
-  readonly batch: LedgerBatch;
-  readonly record: LogRecord;
-  readonly heldBy: readonly number[];
-  readonly fate: Fate;
-  readonly lostBy: LossEvent | undefined;
-  /** The deletion or compaction that removed it, as a configuration or a client asked. */
-  readonly takenBy: LossEvent | undefined;
-}
-
-/** A batch differs from what was written. */
-export class DamagedRecords extends Error {
-  constructor(
-    readonly partition: string,
-    readonly offset: number,
-    message: string,
-  ) {
-    super(message);
-  }
-}
 
 /** Whether a log still has a record after its cleanings. */
 function isLeft({ cleaned }: ReplicaLog, leftovers: readonly Leftover[], offset: number): boolean {

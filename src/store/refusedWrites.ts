@@ -1,16 +1,9 @@
 import type { Topic } from '../model/cluster';
+import type { RefusedWrite } from '../model/ledger';
 import type { RefusedWriteRecord } from '../model/refusedWrite';
-import { decodeRecords, type LogRecord } from '../protocol/records';
-import { type HistoryEntry, history } from './history';
+import { decodeRecords } from '../protocol/records';
+import { history } from './history';
 import type { StateView } from './stateView';
-
-/** A record that its leader refused, and that no later attempt wrote. */
-export interface RefusedWrite {
-  readonly partition: string;
-  readonly record: LogRecord;
-  readonly refusal: RefusedWriteRecord;
-  readonly entry: HistoryEntry;
-}
 
 /**
  * Records that the leaders of a topic's partitions refused and never accepted later, in the order of the first attempt.

@@ -1,12 +1,13 @@
 import { asRecordBatch } from '../log/storedBatch';
 import type { Partition, Topic } from '../model/cluster';
+import type { HistoryEntry } from '../model/history';
+import type { LossEvent } from '../model/ledger';
 import type { StoredBatch } from '../model/log';
 import { requireIntact } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
 import type { Statements } from './connection';
 import { deletionRanges } from './eventRanges';
-import { type HistoryEntry, history } from './history';
-import type { LossEvent } from './losses';
+import { history } from './history';
 
 interface Deleted extends LossEvent {
   /** The first remaining offset. */

@@ -1,23 +1,11 @@
 import type { ClusterRecord } from '../model/records';
+import type { Taken, TakenCommand } from '../model/store';
 import { BeforeImages } from './beforeImages';
 import { type CommandStart, historyNames, metaRows } from './latestCommands';
 import { PutBack } from './putBack';
 import type { Replay } from './replay';
 import { historyTables } from './schema';
 import type { StateView } from './stateView';
-
-/** A command that was undone or redone. */
-export interface TakenCommand {
-  /** The arguments as the user typed them. */
-  readonly words: readonly string[];
-  /** Cluster time at which it began, ms. */
-  readonly startMs: number;
-}
-
-/** The undone or redone commands, in that order, or the number of available commands if there are too few. */
-export type Taken =
-  | { readonly kind: 'taken'; readonly commands: readonly TakenCommand[] }
-  | { readonly kind: 'too-few'; readonly available: number };
 
 interface CommandRow {
   readonly id: number;

@@ -1,10 +1,12 @@
+import type { ClusterEvent } from '../model/event';
+import type { HistoryEntry } from '../model/history';
 import type { ClusterRecord } from '../model/records';
-import type { ClusterEvent, Told } from '../story/event';
+import type { Told } from '../story/event';
 import { Retelling } from '../story/retelling';
 import { english, type Tell } from '../text/phrase';
 import type { Statements } from './connection';
 import { topicRanges } from './eventRanges';
-import { type HistoryEntry, history } from './history';
+import { history } from './history';
 
 /** All events one by one, oldest first. `topics` selects the events of these topics and their partitions. */
 export function* singleEvents(

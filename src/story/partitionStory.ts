@@ -1,7 +1,8 @@
 import { noLeader, type Partition } from '../model/cluster';
+import type { EventKind } from '../model/event';
 import type { PartitionChangeRecord, PartitionRecord } from '../model/records';
 import { type Phrase, joined as together } from '../text/phrase';
-import type { EventKind, Told } from './event';
+import type { Told } from './event';
 
 /** The facts that a story needs about a partition's state before a record. */
 export type PartitionState = Pick<

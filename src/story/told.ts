@@ -1,6 +1,7 @@
 import type { ClusterNode } from '../model/cluster';
+import type { EventKind } from '../model/event';
 import { english, type Phrase } from '../text/phrase';
-import type { EventKind, Told } from './event';
+import type { Told } from './event';
 import type { StoryFacts } from './facts';
 
 /** An event without a topic. */

@@ -4,7 +4,7 @@ import { ConsumerFailure } from '../../src/clients/consumer/consumerFailure';
 import type { ProfileId } from '../../src/profiles/profile';
 import { ClusterSession } from '../../src/runtime/clusterSession';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
-import { openDatabase } from '../../src/store/database';
+import { openStore } from '../../src/store/sqliteStore';
 import { Console } from '../property/console';
 
 const servers = 'localhost:9092,localhost:9093';
@@ -35,7 +35,7 @@ async function readerOfLostRecords(profile: ProfileId, reset: string): Promise<C
     'kafka-lab broker stop 2',
     'kafka-lab produce t cut1 cut2 --acks all',
   );
-  session = new ClusterSession(openDatabase(cluster.file), cluster.file, () => 0);
+  session = new ClusterSession(openStore(cluster.file), () => 0);
   const environment = commandEnvironment(session, ['test'], (line) => log.push(line));
   const properties = new Map([
     ['bootstrap.servers', servers],

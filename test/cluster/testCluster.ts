@@ -12,7 +12,7 @@ import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import { ClusterSession } from '../../src/runtime/clusterSession';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { createCluster } from '../../src/runtime/createCluster';
-import { openDatabase } from '../../src/store/database';
+import { openStore } from '../../src/store/sqliteStore';
 
 const addresses = [9092, 9093, 9094, 9095, 9096].map((port) => `localhost:${port}`).join();
 
@@ -49,7 +49,7 @@ export class TestCluster {
       },
       () => 0,
     );
-    this.session = new ClusterSession(openDatabase(path), path, () => 0);
+    this.session = new ClusterSession(openStore(path), () => 0);
     const environment = commandEnvironment(this.session, ['test'], () => undefined);
     const client = AdminClient.create(environment, { bootstrapServers: addresses, properties: new Map() });
     if ('thrown' in client) throw new Error(client.thrown.exception);
@@ -77,7 +77,7 @@ export class TestCluster {
 
   /** Runs an action as a separate command, which can be undone. */
   command<T>(words: readonly string[], action: (session: ClusterSession) => T): T {
-    const session = new ClusterSession(openDatabase(this.path), this.path, () => 0, undefined, words);
+    const session = new ClusterSession(openStore(this.path), () => 0, undefined, words);
     try {
       return action(session);
     } finally {

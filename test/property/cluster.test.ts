@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clusterViolations, EpochWatch } from '../../src/cluster/invariants';
+import type { ClusterEvent } from '../../src/model/event';
 import { eventGroups, lastEventGroups } from '../../src/store/eventRows';
 import { history } from '../../src/store/history';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
 import { singleEvents } from '../../src/store/topicHistory';
-import type { ClusterEvent } from '../../src/story/event';
 import { figure, isLong } from '../long';
 import { actions, clusters, take, withCluster } from './walk';
 

@@ -6,8 +6,8 @@ import { LimitReached } from '../../src/jvm/limit';
 import { ClusterSession } from '../../src/runtime/clusterSession';
 import { reachableCluster } from '../../src/runtime/commandEnvironment';
 import { wholeInput } from '../../src/runtime/incomingInput';
-import { openDatabase } from '../../src/store/database';
 import { ClusterFileError } from '../../src/store/fileErrors';
+import { openStore } from '../../src/store/sqliteStore';
 import { tools, whyMissing } from '../../src/tools/registry';
 
 export interface Answer {
@@ -82,8 +82,7 @@ export class Console {
   private open(printed = { err: '' }, words?: readonly string[], path = this.file): ClusterSession {
     if (!existsSync(path)) throw new ClusterFileError('There is no cluster here');
     const session = new ClusterSession(
-      openDatabase(path),
-      path,
+      openStore(path),
       () => this.wallClock(),
       (line) => (printed.err += `${line}\n`),
       words,

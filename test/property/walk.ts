@@ -10,7 +10,7 @@ import { profiles } from '../../src/profiles/profiles';
 import { seededStartMs } from '../../src/runtime/clock';
 import { ClusterSession } from '../../src/runtime/clusterSession';
 import { createCluster } from '../../src/runtime/createCluster';
-import { openDatabase } from '../../src/store/database';
+import { openStore } from '../../src/store/sqliteStore';
 import { ask } from '../ask';
 
 /** An action of a user, a fault, or a move of the clock. Numbers are taken modulo the number of existing items. */
@@ -127,7 +127,7 @@ export function withCluster<T>(
     },
     wallClock,
   );
-  const session = new ClusterSession(openDatabase(path), path, wallClock);
+  const session = new ClusterSession(openStore(path), wallClock);
   const end = () => {
     session.close();
     rmSync(folder, { recursive: true, force: true });

@@ -10,7 +10,7 @@ import { apiKeys } from '../../src/protocol/apiKeys';
 import type { ApiName } from '../../src/protocol/messages';
 import { ClusterSession } from '../../src/runtime/clusterSession';
 import { createCluster } from '../../src/runtime/createCluster';
-import { openDatabase } from '../../src/store/database';
+import { openStore } from '../../src/store/sqliteStore';
 import { MessageReader, MessageWriter } from '../../src/wire/bytes';
 import { codecOf } from '../../src/wire/codec';
 import { messages } from '../../src/wire/schema';
@@ -49,8 +49,8 @@ export class Served {
       words: ['test'],
     } as const;
     createCluster(this.path, plan, Date.now);
-    this.session = new ClusterSession(openDatabase(this.path), this.path, Date.now);
-    this.others = new ClusterSession(openDatabase(this.path), this.path, Date.now, undefined, ['test']);
+    this.session = new ClusterSession(openStore(this.path), Date.now);
+    this.others = new ClusterSession(openStore(this.path), Date.now, undefined, ['test']);
     this.server = new WireServer(
       this.session,
       new Brokers(this.session, { kind: 'command', words: ['kafka-lab', 'serve'] }),

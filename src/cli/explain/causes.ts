@@ -1,8 +1,6 @@
 import { noLeader, type Partition } from '../../model/cluster';
-import { lastNodeEvent, topicEventAt } from '../../store/eventRows';
-import type { StateView } from '../../store/stateView';
-import { topicHistory } from '../../store/topicHistory';
-import type { ClusterEvent, EventKind } from '../../story/event';
+import type { ClusterEvent, EventKind } from '../../model/event';
+import type { StoredCluster } from '../../model/storedCluster';
 import { changed, firstState, type PartitionState, ToldChange } from '../../story/partitionStory';
 import type { Phrase, Tell } from '../../text/phrase';
 
@@ -26,17 +24,17 @@ export interface Causes {
 }
 
 /** Finds the events that led to a partition's leader and ISR. `tell` puts events into words. */
-export function causesOf(view: StateView, partition: Partition, tell: Tell): Causes {
+export function causesOf(view: StoredCluster, partition: Partition, tell: Tell): Causes {
   const { topic: topicName, partition: number } = partition;
   let leaderEvent: ClusterEvent | undefined;
   let lastIsr: readonly number[] = [];
   const leftIsr = new Map<number, ClusterEvent>();
   let state: PartitionState | undefined;
-  for (const { record, offset, timeMs, cause } of topicHistory(view, topicName, number)) {
+  for (const { record, offset, timeMs, cause } of view.past.recordsOfTopic(topicName, number)) {
     if (record.type === 'PartitionRecord') {
       state = firstState(record);
       lastIsr = state.isr;
-      leaderEvent = topicEventAt(view, topicName, offset, tell);
+      leaderEvent = view.events.ofTopicAt(topicName, offset, tell);
       leftIsr.clear();
     } else if (record.type === 'ClearElrRecord') state = state && { ...state, elr: [] };
     if (record.type !== 'PartitionChangeRecord' || !state) continue;
@@ -60,7 +58,7 @@ export function causesOf(view: StateView, partition: Partition, tell: Tell): Cau
     if (!event) return [];
     const { cause } = event;
     const node = 'node' in cause ? cause.node : undefined;
-    const before = node && lastNodeEvent(view, node.id, event.offset, tell);
+    const before = node && view.events.lastOfNode(node.id, event.offset, tell);
     return before ? [event, before] : [event];
   };
   const missing = partition.replicas.filter((id) => !partition.isr.includes(id));

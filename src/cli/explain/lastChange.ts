@@ -1,4 +1,3 @@
-import { lastCommand } from '../../store/lastCommand';
 import { printEnvelope } from '../../text/envelope';
 import { english } from '../../text/phrase';
 import { shellText } from '../../text/shell';
@@ -15,7 +14,7 @@ export async function explainLastChange(context: CliContext, { format, lang }: E
   const page = await Page.open(context, lang);
   const tell = format === 'json' ? english : page.tell;
   context.open().read((view) => {
-    const last = lastCommand(view, tell);
+    const last = view.past.lastCommand(tell);
     if (!last)
       throw new CliRefusal(page.tell(['No command has changed anything yet. Explain a word: kafka-lab explain isr']));
     const { words, events, canBeUndone } = last;

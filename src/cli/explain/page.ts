@@ -1,5 +1,5 @@
+import type { ClusterEvent } from '../../model/event';
 import { causePhrase } from '../../story/causeText';
-import type { ClusterEvent } from '../../story/event';
 import { columnsOf, foldedCommand, wrapped } from '../../text/columns';
 import { tellIn } from '../../text/language';
 import { markdownLines } from '../../text/markdownLines';

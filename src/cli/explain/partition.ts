@@ -3,8 +3,8 @@ import { effectiveMinIsr } from '../../log/replication';
 import { noLeader, type Partition } from '../../model/cluster';
 import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
 import { servingBrokerIds } from '../../model/liveness';
+import type { StoredCluster } from '../../model/storedCluster';
 import type { TopicPartition } from '../../protocol/topicPartition';
-import type { StateView } from '../../store/stateView';
 import { english, type Phrase, type Tell } from '../../text/phrase';
 import type { CliContext } from '../context';
 import { existingPartition } from '../partitionName';
@@ -32,7 +32,7 @@ export interface Writes {
 /** `start`: its process ended. `resume`: it is frozen. `clear`: a fault stops its fetches. `settle`: it fetches. */
 type Remedy = 'start' | 'resume' | 'clear' | 'settle';
 
-function remedyFor(view: StateView, broker: number): Remedy {
+function remedyFor(view: StoredCluster, broker: number): Remedy {
   const process = view.node(broker)?.process;
   if (process === 'paused') return 'resume';
   if (process !== 'running') return 'start';
@@ -95,7 +95,7 @@ export async function explainPartition(
 }
 
 function look(
-  view: StateView,
+  view: StoredCluster,
   name: TopicPartition,
   tell: Tell,
 ): { readonly answer: PartitionAnswer; readonly plan: Plan | undefined; readonly isTried: boolean } {

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { controllerConfig } from '../../model/effectiveConfig';
 import { isAlive, isBroker } from '../../model/liveness';
+import type { StoredCluster } from '../../model/storedCluster';
 import { configCatalog } from '../../profiles/configs/configCatalog';
 import type { Profile } from '../../profiles/profile';
 import { defaultProfileId, profiles } from '../../profiles/profiles';
-import type { StateView } from '../../store/stateView';
 import type { CliContext } from '../context';
 
 /** The topic in the example commands of the texts. */
@@ -16,7 +16,7 @@ export class Setting {
   constructor(
     readonly profile: Profile,
     /** Undefined if there is no cluster. */
-    private readonly view: StateView | undefined,
+    private readonly view: StoredCluster | undefined,
   ) {}
 
   /** Runs `action` with the cluster of this folder. @throws ClusterFileError if the file is not a cluster */

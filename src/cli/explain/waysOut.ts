@@ -1,9 +1,8 @@
 import { type ClusterNode, noLeader, type Partition } from '../../model/cluster';
 import { findPartition } from '../../model/findPartition';
 import { isController, servingBrokerIds } from '../../model/liveness';
+import type { StoredCluster } from '../../model/storedCluster';
 import type { ClusterSession } from '../../runtime/clusterSession';
-import { recordFates } from '../../store/recordFates';
-import type { StateView } from '../../store/stateView';
 import { electionCommand, joinMs, mayLead } from './prospects';
 import type { TryOut } from './trials';
 
@@ -43,7 +42,7 @@ const triesAtMost = 16;
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** Collects what can be tried for a partition without a leader. */
-export function planWaysOut(view: StateView, partition: Partition): Plan {
+export function planWaysOut(view: StoredCluster, partition: Partition): Plan {
   const serving = servingBrokerIds(view);
   const eligible = mayLead(partition);
   const replicas = partition.replicas.flatMap((id) => view.node(id) ?? []);
@@ -138,9 +137,9 @@ function outcomeOf(session: ClusterSession, name: Partition, before: Plan['recor
 }
 
 /** Records of a partition's present or future leader, by epoch and offset. */
-function recordsOf(view: StateView, { topic, partition }: Partition): Plan['records'] {
+function recordsOf(view: StoredCluster, { topic, partition }: Partition): Plan['records'] {
   const records = new Map<string, LostRecord>();
-  for (const { partition: of, batch, record, fate } of recordFates(view, view.topic(topic)!))
+  for (const { partition: of, batch, record, fate } of view.ledger.fates(view.topic(topic)!))
     if (of.partition === partition && fate !== 'lost' && fate !== 'never acknowledged')
       records.set(`${batch.leaderEpoch}:${record.offset}`, {
         offset: record.offset,

@@ -69,7 +69,7 @@ export function copyOf(cluster: SavedCluster, profile: Profile, cause: CommandCa
       session.change(cause, (turn) => setPartitions(turn, cluster));
       session.change(cause, (turn) => markDeletions(turn, cluster));
       // `kafka-lab reset` restores the copy, as it does for an imported cluster.
-      session.view.setMeta('origin', `like ${session.view.clusterId} ${session.presentTimeMs}`);
+      session.store.setMeta('origin', `like ${session.view.clusterId} ${session.presentTimeMs}`);
     },
     report() {
       const partitions = [...cluster.topics.values()].reduce((sum, topic) => sum + topic.partitions.size, 0);

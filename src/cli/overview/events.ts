@@ -1,7 +1,6 @@
-import { lastEventGroups } from '../../store/eventRows';
-import type { StateView } from '../../store/stateView';
+import type { ClusterEvent, EventGroup } from '../../model/event';
+import type { StoredCluster } from '../../model/storedCluster';
 import { causePhrase, causeText } from '../../story/causeText';
-import type { ClusterEvent, EventGroup } from '../../story/event';
 import { wrapped } from '../../text/columns';
 import type { Paint } from '../../text/paint';
 import { english, type Tell } from '../../text/phrase';
@@ -30,12 +29,12 @@ export function eventOverview({ first, count }: EventGroup, tell: Tell = english
  * @param untilOffset last offset in the history that is included; undefined for the present
  */
 export function lastEvents(
-  view: StateView,
+  view: StoredCluster,
   count: number,
   tell: Tell = english,
   untilOffset?: number,
 ): readonly EventOverview[] {
-  return lastEventGroups(view, count, undefined, untilOffset, tell).map((group) => eventOverview(group, tell));
+  return view.events.lastGroups(count, undefined, untilOffset, tell).map((group) => eventOverview(group, tell));
 }
 
 /** Events as lines. After the events of one cause follows a line with its time and the cause. */

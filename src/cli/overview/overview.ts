@@ -3,8 +3,8 @@ import { type ClusterNode, noLeader } from '../../model/cluster';
 import type { LastingFault } from '../../model/faults';
 import { isBroker, isController } from '../../model/liveness';
 import { controllerPort } from '../../model/ports';
+import type { StoredCluster } from '../../model/storedCluster';
 import { type ClockMode, readClock } from '../../runtime/clock';
-import type { StateView } from '../../store/stateView';
 import type { Tell } from '../../text/phrase';
 import { type BrokerOverview, brokerOverview } from './brokers';
 import { type EventOverview, lastEvents } from './events';
@@ -67,7 +67,7 @@ export interface OverviewScope extends PartitionScope {
  * @param view the cluster now, inside a session's `read`, or at an earlier moment
  * @param scope by default all partitions except those of internal topics, without events
  */
-export function clusterOverview(view: StateView, scope: OverviewScope = {}): ClusterOverview {
+export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}): ClusterOverview {
   const { roles, ...partitions } = overviewPartitions(view, scope);
   const { id, epoch } = view.activeController();
   const nodes = view.nodes();

@@ -3,9 +3,8 @@ import type { PartitionTexts } from '../../model/clusterState';
 import { minInsyncReplicas } from '../../model/effectiveConfig';
 import { aliveBrokerIds } from '../../model/liveness';
 import { emptyLog, type ReplicaLog } from '../../model/log';
+import type { StoredCluster } from '../../model/storedCluster';
 import { isInternalTopic } from '../../model/topicNames';
-import { lostRecords } from '../../store/lostRecords';
-import type { StateView } from '../../store/stateView';
 import { KnownTopics } from './knownTopics';
 import { Roles } from './roles';
 
@@ -80,7 +79,7 @@ interface Partitions extends PartitionCounts {
 }
 
 /** Reads all partitions, and keeps the listed ones. */
-export function overviewPartitions(view: StateView, scope: PartitionScope): Partitions {
+export function overviewPartitions(view: StoredCluster, scope: PartitionScope): Partitions {
   const { hasTopic = (name) => !isInternalTopic(name), mostPartitions = Number.POSITIVE_INFINITY } = scope;
   const { known = new KnownTopics<TopicPartitions>() } = scope;
   const [counts, internal] = [new Counts(), new Counts()];
@@ -113,17 +112,22 @@ interface Facts {
   readonly ids: IdLists;
 }
 
-function factsOf(view: StateView): Facts {
+function factsOf(view: StoredCluster): Facts {
   return {
     alive: aliveBrokerIds(view),
-    lost: lostRecords(view),
+    lost: view.ledger.lostCounts(),
     withLogs: view.hasNoLogs() ? new Set<string>() : view.partitionsWithLogs(),
     ids: new IdLists(),
   };
 }
 
 /** Reads the partitions of a topic. @param scope selects those that are listed; undefined for none */
-function lookThrough(view: StateView, topic: Topic, facts: Facts, scope: PartitionScope | undefined): TopicPartitions {
+function lookThrough(
+  view: StoredCluster,
+  topic: Topic,
+  facts: Facts,
+  scope: PartitionScope | undefined,
+): TopicPartitions {
   const { onlyProblems = false, mostPartitions = Number.POSITIVE_INFINITY, byName = false } = scope ?? {};
   const counts = new Counts();
   const roles = new Roles();
@@ -172,7 +176,7 @@ class Counts implements PartitionCounts {
 }
 
 function partitionOverview(
-  view: StateView,
+  view: StoredCluster,
   topic: Topic,
   texts: PartitionTexts,
   minIsr: number,

@@ -1,10 +1,8 @@
 import { type MetadataEntry, MetadataLogReader } from '../../cluster/kraft/readMetadataLog';
-import { eventsAfter } from '../../store/eventRows';
-import type { HistoryEntry } from '../../store/history';
-import { PastCluster } from '../../store/pastCluster';
-import type { StateView } from '../../store/stateView';
+import type { EventGroup } from '../../model/event';
+import type { HistoryEntry } from '../../model/history';
+import type { PastCluster, StoredCluster } from '../../model/storedCluster';
 import { causePhrase, causeText } from '../../story/causeText';
-import type { EventGroup } from '../../story/event';
 import { english, type Tell } from '../../text/phrase';
 import { type EventOverview, eventOverview, isTrouble } from '../overview/events';
 import { KnownTopics } from '../overview/knownTopics';
@@ -72,11 +70,11 @@ export class Film {
    * Returns the history since the last call.
    * @param isEnough called after each frame: if it returns true, the next call continues from there
    */
-  next(view: StateView, isEnough: () => boolean = () => false): FilmPart {
+  next(view: StoredCluster, isEnough: () => boolean = () => false): FilmPart {
     const isFirst = !this.past?.isPastOf(view);
     if (isFirst) {
       this.past?.close();
-      this.past = new PastCluster(view);
+      this.past = view.replayFromStart();
       this.numbers = new Map();
       this.lastText = '';
       this.events.clear();
@@ -84,7 +82,7 @@ export class Film {
       this.metadataLog = new MetadataLogReader();
       this.known = new KnownTopics();
     }
-    const { lastRow, byCause } = eventsAfter(view, this.lastEvent, this.tell);
+    const { lastRow, byCause } = view.events.after(this.lastEvent, this.tell);
     this.lastEvent = lastRow;
     for (const [cause, events] of byCause) this.events.set(cause, events);
     const past = this.past!;

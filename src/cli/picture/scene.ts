@@ -1,7 +1,8 @@
 import { znodeAt } from '../../cluster/zookeeper/znodeTree';
+import type { Fate } from '../../model/ledger';
+import { DamagedRecords } from '../../model/ledger';
+import type { StoredCluster } from '../../model/storedCluster';
 import { byTopicPartition } from '../../protocol/topicPartition';
-import { DamagedRecords, type Fate, recordFates } from '../../store/recordFates';
-import type { StateView } from '../../store/stateView';
 import { type ClusterOverview, clusterOverview } from '../overview/overview';
 import type { PartitionOverview, PartitionScope } from '../overview/partitions';
 
@@ -47,7 +48,7 @@ const utf8 = new TextDecoder();
  * @param lastOffset offset in the history: records that were written later are left out
  */
 export function sceneOf(
-  view: StateView,
+  view: StoredCluster,
   scope: Pick<PartitionScope, 'hasTopic' | 'known'> = {},
   lastOffset = Number.MAX_SAFE_INTEGER,
 ): Scene {
@@ -69,7 +70,7 @@ export function sceneOf(
 /** The znodes about leaders and running brokers. Configurations and the like are left out. */
 const shownZnodes = ['/controller', '/controller_epoch', '/brokers/ids', '/brokers/topics'];
 
-function znodesOf(view: StateView): Scene['znodes'] {
+function znodesOf(view: StoredCluster): Scene['znodes'] {
   const found: Scene['znodes'][number][] = [];
   const add = (path: string): void => {
     const znode = found.length < mostZnodes ? znodeAt(view, path) : undefined;
@@ -83,11 +84,11 @@ function znodesOf(view: StateView): Scene['znodes'] {
   return found;
 }
 
-function addRecords(view: StateView, name: string, lastOffset: number, found: Map<string, SceneRecord[]>): void {
+function addRecords(view: StoredCluster, name: string, lastOffset: number, found: Map<string, SceneRecord[]>): void {
   const topic = view.topic(name);
   if (!topic) return;
   try {
-    for (const { partition, batch, record, heldBy, fate } of recordFates(view, topic)) {
+    for (const { partition, batch, record, heldBy, fate } of view.ledger.fates(topic)) {
       if (batch.record > lastOffset) continue;
       const place = `${name}-${partition.partition}`;
       const known = found.get(place);

@@ -1,10 +1,8 @@
 import { minInsyncReplicas } from '../../model/effectiveConfig';
+import type { HistoryEntry } from '../../model/history';
 import { isAlive, isBroker } from '../../model/liveness';
 import type { PartitionChangeRecord } from '../../model/records';
-import { endOfHistory } from '../../store/acknowledgements';
-import { type HistoryEntry, history } from '../../store/history';
-import { lostRecords } from '../../store/lostRecords';
-import type { StateView } from '../../store/stateView';
+import type { StoredCluster } from '../../model/storedCluster';
 
 /** What a partition went through. Times are cluster time in ms: 0 for never, null if it lasts. */
 export interface Outage {
@@ -77,9 +75,9 @@ export class Outages {
   private lostBefore: ReadonlyMap<string, number>;
   private firstOffset: number;
 
-  constructor(view: StateView) {
-    this.firstOffset = endOfHistory(view);
-    this.lostBefore = lostRecords(view);
+  constructor(view: StoredCluster) {
+    this.firstOffset = view.past.nextOffset();
+    this.lostBefore = view.ledger.lostCounts();
     const brokers = view.nodes().filter((node) => isBroker(node) && isAlive(node) && node.process === 'running');
     this.serving = new Set(brokers.map(({ id }) => id));
     for (const topic of view.topics()) {
@@ -102,9 +100,9 @@ export class Outages {
   }
 
   /** The outages since the last answer, or since the beginning. */
-  found(view: StateView): readonly Outage[] {
-    for (const entry of history(view, { firstOffset: this.firstOffset })) this.take(entry);
-    const lostNow = lostRecords(view);
+  found(view: StoredCluster): readonly Outage[] {
+    for (const entry of view.past.records({ firstOffset: this.firstOffset })) this.take(entry);
+    const lostNow = view.ledger.lostCounts();
     const outages: Outage[] = [];
     for (const watched of this.touched) {
       const { topic, partition, lostKey, minIsr, isr, nextLeader } = watched;
@@ -130,7 +128,7 @@ export class Outages {
     }
     this.touched.clear();
     this.lostBefore = lostNow;
-    this.firstOffset = endOfHistory(view);
+    this.firstOffset = view.past.nextOffset();
     return outages;
   }
 

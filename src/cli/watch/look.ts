@@ -1,7 +1,6 @@
 import { dueEvents } from '../../due/dueEvents';
+import type { StoredCluster } from '../../model/storedCluster';
 import { isInternalTopic } from '../../model/topicNames';
-import { lastOffset } from '../../store/pastSteps';
-import type { StateView } from '../../store/stateView';
 import { english, type Tell } from '../../text/phrase';
 import { lastEvents } from '../overview/events';
 import { type ClusterOverview, clusterOverview } from '../overview/overview';
@@ -25,7 +24,7 @@ export interface Found extends Pick<Shown, 'topics' | 'lastOffset'> {
  * @param rows of the screen: it shows no more partitions or events than that
  * @param tell puts events into words
  */
-export function look(view: StateView, past: Past, wishes: Wishes, rows: number, tell: Tell = english): Found {
+export function look(view: StoredCluster, past: Past, wishes: Wishes, rows: number, tell: Tell = english): Found {
   const { topic, byName, above, until, steps } = wishes;
   const place = until === undefined && steps === 0 ? undefined : placeFrom(view, until, steps);
   const shown = place ? past.at(view, place.offset) : view;
@@ -43,7 +42,7 @@ export function look(view: StateView, past: Past, wishes: Wishes, rows: number, 
     },
     place,
     topics: shown.topics().flatMap(({ name }) => (isInternalTopic(name) ? [] : [name])),
-    lastOffset: lastOffset(view),
+    lastOffset: view.past.lastOffset(),
     dueInMs: dueMs === undefined ? undefined : Math.max(0, dueMs - view.nowMs),
   };
 }

@@ -1,6 +1,4 @@
-import { PastCluster } from '../../store/pastCluster';
-import { pastSteps } from '../../store/pastSteps';
-import type { StateView } from '../../store/stateView';
+import type { PastCluster, StoredCluster } from '../../model/storedCluster';
 
 /** The moment of the past that the user looks at. */
 export interface PastPlace {
@@ -15,8 +13,8 @@ export interface PastPlace {
  * Goes `by` steps through the history; a negative number goes back. Returns undefined if that leads to the present.
  * @param from offset in the history; undefined for the present
  */
-export function placeFrom(view: StateView, from: number | undefined, by: number): PastPlace | undefined {
-  const steps = pastSteps(view);
+export function placeFrom(view: StoredCluster, from: number | undefined, by: number): PastPlace | undefined {
+  const steps = view.past.steps();
   const last = steps.length - 1;
   const found = from === undefined ? -1 : steps.findIndex(({ lastOffset }) => lastOffset >= from);
   const stood = found < 0 ? last : found;
@@ -32,10 +30,10 @@ export class Past {
   private reached = -1;
 
   /** The cluster after the record at an offset. */
-  at(source: StateView, offset: number): StateView {
+  at(source: StoredCluster, offset: number): StoredCluster {
     if (!this.cluster?.isPastOf(source) || this.reached > offset) {
       this.close();
-      this.cluster = new PastCluster(source);
+      this.cluster = source.replayFromStart();
     }
     if (this.reached < offset)
       for (const moment of this.cluster.moments(source, () => undefined)) {

@@ -1,4 +1,4 @@
-import type { StateView } from '../../store/stateView';
+import type { StoredCluster } from '../../model/storedCluster';
 import type { Phrase } from '../../text/phrase';
 import type { Missing } from './missing';
 import type { Pattern, Value, ValueKind } from './pattern';
@@ -16,13 +16,13 @@ export interface Aspect<S> {
   /** A whole sentence for a value of which only some or none is wanted. */
   sentence?(subject: S, value: Value): Phrase;
   /** @throws Missing */
-  read(view: StateView, subject: S, argument: string): Value;
+  read(view: StoredCluster, subject: S, argument: string): Value;
   /** Reads the value from a real cluster. Not set if clients cannot see it. @throws Missing, Untold */
   ask?(cluster: RealView, subject: S, argument: string): Promise<Value>;
   /** Why the value does not match the pattern. */
-  why?(view: StateView, subject: S, pattern: Pattern, argument: string): readonly Phrase[];
+  why?(view: StoredCluster, subject: S, pattern: Pattern, argument: string): readonly Phrase[];
   /** The error if the value is "gone" and should not be. */
-  absence?(view: StateView | undefined, subject: S): Missing;
+  absence?(view: StoredCluster | undefined, subject: S): Missing;
 }
 
 /** The aspects of one kind of subject. `states` are words for an aspect and its value in one: "broker 2 stopped". */

@@ -1,4 +1,4 @@
-import type { StateView } from '../../store/stateView';
+import type { StoredCluster } from '../../model/storedCluster';
 import { english, joined, type Phrase, type Tell } from '../../text/phrase';
 import type { Aspect } from './aspect';
 import { Missing } from './missing';
@@ -50,7 +50,7 @@ export function parseValue(text: string): Question | { readonly problem: string 
 }
 
 /** Evaluates a check. */
-export function judge(view: StateView, check: Check): Verdict {
+export function judge(view: StoredCluster, check: Check): Verdict {
   return summed(
     check,
     askedIn(view, check).map((each) => judgeOne(view, check, each)),
@@ -91,7 +91,7 @@ function summed(check: Check, verdicts: readonly Verdict[]): Verdict {
 }
 
 /** The value that a question asks for, as text. Undefined if its subject does not exist. */
-export function answerTo(view: StateView, question: Question): string | undefined {
+export function answerTo(view: StoredCluster, question: Question): string | undefined {
   try {
     return askedIn(view, question)
       .map(({ aspect, subject, argument }) => valueText(aspect.read(view, subject, argument)))
@@ -117,7 +117,7 @@ function answerText(answer: string): string {
 }
 
 /** Whether a learner's answer is the value that a question asks for. */
-export function isAnswer(view: StateView, question: Question, answer: string): boolean {
+export function isAnswer(view: StoredCluster, question: Question, answer: string): boolean {
   return askedIn(view, question).every(({ aspect, subject, argument }) => {
     const pattern = parsePattern(answerText(answer), aspect.kind);
     try {
@@ -129,7 +129,7 @@ export function isAnswer(view: StateView, question: Question, answer: string): b
   });
 }
 
-function judgeOne(view: StateView, check: Check, { aspect, subject, argument }: AskedFor): Verdict {
+function judgeOne(view: StoredCluster, check: Check, { aspect, subject, argument }: AskedFor): Verdict {
   try {
     const value = aspect.read(view, subject, argument);
     const verdict = compared(check, value, aspect, subject, argument);
@@ -158,7 +158,7 @@ function missed({ text }: Check, error: unknown): Verdict {
   return { check: text, holds: false, says: error.says, because: error.because };
 }
 
-function askedIn(view: StateView, { asked }: Question): readonly AskedFor[] {
+function askedIn(view: StoredCluster, { asked }: Question): readonly AskedFor[] {
   if (!('of' in asked)) return asked;
   const topic = view.topic(asked.topic);
   return eachOf(asked, topic ? view.partitionCount(topic) : 1);

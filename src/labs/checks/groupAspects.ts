@@ -2,7 +2,7 @@ import { findGroup, stateOf } from '../../coordinators/groups';
 import type { Group } from '../../coordinators/loadedGroups';
 import { leaderLog } from '../../log/read';
 import { findPartition } from '../../model/findPartition';
-import type { StateView } from '../../store/stateView';
+import type { StoredCluster } from '../../model/storedCluster';
 import type { Phrase } from '../../text/phrase';
 import { existenceStates, type SubjectKind } from './aspect';
 import { Missing } from './missing';
@@ -14,7 +14,7 @@ const noGroup = (id: string) =>
 const noOffset = (id: string, place: string): Phrase =>
   place === '' ? ['group {0} has committed no offset', id] : ['group {0} has committed no offset of {1}', id, place];
 
-function groupOf(view: StateView, id: string): Group {
+function groupOf(view: StoredCluster, id: string): Group {
   const group = findGroup(view, id);
   if (!group) throw noGroup(id);
   return group;
@@ -24,7 +24,7 @@ function groupOf(view: StateView, id: string): Group {
  * The lag of a group: the records between its committed offset and the high watermark. It is the lag in one partition,
  * or in all that the group has committed.
  */
-function lagOf(view: StateView, id: string, place: string): number {
+function lagOf(view: StoredCluster, id: string, place: string): number {
   const offsets = [...groupOf(view, id).offsets].filter(([at]) => place === '' || at === place);
   if (offsets.length === 0) throw new Missing(noOffset(id, place));
   let lag = 0;

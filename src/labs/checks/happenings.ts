@@ -1,7 +1,6 @@
 import { noLeader } from '../../model/cluster';
 import type { ClusterRecord } from '../../model/records';
-import { history } from '../../store/history';
-import type { StateView } from '../../store/stateView';
+import type { StoredCluster } from '../../model/storedCluster';
 import { changed, firstState, type PartitionState } from '../../story/partitionStory';
 import type { Phrase } from '../../text/phrase';
 import type { Aspect } from './aspect';
@@ -63,10 +62,10 @@ export const happeningAspect: Aspect<Happening> = {
 };
 
 /** The history. Each record comes with the names of its subjects: "orders" and "orders-0", or "2" for broker 2. */
-function* partitionsSeen(view: StateView): Iterable<readonly [Seen, readonly string[]]> {
+function* partitionsSeen(view: StoredCluster): Iterable<readonly [Seen, readonly string[]]> {
   const names = new Map<string, string>();
   const states = new Map<string, PartitionState>();
-  for (const { record } of history(view)) {
+  for (const { record } of view.past.records()) {
     if (record.type === 'TopicRecord') names.set(record.topicId, record.name);
     if (!('partitionId' in record)) {
       yield [{ record, before: undefined, after: undefined }, 'brokerId' in record ? [String(record.brokerId)] : []];

@@ -2,8 +2,7 @@ import { describeBrokerConfigs } from '../../cluster/configs/describeBrokerConfi
 import { brokerConfigState, catalogOf } from '../../cluster/nodeConfigs';
 import { type ClusterNode, noLeader } from '../../model/cluster';
 import { isAlive, isBroker, isHeartbeating } from '../../model/liveness';
-import { lastNodeEvent } from '../../store/eventRows';
-import type { StateView } from '../../store/stateView';
+import type { StoredCluster } from '../../model/storedCluster';
 import { causePhrase } from '../../story/causeText';
 import type { Phrase } from '../../text/phrase';
 import type { SubjectKind } from './aspect';
@@ -11,17 +10,17 @@ import { Missing } from './missing';
 import { realConfig } from './realView';
 import { troubleOf, troublesOf } from './reasons';
 
-function brokerOf(view: StateView, id: number): ClusterNode {
+function brokerOf(view: StoredCluster, id: number): ClusterNode {
   const node = view.node(id);
   if (!node || !isBroker(node)) throw new Missing(['there is no broker {0}', id]);
   return node;
 }
 
 /** Why a broker is in its state: the last event about it. */
-function why(view: StateView, id: number): readonly Phrase[] {
+function why(view: StoredCluster, id: number): readonly Phrase[] {
   const trouble = troubleOf(view, id);
   if (trouble !== undefined) return [trouble];
-  const cause = lastNodeEvent(view, id)?.cause;
+  const cause = view.events.lastOfNode(id)?.cause;
   return cause ? [causePhrase(cause)] : [];
 }
 
@@ -31,7 +30,7 @@ function sessionOf(node: ClusterNode): string {
   return node.registered ? 'fenced' : 'gone';
 }
 
-function brokersThat(view: StateView, holds: (node: ClusterNode) => boolean): readonly number[] {
+function brokersThat(view: StoredCluster, holds: (node: ClusterNode) => boolean): readonly number[] {
   return view.nodes().flatMap((node) => (isBroker(node) && holds(node) ? [node.id] : []));
 }
 
@@ -71,7 +70,7 @@ export const brokerChecks: SubjectKind<number> = {
       kind: 'state',
       says: (id) => ['for the cluster, broker {0}', id],
       // A removed broker has no row, but still has a history.
-      read: (view, id) => (!view.node(id) && lastNodeEvent(view, id) ? 'gone' : sessionOf(brokerOf(view, id))),
+      read: (view, id) => (!view.node(id) && view.events.lastOfNode(id) ? 'gone' : sessionOf(brokerOf(view, id))),
       ask: (cluster, id) => cluster.session(id),
       why,
     },

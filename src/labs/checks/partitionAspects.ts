@@ -3,8 +3,8 @@ import { noLeader, type Partition } from '../../model/cluster';
 import { findPartition } from '../../model/findPartition';
 import { aliveBrokerIds } from '../../model/liveness';
 import { emptyLog, type ReplicaLog } from '../../model/log';
+import type { StoredCluster } from '../../model/storedCluster';
 import { partitionText, type TopicPartition } from '../../protocol/topicPartition';
-import type { StateView } from '../../store/stateView';
 import { counted, type Phrase } from '../../text/phrase';
 import type { Aspect, SubjectKind } from './aspect';
 import { Missing } from './missing';
@@ -15,7 +15,7 @@ import { missingTopic, troubleOf, troublesOf, whyInSync, whyLeading, whyNotLeadi
 type PartitionAspect = Aspect<TopicPartition>;
 
 /** The partition of a check. @throws Missing */
-function partitionOf(view: StateView, name: TopicPartition): Partition {
+function partitionOf(view: StoredCluster, name: TopicPartition): Partition {
   const partition = findPartition(view, name);
   if (partition) return partition;
   const topic = view.topic(name.topic);
@@ -61,7 +61,7 @@ function aspect(
   kind: ValueKind,
   title: Title,
   read: (partition: RealPartition) => Value,
-  why?: (view: StateView, partition: Partition, wanted: readonly number[]) => readonly Phrase[],
+  why?: (view: StoredCluster, partition: Partition, wanted: readonly number[]) => readonly Phrase[],
 ): PartitionAspect {
   return {
     ...stateAspect(kind, title, read),
@@ -97,12 +97,12 @@ function logAspect(
   };
 }
 
-function isOffline(view: StateView, { leader }: Partition): boolean {
+function isOffline(view: StoredCluster, { leader }: Partition): boolean {
   return !aliveBrokerIds(view).has(leader);
 }
 
 /** Why a partition has no running leader. */
-function whyOffline(view: StateView, partition: Partition): readonly Phrase[] {
+function whyOffline(view: StoredCluster, partition: Partition): readonly Phrase[] {
   if (partition.leader !== noLeader)
     return [troubleOf(view, partition.leader) ?? ['broker {0} leads it', partition.leader]];
   const mayLead = [...new Set([...partition.isr, ...partition.elr])];

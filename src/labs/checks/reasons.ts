@@ -1,28 +1,26 @@
 import type { Partition } from '../../model/cluster';
 import { isAlive, isHeartbeating } from '../../model/liveness';
 import type { RecordCause } from '../../model/records';
-import { lastNodeEvent } from '../../store/eventRows';
-import type { StateView } from '../../store/stateView';
-import { topicHistory } from '../../store/topicHistory';
+import type { StoredCluster } from '../../model/storedCluster';
 import { causePhrase, commandOrReason } from '../../story/causeText';
 import { nodePhrase } from '../../story/told';
 import type { Phrase } from '../../text/phrase';
 import { Missing } from './missing';
 
 /** The error of a check about a topic that does not exist. */
-export function missingTopic(view: StateView | undefined, name: string): Missing {
+export function missingTopic(view: StoredCluster | undefined, name: string): Missing {
   let cause: RecordCause | undefined;
-  for (const entry of view ? topicHistory(view, name) : [])
+  for (const entry of view ? view.past.recordsOfTopic(name) : [])
     if (entry.record.type === 'RemoveTopicRecord') cause = entry.cause;
   return new Missing(['there is no topic {0}', name], cause ? [['it was deleted {0}', causePhrase(cause)]] : []);
 }
 
 /** Why a node cannot serve: "broker 3 was stopped by kafka-lab broker stop 3"; undefined if it can. */
-export function troubleOf(view: StateView, id: number): Phrase | undefined {
+export function troubleOf(view: StoredCluster, id: number): Phrase | undefined {
   const node = view.node(id);
   if (!node) return ['there is no broker {0}', id];
   const subject = nodePhrase(node.role, id);
-  const cause = lastNodeEvent(view, id)?.cause;
+  const cause = view.events.lastOfNode(id)?.cause;
   if (node.process !== 'running')
     return cause?.kind === 'command'
       ? [`{0} was ${node.process} by {1}`, subject, commandOrReason(cause)]
@@ -32,14 +30,14 @@ export function troubleOf(view: StateView, id: number): Phrase | undefined {
 }
 
 /** Why nodes cannot serve, for each one that cannot. Without `ids`, all nodes are examined. */
-export function troublesOf(view: StateView, ids?: readonly number[]): readonly Phrase[] {
+export function troublesOf(view: StoredCluster, ids?: readonly number[]): readonly Phrase[] {
   return (ids ?? view.nodes().map(({ id }) => id))
     .map((id) => troubleOf(view, id))
     .filter((trouble) => trouble !== undefined);
 }
 
 /** Why brokers are not in a partition's ISR, one reason for each broker. */
-export function whyOutOfSync(view: StateView, partition: Partition, ids: readonly number[]): readonly Phrase[] {
+export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: readonly number[]): readonly Phrase[] {
   return ids.map((id): Phrase => {
     if (!partition.replicas.includes(id))
       return ['broker {0} is none of its replicas ({1})', id, partition.replicas.join()];
@@ -54,7 +52,7 @@ export function whyOutOfSync(view: StateView, partition: Partition, ids: readonl
 }
 
 /** Why brokers are still in a partition's ISR. */
-export function whyInSync(view: StateView, ids: readonly number[]): readonly Phrase[] {
+export function whyInSync(view: StoredCluster, ids: readonly number[]): readonly Phrase[] {
   return ids.map(
     (id) => unnoticed(view, id) ?? troubleOf(view, id) ?? ['broker {0} runs, and nothing has taken it out', id],
   );
@@ -64,14 +62,14 @@ export function whyInSync(view: StateView, ids: readonly number[]): readonly Phr
  * Says that a broker's process does not run, but its session has not expired, so it still leads its partitions.
  * Undefined if that is not the case.
  */
-function unnoticed(view: StateView, id: number): Phrase | undefined {
+function unnoticed(view: StoredCluster, id: number): Phrase | undefined {
   const node = view.node(id);
   const trouble = node && node.process !== 'running' && isAlive(node) ? troubleOf(view, id) : undefined;
   return trouble && ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', trouble];
 }
 
 /** Why a broker does not lead a partition. */
-export function whyNotLeading(view: StateView, partition: Partition, id: number): readonly Phrase[] {
+export function whyNotLeading(view: StoredCluster, partition: Partition, id: number): readonly Phrase[] {
   if (!partition.isr.includes(id))
     return whyOutOfSync(view, partition, [id]).map((why): Phrase => ['{0}, so it may not lead', why]);
   const trouble = troubleOf(view, id);
@@ -80,7 +78,7 @@ export function whyNotLeading(view: StateView, partition: Partition, id: number)
 }
 
 /** Why a partition's leader leads it. */
-export function whyLeading(view: StateView, partition: Partition): readonly Phrase[] {
+export function whyLeading(view: StoredCluster, partition: Partition): readonly Phrase[] {
   const trouble = unnoticed(view, partition.leader);
   if (trouble !== undefined) return [trouble];
   const cause = lastElection(view, partition);
@@ -88,9 +86,9 @@ export function whyLeading(view: StateView, partition: Partition): readonly Phra
 }
 
 /** The cause of the last change of a partition's leader. */
-export function lastElection(view: StateView, { topic, topicId, partition }: Partition): RecordCause | undefined {
+export function lastElection(view: StoredCluster, { topic, topicId, partition }: Partition): RecordCause | undefined {
   let cause: RecordCause | undefined;
-  for (const { record, cause: by } of topicHistory(view, topic, partition)) {
+  for (const { record, cause: by } of view.past.recordsOfTopic(topic, partition)) {
     if (!('partitionId' in record) || record.topicId !== topicId || record.partitionId !== partition) continue;
     if (record.type === 'PartitionRecord' || (record.type === 'PartitionChangeRecord' && record.leader !== undefined))
       cause = by;
@@ -99,10 +97,14 @@ export function lastElection(view: StateView, { topic, topicId, partition }: Par
 }
 
 /** The cause of the last change that removed a broker from a partition's ISR; undefined if there is none. */
-function changeWithout(view: StateView, { topic, topicId, partition }: Partition, id: number): RecordCause | undefined {
+function changeWithout(
+  view: StoredCluster,
+  { topic, topicId, partition }: Partition,
+  id: number,
+): RecordCause | undefined {
   let cause: RecordCause | undefined;
   let isIn = false;
-  for (const { record, cause: by } of topicHistory(view, topic, partition)) {
+  for (const { record, cause: by } of view.past.recordsOfTopic(topic, partition)) {
     if (record.type !== 'PartitionRecord' && record.type !== 'PartitionChangeRecord') continue;
     if (record.topicId !== topicId || record.partitionId !== partition || record.isr === undefined) continue;
     if (isIn && !record.isr.includes(id)) cause = by;

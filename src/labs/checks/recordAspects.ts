@@ -1,8 +1,8 @@
 import type { Topic } from '../../model/cluster';
+import type { Judged } from '../../model/ledger';
+import { DamagedRecords } from '../../model/ledger';
+import type { StoredCluster } from '../../model/storedCluster';
 import { isInternalTopic } from '../../model/topicNames';
-import { DamagedRecords, type Judged, recordFates } from '../../store/recordFates';
-import { refusedWrites } from '../../store/refusedWrites';
-import type { StateView } from '../../store/stateView';
 import { commandOrReason } from '../../story/causeText';
 import type { Phrase } from '../../text/phrase';
 import type { Aspect, SubjectKind } from './aspect';
@@ -15,7 +15,7 @@ export interface RecordsOf {
   readonly partition: number | undefined;
 }
 
-function topicsOf(view: StateView, { topic: name }: RecordsOf): readonly Topic[] {
+function topicsOf(view: StoredCluster, { topic: name }: RecordsOf): readonly Topic[] {
   if (name === undefined) return view.topics().filter((each) => !isInternalTopic(each.name));
   const topic = view.topic(name);
   if (!topic) throw missingTopic(view, name);
@@ -23,10 +23,10 @@ function topicsOf(view: StateView, { topic: name }: RecordsOf): readonly Topic[]
 }
 
 /** @throws Missing if the records are damaged */
-function* written(view: StateView, of: RecordsOf): Iterable<Judged> {
+function* written(view: StoredCluster, of: RecordsOf): Iterable<Judged> {
   try {
     for (const topic of topicsOf(view, of))
-      for (const judged of recordFates(view, topic))
+      for (const judged of view.ledger.fates(topic))
         if (of.partition === undefined || judged.partition.partition === of.partition) yield judged;
   } catch (error) {
     if (!(error instanceof DamagedRecords)) throw error;
@@ -62,7 +62,7 @@ function nameOf({ topic, partition }: RecordsOf): Phrase {
 }
 
 /** The number of records that repeat the key and value of an earlier record in the same partition. */
-function duplicates(view: StateView, of: RecordsOf): number {
+function duplicates(view: StoredCluster, of: RecordsOf): number {
   const seen = new Set<string>();
   let count = 0;
   for (const judged of written(view, of)) {
@@ -76,10 +76,10 @@ function duplicates(view: StateView, of: RecordsOf): number {
 }
 
 /** The number of records that leaders refused, and that were not written later either. */
-function refusedCount(view: StateView, of: RecordsOf): number {
+function refusedCount(view: StoredCluster, of: RecordsOf): number {
   let count = 0;
   for (const topic of topicsOf(view, of))
-    for (const { refusal } of refusedWrites(view, topic))
+    for (const { refusal } of view.ledger.refusedWrites(topic))
       if (of.partition === undefined || refusal.partitionId === of.partition) count++;
   return count;
 }

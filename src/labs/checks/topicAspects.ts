@@ -3,14 +3,14 @@ import { answeringBroker, brokerConfigState, catalogOf } from '../../cluster/nod
 import type { Topic } from '../../model/cluster';
 import { minInsyncReplicas } from '../../model/effectiveConfig';
 import { aliveBrokerIds } from '../../model/liveness';
-import type { StateView } from '../../store/stateView';
+import type { StoredCluster } from '../../model/storedCluster';
 import { english, type Phrase } from '../../text/phrase';
 import { type Aspect, existenceStates, type SubjectKind } from './aspect';
 import { Missing } from './missing';
 import { type RealPartition, type RealView, realConfig } from './realView';
 import { missingTopic, whyOutOfSync } from './reasons';
 
-function topicOf(view: StateView, name: string): Topic {
+function topicOf(view: StoredCluster, name: string): Topic {
   const topic = view.topic(name);
   if (!topic) throw missingTopic(view, name);
   return topic;
@@ -33,7 +33,7 @@ const lookedAt = 20;
 const mostReasons = 3;
 
 /** Why replicas of a topic are not in sync. A reason for many partitions is given once. */
-function whoIsMissing(view: StateView, topic: Topic): readonly Phrase[] {
+function whoIsMissing(view: StoredCluster, topic: Topic): readonly Phrase[] {
   const reasons = new Map<string, Phrase>();
   const short = view.partitions(topic).filter(({ isr, replicas }) => isr.length < replicas.length);
   for (const partition of short.slice(0, lookedAt)) {

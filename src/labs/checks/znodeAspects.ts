@@ -1,9 +1,9 @@
 import { type Znode, znodeAt } from '../../cluster/zookeeper/znodeTree';
-import type { StateView } from '../../store/stateView';
+import type { StoredCluster } from '../../model/storedCluster';
 import { existenceStates, type SubjectKind } from './aspect';
 import { Missing } from './missing';
 
-function znodeOf(view: StateView, path: string): Znode | undefined {
+function znodeOf(view: StoredCluster, path: string): Znode | undefined {
   if (!view.controller.znodes.isUp(view))
     throw new Missing(['there is no ZooKeeper'], [['this cluster lives by a KRaft quorum']]);
   return znodeAt(view, path);
@@ -11,7 +11,7 @@ function znodeOf(view: StateView, path: string): Znode | undefined {
 
 const noZnode = (path: string) => new Missing(['there is no znode {0}', path]);
 
-function existing(view: StateView, path: string): Znode {
+function existing(view: StoredCluster, path: string): Znode {
   const znode = znodeOf(view, path);
   if (!znode) throw noZnode(path);
   return znode;

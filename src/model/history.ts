@@ -1,0 +1,62 @@
+import type { Tell } from '../text/phrase';
+import type { DueCause } from './causes';
+import type { EventGroup } from './event';
+import type { ClusterRecord, RecordCause, RecordType } from './records';
+
+/** A record of the history with its cause. */
+export interface HistoryEntry {
+  readonly offset: number;
+  /** Cluster time, ms. */
+  readonly timeMs: number;
+  readonly record: ClusterRecord;
+  readonly cause: RecordCause;
+}
+
+/** A part of the history. */
+export interface HistoryPart {
+  readonly firstOffset?: number;
+  readonly lastOffset?: number;
+  /** Records of partitions with this number. Records of topics and of all partitions are included. */
+  readonly partition?: number | undefined;
+  /** Records with this topic id. Records of lost disks are included, because they concern every topic. */
+  readonly topicId?: string;
+  /** Only records of this type. */
+  readonly type?: RecordType;
+}
+
+/** The moment after the last record of one cause. */
+export interface PastMoment {
+  /** The offset of that record in the history. */
+  readonly offset: number;
+  /** Cluster time, ms. */
+  readonly timeMs: number;
+  readonly cause: RecordCause;
+}
+
+/** A command or a due event, with everything until the next one. */
+export interface PastStep {
+  /** The offset of its last record in the history. */
+  readonly lastOffset: number;
+}
+
+/** A command that changed something, and the events since then. */
+export interface LastCommand {
+  /** The arguments as the user typed them. */
+  readonly words: readonly string[];
+  readonly events: readonly EventGroup[];
+  readonly canBeUndone: boolean;
+}
+
+/** The records that led to the present state, oldest first. */
+export interface History {
+  records(part?: HistoryPart): Iterable<HistoryEntry>;
+  /** The records behind the events of the topics with this name, or of one partition. */
+  recordsOfTopic(topic: string, partition?: number): Iterable<HistoryEntry>;
+  /** The offset of the last record; -1 if there is none. */
+  lastOffset(): number;
+  nextOffset(): number;
+  /** The ids of the causes that have one of these rules. */
+  causesOfRules(rules: readonly DueCause['rule'][]): ReadonlySet<number>;
+  steps(): readonly PastStep[];
+  lastCommand(tell?: Tell): LastCommand | undefined;
+}

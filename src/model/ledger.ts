@@ -1,0 +1,85 @@
+import type { LogRecord } from '../protocol/records';
+import type { Phrase } from '../text/phrase';
+import type { Partition, Topic } from './cluster';
+import type { HistoryEntry } from './history';
+import type { StoredBatch } from './log';
+import type { RecordCause } from './records';
+import type { RefusedWriteRecord } from './refusedWrite';
+
+/** The present state of a record that was once written. */
+export type Fate = 'committed' | 'waiting' | 'never acknowledged' | 'lost' | 'deleted' | 'compacted' | 'aborted';
+
+/**
+ * A batch as the ledger needs it: with the offset of its AppendRecord, and whether its producer got an acknowledgement.
+ */
+export interface LedgerBatch extends StoredBatch {
+  readonly partition: number;
+  readonly record: number;
+  readonly isAcknowledged: boolean;
+}
+
+/** The cause of a loss of records: the election of a replica without them, or a lost disk. */
+export interface LossEvent {
+  /** Its offset in the history. */
+  readonly record: number;
+  readonly timeMs: number;
+  readonly what: Phrase;
+  /** The command or due event that caused it. */
+  readonly cause: RecordCause;
+}
+
+/** A record with its fate. */
+export interface Judged {
+  readonly partition: Partition;
+  readonly batch: LedgerBatch;
+  readonly record: LogRecord;
+  readonly heldBy: readonly number[];
+  readonly fate: Fate;
+  readonly lostBy: LossEvent | undefined;
+  /** The deletion or compaction that removed it, as a configuration or a client asked. */
+  readonly takenBy: LossEvent | undefined;
+}
+
+/** A batch differs from what was written. */
+export class DamagedRecords extends Error {
+  constructor(
+    readonly partition: string,
+    readonly offset: number,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+/** A record that its leader refused, and that no later attempt wrote. */
+export interface RefusedWrite {
+  readonly partition: string;
+  readonly record: LogRecord;
+  readonly refusal: RefusedWriteRecord;
+  readonly entry: HistoryEntry;
+}
+
+/** A batch that was acknowledged by the whole ISR, and what the acknowledgement waited for. */
+export interface Acknowledgement {
+  /** Cluster time at which the leader wrote it, ms. */
+  readonly writtenMs: number;
+  /** Cluster time between the write and the acknowledgement, ms. */
+  readonly tookMs: number;
+  /** The ISR now. */
+  readonly isr: readonly number[];
+  /** Brokers that fetched the batch while the acknowledgement waited. */
+  readonly fetched: readonly number[];
+  /** Brokers that held up the acknowledgement until they left the ISR. */
+  readonly left: readonly number[];
+}
+
+/** What became of the records that producers sent. Do not write while you read from it. */
+export interface Ledger {
+  /** Every record that was ever written, by partition and in the order of writing. @throws DamagedRecords */
+  fates(topic: Topic): Iterable<Judged>;
+  refusedWrites(topic: Topic): Iterable<RefusedWrite>;
+  /** The number of acknowledged records that are lost, by "<topic key>-<partition>". */
+  lostCounts(): ReadonlyMap<string, number>;
+  /** The acknowledged batches with acks=all, from this offset of the history on. */
+  acknowledgementsSince(firstOffset: number): Iterable<Acknowledgement>;
+}

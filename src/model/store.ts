@@ -1,0 +1,76 @@
+import type { Cause } from './causes';
+import type { Partition } from './cluster';
+import type { BatchKeeper } from './logView';
+import type { ClusterRecord } from './records';
+import type { StoredCluster } from './storedCluster';
+
+/** The storage of one cluster, as the engine sees it. `store/sqliteStore` implements it. */
+export interface ClusterStore {
+  /** The engine sets `nowMs` before it reads. */
+  readonly view: StoredCluster & { nowMs: number };
+  readonly inTransaction: boolean;
+  /** This number changes when another process commits. */
+  readonly othersVersion: number;
+  /** Runs an action, and turns the errors of the storage into messages for the user. */
+  guarded<T>(action: () => T): T;
+  /** The error that tells the user that the stored data is invalid. */
+  damaged(): Error;
+  /** Begins a transaction. Returns whether another process has committed since the last one began. */
+  begin(access: 'read' | 'write'): boolean;
+  commit(): void;
+  rollBack(): void;
+  /** Returns the appender for the open write transaction. */
+  appender(): Appender;
+  /** Writes a value for `view.meta`. Undefined deletes it. */
+  setMeta(name: string, value: string | undefined): void;
+  /** The values of `view.meta` whose names begin with a prefix. */
+  metaValues(prefix: string): readonly string[];
+  /** Undoes the latest commands in the open write transaction. Roll back if there are too few. */
+  undo(count: number): Taken;
+  redo(count: number): Taken;
+  /** Frees unused space, including the data for undo and redo. Call it outside a transaction. */
+  compact(): void;
+  close(): void;
+}
+
+/** Adds the records of one write transaction to the history and applies them to the state. */
+export interface Appender extends BatchKeeper {
+  readonly nextOffset: number;
+  /** @param before the partition that a PartitionChangeRecord changes */
+  append(cause: Cause, record: ClusterRecord, before?: Partition): void;
+  /** Ends the records of one cause. */
+  finishCause(): void;
+  /** Runs an action and rolls back the records that it appended. */
+  trial<T>(action: () => T): T;
+  /**
+   * Marks the place to which undo returns. Earlier records of the transaction belong to the command before.
+   * @param words the command as typed; undefined if no command asked for the change
+   * @param meta the values of `view.meta` at this place that are not written yet
+   */
+  beginCommand(words: readonly string[] | undefined, meta: Readonly<Record<string, string>>): void;
+  /** Stores what undo needs. Call it last. */
+  finishCommand(effect: CommandEffect): void;
+}
+
+/** What a command did in one transaction. */
+export interface CommandEffect {
+  /** The transaction changed something. */
+  readonly hasEffect: boolean;
+  /** The command made a decision. False if only the clock moved on while a command was reading. */
+  readonly isChange: boolean;
+  /** The transaction wrote records. */
+  readonly hasRecords: boolean;
+}
+
+/** A command that was undone or redone. */
+export interface TakenCommand {
+  /** The arguments as the user typed them. */
+  readonly words: readonly string[];
+  /** Cluster time at which it began, ms. */
+  readonly startMs: number;
+}
+
+/** The undone or redone commands, in that order, or the number of available commands if there are too few. */
+export type Taken =
+  | { readonly kind: 'taken'; readonly commands: readonly TakenCommand[] }
+  | { readonly kind: 'too-few'; readonly available: number };

@@ -1,0 +1,51 @@
+import type { Events } from './event';
+import type { History, HistoryEntry, PastMoment } from './history';
+import type { Ledger } from './ledger';
+import type { ClusterView } from './turn';
+
+/** Read access to a cluster's state and to its past. kafka-lab's own commands use it. Decisions use ClusterView. */
+export interface StoredCluster extends ClusterView {
+  readonly past: History;
+  readonly events: Events;
+  readonly ledger: Ledger;
+  readonly audit: Audit;
+  /** A value of the whole cluster that no record contains, such as its clock. */
+  meta(name: string): string | undefined;
+  /** Returns an empty copy, which can then replay the history. */
+  replayFromStart(): PastCluster;
+}
+
+/**
+ * A copy in memory that replays the history, so that code can read each past moment as if it were now. Each call gets
+ * the source again, because the source may have been reopened in between.
+ */
+export interface PastCluster {
+  /** The cluster at the current moment of the replay. It does not support partitionsOnBroker. */
+  readonly view: StoredCluster;
+  /** Whether the source still has the records that were replayed so far. After an undo it does not. */
+  isPastOf(source: StoredCluster): boolean;
+  /**
+   * Replays the next records, one cause at a time. Read `view` before you ask for the next moment.
+   * @param see receives each record
+   */
+  moments(source: StoredCluster, see: (entry: HistoryEntry) => void): Iterable<PastMoment>;
+  close(): void;
+}
+
+/** A batch that differs from what was written, or records that are missing although a replica should have them. */
+export interface BatchDamage {
+  /** Such as "orders-0 at offset 5". */
+  readonly where: string;
+  readonly found: string;
+}
+
+/** Checks for damage of the stored data. */
+export interface Audit {
+  /** The problems that the storage finds in itself. */
+  fileProblems(): readonly string[];
+  batchDamage(): Iterable<BatchDamage>;
+  /** Replays all records, passes each one to `see`, and returns the names of the tables that differ afterwards. */
+  tablesOtherThanReplayed(see?: (entry: HistoryEntry) => void): readonly string[];
+  /** Whether the storage has a problem, or a replay fails or gives another state. */
+  isDamaged(): boolean;
+}

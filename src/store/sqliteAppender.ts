@@ -1,0 +1,91 @@
+import type { Cause } from '../model/causes';
+import type { Partition } from '../model/cluster';
+import type { ClusterRecord } from '../model/records';
+import type { Appender, CommandEffect } from '../model/store';
+import { Story } from '../story/story';
+import { keepBatch, keepCleanedBatch } from './batchWriter';
+import { BeforeImages } from './beforeImages';
+import { EventWriter } from './eventRows';
+import type { LatestCommands, NewCommand } from './latestCommands';
+import type { Replay } from './replay';
+import type { StoredView } from './storedView';
+import { viewFacts } from './viewFacts';
+
+/** Writes each record of a transaction to the history, the events, the data for undo and the state tables. */
+export class SqliteAppender implements Appender {
+  nextOffset: number;
+  private readonly events: EventWriter;
+  private readonly story: Story;
+  private readonly images: BeforeImages;
+  /** The row of the current cause. A cause gets its row with its first record. */
+  private causeId: number | undefined;
+  private isTrial = false;
+  private command: NewCommand | undefined;
+
+  constructor(
+    private readonly view: StoredView,
+    private readonly replay: Replay,
+    private readonly commands: LatestCommands,
+  ) {
+    this.images = new BeforeImages(view);
+    this.events = new EventWriter(view);
+    this.story = new Story(viewFacts(view), this.events.listen);
+    this.nextOffset = view.past.nextOffset();
+  }
+
+  readonly keepBatch: Appender['keepBatch'] = (partition, batch) =>
+    keepBatch(this.view, partition, batch, this.nextOffset);
+
+  readonly keepCleanedBatch: Appender['keepCleanedBatch'] = (partition, batch) =>
+    keepCleanedBatch(this.view, partition, batch, this.nextOffset);
+
+  append(cause: Cause, record: ClusterRecord, before?: Partition): void {
+    const { view } = this;
+    this.causeId ??= Number(
+      view.sql('INSERT INTO cause (time_ms, data) VALUES (?, ?)').run(view.nowMs, JSON.stringify(cause))
+        .lastInsertRowid,
+    );
+    // A trial is rolled back, so its events are not reported.
+    if (!this.isTrial) this.story.tell(record, this.nextOffset, before);
+    view.newRecords.add(this.nextOffset++, view.nowMs, record, this.causeId);
+    this.images.note(record, before);
+    this.replay.apply(record);
+  }
+
+  finishCause(): void {
+    this.view.newRecords.flush();
+    if (this.causeId === undefined) return;
+    this.story.finishCause(this.nextOffset - 1);
+    this.events.finish(this.causeId);
+    this.causeId = undefined;
+  }
+
+  trial<T>(action: () => T): T {
+    const { view, nextOffset, causeId, isTrial } = this;
+    const imagesBefore = this.images.mark();
+    this.isTrial = true;
+    view.newRecords.flush();
+    view.db.exec('SAVEPOINT trial');
+    try {
+      return action();
+    } finally {
+      view.newRecords.drop();
+      view.db.exec('ROLLBACK TO trial; RELEASE trial');
+      view.forget();
+      this.images.cutTo(imagesBefore);
+      this.nextOffset = nextOffset;
+      this.causeId = causeId;
+      this.isTrial = isTrial;
+    }
+  }
+
+  beginCommand(words: readonly string[] | undefined, meta: Readonly<Record<string, string>>): void {
+    this.commands.keepDue(this.images);
+    this.command = words && this.commands.startAt(words, meta);
+  }
+
+  finishCommand(effect: CommandEffect): void {
+    this.view.recordCount.keep();
+    this.commands.note(this.command, effect, this.images);
+  }
+}

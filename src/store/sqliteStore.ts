@@ -1,0 +1,161 @@
+import { controllerOf } from '../cluster/controllers';
+import type { MigrationPhase } from '../model/records';
+import type { Appender, ClusterStore, Taken } from '../model/store';
+import type { Profile, ProfileId } from '../profiles/profile';
+import { profiles } from '../profiles/profiles';
+import type { Connection } from './connection';
+import { memoryDatabase, mergeJournal, openDatabase, widenCache } from './database';
+import { damaged, guarded } from './fileErrors';
+import { LatestCommands } from './latestCommands';
+import { Replay } from './replay';
+import { schema } from './schema';
+import { SqliteAppender } from './sqliteAppender';
+import { StoredView } from './storedView';
+import { bringForward, takeBack } from './takeBack';
+
+/** Opens a cluster's file (see openDatabase). @throws ClusterFileError */
+export function openStore(path: string): SqliteStore {
+  const db = openDatabase(path);
+  try {
+    return new SqliteStore(db, path);
+  } catch (error) {
+    db.close();
+    throw error;
+  }
+}
+
+/** Position in SQLite's header of the journal mode. The value stands for a write-ahead log. */
+const journalModeAt = 18;
+const writeAheadLog = [2, 2];
+
+/** Creates a store in memory, lets `fill` write its first records, and returns the bytes for the file at `path`. */
+export function newStoreBytes(
+  path: string,
+  meta: Readonly<Record<string, string>>,
+  fill: (store: ClusterStore) => void,
+): Uint8Array {
+  const db = memoryDatabase();
+  db.exec(`BEGIN IMMEDIATE; ${schema}`);
+  const insert = db.prepare('INSERT INTO meta (name, value) VALUES (?, ?)');
+  for (const [name, value] of Object.entries(meta)) insert.run(name, value);
+  db.exec('COMMIT');
+  const store = new SqliteStore(db, path);
+  fill(store);
+  const bytes = db.serialize();
+  bytes.set(writeAheadLog, journalModeAt);
+  store.close();
+  return bytes;
+}
+
+/** A cluster in an SQLite database. Several processes may use its file at the same time. */
+export class SqliteStore implements ClusterStore {
+  readonly view: StoredView;
+  private readonly replay: Replay;
+  private readonly commands: LatestCommands;
+  private seenVersion = -1;
+
+  /** @param path the file's name in messages */
+  constructor(
+    readonly db: Connection,
+    private readonly path: string,
+  ) {
+    const identity = `SELECT (SELECT value FROM meta WHERE name = 'profile'),
+      (SELECT value FROM meta WHERE name = 'clusterId'), (SELECT phase FROM migration)`;
+    const [id, clusterId, phase] = this.guarded(() => db.prepare(identity).raw().get()) as [
+      ProfileId,
+      string | null,
+      MigrationPhase | null,
+    ];
+    const profile = profiles[id] as Profile | undefined;
+    if (profile === undefined) throw this.damaged();
+    this.view = new StoredView(db, profile, controllerOf(profile, phase ?? undefined), clusterId ?? '');
+    this.replay = new Replay(this.view);
+    this.commands = new LatestCommands(this.view);
+  }
+
+  get inTransaction(): boolean {
+    return this.db.inTransaction;
+  }
+
+  get othersVersion(): number {
+    return this.view.sql('SELECT data_version FROM pragma_data_version').pluck().get() as number;
+  }
+
+  guarded<T>(action: () => T): T {
+    return guarded(this.path, action);
+  }
+
+  damaged(): Error {
+    return damaged(this.path);
+  }
+
+  begin(access: 'read' | 'write'): boolean {
+    if (access === 'write') widenCache(this.db);
+    this.db.exec(access === 'write' ? 'BEGIN IMMEDIATE' : 'BEGIN');
+    const { othersVersion } = this;
+    if (othersVersion === this.seenVersion) return false;
+    this.seenVersion = othersVersion;
+    this.dropCaches();
+    return true;
+  }
+
+  commit(): void {
+    this.db.exec('COMMIT');
+  }
+
+  rollBack(): void {
+    this.db.exec('ROLLBACK');
+    this.view.newRecords.drop();
+    this.commands.forget();
+    this.dropCaches();
+  }
+
+  appender(): Appender {
+    return new SqliteAppender(this.view, this.replay, this.commands);
+  }
+
+  setMeta(name: string, value: string | undefined): void {
+    if (value === undefined) this.view.sql('DELETE FROM meta WHERE name = ?').run(name);
+    else this.view.setMeta(name, value);
+  }
+
+  metaValues(prefix: string): readonly string[] {
+    return this.view.sql('SELECT value FROM meta WHERE instr(name, ?) = 1').pluck().all(prefix) as string[];
+  }
+
+  undo(count: number): Taken {
+    const taken = takeBack(this.view, count);
+    this.dropCaches();
+    return taken;
+  }
+
+  redo(count: number): Taken {
+    const taken = bringForward(this.view, this.replay, count);
+    this.dropCaches();
+    return taken;
+  }
+
+  /** Rewrites the file completely or not at all. It needs twice the disk space meanwhile. */
+  compact(): void {
+    this.guarded(() => {
+      this.db.exec('BEGIN IMMEDIATE');
+      this.commands.clear();
+      this.db.exec('COMMIT; VACUUM');
+      mergeJournal(this.db);
+    });
+  }
+
+  /** The last process that closes a file merges the journal into it. */
+  close(): void {
+    try {
+      this.db.close();
+    } catch {
+      // An unfinished read keeps the journal open. The next command merges it.
+    }
+  }
+
+  private dropCaches(): void {
+    this.view.forget();
+    this.replay.forget();
+  }
+}

@@ -1,0 +1,60 @@
+import type { Events } from '../model/event';
+import type { History } from '../model/history';
+import type { Ledger } from '../model/ledger';
+import type { Audit, PastCluster, StoredCluster } from '../model/storedCluster';
+import { acknowledgementsSince } from './acknowledgements';
+import { batchDamage } from './batchDamage';
+import { causesOfRules } from './causesOfRules';
+import { memoryDatabase } from './database';
+import { eventGroups, eventsAfter, lastEventGroups, lastNodeEvent, toldTopics, topicEventAt } from './eventRows';
+import { history } from './history';
+import { lastCommand } from './lastCommand';
+import { lostRecords } from './lostRecords';
+import { ReplayedCluster } from './pastCluster';
+import { lastOffset, pastSteps } from './pastSteps';
+import { fileProblems, isDamaged, tablesOtherThanReplayed } from './rebuild';
+import { recordFates } from './recordFates';
+import { refusedWrites } from './refusedWrites';
+import { StateView } from './stateView';
+import { singleEvents, topicHistory } from './topicHistory';
+
+/** Offers the queries of this folder through the interfaces of `model`. */
+export class StoredView extends StateView implements StoredCluster {
+  readonly past: History = {
+    records: (part) => history(this, part),
+    recordsOfTopic: (topic, partition) => topicHistory(this, topic, partition),
+    lastOffset: () => lastOffset(this),
+    nextOffset: () => lastOffset(this) + 1,
+    causesOfRules: (rules) => causesOfRules(this, rules),
+    steps: () => pastSteps(this),
+    lastCommand: (tell) => lastCommand(this, tell),
+  };
+
+  readonly events: Events = {
+    each: (...query) => singleEvents(this, ...query),
+    groups: (...query) => eventGroups(this, ...query),
+    lastGroups: (...query) => lastEventGroups(this, ...query),
+    after: (...query) => eventsAfter(this, ...query),
+    lastOfNode: (...query) => lastNodeEvent(this, ...query),
+    ofTopicAt: (...query) => topicEventAt(this, ...query),
+    topics: () => toldTopics(this),
+  };
+
+  readonly ledger: Ledger = {
+    fates: (topic) => recordFates(this, topic),
+    refusedWrites: (topic) => refusedWrites(this, topic),
+    lostCounts: () => lostRecords(this),
+    acknowledgementsSince: (firstOffset) => acknowledgementsSince(this, firstOffset),
+  };
+
+  readonly audit: Audit = {
+    fileProblems: () => fileProblems(this),
+    batchDamage: () => batchDamage(this),
+    tablesOtherThanReplayed: (see) => tablesOtherThanReplayed(this, see),
+    isDamaged: () => isDamaged(this),
+  };
+
+  replayFromStart(): PastCluster {
+    return new ReplayedCluster(new StoredView(memoryDatabase(), this.profile, this.controller, this.clusterId));
+  }
+}
