@@ -39,7 +39,8 @@ const migrations: Readonly<Record<number, Migration>> = {
     if (columns.all('voters').includes('ids')) nameVotersDirectories(db);
     addMissingTables(db);
   },
-  5: (db) => {
+  5: addMissingTables,
+  6: (db) => {
     addMissingTables(db);
     // Delete the events, because their sentences have changed.
     db.exec('DELETE FROM event; DELETE FROM undone_event');

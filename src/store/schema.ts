@@ -2,7 +2,7 @@
  * Version of the file's layout. A file with a newer version is refused. An older one is migrated when it is opened (see
  * migrations).
  */
-export const schemaVersion = 6;
+export const schemaVersion = 7;
 
 /** "KLAB": identifies a cluster's file among SQLite files. */
 export const applicationId = 0x4b4c4142;

@@ -9,7 +9,7 @@ import { migrate } from '../../src/store/migrations';
 import { schema, schemaVersion } from '../../src/store/schema';
 import { Sandbox } from '../process/sandbox';
 
-/** Files of earlier layouts, with kafka-lab's output for them at that time. facts/makeVersionN.sh created them. */
+/** Files of earlier layouts, with kafka-lab's output for them at that time. facts/makeVersion*.sh created them. */
 const earlier = [
   [1, 'version1.kraft'],
   [1, 'version1.zookeeper'],
@@ -18,6 +18,8 @@ const earlier = [
   [4, 'version4.kraft'],
   [5, 'version5.kraft'],
   [5, 'version5.zookeeper'],
+  [6, 'version6.kraft'],
+  [6, 'version6.zookeeper'],
 ] as const;
 
 const facts = join(import.meta.dirname, 'facts');

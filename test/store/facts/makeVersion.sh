@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Created version5.kraft.db.gz and version5.zookeeper.db.gz, with the output of kafka-lab at that time (version5.*.txt):
-# clusters in files of schema version 5, with followers that are behind, an open transaction, a
-# group with a member, deleted records, quotas, and an undone command. Run with the release of commit fbbe63a:
-#   makeVersion5.sh FOLDER-WITH-THE-TOOLS-ON-ITS-PATH
+# Creates versionN.kraft.db.gz and versionN.zookeeper.db.gz, with the output of kafka-lab at that time (versionN.*.txt).
+# The clusters have followers that are behind, an open transaction, a group with a member, deleted records, quotas, an
+# undone command and, from layout 6 on, a cut link. Run it with the release of the layout (5: fbbe63a, 6: 84e00ec):
+#   makeVersion.sh FOLDER-WITH-THE-TOOLS N
 # where the folder is what `kafka-lab env` puts on the PATH.
 set -u
 cd "$(dirname "$0")"
 PATH="$1:$PATH"
+layout="$2"
 export TZ=UTC
 b="--bootstrap-server localhost:9092"
 run() { "$@" >/dev/null 2>&1; }
@@ -33,6 +34,7 @@ make() {
   run kafka-lab replication stepwise
   run kafka-lab produce orders five --partition 0 --acks 1
   run kafka-lab clock step
+  [ "$layout" -lt 6 ] || run kafka-lab fault cut 2 3
   run kafka-topics $b --create --topic undone
   run kafka-lab undo
   for look in 'kafka-lab ledger orders' 'kafka-lab replication show orders-0' 'kafka-lab replication show orders-1' \
@@ -40,8 +42,8 @@ make() {
     "kafka-consumer-groups $b --describe --group team --members" \
     "kafka-configs $b --describe --entity-type clients" 'kafka-lab verify'; do
     echo "\$ $look"; $look 2>&1 | sed "s|$KAFKA_LAB_HOME|HOME|"
-  done >"version5.$name.txt"
-  gzip -9nc "$KAFKA_LAB_HOME/cluster.db" >"version5.$name.db.gz"
+  done >"version$layout.$name.txt"
+  gzip -9nc "$KAFKA_LAB_HOME/cluster.db" >"version$layout.$name.db.gz"
   rm -r "$KAFKA_LAB_HOME"
 }
 
