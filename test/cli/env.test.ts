@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { lab } from '../../src/cli/cli';
+import { cli } from '../../src/cli/cli';
 import type { CliContext } from '../../src/cli/context';
 import { isRoot } from '../process/sandbox';
 
@@ -41,7 +41,7 @@ async function env(): Promise<{ readonly exitCode: number; readonly text: string
     out: (line: string) => lines.push(line),
     err: (line: string) => lines.push(line),
   } as unknown as CliContext;
-  const exitCode = await lab(context);
+  const exitCode = await cli(context);
   return { exitCode, text: lines.join('\n') };
 }
 

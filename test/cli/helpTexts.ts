@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { lab } from '../../src/cli/cli';
+import { cli } from '../../src/cli/cli';
 import type { CliContext } from '../../src/cli/context';
 
 /** Runs kafka-lab in this process to get a help text. */
@@ -10,7 +10,7 @@ async function help(...argv: string[]): Promise<string> {
     out: (line: string) => lines.push(line),
     err: (line: string) => lines.push(line),
   } as unknown as CliContext;
-  expect(await lab(context)).toBe(0);
+  expect(await cli(context)).toBe(0);
   return lines.join('\n');
 }
 

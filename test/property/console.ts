@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { lab } from '../../src/cli/cli';
+import { cli } from '../../src/cli/cli';
 import { LimitReached } from '../../src/jvm/limit';
 import { ClusterSession } from '../../src/runtime/clusterSession';
 import { reachableCluster } from '../../src/runtime/commandEnvironment';
@@ -98,7 +98,7 @@ export class Console {
   }
 
   private lab(argv: readonly string[], printed: { out: string; err: string }): Promise<number> {
-    return lab({
+    return cli({
       argv,
       path: this.file,
       ownPath: this.file,
