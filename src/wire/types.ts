@@ -1,24 +1,6 @@
-import { errorCodes } from '../protocol/errors';
-import {
-  configOperations,
-  configSources,
-  coordinatorTypes,
-  electionTypes,
-  endpointTypes,
-  isolationLevels,
-  quotaMatches,
-  resourceTypes,
-  upgradeTypes,
-  zeroUuid,
-} from '../protocol/fields';
+import { enumerations } from '../protocol/definition';
+import { zeroUuid } from '../protocol/fields';
 import { fixedTypes } from '../protocol/fixedTypes';
-import {
-  aclOperations,
-  aclPermissionTypes,
-  aclResourceTypes,
-  patternTypes,
-  scramMechanisms,
-} from '../protocol/security';
 import { MalformedMessage, type MessageReader, type MessageWriter } from './bytes';
 
 /** Writes and reads one field or a whole message in one version. */
@@ -29,7 +11,7 @@ export interface Codec {
 
 /** The codec of Kafka's types, and of types that have names in memory. */
 export function typeCodec(type: string, isFlexible: boolean, isNullable: boolean): Codec {
-  const names = enumerations[type];
+  const names = numbersByType[type];
   if (names) return enumeration(type, names);
   if (type === 'string') return text(isFlexible, isNullable);
   if (type === 'bytes' || type === 'records') return bytes(isFlexible, isNullable);
@@ -40,24 +22,7 @@ export function typeCodec(type: string, isFlexible: boolean, isNullable: boolean
 
 const plainTypes: Readonly<Record<string, Codec>> = fixedTypes;
 
-/** Types that have names in memory and numbers on the wire. Errors are an int16, all others an int8. */
-const enumerations: Readonly<Record<string, Readonly<Record<string, number>>>> = {
-  error: errorCodes,
-  resourceType: resourceTypes,
-  configSource: configSources,
-  configOperation: configOperations,
-  quotaMatch: quotaMatches,
-  electionType: electionTypes,
-  isolationLevel: isolationLevels,
-  coordinatorType: coordinatorTypes,
-  upgradeType: upgradeTypes,
-  endpointType: endpointTypes,
-  aclResourceType: aclResourceTypes,
-  patternType: patternTypes,
-  aclOperation: aclOperations,
-  aclPermissionType: aclPermissionTypes,
-  scramMechanism: scramMechanisms,
-};
+const numbersByType: Readonly<Record<string, Readonly<Record<string, number>>>> = enumerations;
 
 /** A number without a name stays a number. The checks of requests refuse it. */
 function enumeration(type: string, numbers: Readonly<Record<string, number>>): Codec {
@@ -108,7 +73,7 @@ function bytes(isFlexible: boolean, isNullable: boolean): Codec {
 
 /** The value of a scalar that a message omits. Undefined if the default number has no name. */
 export function scalarFallback(type: string, fallback: string | undefined): unknown {
-  const names = enumerations[type];
+  const names = numbersByType[type];
   if (names) return Object.keys(names).find((name) => names[name] === Number(fallback ?? 0));
   if (type === 'bool') return fallback === 'true';
   if (type === 'string') return fallback ?? '';

@@ -2,10 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { enumerations } from '../../src/protocol/definition';
 import { type Field, type Message, messages, type Versions } from '../../src/wire/schema';
 
 /*
- * npm run check:wire -- kafka-clients-3.9.2.jar ...: compares src/wire/definitions with the definitions of the
+ * npm run check:wire -- kafka-clients-3.9.2.jar ...: compares src/protocol/messages with the definitions of the
  * releases, field by field and in every version. The newest release must be the last one. It needs the JDK's `jar`.
  */
 
@@ -33,17 +34,9 @@ interface Definition {
 
 /** Types that have names in memory, with their types on the wire. */
 const wireTypes: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(Object.keys(enumerations).map((name) => [name, 'int8'])),
   error: 'int16',
   broker: 'int32',
-  ...Object.fromEntries(
-    ['resourceType', 'configSource', 'configOperation', 'quotaMatch', 'electionType', 'isolationLevel'].map((name) => [
-      name,
-      'int8',
-    ]),
-  ),
-  coordinatorType: 'int8',
-  upgradeType: 'int8',
-  endpointType: 'int8',
 };
 
 const jars = process.argv.slice(2);

@@ -1,5 +1,6 @@
 import { isInternalTopic } from '../../model/topicNames';
 import type { ClusterView } from '../../model/turn';
+import { zeroUuid } from '../../protocol/fields';
 import type {
   Cursor,
   DescribeTopicPartitionsResponse,
@@ -64,7 +65,8 @@ function* describe(view: ClusterView, names: readonly string[]): Iterable<Descri
     const hidden = topic && unannounced.get(topic.topicId);
     const partitions = !topic || topic.deleting ? [] : view.partitionTexts(topic);
     const known = hidden ? partitions.filter(({ partition }) => !hidden.has(partition)) : partitions;
-    if (!topic || known.length === 0) yield { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION', name, partitions: [] };
+    if (!topic || known.length === 0)
+      yield { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION', name, topicId: zeroUuid, partitions: [] };
     else {
       yield {
         errorCode: 'NONE',

@@ -1,179 +1,129 @@
-import type { ErrorCode } from '../errors';
-import type { ConfigOperation, ConfigResourceType, ConfigSource, QuotaMatch } from '../fields';
+import { type Definitions, lazyList, list, type ValuesOf } from '../definition';
 
-export interface DescribeConfigsRequest {
-  readonly resources: readonly DescribeConfigsResource[];
-  readonly includeSynonyms?: boolean;
-  readonly includeDocumentation?: boolean;
-}
+const describeConfigsResource = {
+  resourceType: 'resourceType',
+  resourceName: 'string',
+  configurationKeys: '[]string?',
+} as const;
+export type DescribeConfigsResource = ValuesOf<typeof describeConfigsResource>;
 
-export interface DescribeConfigsResource {
-  readonly resourceType: ConfigResourceType;
-  readonly resourceName: string;
-  readonly configurationKeys: readonly string[] | null;
-}
+const describeConfigsResourceResult = {
+  name: 'string',
+  value: 'string?',
+  readOnly: 'bool',
+  isDefault: 'bool@0',
+  configSource: 'configSource!@1+=-1',
+  isSensitive: 'bool',
+  synonyms: list({ name: 'string', value: 'string?', source: 'configSource' }).with('@1+'),
+  configType: 'int8@3+',
+  documentation: 'string@3+?',
+} as const;
+export type DescribeConfigsResourceResult = ValuesOf<typeof describeConfigsResourceResult>;
 
-/** The results are lazy. Iterate over them inside the transaction of the answer. */
-export interface DescribeConfigsResponse {
-  readonly throttleTimeMs?: number;
-  readonly results: Iterable<DescribeConfigsResult>;
-}
+const describeConfigsResult = {
+  errorCode: 'error',
+  errorMessage: 'string?',
+  resourceType: 'resourceType',
+  resourceName: 'string',
+  configs: list(describeConfigsResourceResult),
+} as const;
+export type DescribeConfigsResult = ValuesOf<typeof describeConfigsResult>;
 
-export interface DescribeConfigsResult {
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly resourceType: ConfigResourceType;
-  readonly resourceName: string;
-  readonly configs: readonly DescribeConfigsResourceResult[];
-}
+const componentData = { entityType: 'string', matchType: 'quotaMatch', match: 'string?' } as const;
+export type ComponentData = ValuesOf<typeof componentData>;
 
-export interface DescribeConfigsResourceResult {
-  readonly name: string;
-  readonly value: string | null;
-  readonly readOnly: boolean;
-  readonly configSource: ConfigSource;
-  readonly isSensitive: boolean;
-  readonly synonyms?: readonly DescribeConfigsSynonym[];
-}
+const entityData = { entityType: 'string', entityName: 'string?' } as const;
+export type EntityData = ValuesOf<typeof entityData>;
 
-export interface DescribeConfigsSynonym {
-  readonly name: string;
-  readonly value: string | null;
-  readonly source: ConfigSource;
-}
+const configResource = { resourceName: 'string', resourceType: 'resourceType!@1+=16' } as const;
+export type ConfigResource = ValuesOf<typeof configResource>;
 
-/** Replaces all dynamic configurations of the resources. Tools up to 3.9 send it for brokers. */
-export interface AlterConfigsRequest {
-  readonly resources: readonly AlterConfigsResource[];
-  readonly validateOnly: boolean;
-}
+/** Configurations and quotas. */
+export const configMessages = {
+  DescribeConfigs: {
+    key: 32,
+    flexibleFrom: 4,
+    request: { resources: list(describeConfigsResource), includeSynonyms: 'bool@1+', includeDocumentation: 'bool@3+' },
+    /** The results are lazy. Iterate over them inside the transaction of the answer. */
+    response: { throttleTimeMs: 'int32', results: lazyList(describeConfigsResult) },
+  },
+  /** Replaces all dynamic configurations of the resources. Tools up to 3.9 send it for brokers. */
+  AlterConfigs: {
+    key: 33,
+    flexibleFrom: 2,
+    request: {
+      resources: list({
+        resourceType: 'resourceType',
+        resourceName: 'string',
+        configs: list({ name: 'string', value: 'string?' }),
+      }),
+      validateOnly: 'bool',
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      responses: list({
+        errorCode: 'error',
+        errorMessage: 'string?',
+        resourceType: 'resourceType',
+        resourceName: 'string',
+      }),
+    },
+  },
+  /** Changes single configurations: sets or deletes them, or changes a list. */
+  IncrementalAlterConfigs: {
+    key: 44,
+    flexibleFrom: 1,
+    request: {
+      resources: list({
+        resourceType: 'resourceType',
+        resourceName: 'string',
+        configs: list({ name: 'string', configOperation: 'configOperation', value: 'string?' }),
+      }),
+      validateOnly: 'bool',
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      responses: list({
+        errorCode: 'error',
+        errorMessage: 'string?',
+        resourceType: 'resourceType',
+        resourceName: 'string',
+      }),
+    },
+  },
+  /**
+   * Quotas of the matching entities. `strict`: only entities with exactly these types (ClientQuotaFilter.containsOnly).
+   */
+  DescribeClientQuotas: {
+    key: 48,
+    flexibleFrom: 1,
+    request: { components: list(componentData), strict: 'bool' },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      errorMessage: 'string?',
+      entries: list({ entity: list(entityData), values: list({ key: 'string', value: 'float64' }) }).with('?'),
+    },
+  },
+  AlterClientQuotas: {
+    key: 49,
+    flexibleFrom: 1,
+    request: {
+      entries: list({ entity: list(entityData), ops: list({ key: 'string', value: 'float64', remove: 'bool' }) }),
+      validateOnly: 'bool',
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      entries: list({ errorCode: 'error', errorMessage: 'string?', entity: list(entityData) }),
+    },
+  },
+  /** Lists resources that have configurations. Without types, it lists all types. */
+  ListConfigResources: {
+    key: 74,
+    flexibleFrom: 0,
+    request: { resourceTypes: '[]resourceType!@1+' },
+    response: { throttleTimeMs: 'int32', errorCode: 'error', configResources: list(configResource) },
+  },
+} as const satisfies Definitions;
 
-export interface AlterConfigsResource {
-  readonly resourceType: ConfigResourceType;
-  readonly resourceName: string;
-  readonly configs: readonly AlterableConfig[];
-}
-
-export interface AlterableConfig {
-  readonly name: string;
-  readonly value: string | null;
-}
-
-export interface AlterConfigsResponse {
-  readonly throttleTimeMs?: number;
-  readonly responses: readonly AlterConfigsResourceResponse[];
-}
-
-export interface AlterConfigsResourceResponse {
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly resourceType: ConfigResourceType;
-  readonly resourceName: string;
-}
-
-/** Changes single configurations: sets or deletes them, or changes a list. */
-export interface IncrementalAlterConfigsRequest {
-  readonly resources: readonly IncrementalAlterConfigsAlterConfigsResource[];
-  readonly validateOnly: boolean;
-}
-
-export interface IncrementalAlterConfigsAlterConfigsResource {
-  readonly resourceType: ConfigResourceType;
-  readonly resourceName: string;
-  readonly configs: readonly IncrementalAlterConfigsAlterableConfig[];
-}
-
-export interface IncrementalAlterConfigsAlterableConfig {
-  readonly name: string;
-  readonly configOperation: ConfigOperation;
-  readonly value: string | null;
-}
-
-export interface IncrementalAlterConfigsResponse {
-  readonly throttleTimeMs?: number;
-  readonly responses: readonly AlterConfigsResourceResponse[];
-}
-
-/** Lists resources that have configurations. Without types, it lists all types. */
-export interface ListConfigResourcesRequest {
-  readonly resourceTypes: readonly ConfigResourceType[];
-}
-
-export interface ListConfigResourcesResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly configResources: readonly ConfigResource[];
-}
-
-export interface ConfigResource {
-  readonly resourceName: string;
-  readonly resourceType: ConfigResourceType;
-}
-
-/**
- * Quotas of the matching entities. `strict`: only entities with exactly these types (ClientQuotaFilter.containsOnly).
- */
-export interface DescribeClientQuotasRequest {
-  readonly components: readonly ComponentData[];
-  readonly strict: boolean;
-}
-
-export interface ComponentData {
-  readonly entityType: string;
-  readonly matchType: QuotaMatch;
-  readonly match: string | null;
-}
-
-export interface DescribeClientQuotasResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly entries: readonly EntryData[] | null;
-}
-
-export interface EntryData {
-  readonly entity: readonly EntityData[];
-  readonly values: readonly ValueData[];
-}
-
-export interface EntityData {
-  readonly entityType: string;
-  readonly entityName: string | null;
-}
-
-export interface ValueData {
-  readonly key: string;
-  readonly value: number;
-}
-
-export interface AlterClientQuotasRequest {
-  readonly entries: readonly AlterClientQuotasEntryData[];
-  readonly validateOnly: boolean;
-}
-
-export interface AlterClientQuotasEntryData {
-  readonly entity: readonly AlterClientQuotasEntityData[];
-  readonly ops: readonly OpData[];
-}
-
-export interface AlterClientQuotasEntityData {
-  readonly entityType: string;
-  readonly entityName: string | null;
-}
-
-export interface OpData {
-  readonly key: string;
-  readonly value: number;
-  readonly remove: boolean;
-}
-
-export interface AlterClientQuotasResponse {
-  readonly throttleTimeMs?: number;
-  readonly entries: readonly AlterClientQuotasResponseEntryData[];
-}
-
-export interface AlterClientQuotasResponseEntryData {
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly entity: readonly AlterClientQuotasEntityData[];
-}
+export type IncrementalAlterConfigsRequest = ValuesOf<typeof configMessages.IncrementalAlterConfigs.request>;

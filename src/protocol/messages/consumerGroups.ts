@@ -1,82 +1,83 @@
-import type { ErrorCode } from '../errors';
-import type { Uuid } from '../fields';
+import { type Definitions, list, struct, type ValuesOf } from '../definition';
 
-/**
- * A member of the consumer protocol (KIP-848) joins, stays or leaves. Null or -1 means that a field has not changed.
- */
-export interface ConsumerGroupHeartbeatRequest {
-  readonly groupId: string;
-  readonly memberId: string;
-  /** 0 joins, -1 leaves, -2 leaves temporarily as a static member. */
-  readonly memberEpoch: number;
-  readonly instanceId?: string | null;
-  readonly rackId?: string | null;
-  readonly rebalanceTimeoutMs?: number;
-  readonly subscribedTopicNames?: readonly string[] | null;
-  readonly subscribedTopicRegex?: string | null;
-  readonly serverAssignor?: string | null;
-  /** The partitions that the member owns. */
-  readonly topicPartitions?: readonly HeartbeatTopicPartitions[] | null;
-}
+const heartbeatTopicPartitions = { topicId: 'uuid', partitions: '[]int32' } as const;
+export type HeartbeatTopicPartitions = ValuesOf<typeof heartbeatTopicPartitions>;
 
-export interface HeartbeatTopicPartitions {
-  readonly topicId: Uuid;
-  readonly partitions: readonly number[];
-}
+const memberPartitions = {
+  topicPartitions: list({ topicId: 'uuid', topicName: 'string', partitions: '[]int32' }),
+} as const;
+export type MemberPartitions = ValuesOf<typeof memberPartitions>;
 
-/** The assignment is included only if it has changed. */
-export interface ConsumerGroupHeartbeatResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly memberId: string | null;
-  readonly memberEpoch: number;
-  readonly heartbeatIntervalMs: number;
-  readonly assignment: { readonly topicPartitions: readonly HeartbeatTopicPartitions[] } | null;
-}
-
-/** Describes groups of the consumer protocol. The coordinator answers. */
-export interface ConsumerGroupDescribeRequest {
-  readonly groupIds: readonly string[];
-  readonly includeAuthorizedOperations?: boolean;
-}
-
-export interface ConsumerGroupDescribeResponse {
-  readonly throttleTimeMs?: number;
-  readonly groups: readonly ConsumerDescribedGroup[];
-}
-
-export interface ConsumerDescribedGroup {
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly groupId: string;
-  readonly groupState: string;
-  readonly groupEpoch: number;
-  readonly assignmentEpoch: number;
-  readonly assignorName: string;
-  readonly members: readonly ConsumerDescribedMember[];
-  readonly authorizedOperations?: number;
-}
-
-export interface ConsumerDescribedMember {
-  readonly memberId: string;
-  readonly instanceId: string | null;
-  readonly rackId: string | null;
-  readonly memberEpoch: number;
-  readonly clientId: string;
-  readonly clientHost: string;
-  readonly subscribedTopicNames: readonly string[];
-  readonly subscribedTopicRegex: string | null;
-  readonly assignment: MemberPartitions;
-  readonly targetAssignment: MemberPartitions;
+const consumerDescribedMember = {
+  memberId: 'string',
+  instanceId: 'string!?=null',
+  rackId: 'string!?=null',
+  memberEpoch: 'int32',
+  clientId: 'string',
+  clientHost: 'string',
+  subscribedTopicNames: '[]string',
+  subscribedTopicRegex: 'string!?=null',
+  assignment: struct(memberPartitions),
+  targetAssignment: struct(memberPartitions),
   /** 0 for a member of the classic protocol, 1 for one of the consumer protocol, -1 if unknown. */
-  readonly memberType?: number;
-}
+  memberType: 'int8@1+=-1',
+} as const;
+export type ConsumerDescribedMember = ValuesOf<typeof consumerDescribedMember>;
 
-export interface MemberPartitions {
-  readonly topicPartitions: readonly {
-    readonly topicId: Uuid;
-    readonly topicName: string;
-    readonly partitions: readonly number[];
-  }[];
-}
+const consumerDescribedGroup = {
+  errorCode: 'error',
+  errorMessage: 'string!?=null',
+  groupId: 'string',
+  groupState: 'string',
+  groupEpoch: 'int32',
+  assignmentEpoch: 'int32',
+  assignorName: 'string',
+  members: list(consumerDescribedMember),
+  authorizedOperations: 'int32=-2147483648',
+} as const;
+export type ConsumerDescribedGroup = ValuesOf<typeof consumerDescribedGroup>;
+
+/** Groups of the consumer protocol (KIP-848). */
+export const consumerGroupMessages = {
+  /**
+   * A member of the consumer protocol (KIP-848) joins, stays or leaves. Null or -1 means that a field has not changed.
+   */
+  ConsumerGroupHeartbeat: {
+    key: 68,
+    flexibleFrom: 0,
+    request: {
+      groupId: 'string',
+      memberId: 'string',
+      /** 0 joins, -1 leaves, -2 leaves temporarily as a static member. */
+      memberEpoch: 'int32',
+      instanceId: 'string?=null',
+      rackId: 'string?=null',
+      rebalanceTimeoutMs: 'int32=-1',
+      subscribedTopicNames: '[]string?=null',
+      subscribedTopicRegex: 'string@1+?=null',
+      serverAssignor: 'string?=null',
+      /** The partitions that the member owns. */
+      topicPartitions: list(heartbeatTopicPartitions).with('?=null'),
+    },
+    /** The assignment is included only if it has changed. */
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      errorMessage: 'string!?=null',
+      memberId: 'string!?=null',
+      memberEpoch: 'int32',
+      heartbeatIntervalMs: 'int32',
+      assignment: struct({ topicPartitions: list(heartbeatTopicPartitions) }).with('!?=null'),
+    },
+  },
+  /** Describes groups of the consumer protocol. The coordinator answers. */
+  ConsumerGroupDescribe: {
+    key: 69,
+    flexibleFrom: 0,
+    request: { groupIds: '[]string', includeAuthorizedOperations: 'bool=false' },
+    response: { throttleTimeMs: 'int32', groups: list(consumerDescribedGroup) },
+  },
+} as const satisfies Definitions;
+
+export type ConsumerGroupHeartbeatRequest = ValuesOf<typeof consumerGroupMessages.ConsumerGroupHeartbeat.request>;
+export type ConsumerGroupHeartbeatResponse = ValuesOf<typeof consumerGroupMessages.ConsumerGroupHeartbeat.response>;

@@ -1,93 +1,68 @@
-import type { ErrorCode } from '../errors';
-import type { IsolationLevel, Uuid } from '../fields';
-import type { LeaderIdAndEpoch, NodeEndpoint } from './records';
+import { type Definitions, list, struct, type ValuesOf } from '../definition';
 
-/**
- * Reads records from offsets on. The broker waits for minBytes, at most maxWaitMs (ms). It returns at most maxBytes,
- * but always the whole first batch.
- */
-export interface FetchRequest {
-  readonly replicaId?: number;
-  readonly replicaState?: ReplicaState;
-  readonly maxWaitMs: number;
-  readonly minBytes: number;
-  readonly maxBytes?: number;
-  readonly isolationLevel?: IsolationLevel;
-  readonly sessionId?: number;
-  readonly sessionEpoch?: number;
-  readonly topics: readonly FetchTopic[];
-  readonly forgottenTopicsData?: readonly ForgottenTopic[];
-  readonly rackId?: string;
-}
+const fetchPartition = {
+  partition: 'int32',
+  currentLeaderEpoch: 'int32@9+=-1',
+  fetchOffset: 'int64',
+  lastFetchedEpoch: 'int32@12+=-1',
+  logStartOffset: 'int64@5+=-1',
+  partitionMaxBytes: 'int32',
+  replicaDirectoryId: 'uuid@17+#0',
+  highWatermark: 'int64@18+#1=9223372036854775807',
+} as const;
+export type FetchPartition = ValuesOf<typeof fetchPartition>;
 
-export interface ReplicaState {
-  readonly replicaId?: number;
-  readonly replicaEpoch?: number;
-}
+const abortedTransaction = { producerId: 'int64', firstOffset: 'int64' } as const;
+export type AbortedTransaction = ValuesOf<typeof abortedTransaction>;
 
-export interface FetchTopic {
-  readonly topic?: string;
-  readonly topicId?: Uuid;
-  readonly partitions: readonly FetchPartition[];
-}
+const partitionData = {
+  partitionIndex: 'int32',
+  errorCode: 'error',
+  highWatermark: 'int64',
+  lastStableOffset: 'int64@4+=-1',
+  logStartOffset: 'int64@5+=-1',
+  divergingEpoch: struct({ epoch: 'int32=-1', endOffset: 'int64=-1' }).with('@12+#0'),
+  currentLeader: struct({ leaderId: 'int32=-1', leaderEpoch: 'int32=-1' }).with('@12+#1'),
+  snapshotId: struct({ endOffset: 'int64=-1', epoch: 'int32=-1' }).with('@12+#2'),
+  abortedTransactions: list(abortedTransaction).with('@4+?'),
+  preferredReadReplica: 'int32@11+=-1',
+  records: 'records?',
+} as const;
+export type PartitionData = ValuesOf<typeof partitionData>;
 
-export interface FetchPartition {
-  readonly partition: number;
-  readonly currentLeaderEpoch?: number;
-  readonly fetchOffset: number;
-  readonly lastFetchedEpoch?: number;
-  readonly logStartOffset?: number;
-  readonly partitionMaxBytes: number;
-  readonly replicaDirectoryId?: Uuid;
-  readonly highWatermark?: number;
-}
+/** Reading records. */
+export const fetchMessages = {
+  /**
+   * Reads records from offsets on. The broker waits for minBytes, at most maxWaitMs (ms). It returns at most maxBytes,
+   * but always the whole first batch.
+   */
+  Fetch: {
+    key: 1,
+    flexibleFrom: 12,
+    request: {
+      clusterId: 'string@12+?#0=null',
+      replicaId: 'int32@0-14=-1',
+      replicaState: struct({ replicaId: 'int32=-1', replicaEpoch: 'int64=-1' }).with('@15+#1'),
+      maxWaitMs: 'int32',
+      minBytes: 'int32',
+      maxBytes: 'int32@3+=2147483647',
+      isolationLevel: 'isolationLevel@4+',
+      sessionId: 'int32@7+',
+      sessionEpoch: 'int32@7+=-1',
+      topics: list({ topic: 'string@0-12', topicId: 'uuid@13+', partitions: list(fetchPartition) }),
+      forgottenTopicsData: list({ topic: 'string@7-12', topicId: 'uuid@13+', partitions: '[]int32' }).with('@7+'),
+      rackId: 'string@11+',
+    },
+    /** The records are batches as the log stores them. */
+    response: {
+      throttleTimeMs: 'int32@1+',
+      errorCode: 'error@7+',
+      sessionId: 'int32@7+',
+      responses: list({ topic: 'string@0-12', topicId: 'uuid@13+', partitions: list(partitionData) }),
+      nodeEndpoints: list({ nodeId: 'int32', host: 'string', port: 'int32', rack: 'string?=null' }).with('@16+#0'),
+    },
+  },
+} as const satisfies Definitions;
 
-export interface ForgottenTopic {
-  readonly topic?: string;
-  readonly topicId?: Uuid;
-  readonly partitions: readonly number[];
-}
-
-/** The records are batches as the log stores them. */
-export interface FetchResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode?: ErrorCode;
-  readonly sessionId?: number;
-  readonly responses: readonly FetchableTopicResponse[];
-  readonly nodeEndpoints?: readonly NodeEndpoint[];
-}
-
-export interface FetchableTopicResponse {
-  readonly topic?: string;
-  readonly topicId?: Uuid;
-  readonly partitions: readonly PartitionData[];
-}
-
-export interface PartitionData {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-  readonly highWatermark: number;
-  readonly lastStableOffset?: number;
-  readonly logStartOffset?: number;
-  readonly divergingEpoch?: EpochEndOffset;
-  readonly currentLeader?: LeaderIdAndEpoch;
-  readonly snapshotId?: SnapshotId;
-  readonly abortedTransactions?: readonly AbortedTransaction[] | null;
-  readonly preferredReadReplica?: number;
-  readonly records: Uint8Array | null;
-}
-
-export interface EpochEndOffset {
-  readonly epoch?: number;
-  readonly endOffset?: number;
-}
-
-export interface SnapshotId {
-  readonly endOffset?: number;
-  readonly epoch?: number;
-}
-
-export interface AbortedTransaction {
-  readonly producerId: number;
-  readonly firstOffset: number;
-}
+export type FetchRequest = ValuesOf<typeof fetchMessages.Fetch.request>;
+export type FetchResponse = ValuesOf<typeof fetchMessages.Fetch.response>;

@@ -1,187 +1,162 @@
-import type { ErrorCode } from '../errors';
-import type { CoordinatorType } from '../fields';
+import { type Definitions, list, type ValuesOf } from '../definition';
 
-/** Finds the coordinators of groups or transactional ids. */
-export interface FindCoordinatorRequest {
-  readonly keyType: CoordinatorType;
-  readonly coordinatorKeys: readonly string[];
-}
+const coordinator = {
+  key: 'string',
+  nodeId: 'int32',
+  host: 'string',
+  port: 'int32',
+  errorCode: 'error',
+  errorMessage: 'string?',
+} as const;
+export type Coordinator = ValuesOf<typeof coordinator>;
 
-export interface FindCoordinatorResponse {
-  readonly throttleTimeMs?: number;
-  readonly coordinators: readonly Coordinator[];
-}
+const joinGroupRequestProtocol = { name: 'string', metadata: 'bytes' } as const;
+export type JoinGroupRequestProtocol = ValuesOf<typeof joinGroupRequestProtocol>;
 
-export interface Coordinator {
-  readonly key: string;
-  readonly nodeId: number;
-  readonly host: string;
-  readonly port: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
+const joinGroupResponseMember = { memberId: 'string', groupInstanceId: 'string@5+?=null', metadata: 'bytes' } as const;
+export type JoinGroupResponseMember = ValuesOf<typeof joinGroupResponseMember>;
 
-/**
- * A member joins or rejoins. The coordinator answers when all members have joined, or after rebalanceTimeoutMs (ms).
- */
-export interface JoinGroupRequest {
-  readonly groupId: string;
-  readonly sessionTimeoutMs: number;
-  readonly rebalanceTimeoutMs?: number;
-  readonly memberId: string;
-  readonly groupInstanceId?: string | null;
-  readonly protocolType: string;
-  readonly protocols: readonly JoinGroupRequestProtocol[];
-  readonly reason?: string | null;
-}
+const memberIdentity = { memberId: 'string', groupInstanceId: 'string?=null', reason: 'string@5+?=null' } as const;
+export type MemberIdentity = ValuesOf<typeof memberIdentity>;
 
-export interface JoinGroupRequestProtocol {
-  readonly name: string;
-  readonly metadata: Uint8Array;
-}
+const syncGroupRequestAssignment = { memberId: 'string', assignment: 'bytes' } as const;
+export type SyncGroupRequestAssignment = ValuesOf<typeof syncGroupRequestAssignment>;
 
-/** Only the leader gets the members with their metadata. The others get an empty list. */
-export interface JoinGroupResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly generationId?: number;
-  readonly protocolType?: string | null;
-  readonly protocolName: string | null;
-  readonly leader: string;
-  readonly skipAssignment?: boolean;
-  readonly memberId: string;
-  readonly members: readonly JoinGroupResponseMember[];
-}
+const describedGroup = {
+  errorCode: 'error',
+  errorMessage: 'string!@6+?=null',
+  groupId: 'string',
+  groupState: 'string',
+  protocolType: 'string',
+  protocolData: 'string',
+  members: list({
+    memberId: 'string',
+    groupInstanceId: 'string@4+?=null',
+    clientId: 'string',
+    clientHost: 'string',
+    memberMetadata: 'bytes',
+    memberAssignment: 'bytes',
+  }),
+  authorizedOperations: 'int32@3+=-2147483648',
+} as const;
+export type DescribedGroup = ValuesOf<typeof describedGroup>;
 
-export interface JoinGroupResponseMember {
-  readonly memberId: string;
-  readonly groupInstanceId?: string | null;
-  readonly metadata: Uint8Array;
-}
+/** Coordinators, and groups of the classic protocol. */
+export const groupMessages = {
+  /** Finds the coordinators of groups or transactional ids. */
+  FindCoordinator: {
+    key: 10,
+    flexibleFrom: 3,
+    request: { key: 'string@0-3', keyType: 'coordinatorType!@1+', coordinatorKeys: '[]string!@4+' },
+    response: {
+      throttleTimeMs: 'int32@1+',
+      errorCode: 'error@0-3',
+      errorMessage: 'string@1-3?',
+      nodeId: 'int32@0-3',
+      host: 'string@0-3',
+      port: 'int32@0-3',
+      coordinators: list(coordinator).with('!@4+'),
+    },
+  },
+  /**
+   * A member joins or rejoins. The coordinator answers when all members have joined, or after rebalanceTimeoutMs (ms).
+   */
+  JoinGroup: {
+    key: 11,
+    flexibleFrom: 6,
+    request: {
+      groupId: 'string',
+      sessionTimeoutMs: 'int32',
+      rebalanceTimeoutMs: 'int32@1+=-1',
+      memberId: 'string',
+      groupInstanceId: 'string@5+?=null',
+      protocolType: 'string',
+      protocols: list(joinGroupRequestProtocol),
+      reason: 'string@8+?=null',
+    },
+    /** Only the leader gets the members with their metadata. The others get an empty list. */
+    response: {
+      throttleTimeMs: 'int32@2+',
+      errorCode: 'error',
+      generationId: 'int32=-1',
+      protocolType: 'string@7+?=null',
+      protocolName: 'string?7+',
+      leader: 'string',
+      skipAssignment: 'bool@9+',
+      memberId: 'string',
+      members: list(joinGroupResponseMember),
+    },
+  },
+  /** A member reports that it is alive. */
+  Heartbeat: {
+    key: 12,
+    flexibleFrom: 4,
+    request: { groupId: 'string', generationId: 'int32', memberId: 'string', groupInstanceId: 'string@3+?=null' },
+    /** After REBALANCE_IN_PROGRESS the member must rejoin. */
+    response: { throttleTimeMs: 'int32@1+', errorCode: 'error' },
+  },
+  LeaveGroup: {
+    key: 13,
+    flexibleFrom: 4,
+    request: { groupId: 'string', memberId: 'string@0-2', members: list(memberIdentity).with('!@3+') },
+    response: {
+      throttleTimeMs: 'int32@1+',
+      errorCode: 'error',
+      members: list({ memberId: 'string', groupInstanceId: 'string?', errorCode: 'error' }).with('!@3+'),
+    },
+  },
+  /**
+   * The leader sends the assignments, and the other members ask for theirs. All get their answers when the leader has
+   * sent them.
+   */
+  SyncGroup: {
+    key: 14,
+    flexibleFrom: 4,
+    request: {
+      groupId: 'string',
+      generationId: 'int32',
+      memberId: 'string',
+      groupInstanceId: 'string@3+?=null',
+      protocolType: 'string@5+?=null',
+      protocolName: 'string@5+?=null',
+      assignments: list(syncGroupRequestAssignment),
+    },
+    response: {
+      throttleTimeMs: 'int32@1+',
+      errorCode: 'error',
+      protocolType: 'string@5+?=null',
+      protocolName: 'string@5+?=null',
+      assignment: 'bytes',
+    },
+  },
+  /** Describes groups of the classic protocol. The coordinator answers. */
+  DescribeGroups: {
+    key: 15,
+    flexibleFrom: 5,
+    request: { groups: '[]string', includeAuthorizedOperations: 'bool@3+' },
+    response: { throttleTimeMs: 'int32@1+', groups: list(describedGroup) },
+  },
+  /** Lists the groups of the asked coordinator. */
+  ListGroups: {
+    key: 16,
+    flexibleFrom: 3,
+    request: { statesFilter: '[]string!@4+', typesFilter: '[]string!@5+' },
+    response: {
+      throttleTimeMs: 'int32@1+',
+      errorCode: 'error',
+      groups: list({ groupId: 'string', protocolType: 'string', groupState: 'string@4+', groupType: 'string@5+' }),
+    },
+  },
+  DeleteGroups: {
+    key: 42,
+    flexibleFrom: 2,
+    request: { groupsNames: '[]string' },
+    response: { throttleTimeMs: 'int32', results: list({ groupId: 'string', errorCode: 'error' }) },
+  },
+} as const satisfies Definitions;
 
-/**
- * The leader sends the assignments, and the other members ask for theirs. All get their answers when the leader has
- * sent them.
- */
-export interface SyncGroupRequest {
-  readonly groupId: string;
-  readonly generationId: number;
-  readonly memberId: string;
-  readonly groupInstanceId?: string | null;
-  readonly protocolType?: string | null;
-  readonly protocolName?: string | null;
-  readonly assignments: readonly SyncGroupRequestAssignment[];
-}
-
-export interface SyncGroupRequestAssignment {
-  readonly memberId: string;
-  readonly assignment: Uint8Array;
-}
-
-export interface SyncGroupResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly protocolType?: string | null;
-  readonly protocolName?: string | null;
-  readonly assignment: Uint8Array;
-}
-
-/** A member reports that it is alive. */
-export interface HeartbeatRequest {
-  readonly groupId: string;
-  readonly generationId: number;
-  readonly memberId: string;
-  readonly groupInstanceId?: string | null;
-}
-
-/** After REBALANCE_IN_PROGRESS the member must rejoin. */
-export interface HeartbeatResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-}
-
-export interface LeaveGroupRequest {
-  readonly groupId: string;
-  readonly members: readonly MemberIdentity[];
-}
-
-export interface MemberIdentity {
-  readonly memberId: string;
-  readonly groupInstanceId?: string | null;
-  readonly reason?: string | null;
-}
-
-export interface LeaveGroupResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly members: readonly MemberResponse[];
-}
-
-export interface MemberResponse {
-  readonly memberId: string;
-  readonly groupInstanceId: string | null;
-  readonly errorCode: ErrorCode;
-}
-
-/** Lists the groups of the asked coordinator. */
-export interface ListGroupsRequest {
-  readonly statesFilter: readonly string[];
-  readonly typesFilter: readonly string[];
-}
-
-export interface ListGroupsResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly groups: readonly ListedGroup[];
-}
-
-export interface ListedGroup {
-  readonly groupId: string;
-  readonly protocolType: string;
-  readonly groupState?: string;
-  readonly groupType?: string;
-}
-
-/** Describes groups of the classic protocol. The coordinator answers. */
-export interface DescribeGroupsRequest {
-  readonly groups: readonly string[];
-}
-
-export interface DescribeGroupsResponse {
-  readonly throttleTimeMs?: number;
-  readonly groups: readonly DescribedGroup[];
-}
-
-export interface DescribedGroup {
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly groupId: string;
-  readonly groupState: string;
-  readonly protocolType: string;
-  readonly protocolData: string;
-  readonly members: readonly DescribedGroupMember[];
-  readonly authorizedOperations?: number;
-}
-
-export interface DescribedGroupMember {
-  readonly memberId: string;
-  readonly groupInstanceId?: string | null;
-  readonly clientId: string;
-  readonly clientHost: string;
-  readonly memberMetadata: Uint8Array;
-  readonly memberAssignment: Uint8Array;
-}
-
-export interface DeleteGroupsRequest {
-  readonly groupsNames: readonly string[];
-}
-
-export interface DeleteGroupsResponse {
-  readonly throttleTimeMs?: number;
-  readonly results: readonly DeletableGroupResult[];
-}
-
-export interface DeletableGroupResult {
-  readonly groupId: string;
-  readonly errorCode: ErrorCode;
-}
+export type JoinGroupRequest = ValuesOf<typeof groupMessages.JoinGroup.request>;
+export type JoinGroupResponse = ValuesOf<typeof groupMessages.JoinGroup.response>;
+export type HeartbeatRequest = ValuesOf<typeof groupMessages.Heartbeat.request>;
+export type SyncGroupRequest = ValuesOf<typeof groupMessages.SyncGroup.request>;
+export type SyncGroupResponse = ValuesOf<typeof groupMessages.SyncGroup.response>;

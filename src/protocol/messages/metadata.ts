@@ -1,148 +1,141 @@
-import type { ErrorCode } from '../errors';
-import type { BrokerIds, EndpointType, Uuid } from '../fields';
+import { type Definitions, lazyList, list, struct, type ValuesOf } from '../definition';
 
-/** Asks for the brokers, the controller, and topics with their leaders. Null means all topics, an empty list none. */
-export interface MetadataRequest {
-  readonly topics: readonly MetadataRequestTopic[] | null;
-  readonly allowAutoTopicCreation?: boolean;
-}
+const apiVersion = { apiKey: 'int16', minVersion: 'int16', maxVersion: 'int16' } as const;
+export type ApiVersion = ValuesOf<typeof apiVersion>;
 
-export interface MetadataRequestTopic {
-  readonly topicId?: Uuid;
-  readonly name: string | null;
-}
+const describeClusterBroker = {
+  brokerId: 'int32',
+  host: 'string',
+  port: 'int32',
+  rack: 'string?=null',
+  isFenced: 'bool!@2+',
+} as const;
+export type DescribeClusterBroker = ValuesOf<typeof describeClusterBroker>;
 
-/** The metadata of the asked broker. The topics are lazy. Iterate over them inside the transaction of the answer. */
-export interface MetadataResponse {
-  readonly throttleTimeMs?: number;
-  readonly brokers: readonly MetadataResponseBroker[];
-  readonly clusterId?: string | null;
-  readonly controllerId?: number;
-  readonly topics: Iterable<MetadataResponseTopic>;
-  readonly errorCode?: ErrorCode;
-}
+const metadataResponseBroker = { nodeId: 'int32', host: 'string', port: 'int32', rack: 'string@1+?=null' } as const;
+export type MetadataResponseBroker = ValuesOf<typeof metadataResponseBroker>;
 
-export interface MetadataResponseBroker {
-  readonly nodeId: number;
-  readonly host: string;
-  readonly port: number;
-  readonly rack?: string | null;
-}
+const metadataResponsePartition = {
+  errorCode: 'error',
+  partitionIndex: 'int32',
+  leaderId: 'int32',
+  leaderEpoch: 'int32@7+=-1',
+  replicaNodes: '[]broker',
+  isrNodes: '[]broker',
+  offlineReplicas: '[]broker@5+',
+} as const;
+export type MetadataResponsePartition = ValuesOf<typeof metadataResponsePartition>;
 
-export interface MetadataResponseTopic {
-  readonly errorCode: ErrorCode;
-  readonly name: string | null;
-  readonly topicId?: Uuid;
-  readonly isInternal?: boolean;
-  readonly partitions: readonly MetadataResponsePartition[];
-}
+const metadataResponseTopic = {
+  errorCode: 'error',
+  name: 'string?12+',
+  topicId: 'uuid@10+',
+  isInternal: 'bool@1+',
+  partitions: list(metadataResponsePartition),
+  topicAuthorizedOperations: 'int32@8+=-2147483648',
+} as const;
+export type MetadataResponseTopic = ValuesOf<typeof metadataResponseTopic>;
 
-export interface MetadataResponsePartition {
-  readonly errorCode: ErrorCode;
-  readonly partitionIndex: number;
-  readonly leaderId: number;
-  readonly leaderEpoch?: number;
-  readonly replicaNodes: BrokerIds;
-  readonly isrNodes: BrokerIds;
-  readonly offlineReplicas?: BrokerIds;
-}
+const cursor = { topicName: 'string', partitionIndex: 'int32' } as const;
+export type Cursor = ValuesOf<typeof cursor>;
 
-/** Describes topics with the controller's data about their partitions, including the ELR (KIP-966), in pages. */
-export interface DescribeTopicPartitionsRequest {
-  readonly topics: readonly TopicRequest[];
-  readonly responsePartitionLimit?: number;
-  readonly cursor?: Cursor | null;
-}
+const describeTopicPartitionsResponseTopic = {
+  errorCode: 'error',
+  name: 'string?',
+  topicId: 'uuid',
+  isInternal: 'bool=false',
+  partitions: list({
+    errorCode: 'error',
+    partitionIndex: 'int32',
+    leaderId: 'int32',
+    leaderEpoch: 'int32=-1',
+    replicaNodes: '[]broker',
+    isrNodes: '[]broker',
+    eligibleLeaderReplicas: '[]broker?=null',
+    lastKnownElr: '[]broker?=null',
+    offlineReplicas: '[]broker',
+  }),
+  topicAuthorizedOperations: 'int32=-2147483648',
+} as const;
+export type DescribeTopicPartitionsResponseTopic = ValuesOf<typeof describeTopicPartitionsResponseTopic>;
 
-export interface TopicRequest {
-  readonly name: string;
-}
+/** What clients learn about nodes and topics. */
+export const metadataMessages = {
+  /** Asks a node for its requests with their versions, and for its features. */
+  ApiVersions: {
+    key: 18,
+    flexibleFrom: 3,
+    request: { clientSoftwareName: 'string@3+', clientSoftwareVersion: 'string@3+' },
+    response: {
+      errorCode: 'error',
+      apiKeys: list(apiVersion),
+      throttleTimeMs: 'int32@1+',
+      supportedFeatures: list({ name: 'string', minVersion: 'int16', maxVersion: 'int16' }).with('@3+#0'),
+      finalizedFeaturesEpoch: 'int64@3+#1=-1',
+      finalizedFeatures: list({ name: 'string', maxVersionLevel: 'int16', minVersionLevel: 'int16' }).with('@3+#2'),
+      zkMigrationReady: 'bool@3+#3',
+    },
+  },
+  /** The brokers of the cluster, or its controllers, depending on the endpoint type (KIP-919). */
+  DescribeCluster: {
+    key: 60,
+    flexibleFrom: 0,
+    request: {
+      includeClusterAuthorizedOperations: 'bool=false',
+      endpointType: 'endpointType@1+=1',
+      includeFencedBrokers: 'bool!@2+',
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      errorMessage: 'string!?=null',
+      endpointType: 'endpointType@1+=1',
+      clusterId: 'string',
+      controllerId: 'int32=-1',
+      brokers: list(describeClusterBroker),
+      clusterAuthorizedOperations: 'int32=-2147483648',
+    },
+  },
+  /** Asks for the brokers, the controller, and topics with their leaders. Null means all topics, an empty list none. */
+  Metadata: {
+    key: 3,
+    flexibleFrom: 9,
+    request: {
+      topics: list({ topicId: 'uuid@10+', name: 'string?10+' }).with('?1+'),
+      allowAutoTopicCreation: 'bool@4+=true',
+      includeClusterAuthorizedOperations: 'bool@8-10',
+      includeTopicAuthorizedOperations: 'bool@8+',
+    },
+    /** The metadata of the asked broker. The topics are lazy. Iterate over them inside the transaction of the answer. */
+    response: {
+      throttleTimeMs: 'int32@3+',
+      brokers: list(metadataResponseBroker),
+      clusterId: 'string@2+?=null',
+      controllerId: 'int32@1+=-1',
+      topics: lazyList(metadataResponseTopic),
+      clusterAuthorizedOperations: 'int32@8-10=-2147483648',
+      errorCode: 'error@13+',
+    },
+  },
+  /** Describes topics with the controller's data about their partitions, including the ELR (KIP-966), in pages. */
+  DescribeTopicPartitions: {
+    key: 75,
+    flexibleFrom: 0,
+    request: {
+      topics: list({ name: 'string' }),
+      responsePartitionLimit: 'int32=2000',
+      cursor: struct(cursor).with('?=null'),
+    },
+    /** The topics are lazy. Iterate over them inside the transaction of the answer. */
+    response: {
+      throttleTimeMs: 'int32',
+      topics: lazyList(describeTopicPartitionsResponseTopic),
+      nextCursor: struct(cursor).with('?=null'),
+    },
+  },
+} as const satisfies Definitions;
 
-export interface Cursor {
-  readonly topicName: string;
-  readonly partitionIndex: number;
-}
-
-/** The topics are lazy. Iterate over them inside the transaction of the answer. */
-export interface DescribeTopicPartitionsResponse {
-  readonly throttleTimeMs?: number;
-  readonly topics: Iterable<DescribeTopicPartitionsResponseTopic>;
-  readonly nextCursor?: Cursor | null;
-}
-
-export interface DescribeTopicPartitionsResponseTopic {
-  readonly errorCode: ErrorCode;
-  readonly name: string | null;
-  readonly topicId?: Uuid;
-  readonly isInternal?: boolean;
-  readonly partitions: readonly DescribeTopicPartitionsResponsePartition[];
-}
-
-export interface DescribeTopicPartitionsResponsePartition {
-  readonly errorCode: ErrorCode;
-  readonly partitionIndex: number;
-  readonly leaderId: number;
-  readonly leaderEpoch?: number;
-  readonly replicaNodes: BrokerIds;
-  readonly isrNodes: BrokerIds;
-  readonly eligibleLeaderReplicas?: BrokerIds | null;
-  readonly lastKnownElr?: BrokerIds | null;
-  readonly offlineReplicas?: BrokerIds;
-}
-
-/** The brokers of the cluster, or its controllers, depending on the endpoint type (KIP-919). */
-export interface DescribeClusterRequest {
-  readonly endpointType?: EndpointType;
-  readonly includeFencedBrokers: boolean;
-}
-
-export interface DescribeClusterResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly endpointType?: EndpointType;
-  readonly clusterId: string;
-  readonly controllerId?: number;
-  readonly brokers: readonly DescribeClusterBroker[];
-}
-
-export interface DescribeClusterBroker {
-  readonly brokerId: number;
-  readonly host: string;
-  readonly port: number;
-  readonly rack?: string | null;
-  readonly isFenced: boolean;
-}
-
-/** Asks a node for its requests with their versions, and for its features. */
-export interface ApiVersionsRequest {
-  readonly clientSoftwareName?: string;
-  readonly clientSoftwareVersion?: string;
-}
-
-export interface ApiVersionsResponse {
-  readonly errorCode: ErrorCode;
-  readonly apiKeys: readonly ApiVersion[];
-  readonly throttleTimeMs?: number;
-  readonly supportedFeatures?: readonly SupportedFeatureKey[];
-  readonly finalizedFeaturesEpoch?: number;
-  readonly finalizedFeatures?: readonly FinalizedFeatureKey[];
-}
-
-export interface ApiVersion {
-  readonly apiKey: number;
-  readonly minVersion: number;
-  readonly maxVersion: number;
-}
-
-export interface SupportedFeatureKey {
-  readonly name: string;
-  readonly minVersion: number;
-  readonly maxVersion: number;
-}
-
-export interface FinalizedFeatureKey {
-  readonly name: string;
-  readonly maxVersionLevel: number;
-  readonly minVersionLevel: number;
-}
+export type DescribeClusterResponse = ValuesOf<typeof metadataMessages.DescribeCluster.response>;
+export type MetadataRequest = ValuesOf<typeof metadataMessages.Metadata.request>;
+export type MetadataResponse = ValuesOf<typeof metadataMessages.Metadata.response>;
+export type DescribeTopicPartitionsResponse = ValuesOf<typeof metadataMessages.DescribeTopicPartitions.response>;

@@ -1,120 +1,98 @@
-import type { ErrorCode } from '../errors';
-import type { Uuid } from '../fields';
+import { type Definitions, list, type ValuesOf } from '../definition';
 
-/** Commits offsets of a group. A member sends its generation (0 or more), other clients send -1. */
-export interface OffsetCommitRequest {
-  readonly groupId: string;
-  readonly generationIdOrMemberEpoch?: number;
-  readonly memberId?: string;
-  readonly groupInstanceId?: string | null;
-  readonly topics: readonly OffsetCommitRequestTopic[];
-}
+const offsetCommitRequestPartition = {
+  partitionIndex: 'int32',
+  committedOffset: 'int64',
+  committedLeaderEpoch: 'int32@6+=-1',
+  commitTimestamp: 'int64@1=-1',
+  committedMetadata: 'string?',
+} as const;
+export type OffsetCommitRequestPartition = ValuesOf<typeof offsetCommitRequestPartition>;
 
-export interface OffsetCommitRequestTopic {
-  readonly name?: string;
-  readonly topicId?: Uuid;
-  readonly partitions: readonly OffsetCommitRequestPartition[];
-}
+const offsetFetchRequestGroup = {
+  groupId: 'string',
+  memberId: 'string@9+?=null',
+  memberEpoch: 'int32@9+=-1',
+  topics: list({ name: 'string@8-9', topicId: 'uuid@10+', partitionIndexes: '[]int32' }).with('?'),
+} as const;
+export type OffsetFetchRequestGroup = ValuesOf<typeof offsetFetchRequestGroup>;
 
-export interface OffsetCommitRequestPartition {
-  readonly partitionIndex: number;
-  readonly committedOffset: number;
-  readonly committedLeaderEpoch?: number;
-  readonly committedMetadata: string | null;
-}
+const offsetFetchResponsePartitions = {
+  partitionIndex: 'int32',
+  committedOffset: 'int64',
+  committedLeaderEpoch: 'int32=-1',
+  metadata: 'string?',
+  errorCode: 'error',
+} as const;
+export type OffsetFetchResponsePartitions = ValuesOf<typeof offsetFetchResponsePartitions>;
 
-export interface OffsetCommitResponse {
-  readonly throttleTimeMs?: number;
-  readonly topics: readonly OffsetCommitResponseTopic[];
-}
+const offsetFetchResponseGroup = {
+  groupId: 'string',
+  topics: list({ name: 'string@8-9', topicId: 'uuid@10+', partitions: list(offsetFetchResponsePartitions) }),
+  errorCode: 'error=0',
+} as const;
+export type OffsetFetchResponseGroup = ValuesOf<typeof offsetFetchResponseGroup>;
 
-export interface OffsetCommitResponseTopic {
-  readonly name?: string;
-  readonly topicId?: Uuid;
-  readonly partitions: readonly OffsetCommitResponsePartition[];
-}
+/** Committed offsets of groups. */
+export const offsetMessages = {
+  /** Commits offsets of a group. A member sends its generation (0 or more), other clients send -1. */
+  OffsetCommit: {
+    key: 8,
+    flexibleFrom: 8,
+    request: {
+      groupId: 'string',
+      generationIdOrMemberEpoch: 'int32@1+=-1',
+      memberId: 'string@1+',
+      groupInstanceId: 'string@7+?=null',
+      retentionTimeMs: 'int64@2-4=-1',
+      topics: list({ name: 'string@0-9', topicId: 'uuid@10+', partitions: list(offsetCommitRequestPartition) }),
+    },
+    response: {
+      throttleTimeMs: 'int32@3+',
+      topics: list({
+        name: 'string@0-9',
+        topicId: 'uuid@10+',
+        partitions: list({ partitionIndex: 'int32', errorCode: 'error' }),
+      }),
+    },
+  },
+  /** Reads committed offsets. Null topics means all offsets of the group. */
+  OffsetFetch: {
+    key: 9,
+    flexibleFrom: 6,
+    request: {
+      groupId: 'string@0-7',
+      topics: list({ name: 'string', partitionIndexes: '[]int32' }).with('@0-7?2-7'),
+      groups: list(offsetFetchRequestGroup).with('!@8+'),
+      requireStable: 'bool@7+',
+    },
+    response: {
+      throttleTimeMs: 'int32@3+',
+      topics: list({
+        name: 'string',
+        partitions: list({
+          partitionIndex: 'int32',
+          committedOffset: 'int64',
+          committedLeaderEpoch: 'int32@5-7=-1',
+          metadata: 'string?',
+          errorCode: 'error',
+        }),
+      }).with('@0-7'),
+      errorCode: 'error@2-7',
+      groups: list(offsetFetchResponseGroup).with('!@8+'),
+    },
+  },
+  OffsetDelete: {
+    key: 47,
+    request: { groupId: 'string', topics: list({ name: 'string', partitions: list({ partitionIndex: 'int32' }) }) },
+    response: {
+      errorCode: 'error',
+      throttleTimeMs: 'int32',
+      topics: list({ name: 'string', partitions: list({ partitionIndex: 'int32', errorCode: 'error' }) }),
+    },
+  },
+} as const satisfies Definitions;
 
-export interface OffsetCommitResponsePartition {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-}
-
-/** Reads committed offsets. Null topics means all offsets of the group. */
-export interface OffsetFetchRequest {
-  readonly groups: readonly OffsetFetchRequestGroup[];
-  readonly requireStable?: boolean;
-}
-
-export type OffsetFetchRequestTopic = Readonly<Record<never, never>>;
-
-export interface OffsetFetchRequestGroup {
-  readonly groupId: string;
-  readonly memberId?: string | null;
-  readonly memberEpoch?: number;
-  readonly topics: readonly OffsetFetchRequestTopics[] | null;
-}
-
-export interface OffsetFetchRequestTopics {
-  readonly name?: string;
-  readonly topicId?: Uuid;
-  readonly partitionIndexes: readonly number[];
-}
-
-export interface OffsetFetchResponse {
-  readonly throttleTimeMs?: number;
-  readonly groups: readonly OffsetFetchResponseGroup[];
-}
-
-export type OffsetFetchResponseTopic = Readonly<Record<never, never>>;
-
-export type OffsetFetchResponsePartition = Readonly<Record<never, never>>;
-
-export interface OffsetFetchResponseGroup {
-  readonly groupId: string;
-  readonly topics: readonly OffsetFetchResponseTopics[];
-  readonly errorCode?: ErrorCode;
-}
-
-export interface OffsetFetchResponseTopics {
-  readonly name?: string;
-  readonly topicId?: Uuid;
-  readonly partitions: readonly OffsetFetchResponsePartitions[];
-}
-
-export interface OffsetFetchResponsePartitions {
-  readonly partitionIndex: number;
-  readonly committedOffset: number;
-  readonly committedLeaderEpoch?: number;
-  readonly metadata: string | null;
-  readonly errorCode: ErrorCode;
-}
-
-export interface OffsetDeleteRequest {
-  readonly groupId: string;
-  readonly topics: readonly OffsetDeleteRequestTopic[];
-}
-
-export interface OffsetDeleteRequestTopic {
-  readonly name: string;
-  readonly partitions: readonly OffsetDeleteRequestPartition[];
-}
-
-export interface OffsetDeleteRequestPartition {
-  readonly partitionIndex: number;
-}
-
-export interface OffsetDeleteResponse {
-  readonly errorCode: ErrorCode;
-  readonly throttleTimeMs?: number;
-  readonly topics: readonly OffsetDeleteResponseTopic[];
-}
-
-export interface OffsetDeleteResponseTopic {
-  readonly name: string;
-  readonly partitions: readonly OffsetDeleteResponsePartition[];
-}
-
-export interface OffsetDeleteResponsePartition {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-}
+export type OffsetCommitRequest = ValuesOf<typeof offsetMessages.OffsetCommit.request>;
+export type OffsetFetchResponse = ValuesOf<typeof offsetMessages.OffsetFetch.response>;
+export type OffsetDeleteResponse = ValuesOf<typeof offsetMessages.OffsetDelete.response>;

@@ -1,131 +1,90 @@
-import type { ErrorCode } from '../errors';
-import type { UpgradeType, Uuid } from '../fields';
+import { type Definitions, list, type ValuesOf } from '../definition';
 
-/** Describes the KRaft quorum. Its leader answers. */
-export interface DescribeQuorumRequest {
-  readonly topics: readonly TopicData[];
-}
+const replicaState = {
+  replicaId: 'int32',
+  replicaDirectoryId: 'uuid!@2+',
+  logEndOffset: 'int64',
+  lastFetchTimestamp: 'int64@1+=-1',
+  lastCaughtUpTimestamp: 'int64@1+=-1',
+} as const;
+export type ReplicaState = ValuesOf<typeof replicaState>;
 
-export interface TopicData {
-  readonly topicName: string;
-  readonly partitions: readonly PartitionData[];
-}
+const describeQuorumPartitionData = {
+  partitionIndex: 'int32',
+  errorCode: 'error',
+  errorMessage: 'string!@2+?',
+  leaderId: 'int32',
+  leaderEpoch: 'int32',
+  highWatermark: 'int64',
+  currentVoters: list(replicaState),
+  observers: list(replicaState),
+} as const;
+export type DescribeQuorumPartitionData = ValuesOf<typeof describeQuorumPartitionData>;
 
-export interface PartitionData {
-  readonly partitionIndex: number;
-}
+const listener = { name: 'string', host: 'string', port: 'uint16' } as const;
+export type Listener = ValuesOf<typeof listener>;
 
-/** Offsets of __cluster_metadata, times in ms. */
-export interface DescribeQuorumResponse {
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly topics: readonly DescribeQuorumTopicData[];
-  readonly nodes: readonly Node[];
-}
-
-export interface DescribeQuorumTopicData {
-  readonly topicName: string;
-  readonly partitions: readonly DescribeQuorumPartitionData[];
-}
-
-export interface DescribeQuorumPartitionData {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly leaderId: number;
-  readonly leaderEpoch: number;
-  readonly highWatermark: number;
-  readonly currentVoters: readonly ReplicaState[];
-  readonly observers: readonly ReplicaState[];
-}
-
-export interface ReplicaState {
-  readonly replicaId: number;
-  readonly replicaDirectoryId: Uuid;
-  readonly logEndOffset: number;
-  readonly lastFetchTimestamp?: number;
-  readonly lastCaughtUpTimestamp?: number;
-}
-
-export interface Node {
-  readonly nodeId: number;
-  readonly listeners: readonly Listener[];
-}
-
-export interface Listener {
-  readonly name: string;
-  readonly host: string;
-  readonly port: number;
-}
-
-export interface AddRaftVoterRequest {
-  readonly clusterId: string | null;
-  readonly timeoutMs: number;
-  readonly voterId: number;
-  readonly voterDirectoryId: Uuid;
-  readonly listeners: readonly AddRaftVoterListener[];
-  readonly ackWhenCommitted?: boolean;
-}
-
-export interface AddRaftVoterListener {
-  readonly name: string;
-  readonly host: string;
-  readonly port: number;
-}
-
-export interface AddRaftVoterResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
-
-export interface RemoveRaftVoterRequest {
-  readonly clusterId: string | null;
-  readonly voterId: number;
-  readonly voterDirectoryId: Uuid;
-}
-
-export interface RemoveRaftVoterResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
-
-/** Changes feature levels. */
-export interface UpdateFeaturesRequest {
-  readonly timeoutMs?: number;
-  readonly featureUpdates: readonly FeatureUpdateKey[];
-  readonly validateOnly?: boolean;
-}
-
-export interface FeatureUpdateKey {
-  readonly feature: string;
-  readonly maxVersionLevel: number;
-  readonly allowDowngrade: boolean;
-  readonly upgradeType: UpgradeType;
-}
-
-/** Up to version 1 there is one result for each feature. Later versions have one error for all. */
-export interface UpdateFeaturesResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly results?: readonly UpdatableFeatureResult[];
-}
-
-export interface UpdatableFeatureResult {
-  readonly feature: string;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
-
-/** Removes a stopped broker from the metadata. */
-export interface UnregisterBrokerRequest {
-  readonly brokerId: number;
-}
-
-export interface UnregisterBrokerResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
+/** The KRaft quorum, features and registrations. */
+export const quorumMessages = {
+  /** Describes the KRaft quorum. Its leader answers. */
+  DescribeQuorum: {
+    key: 55,
+    flexibleFrom: 0,
+    request: { topics: list({ topicName: 'string', partitions: list({ partitionIndex: 'int32' }) }) },
+    /** Offsets of __cluster_metadata, times in ms. */
+    response: {
+      errorCode: 'error',
+      errorMessage: 'string!@2+?',
+      topics: list({ topicName: 'string', partitions: list(describeQuorumPartitionData) }),
+      nodes: list({ nodeId: 'int32', listeners: list(listener) }).with('!@2+'),
+    },
+  },
+  /** Changes feature levels. */
+  UpdateFeatures: {
+    key: 57,
+    flexibleFrom: 0,
+    request: {
+      timeoutMs: 'int32=60000',
+      featureUpdates: list({
+        feature: 'string',
+        maxVersionLevel: 'int16',
+        allowDowngrade: 'bool!@0',
+        upgradeType: 'upgradeType!@1+=1',
+      }),
+      validateOnly: 'bool@1+',
+    },
+    /** Up to version 1 there is one result for each feature. Later versions have one error for all. */
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      errorMessage: 'string?',
+      results: list({ feature: 'string', errorCode: 'error', errorMessage: 'string?' }).with('@0-1'),
+    },
+  },
+  /** Removes a stopped broker from the metadata. */
+  UnregisterBroker: {
+    key: 64,
+    flexibleFrom: 0,
+    request: { brokerId: 'int32' },
+    response: { throttleTimeMs: 'int32', errorCode: 'error', errorMessage: 'string?' },
+  },
+  AddRaftVoter: {
+    key: 80,
+    flexibleFrom: 0,
+    request: {
+      clusterId: 'string?',
+      timeoutMs: 'int32',
+      voterId: 'int32',
+      voterDirectoryId: 'uuid',
+      listeners: list(listener),
+      ackWhenCommitted: 'bool@1+=true',
+    },
+    response: { throttleTimeMs: 'int32', errorCode: 'error', errorMessage: 'string?' },
+  },
+  RemoveRaftVoter: {
+    key: 81,
+    flexibleFrom: 0,
+    request: { clusterId: 'string?', voterId: 'int32', voterDirectoryId: 'uuid' },
+    response: { throttleTimeMs: 'int32', errorCode: 'error', errorMessage: 'string?' },
+  },
+} as const satisfies Definitions;

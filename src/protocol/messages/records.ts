@@ -1,167 +1,112 @@
-import type { ErrorCode } from '../errors';
-import type { Acks, IsolationLevel, Uuid } from '../fields';
+import { type Definitions, list, struct, type ValuesOf } from '../definition';
 
-/**
- * Batches for partitions that the asked broker leads. acks: -1 waits for all in-sync replicas, 1 for the leader. With 0
- * the broker sends no answer.
- */
-export interface ProduceRequest {
-  readonly transactionalId?: string | null;
-  readonly acks: Acks;
-  readonly timeoutMs: number;
-  readonly topicData: readonly TopicProduceData[];
-}
+const partitionProduceResponse = {
+  index: 'int32',
+  errorCode: 'error',
+  baseOffset: 'int64',
+  logAppendTimeMs: 'int64@2+=-1',
+  logStartOffset: 'int64@5+=-1',
+  recordErrors: list({ batchIndex: 'int32', batchIndexErrorMessage: 'string?=null' }).with('@8+'),
+  errorMessage: 'string@8+?=null',
+  currentLeader: struct({ leaderId: 'int32=-1', leaderEpoch: 'int32=-1' }).with('@10+#0'),
+} as const;
+export type PartitionProduceResponse = ValuesOf<typeof partitionProduceResponse>;
 
-export interface TopicProduceData {
-  readonly name?: string;
-  readonly topicId?: Uuid;
-  readonly partitionData: readonly PartitionProduceData[];
-}
+const listOffsetsPartition = {
+  partitionIndex: 'int32',
+  currentLeaderEpoch: 'int32@4+=-1',
+  timestamp: 'int64',
+  maxNumOffsets: 'int32@0=1',
+} as const;
+export type ListOffsetsPartition = ValuesOf<typeof listOffsetsPartition>;
 
-export interface PartitionProduceData {
-  readonly index: number;
-  readonly records: Uint8Array | null;
-}
+const listOffsetsPartitionResponse = {
+  partitionIndex: 'int32',
+  errorCode: 'error',
+  oldStyleOffsets: '[]int64@0',
+  timestamp: 'int64@1+=-1',
+  offset: 'int64@1+=-1',
+  leaderEpoch: 'int32@4+=-1',
+} as const;
+export type ListOffsetsPartitionResponse = ValuesOf<typeof listOffsetsPartitionResponse>;
 
-export interface ProduceResponse {
-  readonly responses: readonly TopicProduceResponse[];
-  readonly throttleTimeMs?: number;
-  readonly nodeEndpoints?: readonly NodeEndpoint[];
-}
+const deleteRecordsPartition = { partitionIndex: 'int32', offset: 'int64' } as const;
+export type DeleteRecordsPartition = ValuesOf<typeof deleteRecordsPartition>;
 
-export interface TopicProduceResponse {
-  readonly name?: string;
-  readonly topicId?: Uuid;
-  readonly partitionResponses: readonly PartitionProduceResponse[];
-}
+const offsetForLeaderPartition = {
+  partition: 'int32',
+  currentLeaderEpoch: 'int32@2+=-1',
+  leaderEpoch: 'int32',
+} as const;
+export type OffsetForLeaderPartition = ValuesOf<typeof offsetForLeaderPartition>;
 
-export interface PartitionProduceResponse {
-  readonly index: number;
-  readonly errorCode: ErrorCode;
-  readonly baseOffset: number;
-  readonly logAppendTimeMs?: number;
-  readonly logStartOffset?: number;
-  readonly recordErrors?: readonly BatchIndexAndErrorMessage[];
-  readonly errorMessage?: string | null;
-  readonly currentLeader?: LeaderIdAndEpoch;
-}
-
-export interface BatchIndexAndErrorMessage {
-  readonly batchIndex: number;
-  readonly batchIndexErrorMessage?: string | null;
-}
-
-export interface LeaderIdAndEpoch {
-  readonly leaderId?: number;
-  readonly leaderEpoch?: number;
-}
-
-export interface NodeEndpoint {
-  readonly nodeId: number;
-  readonly host: string;
-  readonly port: number;
-  readonly rack?: string | null;
-}
-
-/** Finds offsets by timestamp, ms. Special values: -1 latest, -2 earliest, -3 the greatest timestamp. */
-export interface ListOffsetsRequest {
-  readonly replicaId: number;
-  readonly isolationLevel: IsolationLevel;
-  readonly topics: readonly ListOffsetsTopic[];
-  readonly timeoutMs?: number;
-}
-
-export interface ListOffsetsTopic {
-  readonly name: string;
-  readonly partitions: readonly ListOffsetsPartition[];
-}
-
-export interface ListOffsetsPartition {
-  readonly partitionIndex: number;
-  readonly currentLeaderEpoch?: number;
-  readonly timestamp: number;
-}
-
-export interface ListOffsetsResponse {
-  readonly throttleTimeMs?: number;
-  readonly topics: readonly ListOffsetsTopicResponse[];
-}
-
-export interface ListOffsetsTopicResponse {
-  readonly name: string;
-  readonly partitions: readonly ListOffsetsPartitionResponse[];
-}
-
-export interface ListOffsetsPartitionResponse {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-  readonly timestamp?: number;
-  readonly offset?: number;
-  readonly leaderEpoch?: number;
-}
-
-/** Asks the leader where an epoch ends in its log (KIP-101, KIP-320). */
-export interface OffsetForLeaderEpochRequest {
-  readonly replicaId?: number;
-  readonly topics: readonly OffsetForLeaderTopic[];
-}
-
-export interface OffsetForLeaderTopic {
-  readonly topic: string;
-  readonly partitions: readonly OffsetForLeaderPartition[];
-}
-
-export interface OffsetForLeaderPartition {
-  readonly partition: number;
-  readonly currentLeaderEpoch?: number;
-  readonly leaderEpoch: number;
-}
-
-export interface OffsetForLeaderEpochResponse {
-  readonly throttleTimeMs?: number;
-  readonly topics: readonly OffsetForLeaderTopicResult[];
-}
-
-export interface OffsetForLeaderTopicResult {
-  readonly topic: string;
-  readonly partitions: readonly OffsetForLeaderEpochEpochEndOffset[];
-}
-
-export interface OffsetForLeaderEpochEpochEndOffset {
-  readonly errorCode: ErrorCode;
-  readonly partition: number;
-  readonly leaderEpoch?: number;
-  readonly endOffset?: number;
-}
-
-/** Deletes records below an offset. -1 means the high watermark. */
-export interface DeleteRecordsRequest {
-  readonly topics: readonly DeleteRecordsTopic[];
-  readonly timeoutMs: number;
-}
-
-export interface DeleteRecordsTopic {
-  readonly name: string;
-  readonly partitions: readonly DeleteRecordsPartition[];
-}
-
-export interface DeleteRecordsPartition {
-  readonly partitionIndex: number;
-  readonly offset: number;
-}
-
-export interface DeleteRecordsResponse {
-  readonly throttleTimeMs?: number;
-  readonly topics: readonly DeleteRecordsTopicResult[];
-}
-
-export interface DeleteRecordsTopicResult {
-  readonly name: string;
-  readonly partitions: readonly DeleteRecordsPartitionResult[];
-}
-
-export interface DeleteRecordsPartitionResult {
-  readonly partitionIndex: number;
-  readonly lowWatermark: number;
-  readonly errorCode: ErrorCode;
-}
+/** Writing and deleting records, and finding offsets. */
+export const recordMessages = {
+  /**
+   * Batches for partitions that the asked broker leads. acks: -1 waits for all in-sync replicas, 1 for the leader. With 0
+   * the broker sends no answer.
+   */
+  Produce: {
+    key: 0,
+    flexibleFrom: 9,
+    request: {
+      transactionalId: 'string@3+?=null',
+      acks: 'acks',
+      timeoutMs: 'int32',
+      topicData: list({
+        name: 'string@0-12',
+        topicId: 'uuid@13+',
+        partitionData: list({ index: 'int32', records: 'records?' }),
+      }),
+    },
+    response: {
+      responses: list({ name: 'string@0-12', topicId: 'uuid@13+', partitionResponses: list(partitionProduceResponse) }),
+      throttleTimeMs: 'int32@1+',
+      nodeEndpoints: list({ nodeId: 'int32', host: 'string', port: 'int32', rack: 'string?=null' }).with('@10+#0'),
+    },
+  },
+  /** Finds offsets by timestamp, ms. Special values: -1 latest, -2 earliest, -3 the greatest timestamp. */
+  ListOffsets: {
+    key: 2,
+    flexibleFrom: 6,
+    request: {
+      replicaId: 'int32',
+      isolationLevel: 'isolationLevel!@2+',
+      topics: list({ name: 'string', partitions: list(listOffsetsPartition) }),
+      timeoutMs: 'int32@10+',
+    },
+    response: {
+      throttleTimeMs: 'int32@2+',
+      topics: list({ name: 'string', partitions: list(listOffsetsPartitionResponse) }),
+    },
+  },
+  /** Deletes records below an offset. -1 means the high watermark. */
+  DeleteRecords: {
+    key: 21,
+    flexibleFrom: 2,
+    request: { topics: list({ name: 'string', partitions: list(deleteRecordsPartition) }), timeoutMs: 'int32' },
+    response: {
+      throttleTimeMs: 'int32',
+      topics: list({
+        name: 'string',
+        partitions: list({ partitionIndex: 'int32', lowWatermark: 'int64', errorCode: 'error' }),
+      }),
+    },
+  },
+  /** Asks the leader where an epoch ends in its log (KIP-101, KIP-320). */
+  OffsetForLeaderEpoch: {
+    key: 23,
+    flexibleFrom: 4,
+    request: {
+      replicaId: 'int32@3+=-2',
+      topics: list({ topic: 'string', partitions: list(offsetForLeaderPartition) }),
+    },
+    response: {
+      throttleTimeMs: 'int32@2+',
+      topics: list({
+        topic: 'string',
+        partitions: list({ errorCode: 'error', partition: 'int32', leaderEpoch: 'int32@1+=-1', endOffset: 'int64=-1' }),
+      }),
+    },
+  },
+} as const satisfies Definitions;

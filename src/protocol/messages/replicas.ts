@@ -1,168 +1,106 @@
-import type { ErrorCode } from '../errors';
-import type { BrokerIds, ElectionType } from '../fields';
+import { type Definitions, list, type ValuesOf } from '../definition';
 
-/**
- * Requests leader elections. Null topicPartitions means every partition. The answer then omits those that need no
- * election.
- */
-export interface ElectLeadersRequest {
-  readonly electionType: ElectionType;
-  readonly topicPartitions: readonly TopicPartitions[] | null;
-  readonly timeoutMs?: number;
-}
+/** Elections, reassignments and log directories. */
+export const replicaMessages = {
+  /** Moves replicas of the asked broker to other log directories. */
+  AlterReplicaLogDirs: {
+    key: 34,
+    flexibleFrom: 2,
+    request: { dirs: list({ path: 'string', topics: list({ name: 'string', partitions: '[]int32' }) }) },
+    response: {
+      throttleTimeMs: 'int32',
+      results: list({ topicName: 'string', partitions: list({ partitionIndex: 'int32', errorCode: 'error' }) }),
+    },
+  },
+  /** Describes the asked broker's disks and their replicas. Null topics means all. */
+  DescribeLogDirs: {
+    key: 35,
+    flexibleFrom: 2,
+    request: { topics: list({ topic: 'string', partitions: '[]int32' }).with('?') },
+    /** Sizes are in bytes, offsetLag is in records. */
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error@3+',
+      results: list({
+        errorCode: 'error',
+        logDir: 'string',
+        topics: list({
+          name: 'string',
+          partitions: list({
+            partitionIndex: 'int32',
+            partitionSize: 'int64',
+            offsetLag: 'int64',
+            isFutureKey: 'bool',
+          }),
+        }),
+        totalBytes: 'int64@4+=-1',
+        usableBytes: 'int64@4+=-1',
+        isCordoned: 'bool@5+',
+      }),
+    },
+  },
+  /**
+   * Requests leader elections. Null topicPartitions means every partition. The answer then omits those that need no
+   * election.
+   */
+  ElectLeaders: {
+    key: 43,
+    flexibleFrom: 2,
+    request: {
+      electionType: 'electionType!@1+',
+      topicPartitions: list({ topic: 'string', partitions: '[]int32' }).with('?'),
+      timeoutMs: 'int32=60000',
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error!@1+',
+      replicaElectionResults: list({
+        topic: 'string',
+        partitionResult: list({ partitionId: 'int32', errorCode: 'error', errorMessage: 'string?' }),
+      }),
+    },
+  },
+  /** Starts reassignments. Null replicas cancels a running one. KIP-860 added allowReplicationFactorChange. */
+  AlterPartitionReassignments: {
+    key: 45,
+    flexibleFrom: 0,
+    request: {
+      timeoutMs: 'int32=60000',
+      allowReplicationFactorChange: 'bool@1+=true',
+      topics: list({ name: 'string', partitions: list({ partitionIndex: 'int32', replicas: '[]int32?=null' }) }),
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      allowReplicationFactorChange: 'bool@1+=true',
+      errorCode: 'error',
+      errorMessage: 'string?',
+      responses: list({
+        name: 'string',
+        partitions: list({ partitionIndex: 'int32', errorCode: 'error', errorMessage: 'string?' }),
+      }),
+    },
+  },
+  /** Lists running reassignments. Null topics means all. */
+  ListPartitionReassignments: {
+    key: 46,
+    flexibleFrom: 0,
+    request: { timeoutMs: 'int32=60000', topics: list({ name: 'string', partitionIndexes: '[]int32' }).with('?=null') },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      errorMessage: 'string?',
+      topics: list({
+        name: 'string',
+        partitions: list({
+          partitionIndex: 'int32',
+          replicas: '[]broker',
+          addingReplicas: '[]broker',
+          removingReplicas: '[]broker',
+        }),
+      }),
+    },
+  },
+} as const satisfies Definitions;
 
-export interface TopicPartitions {
-  readonly topic: string;
-  readonly partitions: readonly number[];
-}
-
-export interface ElectLeadersResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly replicaElectionResults: readonly ReplicaElectionResult[];
-}
-
-export interface ReplicaElectionResult {
-  readonly topic: string;
-  readonly partitionResult: readonly PartitionResult[];
-}
-
-export interface PartitionResult {
-  readonly partitionId: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
-
-/** Starts reassignments. Null replicas cancels a running one. KIP-860 added allowReplicationFactorChange. */
-export interface AlterPartitionReassignmentsRequest {
-  readonly timeoutMs?: number;
-  readonly allowReplicationFactorChange?: boolean;
-  readonly topics: readonly ReassignableTopic[];
-}
-
-export interface ReassignableTopic {
-  readonly name: string;
-  readonly partitions: readonly ReassignablePartition[];
-}
-
-export interface ReassignablePartition {
-  readonly partitionIndex: number;
-  readonly replicas?: readonly number[] | null;
-}
-
-export interface AlterPartitionReassignmentsResponse {
-  readonly throttleTimeMs?: number;
-  readonly allowReplicationFactorChange?: boolean;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly responses: readonly ReassignableTopicResponse[];
-}
-
-export interface ReassignableTopicResponse {
-  readonly name: string;
-  readonly partitions: readonly ReassignablePartitionResponse[];
-}
-
-export interface ReassignablePartitionResponse {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
-
-/** Lists running reassignments. Null topics means all. */
-export interface ListPartitionReassignmentsRequest {
-  readonly timeoutMs?: number;
-  readonly topics?: readonly ListPartitionReassignmentsTopics[] | null;
-}
-
-export interface ListPartitionReassignmentsTopics {
-  readonly name: string;
-  readonly partitionIndexes: readonly number[];
-}
-
-export interface ListPartitionReassignmentsResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly topics: readonly OngoingTopicReassignment[];
-}
-
-export interface OngoingTopicReassignment {
-  readonly name: string;
-  readonly partitions: readonly OngoingPartitionReassignment[];
-}
-
-export interface OngoingPartitionReassignment {
-  readonly partitionIndex: number;
-  readonly replicas: BrokerIds;
-  readonly addingReplicas: BrokerIds;
-  readonly removingReplicas: BrokerIds;
-}
-
-/** Describes the asked broker's disks and their replicas. Null topics means all. */
-export interface DescribeLogDirsRequest {
-  readonly topics: readonly DescribableLogDirTopic[] | null;
-}
-
-export interface DescribableLogDirTopic {
-  readonly topic: string;
-  readonly partitions: readonly number[];
-}
-
-/** Sizes are in bytes, offsetLag is in records. */
-export interface DescribeLogDirsResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode?: ErrorCode;
-  readonly results: readonly DescribeLogDirsResult[];
-}
-
-export interface DescribeLogDirsResult {
-  readonly errorCode: ErrorCode;
-  readonly logDir: string;
-  readonly topics: readonly DescribeLogDirsTopic[];
-  readonly totalBytes?: number;
-  readonly usableBytes?: number;
-  readonly isCordoned?: boolean;
-}
-
-export interface DescribeLogDirsTopic {
-  readonly name: string;
-  readonly partitions: readonly DescribeLogDirsPartition[];
-}
-
-export interface DescribeLogDirsPartition {
-  readonly partitionIndex: number;
-  readonly partitionSize: number;
-  readonly offsetLag: number;
-  readonly isFutureKey: boolean;
-}
-
-/** Moves replicas of the asked broker to other log directories. */
-export interface AlterReplicaLogDirsRequest {
-  readonly dirs: readonly AlterReplicaLogDir[];
-}
-
-export interface AlterReplicaLogDir {
-  readonly path: string;
-  readonly topics: readonly AlterReplicaLogDirTopic[];
-}
-
-export interface AlterReplicaLogDirTopic {
-  readonly name: string;
-  readonly partitions: readonly number[];
-}
-
-export interface AlterReplicaLogDirsResponse {
-  readonly throttleTimeMs?: number;
-  readonly results: readonly AlterReplicaLogDirTopicResult[];
-}
-
-export interface AlterReplicaLogDirTopicResult {
-  readonly topicName: string;
-  readonly partitions: readonly AlterReplicaLogDirPartitionResult[];
-}
-
-export interface AlterReplicaLogDirPartitionResult {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-}
+export type DescribeLogDirsRequest = ValuesOf<typeof replicaMessages.DescribeLogDirs.request>;
+export type ElectLeadersRequest = ValuesOf<typeof replicaMessages.ElectLeaders.request>;

@@ -1,118 +1,129 @@
-import type { ErrorCode } from '../errors';
-import type {
-  AclBinding,
-  AclEntry,
-  AclOperation,
-  AclPermissionType,
-  AclResource,
-  AclResourceType,
-  PatternType,
-  ScramMechanism,
-} from '../security';
+import { type Definitions, list, type ValuesOf } from '../definition';
 
-/** Null or an empty list means all users. */
-export interface DescribeUserScramCredentialsRequest {
-  readonly users: readonly { readonly name: string }[] | null;
-}
+const aclCreation = {
+  resourceType: 'aclResourceType',
+  resourceName: 'string',
+  resourcePatternType: 'patternType!@1+=3',
+  principal: 'string',
+  host: 'string',
+  operation: 'aclOperation',
+  permissionType: 'aclPermissionType',
+} as const;
+export type AclCreation = ValuesOf<typeof aclCreation>;
 
-export interface DescribeUserScramCredentialsResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly results: readonly DescribeUserScramCredentialsResult[];
-}
-
-export interface DescribeUserScramCredentialsResult {
-  readonly user: string;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly credentialInfos: readonly CredentialInfo[];
-}
-
-export interface CredentialInfo {
-  readonly mechanism: ScramMechanism;
-  readonly iterations: number;
-}
-
-/** The request never contains the password, because the client salts and hashes it. */
-export interface AlterUserScramCredentialsRequest {
-  readonly deletions: readonly ScramCredentialDeletion[];
-  readonly upsertions: readonly ScramCredentialUpsertion[];
-}
-
-export interface ScramCredentialDeletion {
-  readonly name: string;
-  readonly mechanism: ScramMechanism;
-}
-
-export interface ScramCredentialUpsertion {
-  readonly name: string;
-  readonly mechanism: ScramMechanism;
-  readonly iterations: number;
-  readonly salt: Uint8Array;
-  readonly saltedPassword: Uint8Array;
-}
-
-export interface AlterUserScramCredentialsResponse {
-  readonly throttleTimeMs?: number;
-  readonly results: readonly AlterUserScramCredentialsResult[];
-}
-
-export interface AlterUserScramCredentialsResult {
-  readonly user: string;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
-
+const aclFilter = {
+  resourceTypeFilter: 'aclResourceType',
+  resourceNameFilter: 'string?',
+  patternTypeFilter: 'patternType!@1+=3',
+  principalFilter: 'string?',
+  hostFilter: 'string?',
+  operation: 'aclOperation',
+  permissionType: 'aclPermissionType',
+} as const;
 /** Selects entries of access control lists. Null matches anything. */
-export interface AclFilter {
-  readonly resourceTypeFilter: AclResourceType;
-  readonly resourceNameFilter: string | null;
-  readonly patternTypeFilter: PatternType;
-  readonly principalFilter: string | null;
-  readonly hostFilter: string | null;
-  readonly operation: AclOperation;
-  readonly permissionType: AclPermissionType;
-}
+export type AclFilter = ValuesOf<typeof aclFilter>;
 
-export type DescribeAclsRequest = AclFilter;
+const describeUserScramCredentialsResult = {
+  user: 'string',
+  errorCode: 'error',
+  errorMessage: 'string?',
+  credentialInfos: list({ mechanism: 'scramMechanism', iterations: 'int32' }),
+} as const;
+export type DescribeUserScramCredentialsResult = ValuesOf<typeof describeUserScramCredentialsResult>;
 
-export interface DescribeAclsResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly resources: readonly (AclResource & { readonly acls: readonly AclEntry[] })[];
-}
+const scramCredentialDeletion = { name: 'string', mechanism: 'scramMechanism' } as const;
+export type ScramCredentialDeletion = ValuesOf<typeof scramCredentialDeletion>;
 
-export interface CreateAclsRequest {
-  readonly creations: readonly AclCreation[];
-}
+const scramCredentialUpsertion = {
+  name: 'string',
+  mechanism: 'scramMechanism',
+  iterations: 'int32',
+  salt: 'bytes',
+  saltedPassword: 'bytes',
+} as const;
+export type ScramCredentialUpsertion = ValuesOf<typeof scramCredentialUpsertion>;
 
-export interface AclCreation extends AclEntry {
-  readonly resourceType: AclResourceType;
-  readonly resourceName: string;
-  readonly resourcePatternType: PatternType;
-}
-
-export interface CreateAclsResponse {
-  readonly throttleTimeMs?: number;
-  readonly results: readonly { readonly errorCode: ErrorCode; readonly errorMessage: string | null }[];
-}
-
-export interface DeleteAclsRequest {
-  readonly filters: readonly AclFilter[];
-}
-
-export interface DeleteAclsResponse {
-  readonly throttleTimeMs?: number;
-  readonly filterResults: readonly DeleteAclsFilterResult[];
-}
-
-export interface DeleteAclsFilterResult {
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly matchingAcls: readonly (AclBinding & {
-    readonly errorCode: ErrorCode;
-    readonly errorMessage: string | null;
-  })[];
-}
+/** Access control lists and SCRAM credentials. */
+export const securityMessages = {
+  /** Selects entries of access control lists. Null matches anything. */
+  DescribeAcls: {
+    key: 29,
+    flexibleFrom: 2,
+    request: {
+      resourceTypeFilter: 'aclResourceType',
+      resourceNameFilter: 'string?',
+      patternTypeFilter: 'patternType!@1+=3',
+      principalFilter: 'string?',
+      hostFilter: 'string?',
+      operation: 'aclOperation',
+      permissionType: 'aclPermissionType',
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      errorMessage: 'string?',
+      resources: list({
+        resourceType: 'aclResourceType',
+        resourceName: 'string',
+        patternType: 'patternType!@1+=3',
+        acls: list({
+          principal: 'string',
+          host: 'string',
+          operation: 'aclOperation',
+          permissionType: 'aclPermissionType',
+        }),
+      }),
+    },
+  },
+  CreateAcls: {
+    key: 30,
+    flexibleFrom: 2,
+    request: { creations: list(aclCreation) },
+    response: { throttleTimeMs: 'int32', results: list({ errorCode: 'error', errorMessage: 'string?' }) },
+  },
+  DeleteAcls: {
+    key: 31,
+    flexibleFrom: 2,
+    request: { filters: list(aclFilter) },
+    response: {
+      throttleTimeMs: 'int32',
+      filterResults: list({
+        errorCode: 'error',
+        errorMessage: 'string?',
+        matchingAcls: list({
+          errorCode: 'error',
+          errorMessage: 'string?',
+          resourceType: 'aclResourceType',
+          resourceName: 'string',
+          patternType: 'patternType!@1+=3',
+          principal: 'string',
+          host: 'string',
+          operation: 'aclOperation',
+          permissionType: 'aclPermissionType',
+        }),
+      }),
+    },
+  },
+  /** Null or an empty list means all users. */
+  DescribeUserScramCredentials: {
+    key: 50,
+    flexibleFrom: 0,
+    request: { users: list({ name: 'string' }).with('?') },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      errorMessage: 'string?',
+      results: list(describeUserScramCredentialsResult),
+    },
+  },
+  /** The request never contains the password, because the client salts and hashes it. */
+  AlterUserScramCredentials: {
+    key: 51,
+    flexibleFrom: 0,
+    request: { deletions: list(scramCredentialDeletion), upsertions: list(scramCredentialUpsertion) },
+    response: {
+      throttleTimeMs: 'int32',
+      results: list({ user: 'string', errorCode: 'error', errorMessage: 'string?' }),
+    },
+  },
+} as const satisfies Definitions;

@@ -1,101 +1,69 @@
-import type { ErrorCode } from '../errors';
-import type { Uuid } from '../fields';
+import { type Definitions, list, type ValuesOf } from '../definition';
 
-/** Creates topics. Counts of -1 mean the cluster's defaults. A topic has either both counts or assignments. */
-export interface CreateTopicsRequest {
-  readonly topics: readonly CreatableTopic[];
-  readonly timeoutMs?: number;
-  readonly validateOnly?: boolean;
-}
+const creatableTopic = {
+  name: 'string',
+  numPartitions: 'int32',
+  replicationFactor: 'int16',
+  assignments: list({ partitionIndex: 'int32', brokerIds: '[]int32' }),
+  configs: list({ name: 'string', value: 'string?' }),
+} as const;
+export type CreatableTopic = ValuesOf<typeof creatableTopic>;
 
-export interface CreatableTopic {
-  readonly name: string;
-  readonly numPartitions: number;
-  readonly replicationFactor: number;
-  readonly assignments: readonly CreatableReplicaAssignment[];
-  readonly configs: readonly CreatableTopicConfig[];
-}
+const creatableTopicResult = {
+  name: 'string',
+  topicId: 'uuid@7+',
+  errorCode: 'error',
+  errorMessage: 'string!@1+?',
+  topicConfigErrorCode: 'error@5+#0',
+  numPartitions: 'int32@5+=-1',
+  replicationFactor: 'int16@5+=-1',
+  configs: list({
+    name: 'string',
+    value: 'string?',
+    readOnly: 'bool',
+    configSource: 'int8=-1',
+    isSensitive: 'bool',
+  }).with('@5+?'),
+} as const;
+export type CreatableTopicResult = ValuesOf<typeof creatableTopicResult>;
 
-export interface CreatableReplicaAssignment {
-  readonly partitionIndex: number;
-  readonly brokerIds: readonly number[];
-}
+const createPartitionsTopic = {
+  name: 'string',
+  count: 'int32',
+  assignments: list({ brokerIds: '[]int32' }).with('?'),
+} as const;
+export type CreatePartitionsTopic = ValuesOf<typeof createPartitionsTopic>;
 
-export interface CreatableTopicConfig {
-  readonly name: string;
-  readonly value: string | null;
-}
-
-export interface CreateTopicsResponse {
-  readonly throttleTimeMs?: number;
-  readonly topics: readonly CreatableTopicResult[];
-}
-
-export interface CreatableTopicResult {
-  readonly name: string;
-  readonly topicId?: Uuid;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly topicConfigErrorCode?: ErrorCode;
-  readonly numPartitions?: number;
-  readonly replicationFactor?: number;
-  readonly configs?: readonly CreatableTopicConfigs[] | null;
-}
-
-export interface CreatableTopicConfigs {
-  readonly name: string;
-  readonly value: string | null;
-  readonly readOnly: boolean;
-  readonly configSource?: number;
-  readonly isSensitive: boolean;
-}
-
-/** Adds partitions to topics. `count` is the new total. */
-export interface CreatePartitionsRequest {
-  readonly topics: readonly CreatePartitionsTopic[];
-  readonly timeoutMs: number;
-  readonly validateOnly: boolean;
-}
-
-export interface CreatePartitionsTopic {
-  readonly name: string;
-  readonly count: number;
-  readonly assignments: readonly CreatePartitionsAssignment[] | null;
-}
-
-export interface CreatePartitionsAssignment {
-  readonly brokerIds: readonly number[];
-}
-
-export interface CreatePartitionsResponse {
-  readonly throttleTimeMs?: number;
-  readonly results: readonly CreatePartitionsTopicResult[];
-}
-
-export interface CreatePartitionsTopicResult {
-  readonly name: string;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
-
-export interface DeleteTopicsRequest {
-  readonly topics: readonly DeleteTopicState[];
-  readonly timeoutMs: number;
-}
-
-export interface DeleteTopicState {
-  readonly name?: string | null;
-  readonly topicId: Uuid;
-}
-
-export interface DeleteTopicsResponse {
-  readonly throttleTimeMs?: number;
-  readonly responses: readonly DeletableTopicResult[];
-}
-
-export interface DeletableTopicResult {
-  readonly name: string | null;
-  readonly topicId?: Uuid;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-}
+/** Creating, growing and deleting topics. */
+export const topicMessages = {
+  /** Creates topics. Counts of -1 mean the cluster's defaults. A topic has either both counts or assignments. */
+  CreateTopics: {
+    key: 19,
+    flexibleFrom: 5,
+    request: { topics: list(creatableTopic), timeoutMs: 'int32=60000', validateOnly: 'bool@1+' },
+    response: { throttleTimeMs: 'int32@2+', topics: list(creatableTopicResult) },
+  },
+  DeleteTopics: {
+    key: 20,
+    flexibleFrom: 4,
+    request: {
+      topics: list({ name: 'string?=null', topicId: 'uuid' }).with('!@6+'),
+      topicNames: '[]string@0-5',
+      timeoutMs: 'int32',
+    },
+    response: {
+      throttleTimeMs: 'int32@1+',
+      responses: list({ name: 'string?6+', topicId: 'uuid@6+', errorCode: 'error', errorMessage: 'string!@5+?=null' }),
+    },
+  },
+  /** Adds partitions to topics. `count` is the new total. */
+  CreatePartitions: {
+    key: 37,
+    flexibleFrom: 2,
+    request: { topics: list(createPartitionsTopic), timeoutMs: 'int32', validateOnly: 'bool' },
+    response: {
+      throttleTimeMs: 'int32',
+      results: list({ name: 'string', errorCode: 'error', errorMessage: 'string!?=null' }),
+    },
+  },
+} as const satisfies Definitions;

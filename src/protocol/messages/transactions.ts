@@ -1,245 +1,195 @@
-import type { ErrorCode } from '../errors';
+import { type Definitions, list, type ValuesOf } from '../definition';
 
-/** Gives a producer its id and epoch. If it has a transactional id, earlier producers with that id are fenced. */
-export interface InitProducerIdRequest {
-  readonly transactionalId: string | null;
-  readonly transactionTimeoutMs: number;
-  readonly producerId?: number;
-  readonly producerEpoch?: number;
-  readonly enable2Pc?: boolean;
-  readonly keepPreparedTxn?: boolean;
-}
+const addPartitionsToTxnTransaction = {
+  transactionalId: 'string',
+  producerId: 'int64',
+  producerEpoch: 'int16',
+  verifyOnly: 'bool=false',
+  topics: list({ name: 'string', partitions: '[]int32' }),
+} as const;
+export type AddPartitionsToTxnTransaction = ValuesOf<typeof addPartitionsToTxnTransaction>;
 
-export interface InitProducerIdResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly producerId?: number;
-  readonly producerEpoch: number;
-  readonly ongoingTxnProducerId?: number;
-  readonly ongoingTxnProducerEpoch?: number;
-}
+const writableTxnMarker = {
+  producerId: 'int64',
+  producerEpoch: 'int16',
+  transactionResult: 'bool',
+  topics: list({ name: 'string', partitionIndexes: '[]int32' }),
+  coordinatorEpoch: 'int32',
+  transactionVersion: 'int8@2+',
+} as const;
+export type WritableTxnMarker = ValuesOf<typeof writableTxnMarker>;
 
-/** Adds partitions to a transaction. */
-export interface AddPartitionsToTxnRequest {
-  readonly transactions: readonly AddPartitionsToTxnTransaction[];
-}
+const producerState = {
+  producerId: 'int64',
+  producerEpoch: 'int32',
+  lastSequence: 'int32=-1',
+  lastTimestamp: 'int64=-1',
+  coordinatorEpoch: 'int32',
+  currentTxnStartOffset: 'int64=-1',
+} as const;
+export type ProducerState = ValuesOf<typeof producerState>;
 
-export interface AddPartitionsToTxnTransaction {
-  readonly transactionalId: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly verifyOnly?: boolean;
-  readonly topics: readonly AddPartitionsToTxnTopic[];
-}
+const transactionState = {
+  errorCode: 'error',
+  transactionalId: 'string',
+  transactionState: 'string',
+  transactionTimeoutMs: 'int32',
+  transactionStartTimeMs: 'int64',
+  producerId: 'int64',
+  producerEpoch: 'int16',
+  topics: list({ topic: 'string', partitions: '[]int32' }),
+} as const;
+export type TransactionState = ValuesOf<typeof transactionState>;
 
-export interface AddPartitionsToTxnTopic {
-  readonly name: string;
-  readonly partitions: readonly number[];
-}
+/** Producers and their transactions. */
+export const transactionMessages = {
+  /** Gives a producer its id and epoch. If it has a transactional id, earlier producers with that id are fenced. */
+  InitProducerId: {
+    key: 22,
+    flexibleFrom: 2,
+    request: {
+      transactionalId: 'string?',
+      transactionTimeoutMs: 'int32',
+      producerId: 'int64@3+=-1',
+      producerEpoch: 'int16@3+=-1',
+      enable2Pc: 'bool@6+',
+      keepPreparedTxn: 'bool@6+',
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      producerId: 'int64=-1',
+      producerEpoch: 'int16',
+      ongoingTxnProducerId: 'int64@6+=-1',
+      ongoingTxnProducerEpoch: 'int16@6+=-1',
+    },
+  },
+  /** Adds partitions to a transaction. */
+  AddPartitionsToTxn: {
+    key: 24,
+    flexibleFrom: 3,
+    request: {
+      transactions: list(addPartitionsToTxnTransaction).with('!@4+'),
+      v3AndBelowTransactionalId: 'string@0-3',
+      v3AndBelowProducerId: 'int64@0-3',
+      v3AndBelowProducerEpoch: 'int16@0-3',
+      v3AndBelowTopics: list({ name: 'string', partitions: '[]int32' }).with('@0-3'),
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error@4+',
+      resultsByTransaction: list({
+        transactionalId: 'string',
+        topicResults: list({
+          name: 'string',
+          resultsByPartition: list({ partitionIndex: 'int32', partitionErrorCode: 'error' }),
+        }),
+      }).with('!@4+'),
+      resultsByTopicV3AndBelow: list({
+        name: 'string',
+        resultsByPartition: list({ partitionIndex: 'int32', partitionErrorCode: 'error' }),
+      }).with('@0-3'),
+    },
+  },
+  /** Adds a group's offsets to a transaction. */
+  AddOffsetsToTxn: {
+    key: 25,
+    flexibleFrom: 3,
+    request: { transactionalId: 'string', producerId: 'int64', producerEpoch: 'int16', groupId: 'string' },
+    response: { throttleTimeMs: 'int32', errorCode: 'error' },
+  },
+  /** Commits or aborts a transaction. */
+  EndTxn: {
+    key: 26,
+    flexibleFrom: 3,
+    request: { transactionalId: 'string', producerId: 'int64', producerEpoch: 'int16', committed: 'bool' },
+    /** With transaction version 2 (KIP-890), the producer continues with the epoch in this response. */
+    response: { throttleTimeMs: 'int32', errorCode: 'error', producerId: 'int64@5+=-1', producerEpoch: 'int16@5+=-1' },
+  },
+  /** Writes end markers to partitions that the asked broker leads. transactionResult is true for a commit. */
+  WriteTxnMarkers: {
+    key: 27,
+    flexibleFrom: 1,
+    request: { markers: list(writableTxnMarker) },
+    response: {
+      markers: list({
+        producerId: 'int64',
+        topics: list({ name: 'string', partitions: list({ partitionIndex: 'int32', errorCode: 'error' }) }),
+      }),
+    },
+  },
+  /** Commits offsets as part of a transaction. Clients that are not members of the group send generation -1. */
+  TxnOffsetCommit: {
+    key: 28,
+    flexibleFrom: 3,
+    request: {
+      transactionalId: 'string',
+      groupId: 'string',
+      producerId: 'int64',
+      producerEpoch: 'int16',
+      generationId: 'int32@3+=-1',
+      memberId: 'string@3+',
+      groupInstanceId: 'string@3+?=null',
+      topics: list({
+        name: 'string',
+        partitions: list({
+          partitionIndex: 'int32',
+          committedOffset: 'int64',
+          committedLeaderEpoch: 'int32@2+=-1',
+          committedMetadata: 'string?',
+        }),
+      }),
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      topics: list({ name: 'string', partitions: list({ partitionIndex: 'int32', errorCode: 'error' }) }),
+    },
+  },
+  /** Describes the producers that the leaders of partitions store. */
+  DescribeProducers: {
+    key: 61,
+    flexibleFrom: 0,
+    request: { topics: list({ name: 'string', partitionIndexes: '[]int32' }) },
+    /** Times are in ms. currentTxnStartOffset is -1 without an open transaction. */
+    response: {
+      throttleTimeMs: 'int32',
+      topics: list({
+        name: 'string',
+        partitions: list({
+          partitionIndex: 'int32',
+          errorCode: 'error',
+          errorMessage: 'string!?=null',
+          activeProducers: list(producerState),
+        }),
+      }),
+    },
+  },
+  /** Describes transactions. The coordinator answers. */
+  DescribeTransactions: {
+    key: 65,
+    flexibleFrom: 0,
+    request: { transactionalIds: '[]string' },
+    /** Times are in ms. */
+    response: { throttleTimeMs: 'int32', transactionStates: list(transactionState) },
+  },
+  /** Lists the transactions of the asked coordinator. */
+  ListTransactions: {
+    key: 66,
+    flexibleFrom: 0,
+    request: {
+      stateFilters: '[]string',
+      producerIdFilters: '[]int64',
+      durationFilter: 'int64@1+=-1',
+      transactionalIdPattern: 'string@2+?=null',
+    },
+    response: {
+      throttleTimeMs: 'int32',
+      errorCode: 'error',
+      unknownStateFilters: '[]string',
+      transactionStates: list({ transactionalId: 'string', producerId: 'int64', transactionState: 'string' }),
+    },
+  },
+} as const satisfies Definitions;
 
-export interface AddPartitionsToTxnResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode?: ErrorCode;
-  readonly resultsByTransaction: readonly AddPartitionsToTxnResult[];
-}
-
-export interface AddPartitionsToTxnResult {
-  readonly transactionalId: string;
-  readonly topicResults: readonly AddPartitionsToTxnTopicResult[];
-}
-
-export interface AddPartitionsToTxnTopicResult {
-  readonly name: string;
-  readonly resultsByPartition: readonly AddPartitionsToTxnPartitionResult[];
-}
-
-export interface AddPartitionsToTxnPartitionResult {
-  readonly partitionIndex: number;
-  readonly partitionErrorCode: ErrorCode;
-}
-
-/** Commits or aborts a transaction. */
-export interface EndTxnRequest {
-  readonly transactionalId: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly committed: boolean;
-}
-
-/** With transaction version 2 (KIP-890), the producer continues with the epoch in this response. */
-export interface EndTxnResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly producerId?: number;
-  readonly producerEpoch?: number;
-}
-
-/** Writes end markers to partitions that the asked broker leads. transactionResult is true for a commit. */
-export interface WriteTxnMarkersRequest {
-  readonly markers: readonly WritableTxnMarker[];
-}
-
-export interface WritableTxnMarker {
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly transactionResult: boolean;
-  readonly topics: readonly WritableTxnMarkerTopic[];
-  readonly coordinatorEpoch: number;
-  readonly transactionVersion?: number;
-}
-
-export interface WritableTxnMarkerTopic {
-  readonly name: string;
-  readonly partitionIndexes: readonly number[];
-}
-
-export interface WriteTxnMarkersResponse {
-  readonly markers: readonly WritableTxnMarkerResult[];
-}
-
-export interface WritableTxnMarkerResult {
-  readonly producerId: number;
-  readonly topics: readonly WritableTxnMarkerTopicResult[];
-}
-
-export interface WritableTxnMarkerTopicResult {
-  readonly name: string;
-  readonly partitions: readonly WritableTxnMarkerPartitionResult[];
-}
-
-export interface WritableTxnMarkerPartitionResult {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-}
-
-/** Describes the producers that the leaders of partitions store. */
-export interface DescribeProducersRequest {
-  readonly topics: readonly TopicRequest[];
-}
-
-export interface TopicRequest {
-  readonly name: string;
-  readonly partitionIndexes: readonly number[];
-}
-
-/** Times are in ms. currentTxnStartOffset is -1 without an open transaction. */
-export interface DescribeProducersResponse {
-  readonly throttleTimeMs?: number;
-  readonly topics: readonly TopicResponse[];
-}
-
-export interface TopicResponse {
-  readonly name: string;
-  readonly partitions: readonly PartitionResponse[];
-}
-
-export interface PartitionResponse {
-  readonly partitionIndex: number;
-  readonly errorCode: ErrorCode;
-  readonly errorMessage: string | null;
-  readonly activeProducers: readonly ProducerState[];
-}
-
-export interface ProducerState {
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly lastSequence?: number;
-  readonly lastTimestamp?: number;
-  readonly coordinatorEpoch: number;
-  readonly currentTxnStartOffset?: number;
-}
-
-/** Describes transactions. The coordinator answers. */
-export interface DescribeTransactionsRequest {
-  readonly transactionalIds: readonly string[];
-}
-
-/** Times are in ms. */
-export interface DescribeTransactionsResponse {
-  readonly throttleTimeMs?: number;
-  readonly transactionStates: readonly TransactionState[];
-}
-
-export interface TransactionState {
-  readonly errorCode: ErrorCode;
-  readonly transactionalId: string;
-  readonly transactionState: string;
-  readonly transactionTimeoutMs: number;
-  readonly transactionStartTimeMs: number;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly topics: readonly TopicData[];
-}
-
-export interface TopicData {
-  readonly topic: string;
-  readonly partitions: readonly number[];
-}
-
-/** Lists the transactions of the asked coordinator. */
-export interface ListTransactionsRequest {
-  readonly stateFilters: readonly string[];
-  readonly producerIdFilters: readonly number[];
-  readonly durationFilter?: number;
-  readonly transactionalIdPattern?: string | null;
-}
-
-export interface ListTransactionsResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-  readonly unknownStateFilters: readonly string[];
-  readonly transactionStates: readonly ListTransactionsTransactionState[];
-}
-
-export interface ListTransactionsTransactionState {
-  readonly transactionalId: string;
-  readonly producerId: number;
-  readonly transactionState: string;
-}
-
-/** Adds a group's offsets to a transaction. */
-export interface AddOffsetsToTxnRequest {
-  readonly transactionalId: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly groupId: string;
-}
-
-export interface AddOffsetsToTxnResponse {
-  readonly throttleTimeMs?: number;
-  readonly errorCode: ErrorCode;
-}
-
-/** Commits offsets as part of a transaction. Clients that are not members of the group send generation -1. */
-export interface TxnOffsetCommitRequest {
-  readonly transactionalId: string;
-  readonly groupId: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly generationId?: number;
-  readonly memberId?: string;
-  readonly groupInstanceId?: string | null;
-  readonly topics: readonly TxnOffsetCommitRequestTopic[];
-}
-
-export interface TxnOffsetCommitRequestTopic {
-  readonly name: string;
-  readonly partitions: readonly TxnOffsetCommitRequestPartition[];
-}
-
-export interface TxnOffsetCommitRequestPartition {
-  readonly partitionIndex: number;
-  readonly committedOffset: number;
-  readonly committedLeaderEpoch?: number;
-  readonly committedMetadata: string | null;
-}
-
-export interface TxnOffsetCommitResponse {
-  readonly throttleTimeMs?: number;
-  readonly topics: readonly TxnOffsetCommitResponseTopic[];
-}
-
-export interface TxnOffsetCommitResponseTopic {
-  readonly name: string;
-  readonly partitions: readonly { readonly partitionIndex: number; readonly errorCode: ErrorCode }[];
-}
+export type InitProducerIdRequest = ValuesOf<typeof transactionMessages.InitProducerId.request>;
+export type TxnOffsetCommitResponse = ValuesOf<typeof transactionMessages.TxnOffsetCommit.response>;
