@@ -201,15 +201,21 @@ async function runCli(argv: readonly string[], place: Place, streams: Streams): 
 }
 
 /** Runs a command for a shell that this process started. */
-export function answerCall({ folder, home, name, argv, input }: ToolCall): Promise<ToolAnswer> {
-  return standingIn(folder, home, () => gathered(name, argv, input, placeHere));
+export function answerCall({ folder, home, name, argv, input, language }: ToolCall): Promise<ToolAnswer> {
+  return standingIn(folder, home, () => gathered(name, argv, input, placeHere, language));
 }
 
 /** Runs a command and keeps what it prints. */
-async function gathered(name: string, argv: readonly string[], input: Uint8Array, place: Place): Promise<ToolAnswer> {
+async function gathered(
+  name: string,
+  argv: readonly string[],
+  input: Uint8Array,
+  place: Place,
+  language?: string,
+): Promise<ToolAnswer> {
   const texts: { stream: 1 | 2; text: string }[] = [];
   const streams = gatheringStreams(input, (stream, text) => texts.push({ stream, text }));
-  const exitCode = await runCommand(name, argv, place, streams);
+  const exitCode = await runCommand(name, argv, place, { ...streams, language });
   streams.output.flush();
   return { texts, exitCode };
 }

@@ -26,8 +26,8 @@ export function addAssertCommand(program: Command, context: CliContext): void {
       if (options.format === 'json') printEnvelope(context.print, 'assert', verdicts.map(verdictData));
       else {
         const paint = await loadPaint(context.colour);
-        for (const verdict of failed) context.out(`${paint.bad(tell(['not so']))}  ${verdictText(verdict, tell)}`);
+        for (const verdict of failed) context.out(`${paint.bad('✗')} ${verdictText(verdict, tell)}`);
       }
-      if (failed.length > 0) throw new CliRefusal(tell(['{0} of {1} do not hold', failed.length, verdicts.length]));
+      if (failed.length > 0) throw new CliRefusal(tell(['Failed checks: {0} of {1}', failed.length, verdicts.length]));
     });
 }

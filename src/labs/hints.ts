@@ -6,9 +6,14 @@ function applies(view: StoredCluster, { condition }: Hint): boolean {
   return condition === undefined || judge(view, condition).holds;
 }
 
-/** Index of the first hint of a step that applies and was not shown yet; -1 if there is none. */
-export function nextHint(view: StoredCluster, { hints }: Step, shown: readonly number[]): number {
-  return hints.findIndex((hint, index) => !shown.includes(index) && applies(view, hint));
+/**
+ * Index of the first hint of a step that applies and was not shown yet; -1 if there is none.
+ * @param isStuck whether the solution no longer works. Then only hints about a mistake apply
+ */
+export function nextHint(view: StoredCluster, { hints }: Step, shown: readonly number[], isStuck: boolean): number {
+  return hints.findIndex(
+    (hint, index) => !shown.includes(index) && (!isStuck || hint.when.length > 0) && applies(view, hint),
+  );
 }
 
 /** The latest of the hints that were shown and still apply; undefined if there is none. */

@@ -4,22 +4,20 @@ import { bringBack } from '../runtime/keptClusters';
 import type { Lab, Setting, Step } from './lab';
 import type { LabFolder } from './labFolder';
 import { requireOwnTools } from './preparation';
-import { possibleRepairs } from './repairs';
 import { type Host, Stage } from './stage';
+import { type Correction, StepTrial } from './stepTrial';
 import { objectionTo, toolsIn } from './vetting';
-import { act, actAndSift, type DeadEnd, deadEndIn, failedCheck, solutionOf, traceIn, wayThrough } from './wayOn';
+import { act, actAndSift, deadEndIn, solutionOf, traceIn, wayThrough } from './wayOn';
 
 /** Commands that run until the user ends them. */
 const staying = /\bkafka-lab (?:serve|shell|tour|watch|web)\b/;
 
 /** The learner can no longer finish the lab from the present state. */
-export interface Stuck {
+export interface Stuck extends Partial<Correction> {
   /** The number of the first step whose solution does not work. */
   readonly step: number;
   /** The command that restores a state from which the solutions work. */
   readonly wayBack: string;
-  /** One command after which the solution works again; undefined if none is known. */
-  readonly repair?: string;
 }
 
 /** Finds out whether a learner can still finish the lab. It plays the solutions on copies of the learner's cluster. */
@@ -38,32 +36,55 @@ export class Outlook {
     const trace = (path: string) => this.host.at(path, (session) => session.read(traceIn));
     // The solutions always work from the beginning of a step.
     if (!isPassed && trace(folder.cluster) === trace(folder.beginningOf(step.number))) return undefined;
-    const deadEnd = await this.deadEnd(folder.cluster, step, isPassed);
-    if (!deadEnd) return undefined;
+    const blocked = isPassed
+      ? await this.blockedStep(folder.cluster, step, true)
+      : await this.trial(folder, step, async (trial) => ((await trial.remaining()) ? undefined : step));
+    if (!blocked) return undefined;
     const back = await this.wayBack(folder, step);
-    const { id } = this.lab.front;
-    const command = back === step ? 'reset' : back ? `goto ${back.number}` : `start ${id} --again`;
-    const repair = await this.repair(folder, step);
-    return { step: deadEnd.step.number, wayBack: `kafka-lab lab ${command}`, ...(repair && { repair }) };
+    const command = back === step ? 'reset' : back ? `goto ${back.number}` : `start ${this.lab.front.id} --again`;
+    const correction = back === step ? await this.trial(folder, step, (trial) => trial.correction()) : undefined;
+    return { step: blocked.number, wayBack: `kafka-lab lab ${command}`, ...correction };
+  }
+
+  /** The commands of the step's solution that the learner still has to run; undefined if that is not known. */
+  remaining(folder: LabFolder, step: Step): Promise<readonly string[] | undefined> {
+    return this.trial(folder, step, (trial) => trial.remaining());
+  }
+
+  private async trial<T>(folder: LabFolder, step: Step, ask: (trial: StepTrial) => Promise<T>): Promise<T | undefined> {
+    if (!folder.hasBeginning(step.number)) return undefined;
+    const steps = this.lab.steps.slice(this.lab.steps.indexOf(step));
+    return this.onCopy(folder.beginningOf(step.number), steps, async (stage) => {
+      const trial = await StepTrial.prepare(stage, steps, this.setting);
+      stage.takeCluster(folder.cluster);
+      return ask(trial);
+    });
   }
 
   /**
    * The first step that its solution cannot finish. Undefined if there is none, or if that cannot be tried.
-   * @param cluster the file of a cluster, which does not change
+   * @param cluster the file of a cluster at the beginning of `step`, or at its end if `isPassed`
    */
-  private async deadEnd(cluster: string, step: Step, isPassed: boolean): Promise<DeadEnd | undefined> {
+  private blockedStep(cluster: string, step: Step, isPassed: boolean): Promise<Step | undefined> {
     const { lab, setting } = this;
-    const at = lab.steps.indexOf(step);
-    const later = lab.steps.slice(at + 1);
-    if ((isPassed && later.length === 0) || !this.mayTry(isPassed ? later : [step, ...later])) return undefined;
-    const files = lab.steps.slice(0, at + 1).flatMap((each) => this.filesOf(each));
+    const steps = lab.steps.slice(lab.steps.indexOf(step) + (isPassed ? 1 : 0));
+    const wayOf = (each: Step) => (each === step ? solutionOf : wayThrough)(each, setting);
+    return this.onCopy(cluster, steps, async (stage) => (await deadEndIn(stage, steps, wayOf))?.step);
+  }
+
+  /** Runs `action` on a copy of a cluster. Returns undefined if the solutions of these last steps cannot be tried. */
+  private async onCopy<T>(
+    cluster: string,
+    steps: readonly Step[],
+    action: (stage: Stage) => Promise<T>,
+  ): Promise<T | undefined> {
+    if (steps.length === 0 || !this.mayTry(steps)) return undefined;
+    const files = this.lab.steps.slice(0, -steps.length).flatMap((each) => this.filesOf(each));
     try {
       return await Stage.use(this.host, async (stage) => {
         stage.takeCluster(cluster);
         await act(stage, files);
-        return isPassed
-          ? deadEndIn(stage, later, (each) => wayThrough(each, setting))
-          : this.deadEndWithin(stage, step, later);
+        return action(stage);
       });
     } catch (error) {
       if (error instanceof ShellGone) return undefined;
@@ -71,57 +92,11 @@ export class Outlook {
     }
   }
 
-  /**
-   * The learner may have done the first part of a step already. So this tries the solution from each of its commands
-   * on.
-   */
-  private async deadEndWithin(stage: Stage, step: Step, later: readonly Step[]): Promise<DeadEnd | undefined> {
-    const toNow = stage.keep('now');
-    const solution = solutionOf(step, this.setting);
-    let first: DeadEnd | undefined;
-    for (let from = 0; from <= solution.length; from++) {
-      if (from > 0) toNow();
-      await act(stage, solution.slice(from));
-      const verdict = failedCheck(stage, step);
-      const found = verdict
-        ? { step, verdict }
-        : await deadEndIn(stage, later, (each) => wayThrough(each, this.setting));
-      if (!found) return undefined;
-      first ??= found;
-    }
-    return first;
-  }
-
-  /** Finds one command after which the learner can finish the lab with the solutions again. */
-  private async repair(folder: LabFolder, step: Step): Promise<string | undefined> {
-    const { lab, host } = this;
-    const at = lab.steps.indexOf(step);
-    const later = lab.steps.slice(at + 1);
-    if (!this.mayTry([step, ...later])) return undefined;
-    const beginning = folder.beginningOf(step.number);
-    const topics = host.at(beginning, (session) => session.read((view) => view.topics().map(({ name }) => name)));
-    const repairs = host.at(folder.cluster, (session) => session.read((view) => possibleRepairs(view, topics)));
-    return Stage.use(host, async (stage) => {
-      stage.takeCluster(folder.cluster);
-      await act(
-        stage,
-        lab.steps.slice(0, at + 1).flatMap((each) => this.filesOf(each)),
-      );
-      const toMistake = stage.keep('mistake');
-      for (const command of repairs) {
-        toMistake();
-        await act(stage, [command]);
-        if (!(await this.deadEndWithin(stage, step, later))) return command;
-      }
-      return undefined;
-    });
-  }
-
   /** The latest step from whose beginning the lab can be finished; undefined if there is none. */
   private async wayBack(folder: LabFolder, step: Step): Promise<Step | undefined> {
     for (const each of this.lab.steps.slice(0, this.lab.steps.indexOf(step) + 1).reverse()) {
       const beginning = folder.beginningOf(each.number);
-      if (existsSync(beginning) && !(await this.deadEnd(beginning, each, false))) return each;
+      if (existsSync(beginning) && !(await this.blockedStep(beginning, each, false))) return each;
     }
     return undefined;
   }

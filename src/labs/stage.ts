@@ -108,6 +108,12 @@ export class Stage {
     else await this.host.answer({ ...call, folder, home: '', input: Buffer.from(call.input) });
   }
 
+  /** Takes back the last command that changed the cluster, and returns its words; undefined if there is none. */
+  undo(): readonly string[] | undefined {
+    const taken = this.host.at(this.cluster, (session) => session.undo(1));
+    return taken.kind === 'taken' ? taken.commands[0]?.words : undefined;
+  }
+
   /** Reads the present cluster. */
   read<T>(action: (view: StoredCluster) => T): T {
     return this.host.at(this.cluster, (session) => session.read(action));

@@ -134,8 +134,7 @@ export class TakenLab {
     const { step } = this;
     const following = this.lab.steps[this.lab.steps.indexOf(step) + 1];
     const wasDone = this.stepProgress.doneMs !== null;
-    const isNow = this.read((view) => step.checks.every((check) => judge(view, check).holds));
-    const isBack = wasDone && !isNow && following !== undefined && this.folder.hasBeginning(following.number);
+    const isBack = wasDone && !this.isPassed && following !== undefined && this.folder.hasBeginning(following.number);
     const stuck = wasDone && !isBack ? await this.outlook.stuck(this.folder, step, true) : undefined;
     const checked = wasDone
       ? { verdicts: [], isDone: !stuck, stuck, outcomes: [], isOver: !following }
@@ -184,23 +183,28 @@ export class TakenLab {
   }
 
   /** The next hint that applies; undefined if there is none. After a mistake it is one about that mistake. */
-  hint(isAstray: boolean): Hint | undefined {
+  hint(isStuck: boolean): Hint | undefined {
     const { hints } = this.stepProgress;
-    const index = this.read((view) => nextHint(view, this.step, hints));
+    const index = this.read((view) => nextHint(view, this.step, hints, isStuck));
     const hint = this.step.hints[index];
-    if (!hint || (isAstray && hint.when.length === 0)) return undefined;
+    if (!hint) return undefined;
     this.note({ hints: [...hints, index] });
     return hint;
   }
 
   /** Why the solution of the step does not work from here, if it does not, and what helps. */
   stuck(): Promise<Stuck | undefined> {
-    const { folder, step } = this;
-    return this.outlook.stuck(
-      folder,
-      step,
-      this.read((view) => step.checks.every((check) => judge(view, check).holds)),
-    );
+    return this.outlook.stuck(this.folder, this.step, this.isPassed);
+  }
+
+  /** The commands of the solution that the learner still has to run; undefined if that is not known. */
+  remaining(): Promise<readonly string[] | undefined> {
+    return this.outlook.remaining(this.folder, this.step);
+  }
+
+  /** All checks of the step hold now. */
+  get isPassed(): boolean {
+    return this.read((view) => this.step.checks.every((check) => judge(view, check).holds));
   }
 
   /** Records that the learner has seen the solution. */

@@ -1,8 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { consoleText } from './consoleText';
+import { isDeepStrictEqual } from 'node:util';
 import { consolesOf, type Lab, type Part, type Problem, type Question, questionsOf, type Step } from './lab';
-import { trimmed } from './play';
 
 /** The file name of a translation contains its language: `04-a-broker-stops.ko.md` beside `04-a-broker-stops.md`. */
 const translationName = /^(.*)\.([a-z]{2})\.md$/;
@@ -32,8 +31,7 @@ export function translationsOf(path: string): readonly string[] {
 }
 
 /**
- * A lab in another language. Commands, checks and answers come from the original. So do steps that the translation
- * lacks.
+ * A lab in another language. Commands and checks come from the original. So do steps that the translation lacks.
  */
 export function translated(original: Lab, other: Lab): Lab {
   return {
@@ -67,7 +65,11 @@ function withBlocks(prose: readonly Part[], original: readonly Part[]): readonly
   let [nextConsole, nextQuestion] = [0, 0];
   return prose.flatMap((part): readonly Part[] => {
     if (part.kind === 'prose') return [part];
-    if (part.kind === 'console') return consoles[nextConsole++] ? [consoles[nextConsole - 1]!] : [];
+    if (part.kind === 'console') {
+      const group = consoles[nextConsole++];
+      // The translation has the output in its own language. It fits only if the commands are the original's.
+      return group ? [isDeepStrictEqual(blocks([group]), blocks([part])) ? part : group] : [];
+    }
     const asked = questions[nextQuestion++];
     if (!asked) return [];
     const choices = asked.choices.map((choice, at) => ({ ...choice, text: part.choices[at]?.text ?? choice.text }));
@@ -75,7 +77,7 @@ function withBlocks(prose: readonly Part[], original: readonly Part[]): readonly
   });
 }
 
-/** Differences between a translation and its original: in steps, commands, answers, checks or choices. */
+/** Differences between a translation and its original: in steps, commands, checks or choices. */
 export function drift(original: Lab, other: Lab): readonly Problem[] {
   const problems: Problem[] = [];
   const note = (line: number, message: string) => problems.push({ line, message });
@@ -112,7 +114,7 @@ export function drift(original: Lab, other: Lab): readonly Problem[] {
 
 function blocks(parts: readonly Part[]): unknown {
   return consolesOf(parts).map(({ blocks: all }) =>
-    all.map(({ labels, entries }) => [labels, trimmed(consoleText(entries))]),
+    all.map(({ labels, entries }) => [labels, entries.map(({ command }) => command)]),
   );
 }
 

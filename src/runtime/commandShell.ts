@@ -15,6 +15,8 @@ export interface ToolCall {
   readonly argv: readonly string[];
   /** All of standard input. */
   readonly input: Uint8Array;
+  /** The language of kafka-lab's own output; English if it is not set. */
+  readonly language?: string;
 }
 
 /** A tool's output on both streams, in order, and its exit code. */

@@ -37,8 +37,21 @@ function blockLines(token: Token, columns: number, paint: Paint): readonly strin
     case 'html':
       return [];
     default:
-      return wrapped(inlineText('tokens' in token && token.tokens ? token.tokens : [token], paint), columns);
+      return paragraphLines('tokens' in token && token.tokens ? token.tokens : [token], columns, paint);
   }
+}
+
+/** Stands for a blank at which a line must not end. */
+const glue = '\ue000';
+
+/** Code stays in one line if it fits, because a learner cannot paste a command with a line break in it. */
+function paragraphLines(tokens: readonly Token[], columns: number, paint: Paint): readonly string[] {
+  const glued = tokens.map((token) =>
+    token.type === 'codespan' && token.raw.length + 4 <= columns
+      ? { ...token, text: token.text.replaceAll(' ', glue) }
+      : token,
+  );
+  return wrapped(inlineText(glued, paint), columns).map((line) => line.replaceAll(glue, ' '));
 }
 
 function listLines({ items, ordered, start }: Tokens.List, columns: number, paint: Paint): readonly string[] {

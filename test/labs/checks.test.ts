@@ -132,33 +132,33 @@ describe('a failed check prints the actual value, the expected one, and the reas
   test.each([
     [
       'orders-0 isr 1,2,3',
-      'ISR of orders-0 is 2, not 1,2,3',
+      'ISR of orders-0 is 2, but should be 1,2,3',
       ['broker 1 was killed by kafka-lab broker kill 1', 'broker 3 was stopped by kafka-lab broker stop 3'],
     ],
     [
       'orders-0 leader 1',
-      'leader of orders-0 is 2, not 1',
-      ['broker 1 was killed by kafka-lab broker kill 1, so it may not lead'],
+      'leader of orders-0 is 2, but should be 1',
+      ['broker 1 was killed by kafka-lab broker kill 1, so it cannot become the leader'],
     ],
     [
       'orders-* isr at least 2',
-      'ISR of orders-0 is 2, not at least 2, and 1 more like it',
+      'ISR of orders-0 is 2, but should have at least 2 brokers (2 partitions have this result)',
       expect.arrayContaining(['broker 3 was stopped by kafka-lab broker stop 3']),
     ],
     [
       'broker 1 running',
-      'the process of broker 1 is killed, not running',
+      'the process of broker 1 is killed, but should be running now',
       ['broker 1 was killed by kafka-lab broker kill 1'],
     ],
     [
       'controller 102',
-      'the active controller is 101, not 102',
+      'the active controller is 101, but should be 102',
       ['broker 1 was killed by kafka-lab broker kill 1', 'broker 3 was stopped by kafka-lab broker stop 3'],
     ],
     ['payments-0 leader 1', 'there is no topic payments', []],
     ['orders-7 leader 1', 'there is no partition orders-7', ['topic orders has 2 partitions']],
-    ['group other lag none', 'there is no group other', ['nobody has joined it or committed an offset in it']],
-    ['znode /controller exists', 'there is no ZooKeeper', ['this cluster lives by a KRaft quorum']],
+    ['group other lag none', 'there is no group other', ['no consumer has joined it or committed an offset']],
+    ['znode /controller exists', 'there is no ZooKeeper', ['this cluster uses KRaft']],
     ['happened unclean election', 'this has not happened yet: unclean election', []],
   ])('%s', (check, says, because) => {
     expect(verdicts('kraft', [check])).toEqual([{ check, holds: false, says, because }]);

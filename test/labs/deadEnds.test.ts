@@ -76,9 +76,15 @@ describe('a learner who cannot finish the lab any more', () => {
     for (const command of ['check', 'next']) {
       const { stdout, exitCode } = run(`kafka-lab lab ${command}`);
       expect(exitCode).toBe(1);
-      expect(stdout).toContain('step 2 cannot be done from here. Go back with: kafka-lab lab reset\n');
+      expect(stdout).toContain('All checks pass, but step 2 would not work');
     }
-    expect(data('kafka-lab lab check').stuck).toEqual({ step: 2, wayBack: 'kafka-lab lab reset' });
+    expect(data('kafka-lab lab check').stuck).toEqual({
+      step: 2,
+      wayBack: 'kafka-lab lab reset',
+      mistake: 'kafka-lab produce orders two',
+      repair: 'kafka-lab undo',
+      remaining: [],
+    });
     run('kafka-lab lab reset');
     run('kafka-lab produce orders one');
     expect(run('kafka-lab lab next').exitCode).toBe(0);
@@ -112,7 +118,7 @@ describe('a learner who cannot finish the lab any more', () => {
     expect(run('kafka-lab lab check').stdout).not.toContain('reset');
     run('kafka-lab produce orders two');
     expect(run('kafka-lab lab check').stdout).toContain(
-      'The solution of this step no longer works from here. Go back with: kafka-lab lab reset\n',
+      'The step went wrong at this command: kafka-lab produce orders two\n',
     );
   });
 });

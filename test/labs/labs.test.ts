@@ -69,7 +69,7 @@ describe('a lab is refused', () => {
     [
       'a check that fails',
       { check: 'broker 2 stopped' },
-      /a check fails: "broker 2 stopped": .*is running, not stopped/,
+      /a check fails: "broker 2 stopped": .*is running, but should be stopped/,
     ],
     ['a check that held before', { check: 'broker 2 running' }, /hold before anything was done/],
     ['a check of nothing', { check: 'orders-0 leeder 1' }, /tried\.md:15: "leeder" cannot be checked there: .*leader/],

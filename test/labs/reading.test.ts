@@ -203,7 +203,15 @@ More.
     const both = translated(lab, readLab(korean).lab!);
     expect(both.steps[0]).toMatchObject({ title: '멈춤', checks: [{ text: 'broker 1 stopped' }] });
     expect(both.steps[0]!.parts[0]).toEqual({ kind: 'prose', markdown: '글.\n\n' });
-    expect(both.steps[0]!.parts[1]).toEqual(lab.steps[0]!.parts[1]);
+  });
+
+  test.each([
+    ['its own output', 'stop 1\n멈춤', '멈춤\n'],
+    ['no command of its own', 'stop 2\n멈춤', ''],
+  ])('shows %s', (_name, block, answer) => {
+    const both = translated(lab, readLab(korean.replace('stop 1', block)).lab!);
+    const entries = [{ command: 'kafka-lab broker stop 1', answer }];
+    expect(both.steps[0]!.parts[1]).toMatchObject({ blocks: [{ entries }] });
   });
 
   test.each([

@@ -46,7 +46,7 @@ describe('a lab', () => {
     const text = all(...toEnd, 'kafka-lab lab check');
     expect(text).toContain('Before you go on');
     expect(text).toContain('You said "2". That is right.');
-    expect(text).toContain('You said "Nobody leads it until broker 2 is back". It is "Broker 3 leads it');
+    expect(text).toContain('You said "It has no leader until broker 2 is back". It is "Broker 3 leads it');
     expect(text).toContain('Take along:');
     expect(data('kafka-lab lab status')).toMatchObject({
       lab: 'a-topic',
@@ -80,7 +80,7 @@ describe('a lab', () => {
     for (const command of ['kafka-lab lab check', 'kafka-lab lab next']) {
       const answer = sandbox.run(command);
       expect(answer).toMatchObject({ stderr: '', exitCode: 1 });
-      expect(answer.stdout).toContain('no  there is no topic orders\n');
+      expect(answer.stdout).toContain('✗ there is no topic orders\n');
     }
     expect(data('kafka-lab lab status').step).toMatchObject({ number: 1, done: false, failedChecks: 2 });
     expect(data('kafka-lab lab check').checks[0]).toMatchObject({ check: 'topic orders exists', holds: false });
@@ -129,7 +129,7 @@ describe('a lab', () => {
     all(...toStep3, 'kafka-lab lab answer 1');
     expect(all('kafka-lab lab hint')).toContain('Broker 2 is still up');
     // It still applies, so it is shown again.
-    expect(all('kafka-lab lab hint')).toMatch(/Broker 2 is still up.*No other hint/s);
+    expect(all('kafka-lab lab hint')).toMatch(/finish the step from here.*broker stop 2/s);
     all('kafka-lab lab reset', 'kafka-lab broker stop 2', 'kafka-lab lab next');
     expect(all('kafka-lab lab hint')).toContain('Broker 2 is stopped');
     expect(all('kafka-lab lab solution')).toContain('$ kafka-lab broker start 2');
@@ -161,7 +161,7 @@ describe('a lab', () => {
 
   test('marks a wrong choice with a cross, and a right one with a tick', () => {
     all(...toStep3);
-    expect(all('kafka-lab lab answer 1')).toMatch(/^✗ Not right. You said: Nobody/);
+    expect(all('kafka-lab lab answer 1')).toMatch(/^✗ Not right. You said: It has no leader/);
     all('kafka-lab lab reset', 'kafka-lab lab start 1 --again', create, 'kafka-lab lab next');
     expect(all('kafka-lab lab answer 2')).toMatch(/^Your answer: 2\n/);
     all('kafka-lab lab next');

@@ -17,30 +17,59 @@ function goToStep(lab: number, step: number): void {
 const setRetention =
   'kafka-configs --bootstrap-server localhost:9092 --alter --entity-type topics --add-config retention.ms=3600000';
 
+/** The commands that a page shows, without their line breaks. */
+const commandsIn = (page: string) =>
+  Array.from(page.replace(/ \\\n\s+/g, ' ').matchAll(/^ {4}\$ (.*)$/gm), ([, command]) => command!);
+
 test.each([
-  [1, 3, ['kafka-lab broker stop 1'], 'kafka-lab broker start 1'],
-  [4, 1, ['kafka-lab broker stop 2'], 'kafka-lab lab reset'],
-  [
-    4,
-    2,
-    ['kafka-lab broker start 2', 'kafka-lab produce payments one two', 'kafka-lab fault slow-follower 2'],
-    'Write two more records',
-  ],
-  [4, 3, ['kafka-lab broker kill 3'], 'kafka-lab clock advance 20s'],
-  [5, 1, ['kafka-lab broker kill 3'], 'kafka-lab broker start 3'],
-  [7, 2, ['kafka-lab fault slow-follower 2', 'kafka-lab produce orders two --acks 1'], 'kafka-lab lab reset'],
-  [9, 1, ['kafka-lab broker stop 2'], 'kafka-lab broker start 2'],
-  [19, 2, [`${setRetention} --entity-name clicks`], '--delete-config retention.ms'],
-])('lab %i, step %i: the first hint after %j names %s', (lab, step, mistake, help) => {
-  goToStep(lab, step);
-  for (const command of mistake) run(command);
-  expect(run('kafka-lab lab hint').stdout.replace(/\s+/g, ' ')).toContain(help);
+  [1, 1, ['kafka-topics --bootstrap-server localhost:9092 --create --topic orders'], '--delete --topic orders'],
+  [1, 3, ['kafka-lab broker stop 1'], 'broker start 1'],
+  [4, 2, ['kafka-lab fault slow-follower 1', 'kafka-lab produce payments one --acks 1'], 'fault clear 1'],
+  [6, 1, ['kafka-lab produce orders one two', 'kafka-lab fault slow-follower 3'], 'undo 2'],
+  [6, 2, ['kafka-lab fault pause 2'], 'fault resume 2'],
+  [7, 1, ['kafka-lab fault slow-follower 2', 'kafka-lab produce orders one --acks all'], 'fault clear 2'],
+  [19, 2, [`${setRetention} --entity-name clicks`], 'clicks --delete-config retention.ms'],
+])(
+  'lab %i, step %i: after %j the check names the mistake, and its commands finish the step',
+  (lab, step, typed, repair) => {
+    goToStep(lab, step);
+    for (const command of typed) run(command);
+    const { stdout } = run('kafka-lab lab check');
+    expect(stdout).toContain(`The step went wrong at this command: ${typed[0]}\n`);
+    expect(commandsIn(stdout)[0]).toContain(repair);
+    for (const command of commandsIn(stdout)) run(command);
+    expect(run('kafka-lab lab check').exitCode).toBe(0);
+  },
+);
+
+test("a hint gives the lab's reason for a mistake, then the commands that lead on", () => {
+  goToStep(6, 1);
+  run('kafka-lab produce orders one two');
+  const { stdout } = run('kafka-lab lab hint');
+  expect(stdout).toContain('because it was not slow yet');
+  expect(commandsIn(stdout)[0]).toBe('kafka-lab undo');
+});
+
+test('after the last hint come the commands that remain, and at the goal no more hints', () => {
+  goToStep(6, 1);
+  run('kafka-lab fault slow-follower 3');
+  run('kafka-lab lab hint');
+  const remaining = commandsIn(run('kafka-lab lab hint').stdout);
+  expect(remaining).toEqual(['kafka-lab produce orders one two --acks 1']);
+  run(remaining[0]!);
+  expect(run('kafka-lab lab hint').stdout).toContain('You have reached the goal');
+});
+
+test('hints do not show a solution that the learner should find', () => {
+  goToStep(19, 3);
+  run('kafka-lab lab hint');
+  expect(run('kafka-lab lab hint').stdout).toContain('No other hint now');
 });
 
 test('a hint names a command that helps, also after a mistake that the lab does not know', () => {
   goToStep(4, 1);
   run('kafka-lab broker stop 1');
-  expect(run('kafka-lab lab hint').stdout).toContain('This command helps here: kafka-lab broker start 1 ');
+  expect(commandsIn(run('kafka-lab lab hint').stdout)[0]).toBe('kafka-lab broker start 1');
   expect(JSON.parse(run('kafka-lab lab hint --format json').stdout).data).toEqual({
     step: 1,
     hint: null,
@@ -54,25 +83,5 @@ test('a leader that was killed in place of stopped also finishes step 3 of lab 4
   goToStep(4, 3);
   run('kafka-lab broker kill 3');
   run('kafka-lab clock advance 20s');
-  expect(run('kafka-lab lab check').exitCode).toBe(0);
-});
-
-test.each([
-  [1, 3, ['kafka-lab broker stop 1'], 'kafka-lab broker start 1'],
-  [6, 2, ['kafka-lab broker stop 3'], 'kafka-lab broker start 3'],
-  [
-    1,
-    1,
-    ['kafka-topics --bootstrap-server localhost:9092 --create --topic orders'],
-    'kafka-topics --bootstrap-server localhost:9092 --delete --topic orders',
-  ],
-])('lab %i, step %i: the check after %j names one command that helps', (lab, step, mistake, repair) => {
-  goToStep(lab, step);
-  for (const command of mistake) run(command);
-  const { stdout } = run('kafka-lab lab check');
-  expect(stdout).toContain(`This command helps here: ${repair} `);
-  run(repair);
-  expect(run('kafka-lab lab check').stdout).not.toContain('reset');
-  for (const command of JSON.parse(run('kafka-lab lab solution --format json').stdout).data.commands) run(command);
   expect(run('kafka-lab lab check').exitCode).toBe(0);
 });

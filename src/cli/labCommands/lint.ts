@@ -3,9 +3,12 @@ import type { Finding } from '../../labs/finding';
 import { playThrough } from '../../labs/gate';
 import { commandsOf, consolesOf, type Lab, variantOf } from '../../labs/lab';
 import { labsIn, shippedFolder } from '../../labs/labShelf';
+import { trimmed } from '../../labs/play';
+import { differencesIn, playFile } from '../../labs/playFile';
 import { readLab } from '../../labs/readLab';
 import { unknownLabs, untaught } from '../../labs/terms';
-import { drift, languageOf, originalOf } from '../../labs/translation';
+import { drift, languageOf, originalOf, translated } from '../../labs/translation';
+import { withBlocksOf } from '../../labs/update';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
 import { type CliContext, CliRefusal } from '../context';
@@ -55,11 +58,20 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
   if (!lab || found.length > 0) return found;
   const say = (line: number, message: string) => found.push({ line, message, lines: [] });
   if (languageOf(file) !== undefined) {
-    const original = readLab(readLabText(originalOf(file))).lab;
+    const originalText = readLabText(originalOf(file));
+    const original = readLab(originalText).lab;
     if (!original)
       return [{ line: 1, message: `its original, ${originalOf(file)}, cannot be read as a lab`, lines: [] }];
     for (const { line, message } of drift(original, lab)) say(line, message);
-    return found;
+    // A translation may keep the English output, which is checked with the original.
+    if (found.length > 0 || trimmed(withBlocksOf(originalText, text) ?? '') === trimmed(text)) return found;
+    await requireConsent(context, file, commandsOf(original), options);
+    const played = await playFile(context, { text, lab: translated(original, lab) }, languageOf(file));
+    return differencesIn(played).map(({ profile, line, command, lines }) => ({
+      line,
+      message: `${profile}: $ ${command}`,
+      lines,
+    }));
   }
   const others = [...labsIn(shippedFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
     (each) => each.lab.front,

@@ -1,7 +1,8 @@
 import { isRightChoice } from '../../labs/answers';
 import { verdictText } from '../../labs/checks/check';
-import { blockFor, type Part, type Question, questionsOf, type Step } from '../../labs/lab';
+import { blockFor, type Hint, type Part, type Question, questionsOf, type Step } from '../../labs/lab';
 import { labAfter, shippedFolder } from '../../labs/labShelf';
+import type { Stuck } from '../../labs/outlook';
 import type { Checked, TakenLab } from '../../labs/takenLab';
 import { foldedCommand, foldedLine } from '../../text/columns';
 import { tellIn } from '../../text/language';
@@ -91,25 +92,16 @@ export class Page {
   checked({ verdicts, isDone, stuck, outcomes, isOver }: Checked, step: Step = this.taken.step): void {
     const { tell, paint, taken } = this;
     const lines = verdicts.map((verdict) =>
-      verdict.holds
-        ? `${paint.good('ok')}  ${tell(verdict.says)}`
-        : `${paint.bad('no')}  ${verdictText(verdict, tell)}`,
+      verdict.holds ? `${paint.good('✓')} ${tell(verdict.says)}` : `${paint.bad('✗')} ${verdictText(verdict, tell)}`,
     );
     // If a topic is missing, several checks give the same line. Print it once.
     for (const line of new Set(lines)) this.say(...foldedLine(line, this.columns));
     if (!isDone) {
       const failed = verdicts.filter(({ holds }) => !holds).length;
-      if (failed > 0) this.say(['Not yet: {0} of {1} to go. Stuck? kafka-lab lab hint', failed, verdicts.length]);
-      if (stuck?.repair) this.repair(stuck.repair, stuck.wayBack);
-      else if (stuck && failed > 0)
-        this.say(['The solution of this step no longer works from here. Go back with: {0}', stuck.wayBack]);
-      else if (stuck)
-        this.say([
-          'This is what step {0} asks for, but step {1} cannot be done from here. Go back with: {2}',
-          step.number,
-          stuck.step,
-          stuck.wayBack,
-        ]);
+      if (stuck && failed === 0)
+        this.say(['All checks pass, but step {0} would not work with the cluster as it is now.', stuck.step]);
+      if (stuck) this.wayOut(stuck);
+      else this.say(['Not done yet. Failed checks: {0} of {1}. Stuck? kafka-lab lab hint', failed, verdicts.length]);
       return;
     }
     for (const { said, isRight, value } of outcomes)
@@ -124,17 +116,30 @@ export class Page {
     this.over();
   }
 
-  /** Names a command after which the learner can go on. */
-  repair(command: string, wayBack: string): void {
-    this.say(['This command helps here: {0}    Then go on with the step. Or start again: {1}', command, wayBack]);
+  /** The learner has seen the commands of the step, so advice may repeat them. */
+  get showsSolution(): boolean {
+    const { step, openQuestion, stepProgress } = this.taken;
+    return stepProgress.hasSolution || (!step.solution && !openQuestion);
   }
 
-  /** Prints the commands that were run for a learner who skipped a step. */
-  skipped(step: Step, commands: readonly string[]): void {
-    this.say(['Step {0} is skipped.', step.number]);
-    if (commands.length === 0) return;
-    this.say(['These commands were run for you:']);
-    for (const command of commands) this.say(...this.commandLines(command));
+  /** Names the learner's mistake, and the commands that lead on. */
+  wayOut({ mistake, repair, remaining = [], wayBack }: Stuck): void {
+    if (repair === undefined)
+      return this.say(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
+    if (mistake !== undefined) this.say(['The step went wrong at this command: {0}', mistake]);
+    this.commands(['To go on, run:'], [repair]);
+    if (this.showsSolution) this.commands(['Then finish the step:'], remaining);
+    this.say(['Or start the step again: {0}', wayBack]);
+  }
+
+  hint({ parts }: Hint): void {
+    this.section(['Hint'], parts);
+    this.say('');
+  }
+
+  /** Prints commands below a title, or nothing if there are none. */
+  commands(title: Phrase, commands: readonly string[]): void {
+    if (commands.length > 0) this.say(title, ...commands.flatMap((command) => this.commandLines(command)));
   }
 
   /** Prints that the lab is done, and what the learner can do next. */

@@ -91,7 +91,8 @@ export function skip(context: CliContext, { format, shell }: FormatOption & Cons
     const { step } = taken;
     const commands = await taken.skip(shell === true);
     if (format === 'json') return printTaken(context, taken);
-    page.skipped(step, commands);
+    page.say(['Step {0} is skipped.', step.number]);
+    page.commands(['These commands were run for you:'], commands);
     if (taken.isOver) return page.over();
     page.step();
     return ask(context, { taken, page });
@@ -112,26 +113,26 @@ export function turnTo(context: CliContext, { format }: FormatOption, turn: (tak
 export function hint(context: CliContext, { format }: FormatOption): Promise<void> {
   return atDesk(context, async ({ taken, page }) => {
     const stuck = await taken.stuck();
-    const found = taken.hint(stuck?.repair !== undefined);
+    const isReached = !stuck && !taken.openQuestion && taken.step.checks.length > 0 && taken.isPassed;
+    const found = isReached ? undefined : taken.hint(stuck !== undefined);
     if (format === 'json')
       return printEnvelope(context.print, 'lab-hint', {
         step: taken.step.number,
         hint: found ? textOf(found.parts) : null,
         repair: stuck?.repair ?? null,
       });
-    if (!found && stuck?.repair !== undefined) return page.repair(stuck.repair, stuck.wayBack);
-    if (!found) {
-      const earlier = taken.read((view) => earlierHint(view, taken.step, taken.stepProgress.hints));
-      if (earlier) {
-        page.section(['Hint'], earlier.parts);
-        page.say('');
-      }
-      return page.say([
-        'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset',
-      ]);
-    }
-    page.section(['Hint'], found.parts);
-    return page.say('', ['Still stuck? kafka-lab lab hint']);
+    if (isReached) return page.say(['You have reached the goal of this step. Go on: kafka-lab lab next']);
+    if (found) page.hint(found);
+    if (stuck) return page.wayOut(stuck);
+    if (found) return page.say(['Still stuck? kafka-lab lab hint']);
+    const remaining = page.showsSolution ? await taken.remaining() : undefined;
+    if (remaining?.length) return page.commands(['These commands finish the step from here:'], remaining);
+    const earlier = taken.read((view) => earlierHint(view, taken.step, taken.stepProgress.hints));
+    if (earlier) page.hint(earlier);
+    if (taken.openQuestion) return page.say(['There is a question to answer first: kafka-lab lab answer']);
+    return page.say([
+      'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset',
+    ]);
   });
 }
 

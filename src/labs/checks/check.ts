@@ -87,7 +87,9 @@ function summed(check: Check, verdicts: readonly Verdict[]): Verdict {
   const [first] = alike;
   if (!first)
     return { check: check.text, holds: false, says: ['{0}: there is nothing of that name', check.text], because: [] };
-  return alike.length > 1 ? { ...first, says: ['{0}, and {1} more like it', first.says, alike.length - 1] } : first;
+  return alike.length > 1
+    ? { ...first, says: ['{0} ({1} partitions have this result)', first.says, alike.length] }
+    : first;
 }
 
 /** The value that a question asks for, as text. Undefined if its subject does not exist. */
@@ -171,7 +173,7 @@ function eachOf({ of }: EachPartition, count: number): readonly AskedFor[] {
 /** A verdict as one line of text. */
 export function verdictText({ says, because }: Verdict, tell: Tell = english): string {
   const why = joined(because);
-  return tell(why ? ['{0}: {1}', says, why] : says);
+  return tell(why ? ['{0}. Reason: {1}', says, why] : says);
 }
 
 /** A verdict as data, with English sentences. */

@@ -9,7 +9,7 @@ import { Missing } from './missing';
 import type { Committed, RealGroup, RealView } from './realView';
 
 const noGroup = (id: string) =>
-  new Missing(['there is no group {0}', id], [['nobody has joined it or committed an offset in it']]);
+  new Missing(['there is no group {0}', id], [['no consumer has joined it or committed an offset']]);
 
 const noOffset = (id: string, place: string): Phrase =>
   place === '' ? ['group {0} has committed no offset', id] : ['group {0} has committed no offset of {1}', id, place];

@@ -46,9 +46,7 @@ export type HappeningName = keyof typeof happenings;
 export const happeningAspect: Aspect<Happening> = {
   kind: 'number',
   says: ({ name, of }) =>
-    of === ''
-      ? ['number of times that there was: {0}', [name]]
-      : ['number of times that there was: {0} of {1}', [name], of],
+    of === '' ? ['number of events "{0}"', [name]] : ['number of events "{0}" of {1}', [name], of],
   sentence({ name, of }, value) {
     const what: Phrase = of === '' ? [name] : ['{0} of {1}', [name], of];
     return value === 0 ? ['this has not happened yet: {0}', what] : ['this has happened: {0}', what];

@@ -21,7 +21,7 @@ function why(view: StoredCluster, id: number): readonly Phrase[] {
   const trouble = troubleOf(view, id);
   if (trouble !== undefined) return [trouble];
   const cause = view.events.lastOfNode(id)?.cause;
-  return cause ? [causePhrase(cause)] : [];
+  return cause ? [['the last change came {0}', causePhrase(cause)]] : [];
 }
 
 /** The cluster's view of a broker. Until the session expires, it can differ from the state of the process. */
@@ -119,7 +119,7 @@ export const brokersChecks: SubjectKind<undefined> = {
     running: {
       kind: 'ids',
       isPlural: true,
-      says: () => ['brokers whose process runs'],
+      says: () => ['running brokers'],
       read: (view) => brokersThat(view, ({ process }) => process === 'running'),
       ask: async (cluster) => {
         const known = await cluster.brokers();
@@ -130,7 +130,7 @@ export const brokersChecks: SubjectKind<undefined> = {
     alive: {
       kind: 'ids',
       isPlural: true,
-      says: () => ['brokers that the cluster sees alive'],
+      says: () => ['brokers with an active session'],
       read: (view) => brokersThat(view, isAlive),
       ask: (cluster) => cluster.aliveBrokers(),
       why: (view) => {

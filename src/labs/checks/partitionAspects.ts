@@ -87,7 +87,7 @@ function logAspect(
       const partition = partitionOf(view, name);
       if (broker === '') return read(leaderLog(view, partition));
       if (!partition.replicas.includes(Number(broker)))
-        throw new Missing(['broker {0} is none of the replicas of {1}', broker, partitionText(name)]);
+        throw new Missing(['broker {0} has no replica of {1}', broker, partitionText(name)]);
       return read(view.replicaLogs(partition).get(Number(broker)) ?? emptyLog(Number(broker)));
     },
     ask: async (cluster, name, broker) => {

@@ -1,4 +1,4 @@
-import type { Phrase } from '../../text/phrase';
+import { counted, type Phrase } from '../../text/phrase';
 import { type Pattern, type Value, type ValueKind, valueText } from './pattern';
 
 /** The states of subjects. They are words, so they are translated. */
@@ -27,12 +27,24 @@ function valuePhrase(value: Value, kind: ValueKind): Phrase {
   return state === undefined ? text : [state];
 }
 
-/** A pattern as a phrase. */
-function patternPhrase({ word, values }: Pattern, kind: ValueKind): Phrase {
-  if (word === 'some' || word === 'none') return [word];
+/** What a pattern demands, as the words after "should". */
+function demand({ word, values }: Pattern, kind: ValueKind): Phrase {
+  if (word === 'some') return kind === 'number' ? ['be at least {0}', 1] : ['not be none'];
+  if (word === 'none') return kind === 'number' ? ['be {0}', 0] : ['be none'];
   const all = values.map((each) => valuePhrase(each, kind)).reduce((one, other): Phrase => ['{0} or {1}', one, other]);
-  return word === 'is' || word === 'not' ? all : [`${word} {0}`, all];
+  if ((kind === 'ids' || kind === 'list') && (word === 'at least' || word === 'at most'))
+    return [`have ${word} {0}`, counted(Number(values[0]), 'broker')];
+  return [kind === 'state' && word === 'is' ? 'be {0} now' : demands[word], all];
 }
+
+const demands = {
+  is: 'be {0}',
+  not: 'not be {0}',
+  with: 'include {0}',
+  without: 'not include {0}',
+  'at least': 'be at least {0}',
+  'at most': 'be at most {0}',
+} as const;
 
 /** The present value as a sentence. If the check fails, the expected value follows. */
 export function comparison(
@@ -43,20 +55,6 @@ export function comparison(
   { holds, isPlural }: { readonly holds: boolean; readonly isPlural: boolean },
 ): Phrase {
   const is = valuePhrase(value, kind);
-  if (holds) return [isPlural ? '{0} are {1}' : '{0} is {1}', title, is];
-  switch (pattern.word) {
-    case 'some':
-      return kind === 'number' ? ['{0} is {1}, and should be more', title, is] : ['{0}: none yet', title];
-    case 'none':
-      return kind === 'number'
-        ? ['{0} is {1}, and should be 0', title, is]
-        : ['{0}: {1}, and there should be none', title, is];
-    case 'not':
-      return ['{0} is {1}, and should be something else', title, is];
-    case 'with':
-    case 'without':
-      return ['{0}: {1}, and should be {2}', title, is, patternPhrase(pattern, kind)];
-    default:
-      return [isPlural ? '{0} are {1}, not {2}' : '{0} is {1}, not {2}', title, is, patternPhrase(pattern, kind)];
-  }
+  const present: Phrase = [isPlural ? '{0} are {1}' : '{0} is {1}', title, is];
+  return holds ? present : ['{0}, but should {1}', present, demand(pattern, kind)];
 }

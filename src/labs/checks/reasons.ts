@@ -1,4 +1,4 @@
-import type { Partition } from '../../model/cluster';
+import { noLeader, type Partition } from '../../model/cluster';
 import { isAlive, isHeartbeating } from '../../model/liveness';
 import type { RecordCause } from '../../model/records';
 import type { StoredCluster } from '../../model/storedCluster';
@@ -40,13 +40,13 @@ export function troublesOf(view: StoredCluster, ids?: readonly number[]): readon
 export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: readonly number[]): readonly Phrase[] {
   return ids.map((id): Phrase => {
     if (!partition.replicas.includes(id))
-      return ['broker {0} is none of its replicas ({1})', id, partition.replicas.join()];
+      return ['broker {0} has no replica (the replicas are {1})', id, partition.replicas.join()];
     const trouble = troubleOf(view, id);
     if (trouble !== undefined) return trouble;
     const left = changeWithout(view, partition, id);
     const since: Phrase = left
-      ? ['broker {0} left it {1}', id, causePhrase(left)]
-      : ['broker {0} has not joined it', id];
+      ? ['broker {0} left the ISR {1}', id, causePhrase(left)]
+      : ['broker {0} has not joined the ISR', id];
     return view.node(id)?.catchUpSinceMs === null ? since : ['{0}, and is catching up (kafka-lab settle)', since];
   });
 }
@@ -54,7 +54,9 @@ export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: rea
 /** Why brokers are still in a partition's ISR. */
 export function whyInSync(view: StoredCluster, ids: readonly number[]): readonly Phrase[] {
   return ids.map(
-    (id) => unnoticed(view, id) ?? troubleOf(view, id) ?? ['broker {0} runs, and nothing has taken it out', id],
+    (id) =>
+      unnoticed(view, id) ??
+      troubleOf(view, id) ?? ['broker {0} runs, and the leader has not removed it from the ISR', id],
   );
 }
 
@@ -71,7 +73,7 @@ function unnoticed(view: StoredCluster, id: number): Phrase | undefined {
 /** Why a broker does not lead a partition. */
 export function whyNotLeading(view: StoredCluster, partition: Partition, id: number): readonly Phrase[] {
   if (!partition.isr.includes(id))
-    return whyOutOfSync(view, partition, [id]).map((why): Phrase => ['{0}, so it may not lead', why]);
+    return whyOutOfSync(view, partition, [id]).map((why): Phrase => ['{0}, so it cannot become the leader', why]);
   const trouble = troubleOf(view, id);
   if (trouble !== undefined) return [trouble];
   return whyLeading(view, partition);
@@ -82,7 +84,9 @@ export function whyLeading(view: StoredCluster, partition: Partition): readonly 
   const trouble = unnoticed(view, partition.leader);
   if (trouble !== undefined) return [trouble];
   const cause = lastElection(view, partition);
-  return cause ? [causePhrase(cause)] : [];
+  return cause && partition.leader !== noLeader
+    ? [['broker {0} became the leader {1}', partition.leader, causePhrase(cause)]]
+    : [];
 }
 
 /** The cause of the last change of a partition's leader. */

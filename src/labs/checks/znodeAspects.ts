@@ -4,8 +4,7 @@ import { existenceStates, type SubjectKind } from './aspect';
 import { Missing } from './missing';
 
 function znodeOf(view: StoredCluster, path: string): Znode | undefined {
-  if (!view.controller.znodes.isUp(view))
-    throw new Missing(['there is no ZooKeeper'], [['this cluster lives by a KRaft quorum']]);
+  if (!view.controller.znodes.isUp(view)) throw new Missing(['there is no ZooKeeper'], [['this cluster uses KRaft']]);
   return znodeAt(view, path);
 }
 

@@ -17,12 +17,12 @@ export const labSentences = {
   'Step {0} is done.': '{0}단계를 마쳤습니다.',
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
   'The next one: {0}    Your own cluster: kafka-lab lab quit': '다음 실습: {0}    내 클러스터로: kafka-lab lab quit',
-  'Not yet: {0} of {1} to go. Stuck? kafka-lab lab hint':
-    '{1}개 중 {0}개가 아직 맞지 않습니다. 막히면: kafka-lab lab hint',
+  'Not done yet. Failed checks: {0} of {1}. Stuck? kafka-lab lab hint':
+    '조건 {1}개 중 {0}개가 아직 맞지 않습니다. 막히면: kafka-lab lab hint',
   'The solution of this step no longer works from here. Go back with: {0}':
     '지금 상태에서는 이 단계의 해답대로 해도 끝낼 수 없습니다. 되돌리기: {0}',
-  'This is what step {0} asks for, but step {1} cannot be done from here. Go back with: {2}':
-    '{0}단계의 조건은 맞지만, 지금 상태에서는 {1}단계를 끝낼 수 없습니다. 되돌리기: {2}',
+  'All checks pass, but step {0} would not work with the cluster as it is now.':
+    '조건은 모두 맞지만, 지금 클러스터 상태로는 {0}단계를 진행할 수 없습니다.',
   'Step {0} is skipped.': '{0}단계를 건너뛰었습니다.',
   'These commands were run for you:': '대신 실행한 명령:',
   'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset':
@@ -32,8 +32,13 @@ export const labSentences = {
   'Right: {0}': '맞습니다: {0}',
   'Not right. You said: {0}': '틀렸습니다. 내 답: {0}',
   NUMBER: '번호',
-  'This command helps here: {0}    Then go on with the step. Or start again: {1}':
-    '지금은 이 명령이 도움이 됩니다: {0}    그다음 이 단계를 계속하세요. 다시 시작하기: {1}',
+  'The step went wrong at this command: {0}': '이 명령부터 실습 내용과 달라졌습니다: {0}',
+  'To go on, run:': '계속하려면 다음 명령을 실행하세요:',
+  'Then finish the step:': '이어서 남은 명령을 실행하세요:',
+  'Or start the step again: {0}': '이 단계를 처음부터 다시 하려면: {0}',
+  'These commands finish the step from here:': '지금 상태에서 다음 명령을 실행하면 이 단계가 끝납니다:',
+  'You have reached the goal of this step. Go on: kafka-lab lab next':
+    '이 단계의 목표를 이미 달성했습니다. 다음으로: kafka-lab lab next',
   'The labs follow the order of kafka-lab lab list, not their numbers.':
     '실습은 번호가 아니라 kafka-lab lab list의 순서대로 이어집니다.',
   'Take the labs from top to bottom. Their numbers are only names.':
