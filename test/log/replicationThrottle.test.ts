@@ -33,7 +33,8 @@ function view(
     profile: kafka43kraft,
     node: () => undefined,
     configs,
-    partitionsWithLogsOn: () => [partition],
+    hasNoLogs: () => false,
+    partitionsOnBroker: () => [[partition]],
     replicaLogs: () => new Map([[1, leaderLog]]),
     bytesOf: () => bytes,
   } as unknown as ClusterView;
