@@ -1,3 +1,4 @@
+import Table from 'cli-table3';
 import { columnsOf, wrapped } from './columns';
 import type { Paint } from './paint';
 
@@ -5,6 +6,18 @@ const columnGap = 2;
 /** Minimum width of a column of words, so that its lines stay readable. */
 const minWordWidth = 20;
 const foldedIndent = '    ';
+/** cli-table3 needs about 0.2 ms for a row, or 20 s for 100,000 partitions. So longer tables are only padded. */
+const mostDrawnRows = 500;
+const noBorders = Object.fromEntries(
+  [
+    ...['top', 'bottom'].flatMap((edge) => [edge, `${edge}-mid`, `${edge}-left`, `${edge}-right`]),
+    ...['left', 'mid', 'right'].flatMap((edge) => [edge, `${edge}-mid`]),
+    'middle',
+  ].map((name) => [name, '']),
+);
+
+/** The cells of one line, or a text below a row. */
+type Line = readonly string[] | string;
 
 /**
  * Formats a table without borders. A cell may have one colour. If the table is wider than the terminal, it first wraps
@@ -20,28 +33,53 @@ export function* tableLines(
 ): Iterable<string> {
   const natural = head.map(columnsOf);
   const words = head.map(columnsOf);
-  for (const row of rows())
+  let rowCount = 0;
+  for (const row of rows()) {
+    rowCount++;
     for (const [at, cell] of row.entries()) {
       const width = columnsOf(cell);
       if (width <= natural[at]! && width <= words[at]!) continue;
       natural[at] = Math.max(natural[at]!, width);
       words[at] = Math.max(words[at]!, Math.min(width, Math.max(minWordWidth, longestWord(cell))));
     }
+  }
   const { widths, folded } = fitted(natural, words, columns);
   const kept = widths.length;
-  yield* cellLines(
-    head.slice(0, kept).map((title) => paint.heading(title)),
-    widths,
-  );
-  for (const row of rows()) {
-    yield* cellLines(row.slice(0, kept), widths);
-    if (!folded) continue;
-    // "-" means an empty cell.
-    const rest = row
-      .slice(kept)
-      .flatMap((cell, at) => (cell === '-' ? [] : [`${paint.faint(`${head[kept + at]}:`)} ${cell}`]));
-    for (const line of flowing(rest, columns - foldedIndent.length)) yield foldedIndent + line;
+  const titles = head.slice(0, kept).map((title) => paint.heading(title));
+  function* lines(): Iterable<Line> {
+    yield* cellLines(titles, widths);
+    for (const row of rows()) {
+      yield* cellLines(row.slice(0, kept), widths);
+      if (!folded) continue;
+      // "-" means an empty cell.
+      const rest = row
+        .slice(kept)
+        .flatMap((cell, at) => (cell === '-' ? [] : [`${paint.faint(`${head[kept + at]}:`)} ${cell}`]));
+      for (const line of flowing(rest, columns - foldedIndent.length)) yield foldedIndent + line;
+    }
   }
+  if (rowCount <= mostDrawnRows) yield* drawn([...lines()], widths);
+  else for (const line of lines()) yield typeof line === 'string' ? line : padded(line, widths);
+}
+
+function drawn(lines: readonly Line[], widths: readonly number[]): readonly string[] {
+  const table = new Table({
+    chars: noBorders,
+    style: { head: [], border: [], 'padding-left': 0, 'padding-right': columnGap },
+  });
+  // A first row of spaces sets the widths. With colWidths, the library would cut cells that it measures differently.
+  table.push(widths.map((width) => ' '.repeat(width)));
+  for (const line of lines) if (typeof line !== 'string') table.push(line.map((cell) => cell.replaceAll('\n', '\\n')));
+  const texts = table.toString().split('\n');
+  let next = 1;
+  return lines.map((line) => (typeof line === 'string' ? line : texts[next++]!.trimEnd()));
+}
+
+function padded(cells: readonly string[], widths: readonly number[]): string {
+  return cells
+    .map((cell, at) => cell + ' '.repeat(Math.max(0, widths[at]! - columnsOf(cell)) + columnGap))
+    .join('')
+    .trimEnd();
 }
 
 /** The widths of the columns that stay beside each other. */
@@ -67,17 +105,10 @@ function fitted(
 }
 
 /** One row of the table, with as many lines as its highest cell. */
-function* cellLines(cells: readonly string[], widths: readonly number[]): Iterable<string> {
+function* cellLines(cells: readonly string[], widths: readonly number[]): Iterable<Line> {
   const lines = cells.map((cell, at) => (columnsOf(cell) <= widths[at]! ? [cell] : brokenCell(cell, widths[at]!)));
   const height = Math.max(...lines.map(({ length }) => length));
-  for (let line = 0; line < height; line++) {
-    let text = '';
-    for (const [at, width] of widths.entries()) {
-      const part = lines[at]?.[line] ?? '';
-      text += part + ' '.repeat(Math.max(0, width - columnsOf(part)) + columnGap);
-    }
-    yield text.trimEnd();
-  }
+  for (let line = 0; line < height; line++) yield widths.map((_, at) => lines[at]?.[line] ?? '');
 }
 
 /** Fills lines with texts, separated by spaces. A text that is too long is wrapped between words. */
