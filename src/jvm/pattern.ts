@@ -1,6 +1,6 @@
 import { readClass } from './patternClass';
 import { literal, readEscape, readGroupName, readProperty } from './patternEscape';
-import { PatternMatcher } from './patternMatch';
+import { matcherOf } from './patternMatch';
 import { alternatives, type Counts, nothing, type PatternNode, sequence, set } from './patternNode';
 import type { PatternFlag } from './patternReader';
 import { PatternReader, PatternSyntaxError } from './patternReader';
@@ -17,26 +17,23 @@ export type CompiledPattern =
  */
 export function compileJavaPattern(pattern: string): CompiledPattern {
   const reader = new PatternReader(pattern);
-  const groups: Groups = { count: 0, names: new Map(), hasReferences: false, largestCount: 0 };
+  const groups: Groups = { count: 0, names: new Map() };
   try {
     const root = readAlternatives(reader, groups);
     if (!reader.isAtEnd) throw reader.error("Unmatched closing ')'");
     // Java reads a final backslash together with the character behind the end.
     if (reader.at > reader.characters.length) throw reader.error('Unexpected internal error');
-    const matcher = new PatternMatcher({ ...groups, root, captures: groups.count });
-    return { kind: 'pattern', matches: (text) => matcher.matches(text) };
+    return { kind: 'pattern', matches: matcherOf(root) };
   } catch (error) {
     if (error instanceof PatternSyntaxError) return { kind: 'error', message: error.message };
     throw error;
   }
 }
 
-/** The groups read so far: their count and names, whether a back reference exists, and the largest repetition count. */
+/** The groups read so far. */
 interface Groups {
   count: number;
   readonly names: Map<string, number>;
-  hasReferences: boolean;
-  largestCount: number;
 }
 
 function readAlternatives(reader: PatternReader, groups: Groups): PatternNode {
@@ -60,7 +57,7 @@ function readSequence(reader: PatternReader, groups: Groups): PatternNode {
     const atom =
       character === '(' ? reader.nested(() => readGroup(reader, groups)) : readAtom(reader, groups, character);
     // A group that only sets flags cannot be repeated, so a quantifier behind it is an error.
-    if (atom !== undefined) parts.push(readQuantifier(reader, groups, atom));
+    if (atom !== undefined) parts.push(readQuantifier(reader, atom));
   }
 }
 
@@ -96,19 +93,14 @@ function readEscaped(reader: PatternReader, groups: Groups): PatternNode {
       while (/^\d$/.test(reader.peek()) && number * 10 + Number(reader.peek()) <= groups.count) {
         number = number * 10 + Number(reader.read());
       }
-      return number > groups.count ? nothing : reference(groups, number);
+      return number > groups.count ? nothing : { kind: 'reference', number };
     }
     case 'name': {
       const number = groups.names.get(escape.name);
       if (number === undefined) throw reader.error(`named capturing group <${escape.name}> does not exist`);
-      return reference(groups, number);
+      return { kind: 'reference', number };
     }
   }
-}
-
-function reference(groups: Groups, number: number): PatternNode {
-  groups.hasReferences = true;
-  return { kind: 'reference', number };
 }
 
 function readGroup(reader: PatternReader, groups: Groups): PatternNode | undefined {
@@ -162,10 +154,9 @@ function readFlags(reader: PatternReader): void {
   }
 }
 
-function readQuantifier(reader: PatternReader, groups: Groups, part: PatternNode): PatternNode {
+function readQuantifier(reader: PatternReader, part: PatternNode): PatternNode {
   const counts = readCounts(reader);
   if (!counts) return part;
-  groups.largestCount = Math.max(groups.largestCount, counts.min, Number.isFinite(counts.max) ? counts.max : 0);
   const mode = reader.next();
   if (mode === '?' || mode === '+') reader.next();
   if (mode !== '+') return { kind: 'repeat', part, counts, isLazy: mode === '?' };

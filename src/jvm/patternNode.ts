@@ -1,4 +1,4 @@
-/** A part of a Java pattern. patternProgram defines what it matches. */
+/** A part of a Java pattern. */
 export type PatternNode =
   | { readonly kind: 'set'; readonly source: string }
   | { readonly kind: 'assertion'; readonly at: Assertion }
@@ -10,16 +10,6 @@ export type PatternNode =
   /** Matches its part in the first possible way, and never tries another one. */
   | { readonly kind: 'atomic'; readonly part: PatternNode }
   | { readonly kind: 'look'; readonly isBehind: boolean; readonly isNegative: boolean; readonly part: PatternNode };
-
-/** A parsed pattern. */
-export interface ParsedPattern {
-  readonly root: PatternNode;
-  readonly captures: number;
-  /** The pattern has a back reference to a group. */
-  readonly hasReferences: boolean;
-  /** The largest repetition count. All longer texts can share one program. */
-  readonly largestCount: number;
-}
 
 /** A condition between two characters: the start or the end of the text, the edge of a word, or no edge (`inside`). */
 export type Assertion = 'start' | 'end' | 'boundary' | 'inside';

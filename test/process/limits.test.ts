@@ -110,7 +110,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (pro
     expect(list('(.*)(.*)(.*)(.*)(.*)(.*)b').exitCode).toBe(0);
     expect(list('(a+)+\\1b')).toMatchObject({
       stdout: '',
-      stderr: 'kafka-lab: The pattern takes too long: it was given up after ten million steps. Make it simpler.\n',
+      stderr: 'kafka-lab: The pattern is too big or takes too long. Make it simpler.\n',
       exitCode: 1,
     });
     const deep = `${'('.repeat(20_000)}${')'.repeat(20_000)}`;

@@ -2,7 +2,7 @@ import { deleteGroup, deleteGroupOffsets, groupTypeText, listConsumerGroups } fr
 import { outcomeOf } from '../../clients/admin/outcomes';
 import { exceptionOf, type JavaException, throwableText } from '../../clients/exceptions';
 import { javaHashMapOrder } from '../../jvm/hashOrder';
-import { re2Problem, stackOverflow } from '../../jvm/re2Syntax';
+import { compileRe2 } from '../../jvm/re2';
 import { type Failure, failure } from '../../protocol/errors';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import { openAdmin } from '../adminSession';
@@ -78,12 +78,14 @@ function act(session: Session, words: GroupsWords, options: ConsumerGroupsOption
 }
 
 function validateRegex(context: ToolContext, regex: string): number {
-  const problem = re2Problem(regex);
-  if (problem === stackOverflow) {
-    context.err(`Exception in thread "main" ${stackOverflow}`);
+  const compiled = compileRe2(regex);
+  // RE2/J has no limit of its own for nested groups.
+  if (compiled.kind === 'error' && compiled.description === 'expression nests too deeply') {
+    context.err('Exception in thread "main" java.lang.StackOverflowError');
     return 1;
   }
-  context.out(`The regular expression \`${regex}\` is ${problem === undefined ? 'valid' : `invalid: ${problem}`}.`);
+  const verdict = compiled.kind === 'pattern' ? 'valid' : `invalid: ${compiled.description}`;
+  context.out(`The regular expression \`${regex}\` is ${verdict}.`);
   return 0;
 }
 
