@@ -95,10 +95,9 @@ export class Brokers {
     if (!(outcome instanceof Held)) return { kind: 'response', value: take(outcome) };
     const { untilMs, finish, waitsFor } = outcome as Held<A>;
     // The node's process may die or freeze while the answer waits.
-    const isReady = (view: ClusterView) => {
-      const process = view.node(connection.nodeId)?.process;
-      return process === 'running' ? outcome.isReady(view) : process !== 'paused';
-    };
+    const isReady = (view: ClusterView) =>
+      !isSilent(view, connection.nodeId) &&
+      (view.node(connection.nodeId)?.process !== 'running' || outcome.isReady(view));
     const resume = (): Answer<T> =>
       this.host.change(
         this.cause,
@@ -140,21 +139,24 @@ export class Brokers {
   }
 }
 
-/** A dead node or a cut link closes the connection. A frozen node answers once it runs again. */
+/** The client gets neither an answer nor an error, because the node is frozen or a cut link drops the packets. */
+function isSilent(view: ClusterView, nodeId: number): boolean {
+  return view.node(nodeId)?.process === 'paused' || !isOpenToClients(view, nodeId);
+}
+
+/** A dead node closes the connection. A silent node answers later. */
 function unlessRunning<T>(
   view: ClusterView,
   { nodeId }: BrokerConnection,
   again: () => Answer<T>,
 ): Answer<T> | undefined {
-  const process = view.node(nodeId)?.process;
-  if ((process !== 'running' && process !== 'paused') || !isOpenToClients(view, nodeId)) return { kind: 'closed' };
-  if (process === 'running') return undefined;
-  const isReady = (later: ClusterView) => later.node(nodeId)?.process !== 'paused';
+  if (!isSilent(view, nodeId)) return view.node(nodeId)?.process === 'running' ? undefined : { kind: 'closed' };
+  const isReady = (later: ClusterView) => !isSilent(later, nodeId);
   return { kind: 'waiting', isReady, untilMs: Number.POSITIVE_INFINITY, waitsFor: 'cluster', resume: again };
 }
 
 /** Kafka would answer only after every client's timeout, so the request never gets an answer. */
-const never: Answer<never> = {
+export const never: Answer<never> = {
   kind: 'waiting',
   isReady: () => false,
   untilMs: Number.POSITIVE_INFINITY,
@@ -164,7 +166,7 @@ const never: Answer<never> = {
 
 function isListening(view: ClusterView, nodeId: number): boolean {
   const node = view.node(nodeId);
-  return node !== undefined && hasProcess(node) && isOpenToClients(view, nodeId);
+  return node !== undefined && hasProcess(node);
 }
 
 /** The port of a node's controller listener; undefined if the node is not a controller. */

@@ -1,10 +1,11 @@
 import type { CommandCause } from '../model/causes';
+import { roundTripMs } from '../model/linkedNodes';
 import { isZooKeeperAt } from '../model/ports';
 import type { ClusterView } from '../model/turn';
 import { apiVersions } from '../profiles/apiVersions';
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { Address, ClientClock, InFlight, Network, NodeConnection, SendOptions } from '../protocol/network';
-import { type Answer, Brokers } from './brokers';
+import { type Answer, Brokers, never } from './brokers';
 import type { BrokerConnection } from './handler';
 import type { ClusterHost } from './host';
 
@@ -12,6 +13,9 @@ import type { ClusterHost } from './host';
 const giveWayMs = 1000;
 /** How long a command that stays open waits for an answer before it continues with other work, ms of real time. */
 const momentMs = 100;
+
+/** If a node is too slow for these requests, a client gets the answer from another one. */
+const forAnyNode: ReadonlySet<ApiName> = new Set(['Metadata', 'InitProducerId', 'FindCoordinator']);
 
 /** A request with its latest result. */
 class Asked<T> implements InFlight<T> {
@@ -144,6 +148,11 @@ export class CommandNetwork implements Network, ClientClock {
     this.noteMember(apiKey, request);
     const apiVersion = this.versions.get(apiKey) ?? 0;
     const header = { apiKey, apiVersion, clientId, correlationId, deadlineMs: this.nowMs + timeoutMs };
+    // Clients use ApiVersions to choose a node. A command that stays open must not move the clock while it polls.
+    const isDelayed = apiKey !== 'ApiVersions' && !this.host.isStaying;
+    const tripMs = isDelayed ? roundTripMs(this.host.view, 'clients', connection.nodeId) : 0;
+    if (tripMs > timeoutMs && !forAnyNode.has(apiKey)) return new Asked(never);
+    if (tripMs > 0) this.sleep(Math.min(tripMs, timeoutMs));
     return new Asked(this.brokers.answer(connection, header, request, take));
   }
 }

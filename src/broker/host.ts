@@ -1,10 +1,9 @@
 import type { CommandCause } from '../model/causes';
 import type { ClusterView, Turn } from '../model/turn';
-import type { Profile } from '../profiles/profile';
 
 /** Access to the cluster's transactions and clock. Implemented by runtime/clusterSession. */
 export interface ClusterHost {
-  readonly view: { readonly profile: Profile; readonly clusterId: string; readonly nowMs: number };
+  readonly view: Pick<ClusterView, 'profile' | 'clusterId' | 'nowMs' | 'delays'>;
   /** Reads in one transaction. Inside another transaction it uses that one. */
   read<T>(action: (view: ClusterView) => T): T;
   /** Runs a change in one transaction, which is rolled back after an exception. */

@@ -1,7 +1,9 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { type ClusterNode, noLeader } from '../model/cluster';
-import { type FaultOf, faultRecord, type LinkGroup } from '../model/faults';
-import { isController } from '../model/liveness';
+import { cutLink, delayLink } from '../cluster/linkChanges';
+import { noLeader } from '../model/cluster';
+import type { FaultOf, LinkGroup } from '../model/faults';
+import { isBroker, isController } from '../model/liveness';
+import { parseDuration } from '../model/time';
 import type { Turn } from '../model/turn';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { example } from './format';
@@ -9,6 +11,8 @@ import { existingNode } from './nodeChanges';
 
 const zooKeeper: LinkGroup = 'zookeeper';
 const groups: readonly string[] = ['controllers', zooKeeper, 'clients'] satisfies readonly LinkGroup[];
+const longestDelayMs = 3_600_000;
+const isId = (text: string): boolean => /^\d{1,9}$/.test(text);
 
 /** `kafka-lab fault cut`: cuts a node's connections to other nodes. */
 export function addCutCommand(fault: Command, context: CliContext): void {
@@ -28,53 +32,78 @@ export function addCutCommand(fault: Command, context: CliContext): void {
         'kafka-lab fault clear',
       ),
     )
-    .action((id: number, other: number | LinkGroup | undefined, options: { readonly outgoing?: true }) => {
+    .action((node: number, peer: number | LinkGroup | undefined, options: { readonly outgoing?: true }) => {
       context.open().change(causeOf(context), (turn) => {
-        const node = existingNode(turn, id);
-        const cut: FaultOf<'cut'> = {
-          kind: 'cut',
-          node: id,
-          other: resolved(turn, other),
-          isOutgoing: options.outgoing ?? false,
-        };
-        const problem = whyNot(turn, node, cut);
+        const other = peer === 'controllers' ? controllersOf(turn, node) : (peer ?? 'all');
+        const cut: FaultOf<'cut'> = { kind: 'cut', node, other, isOutgoing: options.outgoing ?? false };
+        const problem = whyNot(turn, cut);
         if (problem !== undefined) throw new CliRefusal(problem);
-        turn.emit(faultRecord(cut, turn.nowMs));
-        turn.controller.quorum.noteProcess(turn, node);
+        cutLink(turn, cut);
+      });
+    });
+}
+
+/** `kafka-lab fault delay`: slows a broker's links down. */
+export function addDelayCommand(fault: Command, context: CliContext): void {
+  fault
+    .command('delay')
+    .usage('<id> [peer] <duration>')
+    .argument('<id>', 'id of a broker', nodeId)
+    .argument('[peer]', 'id of another broker, or clients; all of them without it')
+    .argument('[duration]', 'the delay in each direction, such as 200ms; 0ms ends it')
+    .description('slow down the link between a broker and others; kafka-lab fault clear repairs it')
+    .addHelpText(
+      'after',
+      example('kafka-lab fault delay 2 200ms', 'kafka-lab fault delay 3 1 10s', 'kafka-lab fault clear'),
+    )
+    .action((node: number, first: string | undefined, second: string | undefined, _: unknown, command: Command) => {
+      const peer = second === undefined ? undefined : first;
+      const delayMs = parseDuration(second ?? first ?? '');
+      if (delayMs === undefined || delayMs > longestDelayMs)
+        command.error(`error: write a delay with its unit, at most 1h: kafka-lab fault delay ${node} 200ms`);
+      if (peer !== undefined && peer !== 'clients' && !isId(peer))
+        command.error(`error: a link to '${peer}' cannot be slowed down. Write the id of a broker, or clients.`);
+      const other = peer === undefined ? 'all' : peer === 'clients' ? peer : Number(peer);
+      context.open().change(causeOf(context), (turn) => {
+        for (const id of typeof other === 'number' ? [node, other] : [node])
+          if (!isBroker(existingNode(turn, id)))
+            throw new CliRefusal(`node ${id} is a controller: only links of brokers and clients can be slowed down`);
+        if (other === node) throw new CliRefusal(`node ${node} has no link to itself`);
+        delayLink(turn, { kind: 'delay', node, other, delayMs });
       });
     });
 }
 
 /** With ZooKeeper one of the brokers is the controller. */
-function resolved(turn: Turn, other: number | LinkGroup | undefined): number | LinkGroup | 'all' {
-  const isBrokerController = other === 'controllers' && !turn.controller.quorum.holdsMetadata;
-  return isBrokerController ? turn.activeController().id : (other ?? 'all');
+function controllersOf(turn: Turn, node: number): number | LinkGroup {
+  if (turn.controller.quorum.holdsMetadata) return 'controllers';
+  const { id } = turn.activeController();
+  if (id === noLeader) throw new CliRefusal('no broker is the controller now');
+  if (id === node)
+    throw new CliRefusal(`broker ${id} is the controller itself. Try: kafka-lab fault cut ${id} zookeeper`);
+  return id;
 }
 
 /** Why a link cannot be cut, in words for the user. */
-function whyNot(turn: Turn, node: ClusterNode, { other, isOutgoing }: FaultOf<'cut'>): string | undefined {
-  const { id } = node;
-  const isKRaft = turn.controller.quorum.holdsMetadata;
+function whyNot(turn: Turn, { node: id, other, isOutgoing }: FaultOf<'cut'>): string | undefined {
+  const node = existingNode(turn, id);
+  const peer = typeof other === 'number' ? existingNode(turn, other) : undefined;
   const { phase } = turn.migration();
   if (phase !== 'not-started' && phase !== 'finalised') return 'links cannot be cut while the cluster migrates';
   if (other === id) return `node ${id} has no link to itself`;
-  if (other === noLeader) return 'no broker is the controller now';
-  if (typeof other === 'number') existingNode(turn, other);
-  if (other === zooKeeper && isKRaft) return 'this cluster has no ZooKeeper';
+  if (other === zooKeeper && turn.controller.quorum.holdsMetadata) return 'this cluster has no ZooKeeper';
   if (other === 'clients' && isOutgoing) return `node ${id} opens no connections to clients`;
-  if (!isKRaft || !isController(node) || typeof other !== 'number') return undefined;
-  if (isController(existingNode(turn, other)))
-    return `the link between two controllers alone cannot be cut: kafka-lab fault cut ${id} controllers`;
-  return isOutgoing && node.role === 'controller' ? `controller ${id} opens no connections to brokers` : undefined;
+  const isUnused = isOutgoing && !isBroker(node) && peer !== undefined && !isController(peer);
+  return isUnused ? `controller ${id} opens no connections to brokers` : undefined;
 }
 
 function nodeId(text: string): number {
-  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Write a number such as 1.');
+  if (!isId(text)) throw new InvalidArgumentError('Write a number such as 1.');
   return Number(text);
 }
 
 function linkEnd(text: string): number | LinkGroup {
   if (groups.includes(text)) return text as LinkGroup;
-  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError(`Write the id of a node, or ${groups.join(', ')}.`);
+  if (!isId(text)) throw new InvalidArgumentError(`Write the id of a node, or ${groups.join(', ')}.`);
   return Number(text);
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { repairLink } from '../cluster/linkChanges';
 import { pauseNode, resumeNode } from '../cluster/nodes';
 import { endMoves, failDir } from '../cluster/replicaDirs';
 import type { ClusterNode } from '../model/cluster';
@@ -8,9 +9,9 @@ import { logDirsOf, metadataDirOf } from '../model/logDirs';
 import type { Turn } from '../model/turn';
 import type { TopicPartition } from '../protocol/topicPartition';
 import { type CliContext, CliRefusal, causeOf } from './context';
-import { addCutCommand } from './cutLink';
+import { addCutCommand, addDelayCommand } from './cutLink';
 import { example } from './format';
-import { changeNodes, nodeIds } from './nodeChanges';
+import { changeNodes, existingNode, nodeIds } from './nodeChanges';
 import { existingPartition, partitionName } from './partitionName';
 
 interface DiskOptions {
@@ -22,7 +23,7 @@ interface DiskOptions {
 export function addFaultCommand(program: Command, context: CliContext): void {
   const fault = program
     .command('fault')
-    .description('cause a fault: a frozen process, a slow follower, a cut link, a lost answer, a lost disk')
+    .description('cause a fault: a frozen process, a slow follower, a cut or slow link, a lost answer, a lost disk')
     .addHelpText(
       'after',
       example(
@@ -97,13 +98,15 @@ export function addFaultCommand(program: Command, context: CliContext): void {
       });
     });
   addCutCommand(fault, context);
+  addDelayCommand(fault, context);
   fault
     .command('clear')
-    .argument('[id...]', 'ids of brokers; without an id all faults end', nodeIds)
-    .description('end slow followers, cut links, pending lost answers and failures of log directories')
+    .argument('[id...]', 'ids of nodes; without an id all faults end', nodeIds)
+    .description('end slow followers, cut and slow links, pending lost answers and failures of log directories')
     .addHelpText('after', example('kafka-lab fault clear'))
     .action((ids: readonly number[] | undefined) => {
       context.open().change(causeOf(context), (turn) => {
+        for (const id of ids ?? []) existingNode(turn, id);
         for (const fault of turn.faults()) readFault(clearing, fault, turn, ids ?? []);
       });
     });
@@ -115,15 +118,10 @@ const clearing: FaultReaders<[Turn, readonly number[]], void> = {
     if (isAbout(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },
   cut: (fault, turn, ids) => {
-    const { node, other } = fault;
-    if (!isAbout(ids, node) && !(typeof other === 'number' && isAbout(ids, other))) return;
-    const cutMs = turn.cuts().find((cut) => cut.node === node && cut.other === other)?.sinceMs ?? turn.nowMs;
-    const silent = turn.nodes().filter(({ sessionCutSinceMs }) => sessionCutSinceMs !== undefined);
-    turn.emit(faultRecord(fault, null));
-    const repaired = turn.node(node);
-    if (repaired) noteRepair(turn, repaired, fault, cutMs);
-    for (const broker of silent)
-      if (turn.node(broker.id)?.sessionCutSinceMs === undefined) turn.controller.sessions.wake(turn, broker);
+    if (isAbout(ids, fault.node, fault.other)) repairLink(turn, fault);
+  },
+  delay: (fault, turn, ids) => {
+    if (isAbout(ids, fault.node, fault.other)) turn.emit(faultRecord(fault, null));
   },
   'lose-ack': (fault, turn, ids) => {
     if (ids.length === 0) turn.emit(faultRecord(fault, null));
@@ -137,17 +135,8 @@ const clearing: FaultReaders<[Turn, readonly number[]], void> = {
   },
 };
 
-/**
- * Notes that voters can reach each other again. The quorum may elect a leader, or lose it to a voter that was alone.
- */
-function noteRepair(turn: Turn, node: ClusterNode, { other }: FaultOf<'cut'>, cutMs: number): void {
-  const { quorum } = turn.controller;
-  quorum.noteProcess(turn, node);
-  if (other === 'controllers' || other === 'all') quorum.noteRepair(turn, node, cutMs);
-}
-
-function isAbout(ids: readonly number[], broker: number): boolean {
-  return ids.length === 0 || ids.includes(broker);
+function isAbout(ids: readonly number[], ...ends: readonly (number | string)[]): boolean {
+  return ids.length === 0 || ids.some((id) => ends.includes(id));
 }
 
 /** Empties a broker's disks, or one of its log directories. Under a running broker, the directory fails instead. */

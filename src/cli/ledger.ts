@@ -13,6 +13,7 @@ import { type CliContext, CliRefusal } from './context';
 import { example, type FormatOption, formatOption, say } from './format';
 import { type LedgerEntry, ledgerLines, type ToldLoss } from './ledgerLines';
 import { type Canvas, terminalCanvas } from './overview/canvas';
+import { staleLeaders, staleLeaderTexts } from './overview/staleLeaders';
 import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
 
 interface Summary {
@@ -51,15 +52,19 @@ export function addLedgerCommand(program: Command, context: CliContext): void {
       const tell = options.format === 'json' ? english : canvas.tell;
       context.open().read((view) => {
         const summaries: Summary[] = [];
-        const entries = chosen(ledgerEntries(view, topicsOf(view, pattern), summaries, tell), options);
+        const topics = topicsOf(view, pattern);
+        const stale = staleLeaders(view, view.cuts().length > 0 ? topics.flatMap((each) => view.partitions(each)) : []);
+        const entries = chosen(ledgerEntries(view, topics, summaries, tell), options);
         if (options.format === 'json')
           return printEnvelope(context.print, 'ledger', {
             ...(!options.summary && { records: entries }),
             topics: afterAll(entries, summaries),
+            ...(stale.length > 0 && { staleLeaders: stale }),
           });
         if (!options.summary)
           for (const entry of entries) for (const line of ledgerLines(entry, canvas)) context.out(line);
         for (const summary of afterAll(entries, summaries)) say(context, summaryText(summary, canvas));
+        for (const text of staleLeaderTexts(stale)) say(context, canvas.paint.bad(tell(text)));
         if (summaries.length === 0) context.out(tell(['There are no topics yet.']));
         return undefined;
       });

@@ -3,6 +3,7 @@ import { epochRanges } from '../log/lineage';
 import { isFetching, isFetchingFrom } from '../log/replication';
 import type { FetchStep } from '../log/steps';
 import { noLeader, type Partition } from '../model/cluster';
+import { isLinked, roundTripMs } from '../model/linkedNodes';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import type { ClusterView } from '../model/turn';
 import type { TopicPartition } from '../protocol/topicPartition';
@@ -163,7 +164,11 @@ function roleOf(view: ClusterView, partition: Partition, id: number): Phrase {
     partition.isr.includes(id) ? 'in sync' : partition.elr.includes(id) ? 'eligible (ELR)' : 'out of sync',
   ];
   if (!isFetching(view, id)) return ['{0}, down', place];
-  return isFetchingFrom(view, partition, id) ? place : ['{0}, slow', place];
+  if (view.partitionKnownTo(id, partition)?.leader === id) return ['{0}, still leads', place];
+  if (!isLinked(view, id, partition.leader)) return ['{0}, link cut', place];
+  return isFetchingFrom(view, partition, id) && roundTripMs(view, id, partition.leader) === 0
+    ? place
+    : ['{0}, slow', place];
 }
 
 /** A character for each offset from `from` to `to`, and the high watermark between two. */

@@ -1,9 +1,10 @@
 import { commonEndOffset } from '../log/lineage';
 import { batchesOf } from '../log/read';
 import { isServed } from '../log/replication';
+import { slowFetch, writtenAtMs } from '../log/slowLinks';
 import type { Partition } from '../model/cluster';
 import { brokerConfigMs } from '../model/effectiveConfig';
-import { unlinkedSinceMs } from '../model/linkedNodes';
+import { knowsEpoch, unlinkedSinceMs } from '../model/linkedNodes';
 import { emptyLog } from '../model/log';
 import type { ClusterView, Turn } from '../model/turn';
 import { orderedIsr } from './isr';
@@ -13,60 +14,56 @@ import { orderedIsr } from './isr';
  * replica.lag.time.max.ms. Null if there is none.
  */
 export function nextLagShrinkMs(view: ClusterView, brokerId: number): number | null {
-  const lagMs = brokerConfigMs(view, view.node(brokerId), 'replica.lag.time.max.ms');
-  const sinces = laggingPartitions(view, brokerId).map(({ sinceMs }) => sinceMs);
-  return sinces.length === 0 ? null : nextLookMs(Math.min(...sinces), lagMs);
+  const firstMs = shrinks(view, brokerId).reduce((least, { atMs }) => Math.min(least, atMs), never);
+  return firstMs === never ? null : firstMs;
 }
 
 /** Removes the follower from the ISRs in which it has lagged for too long (Partition.maybeShrinkIsr). */
 export function dropSlowFollower(turn: Turn, brokerId: number): void {
-  const lagMs = brokerConfigMs(turn, turn.node(brokerId), 'replica.lag.time.max.ms');
   const write = turn.controller.partitions.isrWriter(turn);
-  for (const { partition, sinceMs } of laggingPartitions(turn, brokerId)) {
-    if (nextLookMs(sinceMs, lagMs) <= turn.nowMs)
-      write(
-        partition,
-        orderedIsr(
-          turn,
-          partition.isr.filter((id) => id !== brokerId),
-        ),
-      );
+  for (const { partition, atMs } of shrinks(turn, brokerId)) {
+    const others = partition.isr.filter((id) => id !== brokerId);
+    if (atMs <= turn.nowMs) write(partition, orderedIsr(turn, others));
   }
 }
 
-/** Leaders check the lag after every half of the allowed time. */
-function nextLookMs(sinceMs: number, lagMs: number): number {
-  const periodMs = Math.max(1, Math.floor(lagMs / 2));
-  return Math.ceil((sinceMs + lagMs) / periodMs) * periodMs;
-}
+const never = Number.POSITIVE_INFINITY;
 
-/**
- * Partitions in whose ISR the follower lacks records, and since when. It is the time of the first missing record or of
- * the fault, whichever is later.
- */
-function laggingPartitions(
-  view: ClusterView,
-  brokerId: number,
-): { readonly partition: Partition; readonly sinceMs: number }[] {
+/** When (ms) each leader removes the follower. Leaders check the lag after every half of the allowed time. */
+function shrinks(view: ClusterView, brokerId: number): { readonly partition: Partition; readonly atMs: number }[] {
+  const lagMs = brokerConfigMs(view, view.node(brokerId), 'replica.lag.time.max.ms');
+  const periodMs = Math.max(1, Math.floor(lagMs / 2));
   return view.partitionsWithLogsOn(brokerId).flatMap((partition) => {
     if (partition.leader === brokerId || !partition.isr.includes(brokerId) || !isServed(view, partition)) return [];
     // A leader that cannot reach its controller cannot change the ISR.
     if (view.node(partition.leader)?.controllerCutSinceMs !== undefined) return [];
-    const faultMs = faultSinceMs(view, brokerId, partition.leader);
-    if (faultMs === undefined) return [];
-    const logs = view.replicaLogs(partition);
-    const leader = logs.get(partition.leader);
-    if (!leader) return [];
-    const from = commonEndOffset(leader, logs.get(brokerId) ?? emptyLog(brokerId));
-    for (const batch of batchesOf(view, partition, leader, from))
-      return [{ partition, sinceMs: Math.max(faultMs, batch.maxTimestampMs) }];
-    return [];
+    const overdueMs = Math.min(...overdueTimesMs(view, partition, brokerId, lagMs));
+    return [{ partition, atMs: Math.ceil(overdueMs / periodMs) * periodMs }];
   });
 }
 
-/** The time (ms) since which a fault has kept a follower from fetching from its leader; undefined if there is none. */
-function faultSinceMs(view: ClusterView, follower: number, leader: number): number | undefined {
-  const slowMs = view.faultSinceMs('slow-follower', String(follower));
-  const cutMs = unlinkedSinceMs(view, follower, leader);
-  return slowMs === undefined || cutMs === undefined ? (slowMs ?? cutMs) : Math.min(slowMs, cutMs);
+/**
+ * For each fault, the time (ms) from which the follower is out of sync: it lacks a record, and it last caught up more
+ * than `lagMs` ago (ReplicaState.isCaughtUp).
+ */
+function* overdueTimesMs(view: ClusterView, partition: Partition, id: number, lagMs: number): Iterable<number> {
+  const logs = view.replicaLogs(partition);
+  const leader = logs.get(partition.leader);
+  if (!leader) return;
+  const follower = logs.get(id) ?? emptyLog(id);
+  const held = commonEndOffset(leader, follower);
+  // A slow follower goes on asking, so it has caught up until the first record that it does not get.
+  const slowMs = view.faultSinceMs('slow-follower', String(id));
+  if (slowMs !== undefined) {
+    const [missing] = batchesOf(view, partition, leader, held);
+    if (missing) yield Math.max(slowMs, missing.maxTimestampMs) + lagMs;
+  }
+  // A follower that has missed an election does not fetch from the new leader.
+  const unawareMs = knowsEpoch(view, partition, id) ? undefined : view.node(id)?.newsCutSinceMs;
+  const cutMs = unlinkedSinceMs(view, id, partition.leader) ?? unawareMs;
+  const confirmed = Math.min(held, Math.max(follower.fetchedOffset, leader.highWatermark));
+  if (cutMs !== undefined && confirmed < leader.endOffset)
+    yield Math.max(cutMs + lagMs, writtenAtMs(view, partition, leader, confirmed) + 1);
+  const slow = slowFetch(view, partition, leader, follower);
+  if (slow) yield Math.max(slow.caughtUpMs + lagMs, slow.writtenMs) + 1;
 }

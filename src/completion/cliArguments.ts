@@ -35,6 +35,8 @@ const argumentsOf: Readonly<Record<string, Source>> = {
     [...liveValues.brokers(view), ...liveValues.controllers(view)].filter(({ about }) => about === 'paused'),
   ),
   'fault slow-follower': inState('brokers', lives),
+  'fault cut': allNodes,
+  'fault delay': inState('brokers', () => true),
   'fault lose-disk': inState('brokers', () => true),
   'fault lose-ack': live(liveValues.topicPartitions),
   'metadata files': allNodes,

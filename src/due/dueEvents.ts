@@ -92,7 +92,12 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
     if (registrationMs !== null)
       yield {
         atMs: registrationMs,
-        cause: { kind: 'due', rule: 'came-up', ...ofBroker(node.id) },
+        cause: {
+          kind: 'due',
+          rule: 'came-up',
+          ...ofBroker(node.id),
+          ...(node.incarnationRegistered && { wasRunning: true }),
+        },
         run: (turn) => registerBroker(turn, turn.node(node.id)!),
       };
     if (node.catchUpSinceMs !== null && isAlive(node) && isHeartbeating(node) && canChangeIsrs) {

@@ -1,10 +1,16 @@
 import { dropSlowFollower, nextLagShrinkMs } from '../cluster/slowFollowers';
+import { isFetchingFrom, isServed, isStepwise, replicate } from '../log/replication';
+import { fetchRate } from '../log/replicationThrottle';
+import { slowFetch } from '../log/slowLinks';
 import { nextStep, stepOnce } from '../log/steps';
+import type { ClusterNode } from '../model/cluster';
 import { brokerConfigMs } from '../model/effectiveConfig';
 import { type FaultReaders, readFault } from '../model/faults';
+import { roundTripMs } from '../model/linkedNodes';
 import { isCutBy } from '../model/links';
 import { isBroker } from '../model/liveness';
-import type { ClusterView, DueEvent } from '../model/turn';
+import { emptyLog } from '../model/log';
+import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { byConfig, ofBroker } from './eventCauses';
 
 /** The due events of the present faults. */
@@ -18,15 +24,44 @@ const events: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   stepwise: (_, view) => stepEvent(view),
   'failed-dir': 'nothing',
   cut: (fault, view) =>
-    view
-      .nodes()
-      .filter((follower) => isBroker(follower) && view.nodes().some((leader) => isCutBy(fault, follower, leader)))
+    brokers(view)
+      .filter((node) => node.newsCutSinceMs !== undefined || brokers(view).some((to) => isCutBy(fault, node, to)))
       .flatMap(({ id }) => lagEvent(view, id)),
+  delay: ({ node, other }, view) =>
+    brokers(view)
+      .filter(({ id }) => other === 'all' || id === node || id === other)
+      .flatMap(({ id }) => [...slowFetchEvent(view, id), ...lagEvent(view, id)]),
 };
+
+function brokers(view: ClusterView): readonly ClusterNode[] {
+  return view.nodes().filter(isBroker);
+}
+
+/** The next fetch of a broker reaches its leader over a slow link. The follower may then return to the ISR. */
+function slowFetchEvent(view: ClusterView, id: number): readonly DueEvent[] {
+  const fetches = view.partitionsWithLogsOn(id).flatMap((partition) => {
+    if (roundTripMs(view, id, partition.leader) === 0 || !isFetchingFrom(view, partition, id)) return [];
+    const logs = view.replicaLogs(partition);
+    const leader = logs.get(partition.leader);
+    const next = leader && slowFetch(view, partition, leader, logs.get(id) ?? emptyLog(id));
+    if (!next || !isServed(view, partition)) return [];
+    const hasOwnEvent = isStepwise(view, partition) || fetchRate(view, partition, id) !== undefined;
+    return hasOwnEvent ? [] : [{ partition, atMs: Math.max(next.atMs, view.nowMs) }];
+  });
+  if (fetches.length === 0) return [];
+  const atMs = fetches.reduce((least, each) => Math.min(least, each.atMs), Number.POSITIVE_INFINITY);
+  const run = (turn: Turn): void => {
+    for (const { partition } of fetches.filter((each) => each.atMs === atMs)) {
+      replicate(turn, partition);
+      for (const replica of partition.replicas) if (!partition.isr.includes(replica)) turn.laggards.add(replica);
+    }
+  };
+  return [{ atMs, cause: { kind: 'due', rule: 'fetched-slowly', ...ofBroker(id) }, run }];
+}
 
 /** Leaders remove a follower that does not fetch from the ISR. */
 function lagEvent(view: ClusterView, broker: number): readonly DueEvent[] {
-  const atMs = nextLagShrinkMs(view, broker);
+  const atMs = view.controller.isAvailable(view) ? nextLagShrinkMs(view, broker) : null;
   if (atMs === null) return [];
   return [
     {

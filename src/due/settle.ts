@@ -3,6 +3,7 @@ import { forgetTopic } from '../coordinators/groups';
 import { forgetFollowers, replicate } from '../log/replication';
 import { noLeader, type Partition } from '../model/cluster';
 import { type FaultReaders, readFault } from '../model/faults';
+import { isBroker } from '../model/liveness';
 import { nothing } from '../model/nothing';
 import { type ClusterRecord, type RecordReaders, readRecord } from '../model/records';
 import type { Turn } from '../model/turn';
@@ -34,6 +35,8 @@ export class Unsettled {
   /** Topics with replicas that brokers have to create. */
   private readonly placed = new Set<string>();
   private all = false;
+  /** Any follower may have waited: for its leader, or for a leader that could not change the ISR. */
+  private isLinkRepaired = false;
 
   /**
    * Notes which followers must fetch because of a record.
@@ -92,14 +95,17 @@ export class Unsettled {
       this.all = true;
     },
     'failed-dir': 'nothing',
-    cut: ({ node, other }) => {
-      this.recovered.add(node);
-      if (typeof other === 'number') this.recovered.add(other);
+    cut: () => {
+      this.isLinkRepaired = true;
+    },
+    delay: () => {
+      this.isLinkRepaired = true;
     },
   };
 
   /** Lets the followers fetch. Afterwards every live follower has all records of its leader. */
   settle(turn: Turn): void {
+    if (this.isLinkRepaired) for (const { id } of turn.nodes().filter(isBroker)) this.recovered.add(id);
     for (const broker of this.recovered) turn.laggards.add(broker);
     for (const topic of this.removed) forgetTopic(turn, topic);
     if (this.placed.size > 0 || this.brokers.size > 0)

@@ -1,5 +1,5 @@
 import { noLeader, type Partition } from '../model/cluster';
-import { neededIsr } from '../model/effectiveConfig';
+import { brokerConfigMs, neededIsr } from '../model/effectiveConfig';
 import { isLinked, knowsEpoch } from '../model/linkedNodes';
 import { isAlive, isSameIncarnation } from '../model/liveness';
 import { emptyLog, type ReplicaLog, type Truncation } from '../model/log';
@@ -9,6 +9,7 @@ import type { ClusterView, Turn } from '../model/turn';
 import { commonEndOffset, startOfLeaderEpoch, truncate } from './lineage';
 import { fetchRate } from './replicationThrottle';
 import { firstFileOf } from './segments';
+import { slowFetch } from './slowLinks';
 
 /**
  * One fetch of a follower (kafka.server.ReplicaFetcherThread). It truncates records that the leader does not have,
@@ -123,6 +124,7 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
  * move.
  */
 export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: number): boolean {
+  if (!isLinked(view, brokerId, partition.leader) || !knowsEpoch(view, partition, brokerId)) return false;
   const logs = view.replicaLogs(partition);
   const leader = logs.get(partition.leader);
   if (!leader) return true;
@@ -130,6 +132,9 @@ export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: nu
   const demanded = isFetchingFrom(view, partition, brokerId)
     ? Math.max(leader.highWatermark, startOfLeaderEpoch(leader, partition.leaderEpoch))
     : leader.endOffset;
+  const slow = slowFetch(view, partition, leader, follower);
+  const lagMs = (): number => brokerConfigMs(view, view.node(brokerId), 'replica.lag.time.max.ms');
+  if (slow && (follower.fetchedOffset < demanded || slow.caughtUpMs + lagMs() <= view.nowMs)) return false;
   return follower.endOffset >= demanded && commonEndOffset(leader, follower) === follower.endOffset;
 }
 
@@ -174,6 +179,7 @@ export function replicateFrom(
     moved = false;
     for (const id of followers) {
       const follower = logs.get(id) ?? emptyLog(id);
+      if (id !== served && (slowFetch(turn, partition, leader, follower)?.atMs ?? 0) > turn.nowMs) continue;
       const fetched = fetchOnce(leader, follower, deletedTo);
       if (!sameLog(fetched, follower)) moved = true;
       logs.set(id, fetched);

@@ -66,7 +66,9 @@ const partitionMetrics: readonly PartitionMetric[] = [
 export function* partitionBeans(view: ClusterView, { id }: ClusterNode): Iterable<MetricBean> {
   const hasNoLogs = view.hasNoLogs();
   for (const page of view.partitionsOnBroker(id))
-    for (const partition of page) {
+    for (const present of page) {
+      const partition = view.partitionKnownTo(id, present);
+      if (!partition) continue;
       let known: ReplicaLog | undefined = hasNoLogs ? emptyLog(id) : undefined;
       const log = () => (known ??= view.replicaLogs(partition).get(id) ?? emptyLog(id));
       for (const { domain, type, name, read } of partitionMetrics)

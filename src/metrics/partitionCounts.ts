@@ -1,6 +1,7 @@
 import { noLeader, type Topic } from '../model/cluster';
 import type { PartitionTexts } from '../model/clusterState';
 import { neededIsr } from '../model/effectiveConfig';
+import { isUninformed, partitionsKnownTo } from '../model/linkedNodes';
 import type { ClusterView } from '../model/turn';
 
 /** What a broker knows of its partitions (kafka.server.ReplicaManager). */
@@ -25,7 +26,13 @@ export class PartitionCounts {
   private readonly byBroker = new Map<number, { -readonly [Name in keyof BrokerPartitions]: number }>();
   private readonly idLists = new Map<string, readonly number[]>([['', []]]);
 
-  constructor(view: ClusterView) {
+  /** The counts of brokers that have missed decisions of the controller. */
+  private readonly outdated = new Map<number, BrokerPartitions>();
+
+  /** @param observer counts the partitions as this broker knows them */
+  constructor(view: ClusterView, observer?: number) {
+    for (const { id } of observer === undefined ? view.nodes() : [])
+      if (isUninformed(view, id)) this.outdated.set(id, new PartitionCounts(view, id).of(id));
     for (const topic of view.topics()) {
       this.topics++;
       // Few partitions of a topic differ in both.
@@ -36,12 +43,13 @@ export class PartitionCounts {
         known.set(key, needed);
         return needed;
       };
-      for (const partition of view.partitionTexts(topic)) this.add(topic, partition, neededOf);
+      const partitions = observer === undefined ? view.partitionTexts(topic) : partitionsKnownTo(view, observer, topic);
+      for (const partition of partitions) this.add(topic, partition, neededOf);
     }
   }
 
   of(brokerId: number): BrokerPartitions {
-    return this.byBroker.get(brokerId) ?? noPartitions;
+    return this.outdated.get(brokerId) ?? this.byBroker.get(brokerId) ?? noPartitions;
   }
 
   private add(topic: Topic, texts: PartitionTexts, neededOf: (leader: number, replicas: number) => number): void {

@@ -23,11 +23,12 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'stopped-fetching' } & OfNode & ByConfig)
   /** A follower fetches, but has lacked some of its leaders' records for longer than the configured time. */
   | ({ readonly rule: 'fell-behind' } & OfNode & ByConfig)
-  | ({ readonly rule: 'came-up' } & OfNode)
+  | ({ readonly rule: 'came-up'; readonly wasRunning?: true } & OfNode)
   | ({ readonly rule: 'caught-up'; readonly throttled: boolean } & OfNode)
   /** The broker has copied replicas into other directories. */
   | ({ readonly rule: 'moved-directories' } & OfNode)
   | ({ readonly rule: 'fetched'; readonly partition: string; readonly fromOffset: number } & OfNode)
+  | ({ readonly rule: 'fetched-slowly' } & OfNode)
   | ({ readonly rule: 'controller-lost' } & ByConfig)
   | ({ readonly rule: 'leader-imbalance-check' } & ByConfig)
   | ({ readonly rule: 'unclean-election-check' } & ByConfig)

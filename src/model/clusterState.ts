@@ -2,7 +2,7 @@ import type { Profile } from '../profiles/profile';
 import type { ConfigResourceType } from '../protocol/fields';
 import type { AclBinding, ScramCredential } from '../protocol/security';
 import type { ActiveController, ClusterNode, Partition, Topic } from './cluster';
-import type { Cut } from './faults';
+import type { Cut, Delay } from './faults';
 import type { LogView } from './logView';
 import type { LoggedRecord, MigrationPhase, RecordType } from './records';
 import type { FutureReplica, ReplicaPlace } from './replicaDirs';
@@ -71,6 +71,10 @@ export interface ClusterState extends LogView {
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined;
   /** Links that are cut now. */
   cuts(): readonly Cut[];
+  /** Links that are slow now. */
+  delays(): readonly Delay[];
+  /** The cluster time (ms) at which the leader of an epoch wrote the record at an offset. */
+  appendTimeMs(partition: Partition, leaderEpoch: number, offset: number): number | undefined;
   /** By partition number. */
   partitions(topic: Topic): readonly Partition[];
   partitionCount(topic: Topic): number;

@@ -18,6 +18,8 @@ interface FaultFields {
     /** Only the connections that the node opens fail. */
     readonly isOutgoing: boolean;
   };
+  /** Bytes need this time (ms) in each direction between this broker and another one, the clients, or all of them. */
+  readonly delay: { readonly node: number; readonly other: number | 'clients' | 'all'; readonly delayMs: number };
 }
 
 /** The groups that a node's links can be cut to. */
@@ -31,6 +33,9 @@ export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFie
 
 /** A cut link, with the cluster time (ms) at which it was cut. */
 export type Cut = FaultOf<'cut'> & { readonly sinceMs: number };
+
+/** A slow link, with the cluster time (ms) at which it became slow. */
+export type Delay = FaultOf<'delay'> & { readonly sinceMs: number };
 
 /** Any fault. */
 export type Fault = { readonly [Kind in FaultKind]: FaultOf<Kind> }[FaultKind];
@@ -80,6 +85,15 @@ const targets: {
     read(target) {
       const { brokerId, dir } = readFailedDir(target);
       return { broker: brokerId, dir };
+    },
+  },
+  delay: {
+    write: ({ node, other, delayMs }) => [node, ...(other === 'all' ? [] : [other]), `${delayMs}ms`].join(' '),
+    read(target) {
+      const words = target.split(' ');
+      const delayMs = Number.parseFloat(words.pop()!) || 0;
+      const [node, other = 'all'] = words;
+      return { node: Number(node), other: other === 'all' || other === 'clients' ? other : Number(other), delayMs };
     },
   },
   cut: {

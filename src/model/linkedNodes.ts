@@ -1,4 +1,5 @@
-import type { Partition } from './cluster';
+import type { Partition, Topic } from './cluster';
+import type { PartitionTexts } from './clusterState';
 import { cutSinceMs } from './links';
 import type { ClusterView } from './turn';
 
@@ -13,6 +14,16 @@ export function unlinkedSinceMs(view: ClusterView, from: number, to: number): nu
   if (cuts.length === 0) return undefined;
   const [client, server] = [view.node(from), view.node(to)];
   return client && server && cutSinceMs(cuts, client, server);
+}
+
+/** The time (ms) that slow links add to a request and its answer. Several delays on the way add up. */
+export function roundTripMs(view: Pick<ClusterView, 'delays'>, from: number | 'clients', to: number): number {
+  let sumMs = 0;
+  for (const { node, other, delayMs } of view.delays()) {
+    const peer = node === from ? to : node === to ? from : undefined;
+    if (peer !== undefined && (other === 'all' || other === peer)) sumMs += 2 * delayMs;
+  }
+  return sumMs;
 }
 
 /** Whether clients can connect to a node. */
@@ -30,4 +41,26 @@ export function knowsEpoch(view: ClusterView, partition: Partition, brokerId: nu
   if (view.cuts().length === 0) return true;
   const present = view.partitionById(partition.topicId, partition.partition);
   return present !== undefined && view.partitionKnownTo(brokerId, present)?.leaderEpoch === partition.leaderEpoch;
+}
+
+/** A cut link keeps the controller's decisions from this node. */
+export function isUninformed(view: ClusterView, nodeId: number): boolean {
+  return view.cuts().length > 0 && view.node(nodeId)?.newsCutSinceMs !== undefined;
+}
+
+/** The partitions of a topic as a node knows them. It may have missed the latest elections. */
+export function partitionsKnownTo(view: ClusterView, nodeId: number, topic: Topic): readonly PartitionTexts[] {
+  const texts = view.partitionTexts(topic);
+  if (!isUninformed(view, nodeId)) return texts;
+  return view.partitions(topic).flatMap((present, index) => {
+    const known = view.partitionKnownTo(nodeId, present);
+    if (!known) return [];
+    const { leader, leaderEpoch, replicas, isr } = known;
+    return [{ ...texts[index]!, leader, leaderEpoch, replicas: replicas.join(), isr: isr.join() }];
+  });
+}
+
+/** Whether a node has heard of a topic. */
+export function knowsTopic(view: ClusterView, nodeId: number, topic: Topic): boolean {
+  return !isUninformed(view, nodeId) || partitionsKnownTo(view, nodeId, topic).length > 0;
 }

@@ -1,5 +1,5 @@
 import type { ClusterNode, Partition } from '../model/cluster';
-import { type Cut, type FaultOf, type LastingFault, typedFault } from '../model/faults';
+import { type Cut, type Delay, type FaultKind, type FaultOf, type LastingFault, typedFault } from '../model/faults';
 import { allDirsOf } from '../model/logDirs';
 import { type CopiedLog, type FutureReplica, type ReplicaPlace, readFailedDir } from '../model/replicaDirs';
 import type { FormattedDir, QuorumVoter } from '../model/storage';
@@ -11,8 +11,9 @@ export class DisksView extends TopicsView {
   private readonly disks: {
     failed: ReadonlyMap<number, ReadonlySet<string>> | undefined;
     cuts: readonly Cut[] | undefined;
+    delays: readonly Delay[] | undefined;
     voters: readonly QuorumVoter[] | null | undefined;
-  } = { failed: undefined, cuts: undefined, voters: undefined };
+  } = { failed: undefined, cuts: undefined, delays: undefined, voters: undefined };
 
   override forget(): void {
     super.forget();
@@ -24,16 +25,21 @@ export class DisksView extends TopicsView {
   forgetFaults(): void {
     this.disks.failed = undefined;
     this.disks.cuts = undefined;
+    this.disks.delays = undefined;
   }
 
   cuts(): readonly Cut[] {
-    return (this.disks.cuts ??= this.readCuts());
+    return (this.disks.cuts ??= this.readFaults('cut'));
   }
 
-  private readCuts(): readonly Cut[] {
-    const rows = this.sql("SELECT kind, target, since_ms AS sinceMs FROM fault WHERE kind = 'cut'").all();
+  delays(): readonly Delay[] {
+    return (this.disks.delays ??= this.readFaults('delay'));
+  }
+
+  private readFaults<Kind extends FaultKind>(kind: Kind): readonly (FaultOf<Kind> & { readonly sinceMs: number })[] {
+    const rows = this.sql('SELECT kind, target, since_ms AS sinceMs FROM fault WHERE kind = ?').all(kind);
     return (rows as LastingFault[]).map((fault) => ({
-      ...(typedFault(fault) as FaultOf<'cut'>),
+      ...(typedFault(fault) as FaultOf<Kind>),
       sinceMs: fault.sinceMs,
     }));
   }

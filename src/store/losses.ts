@@ -11,6 +11,7 @@ import type { StateView } from './stateView';
 
 /** An elected leader, with its log at that time. */
 interface Election {
+  readonly leaderEpoch: number;
   readonly event: LossEvent;
   readonly log: ReplicaLog | undefined;
   /** The event that had emptied that log before, if any. */
@@ -26,8 +27,8 @@ class Past {
   constructor(public state: PartitionState) {}
 
   elect(event: LossEvent): void {
-    const { leader } = this.state;
-    this.elections.push({ event, log: this.logs.get(leader), emptied: this.emptied.get(leader) });
+    const { leader, leaderEpoch } = this.state;
+    this.elections.push({ event, leaderEpoch, log: this.logs.get(leader), emptied: this.emptied.get(leader) });
   }
 }
 
@@ -43,7 +44,8 @@ export class Losses {
   of({ partition, record, leaderEpoch, baseOffset }: LedgerBatch): LossEvent | undefined {
     const past = this.partitions.get(partition);
     if (!past) return undefined;
-    let loss: LossEvent | undefined;
+    const missed = past.elections.find((each) => each.event.record < record && each.leaderEpoch > leaderEpoch)?.event;
+    let loss: LossEvent | undefined = missed && { ...missed, what: ['{0} (unknown to the old leader)', missed.what] };
     for (const { event, log, emptied } of past.elections) {
       if (event.record < record) continue;
       if (log && holds(log, leaderEpoch, baseOffset)) loss = undefined;

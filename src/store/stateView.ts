@@ -92,6 +92,16 @@ export class StateView extends LogsView implements ClusterView {
     return sinceMs === undefined ? partition : this.earlier.partition(partition, sinceMs);
   }
 
+  appendTimeMs({ topicKey, partition }: Partition, leaderEpoch: number, offset: number): number | undefined {
+    this.newRecords.flush();
+    const row = this.sql(
+      `SELECT time_ms FROM record WHERE offset = (SELECT record FROM batch
+         WHERE topic = ? AND partition = ? AND leader_epoch = ? AND base_offset <= ?
+         ORDER BY base_offset DESC LIMIT 1)`,
+    );
+    return row.pluck().get(topicKey, partition, leaderEpoch, offset) as number | undefined;
+  }
+
   /** Nodes without the effects of cut links. */
   private nodesAsStored(): readonly ClusterNode[] {
     const { read, changedNodes } = this;

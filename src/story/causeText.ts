@@ -33,7 +33,7 @@ const reasons: Reasons = {
   'session-expired': ({ node, config }) => ['session of {0} expired ({1})', nodeText(node), config.name],
   'stopped-fetching': ({ node, config }) => ['{0} did not fetch for {1}', nodeText(node), config.name],
   'fell-behind': ({ node, config }) => ['{0} was behind its leaders for longer than {1}', nodeText(node), config.name],
-  'came-up': ({ node }) => ['{0} started', nodeText(node)],
+  'came-up': ({ node, wasRunning }) => [wasRunning ? '{0} got a new session' : '{0} started', nodeText(node)],
   'caught-up': ({ node, throttled }) => [
     throttled ? '{0} caught up with its leaders under a throttle' : '{0} caught up with its leaders',
     nodeText(node),
@@ -45,6 +45,7 @@ const reasons: Reasons = {
     partition,
     fromOffset,
   ],
+  'fetched-slowly': ({ node }) => ['{0} fetched over a slow link', nodeText(node)],
   'controller-lost': ({ config }) => ['the leader was silent for {0}', config.name],
   'leader-imbalance-check': ({ config }) => config.name,
   'unclean-election-check': ({ config }) => config.name,

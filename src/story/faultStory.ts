@@ -16,6 +16,10 @@ const linkGroups = {
   all: ['all nodes and clients'],
 } as const satisfies Readonly<Record<string, Phrase>>;
 
+function peerPhrase(other: FaultOf<'cut'>['other'], facts: StoryFacts): Phrase {
+  return typeof other === 'number' ? nodePhrase(nodeOf(facts, other)?.role ?? 'broker', other) : linkGroups[other];
+}
+
 /** The text for each kind of fault. */
 const sentences: {
   readonly [Kind in FaultKind]: (fault: FaultOf<Kind>, record: FaultRecord, facts: StoryFacts) => Told;
@@ -33,12 +37,17 @@ const sentences: {
     return plain('fault', ['followers'], [what], what);
   },
   cut: ({ node, other, isOutgoing }, { sinceMs }, facts) => {
-    const whom: Phrase =
-      typeof other === 'number' ? nodePhrase(nodeOf(facts, other)?.role ?? 'broker', other) : linkGroups[other];
+    const whom = peerPhrase(other, facts);
     if (sinceMs === null) return ofNode('fault', facts, node, ['can reach {0} again', whom], 'link repaired');
     return isOutgoing
       ? ofNode('fault', facts, node, ['cannot connect to {0}', whom], 'link cut one way')
       : ofNode('fault', facts, node, ['lost the link to {0}', whom], 'link cut');
+  },
+  delay: ({ node, other, delayMs }, { sinceMs }, facts) => {
+    const whom: Phrase = other === 'all' ? ['all brokers and clients'] : peerPhrase(other, facts);
+    return sinceMs === null
+      ? ofNode('fault', facts, node, ['its delay of {1} ms to {0} ends', whom, delayMs], 'delay ended')
+      : ofNode('fault', facts, node, ['has a delay of {1} ms to {0}', whom, delayMs], 'link delayed');
   },
   'lose-ack': ({ topic, partition }, { sinceMs, struck }) => {
     const ended = struck

@@ -31,6 +31,8 @@ interface Waiting {
 export class Connection {
   private readonly frames: Frames;
   private readonly answers: Buffer[] = [];
+  /** Answers on a slow link. The queue keeps their order if the delay changes. */
+  private readonly delayed: Buffer[] = [];
   private waiting: Waiting | undefined;
   private frame: Buffer | undefined;
   /** The reason for closing the connection after the last answers are sent. */
@@ -106,10 +108,15 @@ export class Connection {
     else if (!this.isOver) this.socket.resume();
   }
 
-  /** Sends the finished answers. */
-  send(): void {
+  /** Sends the finished answers. On a slow link they arrive after `delayMs` of wall time. */
+  send(delayMs: number): void {
     if (this.answers.length > 0 && !this.isOver) {
-      this.socket.write(this.answers.length === 1 ? this.answers[0]! : Buffer.concat(this.answers));
+      const bytes = this.answers.length === 1 ? this.answers[0]! : Buffer.concat(this.answers);
+      if (delayMs === 0 && this.delayed.length === 0) this.socket.write(bytes);
+      else {
+        this.delayed.push(bytes);
+        setTimeout(() => this.isOver || this.socket.write(this.delayed.shift()!), delayMs).unref();
+      }
       this.answers.length = 0;
     }
     if (this.ending !== undefined) this.end(this.ending);

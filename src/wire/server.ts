@@ -1,6 +1,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Brokers } from '../broker/brokers';
 import type { ClusterHost } from '../broker/host';
+import { roundTripMs } from '../model/linkedNodes';
 import { hasProcess, isBroker, isController } from '../model/liveness';
 import { controllerPort } from '../model/ports';
 import type { ClusterView } from '../model/turn';
@@ -172,7 +173,8 @@ export class WireServer implements ConnectionEvents {
       this.events.broke(error);
       for (const connection of connections) connection.end('an internal error of kafka-lab');
     }
-    for (const connection of connections) connection.send();
+    for (const connection of connections)
+      connection.send(roundTripMs(this.cluster.view, 'clients', connection.node.nodeId));
   }
 
   /** Closes connections whose request did not arrive completely in time. */

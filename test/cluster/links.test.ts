@@ -63,7 +63,7 @@ describe.each(Object.keys(profiles))('cut links: %s', (profile) => {
     expect(await all('kafka-lab status')).not.toContain('Two leaders');
     expect(await isr()).toEqual(['1', '2', '3']);
     const told = await all('kafka-lab ledger');
-    expect(told).toMatch(/old .* lost/);
+    expect(told).toMatch(/old .* lost\n +by clean election of broker 2 \(unknown to the old leader\)/);
     expect(told).toMatch(/new .* on 1,2,3 +committed/);
     expect((await all('kafka-lab verify')).split('\n').filter((line) => /^(broken|fails)/.test(line))).toEqual([]);
   });
@@ -87,8 +87,9 @@ describe.each(Object.keys(profiles))('cut links: %s', (profile) => {
 
   test('clients cannot reach one broker', async () => {
     await all(init, create('1:2:3,2:3:1'), 'kafka-lab fault cut 1 clients');
-    const refused = await console.run('kafka-broker-api-versions --bootstrap-server localhost:9092');
-    expect(refused.err).toContain('could not be established');
+    const { err } = await console.run('kafka-topics --bootstrap-server localhost:9092 --list');
+    expect(err).toContain('TimeoutException');
+    expect(err).not.toContain('could not be established');
     await all('kafka-lab clock advance 1m');
     expect(await all('kafka-topics --bootstrap-server localhost:9093 --describe --topic a')).toContain('Leader: 1');
   });
@@ -120,7 +121,26 @@ test.each(['3.9-kraft', '4.3-kraft'])('a quorum leader without the others is rep
   expect(await all('kafka-lab status')).toContain('It does not answer');
   await all('kafka-lab fault clear', 'kafka-lab clock advance 10s');
   expect(await all('kafka-lab status')).toMatch(/Controller: \d+ \(epoch \d+\);/);
-  expect((await console.run('kafka-lab fault cut 101 102')).err).toContain('kafka-lab fault cut 101 controllers');
+});
+
+test.each([
+  ['3.9-kraft', 103],
+  ['4.3-kraft', 101],
+])('%s: if controllers 101 and 102 lose each other, %i leads', async (profile, leader) => {
+  await all(`kafka-lab init --seed 7 --profile ${profile}`, 'kafka-lab fault cut 101 102', 'kafka-lab settle');
+  expect(await all(create('1'), 'kafka-lab status')).toContain(`Controller: ${leader} `);
+  // 102 may lack records of 101.
+  await all('kafka-lab controller kill 101', 'kafka-lab settle');
+  expect(await all('kafka-lab status')).toContain('Controller: 103 ');
+});
+
+test('a client writes to the old leader that it asked, also after the same link was cut again', async () => {
+  const cut = 'kafka-lab fault cut 2 controllers';
+  await all('kafka-lab init --seed 7', create('2:3:1'), cut, 'kafka-lab clock advance 30s', cut);
+  await console.run(...write(9093, 'old', '1'));
+  expect(await all('kafka-lab ledger')).toMatch(/old .* on 2 [\s\S]*Two leaders: broker 2 still leads a-0/);
+  expect(await all('kafka-lab explain a-0')).toContain('Two leaders: broker 2');
+  expect(await all('kafka-topics --bootstrap-server localhost:9092 --describe --topic a')).toContain('Leader: 3');
 });
 
 test.each([

@@ -99,6 +99,7 @@ const kraft: readonly Step[] = [
   'kafka-lab fault slow-follower 1',
   'kafka-lab clock advance 1m',
   'kafka-lab fault clear',
+  'kafka-lab fault delay 2 200ms',
   'kafka-lab fault cut 1',
   'kafka-lab clock advance 1m',
   'kafka-lab fault clear',

@@ -78,9 +78,28 @@ const steps = {
   ],
   cut: [
     4,
-    step<'cut', { id: number; from: number | 'session' | 'clients' | 'all' }>('cut', {
-      id: broker,
-      from: fc.constantFrom(1, 2, 3, 'session' as const, 'session' as const, 'clients' as const, 'all' as const),
+    step<'cut', { id: number; from: number | 'session' | 'clients' | 'all'; isOutgoing: boolean }>('cut', {
+      id: fc.constantFrom(...brokers, ...brokers, 101, 102),
+      isOutgoing: fc.constantFrom(false, false, true),
+      from: fc.constantFrom(
+        1,
+        2,
+        3,
+        101,
+        103,
+        'session' as const,
+        'session' as const,
+        'clients' as const,
+        'all' as const,
+      ),
+    }),
+  ],
+  delay: [
+    4,
+    step<'delay', { node: number; other: number | 'all'; delayMs: number }>('delay', {
+      node: broker,
+      other: fc.constantFrom(1, 2, 3, 'all' as const),
+      delayMs: fc.constantFrom(200, 3000, 12_000, 40_000),
     }),
   ],
   quick: [1, step<'quick', object>('quick', {})],

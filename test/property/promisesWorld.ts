@@ -1,3 +1,4 @@
+import { cutLink, delayLink, repairLink } from '../../src/cluster/linkChanges';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/cluster/nodes';
 import { stepOnce } from '../../src/log/steps';
 import type { ClusterNode } from '../../src/model/cluster';
@@ -133,7 +134,9 @@ export class PromisedWorld {
         for (const id of each.ids) this.fault('slow-follower', String(id), true);
         return undefined;
       case 'cut':
-        return this.cut(each.id, each.from);
+        return this.cut(each.id, each.from, each.isOutgoing);
+      case 'delay':
+        return this.change((turn) => delayLink(turn, each));
       case 'failover':
         return this.failOver(each.id, each.fetches);
       case 'quick':
@@ -198,15 +201,19 @@ export class PromisedWorld {
     for (const id of brokers) this.fault('slow-follower', String(id), false);
     this.fault('stepwise', '', false);
     for (const { kind, target } of this.lab.session.read((view) => view.faults()))
-      if (kind === 'cut') this.fault(kind, target, false);
+      if (kind === 'delay') this.fault(kind, target, false);
+    this.change((turn) => {
+      for (const cut of turn.cuts()) repairLink(turn, cut);
+    });
   }
 
-  /** Cuts the link between a broker and another one, or the keeper of its session, or the clients, or all of them. */
-  private cut(id: number, from: number | 'session' | 'clients' | 'all'): void {
-    if (from === id) return;
-    const isKRaft = this.lab.session.read((view) => view.controller.quorum.holdsMetadata);
-    const peer = from === 'session' ? (isKRaft ? 'controllers' : 'zookeeper') : from;
-    this.fault('cut', from === 'all' ? String(id) : `${id} ${peer}`, true);
+  /** Cuts the link between a node and another one, or the keeper of its session, or the clients, or all of them. */
+  private cut(node: number, from: number | 'session' | 'clients' | 'all', isOutgoing: boolean): void {
+    this.change((turn) => {
+      const keeper = turn.controller.quorum.holdsMetadata ? 'controllers' : 'zookeeper';
+      const other = from === 'session' ? keeper : from;
+      if (other !== node && turn.node(node)) cutLink(turn, { kind: 'cut', node, other, isOutgoing });
+    });
   }
 
   private changeMember(name: string): void {

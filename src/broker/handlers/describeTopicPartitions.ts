@@ -1,3 +1,4 @@
+import { partitionsKnownTo } from '../../model/linkedNodes';
 import { isInternalTopic } from '../../model/topicNames';
 import type { ClusterView } from '../../model/turn';
 import { zeroUuid } from '../../protocol/fields';
@@ -19,10 +20,10 @@ const largestPage = 2000;
  */
 export const describeTopicPartitionsHandler: Handler<'DescribeTopicPartitions'> = {
   by: 'broker',
-  answer: (view, { topics, responsePartitionLimit, cursor }) => {
+  answer: (view, { topics, responsePartitionLimit, cursor }, { connection: { nodeId } }) => {
     const names = topics.map(({ name }) => name);
-    if (responsePartitionLimit === undefined) return { topics: describe(view, names) };
-    return page(view, names, Math.max(1, Math.min(responsePartitionLimit, largestPage)), cursor ?? undefined);
+    if (responsePartitionLimit === undefined) return { topics: describe(view, nodeId, names) };
+    return page(view, nodeId, names, Math.max(1, Math.min(responsePartitionLimit, largestPage)), cursor ?? undefined);
   },
 };
 
@@ -32,6 +33,7 @@ export const describeTopicPartitionsHandler: Handler<'DescribeTopicPartitions'> 
  */
 function page(
   view: ClusterView,
+  nodeId: number,
   asked: readonly string[],
   limit: number,
   cursor: Cursor | undefined,
@@ -41,7 +43,7 @@ function page(
   const topics: DescribeTopicPartitionsResponseTopic[] = [];
   let left = limit;
   const inOrder = [...wanted].filter((name) => !cursor || name >= cursor.topicName).sort();
-  for (const topic of describe(view, inOrder)) {
+  for (const topic of describe(view, nodeId, inOrder)) {
     const topicName = topic.name!;
     if (left === 0) return { topics, nextCursor: { topicName, partitionIndex: 0 } };
     if (topic.errorCode !== 'NONE' && asked.length === 0) continue;
@@ -55,7 +57,11 @@ function page(
   return { topics, nextCursor: null };
 }
 
-function* describe(view: ClusterView, names: readonly string[]): Iterable<DescribeTopicPartitionsResponseTopic> {
+function* describe(
+  view: ClusterView,
+  nodeId: number,
+  names: readonly string[],
+): Iterable<DescribeTopicPartitionsResponseTopic> {
   const offline = offlineReplicas(view);
   const unannounced = view.controller.topics.unannounced(view);
   // Requests from a ZooKeeper controller do not tell brokers about eligible leader replicas.
@@ -63,7 +69,7 @@ function* describe(view: ClusterView, names: readonly string[]): Iterable<Descri
   for (const name of names) {
     const topic = view.topic(name);
     const hidden = topic && unannounced.get(topic.topicId);
-    const partitions = !topic || topic.deleting ? [] : view.partitionTexts(topic);
+    const partitions = !topic || topic.deleting ? [] : partitionsKnownTo(view, nodeId, topic);
     const known = hidden ? partitions.filter(({ partition }) => !hidden.has(partition)) : partitions;
     if (!topic || known.length === 0)
       yield { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION', name, topicId: zeroUuid, partitions: [] };

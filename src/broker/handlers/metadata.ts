@@ -1,6 +1,6 @@
 import { createTopicOnDemand } from '../../coordinators/internalTopics';
 import { noLeader, type Topic } from '../../model/cluster';
-import type { PartitionTexts } from '../../model/clusterState';
+import { isUninformed, knowsTopic, partitionsKnownTo } from '../../model/linkedNodes';
 import { isAlive, isBroker } from '../../model/liveness';
 import { isInternalTopic, topicNameProblem } from '../../model/topicNames';
 import type { ClusterView, Turn } from '../../model/turn';
@@ -45,14 +45,16 @@ function respond(
         ? all(view, nodeId, offline)
         : topics.map(({ name }) => {
             const topic = view.topic(name ?? '');
-            if (topic && !topic.deleting) return describe(view, nodeId, topic, offline);
+            if (topic && !topic.deleting && knowsTopic(view, nodeId, topic))
+              return describe(view, nodeId, topic, offline);
             return { errorCode: whyMissing(name ?? ''), name, partitions: [] };
           }),
   };
 }
 
 function* all(view: ClusterView, nodeId: number, offline: OfflineReplicas): Iterable<MetadataResponseTopic> {
-  for (const topic of announcedTopics(view)) yield describe(view, nodeId, topic, offline);
+  for (const topic of announcedTopics(view))
+    if (knowsTopic(view, nodeId, topic)) yield describe(view, nodeId, topic, offline);
 }
 
 /** The partitions are computed on use, because most clients only need the names. */
@@ -74,22 +76,6 @@ function describe(view: ClusterView, nodeId: number, topic: Topic, offline: Offl
       }));
     },
   };
-}
-
-type KnownPartition = Pick<PartitionTexts, 'partition' | 'leader' | 'leaderEpoch' | 'replicas' | 'isr'>;
-
-/** The partitions that the asked node knows. It may not know the latest elections. */
-function partitionsKnownTo(view: ClusterView, nodeId: number, topic: Topic): readonly KnownPartition[] {
-  if (!isUninformed(view, nodeId)) return view.partitionTexts(topic);
-  return view.partitions(topic).flatMap((present) => {
-    const known = view.partitionKnownTo(nodeId, present);
-    return known ? [{ ...known, replicas: known.replicas.join(), isr: known.isr.join() }] : [];
-  });
-}
-
-/** A cut link separates the node from the controller. */
-function isUninformed(view: ClusterView, nodeId: number): boolean {
-  return view.cuts().length > 0 && view.node(nodeId)?.newsCutSinceMs !== undefined;
 }
 
 function unknown(view: ClusterView, name: string): ErrorCode {

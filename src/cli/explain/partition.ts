@@ -1,5 +1,5 @@
 import { whyOutOfSync } from '../../labs/checks/reasons';
-import { effectiveMinIsr } from '../../log/replication';
+import { effectiveMinIsr, isServed } from '../../log/replication';
 import { noLeader, type Partition } from '../../model/cluster';
 import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
 import { servingBrokerIds } from '../../model/liveness';
@@ -7,6 +7,7 @@ import type { StoredCluster } from '../../model/storedCluster';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import { english, type Phrase, type Tell } from '../../text/phrase';
 import type { CliContext } from '../context';
+import { type StaleLeader, staleLeaders } from '../overview/staleLeaders';
 import { existingPartition } from '../partitionName';
 import { type Causes, causesOf } from './causes';
 import { electionCommand, mayLead, type NextLeader, nextLeader } from './prospects';
@@ -66,6 +67,7 @@ export interface PartitionAnswer extends Causes {
   readonly preferred?: Preferred;
   readonly offline?: Offline;
   readonly writes: Writes;
+  readonly staleLeaders?: readonly StaleLeader[];
   /** The next leader if the user does nothing. Undefined if that was not tried; null if nothing changes. */
   readonly next?: NextLeader | null;
   readonly waysOut?: readonly WayOut[];
@@ -106,11 +108,14 @@ function look(
   const [first] = replicas;
   const ownConfigs = view.configs('topic', topic);
   const minIsr = minInsyncReplicas(view, topic, leader);
-  const isOffline = !serving.has(leader);
+  // A leader without its controller still answers clients.
+  const isOffline = !serving.has(leader) && !isServed(view, partition);
+  const stale = staleLeaders(view, [partition]);
   const candidates = mayLead(partition);
   const answer: PartitionAnswer = {
     partition,
     ...causes,
+    ...(stale.length > 0 && { staleLeaders: stale }),
     writes: {
       areRefused: isOffline,
       areRefusedWithAll: isOffline || isr.length < effectiveMinIsr(view, partition),

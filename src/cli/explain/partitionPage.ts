@@ -4,6 +4,7 @@ import { brokersPhrase } from '../../story/told';
 import { counted, type Phrase } from '../../text/phrase';
 import { shellText } from '../../text/shell';
 import { timeText } from '../../text/timeText';
+import { staleLeaderTexts } from '../overview/staleLeaders';
 import type { Explanation } from './causes';
 import type { Page } from './page';
 import type { Offline, PartitionAnswer, Preferred } from './partition';
@@ -30,6 +31,7 @@ export function printPartition(page: Page, answer: PartitionAnswer): void {
     leaderEpoch,
     elr.join(),
   ]);
+  for (const text of staleLeaderTexts(answer.staleLeaders ?? [])) page.heading(['{0}.', text]);
   for (const { about, chain } of together(explanations)) {
     page.heading(['{0}:', about]);
     for (const event of chain) page.event(event);

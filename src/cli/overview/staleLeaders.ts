@@ -3,6 +3,8 @@ import type { ClusterView } from '../../model/turn';
 import type { Phrase } from '../../text/phrase';
 import type { PartitionOverview } from './partitions';
 
+type Placed = Pick<PartitionOverview, 'topic' | 'partition' | 'leader' | 'replicas'>;
+
 /** A broker that still acts as the leader of a partition, because it does not know that another broker was elected. */
 export interface StaleLeader {
   readonly broker: number;
@@ -16,7 +18,7 @@ export interface StaleLeader {
 const namedPartitions = 3;
 
 /** Finds brokers that still lead some of these partitions beside the elected leader. Only cut links cause that. */
-export function staleLeaders(view: ClusterView, partitions: readonly PartitionOverview[]): readonly StaleLeader[] {
+export function staleLeaders(view: ClusterView, partitions: readonly Placed[]): readonly StaleLeader[] {
   if (view.cuts().length === 0) return [];
   const cutOff = view.nodes().filter((node) => node.newsCutSinceMs !== undefined && isSameIncarnation(node));
   return cutOff.flatMap(({ id }) =>

@@ -1,4 +1,5 @@
-import { logAs, networkClient } from '../bootstrap';
+import type { NodeConnection } from '../../protocol/network';
+import { answers, logAs, networkClient } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../cluster';
 import { type JavaException, timeoutException } from '../exceptions';
 import { Patience } from '../patience';
@@ -22,6 +23,8 @@ export class ProducerMetadata {
   /** Topics whose names brokers have refused. The producer does not ask for them again. */
   private readonly invalid = new Set<string>();
   private readonly leaders = new Map<string, ConnectedNode>();
+  /** The node that first described a topic. The producer believes it until a leader fails, even if it is outdated. */
+  private source: NodeConnection | undefined;
 
   constructor(
     readonly cluster: ClusterMetadata,
@@ -41,6 +44,7 @@ export class ProducerMetadata {
     });
     const connection = this.cluster.bootstrap(this.maxBlockMs);
     if (!connection) return timedOut();
+    this.source = connection;
     for (;;) {
       const { correlationId } = this.cluster;
       const [answer] = this.cluster.topics(connection, [topic], true, this.requestTimeoutMs);
@@ -64,6 +68,7 @@ export class ProducerMetadata {
     const place = `${topic}-${partition}`;
     const known = this.leaders.get(place) ?? this.findLeader(topic, partition);
     if (known) this.leaders.set(place, known);
+    else this.source = undefined;
     return known;
   }
 
@@ -73,10 +78,12 @@ export class ProducerMetadata {
     const leader = this.leaders.get(place);
     if (leader) this.cluster.disconnect(leader.nodeId);
     this.leaders.delete(place);
+    this.source = undefined;
   }
 
   private findLeader(topic: string, partition: number): ConnectedNode | undefined {
-    const connection = this.cluster.anyNode();
+    const { source, cluster } = this;
+    const connection = source && answers(cluster.identity, source) ? source : cluster.anyNode();
     const [answer] = connection ? this.cluster.topics(connection, [topic], false, this.requestTimeoutMs) : [];
     if (answer?.errorCode === 'NONE') this.learn(topic, answer.partitions);
     const leader = this.topics.get(topic)?.find((each) => each.partition === partition)?.leader ?? -1;

@@ -3,7 +3,7 @@ import { kraftBirth } from './birth';
 import { kraftFeatures } from './features';
 import { kraftPartitions } from './partitions';
 import { hasQuorum, kraftQuorum, lastLeaderAnswers } from './quorum';
-import { noteRepair } from './rejoinedVoter';
+import { forcedElection, noteRepair } from './rejoinedVoter';
 import { kraftSessions } from './sessions';
 import { kraftTopics } from './topics';
 import { kraftUsers } from './users';
@@ -17,7 +17,11 @@ export const kraftController: Controller = {
   partitions: kraftPartitions,
   topics: kraftTopics,
   sessions: kraftSessions,
-  quorum: { ...kraftQuorum, noteRepair },
+  quorum: {
+    ...kraftQuorum,
+    noteRepair,
+    nextElection: (view) => kraftQuorum.nextElection(view) ?? forcedElection(view),
+  },
   features: kraftFeatures,
   // ZooKeeper gets every change until the migration is final, but brokers in KRaft mode have no sessions there.
   znodes: { isUp: (view) => view.migration().phase === 'brokers-in-kraft', haveSessions: false, areFollowed: false },

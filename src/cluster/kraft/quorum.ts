@@ -6,10 +6,10 @@ import type { QuorumVoter, VotersRecord } from '../../model/storage';
 import type { ClusterView, QuorumControl, Turn } from '../../model/turn';
 import { registerControllers } from './controllerRegistrations';
 import { unlistedRecords } from './metadataLog';
-import { hasPossibleLeader, isFollowedByMajority } from './quorumLinks';
+import { bestCandidates, hasPossibleLeader, isFollowedByMajority } from './quorumLinks';
 
 /** The cause of the election of another controller. */
-function electionCause(view: ClusterView): DueCause {
+export function electionCause(view: ClusterView): DueCause {
   const config = { name: fetchTimeoutConfig, value: String(fetchTimeoutMs(view)) };
   return { kind: 'due', rule: 'controller-lost', config };
 }
@@ -213,8 +213,7 @@ export function completeVoters(view: ClusterView, active: ActiveController): rea
   const all = voters(view);
   const isPossible = ({ id }: ClusterNode) => view.cuts().length === 0 || isFollowedByMajority(view, all, id);
   const running = all.filter((voter) => isRunning(voter) && isPossible(voter));
-  const longest = Math.max(...running.map(logMs));
-  return running.filter((voter) => logMs(voter) === longest);
+  return bestCandidates(view, all, running, logMs);
 }
 
 function ranThrough(voter: ClusterNode, { lostSinceMs }: ActiveController): boolean {

@@ -12,3 +12,21 @@ export function isFollowedByMajority(view: ClusterView, voters: readonly Cluster
 export function hasPossibleLeader(view: ClusterView, voters: readonly ClusterNode[]): boolean {
   return voters.some(({ id, process }) => process === 'running' && isFollowedByMajority(view, voters, id));
 }
+
+/**
+ * The candidates with the longest log, and among them those with the fewest cut links. A voter behind a cut link may
+ * have missed records of the last leader.
+ */
+export function bestCandidates(
+  view: ClusterView,
+  voters: readonly ClusterNode[],
+  candidates: readonly ClusterNode[],
+  logLength: (voter: ClusterNode) => number,
+): readonly ClusterNode[] {
+  const links = ({ id }: ClusterNode): number =>
+    voters.filter((other) => isLinked(view, other.id, id) && isLinked(view, id, other.id)).length;
+  return [logLength, links].reduce((left, measure) => {
+    const best = Math.max(...left.map(measure));
+    return left.filter((voter) => measure(voter) === best);
+  }, candidates);
+}

@@ -1,6 +1,7 @@
+import { isLinked, unlinkedSinceMs } from '../../model/linkedNodes';
 import { isController } from '../../model/liveness';
-import type { QuorumControl, Turn } from '../../model/turn';
-import { completeVoters, fetchTimeoutMs, hasQuorum, lonelyRoundMs, takeOffice } from './quorum';
+import type { ClusterView, DueEvent, QuorumControl, Turn } from '../../model/turn';
+import { completeVoters, electionCause, fetchTimeoutMs, hasQuorum, lonelyRoundMs, takeOffice, voters } from './quorum';
 
 /**
  * A voter can reach the others again. Without pre-vote (KIP-996) it stood for election all the time, an epoch in each
@@ -17,6 +18,22 @@ export const noteRepair: QuorumControl['noteRepair'] = (turn, node, cutMs) => {
   const winner = turn.profile.electionWinner === 'lowest-id' ? candidates[0] : candidates.at(-1);
   if (winner && epoch > active.epoch) takeOffice(turn, winner.id, epoch + 1);
 };
+
+/**
+ * A voter has lost the leader, but reaches another voter. Without pre-vote its higher epoch ends every term, until a
+ * voter wins that all of them can follow.
+ */
+export function forcedElection(view: ClusterView): DueEvent | undefined {
+  if (view.cuts().length === 0 || view.profile.hasPreVote || !hasQuorum(view)) return undefined;
+  const active = view.activeController();
+  const running = voters(view).filter(({ process }) => process === 'running');
+  const heard = running.filter(({ id }) => running.some((other) => other.id !== id && isLinked(view, id, other.id)));
+  const cutsMs = heard.flatMap(({ id }) => unlinkedSinceMs(view, id, active.id) ?? []);
+  const winner = completeVoters(view, active).find((voter) => heard.every(({ id }) => isLinked(view, id, voter.id)));
+  if (cutsMs.length === 0 || !winner) return undefined;
+  const atMs = Math.max(Math.min(...cutsMs) + fetchTimeoutMs(view) + lonelyRoundMs, view.nowMs);
+  return { atMs, cause: electionCause(view), run: (turn) => takeOffice(turn, winner.id, active.epoch + 2) };
+}
 
 /** The leader epoch at this cluster time (ms). */
 function epochAt(turn: Turn, timeMs: number): number {

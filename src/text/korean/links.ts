@@ -1,4 +1,4 @@
-/** Events about cut links. */
+/** Events about cut and slow links. */
 export const linkSentences = {
   'Two leaders: broker {0} still leads {1}, because it has not heard of the election':
     '리더가 둘: 브로커 {0}{은/는} 새 리더 선출을 모르고 {1}의 리더로 계속 동작합니다',
@@ -7,6 +7,14 @@ export const linkSentences = {
   'cannot connect to {0}': '{0}에 연결할 수 없음',
   'can reach {0} again': '{0}{과/와} 다시 연결됨',
   '{0} and {1} more': '{0} 외 {1}개',
+  'has a delay of {1} ms to {0}': '{0}{과/와}의 통신이 {1} ms 지연됨',
+  'its delay of {1} ms to {0} ends': '{0}{과/와}의 통신 지연({1} ms)이 해소됨',
+  '{0} fetched over a slow link': '{0}{이/가} 느린 링크로 복제함',
+  'all brokers and clients': '모든 브로커 및 클라이언트',
+  '{0} (unknown to the old leader)': '이전 리더가 알지 못한 {0}',
+  '{0} got a new session': '{0}{이/가} 세션을 새로 맺음',
+  '{0}, still leads': '{0}, 아직 리더로 동작',
+  '{0}, link cut': '{0}, 연결 끊김',
   'the controllers': '컨트롤러',
   'the clients': '클라이언트',
   'all nodes and clients': '모든 노드 및 클라이언트',

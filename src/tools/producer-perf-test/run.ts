@@ -20,8 +20,8 @@ const longestArray = 2147483645;
 const heapBytes = 500_000_000;
 
 /**
- * kafka-producer-perf-test (org.apache.kafka.tools.ProducerPerformance). Sending takes no time here. A limited
- * throughput moves the cluster's clock.
+ * kafka-producer-perf-test (org.apache.kafka.tools.ProducerPerformance). Sending takes no time, except on a slow link.
+ * A limited throughput moves the cluster's clock.
  */
 export const producerPerfTest: Tool = (context) =>
   runCommand(
@@ -129,11 +129,12 @@ function run(
   for (let index = 0; index < numRecords; index++) {
     const payload = payloadOf(index);
     if (inTransaction === 0) transactionStartMs = clock.nowMs;
+    const sentMs = clock.nowMs;
     const record = (thrown: JavaException | undefined) => {
       if (thrown) context.err(throwableText(thrown));
       if (thrown && !versions[context.profile.toolVersion].countsFailures) return;
-      stats.count(payload.length);
-      if (index >= options.warmupRecords) steady?.count(payload.length);
+      stats.count(payload.length, clock.nowMs - sentMs);
+      if (index >= options.warmupRecords) steady?.count(payload.length, clock.nowMs - sentMs);
     };
     producer.send({ topic: options.topic, key: null, value: payload }, record);
     inTransaction++;
@@ -144,7 +145,7 @@ function run(
     // After each second's share of records, move the clock by one second.
     if (throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
       producer.flush();
-      clock.sleep(1000);
+      clock.sleep(Math.max(0, sentMs + 1000 - clock.nowMs));
       const report = stats.report(clock.nowMs);
       if (report !== undefined) context.out(report);
     }

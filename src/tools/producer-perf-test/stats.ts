@@ -1,6 +1,6 @@
-/** ProducerPerformance.Stats, measured in the cluster's time. Answers take no time, so all latencies are 0. */
+/** ProducerPerformance.Stats, measured in the cluster's time. Only retries and faults cause latency. */
 export class PerfStats {
-  private records = 0;
+  private readonly latenciesMs: number[] = [];
   private bytes = 0;
   private windowRecords = 0;
   private windowBytes = 0;
@@ -14,8 +14,8 @@ export class PerfStats {
     this.windowStartMs = startMs;
   }
 
-  count(bytes: number): void {
-    this.records++;
+  count(bytes: number, latencyMs: number): void {
+    this.latenciesMs.push(latencyMs);
     this.bytes += bytes;
     this.windowRecords++;
     this.windowBytes += bytes;
@@ -27,7 +27,8 @@ export class PerfStats {
     if (elapsedMs < this.intervalMs || this.windowRecords === 0) return undefined;
     const line =
       `${this.windowRecords}${this.name} records sent, ${rate(this.windowRecords, elapsedMs).toFixed(1)} ` +
-      `records/sec (${megabytes(this.windowBytes, elapsedMs)} MB/sec), 0.0 ms avg latency, 0.0 ms max latency.`;
+      `records/sec (${megabytes(this.windowBytes, elapsedMs)} MB/sec), ` +
+      `${latencyText(this.latenciesMs.slice(-this.windowRecords), 1)}.`;
     this.windowRecords = 0;
     this.windowBytes = 0;
     this.windowStartMs = nowMs;
@@ -36,12 +37,20 @@ export class PerfStats {
 
   total(nowMs: number): string {
     const elapsedMs = Math.max(1, nowMs - this.startMs);
+    const sorted = Int32Array.from(this.latenciesMs).sort();
+    const records = sorted.length;
+    const percentiles = [50, 95, 99, 99.9].map((n) => `${sorted[Math.floor((n / 100) * records)] ?? 0} ms ${n}th`);
     return (
-      `${this.records}${this.name} records sent, ${rate(this.records, elapsedMs).toFixed(6)} records/sec ` +
-      `(${megabytes(this.bytes, elapsedMs)} MB/sec), ${this.records === 0 ? 'NaN' : '0.00'} ms avg latency, ` +
-      '0.00 ms max latency, 0 ms 50th, 0 ms 95th, 0 ms 99th, 0 ms 99.9th.'
+      `${records}${this.name} records sent, ${rate(records, elapsedMs).toFixed(6)} records/sec ` +
+      `(${megabytes(this.bytes, elapsedMs)} MB/sec), ${latencyText(this.latenciesMs, 2)}, ${percentiles.join(', ')}.`
     );
   }
+}
+
+function latencyText(latenciesMs: readonly number[], digits: number): string {
+  const average = latenciesMs.reduce((sum, ms) => sum + ms, 0) / latenciesMs.length;
+  const longest = latenciesMs.reduce((most, ms) => Math.max(most, ms), 0);
+  return `${average.toFixed(digits)} ms avg latency, ${longest.toFixed(digits)} ms max latency`;
 }
 
 function rate(count: number, elapsedMs: number): number {
