@@ -84,8 +84,8 @@ async function runTool(name: string, argv: readonly string[], { path }: Place, s
     return 1;
   }
   // Print this advice only on a terminal. Scripts get exactly what the tool prints.
-  const call = isTerminal(1) ? properCall(name, profile) : undefined;
-  if (call !== undefined) output.tell(call);
+  const call = properCall(name, profile);
+  if (call !== undefined && isTerminal(1)) output.tell(call);
   const context: ToolContext = {
     argv,
     ...reachableCluster(session, [name, ...argv], (line) => output.write(2, `${line}\n`)),

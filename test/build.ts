@@ -45,11 +45,9 @@ function build(): void {
 
 /** Whether the bundles are newer than all of their sources. */
 function isBuilt(): boolean {
-  const outputs = ['bin/kafka-lab.cjs', 'dist/tools.cjs', 'dist/cli.cjs', 'dist/page.js'].map((name) =>
-    join(projectFolder, name),
-  );
+  const outputs = ['dist/tools.cjs', 'dist/cli.cjs', 'dist/page.js'].map((name) => join(projectFolder, name));
   const builtMs = Math.min(...[...outputs, answeringFile].map(changedMs));
-  const sources = ['src', 'test/process'].flatMap((folder) =>
+  const sources = ['scripts', 'src', 'test/process'].flatMap((folder) =>
     readdirSync(join(projectFolder, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
       join(projectFolder, folder, name),
     ),

@@ -281,6 +281,10 @@ describe('the folders of src', () => {
     expect(offenders(() => true, /^export default|^export \*/m)).toEqual([]);
   });
 
+  test('modules can run late: none changes an export or is imported for a side effect (scripts/lazyImports)', () => {
+    expect(offenders(({ room }) => room !== 'page', /^export (?:let|var) |^import (?:;|\*)/m)).toEqual([]);
+  });
+
   test('files have at most 250 lines, except those in a list that may only shrink', () => {
     const lines = files.map(({ path, text }) => [path, text.split('\n').length - 1] as const);
     const tooLong = lines.filter(([path, count]) => count > Math.max(mostLines, longFiles[path] ?? 0));

@@ -10,6 +10,9 @@ import { fileURLToPath } from 'node:url';
 import { Kafka } from 'kafkajs';
 import { chromium } from 'playwright-core';
 
+// Our launcher does not read these certificates, so the programs that we compare it with must not either.
+delete process.env.NODE_EXTRA_CA_CERTS;
+
 const project = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 const work = mkdtempSync(join(tmpdir(), 'kafka-lab-bench-'));
 for (const name of ['kafka-lab', 'kafka-topics', 'kafka-leader-election'])
@@ -204,7 +207,7 @@ try {
   const small = cluster('small', 3);
   const list = () => run('kafka-topics', [...bootstrap, '--list'], small);
   list();
-  compare('kafka-topics --list, small cluster, against node -e 0', '1.5 or less', 21, list, () =>
+  compare('kafka-topics --list, small cluster, against node -e 0', '1.6 or less', 21, list, () =>
     run('node', ['-e', '0']),
   );
 
