@@ -77,17 +77,18 @@ function loadSqlite() {
 }
 
 /**
- * Reads V8's compiled code from an earlier run. V8 crashes on damaged code, so the file has everything twice: comparing
- * is faster than loading a checksum. Each half has the origin, the number of compiled modules, and the code.
+ * Reads V8's compiled code from an earlier run. V8 crashes on damaged code, so the file has two copies: comparing
+ * is faster than loading a checksum. The origin comes first, then twice the number of modules and the code.
  * @param {string} path @param {string} origin
  */
 function readCache(path, origin) {
   try {
     if (distrust(dirname(path), 0) || distrust(path, 0)) return undefined;
     const bytes = fs.readFileSync(path);
-    const half = bytes.subarray(0, bytes.length / 2);
-    if (!half.equals(bytes.subarray(half.length)) || half.toString('latin1', 0, origin.length) !== origin) return;
-    return { modules: half.readUInt16BE(origin.length), code: half.subarray(origin.length + 2) };
+    const middle = (origin.length + bytes.length) / 2;
+    const half = bytes.subarray(origin.length, middle);
+    if (bytes.toString('latin1', 0, origin.length) !== origin || !half.equals(bytes.subarray(middle))) return undefined;
+    return { modules: half.readUInt16BE(0), code: half.subarray(2) };
   } catch {
     return undefined;
   }
@@ -100,9 +101,9 @@ function writeCache(path, origin, modules, script) {
     fs.mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
     if (fs.lstatSync(dirname(path)).uid !== user) return;
     fs.chmodSync(dirname(path), 0o755);
-    const half = [Buffer.from(origin), Buffer.of(modules >> 8, modules), script.createCachedData()];
+    const half = [Buffer.of(modules >> 8, modules), script.createCachedData()];
     try {
-      fs.writeFileSync(draft, Buffer.concat([...half, ...half]), { mode: 0o644, flag: 'wx' });
+      fs.writeFileSync(draft, Buffer.concat([Buffer.from(origin), ...half, ...half]), { mode: 0o644, flag: 'wx' });
       fs.renameSync(draft, path);
     } finally {
       fs.rmSync(draft, { force: true });

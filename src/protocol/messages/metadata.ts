@@ -117,7 +117,7 @@ export const metadataMessages = {
       errorCode: 'error@13+',
     },
   },
-  /** Describes topics with the controller's data about their partitions, including the ELR (KIP-966), in pages. */
+  /** Describes topics with the controller's data about partitions, including the ELR (KIP-966), in pages. */
   DescribeTopicPartitions: {
     key: 75,
     flexibleFrom: 0,

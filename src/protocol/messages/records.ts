@@ -43,8 +43,8 @@ export type OffsetForLeaderPartition = ValuesOf<typeof offsetForLeaderPartition>
 /** Writing and deleting records, and finding offsets. */
 export const recordMessages = {
   /**
-   * Batches for partitions that the asked broker leads. acks: -1 waits for all in-sync replicas, 1 for the leader. With 0
-   * the broker sends no answer.
+   * Batches for partitions that the asked broker leads. acks: -1 waits for all in-sync replicas, 1 for the leader.
+   * With 0 the broker sends no answer.
    */
   Produce: {
     key: 0,
