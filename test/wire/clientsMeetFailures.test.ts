@@ -4,12 +4,10 @@ import { isLong } from '../long';
 import { different, isInstalled, java, numbers, ofClient, program, servers, told } from './clients';
 import { ServedNamespace, whyNoNamespace } from './namespace';
 
-/**
- * Clients with their programs. Each program writes numbers and reads them in a group. @platformatic/kafka 1.35 is not
- * here, because it ends with a TypeError when the coordinator of its group leaves the cluster.
- */
+/** Clients with their programs. Each program writes numbers and reads them in a group. */
 const clients = {
   kafkajs: [process.execPath, program('kafkajs.mjs')],
+  platformatic: [ofClient('platformatic', 'bin', 'node'), program('platformatic.mjs')],
   librdkafka: [ofClient('librdkafka', 'bin', 'python'), program('librdkafka.py')],
   'kafka-clients-2.8.2': java('kafka-clients-2.8.2', program('Clients.java')),
   'kafka-clients-4.3.1': java('kafka-clients-4.3.1', program('Clients.java')),
@@ -28,7 +26,7 @@ const why = whyNoNamespace();
 describe.skipIf(!isLong || why !== undefined)(
   `real clients while leaders move${why === undefined ? '' : `: ${why}`}`,
   () => {
-    test.each(['2.8-zk', '4.3-kraft'] as const)(
+    test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
       '%s: each acknowledged record exists once, and its group has read it',
       async (profile) => {
         const served = await ServedNamespace.start(profile, {
@@ -46,10 +44,7 @@ describe.skipIf(!isLong || why !== undefined)(
           const running = new Map(
             chosen.map((name) => [name, served.run(clients[name][0], [...clients[name].slice(1), servers, name])]),
           );
-          /**
-           * Waits until each client has got this many more acknowledgements, and its group has read one of these
-           * records.
-           */
+          /** Waits until each client has got this many more acknowledgements. */
           const goOn = async (more: number) => {
             const before = new Map(chosen.map((name) => [name, numbers(running.get(name)!, 'written').length]));
             for (const [name, each] of running)
@@ -68,6 +63,11 @@ describe.skipIf(!isLong || why !== undefined)(
           served.tool('kafka-lab broker stop 2');
           await goOn(20);
           await served.startBroker(2);
+          // Broker 3 now leads one partition and follows in the other. It stays frozen for longer than its session.
+          served.tool('kafka-lab fault pause 3');
+          await sleep(6000);
+          served.tool('kafka-lab fault resume 3');
+          await goOn(20);
           for (const each of running.values()) each.endInput();
           for (const [name, each] of running) {
             expect(await each.ended, `${name}: ${told(each)}`).toBe(0);

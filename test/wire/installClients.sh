@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs the clients that tests of this folder run against `kafka-lab serve`, each in a folder of its own: Java's with Maven,
-# librdkafka with micromamba from conda-forge. Names such as "kafka-clients-2.8.2" choose some; without names it installs all.
+# librdkafka and a newer Node with micromamba from conda-forge.
+# Names such as "kafka-clients-2.8.2" choose some; without names it installs all.
 set -euo pipefail
 place="${KAFKA_LAB_CLIENTS:-$HOME/.cache/kafka-lab-clients}"
 
@@ -27,11 +28,15 @@ install() {
     streams) jars "$1" org.apache.kafka:kafka-streams:4.3.1 ;;
     connect) jars "$1" org.apache.kafka:connect-runtime:4.3.1 org.apache.kafka:connect-file:4.3.1 org.slf4j:slf4j-simple:1.7.36 ;;
     librdkafka) micromamba create --yes --quiet --prefix "$place/$1" --channel conda-forge python-confluent-kafka ;;
+    platformatic)
+      micromamba create --yes --quiet --prefix "$place/$1" --channel conda-forge nodejs=24 &&
+        PATH="$place/$1/bin:$PATH" npm install --silent --prefix "$place/$1" @platformatic/kafka@2.15.0
+      ;;
     *) echo "There is no client $1" >&2; return 2 ;;
   esac
 }
 
-if [ $# -eq 0 ]; then set -- kafka-clients-2.8.2 kafka-clients-4.3.1 streams connect librdkafka; fi
+if [ $# -eq 0 ]; then set -- kafka-clients-2.8.2 kafka-clients-4.3.1 streams connect librdkafka platformatic; fi
 for name in "$@"; do
   [ -e "$place/$name/installed" ] || { install "$name" && touch "$place/$name/installed"; }
 done
