@@ -1,4 +1,6 @@
+import { type JoinProblems, joinTransaction, type TransactionalWrite } from '../coordinators/joinTransaction';
 import { AfterReplication, type Answer, isFailure } from '../coordinators/transactionStates';
+import type { Turn } from '../model/turn';
 import type { ErrorCode, Failure } from '../protocol/errors';
 import type { ApiName, Response } from '../protocol/messages';
 import { Held, type Outcome } from './handler';
@@ -33,4 +35,16 @@ export function errorOf(outcome: unknown): ErrorCode {
 /** Earlier clients do not know PRODUCER_FENCED (90) and get INVALID_PRODUCER_EPOCH (47) instead. */
 export function asClientsKnowIt(errorCode: ErrorCode, apiVersion: number, firstKnowing: number): ErrorCode {
   return errorCode === 'PRODUCER_FENCED' && apiVersion < firstKnowing ? 'INVALID_PRODUCER_EPOCH' : errorCode;
+}
+
+/** Continues a write once its partitions belong to the transaction, or the coordinator has refused them. */
+export function onceJoined<A extends ApiName>(
+  turn: Turn,
+  write: TransactionalWrite,
+  then: (turn: Turn, problemOf: JoinProblems) => Outcome<A>,
+): Outcome<A> {
+  const goOn = (now: Turn, outcome: JoinProblems | Failure) => then(now, isFailure(outcome) ? () => outcome : outcome);
+  const answer = joinTransaction(turn, write);
+  if (!(answer instanceof AfterReplication)) return goOn(turn, answer);
+  return new Held(answer.isReady, answer.untilMs, (later) => goOn(later, answer.finish(later)));
 }

@@ -1,4 +1,5 @@
 import type { ClusterNode } from '../model/cluster';
+import { controllerProfile } from '../model/controllerProfile';
 import { aliveBrokerIds, hasProcess, isAlive, isBroker, isHeartbeating, noteLaggards } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
 import { formatCommand, type StorageProblem, storageProblem, takeDirectoryId } from './metaProperties';
@@ -37,7 +38,7 @@ export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
     return refused(`broker ${node.id} has no session that a second one could meet: kafka-lab broker start ${node.id}`);
   if (!turn.controller.sessions.areKept(turn))
     return refused(`the second broker ${node.id} waits: no controller is there to register with`);
-  return refused(turn.profile.words.duplicateBroker(node.id));
+  return refused(controllerProfile(turn).words.duplicateBroker(node.id));
 }
 
 /** A clean shutdown (SIGTERM): the broker first moves its leaders to other brokers. */

@@ -1,5 +1,6 @@
 import { randomUuid } from '../jvm/uuid';
 import type { Topic } from '../model/cluster';
+import { controllerProfile } from '../model/controllerProfile';
 import { controllerConfig } from '../model/effectiveConfig';
 import { collides, hasCollisionChars, topicNameProblem } from '../model/topicNames';
 import type { Assignments, ClusterView, CreationCheck, Turn } from '../model/turn';
@@ -65,7 +66,7 @@ export function createPartitions(
   room: number,
 ): Failure | undefined {
   const { topics, partitions } = turn.controller;
-  const { words } = turn.profile;
+  const { words } = controllerProfile(turn);
   const existing = turn.partitions(topic);
   const problem = topics.growthProblem(topic, existing);
   if (problem) return problem;
@@ -82,7 +83,7 @@ export function createPartitions(
 
 /** The error of a name, independent of other topics. */
 function invalidName(view: ClusterView, name: string): Failure | undefined {
-  const problem = topicNameProblem(name, view.profile.words.topicNameInvalid);
+  const problem = topicNameProblem(name, controllerProfile(view).words.topicNameInvalid);
   return problem === undefined ? undefined : failure('INVALID_TOPIC_EXCEPTION', problem);
 }
 
@@ -93,14 +94,14 @@ function collidingName(view: ClusterView, name: string): Failure | undefined {
     ? undefined
     : failure(
         'INVALID_TOPIC_EXCEPTION',
-        view.profile.words.topicCollision(name, others.map((topic) => topic.name).join(', ')),
+        controllerProfile(view).words.topicCollision(name, others.map((topic) => topic.name).join(', ')),
       );
 }
 
 function existing(view: ClusterView, name: string): Failure | undefined {
   const topic = view.topic(name);
   if (!topic) return undefined;
-  const { words } = view.profile;
+  const { words } = controllerProfile(view);
   return failure(
     'TOPIC_ALREADY_EXISTS',
     topic.deleting ? words.topicMarkedForDeletion(name) : words.topicAlreadyExists(name),

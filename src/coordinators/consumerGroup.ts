@@ -1,3 +1,4 @@
+import { crc32c } from '../protocol/crc32c';
 import type { ConsumerGroupRecord, ConsumerRecordValues, TopicPartitions } from './consumerGroupRecords';
 
 /** A partition of a member, with the epoch in which the member got it. */
@@ -80,6 +81,8 @@ export class ConsumerGroup {
   readonly members = new Map<string, ConsumerMember>();
   /** The target assignment by member. */
   readonly targets = new Map<string, readonly OwnedPartition[]>();
+  /** The topics of each pattern that the coordinator has matched. */
+  readonly patterns = new Map<string, ConsumerRecordValues['regex']>();
 
   /** @param epoch of a group without members. Since 4.0 it is 1, and the first member raises it to 2 */
   constructor(epoch = 0) {
@@ -93,9 +96,14 @@ export class ConsumerGroup {
     switch (record.kind) {
       case 'epoch':
         this.epoch = record.value?.epoch ?? 0;
-        this.metadataHash = record.value?.metadataHash ?? 0;
+        this.metadataHash = record.value?.metadataHash ?? this.metadataHash;
+        return;
+      case 'regex':
+        if (record.value) this.patterns.set(id ?? '', record.value);
+        else this.patterns.delete(id ?? '');
         return;
       case 'topics':
+        this.metadataHash = hashOfTopics(record.value?.topics ?? []);
         return;
       case 'targetEpoch':
         this.assignmentEpoch = record.value?.assignmentEpoch ?? 0;
@@ -113,6 +121,16 @@ export class ConsumerGroup {
           this.members.set(member.memberId, { ...member, ...currentOf(record.value) });
         return;
     }
+  }
+
+  /** The topics that a member reads, by name or by pattern. */
+  topicsOf({ subscribedTopicNames, subscribedTopicRegex }: ConsumerMember['about']): readonly string[] {
+    return [...new Set([...subscribedTopicNames, ...(this.patterns.get(subscribedTopicRegex ?? '')?.topics ?? [])])];
+  }
+
+  /** The topics that at least one member reads. */
+  get topicNames(): ReadonlySet<string> {
+    return new Set([...this.members.values()].flatMap(({ about }) => this.topicsOf(about)));
   }
 
   /** The static member with this group.instance.id. */
@@ -195,7 +213,10 @@ export function memberTombstones(group: string, member: string): readonly Consum
 }
 
 /** Tombstones that remove a group and all its members (createGroupTombstoneRecords). */
-export function consumerTombstones(group: string, { members }: ConsumerGroup): readonly ConsumerGroupRecord[] {
+export function consumerTombstones(
+  group: string,
+  { members, patterns }: ConsumerGroup,
+): readonly ConsumerGroupRecord[] {
   const ofAll = (kind: 'current' | 'target' | 'member') =>
     [...members.keys()].map((member) => ({ kind, group, member, value: null }));
   const ofGroup = (kind: 'targetEpoch' | 'topics' | 'epoch') => ({ kind, group, member: null, value: null });
@@ -204,7 +225,13 @@ export function consumerTombstones(group: string, { members }: ConsumerGroup): r
     ...ofAll('target'),
     ofGroup('targetEpoch'),
     ...ofAll('member'),
+    ...[...patterns.keys()].map((member) => ({ kind: 'regex' as const, group, member, value: null })),
     ofGroup('topics'),
     ofGroup('epoch'),
   ];
+}
+
+/** Changes with the topics' ids and sizes. Kafka's own hash differs, but it depends on random ids anyway. */
+export function hashOfTopics(topics: ConsumerRecordValues['topics']['topics']): number {
+  return topics.length === 0 ? 0 : crc32c([Buffer.from(JSON.stringify(topics))]);
 }

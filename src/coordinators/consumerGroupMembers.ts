@@ -1,10 +1,11 @@
+import { compileRe2 } from '../jvm/re2';
 import type { ClusterView, Turn } from '../model/turn';
-import { crc32c } from '../protocol/crc32c';
 import { type Failure, noError } from '../protocol/errors';
 import {
   type ConsumerGroup,
   type ConsumerMember,
   currentValue,
+  hashOfTopics,
   memberTombstones,
   newMember,
   numbersByTopicId,
@@ -30,6 +31,20 @@ export interface MemberHeartbeat {
 export function groupConfigMs(view: ClusterView, group: string, name: string): number {
   return Number(view.configs('group', group).get(name) ?? coordinatorConfig(view, group, `group.${name}`));
 }
+
+/** The assignors that a group's coordinator offers, by name or by class. The first is the default. */
+export function assignorNames(view: ClusterView, group: string): readonly string[] {
+  const configured = coordinatorConfig(view, group, 'group.consumer.assignors').split(',');
+  return configured.map((name) =>
+    name
+      .trim()
+      .replace(/.*\.(\w+)Assignor$/, '$1')
+      .toLowerCase(),
+  );
+}
+
+/** The shortest time between two matches of a group's patterns, ms (REGEX_BATCH_REFRESH_MIN_INTERVAL_MS). */
+const matchIntervalMs = 10_000;
 
 /** A change of one group. Each record takes effect for the next decision. All records are written as one batch. */
 export class ConsumerGroupChange {
@@ -62,18 +77,23 @@ export class ConsumerGroupChange {
       this.add({ kind: 'member', group: id, member: memberId, value: next });
     const reads = (names: readonly string[]) => [...names].sort().join();
     const hasOtherTopics = reads(next.subscribedTopicNames) !== reads(before.about.subscribedTopicNames);
-    this.shareOut(hasOtherTopics);
+    const pattern = next.subscribedTopicRegex ?? '';
+    const hasOtherPattern = pattern !== (before.about.subscribedTopicRegex ?? '');
+    this.dropUnusedPatterns();
+    this.shareOut(hasOtherTopics || (hasOtherPattern && (pattern === '' || group.patterns.has(pattern))));
     const member = group.members.get(memberId)!;
-    const topicIds = new Set(topicIdsOf(this.turn, next.subscribedTopicNames));
+    const topicIds = new Set(topicIdsOf(this.turn, group.topicsOf(next)));
     const value = currentValue(reconcile(group, member, topicIds, owned));
     if (JSON.stringify(value) !== JSON.stringify(currentValue(member)))
       this.add({ kind: 'current', group: id, member: memberId, value });
+    this.matchPatterns();
     return group.members.get(memberId)!;
   }
 
   /** Removes a member. The next heartbeats of the others lead to a new assignment (consumerGroupFenceMembers). */
   remove(memberId: string): void {
     this.add(...memberTombstones(this.id, memberId));
+    this.dropUnusedPatterns();
     this.nextEpoch();
   }
 
@@ -82,9 +102,39 @@ export class ConsumerGroupChange {
     return this.records.length === 0 ? noError : writeRecords(this.turn, this.id, this.records);
   }
 
+  private get usedPatterns(): ReadonlySet<string> {
+    return new Set([...this.group.members.values()].flatMap(({ about }) => about.subscribedTopicRegex || []));
+  }
+
+  private dropUnusedPatterns(): void {
+    for (const member of this.group.patterns.keys())
+      if (!this.usedPatterns.has(member)) this.add({ kind: 'regex', group: this.id, member, value: null });
+  }
+
+  /**
+   * Matches the members' patterns with the topics (maybeUpdateRegularExpressions). Kafka does this after its answer, so
+   * the partitions come with the next heartbeat.
+   */
+  private matchPatterns(): void {
+    const { turn, group, id } = this;
+    if ([...group.patterns.values()].some(({ timestamp }) => turn.nowMs <= timestamp + matchIntervalMs)) return;
+    const matches = [...this.usedPatterns].map((member) => {
+      const pattern = compileRe2(member);
+      const topics = turn
+        .topics()
+        .flatMap(({ name }) => (pattern.kind !== 'error' && pattern.matches(name) ? name : []));
+      return { member, topics, before: group.patterns.get(member)?.topics.join() };
+    });
+    if (matches.every(({ topics, before }) => topics.join() === before)) return;
+    const when = { version: turn.nextOffset() - 1, timestamp: turn.nowMs };
+    for (const { member, topics } of matches)
+      this.add({ kind: 'regex', group: id, member, value: { topics, ...when } });
+    if (matches.some(({ topics, before = '' }) => topics.join() !== before)) this.nextEpoch();
+  }
+
   private nextEpoch(): void {
     const { group, id } = this;
-    const metadataHash = this.hashOfTopics();
+    const metadataHash = hashOfTopics(this.topics());
     const isNews = metadataHash !== group.metadataHash;
     const hasHash = this.turn.profile.groupRecords === 'later';
     if (!hasHash && isNews) this.add({ kind: 'topics', group: id, member: null, value: { topics: this.topics() } });
@@ -95,13 +145,13 @@ export class ConsumerGroupChange {
   /** Creates a new target assignment if the members or their topics have changed. */
   private shareOut(hasOtherTopics: boolean): void {
     const { turn, group, id } = this;
-    if (hasOtherTopics || this.hashOfTopics() !== group.metadataHash) this.nextEpoch();
+    if (hasOtherTopics || hashOfTopics(this.topics()) !== group.metadataHash) this.nextEpoch();
     if (group.assignmentEpoch >= group.epoch) return;
-    const assign = serverAssignors[group.preferredAssignor ?? 'uniform'] ?? serverAssignors.uniform!;
+    const assign = serverAssignors[group.preferredAssignor ?? assignorNames(turn, id)[0]!] ?? serverAssignors.uniform!;
     const members = [...group.members.values()].map(({ memberId, about }) => ({
       memberId,
       instanceId: about.instanceId,
-      topicIds: topicIdsOf(turn, about.subscribedTopicNames),
+      topicIds: topicIdsOf(turn, group.topicsOf(about)),
       target: group.targets.get(memberId) ?? [],
     }));
     const counts = new Map(this.topics().map(({ topicId, numPartitions }) => [topicId, numPartitions]));
@@ -118,23 +168,13 @@ export class ConsumerGroupChange {
 
   /** Existing topics that at least one member reads. */
   private topics(): ConsumerRecordValues['topics']['topics'] {
-    const names = new Set([...this.group.members.values()].flatMap(({ about }) => about.subscribedTopicNames));
-    return [...names].sort().flatMap((topicName) => {
+    return [...this.group.topicNames].sort().flatMap((topicName) => {
       const topic = this.turn.topic(topicName);
       if (!topic) return [];
       return [
         { topicId: topic.topicId, topicName, numPartitions: this.turn.partitionCount(topic), partitionMetadata: [] },
       ];
     });
-  }
-
-  /**
-   * Changes with the topics' ids and sizes. Kafka's own hash differs (Utils.computeGroupHash), but its value depends on
-   * random ids anyway.
-   */
-  private hashOfTopics(): number {
-    const topics = this.topics();
-    return topics.length === 0 ? 0 : crc32c([Buffer.from(JSON.stringify(topics))]);
   }
 }
 

@@ -8,7 +8,15 @@ import { decodeMessage, encodeMessage, type MessageDefinition, type MessageField
  */
 
 /** Versions of the keys. Each stands for one kind of record. */
-export const consumerKeys = { epoch: 3, topics: 4, member: 5, targetEpoch: 6, target: 7, current: 8 } as const;
+export const consumerKeys = {
+  epoch: 3,
+  topics: 4,
+  member: 5,
+  targetEpoch: 6,
+  target: 7,
+  current: 8,
+  regex: 16,
+} as const;
 export type ConsumerRecordKind = keyof typeof consumerKeys;
 
 /** Partitions of one topic, with the epochs in which a member got them. */
@@ -46,6 +54,8 @@ export interface ConsumerRecordValues {
     readonly serverAssignor: string | null;
     readonly classicMemberMetadata?: ClassicMemberMetadata | null;
   };
+  /** The topics that match a pattern, with the offset of the metadata and the time (ms) of the match. */
+  readonly regex: { readonly topics: readonly string[]; readonly version: number; readonly timestamp: number };
   readonly targetEpoch: { readonly assignmentEpoch: number; readonly assignmentTimestamp?: number };
   readonly target: { readonly topicPartitions: readonly TopicPartitions[] };
   readonly current: {
@@ -63,7 +73,7 @@ export type ConsumerGroupRecord = {
   readonly [K in ConsumerRecordKind]: {
     readonly kind: K;
     readonly group: string;
-    /** Null if the record is about the whole group. */
+    /** The member's id, or the pattern. Null if the record is about the whole group. */
     readonly member: string | null;
     readonly value: ConsumerRecordValues[K] | null;
   };
@@ -96,6 +106,7 @@ const definitions: Readonly<Record<ConsumerRecordKind, MessageDefinition>> = {
     serverAssignor: 'string',
     classicMemberMetadata: { tag: 0, type: { struct: classicMember } },
   },
+  regex: { topics: '[]string', version: 'int64', timestamp: 'int64' },
   targetEpoch: { assignmentEpoch: 'int32', assignmentTimestamp: { tag: 0, type: 'int64' } },
   target: { topicPartitions: { each: topicPartitions } },
   current: {
@@ -130,7 +141,7 @@ export function decodeConsumerRecord(
   const kind = kinds.find((each) => consumerKeys[each] === version);
   if (!kind) return undefined;
   const group = key.text() ?? '';
-  const member = kind === 'member' || kind === 'target' || kind === 'current' ? key.text() : null;
+  const member = ['member', 'target', 'current', 'regex'].includes(kind) ? key.text() : null;
   const fields = value && decodeMessage(definitions[kind], value.subarray(2));
   return { kind, group, member, value: fields } as unknown as ConsumerGroupRecord;
 }

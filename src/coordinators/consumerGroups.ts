@@ -1,7 +1,9 @@
+import { compileRe2 } from '../jvm/re2';
 import type { ClusterView, Turn } from '../model/turn';
 import { decodeSubscription } from '../protocol/consumerProtocol';
 import { type Failure, failure, noError } from '../protocol/errors';
 import type { ConsumerGroupHeartbeatRequest } from '../protocol/messages/consumerGroups';
+import type { HeartbeatRequest, SyncGroupRequest } from '../protocol/messages/groups';
 import {
   type ConsumerGroup,
   type ConsumerMember,
@@ -17,7 +19,7 @@ import { leavingEpochs } from './heartbeatFields';
 import { coordinatorConfig } from './internalTopics';
 import type { Joiner } from './joining';
 import type { Group } from './loadedGroups';
-import { aboutClassic, classicAssignment, groupToJoin, keepsProtocolsApart } from './protocolChange';
+import { aboutClassic, classicAssignment, groupToJoin, hasSubscription, keepsProtocolsApart } from './protocolChange';
 
 /** The result of a heartbeat: the member's new state, and whether its partitions have changed. */
 export interface HeardMember {
@@ -105,6 +107,13 @@ function takePlace(change: ConsumerGroupChange, id: string, { memberId, about }:
 }
 
 function carryOn(turn: Turn, id: string, change: ConsumerGroupChange, beat: MemberHeartbeat): HeardMember | Failure {
+  const regex = beat.about.subscribedTopicRegex;
+  const pattern = regex ? compileRe2(regex) : undefined;
+  if (pattern?.kind === 'error')
+    return failure(
+      'INVALID_REGULAR_EXPRESSION',
+      `SubscribedTopicRegex \`${regex}\` is not a valid regular expression: ${pattern.description}.`,
+    );
   const known = change.group.members.get(beat.memberId);
   const before = known?.assigned ?? [];
   const member = change.beat(beat);
@@ -133,15 +142,24 @@ export function leaveConsumerGroup(turn: Turn, id: string, request: ConsumerGrou
   return change.write();
 }
 
+/** Whether a classic member offers an assignor that the other classic members have (supportsClassicProtocols). */
+export function supportsClassic(view: ClusterView, id: string, protocolType: string, { protocols }: Joiner): boolean {
+  const members = [...(findGroup(view, id)?.consumer?.members.values() ?? [])];
+  const others = members.flatMap(({ about }) => about.classicMemberMetadata ?? []);
+  const isCommon = (name: string) => others.every((each) => each.supportedProtocols.some((has) => has.name === name));
+  return protocolType === 'consumer' && protocols.some(({ name }) => isCommon(name));
+}
+
 /** A classic member joins a group of the consumer protocol. The answer waits for no other member. */
 export function joinAsClassic(turn: Turn, id: string, joiner: Joiner): HeardMember | Failure {
   const group = findGroup(turn, id)?.consumer;
   if (!group) return failure('GROUP_ID_NOT_FOUND');
-  if (keepsProtocolsApart(turn))
+  if (keepsProtocolsApart(turn, id))
     return failure(
       'INCONSISTENT_GROUP_PROTOCOL',
       `Cannot join the consumer group ${id} with the classic protocol because the group migration is disabled.`,
     );
+  if (!hasSubscription(joiner)) return failure('UNKNOWN_SERVER_ERROR');
   const about = aboutClassic(joiner);
   const said = decodeSubscription(Buffer.from(joiner.protocols[0]?.metadata ?? '', 'base64'));
   const owned = said.ownedPartitions.flatMap(({ topic, partition }) => {
@@ -158,12 +176,11 @@ export function joinAsClassic(turn: Turn, id: string, joiner: Joiner): HeardMemb
  * Whether a classic member of a consumer protocol group may continue. It must join again if it has to release or
  * receive partitions (classicGroupHeartbeatToConsumerGroup).
  */
-export function classicMemberProblem(view: ClusterView, id: string, memberId: string, generation: number): Failure {
-  const group = findGroup(view, id)?.consumer;
-  const member = group?.members.get(memberId);
-  if (!group || !member?.about.classicMemberMetadata) return failure('UNKNOWN_MEMBER_ID');
-  if (member.epoch !== generation) return failure('ILLEGAL_GENERATION');
-  const target = group.targets.get(memberId) ?? [];
+export function classicMemberProblem(view: ClusterView, request: HeartbeatRequest): Failure {
+  const found = classicMember(view, request);
+  if ('errorCode' in found) return found;
+  const { group, member } = found;
+  const target = group.targets.get(member.memberId) ?? [];
   const waits = target.some((each) => !member.assigned.some((has) => isSamePartition(has, each)) && group.isHeld(each));
   const canGetMore = member.state === memberStates.unreleased && !waits;
   const mustJoin = member.epoch < group.assignmentEpoch || member.state === memberStates.unrevoked || canGetMore;
@@ -171,14 +188,26 @@ export function classicMemberProblem(view: ClusterView, id: string, memberId: st
 }
 
 /** The partitions of a classic member, for its SyncGroup request. */
-export function syncAsClassic(view: ClusterView, id: string, memberId: string, generation: number) {
-  const group = findGroup(view, id)?.consumer;
-  const member = group?.members.get(memberId);
-  if (!group || !member?.about.classicMemberMetadata) return failure('UNKNOWN_MEMBER_ID');
-  if (member.epoch !== generation) return failure('ILLEGAL_GENERATION');
+export function syncAsClassic(view: ClusterView, request: SyncGroupRequest) {
+  const found = classicMember(view, request);
+  if ('errorCode' in found) return found;
+  const { group, member } = found;
+  const said = member.about.classicMemberMetadata?.supportedProtocols[0];
+  if ((request.protocolType ?? 'consumer') !== 'consumer' || (request.protocolName ?? said?.name) !== said?.name)
+    return failure('INCONSISTENT_GROUP_PROTOCOL');
   if (group.assignmentEpoch > member.epoch && member.state !== memberStates.unrevoked)
     return failure('REBALANCE_IN_PROGRESS');
-  const [said] = member.about.classicMemberMetadata.supportedProtocols;
   const subscription = said && Buffer.from(said.metadata).toString('base64');
   return { member, assignment: classicAssignment(view, subscription, member.assigned) };
+}
+
+function classicMember(
+  view: ClusterView,
+  { groupId, memberId, groupInstanceId = null, generationId }: HeartbeatRequest,
+): { readonly group: ConsumerGroup; readonly member: ConsumerMember } | Failure {
+  const group = findGroup(view, groupId)!.consumer!;
+  const member = knownMember(groupId, group, memberId, groupInstanceId);
+  if ('errorCode' in member) return member;
+  if (!member.about.classicMemberMetadata) return failure('UNKNOWN_MEMBER_ID');
+  return member.epoch === generationId ? { group, member } : failure('ILLEGAL_GENERATION');
 }

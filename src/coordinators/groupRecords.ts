@@ -12,6 +12,8 @@ export interface CommittedOffset {
   readonly leaderEpoch: number;
   readonly metadata: string;
   readonly commitTimestampMs: number;
+  /** Set if an old client asked for its own retention. */
+  readonly expireTimestampMs?: number;
   /** The topic's id. Null if the release does not write it. */
   readonly topicId: string | null;
 }
@@ -57,6 +59,8 @@ export type GroupRecord =
 
 const offsetKeyVersion = 1;
 const groupKeyVersion = 2;
+/** Only this version of an offset has the time of its expiry. */
+const expiringVersion = 1;
 const valueVersion = 3;
 /** From this version on, offsets have tagged fields. The first one is the topic's id. */
 const taggedVersion = 4;
@@ -89,8 +93,17 @@ export function encodeGroupRecord(record: GroupRecord): {
   };
 }
 
-function encodeOffset({ offset, leaderEpoch, metadata, commitTimestampMs, topicId }: CommittedOffset): Uint8Array {
+function encodeOffset(committed: CommittedOffset): Uint8Array {
+  const { offset, leaderEpoch, metadata, commitTimestampMs, expireTimestampMs, topicId } = committed;
   const writer = new BinaryWriter();
+  if (expireTimestampMs !== undefined)
+    return writer
+      .int16(expiringVersion)
+      .int64(offset)
+      .text(metadata)
+      .int64(commitTimestampMs)
+      .int64(expireTimestampMs)
+      .done();
   if (topicId === null) writer.int16(valueVersion).int64(offset).int32(leaderEpoch).text(metadata);
   else writer.int16(taggedVersion).int64(offset).int32(leaderEpoch).compactText(metadata);
   writer.int64(commitTimestampMs);
@@ -149,13 +162,14 @@ function decodeKnown(key: Uint8Array, value: Uint8Array | null): GroupRecord | u
 function decodeOffset(value: Uint8Array): CommittedOffset {
   const reader = new BinaryReader(value);
   const version = reader.int16();
-  if (version !== valueVersion && version !== taggedVersion) throw new BufferUnderflow();
+  if (![expiringVersion, valueVersion, taggedVersion].includes(version)) throw new BufferUnderflow();
   const isTagged = version === taggedVersion;
   return {
     offset: reader.int64(),
-    leaderEpoch: reader.int32(),
+    leaderEpoch: version === expiringVersion ? -1 : reader.int32(),
     metadata: isTagged ? reader.compactText() : (reader.text() ?? ''),
     commitTimestampMs: reader.int64(),
+    ...(version === expiringVersion && { expireTimestampMs: reader.int64() }),
     topicId: isTagged ? readTopicId(reader) : null,
   };
 }

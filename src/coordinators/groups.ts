@@ -9,16 +9,10 @@ import type { ProducerIdentity } from '../protocol/fields';
 import { partitionText, type TopicPartition } from '../protocol/topicPartition';
 import { consumerTombstones } from './consumerGroup';
 import { coordinatorAcks, hasCoordinatorRuntime } from './coordinatorWrites';
-import { classicGroup, remember } from './groupMemory';
-import {
-  type CommittedOffset,
-  encodeGroupRecord,
-  type GroupMember,
-  type GroupMetadataValue,
-  type GroupRecord,
-} from './groupRecords';
+import { classicGroup, remember, subscriptionOf } from './groupMemory';
+import { type CommittedOffset, encodeGroupRecord, type GroupMetadataValue, type GroupRecord } from './groupRecords';
 import { appendToCoordinator, coordinatorOf } from './internalTopics';
-import { type Group, groupsIn, readableGroupsIn } from './loadedGroups';
+import { type Group, groupsIn, newGroup, readableGroupsIn } from './loadedGroups';
 
 /** A group's state in ListGroups and DescribeGroups. Between two rebalances it is Empty or Stable. */
 export type GroupState = 'Empty' | 'Stable' | 'Assigning' | 'Reconciling' | Exclude<GroupMetadata['phase'], 'Heard'>;
@@ -159,18 +153,20 @@ export function deleteOffsets(
   id: string,
   partitions: readonly TopicPartition[],
 ): Failure | readonly ErrorCode[] {
-  const group = findGroup(turn, id);
+  const state = classicGroup(turn, id);
+  const group = findGroup(turn, id) ?? (state && newGroup(id));
   if (!group) return failure('GROUP_ID_NOT_FOUND');
   const isActive = stateOf(turn, group) !== 'Empty';
-  if (isActive && !group.consumer && group.metadata?.protocolType !== 'consumer') return failure('NON_EMPTY_GROUP');
-  const subscribed = subscribedTopics(group);
+  if (isActive && (state?.protocolType ?? 'consumer') !== 'consumer') return failure('NON_EMPTY_GROUP');
+  const subscribed = subscribedTopics(turn, group);
   const errors = partitions.map(({ topic, partition }): ErrorCode => {
     const found = turn.topic(topic);
     if (!found || !turn.partition(found, partition)) return 'UNKNOWN_TOPIC_OR_PARTITION';
     return isActive && (subscribed?.has(topic) ?? true) ? 'GROUP_SUBSCRIBED_TO_TOPIC' : 'NONE';
   });
   const deleted = partitions.filter(
-    (each, index) => errors[index] === 'NONE' && group.offsets.has(partitionText(each)),
+    (each, index) =>
+      errors[index] === 'NONE' && (group.offsets.has(partitionText(each)) || group.pending.has(partitionText(each))),
   );
   const failed = takeOffsets(turn, group, deleted);
   return failed.errorCode === 'NONE' ? errors : failed;
@@ -191,7 +187,7 @@ export function expireOffsets(turn: Turn, group: Group, partitions: readonly Top
 
 /** Removes offsets. In earlier releases an empty group is removed with its last ones (cleanupGroupMetadata). */
 function takeOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[]): Failure {
-  const isLast = turn.profile.emptyGroups === 'go' && partitions.length === group.offsets.size;
+  const isLast = turn.profile.emptyGroups === 'go' && partitions.length >= group.offsets.size + group.pending.size;
   return removeOffsets(turn, group, partitions, isLast);
 }
 
@@ -219,13 +215,15 @@ function groupTombstone(view: ClusterView, { id, metadata, consumer }: Group): r
 }
 
 /** Topics that a group's members read. Undefined if a classic member's subscription cannot be parsed. */
-export function subscribedTopics({ metadata, consumer }: Group): ReadonlySet<string> | undefined {
-  const modern = [...(consumer?.members.values() ?? [])].flatMap(({ about }) => about.subscribedTopicNames);
-  const classic = metadata?.members.map(topicsOf) ?? [];
-  return classic.includes(undefined) ? undefined : new Set([...classic.flatMap((topics) => topics ?? []), ...modern]);
+export function subscribedTopics(view: ClusterView, { id, consumer }: Group): ReadonlySet<string> | undefined {
+  if (consumer) return consumer.topicNames;
+  const { members = [], protocol = null } = classicGroup(view, id) ?? {};
+  const topics = members.map((member) => topicsOf(subscriptionOf(member, protocol)));
+  return topics.includes(undefined) ? undefined : new Set(topics.flatMap((names) => names ?? []));
 }
 
-function topicsOf({ subscription }: GroupMember): readonly string[] | undefined {
+/** The topics of a classic member's subscription; undefined if it is malformed. */
+export function topicsOf(subscription: Uint8Array): readonly string[] | undefined {
   try {
     return decodeSubscription(subscription).topics;
   } catch (error) {

@@ -1,6 +1,5 @@
 import { type Failure, failure, noError } from '../protocol/errors';
 import type { ConsumerGroupHeartbeatRequest } from '../protocol/messages/consumerGroups';
-import { serverAssignors } from './serverAssignors';
 
 /** The epochs in a leaving member's heartbeat: it leaves for good, or will return under the same name. */
 export const leavingEpochs = { forGood: -1, forAWhile: -2 } as const;
@@ -9,7 +8,11 @@ export const leavingEpochs = { forGood: -1, forAWhile: -2 } as const;
 const firstVersionWithOwnIds = 1;
 
 /** The error in a consumer protocol heartbeat's fields (throwIfConsumerGroupHeartbeatRequestIsInvalid). */
-export function fieldProblem(request: ConsumerGroupHeartbeatRequest, apiVersion: number): Failure {
+export function fieldProblem(
+  request: ConsumerGroupHeartbeatRequest,
+  apiVersion: number,
+  assignors: readonly string[],
+): Failure {
   const { memberEpoch, serverAssignor } = request;
   const needsMemberId =
     apiVersion >= firstVersionWithOwnIds || memberEpoch > 0 || memberEpoch === leavingEpochs.forGood;
@@ -23,11 +26,10 @@ export function fieldProblem(request: ConsumerGroupHeartbeatRequest, apiVersion:
     (memberEpoch === leavingEpochs.forAWhile && request.instanceId == null && "InstanceId can't be null.") ||
     (memberEpoch < leavingEpochs.forAWhile && 'MemberEpoch is invalid.');
   if (wrong) return failure('INVALID_REQUEST', wrong);
-  if (serverAssignor == null || Object.hasOwn(serverAssignors, serverAssignor)) return noError;
+  if (serverAssignor == null || assignors.includes(serverAssignor)) return noError;
   return failure(
     'UNSUPPORTED_ASSIGNOR',
-    `ServerAssignor ${serverAssignor} is not supported. Supported assignors: ` +
-      `${Object.keys(serverAssignors).join(', ')}.`,
+    `ServerAssignor ${serverAssignor} is not supported. Supported assignors: ${assignors.join(', ')}.`,
   );
 }
 

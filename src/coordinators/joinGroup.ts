@@ -4,7 +4,7 @@ import { classicGroup, emptyGroup, remember } from './groupMemory';
 import { findGroup } from './groups';
 import { coordinatorConfig } from './internalTopics';
 import type { AcceptedJoin, Joiner, JoinRefusal } from './joining';
-import { completeIfJoined, prepareRebalance } from './rebalance';
+import { completeIfJoined, prepareRebalance, removeMembers } from './rebalance';
 import { memberProblem } from './requestChecks';
 import { replaceStaticMember } from './staticMembers';
 
@@ -26,7 +26,11 @@ export function joinGroup(turn: Turn, group: string, join: Join): JoinRefusal | 
   const isNew = memberId === '';
   const state = classicGroup(turn, group) ?? settledGroup(turn, group, isNew);
   if (!state) return { errorCode: 'UNKNOWN_MEMBER_ID', memberId };
-  if (!hasRoom(turn, group, state, memberId)) return { errorCode: 'GROUP_MAX_SIZE_REACHED', memberId: '' };
+  if (!hasRoom(turn, group, state, memberId)) {
+    // The others need not wait for a member that has lost its place.
+    if (!isNew) removeMembers(turn, group, new Set([memberId]));
+    return { errorCode: 'GROUP_MAX_SIZE_REACHED', memberId: '' };
+  }
   if (!supportsProtocols(state, protocolType, joiner)) return { errorCode: 'INCONSISTENT_GROUP_PROTOCOL', memberId };
   return isNew ? joinAsNew(turn, group, state, join) : joinAgain(turn, group, state, join);
 }

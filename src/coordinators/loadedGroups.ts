@@ -6,6 +6,7 @@ import { partitionText, type TopicPartition } from '../protocol/topicPartition';
 import { ConsumerGroup } from './consumerGroup';
 import { hasCoordinatorRuntime, readableEndOf } from './coordinatorWrites';
 import { type CommittedOffset, decodeGroupRecord, type GroupMetadataValue, type GroupRecord } from './groupRecords';
+import { coordinatorOf } from './internalTopics';
 
 /** A group as its coordinator has it. It comes from the coordinator's log, so it is lost if the log is lost. */
 export interface Group {
@@ -30,30 +31,43 @@ interface LoadedGroup extends Group {
  * once its commit marker is there.
  * @param endOffset where to stop reading; default: the log's end
  * @param log the replica's log to read; default: the leader's
+ * @param skipped the base offsets of batches to leave out
  */
 export function groupsIn(
   view: ClusterView,
   partition: Partition,
   endOffset?: number,
   log = leaderLog(view, partition),
+  skipped?: ReadonlySet<number>,
 ): ReadonlyMap<string, Group> {
   const groups = new Map<string, LoadedGroup>();
-  const open = new Map<number, GroupRecord[]>();
+  const positions = new Map<string, number>();
+  const open = new Map<number, { readonly record: GroupRecord; readonly at: number }[]>();
+  const apply = (record: GroupRecord, at: number) => {
+    // The later record in the log wins, also over a transaction that is committed afterwards.
+    if (record.kind === 'offset' && open.size > 0) {
+      const key = `${partitionText(record)} ${record.group}`;
+      if ((positions.get(key) ?? -1) > at) return;
+      positions.set(key, at);
+    }
+    load(view, groups, record);
+  };
   for (const batch of batchesOf(view, partition, log, log.startOffset, endOffset ?? log.endOffset)) {
-    const { producerId, control, isTransactional } = batch;
+    const { producerId, control, isTransactional, baseOffset } = batch;
+    if (skipped?.has(baseOffset)) continue;
     if (control !== 'none') {
-      if (control === 'commit') for (const record of open.get(producerId) ?? []) load(view, groups, record);
+      for (const { record, at } of control === 'commit' ? (open.get(producerId) ?? []) : []) apply(record, at);
       open.delete(producerId);
       continue;
     }
     for (const { key, value } of intactRecords(batch)) {
       const record = key && decodeGroupRecord(key, value);
       if (!record) continue;
-      if (!isTransactional) load(view, groups, record);
-      else open.set(producerId, [...(open.get(producerId) ?? []), record]);
+      if (!isTransactional) apply(record, baseOffset);
+      else open.set(producerId, [...(open.get(producerId) ?? []), { record, at: baseOffset }]);
     }
   }
-  for (const record of [...open.values()].flat())
+  for (const { record } of [...open.values()].flat())
     if (record.kind === 'offset') groupOf(groups, record.group).pending.add(partitionText(record));
   return groups;
 }
@@ -65,12 +79,20 @@ export function groupsIn(
 export function readableGroupsIn(view: ClusterView, partition: Partition): ReadonlyMap<string, Group> {
   const log = leaderLog(view, partition);
   const endOffset = readableEndOf(view, partition);
-  if (endOffset >= log.endOffset) return groupsIn(view, partition);
-  const groups = new Map(groupsIn(view, partition, endOffset));
+  const failed = new Set(
+    view
+      .groupsInMemory()
+      .flatMap(({ group, metadata: { failedCommits } }) =>
+        failedCommits && coordinatorOf(view, 'group', group)?.partition === partition.partition ? failedCommits : [],
+      ),
+  );
+  const groups = new Map(groupsIn(view, partition, endOffset, log, failed));
   // The later coordinator never shows unreplicated records.
-  if (hasCoordinatorRuntime(view)) return groups;
+  if (endOffset >= log.endOffset || hasCoordinatorRuntime(view)) return groups;
   for (const batch of batchesOf(view, partition, log, endOffset))
-    for (const { key, value } of batch.control === 'none' ? intactRecords(batch) : []) {
+    for (const { key, value } of batch.control === 'none' && !failed.has(batch.baseOffset)
+      ? intactRecords(batch)
+      : []) {
       const record = key && decodeGroupRecord(key, value);
       if (record?.kind !== 'offset' || !record.value) continue;
       const group = groups.get(record.group) ?? newGroup(record.group);
@@ -79,7 +101,8 @@ export function readableGroupsIn(view: ClusterView, partition: Partition): Reado
   return groups;
 }
 
-function newGroup(id: string): LoadedGroup {
+/** A group without records. */
+export function newGroup(id: string): LoadedGroup {
   return { id, metadata: undefined, offsets: new Map(), pending: new Set<string>(), consumer: undefined };
 }
 

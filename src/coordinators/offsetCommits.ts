@@ -1,11 +1,12 @@
-import type { ClusterView } from '../model/turn';
+import type { WrittenPlace } from '../log/confirmation';
+import type { ClusterView, Turn } from '../model/turn';
 import type { ErrorCode } from '../protocol/errors';
 import type { TopicPartition } from '../protocol/topicPartition';
 import type { ConsumerGroup, ConsumerMember } from './consumerGroup';
 import { hasCoordinatorRuntime, storeError } from './coordinatorWrites';
-import { classicGroup } from './groupMemory';
+import { classicGroup, emptyGroup, remember } from './groupMemory';
 import { findGroup } from './groups';
-import { coordinatorConfig } from './internalTopics';
+import { coordinatorConfig, coordinatorOf } from './internalTopics';
 import { memberProblem } from './requestChecks';
 
 /** The client that commits offsets, as the request identifies it. */
@@ -108,4 +109,11 @@ export function commitError(view: ClusterView, errorCode: ErrorCode): ErrorCode 
   if (errorCode === 'REQUEST_TIMED_OUT') return errorCode;
   const isTooLarge = errorCode === 'MESSAGE_TOO_LARGE' || errorCode === 'RECORD_LIST_TOO_LARGE';
   return isTooLarge ? 'INVALID_COMMIT_OFFSET_SIZE' : storeError(view, errorCode);
+}
+
+/** The earlier coordinator does not use a commit that failed, although its log has it (failPendingOffsetWrite). */
+export function forgetCommit(turn: Turn, group: string, { leader, baseOffset }: WrittenPlace): void {
+  if (hasCoordinatorRuntime(turn) || coordinatorOf(turn, 'group', group)?.leader !== leader) return;
+  const state = classicGroup(turn, group) ?? emptyGroup(findGroup(turn, group)?.metadata);
+  remember(turn, group, { ...state, failedCommits: [...(state.failedCommits ?? []), baseOffset] });
 }

@@ -1,14 +1,11 @@
 import { isServed } from '../log/replication';
 import type { Partition } from '../model/cluster';
-import { controllerConfig } from '../model/effectiveConfig';
 import type { ClusterView, Turn } from '../model/turn';
 import { partitionText, type TopicPartition } from '../protocol/topicPartition';
 import type { CommittedOffset } from './groupRecords';
 import { expireOffsets, isAbandoned, stateOf, subscribedTopics } from './groups';
+import { coordinatorConfig } from './internalTopics';
 import { type Group, groupsIn } from './loadedGroups';
-
-/** offsets.retention.minutes, ms */
-const retentionMs = (view: ClusterView) => Number(controllerConfig(view, 'offsets.retention.minutes')) * 60_000;
 
 /**
  * The time (ms) at which the first offset in a partition of __consumer_offsets expires. 0 if a group is already empty.
@@ -39,12 +36,17 @@ export function expireOffsetsIn(turn: Turn, partition: Partition): void {
 function expiries(view: ClusterView, group: Group): readonly (TopicPartition & { readonly atMs: number })[] {
   const state = stateOf(view, group);
   const isKept = state !== 'Empty' && (state !== 'Stable' || group.metadata?.protocolType !== 'consumer');
-  const read = subscribedTopics(group);
+  const read = subscribedTopics(view, group);
   if (!read || (isKept && !group.consumer)) return [];
+  const retentionMs = Number(coordinatorConfig(view, group.id, 'offsets.retention.minutes')) * 60_000;
   const wasJoined = state === 'Empty' && group.metadata !== undefined && group.metadata.protocolType !== '';
   const sinceMs = ({ commitTimestampMs }: CommittedOffset) =>
     wasJoined ? group.metadata!.stateTimestampMs : commitTimestampMs;
   return [...group.offsets.values()]
     .filter((each) => !read.has(each.topic) && !group.pending.has(partitionText(each)))
-    .map((each) => ({ topic: each.topic, partition: each.partition, atMs: sinceMs(each) + retentionMs(view) }));
+    .map((each) => ({
+      topic: each.topic,
+      partition: each.partition,
+      atMs: each.expireTimestampMs ?? sinceMs(each) + retentionMs,
+    }));
 }

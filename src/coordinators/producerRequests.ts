@@ -128,7 +128,8 @@ export function addPartitions(
   partitions: readonly TopicPartition[],
   version: number,
 ): Answer<'added'> {
-  const kept = turn.transaction(transactionalId);
+  const led = ledCoordinator(turn, nodeId, transactionalId);
+  const kept = 'errorCode' in led ? undefined : knownTransaction(turn, led, transactionalId);
   // Since KIP-890 the state is checked first, because the producer may already have the id of the next state.
   if (kept && isChanging(kept) && turn.profile.features['transaction.version'])
     return failure('CONCURRENT_TRANSACTIONS');

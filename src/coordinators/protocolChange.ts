@@ -1,4 +1,3 @@
-import { controllerConfig } from '../model/effectiveConfig';
 import type { GroupMetadata, JoiningMember } from '../model/groups';
 import type { ClusterView, Turn } from '../model/turn';
 import { decodeAssignment, decodeSubscription, encodeAssignment } from '../protocol/consumerProtocol';
@@ -13,7 +12,8 @@ import {
 } from './consumerGroup';
 import { ConsumerGroupChange } from './consumerGroupMembers';
 import { keepHeard } from './groupMemory';
-import { findGroup, stateOf, writeRecords } from './groups';
+import { findGroup, stateOf, topicsOf, writeRecords } from './groups';
+import { coordinatorConfig } from './internalTopics';
 import type { Group } from './loadedGroups';
 
 /*
@@ -21,17 +21,18 @@ import type { Group } from './loadedGroups';
  * (group.consumer.migration.policy).
  */
 
-const policyOf = (view: ClusterView) => controllerConfig(view, 'group.consumer.migration.policy').toLowerCase();
+const policyOf = (view: ClusterView, id: string) =>
+  coordinatorConfig(view, id, 'group.consumer.migration.policy').toLowerCase();
 
 /** Whether a group may be converted in this direction. */
-function allows(view: ClusterView, change: 'upgrade' | 'downgrade'): boolean {
-  const policy = policyOf(view);
+function allows(view: ClusterView, id: string, change: 'upgrade' | 'downgrade'): boolean {
+  const policy = policyOf(view, id);
   return policy === 'bidirectional' || policy === change;
 }
 
 /** Whether classic members may not join a group of the consumer protocol. */
-export function keepsProtocolsApart(view: ClusterView): boolean {
-  return !['bidirectional', 'upgrade', 'downgrade'].includes(policyOf(view));
+export function keepsProtocolsApart(view: ClusterView, id: string): boolean {
+  return !['bidirectional', 'upgrade', 'downgrade'].includes(policyOf(view, id));
 }
 
 /**
@@ -47,14 +48,26 @@ export function groupToJoin(turn: Turn, id: string): ConsumerGroupChange | Failu
   );
   if (found?.consumer || (!found && !turn.groupMetadata(id))) return change;
   const isEmpty = found && stateOf(turn, found) === 'Empty';
-  if (!isEmpty && !allows(turn, 'upgrade'))
-    return failure(
-      'GROUP_ID_NOT_FOUND',
-      `Cannot upgrade classic group ${id} to consumer group because online upgrade is disabled.`,
-    );
+  const why = !isEmpty && upgradeProblem(turn, id);
+  if (why) return failure('GROUP_ID_NOT_FOUND', `Cannot upgrade classic group ${id} to consumer group because ${why}.`);
   change.add({ kind: 'group', group: id, value: null });
   if (!isEmpty) takeMembersAlong(turn, id, found, change);
   return change;
+}
+
+/** Why a classic group with members cannot be converted (validateOnlineUpgrade, convertToConsumerGroup). */
+function upgradeProblem(view: ClusterView, id: string): string | undefined {
+  const { protocolType = 'consumer', members = [] } = view.groupMetadata(id) ?? {};
+  if (!allows(view, id, 'upgrade')) return 'online upgrade is disabled';
+  if (protocolType !== 'consumer') return 'the group does not use the consumer embedded protocol';
+  if (members.length > Number(coordinatorConfig(view, id, 'group.consumer.max.size')))
+    return 'the group size exceeds the consumer group maximum size';
+  return members.every(hasSubscription) ? undefined : 'the embedded consumer protocol is malformed';
+}
+
+/** Whether the coordinator can read the subscription of a classic member. */
+export function hasSubscription({ protocols: [first] }: Pick<JoiningMember, 'protocols'>): boolean {
+  return topicsOf(Buffer.from(first?.metadata ?? '', 'base64')) !== undefined;
 }
 
 function takeMembersAlong(turn: Turn, id: string, found: Group | undefined, change: ConsumerGroupChange): void {
@@ -134,7 +147,7 @@ export function becomeClassic(
   without: string,
 ): GroupMetadata | Failure | undefined {
   const left = [...group.members.values()].filter(({ memberId }) => memberId !== without);
-  if (left.length === 0 || !left.every(({ about }) => about.classicMemberMetadata) || !allows(turn, 'downgrade'))
+  if (left.length === 0 || !left.every(({ about }) => about.classicMemberMetadata) || !allows(turn, id, 'downgrade'))
     return undefined;
   const members = left.map((member): JoiningMember => {
     const { sessionTimeoutMs = 0, supportedProtocols = [] } = member.about.classicMemberMetadata ?? {};

@@ -89,10 +89,17 @@ function extendInitialDelay(turn: Turn, group: string, state: GroupMetadata, lef
 
 /** The last member has left, so an empty generation is written. */
 function becomeEmpty(turn: Turn, group: string, state: GroupMetadata): void {
-  const { protocolType = 'consumer', pendingMembers = [] } = state;
+  const { protocolType = 'consumer', pendingMembers = [], failedCommits } = state;
   const empty = { protocolType, generation: state.generation + 1, protocol: null, leader: null, members: [] };
   writeGroup(turn, group, { ...empty, stateTimestampMs: turn.nowMs });
-  remember(turn, group, { ...empty, phase: 'Empty', isInitial: false, untilMs: 0, pendingMembers });
+  remember(turn, group, {
+    ...empty,
+    phase: 'Empty',
+    isInitial: false,
+    untilMs: 0,
+    pendingMembers,
+    ...(failedCommits && { failedCommits }),
+  });
 }
 
 /** Removes members from a group. The others start a new generation (removeMemberAndUpdateGroup). */

@@ -1,5 +1,6 @@
-import type { Partition } from '../model/cluster';
+import type { ClusterNode, Partition } from '../model/cluster';
 import { brokerConfig, brokerConfigMs } from '../model/effectiveConfig';
+import { transactionsTopic } from '../model/topicNames';
 import type { TransactionMetadata } from '../model/transactions';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { coordinatorOf } from './internalTopics';
@@ -10,13 +11,16 @@ import {
   isCurrent,
   keep,
   knownTransaction,
-  memoryOf,
   replicationOf,
   settlePending,
   takesAcksOfAll,
 } from './transactionStates';
 
 const expirationConfig = 'transactional.id.expiration.ms';
+const checkConfig = 'transaction.remove.expired.transaction.cleanup.interval.ms';
+
+const expirySettings = (view: ClusterView, broker: ClusterNode | undefined): string =>
+  [expirationConfig, checkConfig].map((name) => brokerConfig(view, broker, name)).join();
 
 /** The next due events of transactions. */
 export function* transactionEvents(view: ClusterView): Iterable<DueEvent> {
@@ -25,8 +29,12 @@ export function* transactionEvents(view: ClusterView): Iterable<DueEvent> {
     const event = coordinator && nextEvent(view, kept, coordinator);
     if (event) yield event;
   }
-  const expiry = nextExpiry(view);
-  if (expiry) yield expiry;
+  if (!view.topic(transactionsTopic)) return;
+  // Brokers with the same settings check together.
+  for (const broker of new Map(view.nodes().map((node) => [expirySettings(view, node), node])).values()) {
+    const expiry = nextExpiry(view, broker);
+    if (expiry) yield expiry;
+  }
 }
 
 /**
@@ -43,8 +51,7 @@ function nextEvent(view: ClusterView, kept: TransactionMetadata, coordinator: Pa
     };
   const pending = kept.memory?.pending;
   if (pending) {
-    const { coordinatorEpoch } = memoryOf(kept);
-    const isWaiting = replicationOf(view, transactionalId, coordinatorEpoch, pending.place) === 'waiting';
+    const isWaiting = replicationOf(view, transactionalId, pending.place) === 'waiting';
     return {
       atMs: isWaiting ? Math.max(pending.untilMs, view.nowMs) : view.nowMs,
       cause: {
@@ -100,33 +107,41 @@ function overdue(
 }
 
 /** Removes transactional ids that have not been used for too long (removeExpiredTransactionalIds). */
-function nextExpiry(view: ClusterView): DueEvent | undefined {
-  const broker = view.nodes()[0];
+function nextExpiry(view: ClusterView, broker: ClusterNode): DueEvent | undefined {
   const value = brokerConfig(view, broker, expirationConfig);
-  const isOver = view.transactionsUntouchedSince(view.nowMs - Number(value)).some((each) => canExpire(view, each));
+  const isOver = view
+    .transactionsUntouchedSince(view.nowMs - Number(value))
+    .some((each) => canExpire(view, each, broker));
   const nextMs = view.transactionUpdateAfter(view.nowMs - Number(value));
   if (!isOver && nextMs === undefined) return undefined;
-  const checkMs = brokerConfigMs(view, broker, 'transaction.remove.expired.transaction.cleanup.interval.ms');
+  const checkMs = brokerConfigMs(view, broker, checkConfig);
   const atMs = isOver ? view.nowMs + 1 : nextMs! + Number(value);
   return {
     atMs: Math.ceil(atMs / checkMs) * checkMs,
     cause: { kind: 'due', rule: 'transaction-id-expired', config: { name: expirationConfig, value } },
     periodic: true,
     run: (turn) => {
-      for (const transaction of turn.transactionsUntouchedSince(turn.nowMs - Number(value))) expire(turn, transaction);
+      for (const transaction of turn.transactionsUntouchedSince(turn.nowMs - Number(value)))
+        expire(turn, transaction, broker);
     },
   };
 }
 
-function canExpire(view: ClusterView, { transactionalId, state, memory }: TransactionMetadata): boolean {
+function canExpire(
+  view: ClusterView,
+  { transactionalId, state, memory }: TransactionMetadata,
+  broker: ClusterNode,
+): boolean {
   const coordinator = coordinatorOf(view, 'transaction', transactionalId);
+  if (!coordinator || expirySettings(view, view.node(coordinator.leader)) !== expirySettings(view, broker))
+    return false;
   const isAtRest = state === 'Empty' || state.startsWith('Complete');
-  return isAtRest && !memory?.pending && coordinator !== undefined && takesAcksOfAll(view, coordinator);
+  return isAtRest && !memory?.pending && takesAcksOfAll(view, coordinator);
 }
 
-function expire(turn: Turn, transaction: TransactionMetadata): void {
+function expire(turn: Turn, transaction: TransactionMetadata, broker: ClusterNode): void {
   const coordinator = coordinatorOf(turn, 'transaction', transaction.transactionalId);
-  if (!coordinator || !canExpire(turn, transaction)) return;
+  if (!coordinator || !canExpire(turn, transaction, broker)) return;
   const dead = { ...transaction, state: 'Dead' } as const;
   if (!('errorCode' in append(turn, coordinator, dead))) keep(turn, dead);
 }

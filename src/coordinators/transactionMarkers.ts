@@ -1,14 +1,16 @@
 import { appendBatch, type ProducedBatch } from '../log/append';
 import { confirmationOf, type WrittenPlace } from '../log/confirmation';
+import { rememberedProducer } from '../log/producerChecks';
 import { isServed } from '../log/replication';
 import { noLeader, type Partition } from '../model/cluster';
 import { brokerConfigMs } from '../model/effectiveConfig';
 import { findPartition } from '../model/findPartition';
+import { hasApiVersion } from '../model/hasApiVersion';
 import { isLinked } from '../model/linkedNodes';
 import type { SentMarker, TransactionMetadata } from '../model/transactions';
 import type { ClusterView, Turn } from '../model/turn';
 import { encodeMarker } from '../protocol/endMarker';
-import type { Failure } from '../protocol/errors';
+import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import type { TopicPartition } from '../protocol/topicPartition';
 import { coordinatorOf } from './internalTopics';
@@ -70,10 +72,11 @@ function send(
   if (!partition || isForgotten(turn, partition)) return 'unwanted';
   if (!isServed(turn, partition) || !isLinked(turn, coordinator.leader, partition.leader)) return 'refused';
   const control = transaction.state === 'PrepareCommit' ? 'commit' : 'abort';
-  const appended = appendBatch(turn, partition, -1, marker(turn, transaction, control, coordinator.leaderEpoch));
+  const version = hasApiVersion(turn, 'WriteTxnMarkers', 2) ? memoryOf(transaction).version : 0;
+  const appended = writeMarker(turn, partition, transaction, control, coordinator.leaderEpoch, version);
   if ('errorCode' in appended) return retriable.has(appended.errorCode) ? 'refused' : 'unwanted';
   const timeoutMs = brokerConfigMs(turn, turn.node(partition.leader), 'request.timeout.ms');
-  return { ...place, place: appended.place, untilMs: turn.nowMs + timeoutMs };
+  return { ...place, place: appended, untilMs: turn.nowMs + timeoutMs };
 }
 
 /** The state of a written marker. `lost`: the leader has changed or did not answer in time. */
@@ -101,14 +104,22 @@ export function nextMarkerMs(
   return times.length === 0 ? undefined : Math.min(...times);
 }
 
-/** Writes an end marker as the partition's leader (WriteTxnMarkers). Returns its position or the error. */
+/**
+ * Writes an end marker as the partition's leader (WriteTxnMarkers). Returns its position or the error.
+ * @param version from transaction version 2 on, the marker of an open transaction must have a higher epoch
+ */
 export function writeMarker(
   turn: Turn,
   partition: Partition,
   producer: ProducerIdentity,
   control: 'commit' | 'abort',
   coordinatorEpoch: number,
+  version: number,
 ): WrittenPlace | Failure {
+  const known = version >= 2 ? rememberedProducer(turn, partition, producer.producerId) : undefined;
+  // This is a late marker of the previous transaction (ProducerAppendInfo.checkProducerEpoch).
+  if (known?.isInTransaction && known.producerEpoch === producer.producerEpoch && known.producerEpoch < 32767)
+    return failure('INVALID_PRODUCER_EPOCH');
   const outcome = appendBatch(turn, partition, -1, marker(turn, producer, control, coordinatorEpoch));
   return 'errorCode' in outcome ? outcome : outcome.place;
 }

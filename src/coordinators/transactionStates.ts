@@ -56,9 +56,12 @@ export function knownTransaction(
   return loadTransactions(view, coordinator, transactionalId).get(transactionalId);
 }
 
-/** Whether the present coordinator has written or loaded this state. */
-export function isCurrent({ memory }: TransactionMetadata, { leaderEpoch }: Partition): boolean {
-  return !memory || memory.coordinatorEpoch === leaderEpoch;
+/**
+ * Whether the present coordinator has written or loaded this state. A write goes on waiting if only the leader epoch
+ * changes, as it does with ZooKeeper when a follower dies.
+ */
+export function isCurrent({ memory }: TransactionMetadata, { leader, leaderEpoch }: Partition): boolean {
+  return !memory || memory.coordinatorEpoch === leaderEpoch || memory.pending?.place.leader === leader;
 }
 
 /** Whether the state is about to change by itself. Producers must wait until then (pendingTransitionInProgress). */
@@ -100,7 +103,7 @@ export function changeState<T>(
   const untilMs = turn.nowMs + next.timeoutMs;
   const memory = { ...memoryOf(known), coordinatorEpoch: coordinator.leaderEpoch, pending: { next, place, untilMs } };
   keep(turn, { ...known, memory });
-  const outcome = (view: ClusterView) => replicationOf(view, transactionalId, coordinator.leaderEpoch, place);
+  const outcome = (view: ClusterView) => replicationOf(view, transactionalId, place);
   return new AfterReplication(
     (view) => outcome(view) !== 'waiting',
     untilMs,
@@ -139,7 +142,7 @@ function nextState(
 export function settlePending(turn: Turn, known: TransactionMetadata): void {
   const { pending, ...memory } = memoryOf(known);
   if (!pending) return;
-  const outcome = replicationOf(turn, known.transactionalId, memory.coordinatorEpoch, pending.place);
+  const outcome = replicationOf(turn, known.transactionalId, pending.place);
   // A new coordinator loads the state from its own log.
   if (outcome === 'lost' || (outcome === 'waiting' && turn.nowMs < pending.untilMs)) return;
   keep(turn, outcome === 'confirmed' ? pending.next : { ...known, memory });
@@ -149,11 +152,10 @@ export function settlePending(turn: Turn, known: TransactionMetadata): void {
 export function replicationOf(
   view: ClusterView,
   transactionalId: string,
-  coordinatorEpoch: number,
   place: WrittenPlace,
 ): 'confirmed' | 'waiting' | 'refused' | 'lost' {
   const coordinator = coordinatorOf(view, 'transaction', transactionalId);
-  if (coordinator?.leaderEpoch !== coordinatorEpoch) return 'lost';
+  if (coordinator?.leader !== place.leader) return 'lost';
   const outcome = confirmationOf(view, place);
   return typeof outcome === 'string' ? outcome : 'refused';
 }

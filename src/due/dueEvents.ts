@@ -6,6 +6,7 @@ import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
 import { replicate } from '../log/replication';
 import { throttledFetchMs } from '../log/replicationThrottle';
+import { controllerProfile } from '../model/controllerProfile';
 import { controllerConfig } from '../model/effectiveConfig';
 import { isAlive, isBroker, isHeartbeating } from '../model/liveness';
 import type { ClusterView, DueEvent } from '../model/turn';
@@ -166,7 +167,7 @@ function* leaderBalance(view: ClusterView): Iterable<DueEvent> {
 }
 
 function* uncleanElections(view: ClusterView): Iterable<DueEvent> {
-  if (view.profile.uncleanElection !== 'on-interval' || !view.hasPartitionWithoutLeader()) return;
+  if (controllerProfile(view).uncleanElection !== 'on-interval' || !view.hasPartitionWithoutLeader()) return;
   const { controller } = view;
   if (!controller.isAvailable(view)) return;
   const intervalMs = Number(controllerConfig(view, 'unclean.leader.election.interval.ms'));

@@ -101,5 +101,5 @@ export function endOfEpoch(
   const known = knownEpochs(log, leaderEpoch);
   const next = known.findIndex((each) => each.epoch > epoch);
   const later = known[next];
-  return epoch < 0 || !later ? undefined : { epoch: known[next - 1]?.epoch ?? epoch, endOffset: later.startOffset };
+  return epoch === -1 || !later ? undefined : { epoch: known[next - 1]?.epoch ?? epoch, endOffset: later.startOffset };
 }

@@ -32,11 +32,18 @@ export interface RememberedProducer {
   readonly isInTransaction: boolean;
 }
 
-/** How long a replica remembers a producer that writes nothing, ms (ProducerStateManager.isProducerExpired). */
-export function producerExpirationMs(view: ClusterView, brokerId: number): number {
+/**
+ * Whether a replica has forgotten the producer of its last batch (ProducerStateManager.removeExpiredProducers). It
+ * checks only at intervals, so it detects a duplicate of a batch with old timestamps.
+ */
+export function isForgotten(view: ClusterView, partition: Partition, brokerId: number, last: StoredBatch): boolean {
+  const configMs = (name: string) => brokerConfigMs(view, view.node(brokerId), name);
   const own = 'producer.id.expiration.ms';
-  const name = own in view.profile.defaults ? own : 'transactional.id.expiration.ms';
-  return brokerConfigMs(view, view.node(brokerId), name);
+  const endMs = last.maxTimestampMs + configMs(own in view.profile.defaults ? own : 'transactional.id.expiration.ms');
+  if (view.nowMs < endMs) return false;
+  const runningMs = view.nowMs - (view.node(brokerId)?.processSinceMs ?? 0);
+  const checkMs = view.nowMs - (runningMs % configMs('producer.id.expiration.check.interval.ms'));
+  return checkMs >= endMs && checkMs > view.writeTimeMs(partition, last);
 }
 
 /**
@@ -59,8 +66,7 @@ export function rememberedProducer(
   const [last] = held;
   if (!last) return undefined;
   const isInTransaction = last.control === 'none' && last.isTransactional;
-  const isOver = view.nowMs - last.maxTimestampMs >= producerExpirationMs(view, partition.leader);
-  if (isOver && !isInTransaction) return undefined;
+  if (!isInTransaction && isForgotten(view, partition, partition.leader, last)) return undefined;
   const { producerEpoch } = last;
   const batches = held.filter((batch) => batch.control === 'none' && batch.producerEpoch === producerEpoch);
   const lastMarker = held.find(({ control }) => control !== 'none');

@@ -3,7 +3,7 @@ import type { Partition } from '../model/cluster';
 import { type BatchHeader, emptyLog, type ReplicaLog } from '../model/log';
 import type { ClusterView } from '../model/turn';
 import { holds } from './lineage';
-import { producerExpirationMs } from './producerChecks';
+import { isForgotten } from './producerChecks';
 import { openTransactions, transactional } from './read';
 import { markerEpoch } from './storedBatch';
 
@@ -38,13 +38,12 @@ export function producersAt(
   // A replica remembers producers even if their segments are deleted.
   const log = { ...whole, endOffset, startOffset: 0 };
   const open = openTransactions(transactional(view, partition, log));
-  const expirationMs = producerExpirationMs(view, whole.broker);
   const states = view.producerIds(partition).flatMap((producerId): ProducerState[] => {
     const held = view
       .producerBatches(partition, producerId, endOffset < whole.endOffset ? Number.MAX_SAFE_INTEGER : 10)
       .filter((batch) => holds(log, batch.leaderEpoch, batch.baseOffset));
     const [last] = held;
-    if (!last || (view.nowMs - last.maxTimestampMs >= expirationMs && !open.has(producerId))) return [];
+    if (!last || (!open.has(producerId) && isForgotten(view, partition, whole.broker, last))) return [];
     const data = held.find(({ control }) => control === 'none');
     const marker = held.find(({ control }) => control !== 'none');
     return [

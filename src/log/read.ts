@@ -1,8 +1,7 @@
 import { noLeader, type Partition } from '../model/cluster';
 import { type BatchHeader, emptyLog, type ReplicaLog, type StoredBatch } from '../model/log';
 import type { ClusterView } from '../model/turn';
-import { decodeRecords, type LogRecord } from '../protocol/records';
-import { epochRanges, holds } from './lineage';
+import { epochAt, epochRanges } from './lineage';
 
 /** A consumer's isolation.level. */
 export type Isolation = 'read_uncommitted' | 'read_committed';
@@ -27,9 +26,9 @@ export function* batchesOf(
     yield* view.batches({ topicKey, partition: number, cleaning: log.cleaned?.cleaning, ...range });
 }
 
-/** Transactional batches and end markers in a log, by offset. */
+/** Transactional batches and end markers of a log, by offset. Deleted ones count, because a deletion ends no transaction. */
 export function transactional(view: ClusterView, partition: Partition, log: ReplicaLog): readonly BatchHeader[] {
-  return view.transactionalBatches(partition).filter((batch) => holds(log, batch.leaderEpoch, batch.baseOffset));
+  return view.transactionalBatches(partition).filter((batch) => epochAt(log, batch.baseOffset) === batch.leaderEpoch);
 }
 
 /** The first offset of each producer's open transaction. */
@@ -59,9 +58,9 @@ export function readableEnd(
  * A transaction counts as open until the high watermark has passed its end marker
  * (ProducerStateManager.firstUnstableOffset).
  */
-function stableEnd({ highWatermark }: ReplicaLog, transactions: readonly BatchHeader[]): number {
+function stableEnd({ highWatermark, startOffset }: ReplicaLog, transactions: readonly BatchHeader[]): number {
   const confirmed = transactions.filter(({ baseOffset }) => baseOffset < highWatermark);
-  return Math.min(highWatermark, ...openTransactions(confirmed).values());
+  return Math.min(highWatermark, Math.max(startOffset, Math.min(...openTransactions(confirmed).values())));
 }
 
 /** End markers of a partition's transactions, by producer. */
@@ -131,25 +130,4 @@ export function abortedTransactions(
       });
   }
   return aborted;
-}
-
-/**
- * The records that a consumer gets from an offset on. They include no control records and, with read_committed, no
- * aborted records.
- */
-export function* readRecords(
-  view: ClusterView,
-  partition: Partition,
-  fromOffset: number,
-  isolation: Isolation,
-): Iterable<LogRecord> {
-  const log = leaderLog(view, partition);
-  const transactions = isolation === 'read_committed' ? transactional(view, partition, log) : [];
-  const end = stableEnd(log, transactions);
-  const markers = new EndMarkers(transactions);
-  const from = Math.max(fromOffset, log.startOffset);
-  for (const batch of batchesOf(view, partition, log, from, end)) {
-    if (batch.control !== 'none' || markers.isAborted(batch)) continue;
-    for (const record of decodeRecords(batch)) if (record.offset >= from && record.offset < end) yield record;
-  }
 }

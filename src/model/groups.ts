@@ -65,6 +65,8 @@ export interface GroupMetadata {
    * consumers.
    */
   readonly protocolType?: string;
+  /** Base offsets of commits that were not replicated in time. Up to 3.9 only the next coordinator uses them. */
+  readonly failedCommits?: readonly number[];
   /** During a rebalance this is still the number of the previous generation. */
   readonly generation: number;
   /** The group was empty, so the coordinator waits for more members (group.initial.rebalance.delay.ms). */

@@ -90,6 +90,9 @@ export interface LogView {
   wasRefused(partition: Pick<Partition, 'topicKey' | 'partition'>, checksum: number): boolean;
   /** A partition's transactional batches and end markers from any replica, by offset, without their records. */
   transactionalBatches(partition: Pick<Partition, 'topicKey' | 'partition'>): readonly BatchHeader[];
+
+  /** Cluster time (ms) at which the leader wrote a batch. Its timestamps come from the producer. */
+  writeTimeMs(partition: Pick<Partition, 'topicKey' | 'partition'>, batch: BatchHeader): number;
   /** Ids of the idempotent producers that wrote to a partition, on any replica. */
   producerIds(partition: Pick<Partition, 'topicKey' | 'partition'>): readonly number[];
   /** The state of a group with members in its coordinator's memory. */

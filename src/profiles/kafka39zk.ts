@@ -19,7 +19,7 @@ export const kafka39zk: Profile = {
   },
   reassignmentStopsRebalance: false,
   closestReplicaIsInSync: true,
-  fetchOfUnknownPartition: { abortedTransactions: [], records: null },
+  fetchOfUnknownPartition: { abortedTransactions: [], records: new Uint8Array() },
   requestRules: 'zk-3',
   strictMinIsr: true,
   raisesHighWatermarkOnShrink: true,

@@ -129,6 +129,18 @@ export class BatchReader extends DisksView {
     return rows.map(batchFromRow);
   }
 
+  /** See LogView.writeTimeMs. */
+  writeTimeMs({ topicKey, partition }: Place, { leaderEpoch, baseOffset }: BatchHeader): number {
+    const row = this.sql(`SELECT r.time_ms AS ms FROM batch b JOIN record r ON r.rowid = b.id WHERE ${inRange}`).get(
+      topicKey,
+      partition,
+      leaderEpoch,
+      baseOffset,
+      baseOffset + 1,
+    ) as { ms: number } | undefined;
+    return row?.ms ?? 0;
+  }
+
   /** See LogView.producerIds. */
   producerIds({ topicKey, partition }: Place): readonly number[] {
     const rows = this.sql(

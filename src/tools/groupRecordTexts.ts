@@ -20,7 +20,13 @@ export function groupKey(record: GroupRecord): { readonly version: number; reado
   if (record.kind === 'group') return { version, data: { group: record.group } };
   if (record.kind !== 'offset') {
     const { group: groupId, member } = record;
-    return { version, data: { groupId, ...(member === null ? {} : { memberId: member }) } };
+    return {
+      version,
+      data: {
+        groupId,
+        ...(member === null ? {} : { [record.kind === 'regex' ? 'regularExpression' : 'memberId']: member }),
+      },
+    };
   }
   const { group, topic, partition } = record;
   return { version, data: { group, topic, partition } };
@@ -34,6 +40,9 @@ export function groupValue(
   if (record.value === null) return null;
   if (record.kind === 'group') return { version: 3, data: groupData(record.value, bytes) };
   if (record.kind !== 'offset') return { version: 0, data: withBase64(record.value) };
+  const { offset, metadata, commitTimestampMs: commitTimestamp, expireTimestampMs: expireTimestamp } = record.value;
+  if (expireTimestamp !== undefined)
+    return { version: 1, data: { offset, metadata, commitTimestamp, expireTimestamp } };
   return { version: record.value.topicId === null ? 3 : 4, data: offsetData(record.value) };
 }
 

@@ -1,3 +1,4 @@
+import { controllerProfile } from '../model/controllerProfile';
 import { type Failure, failure } from '../protocol/errors';
 import { answeringLists, refusedParts } from './refusals';
 import { type RequestCheck, requestChecks } from './requestChecks';
@@ -29,7 +30,9 @@ export function checkRequest(message: Message, asked: Asked): Checked | undefine
   if (!checks) return undefined;
   const { request } = asked;
   const failures = new Map<Shape, Failure>();
-  const { requestRules } = asked.view.profile;
+  // Brokers pass these requests on to the controller.
+  const isForwarded = /^(Create|Delete|Elect|Alter|Incremental)/.test(message.name);
+  const { requestRules } = isForwarded ? controllerProfile(asked.view) : asked.view.profile;
   for (const { field, refuses, releases, error, message: words } of checks) {
     if (!releases.includes(requestRules)) continue;
     const path = field.split('.');

@@ -1,3 +1,4 @@
+import { findPartition } from '../model/findPartition';
 import { LogConfig } from '../model/logConfig';
 import type { ClusterView } from '../model/turn';
 import { CorruptBatchError, decodeBatches } from '../protocol/recordBatch';
@@ -29,7 +30,13 @@ function limitsOf(view: ClusterView, topic: string, nodeId: number) {
  */
 export function wrongTimestamps(
   value: unknown,
-  { view, nodeId, wallMs, parent }: { view: ClusterView; nodeId: number; wallMs: number; parent: Shape },
+  {
+    view,
+    nodeId,
+    wallMs,
+    parent,
+    element,
+  }: { view: ClusterView; nodeId: number; wallMs: number; parent: Shape; element: Shape },
 ): Shape | false {
   const records = value as Buffer | null;
   if (!records || records.length < headerBytes) return false;
@@ -44,7 +51,10 @@ export function wrongTimestamps(
       ? []
       : [{ batchIndex, batchIndexErrorMessage: explain(timeMs, batchIndex, view.nowMs, limits) }],
   );
-  return recordErrors.length > 0 && { recordErrors };
+  if (recordErrors.length === 0) return false;
+  const partition = findPartition(view, { topic: parent.name as string, partition: element.index as number });
+  if (partition?.leader !== nodeId) return false;
+  return { recordErrors, logStartOffset: view.replicaLogs(partition).get(nodeId)?.startOffset ?? 0 };
 }
 
 /**

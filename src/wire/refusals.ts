@@ -58,7 +58,7 @@ export function answeringLists(response: readonly Field[], request: readonly Fie
 const subjects = new Set(
   (
     'name topic topicId index partition partitionIndex partitionId resourceType resourceName groupId memberId ' +
-    'groupInstanceId transactionalId feature entity user'
+    'groupInstanceId transactionalId feature entity user key topicName'
   ).split(' '),
 );
 const errorFields: ReadonlySet<string> = new Set(['errorCode', 'partitionErrorCode']);
@@ -66,7 +66,14 @@ const isIn = ({ versions }: Field, version: number) => version >= versions.first
 /** Lists that have elements even if the response itself has an error. */
 const filledLists: ReadonlySet<string> = new Set(['replicaElectionResults']);
 /** Values of fields in a failed element. */
-const unknown: Shape = { baseOffset: -1, highWatermark: -1, lowWatermark: -1, nodeId: -1 };
+const unknown: Shape = {
+  baseOffset: -1,
+  highWatermark: -1,
+  lowWatermark: -1,
+  nodeId: -1,
+  producerEpoch: -1,
+  abortedTransactions: null,
+};
 
 /**
  * Puts the error into the response's own field, or else into each element. Elements of the response repeat the fields
@@ -81,7 +88,7 @@ function answer(
   whyNot: WhyNot,
 ): Shape | undefined {
   const why = whyAll ?? whyNot(element);
-  const asked: Shape = { ...unknown, ...element, ...partitionOf(element) };
+  const asked: Shape = { ...element, ...unknown, ...partitionOf(element) };
   const repeated = response.filter(
     ({ name }) => asked[name] !== undefined && (subjects.has(name) || unknown[name] !== undefined),
   );
@@ -108,6 +115,7 @@ function answer(
  * of partitions a partition.
  */
 function scalar(list: string, value: unknown): Shape {
+  if (list === 'coordinatorKeys') return { key: value };
   return { [list === 'partitionIndexes' ? 'partition' : list.replace(/s$/, '')]: value };
 }
 

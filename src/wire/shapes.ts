@@ -28,7 +28,7 @@ const turned: Readonly<Partial<Record<ApiName, Turned>>> = {
         ...topic,
         partitions: list(topic.partitions).map((partition) => ({
           ...partition,
-          oldStyleOffsets: partition.offset === -1 ? [] : [partition.offset],
+          oldStyleOffsets: (partition.offset ?? -1) === -1 ? [] : [partition.offset],
         })),
       })),
     }),

@@ -9,6 +9,7 @@ import { isAllowed, znodeAcl } from '../cluster/zookeeper/znodeRights';
 import { znodeStat } from '../cluster/zookeeper/znodeStat';
 import { znodeAt } from '../cluster/zookeeper/znodeTree';
 import type { CommandCause } from '../model/causes';
+import { controllerProfile } from '../model/controllerProfile';
 import { isAlive, isBroker } from '../model/liveness';
 import { isZooKeeperAt } from '../model/ports';
 import type { ClusterView, Turn } from '../model/turn';
@@ -177,7 +178,7 @@ export class ZooKeeperServer implements ZooKeeper {
       for (const key of before.keys()) if (!configs.has(key)) turn.emit({ ...entity, name: key, value: null });
       for (const [key, value] of configs) if (before.get(key) !== value) turn.emit({ ...entity, name: key, value });
       if (
-        turn.profile.uncleanElection === 'on-config-change' &&
+        controllerProfile(turn).uncleanElection === 'on-config-change' &&
         configs.get('unclean.leader.election.enable') === 'true' &&
         turn.controller.isAvailable(turn)
       )

@@ -132,6 +132,13 @@ export class GroupCluster {
     return this.ask('DescribeGroups', { groups: ['g'] }).groups[0]!.groupState;
   }
 
+  /** Makes the next replica the coordinator, while the old one keeps running. */
+  moveCoordinator(): void {
+    const { topic, partition, replicas } = this.lab.session.read((view) => coordinatorOf(view, 'group', 'g')!);
+    const partitions = [{ partitionIndex: partition, replicas: replicas.slice(1) }];
+    this.lab.ask('AlterPartitionReassignments', { timeoutMs: 1000, topics: [{ name: topic, partitions }] });
+  }
+
   /** Stops or resumes the fetches of the coordinator's followers. */
   slowDown(isSlow = true): void {
     const sinceMs = isSlow ? this.lab.session.view.nowMs : null;

@@ -81,3 +81,49 @@ test.each(['2.8-zk', '4.3-kraft'] as const)('%s: a new coordinator gives members
   group.lab.session.advance(10_000);
   expect(group.state()).toBe('Empty');
 });
+
+test.each(['2.8-zk', '4.3-kraft'] as const)('%s: a waiting join ends at once if the coordinator moves', (profile) => {
+  group = new GroupCluster(profile);
+  const [leader] = group.settle(2);
+  const sent = group.send('JoinGroup', group.joinRequest(leader!));
+  expect(sent.response).toBeUndefined();
+  group.moveCoordinator();
+  expect(sent.response?.errorCode).toBe('NOT_COORDINATOR');
+});
+
+test('2.8: a commit that timed out is not used until another coordinator loads it', () => {
+  group = new GroupCluster('2.8-zk');
+  group.commit(1);
+  group.slowDown();
+  const sent = group.commit(2);
+  group.lab.session.advance(5_000);
+  expect([errorOf(sent), group.committed(true)]).toEqual(['REQUEST_TIMED_OUT', 1]);
+  group.slowDown(false);
+  expect(group.committed()).toBe(1);
+  group.moveCoordinator();
+  expect(group.committed()).toBe(2);
+});
+
+test('4.3: a consumer that wants stable offsets gets an error if they are not replicated in time', () => {
+  group = new GroupCluster('4.3-kraft');
+  group.commit(1);
+  group.slowDown();
+  group.commit(2);
+  const sent = group.send('OffsetFetch', { groups: [{ groupId: 'g', topics: null }], requireStable: true });
+  group.lab.session.advance(5_000);
+  expect(sent.response?.groups).toEqual([{ groupId: 'g', topics: [], errorCode: 'NOT_COORDINATOR' }]);
+});
+
+test("an offset expires after the retention of its commit, or of the coordinator's broker", () => {
+  group = new GroupCluster('2.8-zk', { 'offsets.retention.minutes': '{id}00' });
+  if (group.coordinator() === 1) group.moveCoordinator();
+  const topics = [{ name: 't', partitions: [{ partitionIndex: 0, committedOffset: 4, committedMetadata: '' }] }];
+  const after = (minutes: number) => {
+    group.lab.session.advance(minutes * 60_000);
+    return group.committed();
+  };
+  group.ask('OffsetCommit', { groupId: 'g', retentionTimeMs: 60_000, topics }, 2);
+  expect([after(0), after(11)]).toEqual([4, -1]);
+  group.commit(5);
+  expect([after(group.coordinator() * 100 - 1), after(11)]).toEqual([5, -1]);
+});

@@ -7,10 +7,14 @@ import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import { encodeBatch } from '../../src/protocol/recordBatch';
 import { BatchBuilder } from '../../src/protocol/records';
 import { TestCluster } from '../cluster/testCluster';
+import { Sent } from './groupCluster';
 
 /** Sends requests for the transactional id x, in versions that a client uses. */
 export class TransactionCluster extends TestCluster {
   private readonly brokers = new Brokers(this.session, { kind: 'command', words: ['test'] });
+
+  /** The latest request, for an answer that waits. */
+  last: Sent<ApiName> | undefined;
 
   constructor(profile: ProfileId, brokers = 3, configs: Readonly<Record<string, string>> = {}) {
     super(profile, brokers, 1n, configs);
@@ -27,6 +31,7 @@ export class TransactionCluster extends TestCluster {
     const connection = this.brokers.connect({ host: 'localhost', port: 9091 + nodeId })!;
     const header = { apiKey, apiVersion, clientId: 'c', correlationId: 1, deadlineMs: this.session.view.nowMs };
     const answer = this.brokers.answer(connection, header, request, (response) => response);
+    this.last = new Sent<ApiName>(this, answer);
     return answer.kind === 'response' ? answer.value : 'waiting';
   }
 

@@ -5,7 +5,7 @@ import { ProducerClient } from '../../src/clients/producer/producerClient';
 import { TransactionalProducer } from '../../src/clients/producer/transactionalProducer';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/cluster/nodes';
 import { commonEndOffset, holds } from '../../src/log/lineage';
-import { batchesOf, readRecords } from '../../src/log/read';
+import { batchesOf } from '../../src/log/read';
 import { noLeader, type Partition } from '../../src/model/cluster';
 import { emptyLog } from '../../src/model/log';
 import type { ProfileId } from '../../src/profiles/profile';
@@ -15,6 +15,7 @@ import { ledgerBatches } from '../../src/store/ledgerRows';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
 import type { StateView } from '../../src/store/stateView';
 import { TestCluster } from '../cluster/testCluster';
+import { readRecords } from './readRecords';
 
 const broker = fc.integer({ min: 1, max: 3 });
 const step = fc.oneof(

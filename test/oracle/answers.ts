@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { converse } from '../wire/conversation';
-import { groupQuestions, questions } from '../wire/questions';
+import { questions } from '../wire/questions';
 import { RawClient } from '../wire/served';
 import { RealCluster } from './cluster';
 import { releaseOf } from './release';
@@ -24,12 +24,7 @@ const shape = { mode, brokers: 3, racks: [], properties: [] } as const;
 const cluster = new RealCluster(releaseOf(profile), shape, mkdtempSync(join(tmpdir(), 'answers-')));
 try {
   await cluster.start();
-  const exchanges = await converse(
-    profile,
-    [...questions, ...groupQuestions],
-    (nodeId) => RawClient.connect(9091 + nodeId),
-    150,
-  );
+  const exchanges = await converse(profile, questions, (nodeId) => RawClient.connect(9091 + nodeId), 400);
   const text = exchanges.map(({ question, answer }) => `${question}\n  ${answer}\n`).join('');
   writeFileSync(join(import.meta.dirname, '..', 'wire', 'answers', `${profile}.txt`), text);
   console.log(`${profile}: ${exchanges.length} answers`);

@@ -57,3 +57,18 @@ describe('the migration from ZooKeeper to KRaft', () => {
     }
   });
 });
+
+test('in dual-write the KRaft controller refuses topics in its words and elects at its next check', () => {
+  const servers = '--bootstrap-server localhost:9092';
+  sandbox.run('kafka-lab init --force --profile 3.9-zk --seed 1 --clock manual');
+  sandbox.run(`kafka-topics ${servers} --create --topic orders --replica-assignment 2:3`);
+  for (let phase = 1; phase <= 3; phase++) sandbox.run('kafka-lab migrate next');
+  expect(sandbox.run(`kafka-topics ${servers} --create --topic wide --replication-factor 4`).stdout).toContain(
+    'cannot be reached because only 3 broker(s) are registered',
+  );
+  for (const step of ['stop 2', 'stop 3', 'start 2']) sandbox.run(`kafka-lab broker ${step}`);
+  sandbox.run(`kafka-configs ${servers} --alter --topic orders --add-config unclean.leader.election.enable=true`);
+  expect(describeTopic()).toContain('Leader: none');
+  sandbox.run('kafka-lab clock advance 5m');
+  expect(describeTopic()).toContain('Leader: 2');
+});

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
 import { ProducerClient } from '../../src/clients/producer/producerClient';
 import { killNode, startNode } from '../../src/cluster/nodes';
-import { readRecords } from '../../src/log/read';
 import { noLeader } from '../../src/model/cluster';
 import type { ProfileId } from '../../src/profiles/profile';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
 import { TestCluster } from '../cluster/testCluster';
+import { readRecords } from '../log/readRecords';
 import { isLong } from '../long';
 import { dumpOf } from './dump';
 

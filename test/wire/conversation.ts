@@ -1,7 +1,7 @@
 import { apiVersions } from '../../src/profiles/apiVersions';
 import type { ProfileId } from '../../src/profiles/profile';
 import type { ApiName } from '../../src/protocol/messages';
-import type { Question } from './questions';
+import type { Learnt, Question } from './questions';
 import type { RawClient } from './served';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -28,6 +28,7 @@ export async function converse(
 ): Promise<readonly Exchange[]> {
   const exchanges: Exchange[] = [];
   const clients = new Map<number, RawClient>();
+  let learnt = {} as Learnt;
   const ids = new Map<string, string>();
   const coordinators = new Map<string, number>();
   const request = async (
@@ -85,10 +86,13 @@ export async function converse(
     const asked =
       versions === 'newest' ? [range.max] : versions === 'each' ? all : versions.filter((each) => all.includes(each));
     for (const version of asked) {
-      const answer = await request(await nodeFor(at), name, version, withIds(given, ids) as Fields);
+      const fields = typeof given === 'function' ? given(learnt) : given;
+      const answer = await request(await nodeFor(at), name, version, withIds(fields, ids) as Fields);
+      if (answer?.errorCode === 'NONE' && answer.producerId !== -1) learnt = { ...learnt, ...answer };
       exchanges.push({ question: `${name} ${version}, ${about}`, answer: answer ? told(answer, ids) : 'closed' });
     }
-    if (/^(Create|Delete|Alter|Incremental)/.test(name)) await new Promise((resolve) => setTimeout(resolve, settleMs));
+    if (/^(Create|Delete|Alter|Incremental|EndTxn|ConsumerGroupHeartbeat)/.test(name))
+      await new Promise((resolve) => setTimeout(resolve, settleMs));
     if (name === 'CreateTopics') await learnIds(ids, (fields) => request(1, 'Metadata', 10, fields));
   }
   for (const client of clients.values()) client.socket.destroy();
@@ -127,7 +131,8 @@ function told(answer: Fields, ids: ReadonlyMap<string, string>): string {
   return JSON.stringify(answer, (key, value: unknown) => {
     if (chance.has(key)) return undefined;
     if (isTime.test(key) && typeof value === 'number') return value > 1_000_000_000_000 ? 'a time' : value;
-    if (key === 'memberId' && typeof value === 'string') return value.replace(/[\w-]{22,36}$/, 'ID');
+    if ((key === 'memberId' || key === 'leader') && typeof value === 'string')
+      return value.replace(/[\w-]{22,36}$/, 'ID');
     if (key === 'documentation') return typeof value === 'string' ? 'a text' : value;
     if (key === 'topicId') return names.get(value as string) ?? (knownIds.has(value as string) ? value : 'an id');
     if (typeof value === 'object' && value !== null && (value as { type?: string }).type === 'Buffer')

@@ -1,15 +1,21 @@
 import { zeroUuid } from '../../src/protocol/fields';
 import type { ApiName } from '../../src/protocol/messages';
+import { dialogues } from './dialogues';
 import { batchOf } from './requests';
 
 type Fields = Readonly<Record<string, unknown>>;
+
+/** The latest values that answers without an error gave to the client. */
+export type Learnt = Readonly<Record<'producerId' | 'producerEpoch' | 'generationId' | 'memberEpoch', number>> & {
+  readonly memberId: string;
+};
 
 /** A request whose answer is compared with a real broker's. */
 export interface Question {
   /** Describes the special part of the request. */
   readonly about: string;
   readonly name: ApiName;
-  readonly request: Fields;
+  readonly request: Fields | ((learnt: Learnt) => Fields);
   /** The versions to ask in: the newest one of the release, all, or those of this list that the release has. */
   readonly versions: 'newest' | 'each' | readonly number[];
   /** The broker to ask: an id, or the coordinator of this group or transactional id. */
@@ -886,7 +892,6 @@ export const questions: readonly Question[] = [
   ...written,
   ...read,
   ...inTransactions,
+  ...groups,
+  ...dialogues,
 ];
-
-/** Questions about groups, which follow the others. */
-export const groupQuestions: readonly Question[] = groups;

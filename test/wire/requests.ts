@@ -1,17 +1,10 @@
-import { encodeBatch } from '../../src/protocol/recordBatch';
+import { encodeBatch, type RecordBatch } from '../../src/protocol/recordBatch';
 import { BatchBuilder } from '../../src/protocol/records';
 
-/** The writer of a batch: a producer without an id, or an idempotent one. */
-interface Producer {
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly baseSequence: number;
-}
-
-const nobody: Producer = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
+const nobody = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
 
 /** Creates a batch of records with these values, like a producer. */
-export function batchOf(values: readonly string[], timeMs = Date.now(), producer = nobody): Uint8Array {
+export function batchOf(values: readonly string[], timeMs = Date.now(), header: Partial<RecordBatch> = {}): Uint8Array {
   const builder = new BatchBuilder(1024);
   for (const value of values) builder.add(timeMs, null, Buffer.from(value));
   const { baseTimestampMs, maxTimestampMs } = builder;
@@ -24,9 +17,10 @@ export function batchOf(values: readonly string[], timeMs = Date.now(), producer
     isControl: false,
     baseTimestampMs,
     maxTimestampMs,
-    ...producer,
+    ...nobody,
     recordCount: values.length,
     records: builder.records(),
+    ...header,
   });
 }
 

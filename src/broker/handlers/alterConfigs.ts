@@ -5,6 +5,7 @@ import { validateLogLevels } from '../../cluster/configs/validateLogLevels';
 import { changedTexts, duplicateKeysRefusal, validateTopicConfigs } from '../../cluster/configs/validateTopicConfigs';
 import { isElrEnabled } from '../../cluster/kraft/features';
 import { answeringBroker, brokerConfigState, catalogOf, controllerTexts } from '../../cluster/nodeConfigs';
+import { controllerProfile } from '../../model/controllerProfile';
 import { uncleanElectionEnabled } from '../../model/effectiveConfig';
 import type { ClusterView, Turn } from '../../model/turn';
 import { type Failure, failure, noError } from '../../protocol/errors';
@@ -152,7 +153,7 @@ function problem(turn: Turn, { type, name }: ConfigResource, changes: Changes): 
  * (enableTopicUncleanLeaderElection, enableDefaultUncleanLeaderElection).
  */
 function electWhereAllowedNow(turn: Turn, { type, name }: ConfigResource): void {
-  if (turn.profile.uncleanElection !== 'on-config-change') return;
+  if (controllerProfile(turn).uncleanElection !== 'on-config-change') return;
   if (type === 'broker') turn.controller.partitions.electUnclean(turn);
   if (type === 'topic' && uncleanElectionEnabled(turn, name)) turn.controller.partitions.electUnclean(turn, name);
 }

@@ -1,3 +1,4 @@
+import { controllerProfile } from '../../model/controllerProfile';
 import { findKeptPartition } from '../../model/findPartition';
 import type { Turn } from '../../model/turn';
 import { type Failure, failure, noError } from '../../protocol/errors';
@@ -33,7 +34,7 @@ function reassign(
     ? turn.controller.partitions.reassign(turn, partition, replicas, allowsReplicationFactorChange)
     : failure(
         'UNKNOWN_TOPIC_OR_PARTITION',
-        turn.profile.words.reassignsNoSuchPartition(name, number, turn.topic(name) !== undefined),
+        controllerProfile(turn).words.reassignsNoSuchPartition(name, number, turn.topic(name) !== undefined),
       );
   return problem ?? noError;
 }

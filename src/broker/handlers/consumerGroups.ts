@@ -1,5 +1,5 @@
 import { type ConsumerMember, numbersByTopicId, type OwnedPartition } from '../../coordinators/consumerGroup';
-import { groupConfigMs } from '../../coordinators/consumerGroupMembers';
+import { assignorNames, groupConfigMs } from '../../coordinators/consumerGroupMembers';
 import { heartbeat, leaveConsumerGroup } from '../../coordinators/consumerGroups';
 import { hasCoordinatorRuntime, storeError } from '../../coordinators/coordinatorWrites';
 import { readableGroup } from '../../coordinators/groups';
@@ -29,7 +29,7 @@ export const consumerGroupHeartbeatHandler: Handler<'ConsumerGroupHeartbeat'> = 
   answer: (turn, request, call) => {
     const { groupId, memberEpoch } = request;
     if (!isOffered(turn)) return refuse(failure('UNSUPPORTED_VERSION'));
-    const wrong = fieldProblem(request, call.header.apiVersion);
+    const wrong = fieldProblem(request, call.header.apiVersion, assignorNames(turn, groupId));
     if (wrong.errorCode !== 'NONE') return refuse(wrong);
     const problem = coordinatorProblem(turn, groupId, call.connection.nodeId);
     if (problem !== 'NONE') return refuse(failure(problem));
@@ -85,7 +85,8 @@ function beat(
   });
   if ('errorCode' in heard) return refuse(failure(storeError(turn, heard.errorCode), heard.errorMessage));
   const { member, hasOtherPartitions } = heard;
-  const isFull = rebalanceTimeoutMs >= 0 && subscribedTopicNames != null && topicPartitions !== null;
+  const isFull =
+    rebalanceTimeoutMs >= 0 && (subscribedTopicNames ?? subscribedTopicRegex) != null && topicPartitions !== null;
   return {
     errorCode: 'NONE',
     errorMessage: null,
@@ -127,7 +128,7 @@ function describe(view: ClusterView, groupId: string, nodeId: number): ConsumerD
     groupState: group.state,
     groupEpoch: group.epoch,
     assignmentEpoch: group.assignmentEpoch,
-    assignorName: group.preferredAssignor ?? 'uniform',
+    assignorName: group.preferredAssignor ?? assignorNames(view, groupId)[0]!,
     members: [...group.members.values()].map((member) =>
       describeMember(view, member, group.targets.get(member.memberId) ?? []),
     ),

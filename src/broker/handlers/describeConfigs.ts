@@ -33,7 +33,7 @@ function* describe(view: ClusterView, resources: readonly DescribeConfigsResourc
       yield { ...resource, ...described, configs: [] };
       continue;
     }
-    const asked = configurationKeys && new Set(configurationKeys);
+    const asked = configurationKeys?.length ? new Set(configurationKeys) : null;
     const configs = described
       .filter(({ name }) => !asked || asked.has(name))
       .map(({ name, value, source, isSensitive, synonyms }) => ({

@@ -1,3 +1,4 @@
+import { controllerProfile } from '../../model/controllerProfile';
 import { findKeptPartition } from '../../model/findPartition';
 import type { Turn } from '../../model/turn';
 import { type Failure, failure, noError } from '../../protocol/errors';
@@ -46,7 +47,7 @@ function elected(turn: Turn, { electionType, topicPartitions }: ElectLeadersRequ
 
 function elect(turn: Turn, type: ElectionType, name: string, number: number): Elected {
   const partition = findKeptPartition(turn, { topic: name, partition: number });
-  const missing = () => turn.profile.words.noSuchPartition(name, number, turn.topic(name) !== undefined);
+  const missing = () => controllerProfile(turn).words.noSuchPartition(name, number, turn.topic(name) !== undefined);
   const error = partition
     ? turn.controller.partitions.elect(turn, partition, type)
     : failure('UNKNOWN_TOPIC_OR_PARTITION', missing());

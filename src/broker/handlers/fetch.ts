@@ -2,6 +2,7 @@ import { endOfEpoch } from '../../log/lineage';
 import { abortedTransactions, batchesOf, readableEnd } from '../../log/read';
 import { asRecordBatch } from '../../log/storedBatch';
 import type { Partition } from '../../model/cluster';
+import { brokerConfig } from '../../model/effectiveConfig';
 import { emptyLog, type ReplicaLog } from '../../model/log';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
@@ -44,7 +45,8 @@ export const fetchHandler: Handler<'Fetch'> = {
       tellRedirects(turn, reader, response);
       return response;
     };
-    if (request.maxWaitMs > 0 && !isEnough(view)) return new Held(isEnough, view.nowMs + request.maxWaitMs, finish);
+    const mayWait = request.maxWaitMs > 0 && request.topics.some(({ partitions }) => partitions.length > 0);
+    if (mayWait && !isEnough(view)) return new Held(isEnough, view.nowMs + request.maxWaitMs, finish);
     const response = read(view, reader);
     // Only a turn can write the redirect to the history.
     return redirectsOf(response).length > 0 ? new Held(() => true, view.nowMs, finish) : response;
@@ -81,7 +83,8 @@ function isAvailable(view: ClusterView, reader: Reader, neededBytes: number): bo
 }
 
 function read(view: ClusterView, reader: Reader): FetchResponse {
-  let leftBytes = reader.request.maxBytes ?? Number.POSITIVE_INFINITY;
+  const mostBytes = Number(brokerConfig(view, view.node(reader.nodeId), 'fetch.max.bytes'));
+  let leftBytes = Math.min(reader.request.maxBytes ?? mostBytes, mostBytes);
   // The first batch of a response may exceed the limit, so that a consumer can continue after a large batch (KIP-74).
   let mayExceed = true;
   return {

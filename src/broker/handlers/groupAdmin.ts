@@ -7,7 +7,7 @@ import type { ClusterView } from '../../model/turn';
 import { failure, noError } from '../../protocol/errors';
 import type { DescribedGroup } from '../../protocol/messages/groups';
 import type { Handler } from '../handler';
-import { onceReplicated } from './onceReplicated';
+import { onceAllReplicated } from './onceReplicated';
 
 /** ListGroups: the groups that the asked broker coordinates. */
 export const listGroupsHandler: Handler<'ListGroups'> = {
@@ -91,12 +91,11 @@ export const deleteGroupsHandler: Handler<'DeleteGroups'> = {
       const errorCode = problem === 'NONE' ? storeError(turn, deleteGroup(turn, groupId).errorCode) : problem;
       return { groupId, errorCode };
     });
-    const deleted = results.find(({ errorCode }) => errorCode === 'NONE');
-    if (!deleted || !hasCoordinatorRuntime(turn)) return { results };
-    return onceReplicated(turn, deleted.groupId, (outcome, view) => ({
+    const deleted = results.flatMap(({ groupId, errorCode }) => (errorCode === 'NONE' ? groupId : []));
+    return onceAllReplicated(turn, hasCoordinatorRuntime(turn) ? deleted : [], (errorOf, view) => ({
       results: results.map(({ groupId, errorCode }) => ({
         groupId,
-        errorCode: errorCode === 'NONE' ? storeError(view, outcome) : errorCode,
+        errorCode: errorCode === 'NONE' ? storeError(view, errorOf(groupId)) : errorCode,
       })),
     }));
   },

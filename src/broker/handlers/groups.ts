@@ -1,5 +1,5 @@
 import { noteMustJoin } from '../../coordinators/consumerGroupSessions';
-import { classicMemberProblem, joinAsClassic, syncAsClassic } from '../../coordinators/consumerGroups';
+import { classicMemberProblem, joinAsClassic, supportsClassic, syncAsClassic } from '../../coordinators/consumerGroups';
 import { hasCoordinatorRuntime, storeError } from '../../coordinators/coordinatorWrites';
 import { classicGroup, subscriptionOf } from '../../coordinators/groupMemory';
 import { findGroup, noteNewGroup } from '../../coordinators/groups';
@@ -87,6 +87,8 @@ function answerJoin(
     if (problem !== 'NONE') return refuseJoin(problem, memberId);
     const known = state ? memberProblem(view, state, memberId, groupInstanceId) : 'UNKNOWN_MEMBER_ID';
     if (!state || known !== 'NONE') return refuseJoin(known, known === 'FENCED_INSTANCE_ID' ? memberId : '');
+    // The group was loaded again, so its rebalance is lost.
+    if (state.generation < generation) return refuseJoin('NOT_COORDINATOR', memberId);
     const isLeader = state.leader === memberId;
     // A static member that rejoins a stable group makes no new assignment.
     const isReplaced = joined.replacedLeader !== undefined;
@@ -109,7 +111,9 @@ function answerJoin(
     );
   const isReady = (view: ClusterView) => {
     const state = classicGroup(view, groupId);
-    return !state || state.generation >= generation || !state.members.some((each) => each.memberId === memberId);
+    if (state?.phase !== 'PreparingRebalance' || coordinatorProblem(view, groupId, connection.nodeId) !== 'NONE')
+      return true;
+    return state.generation >= generation || !state.members.some((each) => each.memberId === memberId);
   };
   const answer = (view: ClusterView): Outcome<'JoinGroup'> =>
     isReady(view)
@@ -125,7 +129,9 @@ const toldToLeader = (member: JoiningMember, { protocol }: GroupMetadata) => ({
 });
 
 /** A member of the classic protocol joins a group of the consumer protocol. The answer waits for no other member. */
-function joinOther(turn: Turn, groupId: string, { joiner, newMemberId, requiresMemberId }: Join): Outcome<'JoinGroup'> {
+function joinOther(turn: Turn, groupId: string, join: Join): Outcome<'JoinGroup'> {
+  const { joiner, newMemberId, requiresMemberId, protocolType } = join;
+  if (!supportsClassic(turn, groupId, protocolType, joiner)) return refuseJoin('INCONSISTENT_GROUP_PROTOCOL', '');
   if (joiner.memberId === '' && requiresMemberId) return refuseJoin('MEMBER_ID_REQUIRED', newMemberId);
   const joined = joinAsClassic(turn, groupId, { ...joiner, memberId: newMemberId });
   if ('errorCode' in joined) return refuseJoin(joined.errorCode, newMemberId);
@@ -152,15 +158,19 @@ function refuseJoin(errorCode: ErrorCode, memberId: string): JoinGroupResponse {
 export const syncGroupHandler: Handler<'SyncGroup'> = {
   by: 'leader',
   answer: (turn, request, { connection, header }) => {
-    const { groupId, memberId, generationId, protocolType = null, protocolName = null } = request;
+    const { groupId, protocolType = null, protocolName = null } = request;
     if (header.apiVersion >= firstVersionWithProtocols && (protocolType === null || protocolName === null))
       return refuseSync('INCONSISTENT_GROUP_PROTOCOL');
     const problem = coordinatorProblem(turn, groupId, connection.nodeId);
     if (problem !== 'NONE') return refuseSync(problem);
     if (findGroup(turn, groupId)?.consumer) {
-      const synced = syncAsClassic(turn, groupId, memberId, generationId);
+      const synced = syncAsClassic(turn, request);
       if ('errorCode' in synced) return refuseSync(synced.errorCode);
-      return { errorCode: 'NONE', protocolType, protocolName, assignment: synced.assignment };
+      return onceReplicated(turn, groupId, (errorCode, view) =>
+        errorCode === 'NONE'
+          ? { errorCode, protocolType, protocolName, assignment: synced.assignment }
+          : refuseSync(storeError(view, errorCode)),
+      );
     }
     const answer = (later: Turn, synced: SyncAnswer | 'waiting'): Outcome<'SyncGroup'> => {
       if (synced !== 'waiting') return synced.errorCode === 'NONE' ? synced : refuseSync(synced.errorCode);
@@ -170,7 +180,8 @@ export const syncGroupHandler: Handler<'SyncGroup'> = {
         const moved = coordinatorProblem(last, groupId, connection.nodeId);
         return moved === 'NONE' ? answer(last, presentAnswer(last, request)) : refuseSync(moved);
       };
-      return new Held((view) => isSyncOver(view, request), untilMs, finish, 'clients');
+      const hasMoved = (view: ClusterView) => coordinatorProblem(view, groupId, connection.nodeId) !== 'NONE';
+      return new Held((view) => isSyncOver(view, request) || hasMoved(view), untilMs, finish, 'clients');
     };
     return answer(turn, syncGroup(turn, request));
   },
@@ -184,13 +195,11 @@ function refuseSync(errorCode: ErrorCode): SyncGroupResponse {
 export const heartbeatHandler: Handler<'Heartbeat'> = {
   by: 'broker',
   answer: (view, request, { connection }) => {
-    const { groupId, memberId, generationId } = request;
+    const { groupId, memberId } = request;
     const problem = coordinatorProblem(view, groupId, connection.nodeId);
     if (problem !== 'NONE') return { errorCode: problem };
     const isConsumerGroup = findGroup(view, groupId)?.consumer !== undefined;
-    const errorCode = isConsumerGroup
-      ? classicMemberProblem(view, groupId, memberId, generationId).errorCode
-      : heartbeatAnswer(view, request);
+    const errorCode = isConsumerGroup ? classicMemberProblem(view, request).errorCode : heartbeatAnswer(view, request);
     const isHeard = errorCode === 'NONE' || errorCode === 'REBALANCE_IN_PROGRESS';
     const mustJoin = isConsumerGroup && errorCode === 'REBALANCE_IN_PROGRESS';
     if (!isHeard || !(mustJoin || isHeartbeatNews(view, groupId, memberId))) return { errorCode };

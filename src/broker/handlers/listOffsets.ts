@@ -1,14 +1,15 @@
 import { epochAt, knownEpochs, startOfLeaderEpoch } from '../../log/lineage';
-import { leaderLog, readableEnd, readRecords } from '../../log/read';
+import { batchesOf, readableEnd } from '../../log/read';
 import type { Partition } from '../../model/cluster';
-import { findPartition } from '../../model/findPartition';
-import { emptyLog } from '../../model/log';
+import { hasApiVersion } from '../../model/hasApiVersion';
+import { emptyLog, type ReplicaLog } from '../../model/log';
 import type { ClusterView } from '../../model/turn';
 import { type IsolationLevel, offsetTimestamps } from '../../protocol/fields';
 import type { ListOffsetsPartition, ListOffsetsPartitionResponse } from '../../protocol/messages/records';
 import { CorruptBatchError } from '../../protocol/recordBatch';
+import { decodeRecords, type LogRecord } from '../../protocol/records';
 import type { Handler } from '../handler';
-import { ledPartition } from '../ledPartition';
+import { heldPartition, ledPartition } from '../ledPartition';
 
 /** ListOffsetsRequest.DEBUGGING_REPLICA_ID. With this replica id a follower answers too, from its own log. */
 const debuggingReplica = -2;
@@ -22,9 +23,7 @@ export const listOffsetsHandler: Handler<'ListOffsets'> = {
     topics: topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map((asked) => {
-        const found =
-          (replicaId === debuggingReplica && placeInOwnLog(view, connection.nodeId, name, asked)) ||
-          list(view, connection.nodeId, name, asked, isolationLevel);
+        const found = list(view, connection.nodeId, name, asked, replicaId, isolationLevel);
         return found.errorCode === 'OFFSET_NOT_AVAILABLE' && header.apiVersion < firstWithOffsetNotAvailable
           ? { ...found, errorCode: 'LEADER_NOT_AVAILABLE' }
           : found;
@@ -41,12 +40,15 @@ function list(
   nodeId: number,
   name: string,
   { partitionIndex, timestamp, currentLeaderEpoch }: ListOffsetsPartition,
+  replicaId: number,
   isolation: IsolationLevel,
 ): ListOffsetsPartitionResponse {
-  const partition = ledPartition(view, nodeId, { topic: name, partition: partitionIndex }, currentLeaderEpoch);
+  const findHere = replicaId === debuggingReplica ? heldPartition : ledPartition;
+  const partition = findHere(view, nodeId, { topic: name, partition: partitionIndex }, currentLeaderEpoch);
   if (typeof partition === 'string') return { partitionIndex, errorCode: partition };
   try {
-    const found = find(view, partition, timestamp, isolation);
+    const log = view.replicaLogs(partition).get(nodeId) ?? emptyLog(nodeId);
+    const found = find(view, partition, log, timestamp, replicaId === -1 ? isolation : undefined);
     return found
       ? { partitionIndex, errorCode: 'NONE', ...found }
       : { partitionIndex, errorCode: 'OFFSET_NOT_AVAILABLE' };
@@ -58,30 +60,18 @@ function list(
   }
 }
 
-/** The start or end of a broker's own log. Undefined for other positions, or if the broker has no log. */
-function placeInOwnLog(
-  view: ClusterView,
-  nodeId: number,
-  topic: string,
-  { partitionIndex, timestamp }: ListOffsetsPartition,
-): ListOffsetsPartitionResponse | undefined {
-  const partition = findPartition(view, { topic, partition: partitionIndex });
-  if (!partition?.replicas.includes(nodeId)) return undefined;
-  const { startOffset, endOffset } = view.replicaLogs(partition).get(nodeId) ?? emptyLog(nodeId);
-  if (timestamp === offsetTimestamps.earliest) return { partitionIndex, errorCode: 'NONE', offset: startOffset };
-  return timestamp === offsetTimestamps.latest ? { partitionIndex, errorCode: 'NONE', offset: endOffset } : undefined;
-}
-
 /**
  * Partition.fetchOffsetForTimestamp: finds only records that the consumer can read. Undefined if the offset is not
  * available yet: a new leader does not report the end of its log before its high watermark has reached the start of its
  * epoch.
+ * @param isolation undefined for a replica, which reads the whole log
  */
-function find(view: ClusterView, partition: Partition, at: number, isolation: IsolationLevel) {
-  const log = leaderLog(view, partition);
-  const end = readableEnd(view, partition, isolation);
-  const isLagging = startOfLeaderEpoch(log, partition.leaderEpoch) > log.highWatermark;
-  switch (at) {
+function find(view: ClusterView, partition: Partition, log: ReplicaLog, at: number, isolation?: IsolationLevel) {
+  const end = isolation ? readableEnd(view, partition, isolation, log) : log.endOffset;
+  const isLagging = isolation && startOfLeaderEpoch(log, partition.leaderEpoch) > log.highWatermark;
+  // Before KIP-734 the other negative numbers were times.
+  const position = at < offsetTimestamps.earliest && !hasApiVersion(view, 'ListOffsets', 7) ? 0 : at;
+  switch (position) {
     case offsetTimestamps.earliest:
     case offsetTimestamps['earliest-local']:
       return { offset: log.startOffset, timestamp: -1, leaderEpoch: knownEpochs(log, partition.leaderEpoch)[0].epoch };
@@ -92,15 +82,19 @@ function find(view: ClusterView, partition: Partition, at: number, isolation: Is
     case offsetTimestamps['earliest-pending-upload']:
       return nowhere;
   }
-  let found: { readonly offset: number; readonly timestampMs: number } | undefined;
-  for (const record of readRecords(view, partition, log.startOffset, isolation)) {
-    if (at === offsetTimestamps['max-timestamp']) {
-      if (!found || record.timestampMs > found.timestampMs) found = record;
-    } else if (record.timestampMs >= at) {
-      found = record;
-      break;
-    }
-  }
-  if (!found) return isLagging ? undefined : nowhere;
+  const found = recordAt(view, partition, log, position);
+  if (!found || found.offset >= end) return isLagging ? undefined : nowhere;
   return { offset: found.offset, timestamp: found.timestampMs, leaderEpoch: epochAt(log, found.offset) ?? -1 };
+}
+
+/** The first record from a time on, or the newest. Markers and aborted records count (FileRecords.searchForTimestamp). */
+function recordAt(view: ClusterView, partition: Partition, log: ReplicaLog, at: number): LogRecord | undefined {
+  let found: LogRecord | undefined;
+  for (const batch of batchesOf(view, partition, log))
+    for (const record of batch.maxTimestampMs < at ? [] : decodeRecords(batch)) {
+      if (record.offset < log.startOffset || record.timestampMs < at) continue;
+      if (at !== offsetTimestamps['max-timestamp']) return record;
+      if (!found || record.timestampMs > found.timestampMs) found = record;
+    }
+  return found;
 }

@@ -43,7 +43,7 @@ function respond(
     topics:
       topics === null
         ? all(view, nodeId, offline)
-        : topics.map(({ name }) => {
+        : [...new Set(topics.map(({ name }) => name))].map((name) => {
             const topic = view.topic(name ?? '');
             if (topic && !topic.deleting && knowsTopic(view, nodeId, topic))
               return describe(view, nodeId, topic, offline);

@@ -1,10 +1,16 @@
 import type { ConsumerGroup } from '../../coordinators/consumerGroup';
-import { hasCoordinatorRuntime, outcomeOf, storeError, unreplicatedWrite } from '../../coordinators/coordinatorWrites';
+import { hasCoordinatorRuntime, storeError } from '../../coordinators/coordinatorWrites';
 import { commitOffsets, deleteOffsets, readableGroup } from '../../coordinators/groups';
 import { noteHeartbeat } from '../../coordinators/heartbeat';
 import { coordinatorOf } from '../../coordinators/internalTopics';
-import { type JoiningClient, joinTransaction } from '../../coordinators/joinTransaction';
-import { type Committer, commitError, commitProblem, isMetadataTooLarge } from '../../coordinators/offsetCommits';
+import type { JoiningClient } from '../../coordinators/joinTransaction';
+import {
+  type Committer,
+  commitError,
+  commitProblem,
+  forgetCommit,
+  isMetadataTooLarge,
+} from '../../coordinators/offsetCommits';
 import { coordinatorProblem } from '../../coordinators/requestChecks';
 import { findPartition } from '../../model/findPartition';
 import type { ClusterView, Turn } from '../../model/turn';
@@ -15,14 +21,14 @@ import type {
   OffsetCommitRequestPartition,
   OffsetDeleteResponse,
   OffsetFetchRequestGroup,
-  OffsetFetchResponse,
   OffsetFetchResponseGroup,
 } from '../../protocol/messages/offsets';
 import type { TxnOffsetCommitResponse } from '../../protocol/messages/transactions';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
-import { type Handler, Held, type Outcome } from '../handler';
-import { onceReplicated } from './onceReplicated';
+import type { Handler, Outcome } from '../handler';
+import { onceJoined } from '../transactionAnswers';
+import { onceAllReplicated, onceReplicated } from './onceReplicated';
 
 /** OffsetCommit, from a member of the generation or from a client outside the group. */
 export const offsetCommitHandler: Handler<'OffsetCommit'> = {
@@ -33,9 +39,7 @@ export const offsetCommitHandler: Handler<'OffsetCommit'> = {
     const committer = { group: groupId, memberId, groupInstanceId, generation, isTransactional: false, apiVersion };
     const commit = new Commit(turn, request, committer);
     const problem = coordinatorProblem(turn, groupId, connection.nodeId, true);
-    const errorCode = problem === 'NONE' ? commit.write(turn) : problem;
-    if (errorCode !== 'NONE') return commit.response(errorCode);
-    return onceReplicated(turn, groupId, (outcome, view) => commit.response(commitError(view, outcome)));
+    return problem === 'NONE' ? commit.answer(turn) : commit.response(problem);
   },
 };
 
@@ -55,14 +59,14 @@ export const txnOffsetCommitHandler: Handler<'TxnOffsetCommit'> = {
     const commit = new Commit(turn, request, committer);
     const problem = coordinatorProblem(turn, groupId, connection.nodeId);
     if (problem !== 'NONE') return commit.response(problem);
-    const place = coordinatorOf(turn, 'group', groupId);
-    const refused =
-      place && commit.problem(turn) === 'NONE'
-        ? joinTransaction(turn, request.transactionalId, request, place, joiningClient(apiVersion))
-        : undefined;
-    const errorCode = refused ? commitError(turn, refused.errorCode) : commit.write(turn, request);
-    if (errorCode !== 'NONE') return commit.response(errorCode);
-    return onceReplicated(turn, groupId, (outcome, view) => commit.response(commitError(view, outcome)));
+    if (commit.known.length === 0) return commit.response('NONE');
+    const place = coordinatorOf(turn, 'group', groupId)!;
+    const { transactionalId } = request;
+    const write = { transactionalId, producer: request, partitions: [place], client: joiningClient(apiVersion) };
+    return onceJoined<'TxnOffsetCommit'>(turn, write, (now, problemOf) => {
+      const refusal = problemOf(place)?.errorCode ?? coordinatorProblem(now, groupId, connection.nodeId);
+      return refusal === 'NONE' ? commit.answer(now, request) : commit.response(commitError(now, refusal));
+    });
   },
 };
 
@@ -74,14 +78,14 @@ class Commit {
 
   constructor(
     view: ClusterView,
-    { topics }: Pick<OffsetCommitRequest, 'topics'>,
+    private readonly request: Pick<OffsetCommitRequest, 'topics' | 'retentionTimeMs'>,
     private readonly committer: Committer,
   ) {
     const refusal = (place: TopicPartition, metadata: string | null): ErrorCode => {
       if (!findPartition(view, place) || view.topic(place.topic)?.deleting) return 'UNKNOWN_TOPIC_OR_PARTITION';
       return isMetadataTooLarge(view, committer.group, metadata) ? 'OFFSET_METADATA_TOO_LARGE' : 'NONE';
     };
-    this.places = topics.flatMap(({ name: topic = '', partitions }) =>
+    this.places = request.topics.flatMap(({ name: topic = '', partitions }) =>
       partitions.map(({ partitionIndex: partition, committedMetadata: metadata, ...offset }) => ({
         topic,
         partition,
@@ -92,21 +96,18 @@ class Commit {
     );
   }
 
-  /**
-   * Why the client may not commit now. If a request has only unknown partitions, Kafka does not ask the coordinator.
-   */
-  problem(view: ClusterView): ErrorCode {
-    const known = this.places.filter((each) => each.refusal !== 'UNKNOWN_TOPIC_OR_PARTITION');
-    return known.length === 0 ? 'NONE' : commitProblem(view, this.committer, known);
+  /** The existing partitions. Without one, Kafka does not ask the coordinator. */
+  get known(): readonly Place[] {
+    return this.places.filter((each) => each.refusal !== 'UNKNOWN_TOPIC_OR_PARTITION');
   }
 
-  /** Writes the offsets of known partitions. Returns one error for all of them. */
-  write(turn: Turn, producer?: ProducerIdentity): ErrorCode {
-    const problem = this.problem(turn);
-    if (problem !== 'NONE') return problem;
-    const { group, memberId } = this.committer;
+  /** Writes the offsets of known partitions, and answers once they are replicated. */
+  answer(turn: Turn, producer?: ProducerIdentity): Outcome<'TxnOffsetCommit'> {
+    const problem = this.known.length === 0 ? 'NONE' : commitProblem(turn, this.committer, this.known);
     const kept = this.places.filter(({ refusal }) => refusal === 'NONE');
-    if (kept.length === 0) return 'NONE';
+    if (problem !== 'NONE' || kept.length === 0) return this.response(problem);
+    const { group, memberId } = this.committer;
+    const { retentionTimeMs = -1 } = this.request;
     if (!producer) noteHeartbeat(turn, group, memberId);
     const offsets = kept.map(({ topic, partition, committedOffset, committedLeaderEpoch = -1, metadata }) => ({
       topic,
@@ -114,8 +115,18 @@ class Commit {
       offset: committedOffset,
       leaderEpoch: committedLeaderEpoch,
       metadata: metadata ?? '',
+      ...(retentionTimeMs !== -1 && {
+        expireTimestampMs: Math.min(turn.nowMs + retentionTimeMs, Number.MAX_SAFE_INTEGER),
+      }),
     }));
-    return commitError(turn, commitOffsets(turn, group, offsets, producer).errorCode);
+    const { errorCode } = commitOffsets(turn, group, offsets, producer);
+    if (errorCode !== 'NONE') return this.response(commitError(turn, errorCode));
+    return onceAllReplicated<'TxnOffsetCommit'>(
+      turn,
+      [group],
+      (errorOf, view) => this.response(commitError(view, errorOf(group))),
+      forgetCommit,
+    );
   }
 
   /** The response if the write of the known partitions had this outcome. */
@@ -137,25 +148,18 @@ class Commit {
 export const offsetFetchHandler: Handler<'OffsetFetch'> = {
   by: 'broker',
   answer: (view, { groups, requireStable = false }, { connection }) => {
-    const answer = (later: ClusterView): OffsetFetchResponse => ({
-      groups: groups.map((group) => fetch(later, group, requireStable, connection.nodeId)),
-    });
+    const isHere = (id: string) => coordinatorProblem(view, id, connection.nodeId, true) === 'NONE';
     const waiting = requireStable && hasCoordinatorRuntime(view) ? groups.map(({ groupId }) => groupId) : [];
-    return onceAllReplicated(view, waiting, answer);
+    return onceAllReplicated(view, waiting.filter(isHere), (errorOf, later) => ({
+      groups: groups.map((group) =>
+        // An older offset would make the consumer read records twice (handleOffsetFetchException).
+        errorOf(group.groupId) === 'NONE'
+          ? fetch(later, group, requireStable, connection.nodeId)
+          : { groupId: group.groupId, topics: [], errorCode: 'NOT_COORDINATOR' },
+      ),
+    }));
   },
 };
-
-function onceAllReplicated(
-  view: ClusterView,
-  [first, ...others]: readonly string[],
-  answer: (view: ClusterView) => OffsetFetchResponse,
-): Outcome<'OffsetFetch'> {
-  const write = first === undefined ? undefined : unreplicatedWrite(view, first);
-  if (first === undefined) return answer(view);
-  if (!write) return onceAllReplicated(view, others, answer);
-  const isReady = (later: ClusterView) => outcomeOf(later, write) !== 'waiting';
-  return new Held(isReady, write.untilMs, (later) => onceAllReplicated(later, others, answer));
-}
 
 function fetch(
   view: ClusterView,

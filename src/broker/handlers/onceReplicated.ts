@@ -1,26 +1,45 @@
 import { outcomeOf, unreplicatedWrite } from '../../coordinators/coordinatorWrites';
-import { acknowledge } from '../../log/confirmation';
-import type { ClusterView } from '../../model/turn';
+import { acknowledge, type WrittenPlace } from '../../log/confirmation';
+import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
 import type { ApiName, Response } from '../../protocol/messages';
 import { Held, type Outcome } from '../handler';
 
 /**
- * Answers once everything that a group's coordinator has written so far is replicated.
- * @param answer gets NONE, or the error of the write
+ * Answers once everything that the coordinators of these groups have written so far is replicated.
+ * @param answer gets NONE or the error of the write for each group
+ * @param onFailure runs for each write that was not replicated
  */
+export function onceAllReplicated<A extends ApiName>(
+  view: ClusterView,
+  groups: readonly string[],
+  answer: (errorOf: (group: string) => ErrorCode, view: ClusterView) => Response<A>,
+  onFailure?: (turn: Turn, group: string, place: WrittenPlace) => void,
+): Outcome<A> {
+  const writes = groups.flatMap((group) => {
+    const write = unreplicatedWrite(view, group);
+    return write ? { group, ...write } : [];
+  });
+  if (writes.length === 0) return answer(() => 'NONE', view);
+  const isReady = (later: ClusterView) => writes.every((write) => outcomeOf(later, write) !== 'waiting');
+  return new Held<A>(isReady, writes[0]!.untilMs, (turn) => {
+    const errors = new Map<string, ErrorCode>();
+    for (const write of writes) {
+      const outcome = outcomeOf(turn, write);
+      const errorCode = outcome === 'waiting' ? 'REQUEST_TIMED_OUT' : outcome.errorCode;
+      if (errorCode === 'NONE') acknowledge(turn, write.place);
+      else onFailure?.(turn, write.group, write.place);
+      errors.set(write.group, errorCode);
+    }
+    return answer((group) => errors.get(group) ?? 'NONE', turn);
+  });
+}
+
+/** Like `onceAllReplicated`, for one group. */
 export function onceReplicated<A extends ApiName>(
   view: ClusterView,
   group: string,
   answer: (errorCode: ErrorCode, view: ClusterView) => Response<A>,
 ): Outcome<A> {
-  const write = unreplicatedWrite(view, group);
-  if (!write) return answer('NONE', view);
-  const isReady = (later: ClusterView) => outcomeOf(later, write) !== 'waiting';
-  return new Held<A>(isReady, write.untilMs, (turn) => {
-    const outcome = outcomeOf(turn, write);
-    const errorCode = outcome === 'waiting' ? 'REQUEST_TIMED_OUT' : outcome.errorCode;
-    if (errorCode === 'NONE') acknowledge(turn, write.place);
-    return answer(errorCode, turn);
-  });
+  return onceAllReplicated<A>(view, [group], (errorOf, later) => answer(errorOf(group), later));
 }

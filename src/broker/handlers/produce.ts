@@ -1,6 +1,8 @@
-import { type JoiningClient, joinTransaction } from '../../coordinators/joinTransaction';
-import { appendBatch, type ProducedBatch } from '../../log/append';
+import type { JoiningClient, JoinProblems } from '../../coordinators/joinTransaction';
+import { transactionVersion } from '../../coordinators/transactionLog';
+import { appendBatch } from '../../log/append';
 import { acknowledge, type WrittenPlace } from '../../log/confirmation';
+import { rememberedProducer } from '../../log/producerChecks';
 import { leaderLog } from '../../log/read';
 import { effectiveMinIsr } from '../../log/replication';
 import type { RecordError } from '../../log/validate';
@@ -13,10 +15,12 @@ import { type ErrorCode, type Failure, failure, noError } from '../../protocol/e
 import type { Acks } from '../../protocol/fields';
 import type { PartitionProduceResponse } from '../../protocol/messages/records';
 import { perTopic } from '../../protocol/perTopic';
-import { CorruptBatchError, decodeBatches, type RecordBatch } from '../../protocol/recordBatch';
+import type { RecordBatch } from '../../protocol/recordBatch';
+import { hasValidHeader, onlyBatch, producedBatch } from '../clientBatch';
 import { onceConfirmed } from '../confirmedAnswer';
 import type { Handler, Outcome } from '../handler';
 import { ledPartition } from '../ledPartition';
+import { onceJoined } from '../transactionAnswers';
 
 /** The result for one partition of a request. */
 interface Write extends Failure {
@@ -38,18 +42,42 @@ interface Write extends Failure {
 export const produceHandler: Handler<'Produce'> = {
   by: 'leader',
   answer: (turn, { acks, timeoutMs, topicData, transactionalId = null }, { connection, header }) => {
-    let isLost = false;
-    const joining = joiningClient(header.apiVersion);
-    const writes = topicData.flatMap(({ name = '', partitionData }) =>
-      partitionData.map(({ index, records }) => {
-        const losesAnswer = strikes(turn, name, index);
-        isLost ||= losesAnswer && acks !== 0;
-        const by = { nodeId: connection.nodeId, clientId: header.clientId, transactionalId, joining, timeoutMs };
-        return write(turn, by, { topic: name, partition: index }, acks, records, losesAnswer);
-      }),
+    const { nodeId } = connection;
+    const client = joiningClient(header.apiVersion);
+    const sent = topicData.flatMap(({ name: topic = '', partitionData }) =>
+      partitionData.map(({ index, records }) => ({
+        place: { topic, partition: index },
+        batch: onlyBatch(records, header.apiVersion),
+      })),
     );
-    // The records are written, but the answer is lost.
-    return isLost ? 'disconnect' : answerWhenConfirmed(turn, writes, timeoutMs);
+    const writeAll = (now: Turn, problemOf: JoinProblems): Outcome<'Produce'> => {
+      let isLost = false;
+      const by = { nodeId, clientId: header.clientId, problemOf, client, timeoutMs };
+      const writes = sent.map(({ place, batch }) => {
+        const losesAnswer = strikes(now, place.topic, place.partition);
+        isLost ||= losesAnswer && acks !== 0;
+        return write(now, by, place, acks, batch, losesAnswer);
+      });
+      // The records are written, but the answer is lost.
+      return isLost ? 'disconnect' : answerWhenConfirmed(now, writes, timeoutMs);
+    };
+    if (transactionalId === null) return writeAll(turn, () => failure('TRANSACTIONAL_ID_AUTHORIZATION_FAILED'));
+    const joining = sent.flatMap(({ place, batch }) => {
+      const partition = ledPartition(turn, nodeId, place);
+      return typeof batch === 'string' || !batch.isTransactional || typeof partition === 'string'
+        ? []
+        : { partition, batch };
+    });
+    const producer = joining[0]?.batch;
+    if (
+      !producer ||
+      joining.some(
+        ({ batch }) => batch.producerId !== producer.producerId || batch.producerEpoch !== producer.producerEpoch,
+      )
+    )
+      return writeAll(turn, () => failure('INVALID_PRODUCER_ID_MAPPING'));
+    const partitions = joining.map(({ partition }) => partition);
+    return onceJoined(turn, { transactionalId, producer, partitions, client }, writeAll);
   },
   // With acks=0 the producer assumes that the records are written.
   unread: (turn, { acks, topicData }) => {
@@ -74,8 +102,9 @@ function joiningClient(apiVersion: number): JoiningClient {
 interface Writer {
   readonly nodeId: number;
   readonly clientId: string;
-  readonly transactionalId: string | null;
-  readonly joining: JoiningClient;
+  /** Why a transactional batch is refused. */
+  readonly problemOf: JoinProblems;
+  readonly client: JoiningClient;
   /** How long the broker may wait for the in-sync replicas, ms. */
   readonly timeoutMs: number;
 }
@@ -96,37 +125,39 @@ function strikes(turn: Turn, topic: string, partition: number): boolean {
 
 function write(
   turn: Turn,
-  { nodeId, clientId, transactionalId, joining, timeoutMs }: Writer,
+  { nodeId, clientId, problemOf, client, timeoutMs }: Writer,
   place: { readonly topic: string; readonly partition: number },
   acks: Acks,
-  records: Uint8Array | null,
+  batch: RecordBatch | ErrorCode,
   losesAnswer: boolean,
 ): Write {
   const refused = (problem: Failure): Write => ({ ...place, ...problem, baseOffset: -1 });
-  const batch = onlyBatch(records);
   if (typeof batch === 'string') return refused(failure(batch));
   if (isInternalTopic(place.topic) && clientId !== adminClientId && findPartition(turn, place))
     return refused(failure('INVALID_TOPIC_EXCEPTION'));
   const partition = ledPartition(turn, nodeId, place);
   if (typeof partition === 'string') return refused(failure(partition));
-  if (batch.isTransactional && transactionalId === null)
-    return refused(failure('TRANSACTIONAL_ID_AUTHORIZATION_FAILED'));
-  const problem =
-    batch.isTransactional && transactionalId !== null
-      ? joinTransaction(turn, transactionalId, batch, partition, joining)
-      : undefined;
+  const problem = batch.isTransactional && problemOf(place);
   if (problem) return refused(problem);
+  const { endOffset, startOffset: logStartOffset } = leaderLog(turn, partition);
+  if (!hasValidHeader(batch)) return { ...refused(failure('INVALID_RECORD')), logStartOffset };
+  // In transaction version 2 each transaction has its own epoch, so the leader has missed the first records.
+  const hasGap =
+    client === 'is-added' &&
+    batch.isTransactional &&
+    batch.baseSequence > 0 &&
+    transactionVersion(turn) >= 2 &&
+    !rememberedProducer(turn, partition, batch.producerId);
+  if (hasGap) return { ...refused(failure('OUT_OF_ORDER_SEQUENCE_NUMBER')), logStartOffset };
   // Without time to wait, no follower can fetch the new record, so the broker answers before it is confirmed.
   const hasNoTime = acks === -1 && timeoutMs <= 0 && partition.isr.length > 1;
-  const { endOffset } = leaderLog(turn, partition);
   const outcome = appendBatch(turn, partition, acks, producedBatch(batch), losesAnswer || hasNoTime);
   if ('errorCode' in outcome) {
     noteRefusal(turn, partition, acks, batch, outcome);
-    return refused(outcome);
+    return { ...refused(outcome), ...(!outcome.errorCode.endsWith('TOO_LARGE') && { logStartOffset }) };
   }
   const { status, place: written, ...time } = outcome;
   const { baseOffset } = written;
-  const logStartOffset = leaderLog(turn, partition).startOffset;
   const answer = { ...place, ...noError, ...time, baseOffset, logStartOffset };
   if (hasNoTime && baseOffset >= endOffset) return { ...answer, ...failure('REQUEST_TIMED_OUT') };
   // This batch is a retry, and the replicas have it by now.
@@ -151,38 +182,6 @@ function noteRefusal(turn: Turn, partition: Partition, acks: Acks, batch: Record
     checksum,
     records: Buffer.from(decompress(batch.compression, batch.records)).toString('base64'),
   });
-}
-
-/** A request has one batch for each partition (ProduceRequest.validateRecords). */
-function onlyBatch(records: Uint8Array | null): RecordBatch | ErrorCode {
-  try {
-    const [batch, second] = decodeBatches(records ?? new Uint8Array());
-    if (!batch || second || batch.isControl) return 'INVALID_RECORD';
-    return batch;
-  } catch (error) {
-    if (error instanceof CorruptBatchError) return 'CORRUPT_MESSAGE';
-    throw error;
-  }
-}
-
-function producedBatch(batch: RecordBatch): ProducedBatch {
-  const { recordCount, baseTimestampMs, maxTimestampMs, producerId, producerEpoch, baseSequence } = batch;
-  const { compression, records } = batch;
-  // The leader changes no field that the checksum covers, except a record count that leaves out offsets.
-  const isKept = batch.lastOffset - batch.baseOffset + 1 === recordCount;
-  return {
-    ...(isKept && { checksum: batch.checksum }),
-    recordCount,
-    baseTimestampMs,
-    maxTimestampMs,
-    producerId,
-    producerEpoch,
-    baseSequence,
-    isTransactional: batch.isTransactional,
-    control: 'none',
-    compression,
-    records,
-  };
 }
 
 function answerWhenConfirmed(turn: Turn, writes: readonly Write[], timeoutMs: number): Outcome<'Produce'> {

@@ -66,9 +66,12 @@ function writeMarkers(turn: Turn, nodeId: number, marker: WritableTxnMarker) {
   const control = marker.transactionResult ? 'commit' : 'abort';
   return marker.topics.flatMap(({ name: topic, partitionIndexes }) =>
     partitionIndexes.map((partition) => {
-      const led = ledPartition(turn, nodeId, { topic, partition });
+      const hasReplica = findPartition(turn, { topic, partition })?.replicas.includes(nodeId);
+      const led = hasReplica ? ledPartition(turn, nodeId, { topic, partition }) : 'UNKNOWN_TOPIC_OR_PARTITION';
       const outcome =
-        typeof led === 'string' ? failure(led) : writeMarker(turn, led, marker, control, marker.coordinatorEpoch);
+        typeof led === 'string'
+          ? failure(led)
+          : writeMarker(turn, led, marker, control, marker.coordinatorEpoch, marker.transactionVersion ?? 0);
       return { marker, topic, partition, outcome };
     }),
   );

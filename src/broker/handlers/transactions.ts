@@ -3,12 +3,13 @@ import { addPartitions, verifyPartitions } from '../../coordinators/producerRequ
 import { transactionVersion } from '../../coordinators/transactionLog';
 import { type Answer, followed, knownTransaction, ledCoordinator } from '../../coordinators/transactionStates';
 import { coordinatorPartition } from '../../jvm/murmur2';
-import { compileJavaPattern } from '../../jvm/pattern';
+import { compileRe2 } from '../../jvm/re2';
+import { brokerConfig } from '../../model/effectiveConfig';
 import { findPartition } from '../../model/findPartition';
 import { offsetsTopic } from '../../model/topicNames';
 import type { TransactionMetadata } from '../../model/transactions';
 import type { ClusterView, Turn } from '../../model/turn';
-import { type ErrorCode, failure } from '../../protocol/errors';
+import type { ErrorCode } from '../../protocol/errors';
 import type { AddPartitionsToTxnTransaction, TransactionState } from '../../protocol/messages/transactions';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
@@ -69,11 +70,9 @@ function add(
 export const addOffsetsToTxnHandler: Handler<'AddOffsetsToTxn'> = {
   by: 'leader',
   answer: (turn, { transactionalId, producerId, producerEpoch, groupId }, { connection, header }) => {
-    const place = offsetsPartition(turn, groupId);
+    const place = offsetsPartition(turn, connection.nodeId, groupId);
     const producer = { producerId, producerEpoch };
-    const added = place
-      ? addPartitions(turn, connection.nodeId, transactionalId, producer, [place], 0)
-      : failure('COORDINATOR_NOT_AVAILABLE');
+    const added = addPartitions(turn, connection.nodeId, transactionalId, producer, [place], 0);
     return respondTo(added, (outcome) => ({
       errorCode: asClientsKnowIt(errorOf(outcome), header.apiVersion, firstOfFenced),
     }));
@@ -96,10 +95,13 @@ export const endTxnHandler: Handler<'EndTxn'> = {
   },
 };
 
-/** The partition of __consumer_offsets with a group's offsets; undefined if the topic does not exist yet. */
-function offsetsPartition(view: ClusterView, groupId: string): TopicPartition | undefined {
+/** The partition of __consumer_offsets with a group's offsets, also if the topic does not exist yet. */
+function offsetsPartition(view: ClusterView, nodeId: number, groupId: string): TopicPartition {
   const topic = view.topic(offsetsTopic);
-  return topic && { topic: offsetsTopic, partition: coordinatorPartition(groupId, view.partitionCount(topic)) };
+  const count = topic
+    ? view.partitionCount(topic)
+    : brokerConfig(view, view.node(nodeId), 'offsets.topic.num.partitions');
+  return { topic: offsetsTopic, partition: coordinatorPartition(groupId, Number(count)) };
 }
 
 /** The names of states by which a client may filter. */
@@ -118,7 +120,7 @@ export const listTransactionsHandler: Handler<'ListTransactions'> = {
   by: 'broker',
   answer: (view, request, { connection }) => {
     const { stateFilters, producerIdFilters, durationFilter = -1, transactionalIdPattern } = request;
-    const pattern = transactionalIdPattern ? compileJavaPattern(transactionalIdPattern) : undefined;
+    const pattern = transactionalIdPattern ? compileRe2(transactionalIdPattern) : undefined;
     const unknownStateFilters = stateFilters.filter((name) => !stateNames.has(name));
     if (pattern?.kind === 'error')
       return { errorCode: 'INVALID_REGULAR_EXPRESSION', unknownStateFilters: [], transactionStates: [] };

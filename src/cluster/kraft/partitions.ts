@@ -1,5 +1,6 @@
 import { javaMapCopyCapacity, javaTopicPartitionOrder } from '../../jvm/hashOrder';
 import { noLeader } from '../../model/cluster';
+import { controllerProfile } from '../../model/controllerProfile';
 import type { PartitionControl } from '../../model/turn';
 import { failure } from '../../protocol/errors';
 import { newPartitions } from '../newPartitions';
@@ -21,7 +22,7 @@ export const kraftPartitions: PartitionControl = {
     const needless = type === 'preferred' ? partition.leader === partition.replicas[0] : partition.leader !== noLeader;
     if (needless) return failure('ELECTION_NOT_NEEDED');
     if (changer(turn)(partition, { election: type })) return undefined;
-    const { words } = turn.profile;
+    const { words } = controllerProfile(turn);
     return type === 'preferred'
       ? failure(
           'PREFERRED_LEADER_NOT_AVAILABLE',
@@ -43,7 +44,7 @@ export const kraftPartitions: PartitionControl = {
 
   firstBalanceMs(view, intervalMs) {
     const sinceMs =
-      view.profile.leaderRebalanceClock === 'since-imbalance'
+      controllerProfile(view).leaderRebalanceClock === 'since-imbalance'
         ? (view.imbalancedSinceMs() ?? view.nowMs)
         : view.activeController().sinceMs;
     return sinceMs + intervalMs;

@@ -1,3 +1,4 @@
+import { controllerProfile } from '../../model/controllerProfile';
 import { aliveBrokerIds, isBroker, registeredBrokerIds } from '../../model/liveness';
 import type { Assignments, TopicControl, Turn } from '../../model/turn';
 import { type Failure, failure } from '../../protocol/errors';
@@ -54,7 +55,7 @@ export const kraftTopics: TopicControl = {
     const replicationFactor = existing[0]!.replicas.length;
     if (!byHand) return place(turn, added, replicationFactor);
     if (byHand.length !== added)
-      return failure('INVALID_REPLICA_ASSIGNMENT', turn.profile.words.assignmentCount(added, byHand.length));
+      return failure('INVALID_REPLICA_ASSIGNMENT', controllerProfile(turn).words.assignmentCount(added, byHand.length));
     return manualProblem(turn, byHand, replicationFactor, existing.length) ?? { ok: byHand };
   },
 
@@ -71,7 +72,7 @@ export const kraftTopics: TopicControl = {
 
 /** Places replicas on registered brokers. Fenced ones come last. */
 function place(turn: Turn, partitions: number, replicationFactor: number): { readonly ok: Assignments } | Failure {
-  const { words } = turn.profile;
+  const { words } = controllerProfile(turn);
   const brokers = turn
     .nodes()
     .filter((node) => isBroker(node) && node.registered)

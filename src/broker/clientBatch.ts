@@ -1,0 +1,46 @@
+import type { ProducedBatch } from '../log/append';
+import { codecNumber } from '../protocol/compression';
+import type { ErrorCode } from '../protocol/errors';
+import { CorruptBatchError, decodeBatches, type RecordBatch } from '../protocol/recordBatch';
+
+/** From this version of Produce on, clients may use zstd (KIP-110). */
+const firstWithZstd = 7;
+
+/** The batch for one partition. A request must have exactly one (ProduceRequest.validateRecords). */
+export function onlyBatch(records: Uint8Array | null, apiVersion = firstWithZstd): RecordBatch | ErrorCode {
+  try {
+    const [batch, second] = decodeBatches(records ?? new Uint8Array());
+    if (!batch || second) return 'INVALID_RECORD';
+    const isTooNew = apiVersion < firstWithZstd && batch.compression === codecNumber('zstd');
+    return isTooNew ? 'UNSUPPORTED_COMPRESSION_TYPE' : batch;
+  } catch (error) {
+    if (error instanceof CorruptBatchError) return 'CORRUPT_MESSAGE';
+    throw error;
+  }
+}
+
+/** Whether a client may send a batch with this header (LogValidator.validateBatch). */
+export function hasValidHeader(batch: RecordBatch): boolean {
+  const { baseOffset, lastOffset, recordCount, isControl, producerId, baseSequence } = batch;
+  const hasValidOffsets = baseOffset === 0 && recordCount > 0 && lastOffset + 1 === recordCount;
+  return hasValidOffsets && !isControl && (producerId < 0 || baseSequence >= 0);
+}
+
+/** The fields of a client's batch that the log keeps. */
+export function producedBatch(batch: RecordBatch): ProducedBatch {
+  const { recordCount, baseTimestampMs, maxTimestampMs, producerId, producerEpoch, baseSequence } = batch;
+  const { compression, records, checksum, isTransactional } = batch;
+  return {
+    checksum,
+    recordCount,
+    baseTimestampMs,
+    maxTimestampMs,
+    producerId,
+    producerEpoch,
+    baseSequence,
+    isTransactional,
+    control: 'none',
+    compression,
+    records,
+  };
+}

@@ -1,0 +1,25 @@
+import { batchesOf, EndMarkers, type Isolation, leaderLog, readableEnd, transactional } from '../../src/log/read';
+import type { Partition } from '../../src/model/cluster';
+import type { ClusterView } from '../../src/model/turn';
+import { decodeRecords, type LogRecord } from '../../src/protocol/records';
+
+/**
+ * The records that a consumer gets from an offset on. They include no control records and, with read_committed, no
+ * aborted records.
+ */
+export function* readRecords(
+  view: ClusterView,
+  partition: Partition,
+  fromOffset: number,
+  isolation: Isolation,
+): Iterable<LogRecord> {
+  const log = leaderLog(view, partition);
+  const transactions = isolation === 'read_committed' ? transactional(view, partition, log) : [];
+  const end = readableEnd(view, partition, isolation);
+  const markers = new EndMarkers(transactions);
+  const from = Math.max(fromOffset, log.startOffset);
+  for (const batch of batchesOf(view, partition, log, from, end)) {
+    if (batch.control !== 'none' || markers.isAborted(batch)) continue;
+    for (const record of decodeRecords(batch)) if (record.offset >= from && record.offset < end) yield record;
+  }
+}
