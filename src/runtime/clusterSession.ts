@@ -221,7 +221,6 @@ export class ClusterSession {
             isChange: isAsked && (writer.requests > 0 || (hasMoved && this.words?.[0] === 'kafka-lab')),
           });
           this.store.commit();
-          // Due events count too, because requests of `serve` may wait for them.
           if (writer.hasChanged || hasMoved) this.changes.note();
           this.quietUntilMs = writer.quietUntilMs;
           this.committed = {

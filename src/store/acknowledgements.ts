@@ -23,7 +23,8 @@ export function* acknowledgementsSince(view: StateView, firstOffset: number): It
     const batch = waiting.get(place);
     if (!batch) continue;
     if (record.type === 'ReplicaLogsRecord' && timeMs === batch.timeMs) {
-      for (const { broker, endOffset } of record.logs) if (endOffset > batch.record.lastOffset) batch.had.add(broker);
+      for (const { broker, fetchedOffset } of record.logs)
+        if (fetchedOffset > batch.record.lastOffset) batch.had.add(broker);
     } else if (record.type === 'ReplicaLogsRecord') {
       for (const { broker, endOffset } of record.logs)
         if (!batch.had.has(broker) && endOffset > batch.record.lastOffset) batch.fetched.add(broker);

@@ -19,10 +19,13 @@ describe('each lab of the package', () => {
   });
 });
 
-test.each(['README.md', 'docs/labs.md', 'docs/testing.md'])('%s: its console blocks show the real output', (name) => {
-  const file = join(projectFolder, name);
-  expect(sandbox.run(`kafka-lab lab run ${file} --yes --shell`)).toMatchObject({ stderr: '', exitCode: 0 });
-});
+test.each(['README.md', 'docs/labs.md', 'docs/testing.md', 'docs/faults.md'])(
+  '%s: its console blocks show the real output',
+  (name) => {
+    const file = join(projectFolder, name);
+    expect(sandbox.run(`kafka-lab lab run ${file} --yes --shell`)).toMatchObject({ stderr: '', exitCode: 0 });
+  },
+);
 
 /** A lab with one step. A test replaces one of its parts with a mistake. */
 const lab = ({

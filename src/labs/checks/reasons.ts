@@ -26,6 +26,7 @@ export function troubleOf(view: StoredCluster, id: number): Phrase | undefined {
       ? [`{0} was ${node.process} by {1}`, subject, commandOrReason(cause)]
       : [`{0} is ${node.process}`, subject];
   if (node.role === 'controller' || (isAlive(node) && isHeartbeating(node))) return undefined;
+  if (node.sessionCutSinceMs !== undefined) return ['{0} runs, but a cut link blocks its heartbeats', subject];
   return ['{0} runs, but the cluster does not see it yet', subject];
 }
 

@@ -15,6 +15,7 @@ export const linkSentences = {
   '{0} got a new session': '{0}{이/가} 세션을 새로 맺음',
   '{0}, still leads': '{0}, 아직 리더로 동작',
   '{0}, link cut': '{0}, 연결 끊김',
+  '{0} runs, but a cut link blocks its heartbeats': '{0}{은/는} 실행 중이지만 연결이 끊겨 하트비트를 보내지 못함',
   'the controllers': '컨트롤러',
   'the clients': '클라이언트',
   'all nodes and clients': '모든 노드 및 클라이언트',
