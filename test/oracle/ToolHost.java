@@ -83,7 +83,8 @@ public final class ToolHost {
       for (Runnable hook : own.hooks) {
         Thread thread = new Thread(group, () -> { call.set(own); hook.run(); });
         thread.start();
-        thread.join(10_000);
+        // The hook of the console producer waits for its last records.
+        thread.join(130_000);
       }
       own.out.close();
       own.err.close();

@@ -15,7 +15,7 @@ const needsProcess = new RegExp(
   [
     String.raw`(?:^|[^&>])&(?![&>\d])`,
     String.raw`\btimeout\b|\bkill\b|KAFKA_`,
-    'zookeeper-shell|verifiable|kafka-acls.* --remove',
+    'zookeeper-shell|kafka-run-class|verifiable|kafka-acls.* --remove',
     '--bootstrap-server localhost:19',
   ].join('|'),
 );
