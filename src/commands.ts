@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { CliContext } from './cli/context';
+import { runningFrom } from './runtime/clientPlace';
 import { clusterHome, clusterIn, folderName, homeOf, type Place, placeHere, standingIn } from './runtime/clusterPlace';
 import { ClusterSession } from './runtime/clusterSession';
 import { reachableCluster } from './runtime/commandEnvironment';
@@ -201,8 +202,8 @@ async function runCli(argv: readonly string[], place: Place, streams: Streams): 
 }
 
 /** Runs a command for a shell that this process started. */
-export function answerCall({ folder, home, name, argv, input, language }: ToolCall): Promise<ToolAnswer> {
-  return standingIn(folder, home, () => gathered(name, argv, input, placeHere, language));
+export function answerCall({ folder, home, from, name, argv, input, language }: ToolCall): Promise<ToolAnswer> {
+  return standingIn(folder, home, () => runningFrom(from, () => gathered(name, argv, input, placeHere, language)));
 }
 
 /** Runs a command and keeps what it prints. */

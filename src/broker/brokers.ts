@@ -1,7 +1,7 @@
+import { Addresses, type ClientPlace, type Route } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { isOpenToClients } from '../model/linkedNodes';
-import { hasProcess, isController } from '../model/liveness';
-import { controllerPort } from '../model/ports';
+import { hasProcess } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import { apiVersions } from '../profiles/apiVersions';
 import type { ProfileId } from '../profiles/profile';
@@ -12,8 +12,7 @@ import { type BrokerConnection, type Call, type Handler, Held, type Outcome } fr
 import { handlerOf } from './handlers';
 import type { ClusterHost } from './host';
 
-/** Clients run on the same host as the cluster. */
-const clientHost = '/127.0.0.1';
+const clientHosts = { here: '/127.0.0.1', inside: '/172.18.0.200', outside: '/192.0.2.2' } as const;
 
 /**
  * The result of a request. `waiting`: call `resume` once `isReady` is true or cluster time reaches `untilMs` (ms). A
@@ -47,15 +46,13 @@ export class Brokers {
    * Opens a connection; undefined if no node listens at the port. A frozen process still accepts connections, because
    * the kernel does that.
    */
-  connect({ port }: Address): BrokerConnection | undefined {
-    return this.host.read((view) => {
-      const node = view
-        .nodes()
-        .find((each) => isListening(view, each.id) && (each.port === port || controllerPortOf(view, each.id) === port));
-      if (!node) return undefined;
-      const listener = controllerPortOf(view, node.id) === port ? 'controller' : 'broker';
-      return { nodeId: node.id, listener, clientHost };
-    });
+  connect(address: Address, place: ClientPlace = 'here'): BrokerConnection | undefined {
+    return this.host.read((view) => connectionTo(view, new Addresses(view).route(place, address).end, place));
+  }
+
+  /** Like `connect`, for a real client that has already arrived at a port of this computer. */
+  accept(port: number): BrokerConnection | undefined {
+    return this.host.read((view) => connectionTo(view, new Addresses(view).onComputer(port), 'here'));
   }
 
   /**
@@ -169,10 +166,14 @@ function isListening(view: ClusterView, nodeId: number): boolean {
   return node !== undefined && hasProcess(node);
 }
 
-/** The port of a node's controller listener; undefined if the node is not a controller. */
-function controllerPortOf(view: ClusterView, nodeId: number): number | undefined {
-  const node = view.node(nodeId);
-  return node && isController(node) ? controllerPort(node) : undefined;
+function connectionTo(
+  view: ClusterView,
+  end: Route['end'] | undefined,
+  place: ClientPlace,
+): BrokerConnection | undefined {
+  if (typeof end !== 'object' || !isListening(view, end.node.id)) return undefined;
+  const listener = end.name === undefined ? 'controller' : 'broker';
+  return { nodeId: end.node.id, listener, listenerName: end.name, clientHost: clientHosts[place] };
 }
 
 /** Requests that controllers do not answer. All other simulated requests work on both listeners. */

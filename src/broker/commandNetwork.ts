@@ -1,10 +1,19 @@
+import { Addresses, type ClientPlace } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { roundTripMs } from '../model/linkedNodes';
 import { isZooKeeperAt } from '../model/ports';
 import type { ClusterView } from '../model/turn';
 import { apiVersions } from '../profiles/apiVersions';
 import type { ApiName, Request, Response } from '../protocol/messages';
-import type { Address, ClientClock, InFlight, Network, NodeConnection, SendOptions } from '../protocol/network';
+import type {
+  Address,
+  ClientClock,
+  InFlight,
+  LookedUp,
+  Network,
+  NodeConnection,
+  SendOptions,
+} from '../protocol/network';
 import { type Answer, Brokers, never } from './brokers';
 import type { BrokerConnection } from './handler';
 import type { ClusterHost } from './host';
@@ -70,6 +79,7 @@ export class CommandNetwork implements Network, ClientClock {
   constructor(
     private readonly host: ClusterHost,
     cause: CommandCause,
+    private readonly place: ClientPlace = 'here',
   ) {
     this.brokers = new Brokers(host, cause);
     for (const { name, range } of apiVersions(host.view.profile.id)) if (range) this.versions.set(name, range.max);
@@ -88,9 +98,14 @@ export class CommandNetwork implements Network, ClientClock {
   }
 
   connect(address: Address): NodeConnection | undefined {
-    const connection = this.brokers.connect(address);
+    const connection = this.brokers.connect(address, this.place);
     if (connection) return { send: (...sent) => this.send(connection, ...sent) };
     return this.isZooKeeper(address) ? { send: () => new Asked({ kind: 'closed' }) } : undefined;
+  }
+
+  lookUp(address: Address): LookedUp {
+    const { ip, end } = this.host.read((view) => new Addresses(view).route(this.place, address));
+    return { ip, isSilent: end === 'other-network', isWrong: typeof end === 'string' };
   }
 
   /** ZooKeeper accepts any connection, and closes it at the first Kafka request, which it does not understand. */

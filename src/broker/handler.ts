@@ -7,6 +7,8 @@ import type { RequestHeader } from '../protocol/network';
 export interface BrokerConnection {
   readonly nodeId: number;
   readonly listener: 'broker' | 'controller';
+  /** The name of the broker's listener, which selects the addresses in answers. Default: each broker's first one. */
+  readonly listenerName?: string | undefined;
   /** The client's address as brokers print it, "/127.0.0.1". */
   readonly clientHost: string;
 }

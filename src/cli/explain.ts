@@ -7,8 +7,8 @@ import { example, formatOption } from './format';
 export function addExplainCommand(program: Command, context: CliContext): void {
   program
     .command('explain')
-    .argument('[name...]', 'a partition, group, term, setting or error message; without it the last change')
-    .description('explain a partition, a group, a term, a setting, or a message of a tool')
+    .argument('[name...]', 'a partition, broker, group, term, setting or error message; without it the last change')
+    .description('explain a partition, a broker, a group, a term, a setting, or a message of a tool')
     .option('--line <text>', 'a line of --describe output, a log line, or an error message')
     .option('--lang <language>', 'en for English, ko for Korean')
     .addOption(formatOption())
@@ -17,6 +17,7 @@ export function addExplainCommand(program: Command, context: CliContext): void {
       example(
         'kafka-lab explain',
         'kafka-lab explain orders-0',
+        'kafka-lab explain broker 1',
         'kafka-lab explain high watermark',
         'kafka-lab explain retention.ms',
         "kafka-lab explain --line 'Leader: 2 Replicas: 1,2,3 Isr: 2,3'",

@@ -114,6 +114,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
 
 /** How `fault clear` ends each kind of fault. It ends the faults of the given brokers, or all if none is given. */
 const clearing: FaultReaders<[Turn, readonly number[]], void> = {
+  'wrong-address': 'nothing',
   'slow-follower': (fault, turn, ids) => {
     if (isAbout(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },

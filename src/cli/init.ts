@@ -75,7 +75,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
     )
     .option(
       '--broker-config <key=value>',
-      'add a line to server.properties of every broker; {id} is the id of the broker',
+      'add a line to server.properties of every broker; {id} is its id and {port} its port',
       keyValue,
     )
     .addOption(
@@ -224,7 +224,8 @@ function seedNumber(text: string): bigint {
   return BigInt(text);
 }
 
-function keyValue(text: string, collected: Record<string, string> | undefined): Record<string, string> {
+/** Parses one more KEY=VALUE, and adds it to those before it. */
+export function keyValue(text: string, collected: Record<string, string> | undefined): Record<string, string> {
   const at = text.indexOf('=');
   if (at < 1) throw new InvalidArgumentError('Write KEY=VALUE.');
   return { ...collected, [text.slice(0, at).trim()]: text.slice(at + 1).trim() };

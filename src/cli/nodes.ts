@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { killNode, type Refusal, startDuplicate, startNode, stopNode } from '../cluster/nodes';
 import type { ClusterNode } from '../model/cluster';
 import type { Turn } from '../model/turn';
@@ -8,11 +8,13 @@ import type { Phrase } from '../text/phrase';
 import { tableLines } from '../text/table';
 import { type CliContext, causeOf } from './context';
 import { example, type FormatOption, formatOption } from './format';
+import { keyValue } from './init';
 import { addMembershipCommands, addQuorumCommands } from './membership';
 import { changeNodes, leadsPartitions, nodeIds, type Role, waitForJoin, waitForShutdown } from './nodeChanges';
 import { terminalCanvas } from './overview/canvas';
 import { brokerTable } from './overview/draw';
 import { clusterOverview } from './overview/overview';
+import { startWith } from './startWith';
 
 interface WaitOption {
   wait: boolean;
@@ -20,6 +22,7 @@ interface WaitOption {
 
 interface StartOption extends WaitOption {
   asDuplicate?: boolean;
+  brokerConfig?: Record<string, string>;
 }
 
 /** `kafka-lab broker`: the brokers' processes. */
@@ -80,7 +83,9 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     .addHelpText('after', example(`kafka-lab ${role} start ${someId}`))
     .action((ids: readonly number[], options: StartOption) => {
       const session = context.open();
-      change(session, ids, options.asDuplicate ? startDuplicate : startNode);
+      const { brokerConfig } = options;
+      if (brokerConfig) change(session, ids, (turn, node) => startWith(turn, node, brokerConfig));
+      else change(session, ids, options.asDuplicate ? startDuplicate : startNode);
       if (options.wait) waitForJoin(session, ids);
       if (session.read((view) => !view.controller.quorum.hasMajority(view)))
         context.err(
@@ -89,7 +94,13 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
         );
     });
   if (role === 'broker')
-    start.option('--as-duplicate', 'start a second process with the id of a running broker; Kafka refuses it');
+    start
+      .option('--as-duplicate', 'start a second process with the id of a running broker; Kafka refuses it')
+      .addOption(
+        new Option('--broker-config <key=value>', 'first change this line of its server.properties; KEY= removes it')
+          .argParser(keyValue)
+          .conflicts('asDuplicate'),
+      );
   command
     .command('list')
     .description(`list ${role}s`)

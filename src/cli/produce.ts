@@ -2,8 +2,11 @@ import { type Command, Option } from 'commander';
 import { type JavaException, throwableText } from '../clients/exceptions';
 import { ProducerClient } from '../clients/producer/producerClient';
 import { TransactionalProducer } from '../clients/producer/transactionalProducer';
+import { Addresses } from '../model/addresses';
 import type { Acknowledgement } from '../model/ledger';
+import { addressText } from '../model/listeners';
 import { isBroker } from '../model/liveness';
+import { clientPlace } from '../runtime/clientPlace';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { commandEnvironment } from '../runtime/commandEnvironment';
 import { tellIn } from '../text/language';
@@ -180,7 +183,10 @@ function bootstrapOf(session: ClusterSession): string {
   return session.read((view) => {
     const brokers = view.nodes().filter(isBroker);
     const living = brokers.filter(({ process }) => process === 'running');
-    return (living.length > 0 ? living : brokers).map(({ host, port }) => `${host}:${port}`).join();
+    const addresses = new Addresses(view);
+    return (living.length > 0 ? living : brokers)
+      .map((each) => addressText(addresses.bootstrap(clientPlace(), each)))
+      .join();
   });
 }
 

@@ -1,6 +1,11 @@
 import { type Command, Option } from 'commander';
 import { Brokers } from '../broker/brokers';
+import { Addresses } from '../model/addresses';
+import { endpointText, hostKind } from '../model/listeners';
+import { isBroker } from '../model/liveness';
+import type { ClusterView } from '../model/turn';
 import type { ProfileId } from '../profiles/profile';
+import type { ClusterSession } from '../runtime/clusterSession';
 import { type ServerEvents, WireServer } from '../wire/server';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { holdingFor, readTable } from './explain/entries';
@@ -33,7 +38,7 @@ export function addServeCommand(program: Command, context: CliContext): void {
     .description('open the ports of the brokers, so that any Kafka client can connect')
     .option('--read-only', 'clients can read, but not change anything')
     .option('--listen <address>', 'open the ports on this address', '127.0.0.1')
-    .option('--advertise <host>', 'host name that clients connect to, if it is not localhost')
+    .option('--advertise <host>', 'host name that clients connect to, in place of those in advertised.listeners')
     .option('--port-offset <n>', 'add this number to every port', portNumber, 0)
     .addOption(
       new Option('--clock <mode>', 'manual: requests that wait then need kafka-lab clock advance')
@@ -80,15 +85,51 @@ async function serve(context: CliContext, options: ServeOptions): Promise<void> 
   );
   const metrics = options.metrics === undefined ? undefined : new MetricsServer(session);
   if (metrics) context.out(`Metrics for Prometheus: ${await metrics.start(options.metrics!, options.listen)}`);
+  const warn = addressWarner(context, session, options);
+  warn();
   server.start();
   try {
-    while (failures.length === 0 && (await context.pause(lookMs)) === 'slept');
+    while (failures.length === 0 && (await context.pause(lookMs)) === 'slept') warn();
   } finally {
     server.stop();
     metrics?.stop();
   }
   const [failure] = failures;
   if (failure !== undefined) throw new CliRefusal(failure);
+}
+
+/**
+ * Returns a function that warns of advertised addresses that do not lead from this computer to their broker, each
+ * once. It reads only the settings, and opens no connection.
+ */
+function addressWarner(context: CliContext, session: ClusterSession, { advertise }: ServeOptions): () => void {
+  const warned = new Set<string>();
+  let changeCount = -1;
+  return () => {
+    if (changeCount === session.changes.count) return;
+    changeCount = session.changes.count;
+    for (const line of session.read((view) => [...addressWarnings(view, advertise)])) {
+      if (!warned.has(line)) context.err(line);
+      warned.add(line);
+    }
+    context.flush();
+  };
+}
+
+function* addressWarnings(view: ClusterView, givenHost: string | undefined): Iterable<string> {
+  const addresses = new Addresses(view);
+  if (addresses.areUsual) return;
+  for (const broker of view.nodes().filter(isBroker))
+    for (const port of addresses.portsOf(broker)) {
+      const { name } = addresses.onComputer(port)!;
+      const address = name === undefined ? undefined : addresses.advertised(broker, name);
+      if (!address) continue;
+      const start = `kafka-lab: broker ${broker.id} advertises ${endpointText(address)}.`;
+      if (addresses.onComputer(address.port)?.node.id !== broker.id)
+        yield `${start} Clients cannot reach it there: this listener is at port ${port} of this computer`;
+      else if (givenHost === undefined && hostKind(address.host) !== 'loopback')
+        yield `${start} Clients cannot reach it there, unless ${address.host} leads to the address of --listen`;
+    }
 }
 
 /** The texts of `kafka-lab explain` about configurations. They are read only when a client asks for documentation. */

@@ -3,6 +3,7 @@ import type { EndpointType } from '../protocol/fields';
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { Address, InFlight, NodeConnection } from '../protocol/network';
 import { logLine } from '../text/logLine';
+import { brokersFor } from './adminBrokers';
 import {
   type AdminClientSettings,
   type AdminTimeouts,
@@ -53,7 +54,7 @@ const firstConnectionMs = 20;
 export class AdminClient {
   private correlationId = 0;
   private isConnected = false;
-  private isRightKind = false;
+  private firstMetadata: Response<'Metadata'> | undefined;
   /** Default time limit of a call, ms. */
   timeoutMs: number;
 
@@ -121,8 +122,11 @@ export class AdminClient {
       if (!reached) throw gaveUp('noNodeTimeout');
       this.isConnected = true;
       // Brokers are checked with a request that controllers do not offer. A client of controllers needs no check.
-      if (!this.isRightKind && !this.asksControllers) this.checkBroker(reached, leftMs);
-      const found = this.node(reached, options, patience);
+      if (!this.firstMetadata && !this.asksControllers) this.checkBroker(reached, leftMs);
+      const brokers = options.nodeId === undefined && brokersFor(this.identity, this.firstMetadata, apiKey);
+      const chosen = brokers ? reach(this.identity, patience.leftMs, brokers) : reached;
+      if (!chosen) throw gaveUp('noNodeTimeout');
+      const found = this.node(chosen, options, patience);
       if (found && 'failed' in found) throw gaveUp(found.failed);
       const sent = found && this.send(found.connection, apiKey, request, patience.leftMs, take);
       if (sent?.state === 'answered') return sent.value as T;
@@ -171,12 +175,8 @@ export class AdminClient {
     reached: NodeConnection,
     limitMs: number,
   ): { readonly connection: NodeConnection } | { readonly failed: 'noNodeTimeout' } | undefined {
-    const described = this.take(
-      reached,
-      'DescribeCluster',
-      { endpointType: 'controller', includeFencedBrokers: false },
-      limitMs,
-    );
+    const request = { endpointType: 'controller', includeFencedBrokers: false } as const;
+    const described = this.take(reached, 'DescribeCluster', request, limitMs);
     if (!described) return undefined;
     if (described.errorCode !== 'NONE') throw this.wrongEndpoint(described);
     const leader = described.brokers.find(({ brokerId }) => brokerId === described.controllerId);
@@ -189,10 +189,9 @@ export class AdminClient {
 
   /** Checks that the node is a broker. Controllers do not offer the Metadata request. */
   private checkBroker(reached: NodeConnection, limitMs: number): void {
-    if (this.send(reached, 'Metadata', { topics: [] }, limitMs, () => true).state !== 'unsupported') {
-      this.isRightKind = true;
-      return;
-    }
+    const { state, value } = this.send(reached, 'Metadata', { topics: [] }, limitMs, (response) => response);
+    this.firstMetadata = value;
+    if (state !== 'unsupported') return;
     const { fatalMetadataUpdate } = this.versions;
     const thrown = unsupported('Metadata');
     for (let attempt = 0; attempt < brokerChecks; attempt++) {

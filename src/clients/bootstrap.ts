@@ -1,7 +1,9 @@
-import type { Address, InFlight, NodeConnection } from '../protocol/network';
+import type { MetadataResponseBroker } from '../protocol/messages/metadata';
+import type { Address, InFlight, Network, NodeConnection } from '../protocol/network';
 import { logLine } from '../text/logLine';
 import type { ClientEnvironment } from './environment';
 import type { JavaException } from './exceptions';
+import { nodeText } from './nodeText';
 import { Patience } from './patience';
 import { clientVersions } from './versions';
 
@@ -23,6 +25,7 @@ const hostAndPort = /^(?:[0-9a-zA-Z\-%._]*:\/\/)?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-
  * Undefined if one is malformed.
  */
 function parseBootstrap(
+  network: Network,
   list: string,
 ): { readonly addresses: readonly Address[]; readonly unresolved: readonly string[] } | undefined {
   const addresses: Address[] = [];
@@ -33,21 +36,21 @@ function parseBootstrap(
     const match = hostAndPort.exec(url);
     const port = Number(match?.[2]);
     if (!match || !(port <= 65535)) return undefined;
-    if (isLocal(match[1]!)) addresses.push({ host: match[1]!, port });
+    if (match[1] === 'localhost' || network.lookUp({ host: match[1]!, port }).ip !== undefined)
+      addresses.push({ host: match[1]!, port });
     else unresolved.push(url);
   }
   return { addresses, unresolved };
 }
 
-/** Whether a name stands for this host. The simulated cluster only runs here, so no name service is used. */
+/** Whether a name leads a client of ZooKeeper to this computer, wherever the client runs. */
 export function isLocal(host: string): boolean {
   return host === '' || host === 'localhost' || host === '::1' || /^\d+\.\d+\.\d+\.\d+$/.test(host);
 }
 
 /** "localhost/127.0.0.1:9092", as java.net.InetSocketAddress prints it. */
-function socketText({ host, port }: Address): string {
-  const ip = /^\d/.test(host) ? host : '127.0.0.1';
-  return `${host === '' ? 'localhost' : /^\d/.test(host) ? '' : host}/${ip}:${port}`;
+function socketText({ host, port }: Address, ip: string): string {
+  return `${host === ip ? '' : host || 'localhost'}/${ip}:${port}`;
 }
 
 /**
@@ -55,11 +58,11 @@ function socketText({ host, port }: Address): string {
  * is left.
  */
 export function resolveBootstrap(
-  { clock, log }: ClientEnvironment,
+  { clock, log, network }: ClientEnvironment,
   list: string,
   failure: string,
 ): readonly Address[] | { readonly thrown: JavaException } {
-  const parsed = parseBootstrap(list);
+  const parsed = parseBootstrap(network, list);
   for (const url of parsed?.unresolved ?? []) {
     const message =
       `Couldn't resolve server ${url} from bootstrap.servers as DNS resolution failed for ` +
@@ -80,18 +83,28 @@ export interface ClientIdentity {
   readonly prefix: string;
 }
 
+/** The bootstrap list as nodes with the ids -1, -2, ... */
+export function bootstrapNodes({ addresses }: ClientIdentity): readonly MetadataResponseBroker[] {
+  return addresses.map(({ host, port }, index) => ({ nodeId: -1 - index, host, port }));
+}
+
 /**
  * Connects to the first address of the list that answers. If none does, the client logs its warnings until the timeout
  * (ms). A node that accepts the connection but does not answer is skipped without a warning.
+ * @param nodes nodes of the metadata, in place of the bootstrap list
  */
-export function reach(client: ClientIdentity, timeoutMs: number): NodeConnection | undefined {
-  const { environment, addresses } = client;
+export function reach(
+  client: ClientIdentity,
+  timeoutMs: number,
+  nodes = bootstrapNodes(client),
+): NodeConnection | undefined {
+  const { environment } = client;
   const { network, clock } = environment;
   const patience = new Patience(clock, timeoutMs);
   for (let backoffMs = reconnectBackoffMs; ; backoffMs = Math.min(backoffMs * 2, reconnectBackoffMaxMs)) {
-    for (const [index, address] of addresses.entries()) {
-      const connection = network.connect(address);
-      if (!connection) warnUnreachable(client, -1 - index, address);
+    for (const node of nodes) {
+      const connection = network.connect(node);
+      if (!connection) warnUnreachable(client, node.nodeId, node);
       else if (answers(client, connection)) return connection;
     }
     if (!patience.pause(backoffMs)) return undefined;
@@ -107,12 +120,37 @@ export function answers({ clientId }: ClientIdentity, connection: NodeConnection
   return asked.state === 'answered';
 }
 
-/** Warns that no process listens at a node's address. Nodes of the bootstrap list have the ids -1, -2, ... */
-export function warnUnreachable(client: ClientIdentity, nodeId: number, address: Address): void {
+/** How long Java remembers that a name did not resolve, ms (networkaddress.cache.negative.ttl). */
+const failedLookUpMs = 10_000;
+/** The times (ms) of the failed look-ups of each JVM, by name. */
+const failedLookUps = new WeakMap<ClientEnvironment, Map<string, number>>();
+
+/**
+ * Warns that a connection failed at this time (ms). If the connection gets no answer at all, the client logs that only
+ * as INFO, which the tools do not show.
+ */
+export function warnUnreachable(
+  { environment, prefix }: ClientIdentity,
+  nodeId: number,
+  address: Address,
+  atMs = environment.clock.nowMs,
+): void {
+  const { network, log, profile } = environment;
+  const version = clientVersions[profile.toolVersion];
+  const { ip, isSilent } = network.lookUp(address);
+  if (isSilent) return;
   const message =
-    `Connection to node ${nodeId} (${socketText(address)}) could not be established. ` +
-    `${clientVersions[client.environment.profile.toolVersion].nodeNoun} may not be available.`;
-  logAs(client, 'WARN', message, networkClient);
+    ip === undefined
+      ? `Error connecting to node ${nodeText({ ...address, nodeId }, version)}`
+      : `Connection to node ${nodeId} (${socketText(address, ip)}) could not be established. ` +
+        `${version.nodeNoun} may not be available.`;
+  log(logLine(atMs, 'WARN', prefix + message, networkClient));
+  if (ip !== undefined) return;
+  const failed = failedLookUps.get(environment) ?? new Map<string, number>();
+  const isRemembered = atMs < (failed.get(address.host) ?? Number.NEGATIVE_INFINITY) + failedLookUpMs;
+  if (!isRemembered) failedLookUps.set(environment, failed.set(address.host, atMs));
+  const reason = isRemembered ? '' : ': Temporary failure in name resolution';
+  log(`java.net.UnknownHostException: ${address.host}${reason}`);
 }
 
 /** Writes a line to a client's log, with the client's prefix. */

@@ -1,9 +1,12 @@
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { MetadataResponseBroker, MetadataResponseTopic } from '../protocol/messages/metadata';
-import type { Address, InFlight, NodeConnection } from '../protocol/network';
+import type { InFlight, NodeConnection } from '../protocol/network';
 import { answers, awaitAnswer, type ClientIdentity, reach, reconnectPauseMs, warnUnreachable } from './bootstrap';
 import { unsupported } from './callNames';
 import type { JavaException } from './exceptions';
+
+/** After a jump of the clock, the failed attempts of at most this time are logged, ms. */
+const longestWarnedMs = 300_000;
 
 /** A node with its open connection. */
 export interface ConnectedNode {
@@ -110,20 +113,33 @@ export class ClusterMetadata {
     if (known) return { nodeId, connection: known };
     const address = this.described(nodeId);
     const connection = address && this.identity.environment.network.connect(address);
-    if (address && !connection) this.knockInVain(address);
+    if (address && !connection) this.warnOfAttempts(address);
     if (!connection || !answers(this.identity, connection)) return undefined;
     this.failedConnects.delete(nodeId);
     this.connections.set(nodeId, connection);
     return { nodeId, connection };
   }
 
-  /** Warns that no process listens at the address, at the pace of a client's connection attempts. */
-  private knockInVain(address: Address & { readonly nodeId: number }): void {
-    const { nowMs } = this.identity.environment.clock;
-    const { count = 0, nextMs = 0 } = this.failedConnects.get(address.nodeId) ?? {};
-    if (nowMs < nextMs) return;
-    warnUnreachable(this.identity, address.nodeId, address);
-    this.failedConnects.set(address.nodeId, { count: count + 1, nextMs: nowMs + reconnectPauseMs(count) });
+  /** A new connection to a coordinator. `nodeId` is the id under which the client logs it. */
+  coordinator(node: MetadataResponseBroker): NodeConnection | undefined {
+    const { network } = this.identity.environment;
+    const connection = network.connect(node);
+    if (!connection && network.lookUp(node).isWrong) this.warnOfAttempts(node);
+    return connection;
+  }
+
+  /**
+   * Warns that a connection failed, at the pace of a client's attempts. With a wrong address, all attempts since the
+   * last warning have failed too, although the clock has jumped over them.
+   */
+  private warnOfAttempts(node: MetadataResponseBroker): void {
+    const { clock, network } = this.identity.environment;
+    const { nowMs } = clock;
+    let { count = 0, nextMs = nowMs } = this.failedConnects.get(node.nodeId) ?? {};
+    nextMs = Math.max(nextMs, network.lookUp(node).isWrong ? nowMs - longestWarnedMs : nowMs);
+    for (; nextMs <= nowMs; nextMs += reconnectPauseMs(count++))
+      warnUnreachable(this.identity, node.nodeId, node, nextMs);
+    this.failedConnects.set(node.nodeId, { count, nextMs });
   }
 
   /** Notes that a connection closed or that its node has another role. */

@@ -2,7 +2,14 @@ import type { ApiVersion, MetadataResponseBroker } from '../protocol/messages/me
 import { logLine } from '../text/logLine';
 import type { AdminClientSettings } from './adminSettings';
 import { readAdminSettings } from './adminSettings';
-import { awaitAnswer, type ClientIdentity, reach, resolveBootstrap, warnUnreachable } from './bootstrap';
+import {
+  awaitAnswer,
+  bootstrapNodes,
+  type ClientIdentity,
+  reach,
+  resolveBootstrap,
+  warnUnreachable,
+} from './bootstrap';
 import { unsupported } from './callNames';
 import type { ClientEnvironment } from './environment';
 import { type JavaException, throwableText } from './exceptions';
@@ -41,7 +48,7 @@ export class LegacyAdminClient {
 
   /** The bootstrap list as nodes with the ids -1, -2, ... */
   get bootstrapNodes(): readonly MetadataResponseBroker[] {
-    return this.identity.addresses.map(({ host, port }, index) => ({ nodeId: -1 - index, host, port }));
+    return bootstrapNodes(this.identity);
   }
 
   /**

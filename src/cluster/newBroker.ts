@@ -1,3 +1,4 @@
+import { homeOfBroker } from '../model/listeners';
 import { isController } from '../model/liveness';
 import { allDirsOf } from '../model/logDirs';
 import { controllerPort, freePort, isZooKeeperAt, listenerAt } from '../model/ports';
@@ -21,8 +22,6 @@ import { type Refusal, refused, startNode } from './nodes';
 type Lines = Readonly<Record<string, string>>;
 
 const lastPort = 65_535;
-/** The port of the first listener, if it is on this machine. */
-const ownListener = /^\s*\w+:\/\/(?:localhost|127\.0\.0\.1|0\.0\.0\.0)?:(\d+)/;
 const rolesName = 'process.roles';
 const votersName = 'controller.quorum.voters';
 /** Configurations with the address of the quorum or ZooKeeper. */
@@ -61,7 +60,7 @@ export function addBrokerOf(turn: Turn, file: string, given: ReadonlyMap<string,
   const refusal = whyNotHere(turn, given);
   if (refusal) return refused(`${file}: ${refusal.message}`);
   const id = idOf(given)!;
-  register(turn, { id, port: portOf(lines) }, lines, undefined);
+  register(turn, { id, port: freePort(turn, firstBrokerPort) }, lines, undefined);
   const broker = turn.node(id)!;
   const texts = new Map(Object.entries(broker.properties));
   const invalid = checkServerProperties(configCatalog(turn.profile.id), texts);
@@ -82,7 +81,7 @@ function register(turn: Turn, place: Place, lines: Lines, directoryId: string | 
     type: 'RegisterNodeRecord',
     ...place,
     role: 'broker',
-    host: 'localhost',
+    ...homeOfBroker(properties, place.port),
     rack: properties['broker.rack'] ?? null,
     properties,
     ...(directoryId !== undefined && { directoryId }),
@@ -106,9 +105,8 @@ function whyNotHere(turn: Turn, given: ReadonlyMap<string, string>): Refusal | u
     return refused(`id ${id} is kept for controllers. Free is ${free}`);
   const elsewhere = leadingConfigs.find((name) => given.has(name) && !leadsHere(turn, given.get(name)!));
   if (elsewhere !== undefined) return refused(`${elsewhere}=${given.get(elsewhere)} leads to another cluster`);
-  const port = portOf(Object.fromEntries(given));
+  const { port } = homeOfBroker(Object.fromEntries(given), freePort(turn, firstBrokerPort));
   const listeners = `listeners=PLAINTEXT://localhost:${freePort(turn, firstBrokerPort)}`;
-  if (port === 0) return refused(`a broker listens on localhost, and advertises the same port: ${listeners}`);
   const listener = listenerAt(turn, port);
   if (listener !== undefined) return refused(`port ${port} is taken by ${listener}. Free is ${listeners}`);
   const dirs = allDirsOf({ properties: Object.fromEntries(given) });
@@ -122,12 +120,6 @@ function whyNotHere(turn: Turn, given: ReadonlyMap<string, string>): Refusal | u
 function idOf(given: ReadonlyMap<string, string>): number | undefined {
   const text = given.get('node.id') ?? given.get('broker.id') ?? '';
   return /^\d{1,9}$/.test(text) ? Number(text) : undefined;
-}
-
-/** The port for clients; 0 if it is not on this machine, or if the broker does not listen there. */
-function portOf({ listeners = 'PLAINTEXT://:9092', 'advertised.listeners': advertised = listeners }: Lines): number {
-  const [port, found] = [listeners, advertised].map((text) => Number(ownListener.exec(text)?.[1] ?? 0));
-  return port === found && port! <= lastPort ? port! : 0;
 }
 
 function leadsHere(view: ClusterView, servers: string): boolean {

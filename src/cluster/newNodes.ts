@@ -2,6 +2,7 @@ import { randomUuid } from '../jvm/uuid';
 import type { Chance } from '../model/chance';
 import type { ClusterNode } from '../model/cluster';
 import type { ClusterPlan } from '../model/clusterPlan';
+import { addressConfigs, endpointText, homeOfBroker, listenersIn } from '../model/listeners';
 import type { PlainRecord } from '../model/records';
 import type { Turn } from '../model/turn';
 import type { Profile } from '../profiles/profile';
@@ -91,8 +92,7 @@ export function* nodeUp(
     type: 'RegisterNodeRecord',
     id,
     role,
-    host: 'localhost',
-    port,
+    ...(role === 'controller' ? { host: 'localhost', port } : homeOfBroker(properties, port)),
     rack: properties['broker.rack'] ?? null,
     properties,
     ...(directoryId !== undefined && { directoryId }),
@@ -128,6 +128,17 @@ export function withoutVoters(
   ports: readonly number[],
 ): Readonly<Record<string, string>> {
   return { 'controller.quorum.bootstrap.servers': ports.map((port) => `localhost:${port}`).join(), ...properties };
+}
+
+/** The brokers' lines for a separate controller, which has its own listener. */
+export function withoutAddresses(lines: ClusterNode['properties']): ClusterNode['properties'] {
+  return Object.fromEntries(Object.entries(lines).filter(([name]) => !addressConfigs.includes(name)));
+}
+
+/** The lines of a combined node. Its controller always listens at the port that the other nodes know. */
+export function withControllerListener(lines: ClusterNode['properties'], port: number): ClusterNode['properties'] {
+  const ofBroker = listenersIn(lines).bound.map(endpointText);
+  return { ...lines, listeners: [...ofBroker, `CONTROLLER://localhost:${port}`].join() };
 }
 
 /** controller.quorum.voters. */

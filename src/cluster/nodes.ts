@@ -2,6 +2,7 @@ import type { ClusterNode } from '../model/cluster';
 import { controllerProfile } from '../model/controllerProfile';
 import { aliveBrokerIds, hasProcess, isAlive, isBroker, isHeartbeating, noteLaggards } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
+import { addressProblem } from './brokerAddresses';
 import { formatCommand, type StorageProblem, storageProblem, takeDirectoryId } from './metaProperties';
 import { setProcess } from './processes';
 import { whyDirsAreTooFew } from './replicaDirs';
@@ -27,6 +28,8 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (wrong) return refused(`${title(node)} cannot start: ${wrong.message} ${wayToFormat(turn, node, wrong)}`);
   const problem = turn.controller.sessions.startProblem(turn, node);
   if (problem !== undefined) return refused(problem);
+  const taken = addressProblem(turn, node);
+  if (taken !== undefined) return refused(`${title(node)} cannot start: ${taken}`);
   takeDirectoryId(turn, node);
   setProcess(turn, node, 'running');
   return undefined;

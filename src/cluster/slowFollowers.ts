@@ -7,6 +7,7 @@ import { brokerConfigMs } from '../model/effectiveConfig';
 import { knowsEpoch, unlinkedSinceMs } from '../model/linkedNodes';
 import { emptyLog } from '../model/log';
 import type { ClusterView, Turn } from '../model/turn';
+import { stalledSinceMs } from '../model/wrongAddresses';
 import { orderedIsr } from './isr';
 
 /**
@@ -60,7 +61,7 @@ function* overdueTimesMs(view: ClusterView, partition: Partition, id: number, la
   }
   // A follower that has missed an election does not fetch from the new leader.
   const unawareMs = knowsEpoch(view, partition, id) ? undefined : view.node(id)?.newsCutSinceMs;
-  const cutMs = unlinkedSinceMs(view, id, partition.leader) ?? unawareMs;
+  const cutMs = unlinkedSinceMs(view, id, partition.leader) ?? stalledSinceMs(view, id, partition.leader) ?? unawareMs;
   const confirmed = Math.min(held, Math.max(follower.fetchedOffset, leader.highWatermark));
   if (cutMs !== undefined && confirmed < leader.endOffset)
     yield Math.max(cutMs + lagMs, writtenAtMs(view, partition, leader, confirmed) + 1);

@@ -6,9 +6,9 @@ import { noLeader, type Partition } from '../model/cluster';
 import { brokerConfigMs } from '../model/effectiveConfig';
 import { findPartition } from '../model/findPartition';
 import { hasApiVersion } from '../model/hasApiVersion';
-import { isLinked } from '../model/linkedNodes';
 import type { SentMarker, TransactionMetadata } from '../model/transactions';
 import type { ClusterView, Turn } from '../model/turn';
+import { reachesBroker } from '../model/wrongAddresses';
 import { encodeMarker } from '../protocol/endMarker';
 import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
@@ -70,7 +70,7 @@ function send(
 ): SentMarker | 'refused' | 'unwanted' {
   const partition = findPartition(turn, place);
   if (!partition || isForgotten(turn, partition)) return 'unwanted';
-  if (!isServed(turn, partition) || !isLinked(turn, coordinator.leader, partition.leader)) return 'refused';
+  if (!isServed(turn, partition) || !reachesBroker(turn, coordinator.leader, partition.leader)) return 'refused';
   const control = transaction.state === 'PrepareCommit' ? 'commit' : 'abort';
   const version = hasApiVersion(turn, 'WriteTxnMarkers', 2) ? memoryOf(transaction).version : 0;
   const appended = writeMarker(turn, partition, transaction, control, coordinator.leaderEpoch, version);
@@ -98,7 +98,7 @@ export function nextMarkerMs(
     const sent = memory?.markers?.find((each) => isSame(each, place));
     const fate = sent ? fateOf(view, sent) : 'lost';
     if (!partition || fate === 'confirmed' || isForgotten(view, partition)) return [view.nowMs];
-    if (!takesAcksOfAll(view, partition) || !isLinked(view, coordinator.leader, partition.leader)) return [];
+    if (!takesAcksOfAll(view, partition) || !reachesBroker(view, coordinator.leader, partition.leader)) return [];
     return [fate === 'lost' ? view.nowMs : sent!.untilMs];
   });
   return times.length === 0 ? undefined : Math.min(...times);

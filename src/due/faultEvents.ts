@@ -19,6 +19,11 @@ export function faultEvents(view: ClusterView): readonly DueEvent[] {
 }
 
 const events: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
+  // The first wrong address brings the events of all followers.
+  'wrong-address': ({ broker }, view) =>
+    view.cuts().find(({ misleads }) => misleads)?.node === broker
+      ? view.nodes().flatMap(({ id }) => lagEvent(view, id))
+      : [],
   'slow-follower': ({ broker }, view) => lagEvent(view, broker),
   'lose-ack': 'nothing',
   stepwise: (_, view) => stepEvent(view),

@@ -1,3 +1,4 @@
+import { NewConnections } from '../cluster/brokerAddresses';
 import { brokersWithDirs, makeReplicas } from '../cluster/replicaDirs';
 import { forgetTopic } from '../coordinators/groups';
 import { forgetFollowers, replicate } from '../log/replication';
@@ -35,6 +36,7 @@ export class Unsettled {
   /** Topics with replicas that brokers have to create. */
   private readonly placed = new Set<string>();
   private all = false;
+  private readonly connections = new NewConnections();
   /** Any follower may have waited: for its leader, or for a leader that could not change the ISR. */
   private isLinkRepaired = false;
 
@@ -48,33 +50,44 @@ export class Unsettled {
 
   private static readonly readers: RecordReaders<[Unsettled, Partition | undefined], void> = {
     RegisterNodeRecord: 'nothing',
-    UnregisterNodeRecord: 'nothing',
+    UnregisterNodeRecord: (_, noted) => {
+      noted.connections.isReconfigured = true;
+    },
     NodeProcessRecord: ({ id, process }, noted) => {
       if (process === 'running') noted.brokers.add(id);
     },
     RegisterBrokerRecord: ({ brokerId }, noted) => {
+      noted.connections.started.add(brokerId);
       noted.brokers.add(brokerId);
     },
     UnregisterBrokerRecord: 'nothing',
     BrokerRegistrationChangeRecord: ({ brokerId }, noted) => {
       noted.brokers.add(brokerId);
     },
-    ...nothing('BrokerCatchUpRecord', 'ThrottledFetchRecord', 'ControllerChangeRecord', 'RegisterControllerRecord'),
+    ...nothing('BrokerCatchUpRecord', 'ThrottledFetchRecord', 'RegisterControllerRecord'),
+    ControllerChangeRecord: (_, noted) => {
+      noted.connections.hasNewController = true;
+    },
     ...nothing('ClearElrRecord', 'FeatureLevelRecord', 'LeaderImbalanceRecord', 'TopicRecord', 'TopicDeletionRecord'),
     RemoveTopicRecord: ({ name }, noted) => {
       noted.removed.add(name);
     },
-    PartitionRecord: ({ topicId }, noted) => {
+    PartitionRecord: ({ topicId, leader }, noted) => {
+      noted.connections.leaders.add(leader);
       noted.placed.add(topicId);
     },
     PartitionChangeRecord: ({ topicId, partitionId, replicas, leader, leaderEpoch }, noted, before) => {
       const isByLeader = !replicas && leader === undefined && before?.leaderEpoch === leaderEpoch;
       noted.changes.push(leader !== undefined && leader !== noLeader ? 'leader' : isByLeader ? 'isr' : 'other');
+      if (leader !== undefined) noted.connections.leaders.add(leader);
       noted.changedTopics.push(topicId);
       noted.changedPartitions.push(partitionId);
       if (replicas) noted.placed.add(topicId);
     },
-    ...nothing('ConfigRecord', 'AppendRecord', 'AcknowledgeRecord', 'RefusedWriteRecord', 'ConsumerRedirectRecord'),
+    ConfigRecord: ({ resourceType }, noted) => {
+      noted.connections.isReconfigured ||= resourceType === 'broker';
+    },
+    ...nothing('AppendRecord', 'AcknowledgeRecord', 'RefusedWriteRecord', 'ConsumerRedirectRecord'),
     ...nothing('ReplicaLogsRecord', 'TransactionStateRecord', 'GroupMetadataRecord', 'GroupHeartbeatRecord'),
     ...nothing('AssignReplicasToDirsRecord', 'FormatDirectoryRecord', 'VotersRecord', 'LogDirsLostRecord'),
     FaultRecord: (record, noted) => {
@@ -87,6 +100,9 @@ export class Unsettled {
 
   /** Notes which followers fetch again after the end of a fault. */
   private readonly endsOfFaults: FaultReaders<[], void> = {
+    'wrong-address': () => {
+      this.isLinkRepaired = true;
+    },
     'slow-follower': ({ broker }) => {
       this.recovered.add(broker);
     },
@@ -105,6 +121,7 @@ export class Unsettled {
 
   /** Lets the followers fetch. Afterwards every live follower has all records of its leader. */
   settle(turn: Turn): void {
+    this.connections.settle(turn);
     if (this.isLinkRepaired) for (const { id } of turn.nodes().filter(isBroker)) this.recovered.add(id);
     for (const broker of this.recovered) turn.laggards.add(broker);
     for (const topic of this.removed) forgetTopic(turn, topic);

@@ -5,6 +5,8 @@ const feeders: ReadonlySet<string> = new Set(['echo', 'printf', 'cat', 'true', '
 /** Characters without a meaning for a shell. All others must be quoted. */
 const plainSign = /[\w@%+=:,./-]/;
 const plainName = /^\w[\w.-]*$/;
+/** The slashes in NAME://host:port are not part of a path. */
+const listenerScheme = /(?<=^(?:advertised\.)?listeners=.*\w):\/\//g;
 /** The separators between commands. */
 const separators = ['&&', '||', '|', ';', '\n'];
 
@@ -43,6 +45,7 @@ export function objectionTo(command: string): Objection | undefined {
 }
 
 function objectionToCall([name = '', ...args]: readonly string[]): Objection | undefined {
+  if (/^KAFKA_LAB_FROM=[a-z]+$/.test(name) && args.length > 0) return objectionToCall(args);
   const tool = name.replace(/\.sh$/, '');
   if (feeders.has(name)) {
     const file = name === 'cat' ? args.find((each) => !plainName.test(each)) : undefined;
@@ -50,7 +53,7 @@ function objectionToCall([name = '', ...args]: readonly string[]): Objection | u
   }
   if (tool !== 'kafka-lab') return Object.hasOwn(tools, tool) ? undefined : `calls ${name}, which is none of its tools`;
   if (args[0] === 'lab') return 'calls kafka-lab lab, which is for people';
-  const path = args.find((each) => each.includes('/') || each.includes('..'));
+  const path = args.find((each) => each.replaceAll(listenerScheme, '').includes('/') || each.includes('..'));
   return path === undefined ? undefined : `gives kafka-lab the path ${path}`;
 }
 
@@ -91,8 +94,9 @@ export function tokensOf(command: string): readonly Token[] | Objection {
       tokens.push({ kind: 'separator', text: separator });
       at += separator.length;
     } else if (plainSign.test(text[at]!)) {
-      // NAME=value before a command would change the command's environment.
-      if (text[at] === '=' && word !== undefined && isFirst(tokens)) return `sets ${word} for what it calls`;
+      // NAME=value before a command would change the command's environment. A lab may only say where it runs.
+      if (text[at] === '=' && word !== undefined && word !== 'KAFKA_LAB_FROM' && isFirst(tokens))
+        return `sets ${word} for what it calls`;
       word = (word ?? '') + text[at]!;
       at++;
     } else return `has a ${JSON.stringify(text[at])} for the shell in it`;

@@ -1,11 +1,12 @@
 import { noLeader, type Partition } from '../model/cluster';
 import { brokerConfigMs, neededIsr } from '../model/effectiveConfig';
-import { isLinked, knowsEpoch } from '../model/linkedNodes';
+import { knowsEpoch } from '../model/linkedNodes';
 import { isAlive, isSameIncarnation } from '../model/liveness';
 import { emptyLog, type ReplicaLog, type Truncation } from '../model/log';
 import type { RecordOf } from '../model/records';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
+import { reachesBroker } from '../model/wrongAddresses';
 import { commonEndOffset, startOfLeaderEpoch, truncate } from './lineage';
 import { fetchRate } from './replicationThrottle';
 import { firstFileOf } from './segments';
@@ -87,7 +88,7 @@ export function isFetchingFrom(view: ClusterView, partition: Partition, brokerId
     brokerId !== partition.leader &&
     isFetching(view, brokerId) &&
     !view.isOffline(partition, brokerId) &&
-    isLinked(view, brokerId, partition.leader) &&
+    reachesBroker(view, brokerId, partition.leader) &&
     knowsEpoch(view, partition, brokerId) &&
     view.faultSinceMs('slow-follower', String(brokerId)) === undefined
   );
@@ -124,7 +125,7 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
  * move.
  */
 export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: number): boolean {
-  if (!isLinked(view, brokerId, partition.leader) || !knowsEpoch(view, partition, brokerId)) return false;
+  if (!reachesBroker(view, brokerId, partition.leader) || !knowsEpoch(view, partition, brokerId)) return false;
   const logs = view.replicaLogs(partition);
   const leader = logs.get(partition.leader);
   if (!leader) return true;

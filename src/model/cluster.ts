@@ -12,8 +12,11 @@ export type ProcessState = 'running' | 'stopped' | 'killed' | 'paused';
 export interface ClusterNode {
   readonly id: number;
   readonly role: 'broker' | 'controller' | 'combined';
+  /** Its address for a bootstrap list on this computer. It may advertise others: see model/addresses. */
   readonly host: string;
   readonly port: number;
+  /** The host name of its container. Missing if it runs directly on this computer. */
+  readonly container?: string;
   readonly rack: string | null;
   readonly process: ProcessState;
   /** Cluster time (ms) of the last change of `process`. */

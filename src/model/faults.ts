@@ -3,6 +3,11 @@ import { failedDirName, readFailedDir } from './replicaDirs';
 
 /** The fields of each kind of fault. A fault is a failure that the user causes in a running cluster. */
 interface FaultFields {
+  /**
+   * This broker's inter-broker address does not lead to it. The fault follows from its settings. With ZooKeeper it also
+   * misleads the controller: since the broker started, or since a new controller was elected.
+   */
+  readonly 'wrong-address': { readonly broker: number; readonly misleads: 'brokers' | 'controller' | 'new-controller' };
   /** The replicas of this broker fetch nothing. */
   readonly 'slow-follower': { readonly broker: number };
   /** The answer to the next write to this partition is lost. */
@@ -32,7 +37,11 @@ export type FaultKind = keyof FaultFields;
 export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFields[Kind];
 
 /** A cut link, with the cluster time (ms) at which it was cut. */
-export type Cut = FaultOf<'cut'> & { readonly sinceMs: number };
+export type Cut = FaultOf<'cut'> & {
+  readonly sinceMs: number;
+  /** Set for a wrong address of `node`. Then `other` is the same node, and model/wrongAddresses has the effects. */
+  readonly misleads?: FaultOf<'wrong-address'>['misleads'];
+};
 
 /** A slow link, with the cluster time (ms) at which it became slow. */
 export type Delay = FaultOf<'delay'> & { readonly sinceMs: number };
@@ -68,6 +77,13 @@ const targets: {
     readonly read: (target: string) => FaultFields[Kind];
   };
 } = {
+  'wrong-address': {
+    write: ({ broker, misleads }) => `${broker} ${misleads}`,
+    read(target) {
+      const [broker, misleads] = target.split(' ');
+      return { broker: Number(broker), misleads: misleads as FaultOf<'wrong-address'>['misleads'] };
+    },
+  },
   'slow-follower': {
     write: ({ broker }) => String(broker),
     read: (target) => ({ broker: Number(target) }),

@@ -110,6 +110,7 @@ export type ClusterRecord =
   | {
       readonly type: 'NodeConfigRecord';
       readonly id: number;
+      readonly port?: number;
       readonly properties: Readonly<Record<string, string>>;
       readonly directoryId?: string;
     }

@@ -7,6 +7,16 @@ export interface Address {
   readonly port: number;
 }
 
+/** What an address means in the place where a client runs. */
+export interface LookedUp {
+  /** Undefined if the name does not resolve. */
+  readonly ip: string | undefined;
+  /** Connections get no answer, not even a refusal. */
+  readonly isSilent: boolean;
+  /** No node has this address, so connections fail also while all nodes run. */
+  readonly isWrong: boolean;
+}
+
 /** The header of a request (RequestHeader), with the client's deadline. */
 export interface RequestHeader<A extends ApiName = ApiName> {
   readonly apiKey: A;
@@ -61,6 +71,8 @@ export interface Network {
    * answer.
    */
   connect(address: Address): NodeConnection | undefined;
+  /** Resolves an address as the client's computer does. */
+  lookUp(address: Address): LookedUp;
   /** Waits until one of the requests has an outcome, at most limitMs (ms). */
   poll(requests: readonly InFlight<unknown>[], limitMs: number): void;
 }

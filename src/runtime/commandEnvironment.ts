@@ -4,6 +4,7 @@ import type { ClientEnvironment } from '../clients/environment';
 import type { JmxServers } from '../metrics/jmxServers';
 import type { Profile } from '../profiles/profile';
 import { ZooKeeperServer } from '../zookeeper/zooKeeperServer';
+import { clientPlace } from './clientPlace';
 import type { ClusterSession } from './clusterSession';
 
 /**
@@ -16,7 +17,7 @@ export function commandEnvironment(
   log: (line: string) => void,
 ): ClientEnvironment {
   const cause = { kind: 'command', words } as const;
-  const network = new CommandNetwork(session, cause);
+  const network = new CommandNetwork(session, cause, clientPlace());
   return {
     profile: session.view.profile,
     network,

@@ -11,6 +11,8 @@ export interface ToolCall {
   readonly folder: string;
   /** The shell's KAFKA_LAB_HOME; '' for none. */
   readonly home: string;
+  /** The shell's KAFKA_LAB_FROM. */
+  readonly from?: string;
   readonly name: string;
   readonly argv: readonly string[];
   /** All of standard input. */
@@ -69,7 +71,7 @@ export class CommandShell {
     this.calls = join(folder, '.calls');
     const work = join(folder, 'work');
     for (const each of [this.calls, work]) mkdirSync(each, { recursive: true, mode: 0o700 });
-    const { KAFKA_LAB_HOME: _, BASH_ENV: __, ...inherited } = process.env;
+    const { KAFKA_LAB_HOME: _, KAFKA_LAB_FROM: _from, BASH_ENV: __, ...inherited } = process.env;
     this.bash = spawn('bash', ['--norc', '--noprofile', '-c', script(tools)], {
       cwd: work,
       env: {
@@ -147,9 +149,16 @@ export class CommandShell {
 
   private async take(at: string): Promise<void> {
     if (this.isGone) return;
-    const [folder, home, name, ...argv] = readFileSync(`${at}.words`, 'utf8').split('\0').slice(0, -1);
+    const [folder, home, from, name, ...argv] = readFileSync(`${at}.words`, 'utf8').split('\0').slice(0, -1);
     const input = this.tools.get(name!)?.readsInput ? readFileSync(`${at}.input`) : new Uint8Array();
-    const { texts, exitCode } = await this.answer({ folder: folder!, home: home!, name: name!, argv, input });
+    const { texts, exitCode } = await this.answer({
+      folder: folder!,
+      home: home!,
+      from: from!,
+      name: name!,
+      argv,
+      input,
+    });
     const prints = texts.map(
       ({ stream, text }) => `printf %s ${quoted(text.replaceAll('\0', ''))}${stream === 2 ? ' >&2' : ''}\n`,
     );
@@ -178,7 +187,7 @@ kafka_lab_call() {
   shift
   at="$KAFKA_LAB_CALLS/$BASHPID.$((KAFKA_LAB_PIPE = 1 - \${KAFKA_LAB_PIPE:-0}))"
   [ -p "$at" ] || mkfifo "$at" || return 1
-  printf '%s\\0' "$PWD" "\${KAFKA_LAB_HOME-}" "$@" >"$at.words"
+  printf '%s\\0' "$PWD" "\${KAFKA_LAB_HOME-}" "\${KAFKA_LAB_FROM-}" "$@" >"$at.words"
   if [ "$reads" = true ]; then cat >"$at.input"; fi
   printf 'call %s\\n' "\${at##*/}" >&3
   read -r reads <"$at"

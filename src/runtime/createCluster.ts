@@ -12,8 +12,10 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { addressProblem } from '../cluster/brokerAddresses';
 import { uuidText } from '../jvm/uuid';
 import type { ClusterPlan } from '../model/clusterPlan';
+import { addressConfigs } from '../model/listeners';
 import type { Profile, ProfileId } from '../profiles/profile';
 import { profiles } from '../profiles/profiles';
 import { isThere, journalsOf, requireOwnFile } from '../store/clusterFile';
@@ -208,6 +210,12 @@ function clusterBytes(
       // A separate generator, so that drawing ids here does not change later random choices.
       const directoryChance = SeededChance.fromSeed(cluster.seed + 1n);
       for (const record of turn.controller.birth(turn, { ...cluster, directoryChance })) turn.emit(record);
+      if (!addressConfigs.some((name) => name in cluster.brokerConfigs)) return;
+      for (const node of turn.nodes()) {
+        const problem = addressProblem(turn, node);
+        const advice = 'In a setting, {id} and {port} stand for the id and the port of each broker';
+        if (problem !== undefined) throw new ClusterFileError(`Broker ${node.id} cannot start: ${problem}. ${advice}`);
+      }
     });
     furnish?.(session);
   });

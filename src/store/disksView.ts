@@ -3,6 +3,7 @@ import { type Cut, type Delay, type FaultKind, type FaultOf, type LastingFault, 
 import { allDirsOf } from '../model/logDirs';
 import { type CopiedLog, type FutureReplica, type ReplicaPlace, readFailedDir } from '../model/replicaDirs';
 import type { FormattedDir, QuorumVoter } from '../model/storage';
+import { cutOf } from '../model/wrongAddresses';
 import { TopicsView } from './topicsView';
 
 /** Reads log directories, faults and voters from the cluster's file. */
@@ -29,7 +30,7 @@ export class DisksView extends TopicsView {
   }
 
   cuts(): readonly Cut[] {
-    return (this.disks.cuts ??= this.readFaults('cut'));
+    return (this.disks.cuts ??= [...this.readFaults('cut'), ...this.readFaults('wrong-address').map(cutOf)]);
   }
 
   delays(): readonly Delay[] {

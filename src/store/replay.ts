@@ -188,8 +188,9 @@ export class Replay {
       this.view.forgetNode(record.id);
       this.view.logMemo.forget();
       this.view
-        .sql('UPDATE node SET properties = ?, directory_id = coalesce(?, directory_id) WHERE id = ?')
-        .run(JSON.stringify(record.properties), record.directoryId ?? null, record.id);
+        .sql(`UPDATE node SET properties = ?, directory_id = coalesce(?, directory_id), port = coalesce(?, port)
+          WHERE id = ?`)
+        .run(JSON.stringify(record.properties), record.directoryId ?? null, record.port ?? null, record.id);
     },
     MigrationRecord: (record) => {
       this.view

@@ -105,7 +105,8 @@ export function nodeFromRow(row: NodeRow): ClusterNode {
   return {
     id: row.id,
     role: row.role,
-    host: row.host,
+    host: 'localhost',
+    ...(row.host !== 'localhost' && { container: row.host }),
     port: row.port,
     rack: row.rack,
     process: row.process,

@@ -3,6 +3,7 @@ import type { ClusterState, StoredZnodeAcl, UserZnode } from '../model/clusterSt
 import { withLinks } from '../model/links';
 import type { ClusterRecord, LoggedRecord, MigrationPhase, RecordType } from '../model/records';
 import type { ClusterView, Controller } from '../model/turn';
+import { withWrongAddresses } from '../model/wrongAddresses';
 import type { Profile } from '../profiles/profile';
 import type { ConfigResourceType } from '../protocol/fields';
 import type { ScramCredential } from '../protocol/security';
@@ -84,7 +85,8 @@ export class StateView extends LogsView implements ClusterView {
     const { id, sinceMs } = this.activeController();
     const controller = nodes.find((node) => node.id === id);
     const isKRaft = this.controller.quorum.holdsMetadata;
-    return nodes.map((node) => withLinks(node, { cuts, controller, controllerSinceMs: sinceMs, isKRaft }));
+    const linked = nodes.map((node) => withLinks(node, { cuts, controller, controllerSinceMs: sinceMs, isKRaft }));
+    return isKRaft ? linked : linked.map((node) => withWrongAddresses(node, cuts, id));
   }
 
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined {

@@ -24,6 +24,12 @@ function peerPhrase(other: FaultOf<'cut'>['other'], facts: StoryFacts): Phrase {
 const sentences: {
   readonly [Kind in FaultKind]: (fault: FaultOf<Kind>, record: FaultRecord, facts: StoryFacts) => Told;
 } = {
+  'wrong-address': ({ broker, misleads }, { sinceMs }, facts) => {
+    const whom: Phrase = misleads === 'brokers' ? ['other brokers'] : ['the controller'];
+    return sinceMs === null
+      ? ofNode('fault', facts, broker, ['no longer gives {0} a wrong address', whom], 'address corrected')
+      : ofNode('fault', facts, broker, ['advertises an address that {0} cannot reach', whom], 'wrong address');
+  },
   'slow-follower': ({ broker }, { sinceMs }, facts) => {
     const what = sinceMs === null ? 'its followers fetch again' : 'its followers stop fetching records';
     return ofNode('fault', facts, broker, [what], what);

@@ -1,3 +1,5 @@
+import { advertisedTo } from '../broker/advertisedBrokers';
+import type { BrokerConnection } from '../broker/handler';
 import { findPartition } from '../model/findPartition';
 import { isAlive } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
@@ -32,7 +34,13 @@ const places: Readonly<Partial<Record<ApiName, Place>>> = {
 };
 
 /** Adds the current leader and its address to the answer of a broker that does not lead the partition (KIP-951). */
-export function withLeaderHints(name: ApiName, version: number, response: Shape, view: ClusterView): Shape {
+export function withLeaderHints(
+  name: ApiName,
+  version: number,
+  response: Shape,
+  view: ClusterView,
+  connection: BrokerConnection,
+): Shape {
   const place = places[name];
   if (!place || version < place.since) return response;
   const leaders = new Set<number>();
@@ -50,9 +58,10 @@ export function withLeaderHints(name: ApiName, version: number, response: Shape,
     [place.partitions]: (topic[place.partitions] as readonly Shape[]).map(told(topic)),
   }));
   if (leaders.size === 0) return response;
-  const nodeEndpoints = view
-    .nodes()
-    .filter((node) => leaders.has(node.id) && isAlive(node))
-    .map(({ id, host, port, rack }) => ({ nodeId: id, host, port, rack }));
+  const nodeEndpoints = advertisedTo(
+    view,
+    connection,
+    view.nodes().filter((node) => leaders.has(node.id) && isAlive(node)),
+  ).map(({ id, host, port, rack }) => ({ nodeId: id, host, port, rack }));
   return { ...response, responses, nodeEndpoints };
 }

@@ -137,7 +137,7 @@ export class Requests {
     const isSilent = name === 'Produce' && (given as { readonly acks: number }).acks === 0;
     const answer = (response: Shape) => {
       const shape = this.host.read((view) => {
-        const hinted = withLeaderHints(name, version, checked ? checked.whole(response) : response, view);
+        const hinted = withLeaderHints(name, version, checked ? checked.whole(response) : response, view, connection);
         const detailed =
           name === 'DescribeConfigs' ? withConfigDetails(view, given, hinted, this.options.documentation) : hinted;
         const whole = withOperations(view, name, given, detailed);

@@ -1,9 +1,9 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Brokers } from '../broker/brokers';
 import type { ClusterHost } from '../broker/host';
+import { Addresses } from '../model/addresses';
 import { roundTripMs } from '../model/linkedNodes';
-import { hasProcess, isBroker, isController } from '../model/liveness';
-import { controllerPort } from '../model/ports';
+import { hasProcess } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import { Connection, type ConnectionEvents } from './connection';
 import { type AskedRequest, type RequestOptions, Requests } from './requests';
@@ -218,7 +218,7 @@ export class WireServer implements ConnectionEvents {
   }
 
   private accept(socket: Socket, port: number, nodeId: number): void {
-    const node = this.brokers.connect({ host: 'localhost', port });
+    const node = this.brokers.accept(port);
     if (!node || this.connections.size >= this.options.mostConnections) {
       socket.destroy();
       return;
@@ -234,11 +234,7 @@ export class WireServer implements ConnectionEvents {
 
 /** Running nodes by the ports of their listeners. */
 function listeners(view: ClusterView): ReadonlyMap<number, number> {
-  const ports = new Map<number, number>();
-  for (const node of view.nodes()) {
-    if (!hasProcess(node)) continue;
-    if (isBroker(node)) ports.set(node.port, node.id);
-    if (isController(node)) ports.set(controllerPort(node), node.id);
-  }
-  return ports;
+  const addresses = new Addresses(view);
+  const running = view.nodes().filter(hasProcess);
+  return new Map(running.flatMap((node) => addresses.portsOf(node).map((port) => [port, node.id] as const)));
 }

@@ -3,7 +3,8 @@ import { isAlive, isBroker } from '../../model/liveness';
 import { controllerPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
 import type { DescribeClusterBroker } from '../../protocol/messages/metadata';
-import type { Handler } from '../handler';
+import { advertisedTo } from '../advertisedBrokers';
+import type { BrokerConnection, Handler } from '../handler';
 
 /** DescribeCluster: the live brokers, and fenced ones on request. A controller returns the controllers (KIP-919). */
 export const describeClusterHandler: Handler<'DescribeCluster'> = {
@@ -26,15 +27,18 @@ export const describeClusterHandler: Handler<'DescribeCluster'> = {
       endpointType,
       clusterId: view.clusterId,
       controllerId: isController ? leaderThatIsLookedFor(view) : view.activeController().id,
-      brokers: isController ? controllers(view) : brokers(view, includeFencedBrokers),
+      brokers: isController ? controllers(view) : brokers(view, connection, includeFencedBrokers),
     };
   },
 };
 
-function brokers(view: ClusterView, includeFenced: boolean): readonly DescribeClusterBroker[] {
-  return view
-    .nodes()
-    .filter((node) => isBroker(node) && (includeFenced ? node.registered : isAlive(node)))
+function brokers(
+  view: ClusterView,
+  connection: BrokerConnection,
+  includeFenced: boolean,
+): readonly DescribeClusterBroker[] {
+  return advertisedTo(view, connection, view.nodes().filter(isBroker))
+    .filter((node) => (includeFenced ? node.registered : isAlive(node)))
     .map(({ id, host, port, rack, fenced }) => ({ brokerId: id, host, port, rack, isFenced: fenced }));
 }
 

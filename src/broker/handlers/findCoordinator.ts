@@ -5,23 +5,25 @@ import { offsetsTopic, transactionsTopic } from '../../model/topicNames';
 import type { Turn } from '../../model/turn';
 import type { CoordinatorType } from '../../protocol/fields';
 import type { Coordinator } from '../../protocol/messages/groups';
-import type { Handler } from '../handler';
+import { advertisedTo } from '../advertisedBrokers';
+import type { BrokerConnection, Handler } from '../handler';
 
 /** FindCoordinator. If the internal topic is missing, the broker creates it, and the client asks again. */
 export const findCoordinatorHandler: Handler<'FindCoordinator'> = {
   by: 'leader',
   answer: (turn, { keyType, coordinatorKeys }, { connection }) => ({
-    coordinators: coordinatorKeys.map((key) => find(turn, connection.nodeId, keyType, key)),
+    coordinators: coordinatorKeys.map((key) => find(turn, connection, keyType, key)),
   }),
 };
 
-function find(turn: Turn, nodeId: number, keyType: CoordinatorType, key: string): Coordinator {
+function find(turn: Turn, connection: BrokerConnection, keyType: CoordinatorType, key: string): Coordinator {
   const name = keyType === 'group' ? offsetsTopic : transactionsTopic;
   const topic = turn.topic(name);
-  if (!topic) createTopicOnDemand(turn, name, nodeId);
+  if (!topic) createTopicOnDemand(turn, name, connection.nodeId);
   // The answer comes from metadata alone, so it may name a coordinator that has just crashed.
   const partition = topic && turn.partition(topic, coordinatorPartition(key, turn.partitionCount(topic)));
-  const node = partition && turn.node(partition.leader);
+  const leader = partition && turn.node(partition.leader);
+  const [node] = leader ? advertisedTo(turn, connection, [leader]) : [];
   return node
     ? { key, nodeId: node.id, host: node.host, port: node.port, errorCode: 'NONE', errorMessage: null }
     : { key, nodeId: noLeader, host: '', port: -1, errorCode: 'COORDINATOR_NOT_AVAILABLE', errorMessage: null };

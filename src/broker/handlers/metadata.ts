@@ -6,6 +6,7 @@ import { isInternalTopic, topicNameProblem } from '../../model/topicNames';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
 import type { MetadataRequest, MetadataResponse, MetadataResponseTopic } from '../../protocol/messages/metadata';
+import { forListener } from '../advertisedBrokers';
 import { announcedTopics } from '../announced';
 import type { Handler } from '../handler';
 import { type OfflineReplicas, offlineReplicas } from '../offlineReplicas';
@@ -16,14 +17,17 @@ import { type OfflineReplicas, offlineReplicas } from '../offlineReplicas';
  */
 export const metadataHandler: Handler<'Metadata'> = {
   by: 'broker',
-  answer: (view, request, { connection }) => respond(view, connection.nodeId, request, (name) => unknown(view, name)),
+  answer: (view, request, { connection }) =>
+    forListener(view, connection, request, () =>
+      respond(view, connection.nodeId, request, (name) => unknown(view, name)),
+    ),
 };
 
 /** Like `metadataHandler`, but as a write, because it may create a missing topic. */
 export const creatingMetadataHandler: Handler<'Metadata'> = {
   by: 'leader',
-  answer: (turn, request, { connection: { nodeId } }) =>
-    respond(turn, nodeId, request, (name) => missing(turn, nodeId, name)),
+  answer: (turn, request, { connection, connection: { nodeId } }) =>
+    forListener(turn, connection, request, () => respond(turn, nodeId, request, (name) => missing(turn, nodeId, name))),
 };
 
 function respond(

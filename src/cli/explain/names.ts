@@ -5,6 +5,7 @@ import { english, type Phrase } from '../../text/phrase';
 import type { CliContext } from '../context';
 import { languageHere } from '../language';
 import { existingPartition, partitionName } from '../partitionName';
+import { tellBroker } from './broker';
 import { configFacts, configNames } from './configFacts';
 import { findName, findWords, nearest, readTable } from './entries';
 import { groupHere, tellGroup } from './group';
@@ -33,12 +34,14 @@ export async function explain(context: CliContext, name: string, options: Explai
 }
 
 /**
- * Explains a partition, a term, a group, a configuration, or a line that a tool printed. It looks for them in this
+ * Explains a broker, partition, term, group or configuration, or a line that a tool printed. It looks for them in this
  * order.
  * @returns an error message if the name is unknown
  * @throws CliRefusal if the partition does not exist
  */
 async function explainName(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+  const brokerId = /^(?:broker|브로커) (\d{1,9})$/i.exec(name)?.[1];
+  if (brokerId !== undefined) return void (await tellBroker(context, Number(brokerId), options));
   if (looksLikePartition.test(name) && isThere(context, name)) {
     await tellPartition(context, name, options);
     return undefined;

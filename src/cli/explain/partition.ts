@@ -9,6 +9,7 @@ import { english, type Phrase, type Tell } from '../../text/phrase';
 import type { CliContext } from '../context';
 import { type StaleLeader, staleLeaders } from '../overview/staleLeaders';
 import { existingPartition } from '../partitionName';
+import { unreachableLeader } from './broker';
 import { type Causes, causesOf } from './causes';
 import { electionCommand, mayLead, type NextLeader, nextLeader } from './prospects';
 import { withTrials } from './trials';
@@ -37,7 +38,7 @@ function remedyFor(view: StoredCluster, broker: number): Remedy {
   const process = view.node(broker)?.process;
   if (process === 'paused') return 'resume';
   if (process !== 'running') return 'start';
-  return view.faults().length > 0 ? 'clear' : 'settle';
+  return view.faults().some(({ kind }) => kind !== 'wrong-address') ? 'clear' : 'settle';
 }
 
 /** A partition without a running leader: which brokers could lead it, and why the others cannot. */
@@ -68,6 +69,8 @@ export interface PartitionAnswer extends Causes {
   readonly offline?: Offline;
   readonly writes: Writes;
   readonly staleLeaders?: readonly StaleLeader[];
+  /** Why clients or followers cannot reach the leader. */
+  readonly unreachable: readonly Phrase[];
   /** The next leader if the user does nothing. Undefined if that was not tried; null if nothing changes. */
   readonly next?: NextLeader | null;
   readonly waysOut?: readonly WayOut[];
@@ -116,6 +119,7 @@ function look(
     partition,
     ...causes,
     ...(stale.length > 0 && { staleLeaders: stale }),
+    unreachable: unreachableLeader(view, leader, replicas),
     writes: {
       areRefused: isOffline,
       areRefusedWithAll: isOffline || isr.length < effectiveMinIsr(view, partition),

@@ -4,8 +4,10 @@ import type { LastingFault } from '../../model/faults';
 import { isBroker, isController } from '../../model/liveness';
 import { controllerPort } from '../../model/ports';
 import type { StoredCluster } from '../../model/storedCluster';
+import { clientPlace } from '../../runtime/clientPlace';
 import { type ClockMode, readClock } from '../../runtime/clock';
-import type { Tell } from '../../text/phrase';
+import { type WrongAddress, wrongAddresses } from '../../story/reachability';
+import { english, type Tell } from '../../text/phrase';
 import { type BrokerOverview, brokerOverview } from './brokers';
 import { type EventOverview, lastEvents } from './events';
 import { type GroupOverview, groupOverviews } from './groups';
@@ -48,6 +50,8 @@ export interface ClusterOverview extends PartitionCounts {
   readonly faults: readonly LastingFault[];
   /** Brokers that still lead listed partitions although another leader was elected. Missing if there are none. */
   readonly staleLeaders?: readonly StaleLeader[];
+  /** Advertised addresses that do not lead to their broker. Missing if there are none. */
+  readonly wrongAddresses?: readonly (WrongAddress & { readonly text: string })[];
   /** Consumer groups by id, including those without a coordinator. */
   readonly groups: readonly GroupOverview[];
   /** The latest events, oldest first. */
@@ -73,6 +77,8 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
   const nodes = view.nodes();
   const voting = voters(view);
   const stale = staleLeaders(view, partitions.partitions);
+  const { tell = english } = scope;
+  const wrong = wrongAddresses(view, clientPlace()).map((each) => ({ ...each, text: tell(each.text) }));
   return {
     profile: view.profile.id,
     kafkaVersion: view.profile.kafkaVersion,
@@ -89,7 +95,8 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
       votes: voting.some((voter) => isSameVoter(voter, node)),
     })),
     ...partitions,
-    faults: view.faults(),
+    faults: view.faults().filter(({ kind }) => kind !== 'wrong-address'),
+    ...(wrong.length > 0 && { wrongAddresses: wrong }),
     ...(stale.length > 0 && { staleLeaders: stale }),
     groups: groupOverviews(view),
     events: scope.events === undefined ? [] : lastEvents(view, scope.events, scope.tell),

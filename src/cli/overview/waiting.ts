@@ -3,18 +3,23 @@ import { timeText } from '../../text/timeText';
 import type { BrokerOverview } from './brokers';
 import type { ClusterOverview } from './overview';
 
+const mostAddresses = 3;
+
 /** Clients notice the broker's silence, although the cluster has not noticed it yet. */
 const isFelt = ({ state, leaders, inSync }: BrokerOverview): boolean =>
   state === 'silent' && (leaders > 0 || inSync > 0);
 
-/** Whether clients wait for a broker that does not answer. */
-export function isWaitedFor({ brokers }: ClusterOverview): boolean {
-  return brokers.some(isFelt);
+/** Whether clients wait for a broker that does not answer or has a wrong address. */
+export function isWaitedFor({ brokers, wrongAddresses }: ClusterOverview): boolean {
+  return brokers.some(isFelt) || wrongAddresses !== undefined;
 }
 
-/** What clients wait for, and until when: brokers that do not answer, and coordinators of groups. */
-export function waitingTexts({ brokers, groups, nowMs }: ClusterOverview): readonly Phrase[] {
+/** What clients wait for, and until when: wrong addresses, brokers that do not answer, and coordinators of groups. */
+export function waitingTexts({ brokers, groups, nowMs, wrongAddresses = [] }: ClusterOverview): readonly Phrase[] {
+  const more = wrongAddresses.length - mostAddresses;
   return [
+    ...wrongAddresses.slice(0, mostAddresses).map(({ text }) => text),
+    ...(more > 0 ? [['More wrong addresses: {0}', more] as const] : []),
     ...brokers.filter(isFelt).flatMap((broker) => [...brokerTexts(broker, nowMs)]),
     ...groups.flatMap(({ group, coordinator, place }): readonly Phrase[] =>
       coordinator === null

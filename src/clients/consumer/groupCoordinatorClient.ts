@@ -56,8 +56,11 @@ export abstract class GroupCoordinatorClient {
       this.cluster.ask(connection, 'FindCoordinator', request, this.settings.requestTimeoutMs).value?.coordinators[0];
     let found = ask();
     if (found?.errorCode !== 'NONE') found = ask();
+    // A consumer gives its coordinator another id, so that it gets a connection of its own.
     this.coordinator =
-      found?.errorCode === 'NONE' ? this.cluster.identity.environment.network.connect(found) : undefined;
+      found?.errorCode === 'NONE'
+        ? this.cluster.coordinator({ ...found, nodeId: 2 ** 31 - 1 - found.nodeId })
+        : undefined;
     return this.coordinator !== undefined;
   }
 

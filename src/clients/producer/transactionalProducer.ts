@@ -158,7 +158,7 @@ export class TransactionalProducer {
     const request = { keyType: 'transaction', coordinatorKeys: [this.transactionalId] } as const;
     const [found] = cluster.ask(connection, 'FindCoordinator', request, requestTimeoutMs).value?.coordinators ?? [];
     if (found?.errorCode !== 'NONE') return undefined;
-    const node = this.producer.environment.network.connect(found);
+    const node = cluster.coordinator(found);
     return node && { nodeId: found.nodeId, connection: node };
   }
 }

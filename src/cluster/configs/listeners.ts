@@ -7,7 +7,8 @@ import type { ConfigValue } from './checkConfigValue';
 import { type ConfigFailure, configException, illegalArgument, requirementFailed } from './configFailure';
 import type { ConfigTexts } from './configValue';
 
-const securityProtocols: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
+/** In the order of their ids. */
+export const securityProtocols: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 
 interface Endpoint {
   readonly listener: string;

@@ -14,6 +14,8 @@ import {
   plannedPlaces,
   upSinceMs,
   votersText,
+  withControllerListener,
+  withoutAddresses,
   withoutVoters,
 } from '../newNodes';
 import { metadataEndOffset } from './metadataLog';
@@ -33,13 +35,17 @@ export function* kraftBirth(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord
       : controllerPlaces(plan.controllers, plannedControllerId(plan)));
   const quorum = votersText(controllers);
   const ports = controllers.map(({ port }) => port);
-  const complete = (properties: Readonly<Record<string, string>>, place: Place) => {
-    const whole = filled({ ...properties, ...brokerConfigs }, place, quorum);
+  const complete = (properties: Readonly<Record<string, string>>, place: Place, added = brokerConfigs) => {
+    const whole = filled({ ...properties, ...added }, place, quorum);
     return dynamicQuorum ? withoutVoters(whole, ports) : whole;
   };
   for (const controller of controllers) {
     if (!brokers.some(({ id }) => id === controller.id)) {
-      const properties = complete({ ...profile.controllerProperties, ...control.properties }, controller);
+      const properties = complete(
+        { ...profile.controllerProperties, ...control.properties },
+        controller,
+        withoutAddresses(brokerConfigs),
+      );
       yield* nodeUp(controller, 'controller', properties, sinceMs, directoryId());
     }
   }
@@ -47,7 +53,8 @@ export function* kraftBirth(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord
     const planned = plan.plannedBrokers?.[index];
     const voter = controllers.find(({ id }) => id === broker.id);
     const roles = voter ? combinedProperties(broker.port, voter.port) : {};
-    const properties = complete({ ...(planned?.properties ?? profile.serverProperties), ...roles }, broker);
+    const lines = complete({ ...(planned?.properties ?? profile.serverProperties), ...roles }, broker);
+    const properties = voter ? withControllerListener(lines, voter.port) : lines;
     yield* nodeUp(broker, voter ? 'combined' : 'broker', properties, sinceMs, directoryId());
   }
   const { activeId = controllers[0]!.id, epoch = 1 } = control;

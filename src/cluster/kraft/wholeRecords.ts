@@ -1,11 +1,13 @@
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { uuidText } from '../../jvm/uuid';
 import type { ClusterNode } from '../../model/cluster';
+import { listenersIn, protocolOf } from '../../model/listeners';
 import { controllerPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
 import { resourceTypes, zeroUuid } from '../../protocol/fields';
 import type { MessageFields } from '../../protocol/flexibleMessage';
 import type { MetadataRecord } from '../../protocol/metadataRecords';
+import { securityProtocols } from '../configs/listeners';
 import { constantName } from './metadataFields';
 import type { MetadataEntry } from './readMetadataLog';
 
@@ -31,7 +33,7 @@ const completions: Readonly<Record<string, (view: ClusterView, fields: Fields) =
     return {
       isMigratingZkBroker: false,
       incarnationId: incarnationOf(Number(brokerId), Number(brokerEpoch)),
-      endPoints: endPointOf(node, 'PLAINTEXT', node?.port),
+      endPoints: node ? advertisedEndPoints(node) : endPointOf(node, 'PLAINTEXT'),
       features: featuresOf(view),
       rack: node?.rack ?? null,
       inControlledShutdown: false,
@@ -68,6 +70,13 @@ function withDirectories(view: ClusterView, { replicas }: Fields): MessageFields
 
 function directoryOf(node: ClusterNode | undefined): string {
   return node?.directoryId ? node.directoryId : zeroUuid;
+}
+
+function advertisedEndPoints({ properties, container }: ClusterNode) {
+  return listenersIn(properties, container).advertised.map((each) => ({
+    ...each,
+    securityProtocol: securityProtocols.indexOf(protocolOf(properties, each.name)),
+  }));
 }
 
 function endPointOf(node: ClusterNode | undefined, name: string, port = 0) {

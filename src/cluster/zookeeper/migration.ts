@@ -77,11 +77,14 @@ export function registerInZooKeeper(turn: Turn): void {
 
 /** A broker's server.properties while both the quorum and ZooKeeper are in use (phase 2). */
 export function enterMigrationMode(turn: Turn, broker: ClusterNode): void {
+  const protocols = broker.properties['listener.security.protocol.map'] ?? 'PLAINTEXT:PLAINTEXT';
   const added = {
     ...migrationProperties,
     'controller.quorum.voters': votersText(turn.nodes().filter(isController)),
     'controller.listener.names': 'CONTROLLER',
-    'listener.security.protocol.map': 'CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT',
+    'listener.security.protocol.map': protocols.includes('CONTROLLER:')
+      ? protocols
+      : `CONTROLLER:PLAINTEXT,${protocols}`,
   };
   turn.emit({ type: 'NodeConfigRecord', id: broker.id, properties: { ...broker.properties, ...added } });
 }

@@ -2,7 +2,10 @@ import { javaPropertiesOrder } from '../../jvm/concurrentHashOrder';
 import { javaStringHash } from '../../jvm/hashOrder';
 import { type Encodable, jacksonText } from '../../jvm/jacksonText';
 import { scalaMutableOrder, scalaSetOrder } from '../../jvm/scalaOrder';
+import { Addresses } from '../../model/addresses';
 import type { ActiveController, ClusterNode, Partition, Topic } from '../../model/cluster';
+import { endpointText, listenersIn, protocolOf } from '../../model/listeners';
+import type { ClusterView } from '../../model/turn';
 import type { Profile } from '../../profiles/profile';
 import { producerIdBlockSize } from '../producerIdBlocks';
 
@@ -33,16 +36,23 @@ export function controllerJson(profile: Profile, controller: ActiveController, k
 }
 
 /** @param registeredMs start of the broker's session, ms */
-export function brokerJson(broker: ClusterNode, registeredMs: number): string {
+export function brokerJson(view: ClusterView, broker: ClusterNode, registeredMs: number): string {
+  const lines = new Addresses(view).linesOf(broker);
+  const { advertised } = listenersIn(lines, broker.container);
+  const plain = advertised.find(({ name }) => protocolOf(lines, name) === 'PLAINTEXT');
+  const names = scalaSetOrder(
+    advertised.map(({ name }) => name),
+    javaStringHash,
+  );
   const fields = {
     version: 5,
-    host: broker.host,
-    port: broker.port,
-    endpoints: [`PLAINTEXT://${broker.host}:${broker.port}`],
+    host: plain?.host ?? null,
+    port: plain?.port ?? -1,
+    endpoints: advertised.map(endpointText),
     jmx_port: -1,
     timestamp: String(registeredMs),
     ...(broker.rack !== null && { rack: broker.rack }),
-    listener_security_protocol_map: { PLAINTEXT: 'PLAINTEXT' },
+    listener_security_protocol_map: Object.fromEntries(names.map((name) => [name, protocolOf(lines, name)])),
     features: {},
   };
   return mutableMapText(fields, 6);

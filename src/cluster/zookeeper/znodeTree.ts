@@ -152,7 +152,7 @@ const brokerIds: Find = (view, [id, ...rest]) => {
     );
   const node = /^\d{1,9}$/.test(id) ? view.node(Number(id)) : undefined;
   if (rest.length > 0 || !node || String(node.id) !== id || !hasZnode(view, node)) return undefined;
-  return leaf(brokerJson(node, view.recordTimeMs(offsetOf(node.brokerEpoch)) ?? view.nowMs));
+  return leaf(brokerJson(view, node, view.recordTimeMs(offsetOf(node.brokerEpoch)) ?? view.nowMs));
 };
 
 const topics: Find = (view, [name, ...rest]) => {

@@ -1,9 +1,11 @@
 import { describeBrokerConfigs } from '../../cluster/configs/describeBrokerConfigs';
 import { brokerConfigState, catalogOf } from '../../cluster/nodeConfigs';
+import { clientPlaces } from '../../model/addresses';
 import { type ClusterNode, noLeader } from '../../model/cluster';
 import { isAlive, isBroker, isHeartbeating } from '../../model/liveness';
 import type { StoredCluster } from '../../model/storedCluster';
 import { causePhrase } from '../../story/causeText';
+import { Reachability } from '../../story/reachability';
 import type { Phrase } from '../../text/phrase';
 import type { SubjectKind } from './aspect';
 import { Missing } from './missing';
@@ -32,6 +34,12 @@ function sessionOf(node: ClusterNode): string {
 
 function brokersThat(view: StoredCluster, holds: (node: ClusterNode) => boolean): readonly number[] {
   return view.nodes().flatMap((node) => (isBroker(node) && holds(node) ? [node.id] : []));
+}
+
+function whyUnreachable(view: StoredCluster, named: string, broker: ClusterNode): Phrase | undefined {
+  const place = clientPlaces.find((each) => each === named);
+  if (!place) throw new Missing(['{0} is not here, inside or outside', named]);
+  return new Reachability(view).whyNot(place, broker);
 }
 
 const processStates = Object.fromEntries(
@@ -126,6 +134,18 @@ export const brokersChecks: SubjectKind<undefined> = {
         const processes = await Promise.all(known.map((id) => cluster.process(id)));
         return known.filter((_, index) => processes[index] === 'running');
       },
+    },
+    'reachable-from': {
+      kind: 'ids',
+      isPlural: true,
+      argument: 'required',
+      says: (_, place) => ['brokers that can be reached from {0}', place],
+      read: (view, _, place) => brokersThat(view, (broker) => !whyUnreachable(view, place, broker)),
+      why: (view, _, _pattern, place) =>
+        view.nodes().flatMap((node): Phrase[] => {
+          const reason = isBroker(node) && whyUnreachable(view, place, node);
+          return reason ? [['broker {0}: {1}', node.id, reason]] : [];
+        }),
     },
     alive: {
       kind: 'ids',

@@ -1,3 +1,4 @@
+import { addressSentences } from './addresses';
 import { checkSentences } from './checks';
 import { commandSentences } from './commands';
 import { copySentences } from './copy';
@@ -13,6 +14,7 @@ import { tourSentences } from './tour';
 
 /** Every sentence that exists in two languages: the English one is the key, the Korean one the value. */
 export const korean = {
+  ...addressSentences,
   ...storySentences,
   ...checkSentences,
   ...explainSentences,

@@ -2,6 +2,7 @@ import { LegacyAdminClient } from '../../clients/legacyAdminClient';
 import { nodeText } from '../../clients/nodeText';
 import { clientVersions } from '../../clients/versions';
 import { javaHashOrder, javaStringHash } from '../../jvm/hashOrder';
+import { LimitReached } from '../../jvm/limit';
 import { apiVersions, type ApiVersion as KnownApi } from '../../profiles/apiVersions';
 import type { ApiVersion, MetadataResponseBroker } from '../../protocol/messages/metadata';
 import { clientSettings } from '../clientSettings';
@@ -34,6 +35,8 @@ function run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApi
       message: `Request METADATA failed on brokers ${nodes}`,
     });
   }
+  if (brokers.length === 0)
+    throw new LimitReached('the metadata of this broker lists no brokers. The real tool waits until it lists one');
   const known = apiVersions(context.profile.id);
   for (const broker of javaHashOrder(brokers, nodeHash)) {
     const offered = client.apiVersions(broker);

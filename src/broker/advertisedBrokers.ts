@@ -1,0 +1,65 @@
+import { Addresses } from '../model/addresses';
+import { type ClusterNode, noLeader } from '../model/cluster';
+import type { ClusterView } from '../model/turn';
+import { neverInformedMs } from '../model/wrongAddresses';
+import type { MetadataRequest, MetadataResponse } from '../protocol/messages/metadata';
+import type { BrokerConnection } from './handler';
+
+/**
+ * The brokers with the host and port that they advertise for the listener of a connection. A broker without this
+ * listener is left out.
+ */
+export function advertisedTo(
+  view: ClusterView,
+  { listenerName }: BrokerConnection,
+  brokers: readonly ClusterNode[],
+): readonly ClusterNode[] {
+  const addresses = new Addresses(view);
+  if (addresses.areUsual) return brokers;
+  return brokers.flatMap((broker) => {
+    const address = addresses.advertised(broker, listenerName);
+    return address ? [{ ...broker, host: address.host, port: address.port }] : [];
+  });
+}
+
+/** The metadata for the listener of a connection. A leader without this listener counts as no leader. */
+export function forListener(
+  view: ClusterView,
+  connection: BrokerConnection,
+  request: MetadataRequest,
+  respond: () => MetadataResponse,
+): MetadataResponse {
+  const addresses = new Addresses(view);
+  if (addresses.areUsual) return respond();
+  if (view.node(connection.nodeId)?.newsCutSinceMs === neverInformedMs) return emptyMetadata(view, request);
+  const response = respond();
+  const missing = new Set<number>();
+  const brokers = response.brokers.flatMap((broker) => {
+    const node = view.node(broker.nodeId);
+    const address = node && addresses.advertised(node, connection.listenerName);
+    if (!address) missing.add(broker.nodeId);
+    return address ? [{ ...broker, host: address.host, port: address.port }] : [];
+  });
+  if (missing.size === 0) return { ...response, brokers };
+  const topics = Array.from(response.topics, (topic) => ({
+    ...topic,
+    partitions: topic.partitions.map((each) =>
+      missing.has(each.leaderId) ? { ...each, errorCode: 'LISTENER_NOT_FOUND' as const, leaderId: noLeader } : each,
+    ),
+  }));
+  return { ...response, brokers, topics };
+}
+
+/** The answer of a broker that the controller has never reached. It does not even list itself. */
+function emptyMetadata(
+  { clusterId }: ClusterView,
+  { topics, allowAutoTopicCreation }: MetadataRequest,
+): MetadataResponse {
+  const errorCode = allowAutoTopicCreation ? 'INVALID_REPLICATION_FACTOR' : 'UNKNOWN_TOPIC_OR_PARTITION';
+  return {
+    clusterId,
+    controllerId: noLeader,
+    brokers: [],
+    topics: (topics ?? []).map(({ name }) => ({ errorCode, name, partitions: [] })),
+  };
+}

@@ -1,0 +1,93 @@
+import { clientPlaces } from '../../model/addresses';
+import type { ClusterNode } from '../../model/cluster';
+import { isLinked, isOpenToClients } from '../../model/linkedNodes';
+import { addressText, endpointText } from '../../model/listeners';
+import type { ClusterView } from '../../model/turn';
+import { clientPlace } from '../../runtime/clientPlace';
+import { clientsIn, Reachability } from '../../story/reachability';
+import { printEnvelope } from '../../text/envelope';
+import { english, type Phrase } from '../../text/phrase';
+import { type CliContext, CliRefusal } from '../context';
+import { knownNodes } from '../nodeChanges';
+import type { ExplainOptions } from './options';
+import { Page } from './page';
+
+/** Explains from where a broker can be reached, and why not from elsewhere. @throws CliRefusal if it does not exist */
+export async function tellBroker(context: CliContext, id: number, { format, lang }: ExplainOptions): Promise<void> {
+  const page = await Page.open(context, lang);
+  context.open().read((view) => {
+    const reachability = new Reachability(view);
+    const { addresses, brokers } = reachability;
+    const broker = brokers.find((each) => each.id === id);
+    if (!broker) throw new CliRefusal(`There is no broker ${id}: ${knownNodes(brokers)}`);
+    const { bound, advertised } = addresses.listenersOf(broker);
+    const ways = [...clientPlaces, ...brokers.filter((each) => each !== broker)].map((origin) => {
+      const address = addresses.advertised(broker, reachability.listenerFor(origin, broker));
+      const from = typeof origin === 'object' ? origin.id : origin;
+      return { from, address: address ? addressText(address) : null, problem: reachability.whyNot(origin, broker) };
+    });
+    if (format === 'json') {
+      const reach = ways.map((way) => ({ ...way, problem: way.problem ? english(way.problem) : null }));
+      const container = broker.container ?? null;
+      return printEnvelope(context.print, 'explain', { broker: id, container, listeners: bound, advertised, reach });
+    }
+    const { container, port } = broker;
+    page.heading(
+      container
+        ? ['Broker {0} is in the container {1}, behind port {2} of this computer', id, container, port]
+        : ['Broker {0} is on this computer', id],
+    );
+    page.plain(`listeners=${bound.map(endpointText).join()}`, 2);
+    page.plain(`advertised.listeners=${advertised.map(endpointText).join()}`, 2);
+    page.heading(['Who can reach it:']);
+    const brokersByAnswer = new Map<string, number[]>();
+    for (const { from, address, problem } of ways) {
+      const answer = page.tell(problem ? ['no, {0}', problem] : ['yes, at {0}', address!]);
+      if (typeof from === 'number') brokersByAnswer.set(answer, [...(brokersByAnswer.get(answer) ?? []), from]);
+      else page.plain(`${page.tell(clientsIn[from])} (KAFKA_LAB_FROM=${from}): ${answer}`, 2);
+    }
+    for (const [answer, ids] of brokersByAnswer)
+      page.plain(`${page.tell([ids.length > 1 ? 'Brokers' : 'Broker'])} ${ids.join(', ')}: ${answer}`, 2);
+    for (const line of linkAdvice(view, broker)) page.plain(line);
+    if ([clientPlace(), ...brokers].some((origin) => reachability.wrongAddress(origin, broker)))
+      printRepair(page, view, broker);
+    return undefined;
+  });
+}
+
+function printRepair(page: Page, view: ClusterView, { id, process }: ClusterNode): void {
+  if (view.configs('broker', String(id)).has('advertised.listeners')) {
+    page.plain(['The address is a dynamic setting. Change or delete it with kafka-configs --alter --broker {0}', id]);
+    return;
+  }
+  page.plain(['To change an address, start the broker with another setting:']);
+  if (process === 'running') page.commands([`kafka-lab broker stop ${id}`]);
+  page.commands([`kafka-lab broker start ${id} --broker-config advertised.listeners=NAME://HOST:PORT`]);
+}
+
+function* linkAdvice(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
+  const { id } = broker;
+  const others = view.nodes().filter((each) => each.id !== id);
+  const unlinked = others.filter((each) => !isLinked(view, id, each.id)).map((each) => each.id);
+  if (unlinked.length > 0) yield ['It cannot connect to these nodes, because links are cut: {0}.', unlinked.join(', ')];
+  if (broker.sessionCutSinceMs !== undefined)
+    yield ['Its heartbeats do not arrive, so the cluster takes it for dead when its session ends.'];
+  if (broker.newsCutSinceMs !== undefined)
+    yield ["It does not get the controller's decisions, so its metadata is old or empty."];
+  const isCut = !isOpenToClients(view, id) || others.some((each) => !isLinked(view, each.id, id));
+  if (isCut || unlinked.length > 0 || broker.sessionCutSinceMs !== undefined)
+    yield ['Repair the links: kafka-lab fault clear'];
+}
+
+/** Why clients or followers cannot reach the running leader of a partition. */
+export function unreachableLeader(view: ClusterView, leaderId: number, replicas: readonly number[]): readonly Phrase[] {
+  const leader = view.node(leaderId);
+  if (leader?.process !== 'running') return [];
+  const reachability = new Reachability(view);
+  const followers = reachability.brokers.filter(({ id }) => id !== leaderId && replicas.includes(id));
+  return [clientPlace(), ...followers].flatMap((origin): Phrase[] => {
+    const reason = reachability.whyNot(origin, leader);
+    const who: Phrase = typeof origin === 'object' ? ['The follower on broker {0}', origin.id] : clientsIn[origin];
+    return reason ? [['{0} cannot reach the leader: {2} (kafka-lab explain broker {1})', who, leaderId, reason]] : [];
+  });
+}

@@ -1,0 +1,41 @@
+import { checkServerProperties } from '../cluster/configs/checkServerProperties';
+import { filled, withControllerListener } from '../cluster/newNodes';
+import { catalogOf } from '../cluster/nodeConfigs';
+import { type Refusal, refused, startNode } from '../cluster/nodes';
+import type { ClusterNode } from '../model/cluster';
+import { externalListener, listenersIn } from '../model/listeners';
+import { controllerPort } from '../model/ports';
+import type { Turn } from '../model/turn';
+
+/** Settings that say which broker this is, where its data is, and where its cluster is. */
+const fixedConfigs = [
+  /^(?:broker\.id|broker\.rack|node\.id|process\.roles)$/,
+  /^(?:metadata\.)?log\.dirs?$/,
+  /^controller\.(?:quorum|listener)\.|^zookeeper\.(?:connect$|metadata)/,
+];
+
+/**
+ * Changes lines of a broker's server.properties and starts it. An empty value removes a line. After a refusal the
+ * caller must roll the turn back.
+ */
+export function startWith(turn: Turn, broker: ClusterNode, changes: ClusterNode['properties']): Refusal | undefined {
+  const { id } = broker;
+  if (broker.process === 'running')
+    return refused(`broker ${id} reads server.properties only when it starts. First: kafka-lab broker stop ${id}`);
+  const catalog = catalogOf(turn);
+  for (const name of Object.keys(changes)) {
+    if (fixedConfigs.some((each) => each.test(name)))
+      return refused(`kafka-lab cannot change ${name} of an existing broker`);
+    if (!catalog.broker.has(name) && !name.startsWith('listener.name.') && changes[name] !== '')
+      return refused(`${name} is not a setting of brokers. Look for it with: kafka-lab explain ${name}`);
+  }
+  const merged = Object.entries({ ...broker.properties, ...filled(changes, broker, '') });
+  const lines = Object.fromEntries(merged.filter(([name]) => changes[name] !== ''));
+  const properties = broker.role === 'combined' ? withControllerListener(lines, controllerPort(broker)) : lines;
+  const invalid = checkServerProperties(catalog, new Map(Object.entries(properties)));
+  if (invalid) return refused(`broker ${id} cannot start: ${invalid.message}`);
+  // A container keeps the port that it publishes.
+  const port = broker.container ? undefined : externalListener(listenersIn(properties))?.port;
+  turn.emit({ type: 'NodeConfigRecord', id, properties, ...(port !== undefined && { port }) });
+  return startNode(turn, turn.node(id)!);
+}

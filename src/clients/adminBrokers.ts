@@ -1,0 +1,34 @@
+import { apiVersions } from '../profiles/apiVersions';
+import type { ApiName } from '../protocol/messages';
+import type { MetadataResponse, MetadataResponseBroker } from '../protocol/messages/metadata';
+import type { ClientIdentity } from './bootstrap';
+
+/** Requests that an admin client sends to the controller (KafkaAdminClient.ControllerNodeProvider). */
+const forController: ReadonlySet<ApiName> = new Set([
+  'CreateTopics',
+  'DeleteTopics',
+  'CreatePartitions',
+  'ElectLeaders',
+  'AlterPartitionReassignments',
+  'ListPartitionReassignments',
+]);
+
+/**
+ * The brokers that an admin client may send a request to, after its first metadata has replaced the bootstrap list.
+ * Undefined if the bootstrap list has an advertised address anyway.
+ */
+export function brokersFor(
+  { addresses, environment: { network, profile } }: ClientIdentity,
+  metadata: MetadataResponse | undefined,
+  apiKey: ApiName,
+): readonly MetadataResponseBroker[] | undefined {
+  if (!metadata) return undefined;
+  const { brokers, controllerId } = metadata;
+  const controller = forController.has(apiKey) && brokers.find(({ nodeId }) => nodeId === controllerId);
+  // Brokers that have a quorum forward such requests.
+  const isForwarded = () => apiVersions(profile.id).some(({ name, range }) => name === 'DescribeQuorum' && range);
+  if (controller && network.lookUp(controller).isWrong && !isForwarded()) return [controller];
+  const near = brokers.filter((broker) => addresses.some(({ port }) => port === broker.port));
+  const isListed = near.some((broker) => addresses.every(({ host }) => host === broker.host));
+  return isListed ? undefined : [...new Set([...near, ...brokers])];
+}

@@ -1,0 +1,89 @@
+import { Addresses, innerHosts } from '../model/addresses';
+import type { ClusterNode } from '../model/cluster';
+import { type FaultOf, faultRecord } from '../model/faults';
+import { addressText, hostKind } from '../model/listeners';
+import { hasProcess, isBroker, isController } from '../model/liveness';
+import { controllerPort, isZooKeeperAt } from '../model/ports';
+import type { ClusterView, Turn } from '../model/turn';
+
+/** The reasons for which brokers opened new connections to each other during a turn. */
+export class NewConnections {
+  readonly started = new Set<number>();
+  /** Brokers that became the leader of a partition. */
+  readonly leaders = new Set<number>();
+  hasNewController = false;
+  /** A broker's settings changed, or a broker was removed. */
+  isReconfigured = false;
+
+  /**
+   * Begins and ends the faults of wrong inter-broker addresses. An address that changes dynamically does no harm until
+   * a broker opens a new connection to it.
+   */
+  settle(turn: Turn): void {
+    const { started, leaders, hasNewController } = this;
+    if (started.size + leaders.size === 0 && !hasNewController && !this.isReconfigured) return;
+    const addresses = new Addresses(turn);
+    const lasting = turn.cuts().filter(({ misleads }) => misleads);
+    if (lasting.length === 0 && addresses.areUsual) return;
+    const brokers = turn.nodes().filter(isBroker);
+    const controller = turn.controller.quorum.holdsMetadata ? undefined : turn.node(turn.activeController().id);
+    const wanted = brokers.flatMap((broker) => {
+      const { id } = broker;
+      const had = lasting.filter(({ node }) => node === id).map(({ misleads }) => misleads);
+      const isUsed = had.includes('brokers') || started.size > 0 || leaders.has(id) || hasNewController;
+      // Brokers in containers all find the same addresses, and so do the others.
+      const origins = [true, false].map((isIn) => brokers.find((each) => each.id !== id && !!each.container === isIn));
+      const isWrong = isUsed && origins.some((origin) => origin && !addresses.finds(origin, broker));
+      const before = had.find((misleads) => misleads !== 'brokers');
+      const connecting = started.has(id) ? 'controller' : (before ?? (hasNewController ? 'new-controller' : undefined));
+      const unheard = controller && !addresses.finds(controller, broker) ? connecting : undefined;
+      return [...(isWrong ? [fault(id, 'brokers')] : []), ...(unheard ? [fault(id, unheard)] : [])];
+    });
+    for (const { node, misleads } of lasting)
+      if (!wanted.some((each) => each.broker === node && each.misleads === misleads))
+        turn.emit(faultRecord(fault(node, misleads!), null));
+    for (const each of wanted)
+      if (!lasting.some(({ node, misleads }) => each.broker === node && each.misleads === misleads))
+        turn.emit(faultRecord(each, turn.nowMs));
+  }
+}
+
+function fault(broker: number, misleads: FaultOf<'wrong-address'>['misleads']): FaultOf<'wrong-address'> {
+  return { kind: 'wrong-address', broker, misleads };
+}
+
+/** Why a broker cannot open its ports or register its addresses; undefined if it can. */
+export function addressProblem(view: ClusterView, broker: ClusterNode): string | undefined {
+  const addresses = new Addresses(view);
+  if (!isBroker(broker)) return undefined;
+  const { bound, advertised } = addresses.listenersOf(broker);
+  const others = view.nodes().filter((node) => node.id !== broker.id && isBroker(node));
+  const portsOf = (node: ClusterNode) =>
+    node.container ? [node.port] : addresses.listenersOf(node).bound.map(({ port }) => port);
+  for (const { host, port } of bound) {
+    if (port < 1 || port > 65_535) return `a listener needs a port from 1 to 65535, not ${port}`;
+    if (!['loopback', 'any', 'public'].includes(hostKind(host)) && !innerHosts(broker).includes(host.toLowerCase()))
+      return `it cannot listen on ${host}, because its own name is ${innerHosts(broker)[0]}`;
+  }
+  for (const port of portsOf(broker)) {
+    const user =
+      view.nodes().find((node) => isController(node) && controllerPort(node) === port) ??
+      others.find((node) => hasProcess(node) && portsOf(node).includes(port));
+    if (user || isZooKeeperAt(view, port)) return `port ${port} is taken by ${user ? `node ${user.id}` : 'ZooKeeper'}`;
+  }
+  // Only brokers with ZooKeeper compare their addresses (KafkaServer.createBrokerInfo).
+  if (view.controller.quorum.holdsMetadata) return undefined;
+  const own = advertised.map(addressText);
+  for (const other of others.filter(({ registered }) => registered)) {
+    const common = addresses
+      .listenersOf(other)
+      .advertised.map(addressText)
+      .filter((each) => own.includes(each));
+    if (common.length > 0)
+      return (
+        `Configured end points ${common.join()} in advertised listeners ` +
+        `are already registered by broker ${other.id}`
+      );
+  }
+  return undefined;
+}

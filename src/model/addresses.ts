@@ -1,0 +1,175 @@
+import type { Address } from '../protocol/network';
+import type { ClusterNode } from './cluster';
+import { exposedHosts, externalListener, hostKind, type Listener, type Listeners, listenersIn } from './listeners';
+import { hasProcess, isBroker, isController } from './liveness';
+import { controllerPort } from './ports';
+import type { ClusterView } from './turn';
+
+/** Where a client can run: on this computer, in the network of the brokers' containers, or on another computer. */
+export const clientPlaces = ['here', 'inside', 'outside'] as const;
+export type ClientPlace = (typeof clientPlaces)[number];
+
+/** The client or broker that opens a connection. */
+export type Origin = ClientPlace | ClusterNode;
+
+/** The name of this computer in every place. */
+const computerName = 'kafka-lab.example';
+const computerIp = '192.0.2.1';
+
+/** A listener of a node, whose process may be down. The listener of a controller has no name here. */
+export interface Destination {
+  readonly node: ClusterNode;
+  readonly name?: string;
+}
+
+/** Where an address leads. */
+export interface Route {
+  /** Undefined if the name does not resolve. */
+  readonly ip: string | undefined;
+  /** `own-localhost`: it leads to the origin's own computer or container. `other-network`: packets get no answer. */
+  readonly end: Destination | 'unknown-host' | 'other-network' | 'own-localhost' | 'closed-port';
+}
+
+const parsed = new WeakMap<ClusterNode['properties'], Listeners>();
+
+/** The simulated name service and network: who gets where with which address. docs/addresses.md has the rules. */
+export class Addresses {
+  private readonly nodes: readonly ClusterNode[];
+  private readonly configured: readonly string[];
+
+  constructor(private readonly view: ClusterView) {
+    this.nodes = view.nodes();
+    this.configured = view.configuredResources('broker');
+  }
+
+  /** A broker's server.properties with its dynamic changes. */
+  linesOf({ id, properties }: ClusterNode): ClusterNode['properties'] {
+    if (!this.configured.includes(String(id))) return properties;
+    return { ...properties, ...Object.fromEntries(this.view.configs('broker', String(id))) };
+  }
+
+  listenersOf(broker: ClusterNode): Listeners {
+    const lines = this.linesOf(broker);
+    if (!parsed.has(lines)) parsed.set(lines, listenersIn(lines, broker.container));
+    return parsed.get(lines)!;
+  }
+
+  /** Whether all brokers run on this computer and advertise their only listener, so that no address can be wrong. */
+  get areUsual(): boolean {
+    return this.nodes.filter(isBroker).every((broker) => {
+      const usual = `PLAINTEXT://localhost:${broker.port}`;
+      const { listeners = '', 'advertised.listeners': advertised = listeners } = this.linesOf(broker);
+      return !broker.container && advertised === usual && listeners.split(',CONTROLLER:')[0] === usual;
+    });
+  }
+
+  /** The address of a broker for clients of the listener with this name; undefined if it advertises none. */
+  advertised(broker: ClusterNode, name: string | undefined): Listener | undefined {
+    return this.listenersOf(broker).advertised.find((each) => name === undefined || each.name === name);
+  }
+
+  /** Whether the address that a broker advertises for a listener leads to this broker. */
+  reaches(origin: Origin, broker: ClusterNode, name: string): boolean {
+    const address = this.advertised(broker, name);
+    const end = address && this.route(origin, address).end;
+    return typeof end === 'object' && end.node.id === broker.id && end.name !== undefined;
+  }
+
+  /** Whether one broker finds another one through the inter-broker listener. */
+  finds(from: ClusterNode, to: ClusterNode): boolean {
+    return this.reaches(from, to, this.listenersOf(from).interBroker);
+  }
+
+  /** The best address of a broker for the bootstrap list of a client in this place. */
+  bootstrap(place: ClientPlace, broker: ClusterNode): Address {
+    const working = this.listenersOf(broker).advertised.filter(({ name }) => this.reaches(place, broker, name));
+    const host = place === 'here' ? 'localhost' : computerName;
+    return (
+      (place !== 'here' && working[0]) ||
+      working.find(({ port }) => port === broker.port) || { host, port: broker.port }
+    );
+  }
+
+  route(origin: Origin, { host: typed, port }: Address): Route {
+    const host = typed.toLowerCase();
+    const kind = hostKind(host);
+    const literal = /^\d+(?:\.\d+){3}$/.test(host) ? host : undefined;
+    const isBrokers = typeof origin === 'object';
+    if (kind === 'loopback' || kind === 'any') {
+      const ip = literal ?? '127.0.0.1';
+      if (isBrokers ? !origin.container : origin === 'here')
+        return { ip, end: this.onComputer(port, 'loopback') ?? 'closed-port' };
+      return { ip, end: (isBrokers && this.listenerAt([origin], port, 'loopback')) || 'own-localhost' };
+    }
+    const isInside = isBrokers || origin === 'inside';
+    const named = isInside ? this.nodes.filter((node) => innerHosts(node).includes(host)) : [];
+    if (named[0])
+      return { ip: literal ?? innerIp(named[0]), end: this.listenerAt(named, port, 'network') ?? 'closed-port' };
+    if (kind === 'gateway' ? isInside : kind === 'public' && this.isComputer(host))
+      return { ip: literal ?? computerIp, end: this.onComputer(port, 'network') ?? 'closed-port' };
+    return { ip: literal, end: literal ? 'other-network' : 'unknown-host' };
+  }
+
+  /** The listener behind a port of this computer. Without `via` it may be bound to any address. */
+  onComputer(port: number, via?: Via): Destination | undefined {
+    const controller = this.nodes.find((node) => isController(node) && controllerPort(node) === port);
+    if (controller) return { node: controller };
+    const owners = this.nodes.filter((node) => node.port === port);
+    const isDirect = ({ container }: ClusterNode) => container === undefined;
+    return (
+      this.listenerAt(owners.filter(isDirect).filter(hasProcess), port, via) ??
+      this.listenerAt(this.nodes.filter(isDirect), port, via) ??
+      this.published(
+        port,
+        owners.find(({ container }) => container),
+      )
+    );
+  }
+
+  /** The ports of this computer that lead to a node. */
+  portsOf(node: ClusterNode): readonly number[] {
+    const bound = isBroker(node) ? this.listenersOf(node).bound.map(({ port }) => port) : [];
+    const ports = new Set([node.port, ...bound, controllerPort(node)]);
+    return [...ports].filter((port) => this.onComputer(port)?.node.id === node.id);
+  }
+
+  /** A container publishes each port that no other one uses, and its external listener at the broker's own port. */
+  private published(port: number, owner: ClusterNode | undefined): Destination | undefined {
+    const users = this.nodes.flatMap((node) => (node.container && this.listenerAt([node], port, 'network')) || []);
+    if (users.length === 1 && (!owner || owner === users[0]!.node)) return users[0];
+    const external = owner && externalListener(this.listenersOf(owner));
+    return external && this.listenerAt([owner], external.port, 'network');
+  }
+
+  private listenerAt(nodes: readonly ClusterNode[], port: number, via: Via | undefined): Destination | undefined {
+    const found = nodes.filter(isBroker).flatMap((node) =>
+      this.listenersOf(node)
+        .bound.filter((each) => each.port === port && accepts(each, via))
+        .map(({ name }) => ({ node, name })),
+    );
+    return found.find(({ node }) => hasProcess(node)) ?? found[0];
+  }
+
+  private isComputer(host: string): boolean {
+    const isExposed = (node: ClusterNode) => isBroker(node) && exposedHosts(this.listenersOf(node)).includes(host);
+    return host === computerName || host === computerIp || this.nodes.some(isExposed);
+  }
+}
+
+/** The interface through which a connection arrives. */
+type Via = 'loopback' | 'network';
+
+function accepts({ host }: Listener, via: Via | undefined): boolean {
+  const kind = hostKind(host);
+  return via === undefined || kind === 'any' || (kind === 'loopback') === (via === 'loopback');
+}
+
+/** The names and the IP address of a node inside the brokers' network. */
+export function innerHosts(node: ClusterNode): readonly string[] {
+  const { id, container } = node;
+  return [...(container ? [container, container.split('.')[0]!] : []), `kafka-${id}`, innerIp(node)];
+}
+
+function innerIp({ id }: ClusterNode): string {
+  return `172.18.${(id >> 8) & 255}.${id & 255}`;
+}

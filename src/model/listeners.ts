@@ -1,0 +1,101 @@
+import type { Address } from '../protocol/network';
+import type { ClusterNode } from './cluster';
+
+/** An entry of `listeners` or `advertised.listeners`. */
+export interface Listener extends Address {
+  /** In upper case. */
+  readonly name: string;
+}
+
+/** A broker's listeners, without that of a controller in the same process. */
+export interface Listeners {
+  /** Where the broker accepts connections. */
+  readonly bound: readonly Listener[];
+  /** The addresses that the metadata has for the broker. */
+  readonly advertised: readonly Listener[];
+  /** The name of the listener through which it connects to other brokers. */
+  readonly interBroker: string;
+}
+
+type Lines = ClusterNode['properties'];
+
+/** The settings that decide where clients and brokers connect. */
+export const addressConfigs: readonly string[] = [
+  'listeners',
+  'advertised.listeners',
+  'listener.security.protocol.map',
+  'inter.broker.listener.name',
+];
+
+/** The listeners in a broker's settings, which were checked before. */
+export function listenersIn(lines: Lines, hostName = 'localhost'): Listeners {
+  const ofControllers = (lines['controller.listener.names'] ?? '').toUpperCase().split(/\s*,\s*/);
+  const parse = (text: string) =>
+    [...text.matchAll(/([^,\s]+):\/\/\[?([^,\]]*)\]?:(\d+)/g)]
+      .map(([, name, host, port]) => ({ name: name!.toUpperCase(), host: host!, port: Number(port) }))
+      .filter(({ name }) => !ofControllers.includes(name));
+  const { listeners = 'PLAINTEXT://:9092', 'advertised.listeners': advertised = listeners } = lines;
+  const interBroker = lines['inter.broker.listener.name'] ?? lines['security.inter.broker.protocol'] ?? 'PLAINTEXT';
+  return {
+    bound: parse(listeners),
+    advertised: parse(advertised).map((each) => ({ ...each, host: each.host || hostName })),
+    interBroker: interBroker.toUpperCase(),
+  };
+}
+
+/** The security protocol of a listener. Without an entry in the map, its name is the protocol. */
+export function protocolOf(lines: Lines, name: string): string {
+  const pairs = (lines['listener.security.protocol.map'] ?? '').toUpperCase().replaceAll(' ', '').split(',');
+  return pairs.find((pair) => pair.startsWith(`${name}:`))?.slice(name.length + 1) ?? name;
+}
+
+/** The listener that is meant for clients: the first one that brokers do not use, if there is one. */
+export function externalListener({ bound, interBroker }: Listeners): Listener | undefined {
+  return bound.find(({ name }) => name !== interBroker) ?? bound[0];
+}
+
+/** The hosts in the addresses of those listeners that other computers may connect to. */
+export function exposedHosts({ bound, advertised }: Listeners): readonly string[] {
+  const exposed = bound.filter(({ host }) => hostKind(host) !== 'loopback');
+  return [...exposed, ...advertised.filter(({ name }) => exposed.some((each) => each.name === name))].map(({ host }) =>
+    host.toLowerCase(),
+  );
+}
+
+/**
+ * What the form of a host says. `any`: all addresses of a computer. `inner`: it exists only in a network of containers
+ * or pods. `gateway`: a container's name for the computer around it. `invalid`: it exists nowhere (RFC 2606).
+ */
+export function hostKind(host: string): 'loopback' | 'any' | 'gateway' | 'invalid' | 'inner' | 'public' {
+  if (host === 'localhost' || /^(?:localhost|::1|127\.[\d.]+)$/i.test(host)) return 'loopback';
+  if (['', '0.0.0.0', '::'].includes(host)) return 'any';
+  if (host === 'host.docker.internal') return 'gateway';
+  if (host.endsWith('.invalid')) return 'invalid';
+  return /^[^.:]+$|\.(?:svc|cluster\.local|internal)$|^(?:10|172\.(?:1[6-9]|2\d|3[01]))\.[\d.]+$/.test(host)
+    ? 'inner'
+    : 'public';
+}
+
+/**
+ * Where a new broker runs, and its port on this computer. It gets a container if its settings give it an inner name.
+ * @param usualPort the port that follows from its id
+ */
+export function homeOfBroker(lines: Lines, usualPort: number): Address {
+  const listeners = listenersIn(lines);
+  const container = exposedHosts(listeners).find((host) => hostKind(host) === 'inner');
+  const external = externalListener(listeners);
+  if (container === undefined) return { host: 'localhost', port: external?.port ?? usualPort };
+  // Like `ports: 29092:9092` in a docker-compose file, which a broker knows only as its advertised port.
+  const mapped = listeners.advertised.find(({ name, host }) => name === external?.name && hostKind(host) !== 'inner');
+  return { host: container, port: mapped?.port ?? usualPort };
+}
+
+/** host:port */
+export function addressText({ host, port }: Address): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
+/** NAME://host:port */
+export function endpointText(listener: Listener): string {
+  return `${listener.name}://${addressText(listener)}`;
+}

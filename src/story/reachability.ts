@@ -1,0 +1,89 @@
+import { Addresses, type ClientPlace, clientPlaces, type Origin } from '../model/addresses';
+import type { ClusterNode } from '../model/cluster';
+import { isLinked, isOpenToClients } from '../model/linkedNodes';
+import { addressText, externalListener } from '../model/listeners';
+import { isBroker } from '../model/liveness';
+import type { ClusterView } from '../model/turn';
+import type { Phrase } from '../text/phrase';
+
+/** The clients of each place. */
+export const clientsIn = {
+  here: ['Clients on this computer'],
+  inside: ["Clients in the brokers' network"],
+  outside: ['Clients on another computer'],
+} as const satisfies Readonly<Record<ClientPlace, Phrase>>;
+
+/** Says in words why a broker cannot be reached. Each method returns undefined if it finds no such reason. */
+export class Reachability {
+  readonly addresses: Addresses;
+  readonly brokers: readonly ClusterNode[];
+
+  constructor(private readonly view: ClusterView) {
+    this.addresses = new Addresses(view);
+    this.brokers = view.nodes().filter(isBroker);
+  }
+
+  /** Any reason: the process, a cut link or an address. */
+  whyNot(origin: Origin, broker: ClusterNode): Phrase | undefined {
+    if (broker.process !== 'running')
+      return [broker.process === 'paused' ? 'its process is frozen' : 'its process does not run'];
+    const isOpen =
+      typeof origin === 'object' ? isLinked(this.view, origin.id, broker.id) : isOpenToClients(this.view, broker.id);
+    return isOpen ? this.wrongAddress(origin, broker) : ['the link is cut'];
+  }
+
+  /** What is wrong with the address that this client or broker gets from the metadata. */
+  wrongAddress(origin: Origin, broker: ClusterNode): Phrase | undefined {
+    const { addresses } = this;
+    const name = this.listenerFor(origin, broker);
+    const address = addresses.advertised(broker, name);
+    if (!address) return ['it advertises no address for the listener {0}', name];
+    if (addresses.reaches(origin, broker, name)) return undefined;
+    const { end } = addresses.route(origin, address);
+    const reasons = {
+      'unknown-host': ['this name does not resolve there'],
+      'other-network': ['this address is in another network'],
+      'own-localhost': ['this leads to their own container or computer'],
+      'closed-port': ['no listener accepts connections at this address'],
+    } as const;
+    const reason: Phrase = typeof end === 'string' ? reasons[end] : ['this leads to node {0}', end.node.id];
+    return ['it advertises {0} for {1}, and {2}', addressText(address), name, reason];
+  }
+
+  /** The listener that a client or broker would use: the one that is meant for it, or else one that works. */
+  listenerFor(origin: Origin, broker: ClusterNode): string {
+    const { addresses } = this;
+    if (typeof origin === 'object') return addresses.listenersOf(origin).interBroker;
+    const listeners = addresses.listenersOf(broker);
+    const { interBroker, advertised } = listeners;
+    const meant = origin === 'inside' ? interBroker : (externalListener(listeners)?.name ?? interBroker);
+    const works = (name: string) => this.brokers.some((each) => addresses.reaches(origin, each, name));
+    const isMistake = !clientPlaces.some((place) => addresses.reaches(place, broker, meant));
+    if (isMistake && addresses.advertised(broker, meant)) return meant;
+    return [meant, ...advertised.map(({ name }) => name)].find(works) ?? meant;
+  }
+}
+
+/** A running broker whose advertised address does not lead to it. */
+export interface WrongAddress {
+  readonly broker: number;
+  readonly from: ClientPlace | 'brokers';
+  readonly text: Phrase;
+}
+
+/** The wrong addresses for the clients in a place, and for the brokers. */
+export function wrongAddresses(view: ClusterView, place: ClientPlace): readonly WrongAddress[] {
+  const reachability = new Reachability(view);
+  const { addresses, brokers } = reachability;
+  if (place === 'here' && addresses.areUsual) return [];
+  return brokers.flatMap((broker) => {
+    const { id, process } = broker;
+    const origins = process === 'running' ? [place, brokers.find((each) => each.id !== id) ?? broker] : [];
+    return origins.flatMap((origin): WrongAddress[] => {
+      const reason = reachability.wrongAddress(origin, broker);
+      const [from, who] = origin === place ? [place, clientsIn[place]] : (['brokers', ['Brokers']] as const);
+      const sentence = '{0} get a wrong address for broker {1}: {2} (kafka-lab explain broker {1})';
+      return reason ? [{ broker: id, from, text: [sentence, who, id, reason] }] : [];
+    });
+  });
+}

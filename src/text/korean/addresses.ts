@@ -1,0 +1,45 @@
+/** Addresses of brokers, and who can reach them. */
+export const addressSentences = {
+  'other brokers': '다른 브로커',
+  'no longer gives {0} a wrong address': '{0}에 더는 잘못된 주소를 알리지 않음',
+  'advertises an address that {0} cannot reach': '{0}{이/가} 접속할 수 없는 주소를 알림',
+  'Clients on this computer': '이 컴퓨터의 클라이언트',
+  "Clients in the brokers' network": '브로커 네트워크 안의 클라이언트',
+  'Clients on another computer': '다른 컴퓨터의 클라이언트',
+  'its process is frozen': '프로세스가 멈춰 있습니다',
+  'its process does not run': '프로세스가 실행 중이 아닙니다',
+  'the link is cut': '네트워크 연결이 끊겼습니다',
+  'it advertises no address for the listener {0}': '{0} 리스너의 주소를 알리지 않습니다',
+  'it advertises {0} for {1}, and {2}': '{1} 주소로 {0}{을/를} 알리는데, {2}',
+  'this name does not resolve there': '그곳에서는 이 호스트 이름을 찾을 수 없습니다',
+  'this address is in another network': '다른 네트워크의 주소입니다',
+  'this leads to their own container or computer': '이 주소는 접속하는 쪽의 컨테이너나 컴퓨터를 가리킵니다',
+  'no listener accepts connections at this address': '이 주소에서 연결을 받는 리스너가 없습니다',
+  'this leads to node {0}': '이 주소는 노드 {0}{을/를} 가리킵니다',
+  '{0} get a wrong address for broker {1}: {2} (kafka-lab explain broker {1})':
+    '{0}{이/가} 받는 브로커 {1}의 주소가 잘못되었습니다: {2} (kafka-lab explain broker {1})',
+  'More wrong addresses: {0}': '그 밖의 잘못된 주소: {0}개',
+  'Broker {0} is in the container {1}, behind port {2} of this computer':
+    '브로커 {0}: 컨테이너 {1}, 이 컴퓨터의 포트 {2}에 연결됨',
+  'Broker {0} is on this computer': '브로커 {0}: 이 컴퓨터에 있음',
+  'Who can reach it:': '접속할 수 있는 곳:',
+  'no, {0}': '불가. {0}',
+  'yes, at {0}': '가능({0})',
+  'It cannot connect to these nodes, because links are cut: {0}.': '연결이 끊겨 이 브로커가 접속할 수 없는 노드: {0}',
+  'Its heartbeats do not arrive, so the cluster takes it for dead when its session ends.':
+    '하트비트가 전달되지 않으므로, 세션이 만료되면 클러스터는 이 브로커가 죽었다고 판단합니다.',
+  "It does not get the controller's decisions, so its metadata is old or empty.":
+    '컨트롤러의 결정을 받지 못하므로 메타데이터가 오래되었거나 비어 있습니다.',
+  'Repair the links: kafka-lab fault clear': '연결 복구: kafka-lab fault clear',
+  'The address is a dynamic setting. Change or delete it with kafka-configs --alter --broker {0}':
+    '이 주소는 동적 설정입니다. 다음 명령으로 바꾸거나 삭제하세요: kafka-configs --alter --broker {0}',
+  'To change an address, start the broker with another setting:':
+    '주소를 바꾸려면 설정을 바꿔 브로커를 다시 시작하세요.',
+  'The follower on broker {0}': '브로커 {0}의 팔로워',
+  '{0} cannot reach the leader: {2} (kafka-lab explain broker {1})':
+    '{0}{이/가} 리더에 접속할 수 없습니다: {2} (kafka-lab explain broker {1})',
+  'Once a write arrives at the leader:': '쓰기가 리더에 도착하면:',
+  'brokers that can be reached from {0}': '{0}에서 접속할 수 있는 브로커',
+  'broker {0}: {1}': '브로커 {0}: {1}',
+  '{0} is not here, inside or outside': '{0}: here, inside, outside 중 하나여야 합니다',
+} as const;

@@ -1,0 +1,73 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Release } from './release';
+
+/**
+ * Builds the network of a scenario with `# network: places`. The brokers have the names kafka-1, kafka-2, ... A tool
+ * runs where KAFKA_LAB_FROM says: `inside` and `outside` are in a second network namespace, and only `inside` knows
+ * these names. That namespace also has the addresses 172.18.0.201 and up, and drops all packets for them.
+ * @returns the folder of the scripts that start the tools in their places
+ * @throws Error if the recorder does not run in namespaces of its own
+ */
+export function layOutPlaces(release: Release, brokers: number, clusterFolder: string): string {
+  if (execFileSync('ip', ['route'], { encoding: 'utf8' }) !== '')
+    throw new Error('This scenario changes the network. Run it alone, under: unshare -rnm');
+  const folder = join(clusterFolder, 'places');
+  const bin = join(folder, 'bin');
+  mkdirSync(bin, { recursive: true });
+  const ids = Array.from({ length: brokers }, (_, index) => index + 1);
+  const script = `
+    printf '127.0.0.1 localhost %s\\n192.0.2.1 kafka-lab.example\\n' "$(hostname)" | tee here outside > inside
+    for id in ${ids.join(' ')}; do echo "172.18.0.$id kafka-$id" >> inside; done
+    echo 'nameserver 127.0.0.1' > resolv.conf
+    mount --bind inside /etc/hosts
+    mount --bind resolv.conf /etc/resolv.conf
+    mount -t tmpfs none /run
+    ip link set lo up
+    ip netns add clients
+    ip link add brokers type veth peer name clients netns clients
+    ip addr add 192.0.2.1/24 dev brokers
+    ip -n clients addr add 192.0.2.2/24 dev clients
+    ip -n clients addr add 172.18.0.200/24 dev clients
+    for id in ${ids.join(' ')}; do
+      ip addr add 172.18.0.$id/24 dev brokers
+      ip -n clients addr add 172.18.0.20$id/24 dev clients
+    done
+    ip link set brokers up
+    ip -n clients link set clients up
+    ip -n clients link set lo up
+    nsenter --net=/run/netns/clients nft 'add table ip far; add chain ip far in { type filter hook input priority 0; };
+      add rule ip far in ip daddr 172.18.0.201-172.18.0.209 drop'`;
+  execFileSync('bash', ['-ec', script], { cwd: folder });
+  for (const name of readdirSync(release.bin)) {
+    const launcher = `#!/bin/bash
+place=\${KAFKA_LAB_FROM:-here}
+[ $place = here ] || enter='nsenter --net=/run/netns/clients'
+exec $enter unshare -m sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' ${folder}/$place ${release.bin}/${name} "$@"
+`;
+    writeFileSync(join(bin, name), launcher, { mode: 0o755 });
+  }
+  return bin;
+}
+
+/** The lines of each broker's server.properties that a scenario sets for brokers only. */
+export class BrokerLines {
+  private readonly changed = new Map<number, readonly string[]>();
+  /** The scenario's lines for all nodes. Controllers keep their own listeners. */
+  readonly common: readonly string[];
+
+  constructor(private readonly properties: readonly string[]) {
+    this.common = properties.filter((line) => !/^[\w.]*listener/.test(line));
+  }
+
+  readonly of = (id: number): readonly string[] =>
+    [...this.properties.filter((line) => !this.common.includes(line)), ...(this.changed.get(id) ?? [])].map((line) =>
+      line.replaceAll('{id}', String(id)).replaceAll('{port}', String(9091 + id)),
+    );
+
+  /** Takes the words of `% start-with ID KEY=VALUE...`. */
+  change([id, ...lines]: readonly string[]): void {
+    this.changed.set(Number(id), [...(this.changed.get(Number(id)) ?? []), ...lines]);
+  }
+}
