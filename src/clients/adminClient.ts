@@ -21,7 +21,7 @@ import {
   resolveBootstrap,
   warnUnreachable,
 } from './bootstrap';
-import { findBroker, type NotSent } from './brokerSearch';
+import { findBroker, type NotSent, whyNotSent } from './brokerSearch';
 import { unsupported } from './callNames';
 import { controllersAnswer, onlyForBrokers } from './controllerCalls';
 import type { ClientEnvironment } from './environment';
@@ -125,7 +125,7 @@ export class AdminClient {
       if (!this.firstMetadata && !this.asksControllers) this.checkBroker(reached, leftMs);
       const brokers = options.nodeId === undefined && brokersFor(this.identity, this.firstMetadata, apiKey);
       const chosen = brokers ? reach(this.identity, patience.leftMs, brokers) : reached;
-      if (!chosen) throw gaveUp('noNodeTimeout');
+      if (!chosen) throw gaveUp(whyNotSent(this.identity, brokers || []));
       const found = this.node(chosen, options, patience);
       if (found && 'failed' in found) throw gaveUp(found.failed);
       const sent = found && this.send(found.connection, apiKey, request, patience.leftMs, take);

@@ -6,6 +6,11 @@ import type { Patience } from './patience';
 /** Why a call to a certain broker was never sent: the client found no such broker, or the broker does not answer. */
 export type NotSent = 'noNodeTimeout' | 'noSendTimeout';
 
+/** A call stays assigned to a broker while the connection gets no answer, and loses it after a refusal. */
+export function whyNotSent({ environment }: ClientIdentity, brokers: readonly MetadataResponseBroker[]): NotSent {
+  return brokers.some((broker) => environment.network.lookUp(broker).isSilent) ? 'noSendTimeout' : 'noNodeTimeout';
+}
+
 /**
  * Connects to one broker of the metadata, with retries until the client's timeout
  * (KafkaAdminClient.ConstantNodeIdProvider).
@@ -35,6 +40,6 @@ export function findBroker(
     if (!connection) warnUnreachable(client, nodeId, broker);
     else if (answers(client, connection)) return connection;
     const pauseMs = connection ? requestTimeoutMs : reconnectPauseMs(failures);
-    if (!patience.pause(pauseMs)) return connection ? 'noSendTimeout' : 'noNodeTimeout';
+    if (!patience.pause(pauseMs)) return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
   }
 }

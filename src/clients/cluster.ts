@@ -135,11 +135,19 @@ export class ClusterMetadata {
   private warnOfAttempts(node: MetadataResponseBroker): void {
     const { clock, network } = this.identity.environment;
     const { nowMs } = clock;
-    let { count = 0, nextMs = nowMs } = this.failedConnects.get(node.nodeId) ?? {};
-    nextMs = Math.max(nextMs, network.lookUp(node).isWrong ? nowMs - longestWarnedMs : nowMs);
-    for (; nextMs <= nowMs; nextMs += reconnectPauseMs(count++))
-      warnUnreachable(this.identity, node.nodeId, node, nextMs);
-    this.failedConnects.set(node.nodeId, { count, nextMs });
+    const isWrong = (each: MetadataResponseBroker) => network.lookUp(each).isWrong;
+    const fromMs = isWrong(node) ? nowMs - longestWarnedMs : nowMs;
+    // A failure makes the client ask any node for new metadata. If all addresses are wrong, that fails too.
+    const tried = [node, ...(this.nodes.every(isWrong) ? this.nodes : [])];
+    const attempts: (readonly [number, MetadataResponseBroker])[] = [];
+    for (const each of tried) {
+      let { count = 0, nextMs = nowMs } = this.failedConnects.get(each.nodeId) ?? {};
+      for (nextMs = Math.max(nextMs, fromMs); nextMs <= nowMs; nextMs += reconnectPauseMs(count++))
+        attempts.push([nextMs, each]);
+      this.failedConnects.set(each.nodeId, { count, nextMs });
+    }
+    for (const [atMs, each] of attempts.sort(([a], [b]) => a - b))
+      warnUnreachable(this.identity, each.nodeId, each, atMs);
   }
 
   /** Notes that a connection closed or that its node has another role. */

@@ -12,10 +12,12 @@ import {
 } from './bootstrap';
 import { unsupported } from './callNames';
 import type { ClientEnvironment } from './environment';
-import { type JavaException, throwableText } from './exceptions';
+import { type JavaException, throwableText, timeoutException } from './exceptions';
 import { clientVersions } from './versions';
 
 const requestTimeoutMs = 5000;
+const disconnected = { exception: 'org.apache.kafka.common.errors.DisconnectException', message: null };
+const notSent = timeoutException(`Failed to send request after ${requestTimeoutMs} ms.`);
 
 /**
  * The separate client of kafka-broker-api-versions (BrokerApiVersionsCommand.AdminClient). It sends its requests to
@@ -73,15 +75,19 @@ export class LegacyAdminClient {
     log(throwableText(thrown));
   }
 
-  /** The requests that a broker offers; undefined if it does not answer. */
-  apiVersions(broker: MetadataResponseBroker): readonly ApiVersion[] | undefined {
-    const connection = this.identity.environment.network.connect(broker);
+  /** The requests that a broker offers, or the error if it does not answer. */
+  apiVersions(broker: MetadataResponseBroker): readonly ApiVersion[] | JavaException {
+    const { network, clock } = this.identity.environment;
+    const connection = network.connect(broker);
     if (!connection) {
       warnUnreachable(this.identity, broker.nodeId, broker);
-      return undefined;
+      if (!network.lookUp(broker).isSilent) return disconnected;
+      clock.sleep(requestTimeoutMs);
+      return notSent;
     }
     const asked = connection.send('ApiVersions', {}, this.sendOptions(), ({ apiKeys }) => apiKeys);
-    return awaitAnswer(this.identity, asked, requestTimeoutMs).value;
+    const { state, value } = awaitAnswer(this.identity, asked, requestTimeoutMs);
+    return value ?? (state === 'waiting' ? notSent : disconnected);
   }
 
   private sendOptions() {

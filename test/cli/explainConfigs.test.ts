@@ -63,6 +63,10 @@ const lifeOfQuorum = ['101', '102', '103'].flatMap((id) => [
  */
 const ofFiles: Readonly<Record<string, string>> = {
   'broker.rack': 'cluster/newNodes',
+  'advertised.listeners': 'model/listeners',
+  'inter.broker.listener.name': 'model/listeners',
+  'listener.security.protocol.map': 'model/listeners',
+  listeners: 'model/listeners',
   'log.dir': 'model/logDirs',
   'log.dirs': 'model/logDirs',
   'metadata.log.max.snapshot.interval.ms': 'cluster/kraft/snapshots',

@@ -38,6 +38,8 @@ export function faultCommands(profile: string, verb: string, words: readonly str
     }
     case 'start':
       return [...words.map((id) => `kafka-lab ${node(id)} start ${id}`), 'kafka-lab clock advance 6s'];
+    case 'start-with':
+      return [`kafka-lab broker start ${words.join(' --broker-config ')}`, 'kafka-lab clock advance 6s'];
     case 'fail-dir':
       return [`kafka-lab fault lose-disk ${words[0]} --dir ${words[1]}`, 'kafka-lab clock advance 9s'];
     case 'replace-dir':

@@ -2,6 +2,7 @@ import { condense } from '../../src/labs/masks/condense';
 import { comparable, RandomIds } from '../../src/labs/masks/masks';
 import { topicsPlacedAtRandom } from '../../src/labs/masks/placedAtRandom';
 import { type ChanceAnswer, chanceAnswers } from './chance';
+import { withEachWarningOnce } from './connectionWarnings';
 import { type Command, commandsOf, type Transcript } from './transcript';
 
 /** The answer to a command, either recorded or to be compared. */
@@ -53,9 +54,13 @@ export class Comparison {
     const alone = chanceAnswers.filter(
       (each) => each.in.some((name) => name === this.recording) && each.command.test(text),
     );
+    const isAboutAddresses = this.recording.includes('/addresses');
     const read = (lines: readonly string[], { exitCode }: Answer, ids: RandomIds) =>
       alone
-        .reduce<readonly string[]>(withoutChance, comparable(condense(lines), { ...chance, exitCode, ids }))
+        .reduce<readonly string[]>(
+          withoutChance,
+          comparable(condense(isAboutAddresses ? withEachWarningOnce(lines) : lines), { ...chance, exitCode, ids }),
+        )
         .join('\n');
     for (const [stream, name] of [
       ['out', 'stdout'],

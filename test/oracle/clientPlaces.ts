@@ -2,6 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Release } from './release';
+import type { Scenario } from './scenario';
+
+/** Whether a scenario has the line `# network: places`. */
+export function hasPlaces({ steps }: Scenario): boolean {
+  return steps.some((step) => step.kind === 'comment' && step.text === 'network: places');
+}
 
 /**
  * Builds the network of a scenario with `# network: places`. The brokers have the names kafka-1, kafka-2, ... A tool
@@ -12,7 +18,7 @@ import type { Release } from './release';
  */
 export function layOutPlaces(release: Release, brokers: number, clusterFolder: string): string {
   if (execFileSync('ip', ['route'], { encoding: 'utf8' }) !== '')
-    throw new Error('This scenario changes the network. Run it alone, under: unshare -rnm');
+    throw new Error('This scenario needs an empty network of its own. Record it alone.');
   const folder = join(clusterFolder, 'places');
   const bin = join(folder, 'bin');
   mkdirSync(bin, { recursive: true });
@@ -66,8 +72,9 @@ export class BrokerLines {
       line.replaceAll('{id}', String(id)).replaceAll('{port}', String(9091 + id)),
     );
 
-  /** Takes the words of `% start-with ID KEY=VALUE...`. */
-  change([id, ...lines]: readonly string[]): void {
+  /** Takes the words of `% start-with ID KEY=VALUE...`, and returns the id. */
+  change([id, ...lines]: readonly string[]): string {
     this.changed.set(Number(id), [...(this.changed.get(Number(id)) ?? []), ...lines]);
+    return id!;
   }
 }

@@ -23,7 +23,7 @@ const between = (from: Host, to: Host): string => `ip saddr ${addressOf(from)} i
 export function enterOwnNetwork(program: string): void {
   if (process.env[insideMark]) return;
   const command = [process.execPath, join(import.meta.dirname, 'run.mjs'), program, ...process.argv.slice(2)];
-  const line = ['-rn', 'sh', '-c', 'ip link set lo up && exec "$@"', '-', ...command];
+  const line = ['-rnm', 'sh', '-c', 'ip link set lo up && exec "$@"', '-', ...command];
   process.exit(
     spawnSync('unshare', line, { stdio: 'inherit', env: { ...process.env, [insideMark]: '1' } }).status ?? 1,
   );

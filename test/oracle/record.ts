@@ -9,6 +9,7 @@ import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { differencesBetween } from '../conformance/compare';
 import { parseTranscript, readTranscript } from '../conformance/transcript';
+import { BrokerLines, hasPlaces, layOutPlaces } from './clientPlaces';
 import { RealCluster } from './cluster';
 import { enterOwnNetwork, NodeNetwork } from './nodeNetwork';
 import { cacheFolder, type Release, releaseOf } from './release';
@@ -109,7 +110,13 @@ async function record(
   const network = breaksLinks(scenario) ? new NodeNetwork(slowNodes) : undefined;
   const times: string[] = [];
   const fileText = (_: string, name: string): string => readFileSync(join(folder, 'cwd', name), 'utf8').trim();
-  const cluster = new RealCluster(release, { mode, properties, network, ...scenario }, folder);
+  const bin = hasPlaces(scenario) ? layOutPlaces(release, scenario.brokers, folder) : undefined;
+  const own = new BrokerLines(properties);
+  const cluster = new RealCluster(
+    release,
+    { mode, properties: own.common, ofBroker: own.of, network, ...scenario },
+    folder,
+  );
   let tools: ToolHost | undefined;
   const lines = [`# Apache Kafka ${release.version} (${mode}), ${scenario.brokers} brokers`];
   const take = async (step: ScenarioStep): Promise<void> => {
@@ -120,12 +127,15 @@ async function record(
       lines.push(`% ${[step.verb, ...step.words].join(' ')}`, '');
       const words = step.words.map((word) => word.replace(/^\$\(<(.+)\)$/, fileText));
       if (linkVerbs.includes(step.verb)) network!.change(step.verb, words);
+      else if (step.verb === 'start-with') await carryOut(cluster, release, 'start', [own.change(words)]);
       else await carryOut(cluster, release, step.verb, words);
     } else {
       const stdin = step.stdin.map((line) => `${line}\n`).join('');
       // Scenarios use the path that the cluster's folder has in the simulation.
       const command = step.text.replaceAll('/var/kafka/', `${folder}/`);
-      const answer = await runCommand(command, stdin, join(folder, 'cwd'), [tools?.binFor(command) ?? release.bin]);
+      const answer = await runCommand(command, stdin, join(folder, 'cwd'), [
+        bin ?? tools?.binFor(command) ?? release.bin,
+      ]);
       lines.push(...answerLines(step.text, step.stdin, answer));
       // A JVM needs this time to start, in which brokers learn of the last change. A hosted tool has to wait instead.
       if (isHosted) await wait(500);
@@ -164,7 +174,8 @@ if (values.help || names.length === 0 || !(profile! in profiles)) {
 const id = profile as ProfileId;
 const target = join(resolve(values.out ?? join(project, 'fixtures', 'transcripts')), id);
 const paths = names.map((name) => (existsSync(name) ? name : join(import.meta.dirname, 'scenarios', `${name}.scn`)));
-if (paths.some((path) => breaksLinks(readScenario(path, id)))) enterOwnNetwork('record.ts');
+if (paths.map((path) => readScenario(path, id)).some((each) => breaksLinks(each) || hasPlaces(each)))
+  enterOwnNetwork('record.ts');
 let wrong = 0;
 for (const path of paths) {
   const scenario = basename(path, '.scn');

@@ -1,3 +1,4 @@
+import { throwableText } from '../../clients/exceptions';
 import { LegacyAdminClient } from '../../clients/legacyAdminClient';
 import { nodeText } from '../../clients/nodeText';
 import { clientVersions } from '../../clients/versions';
@@ -40,9 +41,10 @@ function run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApi
   const known = apiVersions(context.profile.id);
   for (const broker of javaHashOrder(brokers, nodeHash)) {
     const offered = client.apiVersions(broker);
-    const answer = offered
-      ? `(\n${known.map((api) => `\t${apiText(api, offered)}`).join(',\n')}\n)`
-      : 'ERROR: org.apache.kafka.common.errors.DisconnectException';
+    const answer =
+      'exception' in offered
+        ? `ERROR: ${throwableText(offered)}`
+        : `(\n${known.map((api) => `\t${apiText(api, offered)}`).join(',\n')}\n)`;
     context.out(`${nodeText(broker, clientVersions[context.profile.toolVersion])} -> ${answer}`);
   }
 }
