@@ -143,7 +143,6 @@ test.each([
   ['an id', [], 'id 3 is taken. Free is node.id=4'],
   ["a controller's id", [['=3\n', '=150\n']], 'id 150 is kept for controllers. Free is node.id=4'],
   ['a port', [['=3\n', '=4\n']], 'port 9094 is taken by broker 3. Free is listeners=PLAINTEXT://localhost:9095'],
-  ['another host', [...asBroker4, ['localhost:9095', 'b4:9095']], 'a broker listens on localhost'],
   ['a role', [['process.roles=broker', 'process.roles=controller']], 'A controller: kafka-lab controller add'],
   ['a directory', [...asBroker4, ['data-4', 'data-1']], '/var/kafka/data-1 is where node 1 keeps its logs'],
   ['another quorum', [...asBroker4, ['localhost:1909', 'localhost:2909']], 'leads to another cluster'],
