@@ -1,5 +1,6 @@
 import { Addresses } from '../model/addresses';
 import { type ClusterNode, noLeader } from '../model/cluster';
+import { isBroker } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import { neverInformedMs } from '../model/wrongAddresses';
 import type { MetadataRequest, MetadataResponse } from '../protocol/messages/metadata';
@@ -20,6 +21,12 @@ export function advertisedTo(
     const address = addresses.advertised(broker, listenerName);
     return address ? [{ ...broker, host: address.host, port: address.port }] : [];
   });
+}
+
+/** Ids of the brokers that advertise no address for the listener of a connection. */
+export function withoutListener(view: ClusterView, { listenerName }: BrokerConnection): readonly number[] {
+  const addresses = new Addresses(view);
+  return view.nodes().flatMap((node) => (isBroker(node) && !addresses.advertised(node, listenerName) ? node.id : []));
 }
 
 /** The metadata for the listener of a connection. A leader without this listener counts as no leader. */

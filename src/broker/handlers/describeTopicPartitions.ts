@@ -1,3 +1,4 @@
+import { noLeader } from '../../model/cluster';
 import { partitionsKnownTo } from '../../model/linkedNodes';
 import { isInternalTopic } from '../../model/topicNames';
 import type { ClusterView } from '../../model/turn';
@@ -7,8 +8,9 @@ import type {
   DescribeTopicPartitionsResponse,
   DescribeTopicPartitionsResponseTopic,
 } from '../../protocol/messages/metadata';
+import { withoutListener } from '../advertisedBrokers';
 import { announcedTopics } from '../announced';
-import type { Handler } from '../handler';
+import type { BrokerConnection, Handler } from '../handler';
 import { offlineReplicas } from '../offlineReplicas';
 
 /** The most partitions in one page: the default of max.request.partition.size.limit. */
@@ -20,10 +22,16 @@ const largestPage = 2000;
  */
 export const describeTopicPartitionsHandler: Handler<'DescribeTopicPartitions'> = {
   by: 'broker',
-  answer: (view, { topics, responsePartitionLimit, cursor }, { connection: { nodeId } }) => {
+  answer: (view, { topics, responsePartitionLimit, cursor }, { connection }) => {
     const names = topics.map(({ name }) => name);
-    if (responsePartitionLimit === undefined) return { topics: describe(view, nodeId, names) };
-    return page(view, nodeId, names, Math.max(1, Math.min(responsePartitionLimit, largestPage)), cursor ?? undefined);
+    if (responsePartitionLimit === undefined) return { topics: describe(view, connection, names) };
+    return page(
+      view,
+      connection,
+      names,
+      Math.max(1, Math.min(responsePartitionLimit, largestPage)),
+      cursor ?? undefined,
+    );
   },
 };
 
@@ -33,7 +41,7 @@ export const describeTopicPartitionsHandler: Handler<'DescribeTopicPartitions'> 
  */
 function page(
   view: ClusterView,
-  nodeId: number,
+  connection: BrokerConnection,
   asked: readonly string[],
   limit: number,
   cursor: Cursor | undefined,
@@ -43,7 +51,7 @@ function page(
   const topics: DescribeTopicPartitionsResponseTopic[] = [];
   let left = limit;
   const inOrder = [...wanted].filter((name) => !cursor || name >= cursor.topicName).sort();
-  for (const topic of describe(view, nodeId, inOrder)) {
+  for (const topic of describe(view, connection, inOrder)) {
     const topicName = topic.name!;
     if (left === 0) return { topics, nextCursor: { topicName, partitionIndex: 0 } };
     if (topic.errorCode !== 'NONE' && asked.length === 0) continue;
@@ -59,17 +67,18 @@ function page(
 
 function* describe(
   view: ClusterView,
-  nodeId: number,
+  connection: BrokerConnection,
   names: readonly string[],
 ): Iterable<DescribeTopicPartitionsResponseTopic> {
   const offline = offlineReplicas(view);
+  const unlisted = withoutListener(view, connection);
   const unannounced = view.controller.topics.unannounced(view);
   // Requests from a ZooKeeper controller do not tell brokers about eligible leader replicas.
   const hearsOfElr = !view.controller.sendsRequests;
   for (const name of names) {
     const topic = view.topic(name);
     const hidden = topic && unannounced.get(topic.topicId);
-    const partitions = !topic || topic.deleting ? [] : partitionsKnownTo(view, nodeId, topic);
+    const partitions = !topic || topic.deleting ? [] : partitionsKnownTo(view, connection.nodeId, topic);
     const known = hidden ? partitions.filter(({ partition }) => !hidden.has(partition)) : partitions;
     if (!topic || known.length === 0)
       yield { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION', name, topicId: zeroUuid, partitions: [] };
@@ -82,7 +91,7 @@ function* describe(
         partitions: known.map(({ partition, leader, leaderEpoch, replicas, isr, elr, lastKnownElr }) => ({
           errorCode: 'NONE',
           partitionIndex: partition,
-          leaderId: leader,
+          leaderId: unlisted.includes(leader) ? noLeader : leader,
           leaderEpoch,
           replicaNodes: replicas,
           isrNodes: isr,
