@@ -102,7 +102,8 @@ export class BinaryWriter {
 
   private reserve(count: number): void {
     if (this.at + count <= this.buffer.length) return;
-    const larger = Buffer.allocUnsafe(Math.max(this.buffer.length * 2, this.at + count));
+    // Leave room behind a large field, so that the next byte does not copy it again.
+    const larger = Buffer.allocUnsafe(this.buffer.length * 2 + count);
     this.buffer.copy(larger, 0, 0, this.at);
     this.buffer = larger;
   }

@@ -76,15 +76,19 @@ const at = {
 
 /** Encodes a batch. By default it gets the checksum of its content. */
 export function encodeBatch(batch: Omit<RecordBatch, 'checksum'>, checksum = batchChecksum(batch)): Uint8Array {
-  const bytes = Buffer.allocUnsafe(batchSize(batch));
+  return Buffer.concat([encodeBatchHeader(batch, checksum), batch.records]);
+}
+
+/** The bytes before a batch's records. */
+export function encodeBatchHeader(batch: Omit<RecordBatch, 'checksum'>, checksum: number): Uint8Array {
+  const bytes = Buffer.allocUnsafe(batchOverheadBytes);
   const fields = new DataView(bytes.buffer, bytes.byteOffset);
   fields.setBigInt64(0, whole(batch.baseOffset));
-  fields.setInt32(at.length, bytes.length - at.leaderEpoch);
+  fields.setInt32(at.length, batchSize(batch) - at.leaderEpoch);
   fields.setInt32(at.leaderEpoch, batch.leaderEpoch);
   fields.setInt8(at.magic, magic);
   fields.setUint32(at.checksum, checksum);
   bytes.set(checkedHeader(batch), at.attributes);
-  bytes.set(batch.records, batchOverheadBytes);
   return bytes;
 }
 
@@ -125,8 +129,8 @@ export function isIntact(batch: RecordBatch): boolean {
 
 /** The part of the header that the checksum covers. */
 function checkedHeader(batch: CheckedBatch): Uint8Array {
-  const bytes = new Uint8Array(batchOverheadBytes - at.attributes);
-  const fields = new DataView(bytes.buffer);
+  const bytes = Buffer.allocUnsafe(batchOverheadBytes - at.attributes);
+  const fields = new DataView(bytes.buffer, bytes.byteOffset);
   const attributes =
     batch.compression |
     (batch.hasAppendTime ? appendTimeFlag : 0) |

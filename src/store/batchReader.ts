@@ -10,6 +10,9 @@ type Place = Pick<Partition, 'topicKey' | 'partition'>;
 /** How many batch positions are read at once. The first reads are small, because many readers need no more. */
 const placesAtOnce = [4, 32, 256] as const;
 
+const smallBatchBytes = 32_768;
+const smallBatchesAtOnce = 16;
+
 /** Columns that a cleaning may change, in the tables of batches (b) and of cleanings (c). */
 const changed = ['base_timestamp_ms', 'max_timestamp_ms', 'bytes', 'checksum', 'records'] as const;
 const unchanged =
@@ -27,10 +30,9 @@ const latestCleaning = `LEFT JOIN cleaned_batch c ON c.id = (SELECT x.id FROM cl
 
 /** Reads a log's batches in their original form or after a cleaning. */
 export class BatchReader extends DisksView {
-  /** See LogView.batches. Reads one batch at a time, so that the caller may write in between or stop early. */
+  /** See LogView.batches. Reads a few batches at a time, so that the caller may write in between or stop early. */
   *batches(range: EntryRange): Iterable<StoredBatch> {
     const { topicKey, partition, epoch, startOffset, endOffset } = range;
-    const next = this.next(range, changed, 1);
     const first = this.sql(
       'SELECT base_offset FROM batch WHERE topic = ? AND partition = ? AND leader_epoch = ? AND base_offset <= ? AND ' +
         'last_offset >= ? ORDER BY base_offset DESC LIMIT 1',
@@ -38,12 +40,15 @@ export class BatchReader extends DisksView {
     let from =
       (first.get(topicKey, partition, epoch, startOffset, startOffset) as { base_offset: number } | undefined)
         ?.base_offset ?? startOffset;
-    for (;;) {
-      const [row] = next(from, endOffset) as BatchRow[];
-      if (!row) return;
-      yield batchFromRow(row);
+    for (let limit = 1; ; ) {
+      const rows = this.next(range, changed, limit)(from, endOffset) as BatchRow[];
+      const batches = rows.map(batchFromRow);
+      yield* batches;
+      if (batches.length < limit) return;
+      const { baseOffset, lastOffset, records } = batches.at(-1)!;
       // In a damaged file a batch may end before it starts.
-      from = Math.max(row.base_offset, row.last_offset) + 1;
+      from = Math.max(baseOffset, lastOffset) + 1;
+      limit = records.length > smallBatchBytes ? 1 : smallBatchesAtOnce;
     }
   }
 

@@ -7,7 +7,7 @@ import { emptyLog, type ReplicaLog } from '../../model/log';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
 import type { FetchPartition, FetchRequest, FetchResponse, PartitionData } from '../../protocol/messages/fetch';
-import { batchSize, encodeBatch } from '../../protocol/recordBatch';
+import { batchSize, encodeBatchHeader } from '../../protocol/recordBatch';
 import { closestReplica } from '../closestReplica';
 import { type Call, type Handler, Held } from '../handler';
 import { heldPartition, ledPartition } from '../ledPartition';
@@ -135,7 +135,7 @@ function readPartition(
   let bytes = 0;
   for (const batch of batchesOf(view, partition, log, asked.fetchOffset, end)) {
     if (bytes + batchSize(batch) > limit && !(mayExceed && bytes === 0)) break;
-    parts.push(encodeBatch(asRecordBatch(batch), batch.checksum));
+    parts.push(encodeBatchHeader(asRecordBatch(batch), batch.checksum), batch.records);
     bytes += batchSize(batch);
     if (bytes >= limit) break;
   }

@@ -106,7 +106,7 @@ export const metadataMessages = {
       includeClusterAuthorizedOperations: 'bool@8-10',
       includeTopicAuthorizedOperations: 'bool@8+',
     },
-    /** The metadata of the asked broker. The topics are lazy. Iterate over them inside the transaction of the answer. */
+    /** The metadata of the asked broker. */
     response: {
       throttleTimeMs: 'int32@3+',
       brokers: list(metadataResponseBroker),
@@ -126,7 +126,6 @@ export const metadataMessages = {
       responsePartitionLimit: 'int32=2000',
       cursor: struct(cursor).with('?=null'),
     },
-    /** The topics are lazy. Iterate over them inside the transaction of the answer. */
     response: {
       throttleTimeMs: 'int32',
       topics: lazyList(describeTopicPartitionsResponseTopic),
