@@ -3,7 +3,7 @@ import type { HistoryEntry, HistoryPart } from '../model/history';
 import type { ClusterRecord, RecordCause } from '../model/records';
 import type { Statements } from './connection';
 
-type HistoryRow = readonly [offset: number, timeMs: number, data: string, cause: number];
+type HistoryRow = readonly [offset: number, timeMs: number, record: ClusterRecord, cause: number];
 
 /** How many records are read at once. */
 const pageSize = 1000;
@@ -19,12 +19,11 @@ export function* history(file: Statements, part: HistoryPart = {}): Iterable<His
     ...(topicId !== undefined ? ["(type = 'LogDirsLostRecord' OR instr(data, $topicId))"] : []),
     ...(type !== undefined ? ['type = $type'] : []),
   ];
+  // One text for a page is much faster than an array and a text for each row.
   const next = file
-    .sql(
-      `SELECT offset, time_ms, data, cause FROM record WHERE ${conditions.join(' AND ')} ORDER BY offset ` +
-        `LIMIT ${pageSize}`,
-    )
-    .raw();
+    .sql(`SELECT group_concat(concat_ws(',', offset, time_ms, data, cause), '],[') FROM
+    (SELECT * FROM record WHERE ${conditions.join(' AND ')} ORDER BY offset LIMIT ${pageSize})`)
+    .pluck();
   const bound = {
     to: lastOffset,
     ...(partition !== undefined && { partition: `"partitionId":${partition},` }),
@@ -33,10 +32,12 @@ export function* history(file: Statements, part: HistoryPart = {}): Iterable<His
   };
   let cause: RecordCause | undefined;
   for (let from = firstOffset; ; ) {
-    const rows = next.all({ from, ...bound }) as HistoryRow[];
-    for (const [offset, timeMs, data, causeId] of rows) {
+    const page = next.get({ from, ...bound }) as string | null;
+    if (page === null) return;
+    const rows = JSON.parse(`[[${page}]]`) as HistoryRow[];
+    for (const [offset, timeMs, record, causeId] of rows) {
       if (cause?.id !== causeId) cause = causeOf(file, causeId);
-      yield { offset, timeMs, record: JSON.parse(data) as ClusterRecord, cause };
+      yield { offset, timeMs, record, cause };
     }
     if (rows.length < pageSize) return;
     from = rows.at(-1)![0] + 1;

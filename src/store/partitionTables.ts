@@ -4,16 +4,22 @@ import type { PartitionChangeRecord, PartitionRecord } from '../model/records';
 import { idsFromText } from './rows';
 import type { StateView } from './stateView';
 
+type Values = (string | number)[];
+
 /** Applies records to the tables of partitions and replicas. */
 export class PartitionTables {
   private readonly topicKeys = new Map<string, number>();
   /** UPDATE statements by the columns that they set. */
   private readonly updates = new Map<string, Statement>();
 
-  /** @param keepsReplicas whether to maintain table `replica`, which has the data of `partition` by broker */
+  /** Equal changes that wait for `flush`, by their columns and values. They all belong to one topic. */
+  private readonly waiting = new Map<string, { columns: string; values: Values; partitions: number[] }>();
+  private lastWaiting = { topic: -1, partition: -1 };
+
+  /** @param isCopy see Replay */
   constructor(
     private readonly view: StateView,
-    private readonly keepsReplicas: boolean,
+    private readonly isCopy: boolean,
   ) {}
 
   /** Drops stored values, because another process or a rollback has changed the file. */
@@ -59,7 +65,7 @@ export class PartitionTables {
     const topic = this.topicKey(record.topicId);
     // Only the columns that the record names are set. Each set of columns has its own statement.
     let columns = '';
-    const values: (string | number)[] = [];
+    const values: Values = [];
     const set = (column: string, value: string | number | undefined) => {
       if (value === undefined) return;
       columns += column;
@@ -97,16 +103,32 @@ export class PartitionTables {
       this.view
         .sql('UPDATE log SET fetched_offset = -1 WHERE topic = ? AND partition = ?')
         .run(topic, record.partitionId);
-    let update = this.updates.get(columns);
-    if (!update) {
-      update = this.view.sql(
-        `UPDATE partition SET ${columns}leader_epoch = ?, partition_epoch = ?, controller_epoch = ? WHERE topic = ? ` +
-          `AND partition = ?`,
-      );
-      this.updates.set(columns, update);
+    values.push(record.leaderEpoch, record.partitionEpoch, record.controllerEpoch, topic);
+    const partition = record.partitionId;
+    // Rising partition numbers prove that no partition has two waiting changes.
+    if (topic !== this.lastWaiting.topic || partition <= this.lastWaiting.partition) this.flush();
+    if (!this.isCopy || record.replicas) return this.update(columns, values, partition);
+    this.lastWaiting = { topic, partition };
+    const key = columns + values.join(' ');
+    const equal = this.waiting.get(key);
+    if (equal) equal.partitions.push(partition);
+    else this.waiting.set(key, { columns, values, partitions: [partition] });
+  }
+
+  /** Writes the waiting changes. In a failover thousands of partitions change in the same way. */
+  flush(): void {
+    if (this.waiting.size === 0) return;
+    for (const { columns, values, partitions } of this.waiting.values()) {
+      if (partitions.length === 1) this.update(columns, values, partitions[0]!);
+      else this.view.sql(updateText(columns, 'IN (SELECT value FROM json_each(?))')).run(values, `[${partitions}]`);
     }
-    values.push(record.leaderEpoch, record.partitionEpoch, record.controllerEpoch, topic, record.partitionId);
-    update.run(values);
+    this.waiting.clear();
+  }
+
+  private update(columns: string, values: Values, partition: number): void {
+    let update = this.updates.get(columns);
+    if (!update) this.updates.set(columns, (update = this.view.sql(updateText(columns, '= ?'))));
+    update.run(values, partition);
   }
 
   /** Removes a topic and all its data. */
@@ -129,12 +151,17 @@ export class PartitionTables {
   }
 
   private addReplicas(topic: number, partition: number, replicas: readonly number[]): void {
-    if (replicas.length === 0 || !this.keepsReplicas) return;
+    if (replicas.length === 0 || this.isCopy) return;
     const rows = replicas.map(() => '(?, ?, ?)').join();
     this.view
       .sql(`INSERT INTO replica (broker, topic, partition) VALUES ${rows}`)
       .run(replicas.flatMap((broker) => [broker, topic, partition]));
   }
+}
+
+function updateText(columns: string, condition: string): string {
+  return `UPDATE partition SET ${columns}leader_epoch = ?, partition_epoch = ?, controller_epoch = ?
+    WHERE topic = ? AND partition ${condition}`;
 }
 
 /** The preferred leader. ZooKeeper also accepts a partition without any replica. */

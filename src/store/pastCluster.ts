@@ -22,7 +22,7 @@ export class ReplayedCluster implements PastCluster {
     this.db = view.db;
     // Nothing here is ever rolled back. One transaction for everything is faster than one for each record.
     this.db.exec(`${schema}; BEGIN`);
-    this.replay = new Replay(view, false);
+    this.replay = new Replay(view, true);
   }
 
   isPastOf(source: Source): boolean {
@@ -49,6 +49,7 @@ export class ReplayedCluster implements PastCluster {
   }
 
   private stop(source: Source, moment: PastMoment): PastMoment {
+    this.replay.flush();
     this.last = { offset: moment.offset, text: recordText(source, moment.offset) };
     this.view.nowMs = moment.timeMs;
     return moment;

@@ -29,7 +29,7 @@ export function tablesOtherThanReplayed(
     fresh.exec(schema);
     dropIndexes(fresh);
     const copy = new StateView(fresh, view.profile, view.controller, view.clusterId);
-    const replay = new Replay(copy, false);
+    const replay = new Replay(copy, true);
     const events = new EventWriter(copy);
     const retelling = new Retelling(events.listen, (cause) => events.finish(cause));
     fresh.exec('BEGIN');
@@ -39,6 +39,7 @@ export function tablesOtherThanReplayed(
       retelling.tell(record, offset, cause.id);
       replay.apply(record);
     }
+    replay.flush();
     retelling.finish();
     fresh.exec('COMMIT');
     return stateTables(view.db).filter((table) =>

@@ -14,13 +14,13 @@ export class Replay {
   private readonly logs: LogTables;
   private readonly partitions: PartitionTables;
 
-  /** @param keepsReplicas whether to maintain table `replica`, which has the data of `partition` by broker */
+  /** @param isCopy makes a long replay faster: table `replica` stays empty, and you call `flush` before you read */
   constructor(
     private readonly view: StateView,
-    keepsReplicas = true,
+    isCopy = false,
   ) {
     this.logs = new LogTables(view);
-    this.partitions = new PartitionTables(view, keepsReplicas);
+    this.partitions = new PartitionTables(view, isCopy);
   }
 
   /** Drops stored values, because another process or a rollback has changed the file. */
@@ -30,7 +30,12 @@ export class Replay {
 
   /** Applies a record. */
   apply(record: ClusterRecord): void {
+    if (record.type !== 'PartitionChangeRecord') this.flush();
     readRecord(this.readers, record);
+  }
+
+  flush(): void {
+    this.partitions.flush();
   }
 
   private readonly readers: RecordReaders<[], void> = {

@@ -186,7 +186,7 @@ function partitionOverview(
   // A leader can be gone while no controller replaces it. Then the partition is offline too.
   const offline = !alive.has(texts.leader);
   const { partition, leader, leaderEpoch } = texts;
-  const hasLogs = withLogs.has(`${topic.topicId}-${partition}`);
+  const hasLogs = withLogs.size > 0 && withLogs.has(`${topic.topicId}-${partition}`);
   const isHere = (id: number) => alive.has(id) && !view.isOffline({ topicKey: topic.key, partition }, id);
   const logs = hasLogs ? view.replicaLogs({ topicKey: topic.key, partition }) : undefined;
   return {
@@ -204,7 +204,7 @@ function partitionOverview(
     underMinIsr: offline || isr.length < minIsr,
     underReplicated: isr.length < replicas.length,
     notPreferred: leader !== replicas[0],
-    lostRecords: lost.get(`${topic.key}-${partition}`) ?? 0,
+    lostRecords: lost.size === 0 ? 0 : (lost.get(`${topic.key}-${partition}`) ?? 0),
     logs: logs ? replicas.map((id) => logOverview(logs.get(id) ?? emptyLog(id))) : noLogs,
   };
 }

@@ -5,9 +5,11 @@ export interface PartitionRoles {
   readonly replicas: number;
 }
 
+type RoleCounts = Record<keyof PartitionRoles, number>;
+
 /** Counts the roles of all brokers. */
 export class Roles {
-  private readonly byBroker = new Map<number, { -readonly [Role in keyof PartitionRoles]: number }>();
+  private readonly byBroker = new Map<number, RoleCounts>();
 
   of(id: number): PartitionRoles {
     return this.byBroker.get(id) ?? { leaders: 0, inSync: 0, replicas: 0 };
@@ -15,22 +17,22 @@ export class Roles {
 
   /** Adds a partition. */
   add(leader: number | null, isr: readonly number[], replicas: readonly number[]): void {
-    if (leader !== null) this.count(leader, 'leaders', 1);
-    for (const id of isr) this.count(id, 'inSync', 1);
-    for (const id of replicas) this.count(id, 'replicas', 1);
+    if (leader !== null) this.countsOf(leader).leaders++;
+    for (const id of isr) this.countsOf(id).inSync++;
+    for (const id of replicas) this.countsOf(id).replicas++;
   }
 
   addAll({ byBroker }: Roles): void {
     for (const [id, { leaders, inSync, replicas }] of byBroker) {
-      this.count(id, 'leaders', leaders);
-      this.count(id, 'inSync', inSync);
-      this.count(id, 'replicas', replicas);
+      this.countsOf(id).leaders += leaders;
+      this.countsOf(id).inSync += inSync;
+      this.countsOf(id).replicas += replicas;
     }
   }
 
-  private count(id: number, role: keyof PartitionRoles, more: number): void {
+  private countsOf(id: number): RoleCounts {
     let roles = this.byBroker.get(id);
     if (!roles) this.byBroker.set(id, (roles = { leaders: 0, inSync: 0, replicas: 0 }));
-    roles[role] += more;
+    return roles;
   }
 }
