@@ -9,6 +9,7 @@ import { clientVersions } from './versions';
 
 const reconnectBackoffMs = 50;
 const reconnectBackoffMaxMs = 1000;
+const setupTimeoutMaxMs = 30_000;
 
 /** The pause before the next connection attempt, ms. It doubles each time. */
 export const reconnectPauseMs = (failures: number) =>
@@ -81,6 +82,13 @@ export interface ClientIdentity {
   readonly clientId: string;
   /** The prefix of its log lines: "[AdminClient clientId=adminclient-1] ". */
   readonly prefix: string;
+  /** Producers and consumers warn of a bootstrap address that has been silent for this time, ms. */
+  readonly setupTimeoutMs?: number;
+}
+
+/** How long a client tries to open a connection, ms. */
+export function setupTimeoutOf(properties: ReadonlyMap<string, string>): number {
+  return Number(properties.get('socket.connection.setup.timeout.ms') ?? 10_000);
 }
 
 /** The bootstrap list as nodes with the ids -1, -2, ... */
@@ -90,7 +98,7 @@ export function bootstrapNodes({ addresses }: ClientIdentity): readonly Metadata
 
 /**
  * Connects to the first address of the list that answers. If none does, the client logs its warnings until the timeout
- * (ms). A node that accepts the connection but does not answer is skipped without a warning.
+ * (ms). A node that does not answer is skipped at once.
  * @param nodes nodes of the metadata, in place of the bootstrap list
  */
 export function reach(
@@ -101,11 +109,18 @@ export function reach(
   const { environment } = client;
   const { network, clock } = environment;
   const patience = new Patience(clock, timeoutMs);
+  let silenceMs = client.setupTimeoutMs ?? Number.POSITIVE_INFINITY;
+  let warnedMs = clock.nowMs;
   for (let backoffMs = reconnectBackoffMs; ; backoffMs = Math.min(backoffMs * 2, reconnectBackoffMaxMs)) {
     for (const node of nodes) {
       const connection = network.connect(node);
       if (!connection) warnUnreachable(client, node.nodeId, node);
       else if (answers(client, connection)) return connection;
+      if (node.nodeId < 0 && clock.nowMs >= warnedMs + silenceMs && (connection || network.lookUp(node).isSilent)) {
+        const text = nodeText(node, clientVersions[environment.profile.toolVersion]);
+        logAs(client, 'WARN', `Bootstrap broker ${text} disconnected`, networkClient);
+        [warnedMs, silenceMs] = [clock.nowMs, Math.min(2 * silenceMs, setupTimeoutMaxMs)];
+      }
     }
     if (!patience.pause(backoffMs)) return undefined;
   }

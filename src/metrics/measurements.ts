@@ -1,4 +1,5 @@
 import { describeQuorum, type QuorumDescription } from '../cluster/kraft/describeQuorum';
+import { heldEpoch } from '../cluster/zookeeper/sessions';
 import { isServed } from '../log/replication';
 import type { ClusterNode } from '../model/cluster';
 import { isAlive, isBroker, isController } from '../model/liveness';
@@ -31,7 +32,9 @@ export class Measurements {
   isActiveController(node: ClusterNode): boolean {
     const { view } = this;
     const { id } = isController(node) ? view.controller.quorum.leader(view) : view.activeController();
-    return id === node.id;
+    // A controller without ZooKeeper does not learn that its session has expired.
+    const isCutOff = node.sessionCutSinceMs !== undefined && node.incarnationRegistered && !isController(node);
+    return id === node.id || (isCutOff && heldEpoch(view, node) !== undefined);
   }
 
   /** Counts of the whole cluster as a controller reports them: without KRaft only the active one knows them. */

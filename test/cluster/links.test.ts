@@ -90,6 +90,9 @@ describe.each(Object.keys(profiles))('cut links: %s', (profile) => {
     const { err } = await console.run('kafka-topics --bootstrap-server localhost:9092 --list');
     expect(err).toContain('TimeoutException');
     expect(err).not.toContain('could not be established');
+    expect((await console.run(...write(9092, 'x', '1'))).err).toMatch(
+      /Bootstrap broker localhost:9092 .* disconnected/,
+    );
     await all('kafka-lab clock advance 1m');
     expect(await all('kafka-topics --bootstrap-server localhost:9093 --describe --topic a')).toContain('Leader: 1');
   });

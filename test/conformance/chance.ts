@@ -21,6 +21,13 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     by: '"operation":"N"',
   },
   {
+    what: 'whether the time ended during a short attempt to connect, or in the random pause after it',
+    in: ['3.9-zk/broken-links', '3.9-kraft/broken-links', '4.3-kraft/broken-links'],
+    command: /kafka-log-dirs/,
+    pattern: /for a node assignment|to send the call/,
+    by: '(one of two)',
+  },
+  {
     what: 'which controller won the first election',
     in: ['3.9-kraft/cluster-tools', '4.3-kraft/cluster-tools', '3.9-kraft/small-tools', '4.3-kraft/small-tools'],
     command: /kafka-features.* (?:upgrade|disable)|kafka-metadata-quorum.* --status/,

@@ -1,7 +1,7 @@
 import type { NodeConnection } from '../../protocol/network';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import { warnOfStaticBackoff } from '../backoffWarning';
-import { resolveBootstrap } from '../bootstrap';
+import { resolveBootstrap, setupTimeoutOf } from '../bootstrap';
 import { ClusterMetadata } from '../cluster';
 import { missingInstance, type Properties } from '../configDef';
 import type { ClientEnvironment } from '../environment';
@@ -76,7 +76,8 @@ export class ConsumerClient {
     const group = properties.get('group.id') ?? `console-consumer-${environment.chance.nextInt(100_000)}`;
     const clientId = properties.get('client.id') ?? `consumer-${group}-1`;
     const prefix = `[Consumer clientId=${clientId}, groupId=${group}] `;
-    const cluster = new ClusterMetadata({ environment, addresses, clientId, prefix });
+    const setupTimeoutMs = setupTimeoutOf(properties);
+    const cluster = new ClusterMetadata({ environment, addresses, clientId, prefix, setupTimeoutMs });
     return new ConsumerClient(environment, cluster, settings, subscription, group);
   }
 

@@ -2,7 +2,7 @@ import type { ProducerIdentity } from '../../protocol/fields';
 import { type Header, serializedSize } from '../../protocol/records';
 import { logLine } from '../../text/logLine';
 import { warnOfStaticBackoff } from '../backoffWarning';
-import { resolveBootstrap } from '../bootstrap';
+import { resolveBootstrap, setupTimeoutOf } from '../bootstrap';
 import { ClusterMetadata } from '../cluster';
 import { missingInstance, type Properties } from '../configDef';
 import type { ClientEnvironment } from '../environment';
@@ -92,7 +92,8 @@ export class ProducerClient {
         `Setting it to ${settings.deliveryTimeoutMs}.`;
       warn(prefix + told, 'KafkaProducer');
     }
-    const cluster = new ClusterMetadata({ environment, addresses, clientId, prefix });
+    const setupTimeoutMs = setupTimeoutOf(properties);
+    const cluster = new ClusterMetadata({ environment, addresses, clientId, prefix, setupTimeoutMs });
     return new ProducerClient(environment, settings, new ProducerMetadata(cluster, maxBlockMs, requestTimeoutMs));
   }
 
@@ -223,9 +224,7 @@ export class ProducerClient {
     else this.sender.run();
   }
 
-  /**
-   * The producer's identity. An idempotent producer asks any node for its id. A transactional one has its id already.
-   */
+  /** An idempotent producer asks any node for its id. A transactional one has its id already. */
   private identify(): ProducerIdentity | 'none' | undefined {
     if (this.settings.isIdempotent && this.settings.transactionalId === undefined)
       this.identity ??= this.initProducerId();

@@ -115,7 +115,7 @@ function handLeadersOver(turn: Turn, broker: ClusterNode): void {
 }
 
 /** The controller epoch of a broker that was controller when it became silent; undefined if it was not. */
-function heldEpoch(view: ClusterView, node: ClusterNode): number | undefined {
+export function heldEpoch(view: ClusterView, node: ClusterNode): number | undefined {
   let held: number | undefined;
   for (const { record, timeMs } of view.history(['ControllerChangeRecord'])) {
     if (timeMs > node.lastContactMs || record.type !== 'ControllerChangeRecord') break;
