@@ -4,19 +4,22 @@ import { Command, CommanderError } from 'commander';
 import { profiles } from '../profiles/profiles';
 import { ShellGone } from '../runtime/commandShell';
 import { NoClusterError } from '../store/fileErrors';
+import { tellIn } from '../text/language';
+import type { Phrase } from '../text/phrase';
 import { addAssertCommand } from './assert';
 import { addClockCommand } from './clock';
 import { addCompactCommand } from './compact';
 import { addCompletionCommand } from './completion';
 import { type CliContext, CliRefusal, EndedWith, NotDone } from './context';
 import { addDestroyCommand } from './destroy';
-import { clustersElsewhere } from './elsewhere';
+import { noClusterHere } from './elsewhere';
 import { addEnvCommand } from './env';
 import { addEventsCommand } from './events';
 import { addExplainCommand } from './explain';
 import { addFaultCommand } from './fault';
 import { addInitCommand } from './init';
 import { addLabCommand } from './labCommands/labCommand';
+import { languageHere } from './language';
 import { addLedgerCommand } from './ledger';
 import { addMetadataCommand } from './metadata';
 import { addMetricsCommand } from './metrics';
@@ -101,13 +104,17 @@ function linesOf(text: string): string[] {
 
 /** Runs kafka-lab. Returns the exit code: 0 done, 1 refused or a check failed, 2 wrong usage. */
 export async function cli(context: CliContext): Promise<number> {
+  const refuse = (says: Phrase): number => {
+    context.err(tellIn(languageHere(context))(says));
+    return 1;
+  };
   const program = new Command('kafka-lab')
     .description("Learn how Kafka keeps data safe, on a simulated cluster with Kafka's own commands.")
     .exitOverride()
     .configureOutput({
       writeOut: (text) => linesOf(text).forEach(context.out),
       writeErr: (text) => linesOf(text).forEach(context.err),
-      outputError: (text) => context.err(`${usageError(text, program, context.argv)} (--help shows how)`),
+      outputError: (text) => refuse(usageError(text, program, context.argv)),
     })
     .enablePositionalOptions()
     .helpCommand(false)
@@ -124,15 +131,9 @@ export async function cli(context: CliContext): Promise<number> {
   } catch (error) {
     if (error instanceof NotDone) return 1;
     if (error instanceof EndedWith) return error.exitCode;
-    if (error instanceof CliRefusal || error instanceof ShellGone) {
-      context.err(error.message);
-      return 1;
-    }
-    const elsewhere = error instanceof NoClusterError ? clustersElsewhere(context) : undefined;
-    if (elsewhere !== undefined) {
-      context.err(`${(error as NoClusterError).message}. ${elsewhere}`);
-      return 1;
-    }
+    if (error instanceof CliRefusal) return refuse(error.says);
+    if (error instanceof ShellGone) return refuse(error.message);
+    if (error instanceof NoClusterError) return refuse(noClusterHere(context, error));
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
     throw error;
   }

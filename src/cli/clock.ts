@@ -93,9 +93,7 @@ function durationMs(text: string): number {
   const ms = parseDuration(text);
   if (ms === undefined)
     throw new InvalidArgumentError(
-      /^\d+$/.test(text)
-        ? `${text} what? Write ${text}s, ${text}m or ${text}h.`
-        : 'Write a duration such as 500ms, 22s, 5m or 2h.',
+      /^\d+$/.test(text) ? '{0} what? Write {0}s, {0}m or {0}h.' : 'Write a duration such as 500ms, 22s, 5m or 2h.',
     );
   if (ms > longestDurationMs)
     throw new InvalidArgumentError(`The clock moves by a hundred years at most: ${longestDurationMs / 3_600_000}h.`);

@@ -1,6 +1,7 @@
 import type { CommandCause } from '../model/causes';
 import type { ClusterSession } from '../runtime/clusterSession';
 import type { ToolAnswer, ToolCall } from '../runtime/commandShell';
+import { english, type Phrase } from '../text/phrase';
 import type { ColourCodes } from '../text/visible';
 
 /** Everything that kafka-lab's own commands can use. They have no other access to the process. */
@@ -58,7 +59,11 @@ export function causeOf({ argv }: CliContext): CommandCause {
 }
 
 /** The command is refused, or its check fails. It prints the message on one line and ends with exit code 1. */
-export class CliRefusal extends Error {}
+export class CliRefusal extends Error {
+  constructor(readonly says: Phrase) {
+    super(english(says));
+  }
+}
 
 /** Ends the command with this exit code. The command has already printed the reason. */
 export class EndedWith extends Error {

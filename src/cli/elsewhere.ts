@@ -1,10 +1,13 @@
+import type { NoClusterError } from '../store/fileErrors';
+import type { Phrase } from '../text/phrase';
 import { quoted } from '../text/shell';
 import type { CliContext } from './context';
 
-/** Where the user's other clusters are; undefined if none is known. */
-export function clustersElsewhere({ recentFolders }: CliContext): string | undefined {
+/** Says that there is no cluster here, and where the user's other clusters are. */
+export function noClusterHere({ recentFolders }: CliContext, { path }: NoClusterError): Phrase {
+  const missing: Phrase = ['There is no cluster here (no {0}). Create one with: kafka-lab init', path];
   const [last, ...others] = recentFolders();
-  if (last === undefined) return undefined;
-  const more = others.length === 0 ? '' : `. Others are in: ${others.join(', ')}`;
-  return `Your last cluster is in ${last}. Open it with: cd ${quoted(last)}${more}`;
+  if (last === undefined) return missing;
+  const latest: Phrase = ['{0}. Your last cluster is in {1}. Open it with: cd {2}', missing, last, quoted(last)];
+  return others.length === 0 ? latest : ['{0}. Others are in: {1}', latest, others.join(', ')];
 }

@@ -152,7 +152,10 @@ function loseDisk(turn: Turn, broker: ClusterNode, { dir, unformatted }: DiskOpt
     );
   if (hasProcess(broker)) {
     if (dir === undefined || unformatted)
-      throw new CliRefusal(`broker ${id} is up: its disk can be lost once it is down (kafka-lab broker kill ${id})`);
+      throw new CliRefusal([
+        'Broker {0} is running. Kill it first, then take its disk away: kafka-lab broker kill {0}',
+        id,
+      ]);
     if (turn.failedDirs(id).has(dir)) throw new CliRefusal(`${dir} of broker ${id} has failed already`);
     failDir(turn, broker, dir);
     return;
@@ -181,6 +184,6 @@ function requireDown(turn: Turn, { broker: id, dir }: FaultOf<'failed-dir'>): vo
 
 function brokerOf(turn: Turn, id: number): ClusterNode {
   const node = turn.node(id);
-  if (!node || !isBroker(node)) throw new CliRefusal(`There is no broker ${id}. See: kafka-lab broker list`);
+  if (!node || !isBroker(node)) throw new CliRefusal(['There is no broker {0}. See: kafka-lab broker list', id]);
   return node;
 }

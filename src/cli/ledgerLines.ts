@@ -55,7 +55,7 @@ export function* ledgerLines(entry: LedgerEntry, { paint, tell, columns }: Canva
   const line = `${sent}  ${known}`;
   if (columns === undefined || columnsOf(line) <= columns) yield line;
   else yield* [sent.trimEnd(), `  ${known}`];
-  const why: Phrase | undefined = lostBy ? ['by {0}', lostBy.what] : error;
+  const why: Phrase | undefined = lostBy ? ['cause: {0}', lostBy.what] : error;
   if (why !== undefined) yield paint.faint(`    ${tell(why)}`);
 }
 

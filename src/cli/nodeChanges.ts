@@ -6,6 +6,8 @@ import type { ClusterNode } from '../model/cluster';
 import { isAlive, isBroker, isController, isHeartbeating } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
 import type { ClusterSession } from '../runtime/clusterSession';
+import { nodePhrase } from '../story/told';
+import type { Phrase } from '../text/phrase';
 import { CliRefusal } from './context';
 
 /** Longest time (ms of cluster time) that `start` waits until a broker has joined and caught up. */
@@ -31,18 +33,22 @@ export function changeNodes(
   session.change(cause, (turn) => {
     for (const id of ids) {
       const node = turn.node(id);
-      if (!node || !hasRole(node))
-        throw new CliRefusal(`There is no ${role} ${id}: ${knownNodes(turn.nodes().filter(hasRole))}`);
+      if (!node || !hasRole(node)) throw unknownNode(id, turn.nodes().filter(hasRole), role);
       const refusal = action(turn, node);
-      if (refusal) throw new CliRefusal(refusal.message);
+      if (refusal) throw new CliRefusal(refusalText(node, refusal));
     }
   });
+}
+
+function refusalText({ id, role }: ClusterNode, { message, state }: Refusal): Phrase {
+  if (state === 'frozen') return ['{0} is frozen, not stopped: kafka-lab fault resume {1}', nodePhrase(role, id), id];
+  return state ? [`{0} is ${state}`, nodePhrase(role, id)] : message;
 }
 
 /** The node with this id. @throws CliRefusal if there is none */
 export function existingNode(turn: Turn, id: number): ClusterNode {
   const node = turn.node(id);
-  if (!node) throw new CliRefusal(`There is no node ${id}: ${knownNodes(turn.nodes())}`);
+  if (!node) throw unknownNode(id, turn.nodes(), 'node');
   return node;
 }
 
@@ -81,9 +87,16 @@ export function waitForJoin(session: ClusterSession, ids: readonly number[]): vo
   }, joinLimitMs);
 }
 
+function unknownNode(id: number, nodes: readonly ClusterNode[], role: Role | 'node'): CliRefusal {
+  const node: Phrase = [`${role} {0}`, id];
+  return new CliRefusal(
+    nodes.length === 0
+      ? ['There is no {0}: with ZooKeeper, a broker is the controller', node]
+      : ['There is no {0}: there are {1}', node, nodes.map((each) => each.id).join(', ')],
+  );
+}
+
 /** Lists the nodes that exist, for the error about an unknown one. */
 export function knownNodes(nodes: readonly ClusterNode[]): string {
-  return nodes.length === 0
-    ? 'this cluster has none (ZooKeeper elects a broker)'
-    : `there are ${nodes.map(({ id }) => id).join(', ')}`;
+  return `there are ${nodes.map(({ id }) => id).join(', ')}`;
 }

@@ -15,6 +15,7 @@ export function partitionName(text: string): TopicPartition {
 /** @throws CliRefusal if there is no such partition */
 export function existingPartition(view: ClusterView, name: TopicPartition): Partition {
   const partition = findPartition(view, name);
-  if (!partition) throw new CliRefusal(`There is no partition ${name.topic}-${name.partition}. See: kafka-lab status`);
+  if (!partition)
+    throw new CliRefusal(['There is no partition {0}. See: kafka-lab status', `${name.topic}-${name.partition}`]);
   return partition;
 }

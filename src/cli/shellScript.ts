@@ -1,3 +1,4 @@
+import { decodedText } from '../labs/savedText';
 import type { runInBash } from '../runtime/hostShell';
 import { endsInBackslash } from '../text/typedWords';
 import { type CliContext, EndedWith } from './context';
@@ -13,7 +14,7 @@ export async function runScript(
   bash: { readonly runInBash: typeof runInBash; readonly isOpenInBash: (text: string) => boolean },
   path: string,
 ): Promise<void> {
-  const lines = Buffer.from(context.readInput()).toString().split(/\r?\n/);
+  const lines = decodedText(context.readInput()).split('\n');
   let exitCode = 0;
   for (let at = 0; at < lines.length; at++) {
     let line = lines[at]!;

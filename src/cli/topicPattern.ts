@@ -19,7 +19,8 @@ export function topicPattern(text: string): TopicPattern {
 /** @throws CliRefusal if the pattern matches none of these names */
 export function requireTopic({ text, matches }: TopicPattern, names: Iterable<string>): void {
   for (const name of names) if (matches(name)) return;
-  throw new CliRefusal(
-    `There is no topic ${text}. List them with: kafka-topics --bootstrap-server localhost:9092 --list`,
-  );
+  throw new CliRefusal([
+    'There is no topic {0}. List them with: kafka-topics --bootstrap-server localhost:9092 --list',
+    text,
+  ]);
 }

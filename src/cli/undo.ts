@@ -39,10 +39,10 @@ export function addRedoCommand(program: Command, context: CliContext): void {
     });
 }
 
-function required(taken: Taken, deed: string, command: string) {
+function required(taken: Taken, deed: 'take back' | 'bring back', command: string) {
   if (taken.kind === 'taken') return taken.commands;
   const { available } = taken;
-  if (available === 0) throw new CliRefusal(`There is nothing to ${deed}`);
+  if (available === 0) throw new CliRefusal([`There is nothing to ${deed}`]);
   throw new CliRefusal(
     `There ${available === 1 ? 'is 1 command' : `are ${available} commands`} to ${deed}, not more: kafka-lab ` +
       `${command} ${available}`,

@@ -1,4 +1,7 @@
 import type { Command } from 'commander';
+import { korean, type Sentence } from '../text/korean/sentences';
+import type { Phrase } from '../text/phrase';
+import { toolNames } from '../tools/registry';
 
 /** Most commands that an error suggests. */
 const suggestedAtMost = 3;
@@ -7,26 +10,59 @@ const suggestedAtMost = 3;
  * Says in plain words what is wrong with a command line that commander refused, and suggests the right command.
  * @param text commander's own message
  */
-export function usageError(text: string, program: Command, argv: readonly string[]): string {
-  const message = text.trim();
-  const argument = /^error: command-argument value '(.*)' is invalid for argument '(.*)'\. (.*)$/s.exec(message);
-  if (argument) return plainRefusal(argument[1]!, `a valid ${argument[2]}`, argument[3]!);
-  const option = /^error: option '(?:-\w, )?(--[\w-]+).*' argument '(.*)' is invalid\. (.*)$/s.exec(message);
-  if (option) return plainRefusal(option[2]!, `a valid value of ${option[1]}`, option[3]!);
-  const unknown = /^error: unknown command '(.*)'(?:\n.*)?$/.exec(message)?.[1];
-  const meant = unknown === undefined ? [] : homesOf(unknown, program, argv.slice(argv.indexOf(unknown) + 1));
-  if (meant.length > 0) return `${message} (Did you mean ${meant.slice(0, suggestedAtMost).join(', or ')}?)`;
-  return message.replace(/\n(?=\(Did you mean )/, ' ');
+export function usageError(text: string, program: Command, argv: readonly string[]): Phrase {
+  return ['error: {0} (--help shows how)', problemIn(text.trim().replace(/^error: /, ''), program, argv)];
 }
 
-/** A check's own sentence is enough if it repeats the value. */
-function plainRefusal(value: string, wanted: string, advice: string): string {
-  return `error: ${advice.includes(value) && value !== '' ? advice : `'${value}' is not ${wanted}. ${advice}`}`;
+function problemIn(message: string, program: Command, argv: readonly string[]): Phrase {
+  const argument = /^command-argument value '(.*)' is invalid for argument '(.*)'\. (.*)$/s.exec(message);
+  if (argument) return invalid("'{0}' is not a valid {1}. {2}", argument[1]!, argument[2]!, argument[3]!);
+  const option = /^option '(?:-\w, )?(--[\w-]+).*' argument '(.*)' is invalid\. (.*)$/s.exec(message);
+  if (option) return invalid("'{0}' is not a valid value of {1}. {2}", option[2]!, option[1]!, option[3]!);
+  const missing = /^missing required argument '(.*)'$/.exec(message);
+  if (missing) return ["missing required argument '{0}'", missing[1]!];
+  const [, kind, word = '', similar] =
+    /^unknown (command|option) '(.*)'(?:\n\(Did you mean (?:one of )?(.*)\?\))?$/.exec(message) ?? [];
+  if (kind === undefined) return message;
+  const spellings = similar?.split(', ') ?? [];
+  if (kind === 'option') return suggesting(["unknown option '{0}'", word], spellings);
+  const problem: Phrase = ["unknown command '{0}'", word];
+  const parent = program.commands.find((command) => command.name() === argv[0]);
+  const meant = meantBy(word, argv.slice(argv.indexOf(word) + 1), program, parent);
+  if (parent && meant.length + spellings.length === 0)
+    return ['{0}. Choose one of: {1}', problem, namesIn(parent).join(', ')];
+  return suggesting(problem, meant.length > 0 ? meant : spellings);
 }
 
-/** Commands that have a subcommand of that name, with the rest of the line as the user typed it. */
-function homesOf(name: string, program: Command, rest: readonly string[]): readonly string[] {
-  return program.commands
-    .filter((command) => command.commands.some((each) => each.name() === name))
-    .map((command) => [program.name(), command.name(), name, ...rest].join(' '));
+/** @param advice the parser's message. If it is a translated sentence, its place `{0}` gets the value */
+function invalid(sentence: Sentence, value: string, name: string, advice: string): Phrase {
+  const isSentence = Object.hasOwn(korean, advice);
+  const said: Phrase = isSentence ? [advice as Sentence, value] : advice;
+  // Advice that repeats the value is enough.
+  return value !== '' && advice.includes(isSentence ? '{0}' : value) ? said : [sentence, value, name, said];
+}
+
+function suggesting(problem: Phrase, commands: readonly Phrase[]): Phrase {
+  if (commands.length === 0) return problem;
+  const all = commands.slice(0, suggestedAtMost).reduce((one, other) => ['{0}, or {1}', one, other]);
+  return ['{0} (Did you mean {1}?)', problem, all];
+}
+
+const namesIn = ({ commands }: Command): readonly string[] => commands.map((command) => command.name());
+
+/** Whole command lines that an unknown word may stand for. @param parent the command before the word */
+function meantBy(word: string, rest: readonly string[], program: Command, parent?: Command): readonly string[] {
+  const line = (...words: readonly string[]) => [program.name(), ...words, ...rest].join(' ');
+  if (parent) {
+    const [name, own] = [parent.name(), namesIn(parent)];
+    if (word === 'restart' && own.includes('stop')) return [`${line(name, 'stop')} && ${line(name, 'start')}`];
+    if (word === 'restart' && own.includes('reset')) return [line(name, 'reset')];
+    if (own.includes(rest[0] ?? '')) return [[program.name(), name, rest[0], word, ...rest.slice(1)].join(' ')];
+    const longer = own.filter((each) => word !== '' && each.startsWith(word));
+    if (longer.length > 0) return longer.map((each) => line(name, each));
+    if (namesIn(program).includes(word)) return [line(word)];
+  }
+  const tool = toolNames.find((each) => each === word || each === `kafka-${word}`);
+  if (tool !== undefined) return [[tool, ...rest].join(' ')];
+  return program.commands.filter((each) => namesIn(each).includes(word)).map((each) => line(each.name(), word));
 }

@@ -10,8 +10,7 @@ export function addWatchCommand(program: Command, context: CliContext): void {
     .description('show the same in a second terminal and follow every change')
     .addHelpText('after', example('kafka-lab watch'))
     .action(async () => {
-      if (!context.canAsk)
-        throw new CliRefusal('watch needs a terminal for itself. The same once, for any reader: kafka-lab status');
+      if (!context.canAsk) throw new CliRefusal(['watch needs a terminal. To print the state once: kafka-lab status']);
       const { follow } = await import('./watch/follow');
       const { TerminalScreen } = await import('../runtime/terminalScreen');
       const { WakeUp } = await import('../runtime/wakeUp');

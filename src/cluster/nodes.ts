@@ -11,16 +11,22 @@ import { whyDirsAreTooFew } from './replicaDirs';
 export interface Refusal {
   readonly kind: 'refused';
   readonly message: string;
+  /** Set if the state of the node's process is the reason. */
+  readonly state?: 'running already' | 'not running' | 'not frozen' | 'frozen';
 }
 
 /** A refusal. */
 export const refused = (message: string): Refusal => ({ kind: 'refused', message });
 
+const wrongState = (node: ClusterNode, state: NonNullable<Refusal['state']>): Refusal => ({
+  ...refused(`${title(node)} is ${state}`),
+  state,
+});
+
 /** Starts a node's process. A due event then registers it. */
 export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
-  if (node.process === 'paused')
-    return refused(`${title(node)} is frozen, not stopped: kafka-lab fault resume ${node.id}`);
-  if (node.process === 'running') return refused(`${title(node)} is running already`);
+  if (node.process === 'paused') return wrongState(node, 'frozen');
+  if (node.process === 'running') return wrongState(node, 'running already');
   const tooFew = whyDirsAreTooFew(turn, node);
   if (tooFew !== undefined)
     return refused(`${title(node)} cannot start: ${tooFew}. Another disk: kafka-lab fault lose-disk ${node.id}`);
@@ -51,28 +57,28 @@ export function stopNode(turn: Turn, node: ClusterNode): Refusal | undefined {
       `${title(node)} is frozen and does not hear SIGTERM: ` +
         `kafka-lab fault resume ${node.id}, or kafka-lab broker kill ${node.id}`,
     );
-  if (node.process !== 'running') return refused(`${title(node)} is not running`);
+  if (node.process !== 'running') return wrongState(node, 'not running');
   turn.controller.sessions.shutDown(turn, node);
   return undefined;
 }
 
 /** SIGKILL: the cluster notices it when the session expires. */
 export function killNode(turn: Turn, node: ClusterNode): Refusal | undefined {
-  if (!hasProcess(node)) return refused(`${title(node)} is not running`);
+  if (!hasProcess(node)) return wrongState(node, 'not running');
   setProcess(turn, node, 'killed');
   return undefined;
 }
 
 /** SIGSTOP: the process still exists but does not answer. */
 export function pauseNode(turn: Turn, node: ClusterNode): Refusal | undefined {
-  if (node.process !== 'running') return refused(`${title(node)} is not running`);
+  if (node.process !== 'running') return wrongState(node, 'not running');
   setProcess(turn, node, 'paused');
   return undefined;
 }
 
 /** SIGCONT: the process continues. If its session has expired, the node registers again. */
 export function resumeNode(turn: Turn, node: ClusterNode): Refusal | undefined {
-  if (node.process !== 'paused') return refused(`${title(node)} is not frozen`);
+  if (node.process !== 'paused') return wrongState(node, 'not frozen');
   setProcess(turn, node, 'running');
   turn.controller.sessions.wake(turn, node);
   if (isBroker(node)) letFollowersFetch(turn, node.id);

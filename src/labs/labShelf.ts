@@ -103,10 +103,10 @@ export function labAfter(folder: string, id: string): NextLab | undefined {
 
 /** The lab that the user means: by its number in the list, its id, or the beginning of its file's name. */
 export function findLab(labs: readonly ShelvedLab[], name: string): ShelvedLab | undefined {
-  const isNumber = /^\d+$/.test(name);
+  const number = /^(?:lab-?)?(\d+)$/i.exec(name)?.[1];
   return labs.find(({ path, lab }) =>
-    isNumber
-      ? Number(/^\d+/.exec(basename(path))?.[0]) === Number(name)
+    number !== undefined
+      ? Number(/^\d+/.exec(basename(path))?.[0]) === Number(number)
       : lab.front.id === name || basename(path, '.md') === name,
   );
 }

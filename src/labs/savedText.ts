@@ -9,10 +9,15 @@ const utf16 = [
  * plain blanks in place of the no-break ones that are copied from web pages.
  */
 export function savedText(bytes: Uint8Array): string {
+  return decodedText(bytes).replaceAll('\u00a0', ' ');
+}
+
+/** The same, but no-break blanks stay, because they may be data. */
+export function decodedText(bytes: Uint8Array): string {
   const mark = Buffer.from(bytes.subarray(0, 2)).toString('latin1');
   const encoding = utf16.find(([each]) => each === mark)?.[1] ?? 'utf-8';
   const decoded = new TextDecoder(encoding).decode(bytes);
-  const text = decoded.replace(/^\ufeff+/, '').replaceAll('\u00a0', ' ');
+  const text = decoded.replace(/^\ufeff+/, '');
   return text.includes('\n') ? text.replaceAll('\r\n', '\n') : text.replaceAll('\r', '\n');
 }
 

@@ -2,7 +2,7 @@ import { shellText } from '../text/shell';
 import type { Setting, Step } from './lab';
 import { reversals, waiting } from './repairs';
 import type { Stage } from './stage';
-import { act, actAndSift, deadEndIn, failedCheck, solutionOf, traceOf, wayThrough } from './wayOn';
+import { act, actAndSift, deadEndIn, failedCheck, solutionOf, traceOf, wayThrough, writesFileFor } from './wayOn';
 
 /** Limit of the repairs and of the undone commands that are tried, because each try plays the solution. */
 const mostTries = 8;
@@ -85,9 +85,4 @@ export class StepTrial {
     }
     return undefined;
   }
-}
-
-function writesFileFor(command: string, readers: readonly string[]): boolean {
-  const file = / > (\S+)/.exec(command)?.[1];
-  return file !== undefined && readers.some((reader) => reader.includes(file));
 }

@@ -197,11 +197,6 @@ export class TakenLab {
     return this.outlook.stuck(this.folder, this.step, this.isPassed);
   }
 
-  /** The commands of the solution that the learner still has to run; undefined if that is not known. */
-  remaining(): Promise<readonly string[] | undefined> {
-    return this.outlook.remaining(this.folder, this.step);
-  }
-
   /** All checks of the step hold now. */
   get isPassed(): boolean {
     return this.read((view) => this.step.checks.every((check) => judge(view, check).holds));
@@ -228,7 +223,7 @@ export class TakenLab {
     return this.host.at(this.folder.cluster, (session) => session.read(action));
   }
 
-  private get outlook(): Outlook {
+  get outlook(): Outlook {
     return new Outlook(this.host, this.lab, this.progress);
   }
 

@@ -18,7 +18,7 @@ export function originalOf(path: string): string {
 
 /** The path of an original's translation. */
 export function translationOf(path: string, language: string): string {
-  return path.replace(/\.md$/, `.${language}.md`);
+  return path.replace(/\.md$/i, `.${language}.md`);
 }
 
 /** The translations in the folder of an original. */
@@ -86,7 +86,7 @@ export function drift(original: Lab, other: Lab): readonly Problem[] {
   };
   if (other.front.id !== original.front.id) note(1, `its id is not the original's, ${original.front.id}`);
   compare(1, 'blocks before the first step are', blocks(original.intro), blocks(other.intro));
-  compare(1, 'blocks of the last word are', blocks(original.after), blocks(other.after));
+  compare(1, 'blocks after the last step are', blocks(original.after), blocks(other.after));
   for (const step of original.steps) {
     const found = other.steps.find(({ number }) => number === step.number);
     if (!found) {
@@ -103,7 +103,7 @@ export function drift(original: Lab, other: Lab): readonly Problem[] {
       step.solution && blocks(step.solution),
       found.solution && blocks(found.solution),
     );
-    compare(line, 'blocks of the word after it are', blocks(step.after), blocks(found.after));
+    compare(line, 'blocks of its section After are', blocks(step.after), blocks(found.after));
     compare(line, 'hints are', step.hints.map(hintShape), found.hints.map(hintShape));
     compare(line, 'questions are', questionsOf(step).map(questionShape), questionsOf(found).map(questionShape));
   }

@@ -64,7 +64,7 @@ export async function actAndSift(stage: Stage, solution: readonly string[]): Pro
   for (const command of solution) {
     await stage.act(command);
     const after = traceOf(stage);
-    if (after !== before || / > /.test(command)) changing.push(command);
+    if (after !== before || / > ?[\w.]/.test(command)) changing.push(command);
     before = after;
   }
   return changing;
@@ -78,4 +78,10 @@ export function traceOf(stage: Stage): string {
 /** The same for an open cluster. */
 export function traceIn(view: StoredCluster): string {
   return [view.nowMs, ...Array.from(view.past.records(), ({ record }) => JSON.stringify(record))].join('\n');
+}
+
+/** Whether a command writes a file that one of the other commands names. */
+export function writesFileFor(command: string, readers: readonly string[]): boolean {
+  const file = / > ?([\w.-]+)/.exec(command)?.[1];
+  return file !== undefined && readers.some((reader) => reader.includes(file));
 }

@@ -212,7 +212,7 @@ function Events({ story, moment }: Pick<BesideProps, 'story' | 'moment'>) {
             {frame.events.slice(0, 4).map(({ offset, subject, what, count }) => (
               <div key={`${offset} ${subject}`}>
                 {count > 1
-                  ? tell(['{0} alike, such as {1}', count, `${subject} ${what.replaceAll(' -> ', ' → ')}`])
+                  ? tell(['{0} similar events, such as {1}', count, `${subject} ${what.replaceAll(' -> ', ' → ')}`])
                   : [<strong key="subject">{subject}</strong>, ` ${what.replaceAll(' -> ', ' → ')}`]}
               </div>
             ))}

@@ -5,7 +5,11 @@ import { dirname } from 'node:path';
 export class ClusterFileError extends Error {}
 
 /** There is no file at the cluster's path. */
-export class NoClusterError extends ClusterFileError {}
+export class NoClusterError extends ClusterFileError {
+  constructor(readonly path: string) {
+    super(`There is no cluster here (no ${path}). Create one with: kafka-lab init`);
+  }
+}
 
 /** The file is in use, or another process has just replaced it. A later attempt may work. */
 export class PassingFileError extends ClusterFileError {}
@@ -19,10 +23,6 @@ export class DamagedFileError extends ClusterFileError {}
 /** The error for a cluster's file that was cut short, overwritten or edited. */
 export function damaged(path: string): DamagedFileError {
   return new DamagedFileError(`${path} is damaged and cannot be read. Make a new cluster with: kafka-lab init --force`);
-}
-
-function noCluster(path: string): NoClusterError {
-  return new NoClusterError(`There is no cluster here (no ${path}). Create one with: kafka-lab init`);
 }
 
 /** The path no longer leads to the opened file. Running the command again helps. */
@@ -89,7 +89,7 @@ function rightsTrouble(path: string): ClusterFileError | undefined {
 function systemTrouble(path: string, done: 'read' | 'written', error: unknown): ClusterFileError | undefined {
   const code = codeOf(error);
   if (code === undefined || !('syscall' in (error as object))) return undefined;
-  if (done === 'read' && (code === 'ENOENT' || code === 'ENOTDIR')) return noCluster(path);
+  if (done === 'read' && (code === 'ENOENT' || code === 'ENOTDIR')) return new NoClusterError(path);
   switch (code) {
     case 'EACCES':
     case 'EPERM':

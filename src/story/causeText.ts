@@ -64,7 +64,7 @@ const reasons: Reasons = {
     config.name,
   ],
   'transaction-markers': ({ transactionalId }) => ['markers of {0} can be written', transactionalId],
-  'transaction-ended': ({ transactionalId }) => ['the end of the transaction of {0} can be noted', transactionalId],
+  'transaction-ended': ({ transactionalId }) => ['the end of the transaction of {0} can be stored', transactionalId],
   'transaction-replicated': ({ transactionalId }) => [
     'the replicas of the coordinator have the state of {0}',
     transactionalId,
@@ -81,7 +81,7 @@ const reasons: Reasons = {
   ],
   'members-missing': ({ group }) => ['members of group {0} did not join in time', group],
   'members-silent': ({ group, sessionTimeoutMs }) => [
-    'a member of group {0} was not heard for its session.timeout.ms ({1})',
+    'a member of group {0} sent no heartbeat for its session.timeout.ms ({1})',
     group,
     sessionTimeoutMs,
   ],

@@ -31,7 +31,8 @@ const sentences: {
       : ofNode('fault', facts, broker, ['advertises an address that {0} cannot reach', whom], 'wrong address');
   },
   'slow-follower': ({ broker }, { sinceMs }, facts) => {
-    const what = sinceMs === null ? 'its followers fetch again' : 'its followers stop fetching records';
+    const what =
+      sinceMs === null ? 'fetches from the leaders again' : 'stops fetching from the leaders (slow follower)';
     return ofNode('fault', facts, broker, [what], what);
   },
   'failed-dir': ({ broker, dir }, { sinceMs }, facts) =>

@@ -1,4 +1,5 @@
 import { IOException } from '../jvm/ioException';
+import { Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
 /** Reads standard input. If reading fails, returns the bytes before the failure and the exception. */
@@ -8,5 +9,90 @@ export function readInput(context: ToolContext): { readonly bytes: Uint8Array; r
   } catch (error) {
     if (!(error instanceof IOException)) throw error;
     return { bytes: error.before, broken: error };
+  }
+}
+
+/** Standard input with a function to look at the next piece. */
+export class Input {
+  private next: ReturnType<ToolContext['takeInput']> = 'nothing';
+  /** The error that stopped reading. */
+  broken: IOException | undefined;
+
+  constructor(private readonly context: ToolContext) {}
+
+  /** Returns the next piece without removing it. */
+  peek(): ReturnType<ToolContext['takeInput']> {
+    if (this.next === 'nothing') this.next = this.broken ? 'end' : this.read();
+    return this.next;
+  }
+
+  take(): ReturnType<ToolContext['takeInput']> {
+    const taken = this.peek();
+    if (taken !== 'end') this.next = 'nothing';
+    return taken;
+  }
+
+  private read(): ReturnType<ToolContext['takeInput']> {
+    try {
+      return this.context.takeInput();
+    } catch (error) {
+      if (!(error instanceof IOException)) throw error;
+      this.broken = error;
+      return error.before;
+    }
+  }
+}
+
+const lineFeed = 10;
+const carriageReturn = 13;
+/**
+ * The longest line that fits into the tool's heap of 512 MB, bytes. A longer one doubles a StringBuilder, which then
+ * needs too much memory. Recordings with a line of 100 MB show this for 2.8 and 4.3.
+ */
+const longestLineBytes = 67_125_246;
+
+/** Splits a stream of bytes into lines, as java.io.BufferedReader does. */
+export class LineSplitter {
+  /** The pieces of an incomplete line. They are joined only once, because a line can be very long. */
+  private begun: Uint8Array[] = [];
+  private begunBytes = 0;
+  /** The last line ended in a carriage return. A line feed after it belongs to the same line end. */
+  private skipsLineFeed = false;
+
+  /** Returns the lines that are now complete. @throws Thrown if a line is longer than the tool's heap can hold */
+  *add(piece: Uint8Array): Iterable<Uint8Array> {
+    let at = this.skipsLineFeed && piece[0] === lineFeed ? 1 : 0;
+    if (piece.length > 0) this.skipsLineFeed = false;
+    const hasReturns = piece.includes(carriageReturn);
+    while (at < piece.length) {
+      let end = piece.indexOf(lineFeed, at);
+      const carriage = hasReturns ? piece.indexOf(carriageReturn, at) : -1;
+      const isReturn = carriage !== -1 && (end === -1 || carriage < end);
+      if (isReturn) end = carriage;
+      this.begin(piece.subarray(at, end === -1 ? undefined : end));
+      if (end === -1) return;
+      at = end + (isReturn && piece[end + 1] === lineFeed ? 2 : 1);
+      this.skipsLineFeed = isReturn && end + 1 === piece.length;
+      yield this.take();
+    }
+  }
+
+  /** Returns the rest after the last line end. */
+  *end(): Iterable<Uint8Array> {
+    if (this.begunBytes > 0) yield this.take();
+  }
+
+  private begin(bytes: Uint8Array): void {
+    this.begun.push(bytes);
+    this.begunBytes += bytes.length;
+    if (this.begunBytes > longestLineBytes)
+      throw new Thrown({ exception: 'java.lang.OutOfMemoryError', message: 'Java heap space' });
+  }
+
+  private take(): Uint8Array {
+    const line = this.begun.length === 1 ? this.begun[0]! : Buffer.concat(this.begun);
+    this.begun = [];
+    this.begunBytes = 0;
+    return line;
   }
 }

@@ -78,7 +78,7 @@ test.each(['3.9-kraft', '4.3-kraft'])(
     await told('kafka-lab produce t a b');
     await writeFileOf(2);
     expect(await told(format(), 1)).toContain('Log directory /var/kafka/data-2 is already formatted.');
-    expect(await told('kafka-lab fault lose-disk 2 --unformatted', 1)).toContain('broker 2 is up');
+    expect(await told('kafka-lab fault lose-disk 2 --unformatted', 1)).toContain('Broker 2 is running. Kill it first');
     await told('kafka-lab broker kill 2');
     await told('kafka-lab fault lose-disk 2 --unformatted');
     expect(await told('kafka-lab events')).toContain('broker 2: its new disk is not formatted');

@@ -52,6 +52,17 @@ printf 'get -w /controller\\ndelete /controller\\n' | zookeeper-shell localhost:
   expect(stdout).toContain('WatchedEvent state:SyncConnected type:NodeDeleted path:/controller');
 });
 
+test('a script that feeds zookeeper-shell sees the event of a watch while it waits', () => {
+  const { stdout } = sandbox.shell(
+    `kafka-lab init --seed 7 --quiet --force --profile 2.8-zk
+waitFor() { for _ in $(seq 300); do grep -qs "$1" out && break; sleep 0.1; done; }
+(echo 'get -w /controller'; waitFor brokerid; kafka-lab broker stop 1; waitFor Node) |
+  zookeeper-shell localhost:2181 > out
+cat out`,
+  );
+  expect(stdout).toMatch(/"brokerid":1.*type:NodeDeleted path:\/controller/s);
+});
+
 test('a removed broker is not listed any more', () => {
   const { stdout, exitCode } = sandbox.shell(
     "kafka-lab init --seed 7 --quiet --brokers 4; kafka-lab broker remove 4; kafka-lab assert 'broker 4 gone'",

@@ -111,6 +111,45 @@ test('a group command, a number without a unit and an unknown value get the righ
   expect(await refused('kafka-lab broker kill x')).toContain("'x' is not a valid id");
 });
 
+test.each([
+  ['check', '(Did you mean kafka-lab lab check?)'],
+  ['broker restart 2', '(Did you mean kafka-lab broker stop 2 && kafka-lab broker start 2?)'],
+  ['broker 2 stop', '(Did you mean kafka-lab broker stop 2?)'],
+  ['fault slow 3', '(Did you mean kafka-lab fault slow-follower 3?)'],
+  ['lab undo', '(Did you mean kafka-lab undo?)'],
+  ['topics --list', '(Did you mean kafka-topics --list?)'],
+  ['clock 20s', 'Choose one of: show, advance,'],
+])('"kafka-lab %s" gets one suggestion', async (typed, advice) => {
+  const { err } = await console.run(`kafka-lab ${typed}`);
+  expect(err).toContain(advice);
+  expect(err).not.toContain('\\n');
+});
+
+test('status and explain say that writes wait for a slow follower in the ISR', async () => {
+  await after('kafka-lab init --seed 7', `${create} a --replica-assignment 1:2:3 --config min.insync.replicas=2`);
+  const status = await after('kafka-lab fault slow-follower 3', 'kafka-lab status');
+  expect(status).toContain('Broker 3 does not fetch, but is in the ISR of 1 partition');
+  expect(status).not.toContain('no problems');
+  expect(await after('kafka-lab explain a-0')).toMatch(/not fetching: broker 3\.\s+They succeed when/);
+  expect(await after('kafka-lab broker kill 2', 'kafka-lab explain a-0')).toContain(
+    'They fail when the ISR shrinks to 1 broker',
+  );
+});
+
+test('explain names the dead leader, although only a new controller noticed it', async () => {
+  await after('kafka-lab init --seed 7 --profile 2.8-zk', `${create} a --replica-assignment 3`);
+  await after('kafka-lab broker stop 1 2', 'kafka-lab broker kill 3', 'kafka-lab settle', 'kafka-lab broker start 1');
+  expect(await after('kafka-lab explain a-0')).toContain('broker 3: process killed');
+});
+
+test.each([
+  ['what is the ISR', 'In-sync replicas'],
+  ['ISR이란', 'In-sync replicas'],
+  ['retention.ms=1000', 'How long a segment stays'],
+])('explain finds the name in "%s"', async (typed, text) => {
+  expect(await after(`kafka-lab explain ${typed}`)).toContain(text);
+});
+
 test('settle waits for leaders that return without help, and not for anything else', async () => {
   await after('kafka-lab init --seed 7', `${create} a --replica-assignment 1:2:3`, 'kafka-lab broker kill 1');
   await after('kafka-lab settle');

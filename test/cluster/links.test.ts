@@ -63,7 +63,7 @@ describe.each(Object.keys(profiles))('cut links: %s', (profile) => {
     expect(await all('kafka-lab status')).not.toContain('Two leaders');
     expect(await isr()).toEqual(['1', '2', '3']);
     const told = await all('kafka-lab ledger');
-    expect(told).toMatch(/old .* lost\n +by clean election of broker 2 \(unknown to the old leader\)/);
+    expect(told).toMatch(/old .* lost\n +cause: clean election of broker 2 \(unknown to the old leader\)/);
     expect(told).toMatch(/new .* on 1,2,3 +committed/);
     expect((await all('kafka-lab verify')).split('\n').filter((line) => /^(broken|fails)/.test(line))).toEqual([]);
   });

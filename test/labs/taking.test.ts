@@ -46,7 +46,9 @@ describe('a lab', () => {
     const text = all(...toEnd, 'kafka-lab lab check');
     expect(text).toContain('Before you go on');
     expect(text).toContain('You said "2". That is right.');
-    expect(text).toContain('You said "It has no leader until broker 2 is back". It is "Broker 3 leads it');
+    expect(text).toContain(
+      'You said "It has no leader until broker 2 is back". The right answer is "Broker 3 leads it',
+    );
     expect(text).toContain('Take along:');
     expect(data('kafka-lab lab status')).toMatchObject({
       lab: 'a-topic',

@@ -85,3 +85,17 @@ test('a leader that was killed in place of stopped also finishes step 3 of lab 4
   run('kafka-lab clock advance 20s');
   expect(run('kafka-lab lab check').exitCode).toBe(0);
 });
+
+test('a skipped step names the files that later steps need', () => {
+  goToStep(14, 2);
+  expect(run('kafka-lab lab skip').stdout).toMatch(/Write them yourself:\n.*echo .*> plan\.json\n/);
+});
+
+test('a Korean lab shows Korean output, and refuses in Korean', () => {
+  sandbox = new Sandbox();
+  run('kafka-lab lab start 6 --lang ko');
+  expect(run('kafka-lab lab answer 1').stdout).toContain('orders에 레코드 2개를 썼습니다');
+  expect(run('kafka-lab broker start 1')).toMatchObject({ stderr: '브로커 1은 이미 실행 중입니다\n', exitCode: 1 });
+  expect(run('kafka-lab broker stop 7').stderr).toBe('브로커 7이 없습니다. 사용할 수 있는 번호: 1, 2, 3\n');
+  expect(run('kafka-lab clock advance 20').stderr).toContain('단위가 없습니다. 20s, 20m, 20h처럼');
+});

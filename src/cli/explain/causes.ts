@@ -27,6 +27,7 @@ export interface Causes {
 export function causesOf(view: StoredCluster, partition: Partition, tell: Tell): Causes {
   const { topic: topicName, partition: number } = partition;
   let leaderEvent: ClusterEvent | undefined;
+  let lastLeader = noLeader;
   let lastIsr: readonly number[] = [];
   const leftIsr = new Map<number, ClusterEvent>();
   let state: PartitionState | undefined;
@@ -49,6 +50,7 @@ export function causesOf(view: StoredCluster, partition: Partition, tell: Tell):
       ...(told.isr && { isr: told.isr }),
     };
     if (decidesLeader.has(told.kind)) leaderEvent = event;
+    if (state.leader !== noLeader) lastLeader = state.leader;
     const after = changed(state, record);
     if (after.isr.length > 0) lastIsr = after.isr;
     for (const id of state.isr) if (!after.isr.includes(id)) leftIsr.set(id, event);
@@ -61,13 +63,19 @@ export function causesOf(view: StoredCluster, partition: Partition, tell: Tell):
     const before = node && view.events.lastOfNode(node.id, event.offset, tell);
     return before ? [event, before] : [event];
   };
+  const leaderChain = chain(leaderEvent);
+  // If the controller died with the leader, only the start of another broker reveals the outage. It is not the cause.
+  const end =
+    partition.leader === noLeader && leaderEvent && view.events.lastOfNode(lastLeader, leaderEvent.offset, tell);
+  if (end && leaderEvent?.cause.kind === 'due' && !leaderChain.some(({ offset }) => offset === end.offset))
+    leaderChain.push(end);
   const missing = partition.replicas.filter((id) => !partition.isr.includes(id));
   return {
     lastIsr,
     explanations: [
       {
         about: partition.leader === noLeader ? ['It has no leader'] : ['Broker {0} leads it', partition.leader],
-        chain: chain(leaderEvent),
+        chain: leaderChain,
       },
       ...missing.map(
         (id): Explanation => ({

@@ -28,12 +28,12 @@ export async function explainLastChange(context: CliContext, { format, lang }: E
     }
     page.heading(['The last command that changed something:']);
     page.commands([command]);
-    page.heading(
-      events.length > 0 ? ['What followed from it:'] : ['No broker, leader or configuration changed by it.'],
-    );
+    page.heading(events.length > 0 ? ['What happened after it:'] : ['It changed no broker, leader or configuration.']);
     for (const { first, count } of events.slice(0, shownAtMost))
       page.event(
-        count === 1 ? first : { ...first, subject: tell(['{0} alike, for example {1}', count, first.subject]) },
+        count === 1
+          ? first
+          : { ...first, subject: tell(['{0} similar events, for example {1}', count, first.subject]) },
         command,
       );
     if (events.length > shownAtMost) page.plain(['... and {0} more: kafka-lab events', events.length - shownAtMost], 2);
@@ -42,7 +42,7 @@ export async function explainLastChange(context: CliContext, { format, lang }: E
       .map(({ first }) => first.subject);
     const named = [...new Set(partitions)].slice(0, namedAtMost);
     if (named.length > 0)
-      page.plain(['Why is it so now? {0}', named.map((name) => `kafka-lab explain ${name}`).join(', ')]);
+      page.plain(['Explain the present state: {0}', named.map((name) => `kafka-lab explain ${name}`).join(', ')]);
     if (canBeUndone) page.plain(['Take it back: kafka-lab undo']);
   });
 }

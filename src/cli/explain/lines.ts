@@ -101,7 +101,9 @@ export async function explainLine(
     return undefined;
   }
   if (!error && found.length === 0)
-    return page.tell(['nothing is known of this line. Give one that --describe printed, or a message of the tools']);
+    return page.tell([
+      'kafka-lab does not know this line. Paste a line of --describe output, or an error message of a tool',
+    ]);
   const isKorean = lang === 'ko';
   return Setting.use(context, (setting) => {
     if (error) {

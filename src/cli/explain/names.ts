@@ -28,9 +28,19 @@ const looksLikePartition = /^.+-\d{1,9}$/;
  */
 export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
   if (options.line !== undefined) return explainLine(context, options.line, options);
-  if (name !== '') return explainName(context, name, options);
+  if (name !== '') return explainName(context, subjectOf(name), options);
   await explainLastChange(context, options);
   return undefined;
+}
+
+/** The name in a question ("what is the ISR?", "ISR이란") or in a setting with its value ("retention.ms=1000"). */
+function subjectOf(text: string): string {
+  const forms = [
+    /^what(?:'s| is| are) (?:an? |the )?(.+?)\??$/i,
+    /^(.+?)(?:이?란|[이가은는] (?:뭐|뭔|무엇)\S*)\??$/,
+    /^([a-z][\w.]+)=\S*$/,
+  ];
+  return forms.map((form) => form.exec(text)?.[1]).find(Boolean) ?? text;
 }
 
 /**

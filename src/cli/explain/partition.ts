@@ -1,5 +1,5 @@
 import { whyOutOfSync } from '../../labs/checks/reasons';
-import { effectiveMinIsr, isServed } from '../../log/replication';
+import { effectiveMinIsr, isFetchingFrom, isServed } from '../../log/replication';
 import { noLeader, type Partition } from '../../model/cluster';
 import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
 import { servingBrokerIds } from '../../model/liveness';
@@ -24,6 +24,8 @@ export interface Writes {
   readonly areRefused: boolean;
   /** Writes with acks=all are refused. */
   readonly areRefusedWithAll: boolean;
+  /** Followers in the ISR that do not fetch. Writes with acks=all wait for them. */
+  readonly waitFor: readonly number[];
   readonly minIsr: number;
   /** The topic has its own min.insync.replicas, and does not use the brokers' value. */
   readonly isTopics: boolean;
@@ -123,6 +125,7 @@ function look(
     writes: {
       areRefused: isOffline,
       areRefusedWithAll: isOffline || isr.length < effectiveMinIsr(view, partition),
+      waitFor: isOffline ? [] : isr.filter((id) => id !== leader && !isFetchingFrom(view, partition, id)),
       minIsr,
       isTopics: ownConfigs.has('min.insync.replicas'),
       missing: replicas

@@ -80,11 +80,11 @@ function* offlineLines({ partition, next }: PartitionAnswer, offline: Offline): 
   if (!hasController) yield ['No controller is active, and only a controller can elect leaders.'];
   yield mayLead.length > 0
     ? [
-        'Last in the ISR: {0}. Only {1} can lead without losing records.',
+        'Last in the ISR: {0}. Only {1} can lead without losing committed records.',
         brokersPhrase(lastInIsr),
         brokersPhrase(mayLead),
       ]
-    : ['Last in the ISR: {0}. No broker can lead without losing records.', brokersPhrase(lastInIsr)];
+    : ['Last in the ISR: {0}. No broker can lead without losing committed records.', brokersPhrase(lastInIsr)];
   if (outside.length > 0) {
     const { value, isTopics } = uncleanElection;
     yield [
@@ -122,10 +122,10 @@ function costOf({ leader, lost }: WayOut): Phrase {
   if (lost.length === 0) return ['Broker {0} becomes the leader. No record is lost.', leader];
   const named = lost
     .slice(0, namedAtMost)
-    .map(({ offset, value }) => `${offset} ${shown(value)}`)
+    .map(({ offset, value }) => `${shown(value)} (offset ${offset})`)
     .join(', ');
   return [
-    'Broker {0} becomes the leader. {1} lost, {2} acknowledged: {3}.',
+    'Broker {0} becomes the leader. You lose {1} ({2} acknowledged): {3}.',
     leader,
     counted(lost.length, 'record'),
     lost.filter(({ isAcknowledged }) => isAcknowledged).length,
@@ -138,10 +138,18 @@ function shown(value: string | null): string {
   return `"${value.length > shownValue ? `${value.slice(0, shownValue - 3)}...` : value}"`;
 }
 
-function* writesLines({ partition: { isr }, writes, offline }: PartitionAnswer): Iterable<Phrase> {
-  const { areRefusedWithAll, minIsr, isTopics, missing } = writes;
+function* writesLines({ partition: { isr, replicas }, writes, offline }: PartitionAnswer): Iterable<Phrase> {
+  const { areRefusedWithAll, minIsr, isTopics, missing, waitFor } = writes;
   if (offline) {
     yield ['Producers wait for a leader. They fail if none answers in time.'];
+    return;
+  }
+  if (!areRefusedWithAll && waitFor.length > 0) {
+    yield ['Writes with acks=all wait. Still in the ISR, but not fetching: {0}.', brokersPhrase(waitFor)];
+    const rest = isr.length - waitFor.length;
+    yield rest < Math.min(minIsr, replicas.length)
+      ? ['They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.', counted(rest, 'broker'), minIsr]
+      : ['They succeed when the ISR has shrunk. Writes with acks=1 do not wait.'];
     return;
   }
   yield [
@@ -155,8 +163,9 @@ function* writesLines({ partition: { isr }, writes, offline }: PartitionAnswer):
   if (areRefusedWithAll) {
     const needing = (wanted: string) => missing.flatMap(({ broker, remedy }) => (remedy === wanted ? broker : []));
     const [stopped, frozen, held] = ['start', 'resume', 'clear'].map(needing);
-    if (stopped!.length > 0) yield ['Start {0}.', brokersPhrase(stopped!)];
-    if (frozen!.length > 0) yield ['Resume {0}: kafka-lab fault resume', brokersPhrase(frozen!)];
+    if (stopped!.length > 0)
+      yield ['Start {0}: kafka-lab broker start {1}', brokersPhrase(stopped!), stopped!.join(' ')];
+    if (frozen!.length > 0) yield ['Resume {0}: kafka-lab fault resume {1}', brokersPhrase(frozen!), frozen!.join(' ')];
     if (held!.length > 0)
       yield ['A fault keeps {0} from fetching. End it: kafka-lab fault clear', brokersPhrase(held!)];
     yield ['Or lower min.insync.replicas. Writes with acks=1 succeed.'];

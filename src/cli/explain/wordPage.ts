@@ -48,7 +48,7 @@ export function printWord(page: Page, { title, text, see, more, lab, seenIn }: W
   page.prose(text);
   if (seenIn !== undefined)
     page.prose([
-      'Kafka {0}, which is here, has none. See it in: {1}',
+      'This cluster runs Kafka {0}, which does not have this. To see it: {1}',
       setting.profile.kafkaVersion,
       `kafka-lab init --profile ${seenIn}`,
     ]);
@@ -56,7 +56,7 @@ export function printWord(page: Page, { title, text, see, more, lab, seenIn }: W
     page.heading(['See it:']);
     page.commands(see);
   }
-  if (lab) page.prose(['Ten minutes with it, "{0}": {1}', lab.title, `kafka-lab lab start ${lab.id}`]);
+  if (lab) page.prose(['A lab about it, "{0}": {1}', lab.title, `kafka-lab lab start ${lab.id}`]);
   if (more.length > 0) page.prose(['More: {0}', more.join(', ')]);
 }
 
@@ -76,13 +76,12 @@ const scopes = {
   ip: "an address's quota",
 } as const satisfies Readonly<Record<Scope, string>>;
 const changes = {
-  dynamic: 'while they run, all or each',
-  'dynamic-per-broker': 'while they run, each by itself',
+  dynamic: 'changeable without a restart, for all brokers or for one',
+  'dynamic-per-broker': 'changeable without a restart, for one broker at a time',
   restart: 'in server.properties, read at the start',
 } as const satisfies Readonly<Record<Change, string>>;
 /** For a setting that is stored but has no effect. */
-export const decidesNothing =
-  'Nothing that happens in this simulation. Kafka Lab checks, keeps and shows it as Kafka does, no more.';
+export const decidesNothing = 'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.';
 
 /** Prints the facts about a configuration. */
 export function printConfig(
@@ -103,7 +102,7 @@ export function printConfig(
     const more: readonly Phrase[] = [
       ...(change ? [[changes[change]] as const] : []),
       ...(fallsBackTo !== undefined && fallsBackTo !== name
-        ? [["without its own value that of the brokers' {0}", fallsBackTo] as const]
+        ? [["if it is not set, the brokers' {0} applies", fallsBackTo] as const]
         : []),
       ...(scope === 'broker' && standsInFor.length > 0
         ? [['for topics that have no {0} of their own', standsInFor.join(', ')] as const]

@@ -43,7 +43,7 @@ export async function requireConsent(
       const objection = objectionTo(command);
       if (objection !== undefined)
         throw new CliRefusal(
-          `${path} runs more than Kafka Lab's tools: it ${objection}, in: ${command}. If you trust it, say --shell`,
+          `${path} runs more than Kafka Lab's tools: it ${objection}, in: ${command}. If you trust it, add --shell`,
         );
     }
   if (yes || commands.length === 0 || isShipped(path, context.installedAt)) return;

@@ -65,12 +65,13 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .action(async (file: string, options: RunOptions & RealOptions, command: Command) => {
       if (options.real === undefined) {
         if (options.kafkaHome !== undefined || options.with !== undefined)
-          return command.error('error: --kafka-home and --with are about a real cluster: --real says which');
+          return command.error('error: --kafka-home and --with need --real');
         return (await import('./run')).run(context, file, options);
       }
       const { kafkaHome, update } = options;
       if (kafkaHome === undefined) return command.error('error: --real needs --kafka-home, for the official tools');
-      if (update) return command.error('error: --update writes what the simulation prints, so not with --real');
+      if (update)
+        return command.error('error: --update writes the output of the simulation. You cannot use it with --real');
       return (await import('./runReal')).runReal(context, file, { ...options, real: options.real, kafkaHome });
     });
 }

@@ -8,7 +8,7 @@ import { type CliContext, CliRefusal } from '../context';
  * @throws CliRefusal if the file exists already, or if it cannot be written
  */
 export function makeNew(context: CliContext, name: string): void {
-  if (!isLabId(name)) throw new CliRefusal(`${name} cannot be the name of a lab: it takes small letters, digits and -`);
+  if (!isLabId(name)) throw new CliRefusal(`${name} cannot be the name of a lab: use small letters, digits and -`);
   const file = `${name}.md`;
   try {
     writeFileSync(file, templateOf(name), { flag: 'wx' });

@@ -40,7 +40,7 @@ export class Page {
     this.say(
       this.paint.heading(front.title),
       variants.length > 1
-        ? ['about {0} minutes. To get the same again: --seed {1}', minutes, seed]
+        ? ['about {0} minutes. To get the same scenario again: --seed {1}', minutes, seed]
         : ['about {0} minutes', minutes],
       '',
     );
@@ -107,7 +107,9 @@ export class Page {
     for (const { said, isRight, value } of outcomes)
       this.say(
         `${tell(['You said "{0}".', bare(said)])} ` +
-          (isRight ? paint.good(tell(['That is right.'])) : paint.warning(tell(['It is "{0}".', bare(value)]))),
+          (isRight
+            ? paint.good(tell(['That is right.']))
+            : paint.warning(tell(['The right answer is "{0}".', bare(value)]))),
       );
     this.say(paint.good(tell(['Step {0} is done.', step.number])));
     this.apart(step.after);

@@ -46,7 +46,8 @@ export async function report(context: CliContext, places: readonly string[], opt
   let missed = 0;
   for (const file of places.flatMap(filesAt)) {
     const handedIn = statSync(file).size <= mostBytes ? handInIn(savedText(readBytes(file))) : undefined;
-    if (handedIn) results.push(resultOf(handedIn));
+    // macOS may store a Korean name as separate letters, which sort and align differently.
+    if (handedIn) results.push(resultOf({ ...handedIn, name: handedIn.name.normalize() }));
     else if (looksHandedIn(file)) {
       missed++;
       context.err(`${file} was handed in and cannot be read: it is damaged or incomplete. Ask for it again`);

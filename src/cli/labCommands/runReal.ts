@@ -29,7 +29,7 @@ const requests: Readonly<Record<Fault, (id: number) => string>> = {
   start: (id) => `start broker ${id} again`,
   pause: (id) => `freeze the process of broker ${id} (SIGSTOP)`,
   resume: (id) => `let the process of broker ${id} run on (SIGCONT)`,
-  'slow-follower': (id) => `keep broker ${id} from fetching of other brokers; its process and its session live on`,
+  'slow-follower': (id) => `keep broker ${id} from fetching from other brokers; its process and its session continue`,
   'lose-disk': (id) => `empty the data directories of broker ${id}`,
   clear: (id) => `let broker ${id} fetch of other brokers again`,
 };
@@ -44,7 +44,7 @@ export async function runReal(
   options: Required<Pick<RealOptions, 'real' | 'kafkaHome'>> & RealOptions & ConsentOptions & FormatOption,
 ): Promise<void> {
   const { lab } = readPlayed(file);
-  if (!lab) throw new CliRefusal(`${file} is no lab: it has no front matter, which says what cluster it is about`);
+  if (!lab) throw new CliRefusal(`${file} is not a lab: it has no front matter that describes its cluster`);
   const commands = commandsOf(lab);
   const faults = faultsIn(commands);
   if (faults.length > 0 && options.with === undefined && !context.canAsk)
@@ -79,7 +79,7 @@ export async function runReal(
     );
     if (isQuiet) printEnvelope(context.print, 'lab-run-real', { file, kafka: home.version, profile, ...play });
     else await tell(context, file, play);
-    if (play.differences.length > 0) throw new CliRefusal(`${play.differences.length} things are not as ${file} says`);
+    if (play.differences.length > 0) throw new CliRefusal(`${play.differences.length} results differ from ${file}`);
   } catch (error) {
     throw error instanceof RealTrouble ? new CliRefusal(error.message) : error;
   }

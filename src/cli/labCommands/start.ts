@@ -122,7 +122,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
   if (!(profiles as readonly string[]).includes(profile))
     throw refuse(['This lab is for {0}, not for {1}', profiles.join(', '), profile]);
   if (options.seed !== undefined && variants.length === 1)
-    throw refuse(['This lab has no variants: it is the same for everybody, without --seed']);
+    throw refuse(['This lab has only one scenario. Start it without --seed']);
   const variant = variantFor(options.seed, known?.progress.variant, variants.length);
   if (isResumed)
     for (const [option, isOther] of [
@@ -131,7 +131,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
     ] as const)
       if (isOther)
         throw refuse([
-          'You are in the middle of this lab, begun otherwise. Begin anew with --again too, or go on without {0}',
+          'You started this lab with other options. Add --again to restart it, or leave out {0} to continue',
           option,
         ]);
   let taken: TakenLab;
@@ -168,7 +168,7 @@ function variantFor(seed: number | undefined, before: number | undefined, count:
 function shelvedLab(context: CliContext, name: string): ShelvedLab {
   const shipped = findLab(labsIn(shippedFolder(context.installedAt)), name);
   if (shipped) return shipped;
-  if (!name.endsWith('.md')) {
+  if (!/\.md$/i.test(name)) {
     const begun = TakenLab.find(context, context.home, name);
     if (begun) return { path: begun.folder.text, lab: begun.lab };
     throw refusal(context, ['There is no lab {0}. See the labs: kafka-lab lab list', name]);

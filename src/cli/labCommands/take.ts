@@ -3,7 +3,7 @@ import { earlierHint } from '../../labs/hints';
 import { blocksIn, questionsOf } from '../../labs/lab';
 import { LabStop } from '../../labs/preparation';
 import { type Checked, TakenLab } from '../../labs/takenLab';
-import { solutionOf } from '../../labs/wayOn';
+import { solutionOf, writesFileFor } from '../../labs/wayOn';
 import { activeLab, clusterIn, setActiveLab } from '../../runtime/clusterPlace';
 import { isThere } from '../../store/clusterFile';
 import { printEnvelope } from '../../text/envelope';
@@ -92,7 +92,14 @@ export function skip(context: CliContext, { format, shell }: FormatOption & Cons
     const commands = await taken.skip(shell === true);
     if (format === 'json') return printTaken(context, taken);
     page.say(['Step {0} is skipped.', step.number]);
-    page.commands(['These commands were run for you:'], commands);
+    // The solution ran in a scratch folder, so the learner does not have its files.
+    const later = taken.lab.steps.flatMap((each) =>
+      each.number > step.number ? solutionOf(each, taken.progress) : [],
+    );
+    const files = commands.filter((command) => writesFileFor(command, later));
+    const others = commands.filter((command) => !files.includes(command));
+    page.commands(['These commands were run for you:'], others);
+    page.commands(['Later steps need these files. Write them yourself:'], files);
     if (taken.isOver) return page.over();
     page.step();
     return ask(context, { taken, page });
@@ -125,7 +132,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     if (found) page.hint(found);
     if (stuck) return page.wayOut(stuck);
     if (found) return page.say(['Still stuck? kafka-lab lab hint']);
-    const remaining = page.showsSolution ? await taken.remaining() : undefined;
+    const remaining = page.showsSolution ? await taken.outlook.remaining(taken.folder, taken.step) : undefined;
     if (remaining?.length) return page.commands(['These commands finish the step from here:'], remaining);
     const earlier = taken.read((view) => earlierHint(view, taken.step, taken.stepProgress.hints));
     if (earlier) page.hint(earlier);
@@ -154,7 +161,7 @@ export function answer(context: CliContext, words: readonly string[], { format }
     if (words.length === 0 && taken.openQuestion && context.canAsk && format !== 'json')
       return ask(context, { taken, page });
     const question = taken.openQuestion;
-    if (words.length === 0) throw new LabStop(['Say your answer: kafka-lab lab answer {0}', answerPlace(question)]);
+    if (words.length === 0) throw new LabStop(['Add your answer: kafka-lab lab answer {0}', answerPlace(question)]);
     const given = taken.answer(words.join(' '));
     if (format === 'json') return printTaken(context, taken);
     page.answered(question!, given);
@@ -189,7 +196,7 @@ export async function ask(context: CliContext, { taken, page }: Desk): Promise<v
   const said = await askQuestion(
     context,
     question,
-    page.tell([question.choices.length > 0 ? 'Your answer' : 'Your answer (Enter alone: look first)']),
+    page.tell([question.choices.length > 0 ? 'Your answer' : 'Your answer (press Enter to answer later)']),
   );
   if (said === undefined) return page.say(['The question stays open. Answer it when you like: kafka-lab lab answer']);
   page.answered(question, taken.answer(said));

@@ -14,7 +14,7 @@ export function addTakingCommands(lab: Command, context: CliContext): void {
       .addHelpText('after', example(...(examples.length > 0 ? examples : [`kafka-lab lab ${name}`])));
   const language = () =>
     new Option('--lang <language>', 'language of the text, such as ko; default: the locale').argParser((text) => {
-      if (!/^[a-z]{2}$/.test(text)) throw new InvalidArgumentError('It takes two letters, such as ko.');
+      if (!/^[a-z]{2}$/.test(text)) throw new InvalidArgumentError('Write two letters, such as ko.');
       return text;
     });
   add('list', 'list all labs, and your progress')

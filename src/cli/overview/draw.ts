@@ -149,7 +149,7 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, tell, isTi
     case 'silent': {
       if (sessionLeftMs === null) return paint.warning(tell(['silent, session held']));
       const left = secondsText(sessionLeftMs);
-      return paint.warning(tell([isTight ? 'alive for {0}' : 'alive still: its session has {0} left', left]));
+      return paint.warning(tell([isTight ? 'alive for {0}' : 'alive, session ends in {0}', left]));
     }
     case 'joining':
       return paint.warning(tell(['joining']));

@@ -60,7 +60,7 @@ export function eventLine(event: EventOverview, { paint, tell }: Pick<Canvas, 'p
 
 function whatText({ count, subject, what }: EventOverview, tell: Tell): string {
   const one = `${subject}: ${what}`;
-  return count === 1 ? one : tell(['{0} alike, such as {1}', count, one]);
+  return count === 1 ? one : tell(['{0} similar events, such as {1}', count, one]);
 }
 
 /** Whether an event is a problem: records may be lost, or a partition has no leader. */

@@ -9,18 +9,32 @@ const mostAddresses = 3;
 const isFelt = ({ state, leaders, inSync }: BrokerOverview): boolean =>
   state === 'silent' && (leaders > 0 || inSync > 0);
 
-/** Whether clients wait for a broker that does not answer or has a wrong address. */
-export function isWaitedFor({ brokers, wrongAddresses }: ClusterOverview): boolean {
-  return brokers.some(isFelt) || wrongAddresses !== undefined;
+/** Whether clients wait for a broker that does not answer, does not fetch, or has a wrong address. */
+export function isWaitedFor(overview: ClusterOverview): boolean {
+  return overview.brokers.some(isFelt) || slowInSync(overview).length > 0 || overview.wrongAddresses !== undefined;
+}
+
+/** Slow followers that their leaders have not removed from the ISR yet. */
+function slowInSync({ brokers, faults }: ClusterOverview): readonly BrokerOverview[] {
+  const isSlow = (id: number) => faults.some(({ kind, target }) => kind === 'slow-follower' && target === String(id));
+  return brokers.filter(({ id, state, inSync, leaders }) => state === 'alive' && inSync > leaders && isSlow(id));
 }
 
 /** What clients wait for, and until when: wrong addresses, brokers that do not answer, and coordinators of groups. */
-export function waitingTexts({ brokers, groups, nowMs, wrongAddresses = [] }: ClusterOverview): readonly Phrase[] {
+export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
+  const { brokers, groups, nowMs, wrongAddresses = [] } = overview;
   const more = wrongAddresses.length - mostAddresses;
   return [
     ...wrongAddresses.slice(0, mostAddresses).map(({ text }) => text),
     ...(more > 0 ? [['More wrong addresses: {0}', more] as const] : []),
     ...brokers.filter(isFelt).flatMap((broker) => [...brokerTexts(broker, nowMs)]),
+    ...slowInSync(overview).map(
+      ({ id, inSync, leaders }): Phrase => [
+        'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.',
+        id,
+        partitions(inSync - leaders),
+      ],
+    ),
     ...groups.flatMap(({ group, coordinator, place }): readonly Phrase[] =>
       coordinator === null
         ? [['Group {0} has no coordinator: {1} has no leader that answers (kafka-lab explain {0})', group, place]]

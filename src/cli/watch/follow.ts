@@ -6,7 +6,7 @@ import { cutLine } from '../../text/columns';
 import type { Tell } from '../../text/phrase';
 import { visible } from '../../text/visible';
 import type { CliContext } from '../context';
-import { clustersElsewhere } from '../elsewhere';
+import { noClusterHere } from '../elsewhere';
 import type { ClusterOverview } from '../overview/overview';
 import { sleepUntilChange } from '../sleepUntilChange';
 import { headLines, type Ink, screenLines } from './layout';
@@ -107,8 +107,8 @@ class WatchedCluster {
       this.wishes = { ...wishes, until: this.found.place?.offset, steps: 0 };
     } catch (error) {
       // The file is being replaced, or there is no cluster.
-      const elsewhere = error instanceof NoClusterError ? clustersElsewhere(context) : undefined;
-      this.found = [error instanceof Error ? error.message : String(error), elsewhere ?? ''].join(' ').trimEnd();
+      if (error instanceof NoClusterError) this.found = this.tell(noClusterHere(context, error));
+      else this.found = error instanceof Error ? error.message : String(error);
     }
     this.lookedFor = this.wishes;
     return true;

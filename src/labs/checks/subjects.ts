@@ -80,8 +80,9 @@ function aspectOf<S>(kind: SubjectKind<S>, subject: S, words: readonly string[])
   const name = isTwo ? two : (words[0] ?? '');
   const aspect = Object.hasOwn(aspects, name) ? (aspects[name] as Aspect<unknown>) : undefined;
   if (!aspect) {
+    if (Object.hasOwn(kind.states, name)) return { problem: `no other word may follow "${name}"` };
     const known = [...Object.keys(kind.states), ...Object.keys(aspects)].join(', ');
-    return { problem: `"${name}" cannot be checked there: ${known} can` };
+    return { problem: `"${name}" cannot be checked there: write one of ${known}` };
   }
   let rest = words.slice(isTwo ? 2 : 1);
   let argument = '';

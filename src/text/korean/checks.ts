@@ -115,15 +115,15 @@ export const checkSentences = {
   ' of {0}': ' {0}',
   '{0} is damaged at offset {1}': '{0}{이/가} 오프셋 {1}에서 손상됨',
   'disk of broker {0} lost': '브로커 {0}의 디스크 손실',
-  'clean election of broker {0}': '브로커 {0} 정상 선출',
-  'clean election of broker {0} from the ELR': 'ELR에서 브로커 {0} 정상 선출',
+  'clean election of broker {0}': '브로커 {0} 클린 선출',
+  'clean election of broker {0} from the ELR': 'ELR에서 브로커 {0} 클린 선출',
   'unclean election of broker {0}': '브로커 {0} 언클린 선출',
 
   // Events.
   'number of events "{0}"': '{0} 횟수',
   'number of events "{0}" of {1}': '{1}의 {0} 횟수',
   'unclean election': '언클린 선출',
-  'clean election': '정상 선출',
+  'clean election': '클린 선출',
   election: '리더 선출',
   'isr shrink': 'ISR 축소',
   'isr growth': 'ISR 확대',
@@ -152,5 +152,5 @@ export const checkSentences = {
   'broker {0} left the ISR {1}': '브로커 {0}{이/가} ISR에서 빠짐({1})',
   'broker {0} has not joined the ISR': '브로커 {0}{이/가} 아직 ISR에 들어오지 않음',
   '{0}, and is catching up (kafka-lab settle)': '{0}, 따라잡는 중(kafka-lab settle)',
-  '{0}, so it cannot become the leader': '{0}, 그래서 일반 선출로는 리더가 될 수 없음',
+  '{0}, so it cannot become the leader': '{0}, 그래서 클린 선출로는 리더가 될 수 없음',
 } as const;

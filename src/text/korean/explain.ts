@@ -3,17 +3,18 @@ export const explainSentences = {
   // Terms and configurations.
   'See it:': '직접 보기:',
   'More: {0}': '더 보기: {0}',
-  'Ten minutes with it, "{0}": {1}': '10분 실습 "{0}": {1}',
-  'Kafka {0}, which is here, has none. See it in: {1}': '여기 있는 Kafka {0}에는 없습니다. 보려면: {1}',
+  'A lab about it, "{0}": {1}': '관련 실습 "{0}": {1}',
+  'This cluster runs Kafka {0}, which does not have this. To see it: {1}':
+    '이 클러스터의 Kafka {0}에는 없습니다. 보려면: {1}',
   Default: '기본값',
-  Here: '여기서는',
+  Here: '현재 값',
   Scope: '범위',
   Decides: '하는 일',
-  'Read by': '읽는 쪽',
+  'Read by': '사용 주체',
   '{0} ({1})': '{0} ({1})',
   'the leader of the partition': '파티션의 리더',
   'the follower': '팔로워',
-  'each broker, for its own logs': '각 브로커가 자기 로그에 대해',
+  'each broker, for its own logs': '각 브로커(자기 로그에 적용)',
   'the broker itself': '브로커 자신',
   'the active controller': '활성 컨트롤러',
   "the group's coordinator": '그룹의 코디네이터',
@@ -29,20 +30,20 @@ export const explainSentences = {
   "a user's quota": '사용자 쿼터',
   "a client's quota": '클라이언트 쿼터',
   "an address's quota": '주소 쿼터',
-  'while they run, all or each': '실행 중에 전체 또는 하나씩 변경',
-  'while they run, each by itself': '실행 중에 하나씩 변경',
+  'changeable without a restart, for all brokers or for one': '실행 중에 전체 또는 하나씩 변경',
+  'changeable without a restart, for one broker at a time': '실행 중에 하나씩 변경',
   'in server.properties, read at the start': 'server.properties, 시작할 때 읽음',
-  "without its own value that of the brokers' {0}": '값이 없으면 브로커의 {0}',
+  "if it is not set, the brokers' {0} applies": '값이 없으면 브로커의 {0}',
   'for topics that have no {0} of their own': '{0} 값이 없는 토픽에 적용',
-  'Nothing that happens in this simulation. Kafka Lab checks, keeps and shows it as Kafka does, no more.':
-    '이 시뮬레이션에서 일어나는 일에는 영향이 없습니다. Kafka처럼 검사하고 보관하고 보여 줄 뿐입니다.',
+  'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.':
+    '이 시뮬레이션의 동작에는 영향이 없습니다. 값의 검증, 저장, 조회만 지원합니다.',
   'Look at it:': '살펴보기:',
-  'nothing is known of this line. Give one that --describe printed, or a message of the tools':
-    '이 줄에 대해서는 아는 것이 없습니다. --describe가 출력한 줄이나 도구의 메시지를 넣으세요',
-  '{0} is a topic: ask for a partition of it, such as {0}-0': '{0}{은/는} 토픽입니다. {0}-0처럼 파티션을 물어보세요',
+  'kafka-lab does not know this line. Paste a line of --describe output, or an error message of a tool':
+    '설명할 수 없는 내용입니다. --describe가 출력한 줄이나 도구의 메시지를 넣으세요',
+  '{0} is a topic: ask for a partition of it, such as {0}-0': '{0}{은/는} 토픽입니다. {0}-0처럼 파티션을 지정하세요',
   '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows':
     '{0}: 모르는 용어입니다. orders-0 같은 파티션이나 그룹, 설정, 오류, 용어를 입력하세요',
-  '{0}. Did you mean: {1}?': '{0}. 혹시 이것인가요? {1}',
+  '{0}. Did you mean: {1}?': '{0}. 비슷한 이름: {1}',
 
   "Kafka's message: {0}": 'Kafka의 메시지: {0}',
   'Java clients throw {0}. Its number in the protocol is {1}.':
@@ -62,11 +63,11 @@ export const explainSentences = {
   'No command has changed anything yet. Explain a word: kafka-lab explain isr':
     '아직 상태를 바꾼 명령이 없습니다. 용어 설명 보기: kafka-lab explain isr',
   'The last command that changed something:': '상태를 바꾼 마지막 명령:',
-  'What followed from it:': '그 뒤에 일어난 일:',
-  'No broker, leader or configuration changed by it.': '브로커, 리더, 설정은 바뀌지 않았습니다.',
-  '{0} alike, for example {1}': '같은 일 {0}건, 예를 들어 {1}',
+  'What happened after it:': '그 뒤에 일어난 일:',
+  'It changed no broker, leader or configuration.': '브로커, 리더, 설정은 바뀌지 않았습니다.',
+  '{0} similar events, for example {1}': '비슷한 이벤트 {0}건, 예: {1}',
   '... and {0} more: kafka-lab events': '... 그 밖에 {0}건: kafka-lab events',
-  'Why is it so now? {0}': '현재 상태의 이유 보기: {0}',
+  'Explain the present state: {0}': '현재 상태의 이유 보기: {0}',
   'Take it back: kafka-lab undo': '되돌리기: kafka-lab undo',
 
   // A partition's state.
@@ -84,18 +85,18 @@ export const explainSentences = {
   'Broker {0} is still listed as the leader, but does not answer:':
     '브로커 {0}{은/는} 아직 리더로 표시되지만 응답하지 않습니다:',
   'The cluster has not noticed yet, because the session of the broker has not expired.':
-    '브로커의 세션이 아직 만료되지 않아서 클러스터가 알아채지 못했습니다.',
-  'It becomes the leader at {0} without a command, {1}.': '명령 없이도 {0}에 리더가 됩니다({1}).',
+    '브로커의 세션이 아직 만료되지 않아서 클러스터가 감지하지 못했습니다.',
+  'It becomes the leader at {0} without a command, {1}.': '그대로 두면 {0}에 리더가 됩니다({1}).',
   'Broker {0} becomes the leader at {1} without a command, {2}.':
-    '명령 없이도 {1}에 브로커 {0}{이/가} 리더가 됩니다({2}).',
+    '그대로 두면 {1}에 브로커 {0}{이/가} 리더가 됩니다({2}).',
   'No other broker takes over without a command.': '그대로 두면 다른 브로커가 이어받지 않습니다.',
   'No controller is active, and only a controller can elect leaders.':
     '활성 컨트롤러가 없습니다. 리더는 컨트롤러만 선출할 수 있습니다.',
-  'Last in the ISR: {0}. Only {1} can lead without losing records.':
-    '마지막까지 ISR에 있던 브로커: {0}. 레코드 유실 없이 리더가 될 수 있는 브로커: {1}.',
-  'Last in the ISR: {0}. No broker can lead without losing records.':
-    '마지막까지 ISR에 있던 브로커: {0}. 레코드 유실 없이 리더가 될 수 있는 브로커는 없습니다.',
-  'Alive, but not in sync: {0}. {1}': '살아 있지만 ISR에 없는 브로커: {0}. {1}',
+  'Last in the ISR: {0}. Only {1} can lead without losing committed records.':
+    '마지막까지 ISR에 있던 레플리카: {0}. 커밋된 레코드를 잃지 않고 리더가 될 수 있는 레플리카: {1}.',
+  'Last in the ISR: {0}. No broker can lead without losing committed records.':
+    '마지막까지 ISR에 있던 레플리카: {0}. 커밋된 레코드를 잃지 않고 리더가 될 수 있는 브로커는 없습니다.',
+  'Alive, but not in sync: {0}. {1}': '살아 있지만 ISR에 없는 레플리카: {0}. {1}',
   'It becomes the leader at the next check of the controller, because of {0} ({1}).':
     '{0}({1})이므로 컨트롤러가 다음에 확인할 때 리더가 됩니다.',
   'It is not elected because of {0} ({1}).': '{0}({1}) 때문에 리더로 선출되지 않습니다.',
@@ -113,7 +114,7 @@ export const explainSentences = {
   // Solutions.
   'Solutions, tried in a copy of this cluster:': '해결 방법(클러스터 사본에서 실행해 본 결과):',
   'Broker {0} becomes the leader. No record is lost.': '브로커 {0}{이/가} 리더가 됩니다. 유실되는 레코드는 없습니다.',
-  'Broker {0} becomes the leader. {1} lost, {2} acknowledged: {3}.':
+  'Broker {0} becomes the leader. You lose {1} ({2} acknowledged): {3}.':
     '브로커 {0}{이/가} 리더가 됩니다. {1}{이/가} 유실됩니다. 그중 {2}개는 성공 응답을 받은 레코드입니다: {3}.',
   '{0}, and {1} more': '{0} 외 {1}개',
 
@@ -125,10 +126,16 @@ export const explainSentences = {
     'acks=all 쓰기도 성공합니다. ISR에 {0}개가 있고 min.insync.replicas는 {1}입니다({2}).',
   'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): {0} in the ISR, but min.insync.replicas is {1} ({2}).':
     '리더가 acks=all 쓰기를 거부합니다(NOT_ENOUGH_REPLICAS). ISR에는 {0}개뿐인데 min.insync.replicas는 {1}입니다({2}).',
-  'Start {0}.': '{0}{을/를} 시작하세요.',
-  'Resume {0}: kafka-lab fault resume': '{0}{을/를} 다시 움직이게 하세요: kafka-lab fault resume',
+  'Writes with acks=all wait. Still in the ISR, but not fetching: {0}.':
+    'acks=all 쓰기는 대기합니다. {0}{이/가} 복제하지 않는데 아직 ISR에 있기 때문입니다.',
+  'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.':
+    'min.insync.replicas가 {1}이므로 ISR에 {0}만 남으면 쓰기가 실패합니다.',
+  'They succeed when the ISR has shrunk. Writes with acks=1 do not wait.':
+    'ISR이 줄어든 뒤에 성공합니다. acks=1 쓰기는 대기하지 않습니다.',
+  'Start {0}: kafka-lab broker start {1}': '{0}{을/를} 시작하세요: kafka-lab broker start {1}',
+  'Resume {0}: kafka-lab fault resume {1}': '{0}{을/를} 재개하세요: kafka-lab fault resume {1}',
   'A fault keeps {0} from fetching. End it: kafka-lab fault clear':
-    '장애 때문에 {0}{이/가} 복제하지 못합니다. 장애를 끝내세요: kafka-lab fault clear',
+    '장애 때문에 {0}{이/가} 복제하지 못합니다. 장애를 해제하세요: kafka-lab fault clear',
   'Or lower min.insync.replicas. Writes with acks=1 succeed.':
     '또는 min.insync.replicas를 낮추세요. acks=1 쓰기는 성공합니다.',
 } as const;

@@ -102,11 +102,11 @@ export const pageSentences = {
   'Controller {0} is a voter. It copies the metadata log.':
     '컨트롤러 {0}{은/는} 투표 노드입니다. 메타데이터 로그를 복제합니다.',
   'Controller {0} is an observer. It copies the metadata log.':
-    '컨트롤러 {0}{은/는} 옵서버입니다. 메타데이터 로그를 복제합니다.',
+    '컨트롤러 {0}{은/는} 옵저버입니다. 메타데이터 로그를 복제합니다.',
   'Controller {0} is {1}.': '컨트롤러 {0}: {1}.',
   active: '활성',
   voter: '투표 노드',
-  observer: '옵서버',
+  observer: '옵저버',
   'Consumer groups': '컨슈머 그룹',
   'Group {0} is {1} and has {2}. Its coordinator is broker {3}.': '그룹 {0}: {1}, {2}. 코디네이터는 브로커 {3}입니다.',
   'Group {0} has no coordinator, because {1} has no leader that answers.':

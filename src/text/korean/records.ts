@@ -7,16 +7,17 @@ export const recordSentences = {
   'acks={0}: no answer': 'acks={0}: 응답 없음',
   'acks={0}: an error': 'acks={0}: 오류 응답',
   'on {0}': '위치 {0}',
+  'cause: {0}': '원인: {0}',
   committed: '커밋됨',
   waiting: '대기 중',
   lost: '유실됨',
   refused: '거부됨',
-  compacted: '압축으로 삭제',
+  compacted: '컴팩션됨',
   aborted: '중단됨',
   'the frozen leader never read it': '멈춘 리더가 읽지 못함',
   '{0} at {1} ({2})': '{1} {0}({2})',
-  '{0}: {1} written, {2} acknowledged, none lost': '{0}: {1} 씀, 성공 응답 {2}개, 유실 없음',
-  '{0}: {1} written, {2} acknowledged, {3} lost': '{0}: {1} 씀, 성공 응답 {2}개, 유실 {3}개',
+  '{0}: {1} written, {2} acknowledged, none lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 없음',
+  '{0}: {1} written, {2} acknowledged, {3} lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 {3}개',
   '{0}; {1} refused': '{0}, 거부 {1}개',
   'There are no topics yet.': '아직 토픽이 없습니다.',
   '{0} is damaged at offset {1}: {2}. Find everything that is damaged: kafka-lab verify':
@@ -32,7 +33,7 @@ export const recordSentences = {
     'ISR의 모든 레플리카({0})에 있어서 바로 응답받았습니다',
   'Acknowledged after {0} s of cluster time': '클러스터 시간으로 {0}초 뒤에 응답받았습니다',
   '{0}. The producer waited {1} s for a leader': '{0}. 프로듀서가 리더를 {1}초 동안 기다렸습니다',
-  '{0}. The leader waited until {1}': '{0}. 리더가 기다린 것: {1}',
+  '{0}. The leader waited until {1}': '{0}. 리더가 {1}{을/를} 기다렸습니다',
   'broker {0} fetched it': '브로커 {0}의 복제',
   'broker {0} left the ISR': '브로커 {0}의 ISR 이탈',
   '... and {0} more lines like these: the producer tried again': '... 비슷한 줄 {0}개 생략: 프로듀서가 다시 시도함',
@@ -57,7 +58,7 @@ export const recordSentences = {
   'Broker {0} fetched {1} from offset {2}: {3}': '브로커 {0}{이/가} {1}{을/를} 오프셋 {2}부터 가져감: {3}',
   'nothing new': '새 레코드 없음',
   '{0}. First it cut off {1}': '{0}. 먼저 {1}{을/를} 잘라 냄',
-  '{0}. It learned the high watermark {1}': '{0}. 하이 워터마크 {1}{을/를} 알게 됨',
+  '{0}. It learned the high watermark {1}': '{0}. 하이 워터마크 {1}{을/를} 전달받음',
 
   // The clock.
   '{0} (manual: it stands still between commands)': '{0}(수동: 명령 사이에는 멈춰 있음)',
@@ -65,5 +66,5 @@ export const recordSentences = {
   'Followers fetch at once now. To fetch step by step, run first: kafka-lab replication stepwise':
     '지금은 팔로워가 바로 복제합니다. 한 단계씩 복제하려면 먼저 실행하세요: kafka-lab replication stepwise',
   'Nothing to fetch: every follower has all records and knows the high watermark':
-    '가져갈 것이 없습니다. 모든 팔로워가 레코드를 다 가졌고 하이 워터마크도 압니다',
+    '가져갈 것이 없습니다. 모든 팔로워의 레코드와 하이 워터마크가 최신입니다',
 } as const;

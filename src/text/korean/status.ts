@@ -7,7 +7,7 @@ export const statusSentences = {
   '{0} ({1}), cluster {2}': '{0}({1}), 클러스터 {2}',
   'Clock: {0}, live': '시계: {0}, 실제 시간대로 진행',
   'Clock: {0}. It stands still until a command moves it (kafka-lab clock advance 10s)':
-    '시계: {0}. 명령으로 옮길 때까지 멈춰 있음(kafka-lab clock advance 10s)',
+    '시계: {0}. 명령으로 진행할 때까지 멈춰 있음(kafka-lab clock advance 10s)',
   'Clock: {0}, as it was then': '시계: {0}(당시 시각)',
   'Controller: none': '컨트롤러: 없음',
   'Controller: {0} (epoch {1})': '컨트롤러: {0}(에포크 {1})',
@@ -15,7 +15,7 @@ export const statusSentences = {
   '{0}. It does not answer: nothing can change until another controller is elected':
     '{0}. 응답하지 않음: 다른 컨트롤러가 선출될 때까지 아무것도 바꿀 수 없음',
   'quorum {0}': '쿼럼 {0}',
-  'observers {0}': '옵서버 {0}',
+  'observers {0}': '옵저버 {0}',
   'Fault: {0}': '장애: {0}',
   '1 topic': '토픽 1개',
   '{0} topics': '토픽 {0}개',
@@ -39,8 +39,10 @@ export const statusSentences = {
   'Broker {0} does not answer. Clients of {1} wait for a new leader. {2}':
     '브로커 {0}{이/가} 응답하지 않습니다. {1}의 클라이언트가 새 리더를 기다립니다. {2}',
   'Broker {0} does not answer, but is in the ISR of {1}. Writes with acks=all wait there. {2}':
-    '브로커 {0}{이/가} 응답하지 않지만 아직 {1}의 ISR에 있습니다. 그곳의 acks=all 쓰기는 기다립니다. {2}',
-  'The cluster notices at {0}, in {1}.': '클러스터는 {1} 뒤({0})에 알아챕니다.',
+    '브로커 {0}{이/가} 응답하지 않지만 아직 {1}의 ISR에 있습니다. 해당 파티션의 acks=all 쓰기는 대기합니다. {2}',
+  'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.':
+    '브로커 {0}{이/가} 복제하지 않지만 아직 {1}의 ISR에 있습니다. acks=all 쓰기는 ISR에서 빠질 때까지 대기합니다.',
+  'The cluster notices at {0}, in {1}.': '클러스터는 {1} 뒤({0})에 장애를 감지합니다.',
   'No controller is active that could replace it.': '대신할 브로커를 정할 활성 컨트롤러가 없습니다.',
   'Group {0} has no coordinator: {1} has no leader that answers (kafka-lab explain {0})':
     '그룹 {0}에 코디네이터가 없습니다. {1}에 응답하는 리더가 없습니다(kafka-lab explain {0})',
@@ -53,7 +55,7 @@ export const statusSentences = {
   'The cluster sees it': '클러스터가 보는 상태',
   Leads: '리더',
   Replicas: '레플리카',
-  'alive still: its session has {0} left': '아직 살아 있음: 세션 만료까지 {0}',
+  'alive, session ends in {0}': '아직 살아 있음: 세션 만료까지 {0}',
   'alive for {0}': '{0} 동안 살아 있음',
   'silent, session held': '응답 없음, 세션 유지됨',
   joining: '참여하는 중',
@@ -69,7 +71,7 @@ export const statusSentences = {
   Group: '그룹',
   State: '상태',
   Members: '멤버',
-  Lag: '랙',
+  Lag: '랙(lag)',
   'no coordinator': '코디네이터 없음',
   Controller: '컨트롤러',
   Votes: '투표',
@@ -85,8 +87,8 @@ export const statusSentences = {
   '... and {0} more (--all lists them)': '... 그 밖에 {0}(--all로 모두 표시)',
   '{0} more (--all lists them)': '그 밖에 {0}(--all로 모두 표시)',
   '... {0} more': '... 그 밖에 {0}개',
-  'What happened last': '최근에 일어난 일',
-  '{0} alike, such as {1}': '같은 일 {0}건, 예: {1}',
+  'What happened last': '최근 이벤트',
+  '{0} similar events, such as {1}': '비슷한 이벤트 {0}건, 예: {1}',
 
   // The screen of `kafka-lab watch`.
   'q quit  ←→ in time  p pause  t / topic  s sort  ↑↓ scroll':

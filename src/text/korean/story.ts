@@ -25,7 +25,7 @@ export const storySentences = {
   followers: '팔로워',
   'all brokers': '모든 브로커',
   'all topics': '모든 토픽',
-  'migration to KRaft': 'KRaft 이전',
+  'migration to KRaft': 'KRaft 마이그레이션',
   'feature {0}': '기능 {0}',
   'user {0}': '사용자 {0}',
   'client {0}': '클라이언트 {0}',
@@ -33,7 +33,7 @@ export const storySentences = {
   '(default)': '(기본값)',
 
   // Nodes and their sessions.
-  'made with {0}': '{0}{으로/로} 만들어짐',
+  'made with {0}': '{0}{으로/로} 생성됨',
   '{0} and {1}': '{0}{과/와} {1}',
   added: '추가됨',
   'added in rack {0}': '랙 {0}에 추가됨',
@@ -64,7 +64,7 @@ export const storySentences = {
   "lost its majority (epoch {0}): metadata can't change": '과반수를 잃음(에포크 {0}): 메타데이터를 바꿀 수 없음',
   'is the active controller (epoch {0})': '활성 컨트롤러가 됨(에포크 {0})',
   'wakes up and still believes that it is the controller of epoch {0}: {1}':
-    '깨어난 뒤에도 자신이 에포크 {0}의 컨트롤러라고 믿음: {1}',
+    '깨어난 뒤에도 자신이 에포크 {0}의 컨트롤러인 줄 앎: {1}',
   'brokers refuse its {0} requests ({1}, they know epoch {2}). It resigns':
     '브로커들이 {0} 요청을 거부함({1}, 아는 에포크는 {2}). 컨트롤러에서 물러남',
   'as controller of epoch {0} sends {1}': '컨트롤러(에포크 {0})가 보냄: {1}',
@@ -77,26 +77,26 @@ export const storySentences = {
 
   // Partitions.
   'offline: no leader, the last one was {0}': '오프라인: 리더 없음(마지막 리더 {0})',
-  'clean election: leader {0} -> {1}, epoch {2}': '정상 선출: 리더 {0} -> {1}, 에포크 {2}',
-  'clean election from the ELR: leader {0} -> {1}, epoch {2}': 'ELR에서 정상 선출: 리더 {0} -> {1}, 에포크 {2}',
+  'clean election: leader {0} -> {1}, epoch {2}': '클린 선출: 리더 {0} -> {1}, 에포크 {2}',
+  'clean election from the ELR: leader {0} -> {1}, epoch {2}': 'ELR에서 클린 선출: 리더 {0} -> {1}, 에포크 {2}',
   'preferred election: leader {0} -> {1}, epoch {2}': '선호 리더 선출: 리더 {0} -> {1}, 에포크 {2}',
   'unclean election: leader {0} -> {1}, epoch {2}. The new leader may lack records':
     '언클린 선출: 리더 {0} -> {1}, 에포크 {2}. 새 리더에 없는 레코드는 유실될 수 있음',
-  'ISR shrinks {0} -> {1}': 'ISR 줄어듦 {0} -> {1}',
-  'ISR grows {0} -> {1}': 'ISR 늘어남 {0} -> {1}',
-  'ISR changes {0} -> {1}': 'ISR 바뀜 {0} -> {1}',
+  'ISR shrinks {0} -> {1}': 'ISR 축소 {0} -> {1}',
+  'ISR grows {0} -> {1}': 'ISR 확대 {0} -> {1}',
+  'ISR changes {0} -> {1}': 'ISR 변경 {0} -> {1}',
   'ELR {0} -> {1}': 'ELR {0} -> {1}',
   'reassignment starts: adds {0}, removes {1}': '재할당 시작: 추가 {0}, 제거 {1}',
-  'reassignment ends: replicas {0} -> {1}': '재할당 끝: 레플리카 {0} -> {1}',
+  'reassignment ends: replicas {0} -> {1}': '재할당 완료: 레플리카 {0} -> {1}',
   'replicas {0} -> {1}': '레플리카 {0} -> {1}',
 
   // Topics, their configurations and records.
-  'created with {0}, replication factor {1}': '{0}, 복제 계수 {1}{으로/로} 만들어짐',
+  'created with {0}, replication factor {1}': '{0}, 복제 계수 {1}{으로/로} 생성됨',
   'grows by {0}, replication factor {1}': '{0} 늘어남, 복제 계수 {1}',
   '{0} without a leader: no replica is alive': '{0}에 리더 없음: 살아 있는 레플리카가 없음',
   'marked for deletion': '삭제 예정으로 표시됨',
   'deletion mark removed by hand. This controller does not notice it':
-    '삭제 표시가 수동으로 지워짐. 현재 컨트롤러는 알아채지 못함',
+    '삭제 표시가 수동으로 지워짐. 현재 컨트롤러는 감지하지 못함',
   'stays: the new controller finds no deletion mark': '남음: 새 컨트롤러가 삭제 표시를 찾지 못함',
   deleted: '삭제됨',
   '{0} reset to its default': '{0} 기본값으로 되돌림',
@@ -111,22 +111,22 @@ export const storySentences = {
   'records below offset {0} deleted': '오프셋 {0} 앞의 레코드 삭제됨',
   'records below offset {0} deleted ({1})': '오프셋 {0} 앞의 레코드 삭제됨({1})',
   'compacted up to offset {0}: {1} removed, because their keys have newer records or they were tombstones':
-    '오프셋 {0}까지 압축됨(compaction): 같은 키의 새 레코드가 있거나 툼스톤인 {1} 삭제',
+    '오프셋 {0}까지 컴팩션됨: 같은 키의 새 레코드가 있거나 툼스톤인 {1} 삭제',
 
   // Features, users, quotas and access control lists.
   'level {0}': '레벨 {0}',
   '{0} removed': '{0} 삭제됨',
-  'new password for {0}': '{0} 비밀번호 새로 정함',
+  'new password for {0}': '{0} 비밀번호 변경됨',
   'password for {0} removed': '{0} 비밀번호 삭제됨',
   '{0} {1} to {2}': '{1}의 {2} {0}',
   '{0} {1} to {2} from {3}': '{3}에서 오는 {1}의 {2} {0}',
   'an access control entry removed': '접근 제어 항목 제거됨',
 
   // Faults.
-  'its followers stop fetching records': '팔로워가 레코드를 더 가져가지 않음',
-  'its followers fetch again': '팔로워가 다시 레코드를 가져감',
-  'now fetch one at a time': '이제 한 번에 하나씩 가져감',
-  'fetch at once again': '다시 바로 가져감',
+  'stops fetching from the leaders (slow follower)': '리더에서 복제하지 않음(느린 팔로워)',
+  'fetches from the leaders again': '복제를 재개함',
+  'now fetch one at a time': '이제 한 단계씩 복제함',
+  'fetch at once again': '다시 즉시 복제함',
   'the answer to its next write will be lost': '다음 쓰기의 응답이 유실될 예정',
   'the answer to a write is lost: the producer does not get it': '쓰기 응답이 유실됨: 프로듀서가 받지 못함',
   'no more answers will be lost': '이제 응답이 유실되지 않음',
@@ -136,11 +136,11 @@ export const storySentences = {
   'because {0}': '원인: {0}',
   'because {0} passed': '원인: {0}{이/가} 지남',
   'session of {0} expired ({1})': '{0}의 세션 만료({1})',
-  '{0} did not fetch for {1}': '{0}{이/가} {1} 동안 가져가지 않음',
+  '{0} did not fetch for {1}': '{0}{이/가} {1} 동안 fetch 요청을 보내지 않음',
   '{0} was behind its leaders for longer than {1}': '{0}{이/가} {1} 넘게 리더를 따라잡지 못함',
   '{0} started': '{0}{이/가} 시작됨',
   '{0} caught up with its leaders': '{0}{이/가} 리더를 따라잡음',
-  '{0} caught up with its leaders under a throttle': '{0}{이/가} 스로틀 아래서 리더를 따라잡음',
+  '{0} caught up with its leaders under a throttle': '{0}{이/가} 스로틀이 걸린 채 리더를 따라잡음',
   '{0} copied replicas into other directories': '{0}{이/가} 레플리카를 다른 디렉터리로 복사함',
   '{0} fetched {1} from offset {2}': '{0}{이/가} {1}{을/를} 오프셋 {2}부터 가져감',
   'the leader was silent for {0}': '리더가 {0} 동안 응답하지 않음',
@@ -152,15 +152,15 @@ export const storySentences = {
   'session of a zookeeper-shell expired': 'zookeeper-shell의 세션 만료',
   'transaction of {0} is open for longer than {1}': '{0}의 트랜잭션이 {1}보다 오래 열려 있음',
   'markers of {0} can be written': '{0}의 마커를 쓸 수 있게 됨',
-  'the end of the transaction of {0} can be noted': '{0}의 트랜잭션이 끝났음을 적을 수 있게 됨',
+  'the end of the transaction of {0} can be stored': '{0}의 트랜잭션 종료를 기록할 수 있게 됨',
   'the replicas of the coordinator have the state of {0}': '코디네이터의 레플리카가 {0}의 상태를 받음',
   'the replicas of the coordinator did not get the state of {0} in time':
     '코디네이터의 레플리카가 {0}의 상태를 제때 받지 못함',
   'the new coordinator of {0} read its log': '{0}의 새 코디네이터가 로그를 읽음',
   'a transactional id was not used for {0} ({1})': '트랜잭션 ID를 {0}({1}) 동안 쓰지 않음',
   'members of group {0} did not join in time': '그룹 {0}의 멤버가 제때 참여하지 않음',
-  'a member of group {0} was not heard for its session.timeout.ms ({1})':
-    '그룹 {0}의 멤버에게서 session.timeout.ms({1}) 동안 소식이 없음',
+  'a member of group {0} sent no heartbeat for its session.timeout.ms ({1})':
+    '그룹 {0}의 멤버가 session.timeout.ms({1}) 동안 하트비트를 보내지 않음',
   'the leader of group {0} did not assign in time': '그룹 {0}의 리더가 제때 할당하지 않음',
   'the assignments of group {0} were not replicated in time': '그룹 {0}의 파티션 할당이 제때 복제되지 않음',
   'the new coordinator loaded group {0}': '새 코디네이터가 그룹 {0}{을/를} 로드함',

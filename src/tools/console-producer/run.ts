@@ -1,13 +1,14 @@
 import { type JavaException, throwableText } from '../../clients/exceptions';
 import { ProducerClient, type ProducerRecord } from '../../clients/producer/producerClient';
-import { IOException } from '../../jvm/ioException';
+import type { IOException } from '../../jvm/ioException';
 import { logLine } from '../../text/logLine';
 import { failInJvm, failWithTrace } from '../failures';
 import { executionException } from '../futureCalls';
 import { runCommand } from '../runCommand';
+import { Input, LineSplitter } from '../standardInput';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { LineSplitter, lineReader, ReaderError } from './lineReader';
+import { lineReader, ReaderError } from './lineReader';
 import { type ConsoleProducerOptions, parseConsoleProducerOptions } from './options';
 import { versions } from './versions';
 
@@ -62,37 +63,6 @@ async function produce(context: ToolContext, options: ConsoleProducerOptions): P
     fail(context, thrown);
     if (closesInHook) producer.flush();
     return 1;
-  }
-}
-
-/** Standard input with a function to look at the next piece. */
-class Input {
-  private next: ReturnType<ToolContext['takeInput']> = 'nothing';
-  /** The error that stopped reading. */
-  broken: IOException | undefined;
-
-  constructor(private readonly context: ToolContext) {}
-
-  /** Returns the next piece without removing it. */
-  peek(): ReturnType<ToolContext['takeInput']> {
-    if (this.next === 'nothing') this.next = this.broken ? 'end' : this.read();
-    return this.next;
-  }
-
-  take(): ReturnType<ToolContext['takeInput']> {
-    const taken = this.peek();
-    if (taken !== 'end') this.next = 'nothing';
-    return taken;
-  }
-
-  private read(): ReturnType<ToolContext['takeInput']> {
-    try {
-      return this.context.takeInput();
-    } catch (error) {
-      if (!(error instanceof IOException)) throw error;
-      this.broken = error;
-      return error.before;
-    }
   }
 }
 

@@ -1,6 +1,7 @@
 import { parseJavaInt } from '../../jvm/numbers';
 import { logLine } from '../../text/logLine';
-import { readInput } from '../standardInput';
+import { Input, LineSplitter } from '../standardInput';
+import { Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import type { ShellRelease } from './command';
 import { ShellCrash } from './failures';
@@ -23,8 +24,9 @@ export const zooKeeperShell: Tool = async (context) => {
       );
     return exitCode;
   } catch (error) {
-    if (!(error instanceof ShellCrash)) throw error;
-    context.err(`Exception in thread "main" ${error.exception}: ${error.message}`);
+    if (!(error instanceof ShellCrash || error instanceof Thrown)) throw error;
+    const { exception } = error instanceof Thrown ? error.thrown : error;
+    context.err(`Exception in thread "main" ${exception}: ${error.message}`);
     return 1;
   }
 };
@@ -54,13 +56,24 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
     }
     return shell.exitCode;
   }
-  const { bytes, broken } = readInput(context);
-  for (const line of linesOf(bytes)) {
-    shell.connect();
-    last = shell.runLine(line, last);
-    if (shell.isOver) return shell.exitCode;
+  // Each line runs when it arrives, because a script may set a watch and then change the cluster.
+  const [input, splitter] = [new Input(context), new LineSplitter()];
+  for (;;) {
+    const piece = input.take();
+    if (piece === 'nothing') {
+      const exitCode = await context.pause(watchPollMs, () => input.peek() !== 'nothing');
+      if (exitCode !== undefined) return exitCode;
+      shell.printChanges();
+      continue;
+    }
+    for (const line of piece === 'end' ? splitter.end() : splitter.add(piece)) {
+      shell.connect();
+      last = shell.runLine(Buffer.from(line).toString(), last);
+      if (shell.isOver) return shell.exitCode;
+    }
+    if (piece === 'end') break;
   }
-  if (broken) throw new ShellCrash('java.io.IOException', broken.message);
+  if (input.broken) throw new ShellCrash('java.io.IOException', input.broken.message);
   return shell.exitCode;
 }
 
@@ -101,12 +114,4 @@ function readArguments(context: ToolContext): {
 /** The session timeout that the server grants: 2 to 20 ticks of 3 s, the default tickTime. */
 function grantedTimeoutMs(askedMs: number): number {
   return Math.min(Math.max(askedMs, 6000), 60_000);
-}
-
-function linesOf(input: Uint8Array): string[] {
-  const lines = Buffer.from(input)
-    .toString('utf8')
-    .split(/\r\n|\r|\n/);
-  if (lines.at(-1) === '') lines.pop();
-  return lines;
 }

@@ -1,0 +1,45 @@
+/** Refusals and usage errors that learners meet often. */
+export const refusalSentences = {
+  // Nodes, topics and partitions.
+  'node {0}': '노드 {0}',
+  'There is no {0}: there are {1}': '{0}{이/가} 없습니다. 사용할 수 있는 번호: {1}',
+  'There is no {0}: with ZooKeeper, a broker is the controller':
+    '{0}{이/가} 없습니다. ZooKeeper 모드에서는 브로커가 컨트롤러를 맡습니다',
+  'There is no broker {0}. See: kafka-lab broker list': '브로커 {0}{이/가} 없습니다. 목록 보기: kafka-lab broker list',
+  '{0} is running already': '{0}{은/는} 이미 실행 중입니다',
+  '{0} is not running': '{0}{은/는} 실행 중이 아닙니다',
+  '{0} is not frozen': '{0}{은/는} 일시 정지 상태가 아닙니다',
+  '{0} is frozen, not stopped: kafka-lab fault resume {1}':
+    '{0}{은/는} 종료된 것이 아니라 일시 정지 상태입니다. 재개하기: kafka-lab fault resume {1}',
+  'Broker {0} is running. Kill it first, then take its disk away: kafka-lab broker kill {0}':
+    '브로커 {0}{이/가} 실행 중입니다. 디스크를 없애려면 먼저 종료하세요: kafka-lab broker kill {0}',
+  'There is no partition {0}. See: kafka-lab status': '파티션 {0}{이/가} 없습니다. 목록 보기: kafka-lab status',
+  'There is no topic {0}. List them with: kafka-topics --bootstrap-server localhost:9092 --list':
+    '토픽 {0}{이/가} 없습니다. 목록 보기: kafka-topics --bootstrap-server localhost:9092 --list',
+
+  // The cluster's file.
+  'There is no cluster here (no {0}). Create one with: kafka-lab init':
+    '이 폴더에는 클러스터가 없습니다({0} 없음). 만들기: kafka-lab init',
+  '{0}. Your last cluster is in {1}. Open it with: cd {2}':
+    '{0}. 마지막으로 사용한 클러스터는 {1}에 있습니다. 이동하기: cd {2}',
+  '{0}. Others are in: {1}': '{0}. 다른 클러스터: {1}',
+  'There is nothing to take back': '되돌릴 명령이 없습니다',
+  'There is nothing to bring back': '다시 실행할 명령이 없습니다',
+  'watch needs a terminal. To print the state once: kafka-lab status':
+    'watch는 터미널에서만 실행할 수 있습니다. 상태를 한 번만 출력하기: kafka-lab status',
+
+  // The command line.
+  'error: {0} (--help shows how)': '오류: {0} (사용법: --help)',
+  "unknown command '{0}'": "알 수 없는 명령 '{0}'",
+  "unknown option '{0}'": "알 수 없는 옵션 '{0}'",
+  "missing required argument '{0}'": "'{0}' 인자가 필요합니다",
+  '{0} (Did you mean {1}?)': '{0} (혹시 {1}인가요?)',
+  '{0}, or {1}': '{0} 또는 {1}',
+  '{0}. Choose one of: {1}': '{0}. 사용할 수 있는 명령: {1}',
+  "'{0}' is not a valid {1}. {2}": "'{0}'{은/는} {1} 인자로 쓸 수 없습니다. {2}",
+  "'{0}' is not a valid value of {1}. {2}": "'{0}'{은/는} {1} 값으로 쓸 수 없습니다. {2}",
+  '{0} what? Write {0}s, {0}m or {0}h.': '단위가 없습니다. {0}s, {0}m, {0}h처럼 입력하세요.',
+  'Write a duration such as 500ms, 22s, 5m or 2h.': '500ms, 22s, 5m, 2h처럼 입력하세요.',
+  'Write a number such as 1.': '1처럼 숫자로 입력하세요.',
+  'Write a topic and a partition, such as orders-0.': 'orders-0처럼 토픽과 파티션 번호를 함께 입력하세요.',
+} as const;
