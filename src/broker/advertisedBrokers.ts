@@ -26,6 +26,7 @@ export function advertisedTo(
 /** Ids of the brokers that advertise no address for the listener of a connection. */
 export function withoutListener(view: ClusterView, { listenerName }: BrokerConnection): readonly number[] {
   const addresses = new Addresses(view);
+  if (addresses.areUsual) return [];
   return view.nodes().flatMap((node) => (isBroker(node) && !addresses.advertised(node, listenerName) ? node.id : []));
 }
 

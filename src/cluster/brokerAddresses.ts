@@ -35,7 +35,9 @@ export class NewConnections {
       const origins = [true, false].map((isIn) => brokers.find((each) => each.id !== id && !!each.container === isIn));
       const isWrong = isUsed && origins.some((origin) => origin && !addresses.finds(origin, broker));
       const before = had.find((misleads) => misleads !== 'brokers');
-      const connecting = started.has(id) ? 'controller' : (before ?? (hasNewController ? 'new-controller' : undefined));
+      const connecting = started.has(id)
+        ? 'controller'
+        : (before ?? (hasNewController && broker.registered ? 'new-controller' : undefined));
       const unheard = controller && !addresses.finds(controller, broker) ? connecting : undefined;
       return [...(isWrong ? [fault(id, 'brokers')] : []), ...(unheard ? [fault(id, unheard)] : [])];
     });
@@ -57,7 +59,8 @@ export function addressProblem(view: ClusterView, broker: ClusterNode): string |
   const addresses = new Addresses(view);
   if (!isBroker(broker)) return undefined;
   const { bound, advertised } = addresses.listenersOf(broker);
-  const others = view.nodes().filter((node) => node.id !== broker.id && isBroker(node));
+  const mayClash = (node: ClusterNode) => isBroker(node) && (node.port === broker.port || !addresses.areUsual);
+  const others = view.nodes().filter((node) => node.id !== broker.id && mayClash(node));
   const portsOf = (node: ClusterNode) =>
     node.container ? [node.port] : addresses.listenersOf(node).bound.map(({ port }) => port);
   for (const { host, port } of bound) {

@@ -31,6 +31,7 @@ export interface Route {
 }
 
 const parsed = new WeakMap<ClusterNode['properties'], Listeners>();
+const usualNodes = new WeakMap<object, boolean>();
 
 /** The simulated name service and network: who gets where with which address. docs/addresses.md has the rules. */
 export class Addresses {
@@ -56,11 +57,21 @@ export class Addresses {
 
   /** Whether all brokers run on this computer and advertise their only listener, so that no address can be wrong. */
   get areUsual(): boolean {
-    return this.nodes.filter(isBroker).every((broker) => {
-      const usual = `PLAINTEXT://localhost:${broker.port}`;
-      const { listeners = '', 'advertised.listeners': advertised = listeners } = this.linesOf(broker);
-      return !broker.container && advertised === usual && listeners.split(',CONTROLLER:')[0] === usual;
-    });
+    const known = this.configured.length === 0 ? this.nodes : this;
+    if (!usualNodes.has(known))
+      usualNodes.set(
+        known,
+        this.nodes.every((node) => !isBroker(node) || this.isUsual(node)),
+      );
+    return usualNodes.get(known)!;
+  }
+
+  private isUsual(broker: ClusterNode): boolean {
+    const usual = `PLAINTEXT://localhost:${broker.port}`;
+    const { listeners = '', 'advertised.listeners': advertised = listeners } = this.linesOf(broker);
+    return (
+      !broker.container && advertised === usual && (listeners === usual || listeners.startsWith(`${usual},CONTROLLER:`))
+    );
   }
 
   /** The address of a broker for clients of the listener with this name; undefined if it advertises none. */
@@ -82,6 +93,7 @@ export class Addresses {
 
   /** The best address of a broker for the bootstrap list of a client in this place. */
   bootstrap(place: ClientPlace, broker: ClusterNode): Address {
+    if (place === 'here' && this.areUsual) return broker;
     const working = this.listenersOf(broker).advertised.filter(({ name }) => this.reaches(place, broker, name));
     const host = place === 'here' ? 'localhost' : computerName;
     return (
@@ -114,6 +126,10 @@ export class Addresses {
   onComputer(port: number, via?: Via): Destination | undefined {
     const controller = this.nodes.find((node) => isController(node) && controllerPort(node) === port);
     if (controller) return { node: controller };
+    if (via !== 'network' && this.areUsual) {
+      const node = this.nodes.find((each) => each.port === port && hasProcess(each));
+      if (node) return { node, name: 'PLAINTEXT' };
+    }
     const owners = this.nodes.filter((node) => node.port === port);
     const isDirect = ({ container }: ClusterNode) => container === undefined;
     return (
@@ -128,6 +144,7 @@ export class Addresses {
 
   /** The ports of this computer that lead to a node. */
   portsOf(node: ClusterNode): readonly number[] {
+    if (this.areUsual) return [...new Set([node.port, controllerPort(node)])];
     const bound = isBroker(node) ? this.listenersOf(node).bound.map(({ port }) => port) : [];
     const ports = new Set([node.port, ...bound, controllerPort(node)]);
     return [...ports].filter((port) => this.onComputer(port)?.node.id === node.id);

@@ -28,7 +28,7 @@ export interface Program {
 /** A cluster that `kafka-lab serve` serves at the usual ports, in its own network namespace. */
 export class ServedNamespace {
   private readonly sandbox = new Sandbox();
-  private readonly server: Program & { readonly pid: number };
+  readonly server: Program & { readonly pid: number };
   private readonly programs: Program[] = [];
 
   private constructor(profile: ProfileId, configs: Readonly<Record<string, string>>) {

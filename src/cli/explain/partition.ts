@@ -2,7 +2,7 @@ import { whyOutOfSync } from '../../labs/checks/reasons';
 import { effectiveMinIsr, isFetchingFrom, isServed } from '../../log/replication';
 import { noLeader, type Partition } from '../../model/cluster';
 import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
-import { servingBrokerIds } from '../../model/liveness';
+import { isHeartbeating, servingBrokerIds } from '../../model/liveness';
 import type { StoredCluster } from '../../model/storedCluster';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import { english, type Phrase, type Tell } from '../../text/phrase';
@@ -52,6 +52,8 @@ export interface Offline {
   readonly outside: readonly number[];
   readonly uncleanElection: { readonly value: string; readonly isTopics: boolean };
   readonly hasController: boolean;
+  /** The leader has its session, but has not heard of its election. */
+  readonly isUninformed?: true;
 }
 
 /** Why the preferred replica, which is the first one, does not lead. */
@@ -109,6 +111,7 @@ function look(
   const partition = existingPartition(view, name);
   const { topic, leader, replicas, isr } = partition;
   const causes = causesOf(view, partition, tell);
+  const leading = view.node(leader);
   const serving = servingBrokerIds(view);
   const [first] = replicas;
   const ownConfigs = view.configs('topic', topic);
@@ -136,6 +139,7 @@ function look(
       offline: {
         lastInIsr: isr.length > 0 ? isr : causes.lastIsr,
         mayLead: candidates,
+        ...(leading && isHeartbeating(leading) && leading.newsCutSinceMs !== undefined && { isUninformed: true }),
         outside: replicas.filter((id) => serving.has(id) && !candidates.includes(id)),
         uncleanElection: {
           value: topicConfig(view, topic, 'unclean.leader.election.enable'),
@@ -164,6 +168,7 @@ function look(
 export function partitionData({ explanations, preferred, ...answer }: PartitionAnswer) {
   return {
     ...answer,
+    unreachable: answer.unreachable.map(english),
     explanations: explanations.map(({ about, chain }) => ({ about: english(about), chain })),
     ...(preferred && { preferred: { ...preferred, because: preferred.because.map(english) } }),
   };

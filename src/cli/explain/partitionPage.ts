@@ -72,7 +72,9 @@ function together(explanations: readonly Explanation[]): Iterable<Explanation> {
 function* offlineLines({ partition, next }: PartitionAnswer, offline: Offline): Iterable<Phrase> {
   const { lastInIsr, mayLead, outside, uncleanElection, hasController } = offline;
   if (partition.leader !== noLeader) {
-    yield ['The cluster has not noticed yet, because the session of the broker has not expired.'];
+    yield offline.isUninformed
+      ? ["It does not get the controller's decisions, so its metadata is old or empty."]
+      : ['The cluster has not noticed yet, because the session of the broker has not expired.'];
     if (next) yield comingText(next);
     else if (next === null) yield ['No other broker takes over without a command.'];
     return;

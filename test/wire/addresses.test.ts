@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { ServedNamespace, whyNoNamespace } from './namespace';
+
+/** Sends Metadata v0 to two ports, and prints the host names in each answer. It does not connect to them. */
+const program = `for (const port of [9092, 29091]) {
+  const socket = require('net').connect(port, '127.0.0.1');
+  socket.write(Buffer.from('0000000e0003000000000001000000000000', 'hex'));
+  socket.on('data', (bytes) => {
+    console.log(port + ' ' + String(bytes).match(/localhost|kafka-\\d/g));
+    socket.destroy();
+  });
+}`;
+
+test.skipIf(whyNoNamespace())("serve answers with the listener's addresses, and warns of inner names", async () => {
+  const served = await ServedNamespace.start('3.9-zk', {
+    listeners: 'INTERNAL://:2909{id},EXTERNAL://:{port}',
+    'advertised.listeners': 'INTERNAL://kafka-{id}:2909{id},EXTERNAL://localhost:{port}',
+    'listener.security.protocol.map': 'INTERNAL:PLAINTEXT,EXTERNAL:PLAINTEXT',
+    'inter.broker.listener.name': 'INTERNAL',
+  });
+  try {
+    const client = served.run(process.execPath, ['-e', program]);
+    await client.ended;
+    expect(client.lines.toSorted()).toEqual(['29091 kafka-1,kafka-2,kafka-3', '9092 localhost,localhost,localhost']);
+    expect(served.server.lines.flatMap((line) => /advertises (\S+)\./.exec(line)?.[1] ?? [])).toEqual(
+      [1, 2, 3].map((id) => `INTERNAL://kafka-${id}:2909${id}`),
+    );
+  } finally {
+    await served.close();
+  }
+});
