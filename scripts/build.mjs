@@ -5,6 +5,7 @@ import { lazyImports } from './lazyImports.mjs';
 
 /** The launcher supplies `bindings`. The other libraries are big, and few commands need them. */
 const external = ['bindings', '@colors/colors', '@platformatic/kafka', 'jks-js', 'node-forge', 're2js'];
+const plugins = [await lazyImports()];
 
 /**
  * @param {string} outfile
@@ -19,7 +20,7 @@ function buildProgram(outfile, onlyTools) {
     platform: 'node',
     target: 'node20',
     external: onlyTools ? [...external, './cli/cli'] : external,
-    plugins: [lazyImports],
+    plugins,
     supported: { 'dynamic-import': false },
     define: { onlyTools: String(onlyTools) },
     banner: { js: '(function(module,require,__filename,__dirname,__loaded){' },

@@ -1,29 +1,26 @@
-import { readFile } from 'node:fs/promises';
-import { transform } from 'esbuild';
-
-/** The modules that are converted already, by path. Both bundles use them. @type {Map<string, Promise<string>>} */
-const converted = new Map();
+import { build } from 'esbuild';
 
 /**
  * Lets each module of src run when its first export is used, and not when it is imported. A command uses a small part
  * of the program, so this saves much of its start-up time. It is safe while no module imports in a circle, changes an
  * export, or is imported for a side effect. test/tidy.test.ts checks that.
- * @type {import('esbuild').Plugin}
+ * @returns {Promise<import('esbuild').Plugin>}
  */
-export const lazyImports = {
-  name: 'lazy imports',
-  setup(build) {
-    build.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
-      const code = converted.get(path) ?? lazyModule(path);
-      converted.set(path, code);
-      return { contents: await code, loader: 'js' };
-    });
-  },
-};
+export async function lazyImports() {
+  const { outputFiles } = await build({ entryPoints: ['src/**/*.ts'], format: 'cjs', outdir: 'src', write: false });
+  const modules = new Map(outputFiles.map(({ path, text }) => [path.replace(/js$/, 'ts'), text]));
+  return {
+    name: 'lazy imports',
+    setup: ({ onLoad }) =>
+      onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+        contents: lazyModule(path, modules.get(path) ?? ''),
+        loader: 'js',
+      })),
+  };
+}
 
-/** Rewrites esbuild's CommonJS form of a module. @param {string} path */
-async function lazyModule(path) {
-  const { code } = await transform(await readFile(path, 'utf8'), { loader: 'ts', format: 'cjs', sourcefile: path });
+/** Rewrites esbuild's CommonJS form of a module. @param {string} path @param {string} code */
+function lazyModule(path, code) {
   const imports = new Map();
   let exported = '';
   const body = code
