@@ -3,7 +3,7 @@ import type { Act } from './bar';
 import { Log } from './log';
 import { tell } from './start';
 import { lastOf, type Story } from './story';
-import { brokerWords, partitionWords, recordWords, replicaWords } from './words';
+import { brokerWords, isCutOff, partitionWords, recordWords, replicaWords } from './words';
 
 type Broker = Scene['brokers'][number];
 
@@ -44,6 +44,7 @@ export function Houses({ scene, story, moment, act }: HousesProps) {
             partition={partition}
             brokers={brokers}
             groups={groups}
+            staleLeaders={scene.staleLeaders}
             row={index + 2}
             why={lastOf(story, moment, ({ subject }) => subject === `${partition.topic}-${partition.partition}`)}
           />
@@ -81,7 +82,7 @@ function House({ broker, column, rows, isController, why, act }: HouseProps) {
   const word = tell(
     state === 'silent' && sessionLeftMs !== null
       ? ['{0}, not noticed for {1} s', [process], Math.ceil(sessionLeftMs / 1000)]
-      : [mood],
+      : [isCutOff(broker) ? 'cut off' : mood],
   );
   const buttons =
     process === 'running'
@@ -135,13 +136,15 @@ interface RowProps {
   readonly partition: ScenePartition;
   readonly brokers: readonly Broker[];
   readonly groups: Scene['groups'];
+  readonly staleLeaders: Scene['staleLeaders'];
   readonly row: number;
   readonly why: string;
 }
 
-function Row({ partition, brokers, groups, row, why }: RowProps) {
+function Row({ partition, brokers, groups, staleLeaders = [], row, why }: RowProps) {
   const { topic, leader, replicas, isr, elr, offline, underMinIsr, records, lostRecords } = partition;
   const lost = records.filter(({ fate }) => fate === 'lost');
+  const stale = staleLeaders.filter((each) => each.topic === topic && each.partition === partition.partition);
   const mood = offline ? 'offline' : underMinIsr ? 'few' : '';
   return (
     <>
@@ -170,6 +173,7 @@ function Row({ partition, brokers, groups, row, why }: RowProps) {
         const place = { gridRow: String(row), gridColumn: String(index + 2) };
         if (!replicas.includes(broker.id)) return null;
         const isLeader = leader === broker.id;
+        const isStale = stale.some((each) => each.broker === broker.id);
         const role = isLeader
           ? 'leader'
           : isr.includes(broker.id)
@@ -186,7 +190,7 @@ function Row({ partition, brokers, groups, row, why }: RowProps) {
             tabIndex={0}
             data-says={`${replicaWords(partition, broker)} ${why}`}
           >
-            <span class="role">{tell([roleWords[role]])}</span>
+            <span class="role">{tell([isStale ? '★ still leads' : roleWords[role]])}</span>
             <Log partition={partition} broker={broker.id} groups={isLeader ? groups : []} />
           </div>
         );

@@ -5,9 +5,15 @@ import { tell } from './start';
 
 type Broker = Scene['brokers'][number];
 
+/** The broker runs, but a cut link has ended its session. */
+export function isCutOff({ process, state }: Broker): boolean {
+  return process === 'running' && (state === 'fenced' || state === 'gone');
+}
+
 /** Describes a broker: its process, and its state in the cluster. */
 export function brokerWords(broker: Broker): string {
   const { id, address, process, state, sessionLeftMs, leaders, replicas } = broker;
+  if (isCutOff(broker)) return tell(['{0} runs, but a cut link blocks its heartbeats', ['broker {0}', id]]);
   const silent: Phrase = [
     'Broker {0} is {1}, but the cluster has not noticed yet. Clients get no answer from it.',
     id,

@@ -49,6 +49,8 @@ export const pageSentences = {
     '{0} min.insync.replicas({1})보다 적어서 acks=all 쓰기는 거부됩니다.',
   '{0} Acknowledged records lost: {1}.': '{0} 성공 응답을 받고 유실된 레코드: {1}개.',
   '{0} lost': '유실 {0}개',
+  '★ still leads': '★ 아직 리더로 동작',
+  'cut off': '연결 끊김',
   '★ leader': '★ 리더',
   eligible: '리더 자격 있음',
 
