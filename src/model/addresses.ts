@@ -40,7 +40,7 @@ export class Addresses {
 
   constructor(private readonly view: ClusterView) {
     this.nodes = view.nodes();
-    this.configured = view.configuredResources('broker');
+    this.configured = view.configuredResources('broker').filter((id) => id !== '');
   }
 
   /** A broker's server.properties with its dynamic changes. */

@@ -13,7 +13,7 @@ export function cutOf({ broker, misleads, sinceMs }: FaultOf<'wrong-address'> & 
 }
 
 /** The cluster time (ms) since which one broker has used a wrong address of another one; undefined if it does not. */
-export function misledSinceMs(view: ClusterView, from: number, to: number): number | undefined {
+function misledSinceMs(view: ClusterView, from: number, to: number): number | undefined {
   const wrong = view.cuts().find(({ node, misleads }) => node === to && misleads === 'brokers');
   const [client, server] = wrong ? [view.node(from), view.node(to)] : [];
   return client && server && !new Addresses(view).finds(client, server) ? wrong?.sinceMs : undefined;
