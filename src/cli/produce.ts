@@ -1,5 +1,6 @@
 import { type Command, Option } from 'commander';
 import { type JavaException, throwableText } from '../clients/exceptions';
+import type { DeliveryException } from '../clients/producer/delivery';
 import { ProducerClient } from '../clients/producer/producerClient';
 import { TransactionalProducer } from '../clients/producer/transactionalProducer';
 import { Addresses } from '../model/addresses';
@@ -90,7 +91,7 @@ function produce(context: CliContext, topic: string, values: readonly string[], 
         value: Buffer.from(value),
         ...(options.partition !== undefined && { partition: options.partition }),
       },
-      (thrown) => (failed ??= thrown),
+      (thrown?: DeliveryException) => (failed ??= thrown?.lastRefusal ?? thrown),
     );
   }
   producer.flush();

@@ -26,7 +26,7 @@ export function* batchesOf(
     yield* view.batches({ topicKey, partition: number, cleaning: log.cleaned?.cleaning, ...range });
 }
 
-/** Transactional batches and end markers of a log, by offset. Deleted ones count, because a deletion ends no transaction. */
+/** Transactional batches and end markers of a log, by offset. Deleted ones count: their transaction goes on. */
 export function transactional(view: ClusterView, partition: Partition, log: ReplicaLog): readonly BatchHeader[] {
   return view.transactionalBatches(partition).filter((batch) => epochAt(log, batch.baseOffset) === batch.leaderEpoch);
 }

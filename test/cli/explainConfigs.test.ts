@@ -72,7 +72,7 @@ const ofFiles: Readonly<Record<string, string>> = {
   'metadata.log.max.snapshot.interval.ms': 'cluster/kraft/snapshots',
   'metadata.max.retention.ms': 'cluster/kraft/snapshots',
 };
-/** Configurations for clients that `life` does not have. The tests of coordinators and of the wire show their effect. */
+/** Configurations for clients that `life` does not have. Only such clients make the brokers read them. */
 const ofOtherClients = /^group\.consumer\.|timestamp\.\w+\.max\.ms$|two\.phase|^producer\.id\.expiration\.check/;
 
 const shell = new ReplayShell();
@@ -83,7 +83,8 @@ it.each(Object.values(profiles))(
   async ({ id, mode }) => {
     const said = readTable(projectFolder, 'configs')
       .filter((each) => each.profiles?.includes(id) ?? true)
-      .flatMap(({ configs }) => configs).filter((name) => !ofOtherClients.test(name));
+      .flatMap(({ configs }) => configs)
+      .filter((name) => !ofOtherClients.test(name));
     expect((await shell.run(`kafka-lab init --force --seed 7 --profile ${id} ${dirs}`)).exitCode).toBe(0);
     const asked = new Set<string>();
     const configs = Reflect.get(StateView.prototype, 'configs') as StateView['configs'];
@@ -102,7 +103,9 @@ it.each(Object.values(profiles))(
       expect(exitCode, [command, ...out, ...err].join('\n')).toBe(0);
     }
     spy.mockRestore();
-    expect([...asked].filter((name) => !ofOtherClients.test(name)).sort()).toEqual(said.filter((name) => !(name in ofFiles)).sort());
+    expect([...asked].filter((name) => !ofOtherClients.test(name)).sort()).toEqual(
+      said.filter((name) => !(name in ofFiles)).sort(),
+    );
     const known = configNames(id);
     expect(said.filter((name) => !known.has(name))).toEqual([]);
   },

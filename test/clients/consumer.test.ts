@@ -1,6 +1,10 @@
 import { afterEach, expect, test } from 'vitest';
 import { createPartitions } from '../../src/clients/admin/topics';
-import { findGroup } from '../../src/coordinators/groups';
+import { killNode } from '../../src/cluster/nodes';
+import { commitOffsets, findGroup } from '../../src/coordinators/groups';
+import { coordinatorOf } from '../../src/coordinators/internalTopics';
+import { writeMarker } from '../../src/coordinators/transactionMarkers';
+import type { Turn } from '../../src/model/turn';
 import { Consumers } from '../property/consumers';
 
 let consumers: Consumers;
@@ -39,4 +43,33 @@ test.each(['2.8-zk', '4.3-kraft'] as const)('%s forgets a group that has neither
   // The default of offsets.retention.check.interval.ms.
   consumers.lab.session.advance(600_000);
   expect(group()).toBeUndefined();
+});
+
+test.each(['2.8-zk', '4.3-kraft'] as const)('%s: a closing consumer commits at the next coordinator', (profile) => {
+  consumers = new Consumers(profile, [[[1, 2, 3]]]);
+  const { lab } = consumers;
+  consumers.produce('t0', 0, 2);
+  consumers.start('a', ['t0'], { 'auto.commit.interval.ms': '600000' });
+  consumers.settle();
+  lab.node(
+    lab.session.read((view) => coordinatorOf(view, 'group', 'g')!.leader),
+    killNode,
+  );
+  consumers.close('a');
+  expect(lab.session.read((view) => findGroup(view, 'g')?.offsets.get('t0-0')?.offset)).toBe(2);
+});
+
+test('a consumer waits for the offset that an open transaction commits', () => {
+  consumers = new Consumers('3.9-kraft', [[[1]]]);
+  const { lab } = consumers;
+  const change = (action: (turn: Turn) => unknown) => lab.session.change({ kind: 'command', words: ['test'] }, action);
+  const producer = { producerId: 5, producerEpoch: 0 };
+  consumers.produce('t0', 0, 3);
+  lab.ask('FindCoordinator', { keyType: 'group', coordinatorKeys: ['g'] });
+  const offset = { topic: 't0', partition: 0, offset: 2, leaderEpoch: -1, metadata: '' };
+  change((turn) => commitOffsets(turn, 'g', [offset], producer));
+  consumers.start('a', ['t0']);
+  expect(consumers.poll('a')).toBe(0);
+  change((turn) => writeMarker(turn, coordinatorOf(turn, 'group', 'g')!, producer, 'commit', 0, 0));
+  expect(consumers.poll('a')).toBe(1);
 });

@@ -53,7 +53,7 @@ describe('a waiting client moves the clock or ends', () => {
     await console.run(
       `kafka-configs ${servers} --alter --entity-type topics --entity-name a --add-config min.insync.replicas=2`,
     );
-    expect(await waits(producer, 120_000, 'x\n')).toContain('NotEnoughReplicasException');
+    expect(await waits(producer, 120_000, 'x\n')).toContain('Expiring 1 record(s) for a-0:120000 ms');
   });
 
   test('a producer with the largest delivery.timeout.ms ends', async () => {

@@ -129,6 +129,20 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     by: 'jobs:N:N',
   },
   {
+    what: 'the same: the sizes of the partitions',
+    in: ['4.3-kraft/crash-window'],
+    command: /kafka-log-dirs/,
+    pattern: /"size":.*/,
+    by: '',
+  },
+  {
+    what: 'whether the broker or the producer notices first that the same timeout is over',
+    in: ['3.9-zk/waiting-write'],
+    command: /kafka-console-producer\.sh .* --topic strict /,
+    pattern: /\. Error Message: Disconnected from node 1 due to timeout/,
+    by: '',
+  },
+  {
     what: 'the order of brokers, which the tool shuffles',
     in: ['2.8-zk/crash-window', '3.9-kraft/crash-window'],
     command: /kafka-broker-api-versions\.sh .* \| grep 'id:'/,

@@ -86,7 +86,12 @@ export class RealCluster {
     await this.shape.network?.open(ports);
     if (this.shape.mode === 'zk') {
       const config = join(this.folder, 'zookeeper.properties');
-      const lines = [`dataDir=${join(this.folder, 'zk')}`, 'clientPort=2181', 'maxClientCnxns=0'];
+      const lines = [
+        `dataDir=${join(this.folder, 'zk')}`,
+        'clientPort=2181',
+        'maxClientCnxns=0',
+        'maxSessionTimeout=3600000',
+      ];
       writeFileSync(config, [...lines, 'admin.enableServer=false', ''].join('\n'));
       this.spawn('zk', 'zookeeper-server-start', config);
       await wait(3000);

@@ -12,7 +12,21 @@ export function recordedAnswers(profile: ProfileId): ReadonlyMap<string, readonl
   return answers;
 }
 
-/** The errors in an answer, with their messages. */
+/** Fields that depend on the computer or on chance, and messages, for which clients have defaults. */
+const ignored = /^(logDir|totalBytes|usableBytes|leader|errorMessage|batchIndexErrorMessage)$/;
+
+/** An answer as a sorted list of "path=value". It is sorted because brokers fill many lists from hash maps. */
+export function fieldsIn(answer: string): readonly string[] {
+  return answer === 'closed' ? [answer] : fieldsOf(JSON.parse(answer), '').sort();
+}
+
+function fieldsOf(part: unknown, path: string): string[] {
+  if (part === null || typeof part !== 'object') return [`${path}=${part}`];
+  if (Array.isArray(part)) return part.flatMap((each) => fieldsOf(each, `${path}[${each?.name ?? ''}]`));
+  return Object.entries(part).flatMap(([name, each]) => (ignored.test(name) ? [] : fieldsOf(each, `${path}.${name}`)));
+}
+
+/** The error codes in an answer. */
 export function errorsIn(answer: string): readonly string[] {
   return answer === 'closed' ? [answer] : errorsOf(JSON.parse(answer)).sort();
 }

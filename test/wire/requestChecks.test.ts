@@ -5,13 +5,13 @@ import { type RequestCheck, requestChecks } from '../../src/wire/requestChecks';
 import { messages } from '../../src/wire/schema';
 import { converse } from './conversation';
 import { questions } from './questions';
-import { errorsIn, recordedAnswers } from './recordedAnswers';
+import { errorsIn, fieldsIn, recordedAnswers } from './recordedAnswers';
 import { Served } from './served';
 
 /** Questions for which kafka-lab returns another error than a real broker, or another number of errors. */
 const others: readonly RegExp[] = [
   // A repeated item is answered once or twice.
-  /^DeleteTopics .*(by name and by id|the same twice)/,
+  /^DeleteTopics .*by name and by id/,
   /^CreateTopics .*the same topic twice/,
   /^UpdateFeatures .*the same twice/,
   /^AlterClientQuotas .*an entity twice/,
@@ -22,16 +22,24 @@ const others: readonly RegExp[] = [
   /^Produce .*null records/,
   // Before 3.0 a broker treats an incomplete batch as empty. In one recording it then closed the connection.
   /^Produce 9, (a torn batch|two hours ahead|two batches)/,
-  // Since Fetch 11 followers answer consumers. Without a timeout a broker does not wait for followers.
-  /^Fetch .*another leader/,
+  // Without a timeout the answer races with the followers.
   /^Produce .*(no timeout|a negative timeout)/,
   // kafka-lab accepts clients without a name.
   /^ApiVersions .*no (name|version) of the software/,
-  // Differences in transactions and groups.
-  /^AddPartitionsToTxn .*unknown partition/,
-  /^DescribeTransactions /,
-  /^ListTransactions .*a wrong pattern/,
-  /^TxnOffsetCommit .*no group/,
+  // The recorded broker was asked about a group of another coordinator.
+  /^(DescribeGroups .*(without members|no group)|(DeleteGroups|OffsetCommit|OffsetFetch) .*no group)/,
+];
+
+/** Questions of which only the errors are compared. */
+const onlyErrors: readonly RegExp[] = [
+  // The answer depends on the computer, on placement, or on how fast the broker learnt of the last change.
+  /^DescribeConfigs .*(a broker|what AlterConfigs left|what was appended)/,
+  /^(FindCoordinator .*no group|ListGroups |Fetch .*another leader|DescribeClientQuotas )/,
+  // Kafka adds the beginning of the next batch, or topics without partitions.
+  /^(Fetch .*[12]00 bytes|ElectLeaders .*all|DescribeLogDirs )/,
+  // Other fields of answers to requests that no client sends.
+  /^(Fetch .*a follower that is none|DescribeQuorum .*another topic|IncrementalAlterConfigs .*a resource twice)/,
+  /^DescribeTopicPartitions .*(a negative cursor|no name)/,
 ];
 
 /** The rows that refused a request, by profile. */
@@ -71,7 +79,7 @@ test('the table has only existing errors, requests and fields', () => {
 
 describe('requests over a socket', () => {
   test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
-    '%s refuses what a real broker refuses, with the same error',
+    '%s answers as a real broker',
     { timeout: 120_000 },
     async (profile) => {
       const served = new Served(profile);
@@ -84,8 +92,11 @@ describe('requests over a socket', () => {
           // The real broker may have been loading its state.
           if (!real || real.includes('COORDINATOR_LOAD_IN_PROGRESS') || others.some((each) => each.test(question)))
             continue;
-          const [wanted, found] = [real, answer].map((each) => errorsIn(each).join());
-          if (wanted !== found) wrong.push(`${question}: ${found || 'no error'} instead of ${wanted || 'none'}`);
+          const read = onlyErrors.some((each) => each.test(question)) ? errorsIn : fieldsIn;
+          const [wanted, found] = [read(real), read(answer)];
+          const only = (a: readonly string[], b: readonly string[]) => a.filter((each) => !b.includes(each));
+          if (wanted.join() !== found.join())
+            wrong.push(`${question}: ${only(found, wanted)} instead of ${only(wanted, found)}`);
         }
         expect(wrong).toEqual([]);
       } finally {

@@ -55,6 +55,10 @@ function create(turn: Turn, topic: CreatableTopic): CreatableTopicResult {
 
 /** The configurations of a new topic. KRaft's controller sorts them by name. */
 function describe(turn: Turn, state: BrokerConfigState, overrides: ReadonlyMap<string, string>) {
+  // KRaft's controller knows that log.retention.hours sets retention.ms.
+  const isSetInHours = (name: string) =>
+    turn.controller.quorum.holdsMetadata &&
+    state.staticConfigs.has(catalogOf(turn).topic.get(name)?.brokerName?.replace(/ms$/, 'hours') ?? '');
   const configs = topicConfigDescriber(
     catalogOf(turn),
     state,
@@ -62,7 +66,7 @@ function describe(turn: Turn, state: BrokerConfigState, overrides: ReadonlyMap<s
     name,
     value,
     readOnly: false,
-    configSource: configSources[source],
+    configSource: configSources[source === 'DEFAULT_CONFIG' && isSetInHours(name) ? 'STATIC_BROKER_CONFIG' : source],
     isSensitive,
   }));
   return turn.controller.quorum.holdsMetadata ? configs.sort((a, b) => (a.name < b.name ? -1 : 1)) : configs;

@@ -1,6 +1,7 @@
 import { controllerConfig } from '../../model/effectiveConfig';
 import type { Turn } from '../../model/turn';
 import { type Failure, failure, noError } from '../../protocol/errors';
+import { zeroUuid } from '../../protocol/fields';
 import type { Handler } from '../handler';
 
 /** DeleteTopics, by name. */
@@ -8,13 +9,18 @@ export const deleteTopicsHandler: Handler<'DeleteTopics'> = {
   by: 'controller',
   changesMetadata: true,
   fail: (_view, { topics }, failed) => ({ responses: topics.map(({ name }) => ({ name: name ?? '', ...failed })) }),
-  answer: (turn, { topics }, { header }) => ({
-    responses: [...new Set(topics.map(({ name }) => name ?? ''))].map((name) => {
-      // A client that deletes by id finds its answer by the id, which is gone afterwards.
-      const topicId = turn.topic(name)?.topicId;
-      return { name, ...(topicId && { topicId }), ...deleteTopic(turn, name, header.apiVersion) };
-    }),
-  }),
+  answer: (turn, { topics }, { header }) => {
+    const results = new Map<string, Failure>();
+    return {
+      responses: topics.map(({ name: given, topicId }) => {
+        const name = given ?? '';
+        // A client that deletes by id finds its answer by the id, which is gone afterwards.
+        const id = (turn.controller.znodes.areFollowed ? topicId : turn.topic(name)?.topicId) ?? zeroUuid;
+        if (!results.has(name)) results.set(name, deleteTopic(turn, name, header.apiVersion));
+        return { name, topicId: id, ...results.get(name)! };
+      }),
+    };
+  },
 };
 
 function deleteTopic(turn: Turn, name: string, apiVersion: number): Failure {

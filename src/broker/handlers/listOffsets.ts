@@ -87,7 +87,7 @@ function find(view: ClusterView, partition: Partition, log: ReplicaLog, at: numb
   return { offset: found.offset, timestamp: found.timestampMs, leaderEpoch: epochAt(log, found.offset) ?? -1 };
 }
 
-/** The first record from a time on, or the newest. Markers and aborted records count (FileRecords.searchForTimestamp). */
+/** The first record from a time on, or the newest. Markers and aborted records count (searchForTimestamp). */
 function recordAt(view: ClusterView, partition: Partition, log: ReplicaLog, at: number): LogRecord | undefined {
   let found: LogRecord | undefined;
   for (const batch of batchesOf(view, partition, log))

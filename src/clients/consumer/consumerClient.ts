@@ -26,6 +26,8 @@ import type { RebalanceListener } from './rebalanceListener';
 import { type Subscription, TopicMetadata } from './topicMetadata';
 
 const reachLimitMs = 60_000;
+/** How long a closing consumer tries to commit, ms (DEFAULT_CLOSE_TIMEOUT_MS). */
+const closeLimitMs = 30_000;
 
 /** org.apache.kafka.clients.consumer.KafkaConsumer of the classic protocol. */
 export class ConsumerClient {
@@ -112,20 +114,27 @@ export class ConsumerClient {
 
   /** Commits the consumed offsets if auto-commit is on, and leaves the group. */
   close(): void {
-    this.commit();
+    const limitMs = Math.min(closeLimitMs, this.settings.requestTimeoutMs);
+    if (this.settings.commits) this.commitSync(undefined, limitMs);
     this.membership.leave();
   }
 
-  /** Commits these offsets, by default all consumed ones. Returns whether all of them are committed. */
-  commitSync(consumed: readonly OffsetToCommit[] = offsetsOf(this.positions)): boolean {
+  /**
+   * Commits these offsets, by default all consumed ones. Returns whether all of them are committed.
+   * @param limitMs how long to try again if the coordinator or its replicas are missing
+   */
+  commitSync(consumed: readonly OffsetToCommit[] = offsetsOf(this.positions), limitMs = 0): boolean {
     this.committedMs = this.environment.clock.nowMs;
     const state = JSON.stringify(consumed);
     if (consumed.length === 0 || state === this.committedState) return true;
-    const connection = this.cluster.anyNode();
-    const isCommitted =
-      connection !== undefined && this.membership.findCoordinator(connection) && this.membership.commit(consumed);
-    if (isCommitted) this.committedState = state;
-    return isCommitted;
+    const patience = new Patience(this.environment.clock, limitMs);
+    for (;;) {
+      const connection = this.cluster.anyNode();
+      const outcome =
+        connection && this.membership.findCoordinator(connection) ? this.membership.commit(consumed) : 'retriable';
+      if (outcome === 'committed') this.committedState = state;
+      if (outcome !== 'retriable' || limitMs === 0 || !patience.pause(100)) return outcome === 'committed';
+    }
   }
 
   /** Like `commitSync`, but only if enable.auto.commit is on. */
@@ -151,7 +160,7 @@ export class ConsumerClient {
       this.heard = this.membership.generation;
     }
     this.metadata.forgetLeaders();
-    this.offsets.findStart(connection, this.positions, () => this.membership.committed());
+    this.offsets.findStart(connection, this.positions, () => this.membership.committed(this.positions));
     this.checkCluster();
     return true;
   }

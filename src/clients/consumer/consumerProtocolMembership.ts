@@ -1,5 +1,5 @@
 import { randomUuid } from '../../jvm/uuid';
-import { type ErrorCode, type Failure, failure } from '../../protocol/errors';
+import { type Failure, failure } from '../../protocol/errors';
 import type { HeartbeatTopicPartitions } from '../../protocol/messages/consumerGroups';
 import type { NodeConnection } from '../../protocol/network';
 import { perTopic } from '../../protocol/perTopic';
@@ -10,7 +10,7 @@ import { exceptionOf } from '../exceptions';
 import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
-import { GroupCoordinatorClient } from './groupCoordinatorClient';
+import { GroupCoordinatorClient, passingErrors } from './groupCoordinatorClient';
 import type { TopicMetadata } from './topicMetadata';
 
 /** The most answers in a row. No change of a group needs that many. */
@@ -127,10 +127,3 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
     return new ConsumerFailure(thrown);
   }
 }
-
-/** Errors after which a consumer looks for its coordinator again. */
-const passingErrors: ReadonlySet<ErrorCode> = new Set([
-  'COORDINATOR_NOT_AVAILABLE',
-  'COORDINATOR_LOAD_IN_PROGRESS',
-  'NOT_COORDINATOR',
-]);

@@ -1,12 +1,23 @@
+import { type ErrorCode, failure } from '../../protocol/errors';
 import type { ApiName, Request, Response } from '../../protocol/messages';
 import type { OffsetFetchResponsePartitions } from '../../protocol/messages/offsets';
 import type { InFlight, NodeConnection } from '../../protocol/network';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { logAs } from '../bootstrap';
 import type { ClusterMetadata } from '../cluster';
+import { exceptionOf } from '../exceptions';
 import type { ConsumerSettings } from './consumerSettings';
 import type { OffsetToCommit } from './position';
 import type { TopicMetadata } from './topicMetadata';
+
+/** Errors after which a consumer looks for its coordinator again. */
+export const passingErrors: ReadonlySet<ErrorCode> = new Set([
+  'COORDINATOR_NOT_AVAILABLE',
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'NOT_COORDINATOR',
+  'REQUEST_TIMED_OUT',
+]);
 
 /** A committed offset. */
 export type CommittedOffset = TopicPartition &
@@ -64,8 +75,8 @@ export abstract class GroupCoordinatorClient {
     return this.coordinator !== undefined;
   }
 
-  /** Commits offsets. Returns whether all were committed. */
-  commit(offsets: readonly OffsetToCommit[]): boolean {
+  /** Commits offsets. `retriable`: another attempt may succeed. */
+  commit(offsets: readonly OffsetToCommit[]): 'committed' | 'retriable' | 'refused' {
     const answer = this.ask('OffsetCommit', {
       groupId: this.group,
       generationIdOrMemberEpoch: this.generation,
@@ -78,16 +89,40 @@ export abstract class GroupCoordinatorClient {
         committedMetadata: '',
       })).map(([name, partitions]) => ({ name, partitions })),
     });
-    return answer?.topics.every(({ partitions }) => partitions.every(({ errorCode }) => errorCode === 'NONE')) ?? false;
+    if (!answer) return 'retriable';
+    for (const { name, partitions } of answer.topics)
+      for (const { partitionIndex, errorCode } of partitions) {
+        if (errorCode === 'NONE') continue;
+        if (!passingErrors.has(errorCode)) return 'refused';
+        const { offset } = offsets.find(({ topic, partition }) => topic === name && partition === partitionIndex)!;
+        const why = exceptionOf(failure(errorCode)).message;
+        const message = `Offset commit failed on partition ${name}-${partitionIndex} at offset ${offset}: ${why}`;
+        if (this.settings.protocol !== 'consumer')
+          logAs(
+            this.cluster.identity,
+            'WARN',
+            message,
+            'org.apache.kafka.clients.consumer.internals.ConsumerCoordinator',
+          );
+        return 'retriable';
+      }
+    return 'committed';
   }
 
-  /** The group's committed offsets; undefined if the coordinator does not answer. */
-  committed(): readonly CommittedOffset[] | undefined {
-    const group = this.ask('OffsetFetch', { groups: [{ groupId: this.group, topics: null }] })?.groups[0];
+  /** The group's committed offsets. Undefined if the coordinator does not answer, or if one is about to change. */
+  committed(wanted: readonly TopicPartition[]): readonly CommittedOffset[] | undefined {
+    const topics = perTopic(wanted, ({ partition }) => partition).map(([name, partitionIndexes]) => ({
+      name,
+      partitionIndexes,
+    }));
+    const group = this.ask('OffsetFetch', { groups: [{ groupId: this.group, topics }], requireStable: true })
+      ?.groups[0];
     if (!group || (group.errorCode ?? 'NONE') !== 'NONE') return undefined;
-    return group.topics.flatMap(({ name = '', partitions }) =>
+    const found = group.topics.flatMap(({ name = '', partitions }) =>
       partitions.map((each) => ({ ...each, topic: name, partition: each.partitionIndex })),
     );
+    if (found.some(({ errorCode }) => errorCode === 'UNSTABLE_OFFSET_COMMIT')) return undefined;
+    return found.filter(({ committedOffset }) => committedOffset >= 0);
   }
 
   /** Whether the new assignment includes all present partitions. */

@@ -1,6 +1,9 @@
 import type { InFlight } from '../../protocol/network';
 import type { ConnectedNode } from '../cluster';
-import { type ReadyBatch, splitBatch } from './readyBatch';
+import type { ClientEnvironment } from '../environment';
+import { exceptionOf, type JavaException, timeoutException } from '../exceptions';
+import { clientVersions } from '../versions';
+import { finishBatch, type ReadyBatch, splitBatch } from './readyBatch';
 import type { Refused } from './refusedBatch';
 
 /** A batch that is being sent. */
@@ -10,6 +13,8 @@ export interface Delivery {
   /** The encoded batch. It gets the producer's identity when it is sent first. */
   bytes?: Uint8Array;
   attempts: number;
+  /** The error of the last attempt. */
+  refusal?: Refused;
   /** Cluster time (ms) of the next attempt. */
   notBeforeMs: number;
   /** The batch is too large and cannot be split further. */
@@ -38,4 +43,20 @@ export function splitDelivery(
     notBeforeMs: isHopeless ? deadlineMs : 0,
     ...(isHopeless && { neverFits: true }),
   }));
+}
+
+/** The error of a record. Kafka's exception for an expired batch does not say why its attempts failed. */
+export interface DeliveryException extends JavaException {
+  readonly lastRefusal?: JavaException;
+}
+
+/** Ends a batch after delivery.timeout.ms, whether it waits for a leader, an answer or its next attempt. */
+export function expire({ profile }: ClientEnvironment, { batch, deadlineMs, refusal }: Delivery): true {
+  const { topic, partition, builder, createdMs } = batch;
+  const expired = timeoutException(
+    `Expiring ${builder.recordCount} record(s) for ${topic}-${partition}:${deadlineMs - createdMs} ms has ` +
+      `passed since batch creation${clientVersions[profile.toolVersion].endsExpiry}`,
+  );
+  finishBatch(batch, (): DeliveryException => ({ ...expired, ...(refusal && { lastRefusal: exceptionOf(refusal) }) }));
+  return true;
 }

@@ -3,10 +3,9 @@ import { type Failure, noError } from '../../protocol/errors';
 import type { ProducerIdentity } from '../../protocol/fields';
 import type { InFlight } from '../../protocol/network';
 import { exponentialBackoffMs } from '../backoff';
-import { timeoutException } from '../exceptions';
 import { Patience, pauseBeforeLastMs } from '../patience';
 import { type ClientVersion, clientVersions } from '../versions';
-import { type Delivery, splitDelivery } from './delivery';
+import { type Delivery, expire, splitDelivery } from './delivery';
 import { encodeBuilt } from './producedBatch';
 import type { ProducerMetadata } from './producerMetadata';
 import type { ProducerSettings } from './producerSettings';
@@ -110,22 +109,25 @@ export class Sender {
     const { nowMs } = this.metadata.cluster.identity.environment.clock;
     const next = [...this.queues.values()].map(([first]) => {
       const { request, notBeforeMs, deadlineMs } = first!;
-      return request?.untilMs ?? (notBeforeMs > nowMs ? notBeforeMs : deadlineMs);
+      if (request) return Math.min(request.untilMs, deadlineMs);
+      return notBeforeMs > nowMs ? notBeforeMs : deadlineMs;
     });
     return Math.max(1, Math.min(...next) - nowMs);
   }
 
   /** Handles a batch as far as possible now. Returns whether it is finished, written or not. */
   private isOver(delivery: Delivery): boolean {
-    const { clock } = this.metadata.cluster.identity.environment;
+    const { environment } = this.metadata.cluster.identity;
+    const { clock, profile } = environment;
+    const isLate = () => clock.nowMs >= delivery.deadlineMs;
     for (;;) {
       if (!delivery.request) {
         if (clock.nowMs < delivery.notBeforeMs) return false;
-        if (delivery.neverFits) return this.expire(delivery);
-        if (!this.send(delivery)) return clock.nowMs >= delivery.deadlineMs && this.expire(delivery);
+        if (delivery.neverFits || (delivery.refusal && isLate())) return expire(environment, delivery);
+        if (!this.send(delivery)) return isLate() && expire(environment, delivery);
       }
       const failed = this.outcomeOf(delivery);
-      if (failed === 'waiting') return false;
+      if (failed === 'waiting') return isLate() && expire(environment, delivery);
       if (failed === 'not-sent') continue;
       if (failed.errorCode === 'NONE' || this.settings.acks === 0) {
         finishBatch(delivery.batch, undefined, this.settings.acks === 0 ? -1 : failed.baseOffset);
@@ -136,22 +138,10 @@ export class Sender {
         return true;
       }
       if (this.isGivenUp(delivery, failed)) {
-        const { profile } = this.metadata.cluster.identity.environment;
         finishBatch(delivery.batch, undelivered(failed, profile.toolVersion));
         return true;
       }
     }
-  }
-
-  private expire({ batch }: Delivery): true {
-    const { topic, partition, builder, createdMs } = batch;
-    const { clock, profile } = this.metadata.cluster.identity.environment;
-    const expired = timeoutException(
-      `Expiring ${builder.recordCount} record(s) for ${topic}-${partition}:${clock.nowMs - createdMs} ms has ` +
-        `passed since batch creation${clientVersions[profile.toolVersion].endsExpiry}`,
-    );
-    finishBatch(batch, () => expired);
-    return true;
   }
 
   /** Replaces a batch that was too large by its parts, which reuse its sequence numbers. */
@@ -222,6 +212,7 @@ export class Sender {
     if (hasGap) this.beginAnew(`${topic}-${partition}`);
     warnOfRetry(this.metadata.cluster, failed, `${topic}-${partition}`, left);
     delivery.attempts++;
+    delivery.refusal = failed;
     const backoffMs = exponentialBackoffMs(retryBackoffMs, retryBackoffMaxMs, delivery.attempts - 1);
     delivery.notBeforeMs = clock.nowMs + pauseBeforeLastMs(backoffMs, delivery.attempts, leftMs);
     return false;

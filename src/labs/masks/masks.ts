@@ -149,7 +149,8 @@ function formattedByName(lines: readonly string[]): string[] {
 
 /** Sorts a broker's directories. Their order depends on the paths, and a recording was made in another folder. */
 function directoriesByName(line: string): string {
-  if (!line.startsWith('{"')) return line;
+  // A command may cut the line off.
+  if (!line.startsWith('{"') || line.split('{').length !== line.split('}').length) return line;
   return JSON.stringify(JSON.parse(line), (name, value: unknown) =>
     name === 'logDirs' ? (value as { logDir: string }[]).toSorted((a, b) => (a.logDir < b.logDir ? -1 : 1)) : value,
   );

@@ -67,6 +67,7 @@ async function run(context: ToolContext, options: ConsoleConsumerOptions): Promi
   if ('value' in options.maxMessages)
     consumed = await consume(context, consumer, options, options.maxMessages.value, format);
   consumer.seekToUnconsumed();
+  context.isStaying = false;
   consumer.close();
   context.err(`Processed a total of ${consumed.count} messages`);
   const thrown = 'thrown' in options.maxMessages ? options.maxMessages.thrown : consumed.thrown;

@@ -50,7 +50,7 @@ export function resetOffsets(
     if (words.lostPartitions === 'refused') requireLeaders(session, partitions);
     const prepared = inOrder(
       words,
-      prepare(session, words, options, group, partitions),
+      throughFutures(words.groupFailures, () => prepare(session, words, options, group, partitions)),
       firstCapacity(session, options, group, partitions),
     );
     if (!options.dryRun && prepared.length > 0) {

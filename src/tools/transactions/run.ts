@@ -230,5 +230,6 @@ function abort({ admin }: Session, { topic, partition, transaction }: CommandOf<
 /** Fences the transactional id like a new producer. This aborts its open transaction (KIP-1107). */
 function forceTerminate({ admin }: Session, transactionalId: string): void {
   const answer = outcomeOf(() => fenceProducer(admin, transactionalId, minuteMs));
-  if (answer.errorCode !== 'NONE') throw refuse(`Failed to force terminate transactionalId ${transactionalId}`, answer);
+  if (answer.errorCode !== 'NONE')
+    throw refuse(`Failed to force terminate transactionalId \`${transactionalId}\``, answer);
 }

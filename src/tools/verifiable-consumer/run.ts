@@ -56,6 +56,7 @@ async function consume(context: ToolContext, options: VerifiableConsumerOptions)
     context.err(throwableText(error.thrown));
   }
   revoke();
+  context.isStaying = false;
   consumer.close();
   print('shutdown_complete');
   if (versions[context.profile.toolVersion].tellsShutdownRequest) print('shutdown_requested');
