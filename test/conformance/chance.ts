@@ -28,6 +28,13 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     by: '(one of two)',
   },
   {
+    what: "a leader does not count an ISR change that it reads in the metadata log before the controller's answer",
+    in: ['3.9-kraft/broken-links'],
+    command: /name=Isr\*PerSec/,
+    pattern: /(IsrShrinksPerSec:Count=)\d/,
+    by: '$1N',
+  },
+  {
     what: 'which controller won the first election',
     in: ['3.9-kraft/cluster-tools', '4.3-kraft/cluster-tools', '3.9-kraft/small-tools', '4.3-kraft/small-tools'],
     command: /kafka-features.* (?:upgrade|disable)|kafka-metadata-quorum.* --status/,
