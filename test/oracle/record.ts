@@ -11,6 +11,7 @@ import { differencesBetween } from '../conformance/compare';
 import { parseTranscript, readTranscript } from '../conformance/transcript';
 import { BrokerLines, hasPlaces, layOutPlaces } from './clientPlaces';
 import { RealCluster } from './cluster';
+import { KeptLogs } from './keptLogs';
 import { enterOwnNetwork, NodeNetwork } from './nodeNetwork';
 import { cacheFolder, type Release, releaseOf } from './release';
 import { type Answer, runCommand } from './runCommand';
@@ -24,6 +25,7 @@ FOLDER/PROFILE/NAME.trn.
 --compare writes nothing and tells what is answered otherwise than in the recording that stands there.
 --hosted runs the tools in one JVM that stays: three times as fast, to look for what is not known yet.
 --logs keeps the nodes' logs, and the time of each step, in FOLDER/PROFILE/NAME.
+--shipped-logs logs as the release's own configuration does, and writes NAME.log.br for npm run compare:logs.
 A scenario that cuts or delays links needs Linux with user namespaces, iproute2 and nftables.
 PROFILE is one of ${Object.keys(profiles).join(', ')}; SCENARIO a file, or a name in test/oracle/scenarios.
 Needs JDK 17 and Maven, 1 GB of memory for each node, the ports 9092 and up, 19092 and up and 2181, and a quiet
@@ -102,6 +104,7 @@ async function record(
   release: Release,
   isHosted: boolean,
   logFolder: string | undefined,
+  logs: KeptLogs | undefined,
 ): Promise<string> {
   const mode = profile.endsWith('-zk') ? 'zk' : 'kraft';
   const properties = scenario.steps.flatMap((step) => (step.kind === 'property' ? [step.text] : []));
@@ -113,7 +116,7 @@ async function record(
   const bin = hasPlaces(scenario) ? layOutPlaces(release, scenario.brokers, folder) : undefined;
   const own = new BrokerLines(properties);
   const cluster = new RealCluster(
-    release,
+    logs?.release ?? release,
     { mode, properties: own.common, ofBroker: own.of, network, ...scenario },
     folder,
   );
@@ -121,6 +124,7 @@ async function record(
   const lines = [`# Apache Kafka ${release.version} (${mode}), ${scenario.brokers} brokers`];
   const take = async (step: ScenarioStep): Promise<void> => {
     times.push(`${new Date().toISOString()} ${'text' in step ? step.text : [step.verb, ...step.words].join(' ')}\n`);
+    if (step.kind === 'command' || step.kind === 'fault') logs?.markStep();
     if (step.kind === 'comment') lines.push(`# ${step.text}`);
     else if (step.kind === 'property') lines.push(`^ ${step.text}`);
     else if (step.kind === 'fault') {
@@ -163,6 +167,7 @@ const { values, positionals } = parseArgs({
     logs: { type: 'string' },
     compare: { type: 'boolean' },
     hosted: { type: 'boolean' },
+    'shipped-logs': { type: 'boolean' },
     help: { type: 'boolean' },
   },
 });
@@ -180,12 +185,14 @@ let wrong = 0;
 for (const path of paths) {
   const scenario = basename(path, '.scn');
   const file = join(target, `${scenario}.trn`);
+  const logs = values['shipped-logs'] && !values.compare ? new KeptLogs(releaseOf(id)) : undefined;
   const text = await record(
     id,
     readScenario(path, id),
     releaseOf(id),
     values.hosted ?? false,
     values.logs && join(values.logs, id, scenario),
+    logs,
   );
   if (values.compare) {
     const differences = differencesBetween(readTranscript(file), parseTranscript(text), `${id}/${scenario}`);
@@ -196,6 +203,7 @@ for (const path of paths) {
   } else {
     mkdirSync(target, { recursive: true });
     writeFileSync(file, text);
+    logs?.save(join(target, `${scenario}.log.br`));
     console.log(file);
   }
 }
