@@ -83,11 +83,15 @@ export class KeptLogs {
     const config = join(this.folder, hasLog4j2 ? 'log4j2.json' : 'log4j.properties');
     writeFileSync(config, (hasLog4j2 ? log4j2 : log4j1)(release.version));
     const option = hasLog4j2 ? `-Dlog4j2.configurationFile=${config}` : `-Dlog4j.configuration=file:${config}`;
-    // At the first start, the first controller and broker have a lead, so that they usually win the election.
+    // The first controller should win the first election, as in the simulation. With pre-vote (4.x) it starts first.
+    // Without pre-vote its epoch would grow while it is alone, so it starts last and the others are patient.
+    const quorum = '--override controller.quorum';
+    const patience = `${quorum}.election.timeout.ms=15000 ${quorum}.fetch.timeout.ms=$((2000 + 600 * (id - 102)))`;
+    const controllers = hasLog4j2 ? '101) ;; 10?) sleep 10;;' : `101) sleep 6;; 10?) set -- "$@" ${patience};;`;
     const script = `#!/bin/bash
 id=$(basename "$1" .properties | cut -d- -f2)
 if mkdir '${this.nodes}'/$id 2>/dev/null; then
-  case $id in 101) ;; 1) [ -d '${this.nodes}'/101 ] && sleep 12;; 10?) sleep 10;; *) sleep $((10 + 2 * id));; esac
+  case $id in ${controllers} 1) [ -d '${this.nodes}'/101 ] && sleep 12;; *) sleep $((10 + 2 * id));; esac
 fi
 KAFKA_OPTS="$KAFKA_OPTS ${option} -Dkept=${this.nodes}/$id" exec '${join(release.bin, start)}' "$@"
 `;
