@@ -69,6 +69,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   store: ['cluster/controllers', 'jvm', 'log', 'model', 'profiles', 'protocol', 'story', 'text/phrase'],
   // What nodes measure, computed from the state and the history.
   metrics: ['cluster', 'log', 'model', 'profiles', 'text/korean/'],
+  // What nodes log, computed from the history.
+  nodeLogs: ['cluster', 'coordinators', 'jvm', 'log', 'model', 'profiles', 'protocol', 'text/visible'],
   runtime: [
     'broker',
     'clients',
@@ -115,6 +117,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'log',
     'metrics',
     'model',
+    'nodeLogs',
     'profiles',
     'protocol',
     'runtime',

@@ -21,6 +21,7 @@ import { addInitCommand } from './init';
 import { addLabCommand } from './labCommands/labCommand';
 import { languageHere } from './language';
 import { addLedgerCommand } from './ledger';
+import { addLogCommand } from './log';
 import { addMetadataCommand } from './metadata';
 import { addMetricsCommand } from './metrics';
 import { addMigrateCommand } from './migrate';
@@ -68,6 +69,7 @@ const commandGroups = {
     addWatchCommand,
     addWebCommand,
     addMetricsCommand,
+    addLogCommand,
     addTimelineCommand,
     addReplicationCommand,
     addLedgerCommand,

@@ -30,7 +30,8 @@ export function addMetricsCommand(program: Command, context: CliContext): void {
     });
 }
 
-function chosenNodes(view: StoredCluster, ids: readonly number[]): readonly ClusterNode[] {
+/** The nodes with these ids; all nodes without ids. @throws CliRefusal if a node does not exist */
+export function chosenNodes(view: StoredCluster, ids: readonly number[]): readonly ClusterNode[] {
   if (ids.length === 0) return view.nodes();
   return [...new Set(ids)].map((id) => {
     const node = view.node(id);

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
+import { LogTail } from '../nodeLogs/logTail';
 import type { Tell } from '../text/phrase';
 import type { CliContext } from './context';
 import { example } from './format';
@@ -32,7 +33,11 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
         import('./picture/timeline'),
       ]);
       const canvas = await terminalCanvas(context);
-      const film = new Film(topic?.matches, canvas.tell);
+      const film = new Film(
+        topic?.matches,
+        canvas.tell,
+        html === undefined ? undefined : new LogTail(context.installedAt),
+      );
       const part = context.open().read((view) => {
         const names = view.topics().map(({ name }) => name);
         if (topic) requireTopic(topic, names);

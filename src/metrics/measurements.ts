@@ -37,9 +37,14 @@ export class Measurements {
     return id === node.id || (isCutOff && heldEpoch(view, node) !== undefined);
   }
 
-  /** Counts of the whole cluster as a controller reports them: without KRaft only the active one knows them. */
+  /** Whether the node reports counts of the whole cluster. With ZooKeeper only the active controller does. */
+  countsCluster(node: ClusterNode): boolean {
+    return isController(node) || this.isActiveController(node);
+  }
+
+  /** The counts of all partitions, if the node reports them. */
   countedBy(node: ClusterNode): PartitionCounts | undefined {
-    return isController(node) || this.isActiveController(node) ? this.partitions : undefined;
+    return this.countsCluster(node) ? this.partitions : undefined;
   }
 
   /** Brokers that the controller knows and that are fenced, or not. */

@@ -28,7 +28,7 @@ export interface MetricBean extends JmxName {
 }
 
 /** The nodes that have a metric. Brokers of a ZooKeeper cluster are controllers, too. */
-export type MetricOwner = 'broker' | 'controller' | 'quorum-controller' | 'quorum-member';
+export type MetricOwner = 'broker' | 'controller' | 'quorum-member';
 
 /** A metric that a node has once. */
 export interface Metric {

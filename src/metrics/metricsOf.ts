@@ -10,7 +10,6 @@ export function metricsOf(view: ClusterView, node: ClusterNode): readonly Metric
     broker: isBroker(node),
     // With ZooKeeper every broker can become the controller.
     controller: isController(node) || !view.controller.quorum.holdsMetadata,
-    'quorum-controller': isController(node),
     'quorum-member': isController(node) || view.controller.quorum.holdsMetadata,
   };
   return metrics.filter((metric) => isOwner[metric.on] && metric.in.has(view.profile.id));

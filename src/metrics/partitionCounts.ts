@@ -30,10 +30,10 @@ export class PartitionCounts {
   private readonly outdated = new Map<number, BrokerPartitions>();
 
   /** @param observer counts the partitions as this broker knows them */
-  constructor(view: ClusterView, observer?: number) {
+  constructor(view: ClusterView, observer?: number, topics: readonly Topic[] = view.topics()) {
     for (const { id } of observer === undefined ? view.nodes() : [])
-      if (isUninformed(view, id)) this.outdated.set(id, new PartitionCounts(view, id).of(id));
-    for (const topic of view.topics()) {
+      if (isUninformed(view, id)) this.outdated.set(id, new PartitionCounts(view, id, topics).of(id));
+    for (const topic of topics) {
       this.topics++;
       // Few partitions of a topic differ in both.
       const known = new Map<string, number>();

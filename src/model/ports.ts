@@ -11,7 +11,7 @@ export function isZooKeeperAt(view: ClusterView, port: number): boolean {
 }
 
 /** A controller's port. A combined node has it in its listeners. */
-export function controllerPort(node: ClusterNode): number {
+export function controllerPort(node: Pick<ClusterNode, 'role' | 'port' | 'properties'>): number {
   const listener = /CONTROLLER:\/\/[^:,]*:(\d+)/.exec(node.properties.listeners ?? '');
   return node.role === 'combined' && listener ? Number(listener[1]) : node.port;
 }

@@ -6,6 +6,7 @@ import type { Scene } from '../cli/picture/scene';
 import { Bar } from './bar';
 import { Beside } from './beside';
 import { Houses } from './houses';
+import { Monitor } from './monitor';
 import './page.css';
 import { usePlaying } from './playing';
 import { start, tell } from './start';
@@ -100,6 +101,7 @@ function Page() {
       />
       <Houses scene={scene} story={story} moment={moment} act={canAct ? act : undefined} />
       <Beside scene={scene} story={story} moment={moment} act={canAct ? act : undefined} />
+      <Monitor scene={scene} story={story} moment={moment} />
       <Timeline
         story={story}
         at={at}

@@ -65,6 +65,11 @@ export function factsByProfile<Facts extends object>(table: ProfileFacts<Facts>)
   return forEach(profileIds, (id) => Object.assign({}, ...rowsUpTo(id, kafkaProfiles, table)) as Facts);
 }
 
+/** Whether a release is `first` or a later one. For tables in data files. */
+export function isSince(release: Release, first: string): boolean {
+  return kafkaReleases.indexOf(release) >= kafkaReleases.indexOf(first as KafkaRelease);
+}
+
 function forEach<Key extends string, Value>(
   keys: readonly Key[],
   read: (key: Key) => Value,

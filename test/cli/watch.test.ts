@@ -29,7 +29,7 @@ const overviewOf = (scope: OverviewScope = {}): ClusterOverview =>
 /** The text of a screen with this size. Checks that every line fits, except for events, whose causes may be cut off. */
 async function screen(overview: ClusterOverview, columns: number, rows: number, wishes = firstWishes) {
   const ink = { paint: await loadPaint(undefined), tell: english };
-  const lines = screenLines({ overview, place: undefined }, wishes, ink, { columns, rows });
+  const lines = screenLines({ overview, place: undefined, alerts: [], logLines: [] }, wishes, ink, { columns, rows });
   expect(lines).toHaveLength(rows);
   for (const line of lines) if (!line.includes('  2026-')) expect(columnsOf(line), line).toBeLessThanOrEqual(columns);
   return lines;

@@ -55,7 +55,13 @@ export interface Field {
   readonly ko: string;
 }
 
+/** The meaning of lines that nodes log, as in fixtures/explain/logs.yaml. */
+export interface LogSubject extends Pick<ToolError, 'title' | 'text' | 'way' | 'ko'> {
+  readonly subject: string;
+}
+
 interface Tables {
+  readonly logs: readonly LogSubject[];
   readonly words: readonly Word[];
   readonly configs: readonly Decision[];
   readonly errors: readonly ToolError[];

@@ -1,9 +1,11 @@
 import { exceptionFacts } from '../../clients/exceptionFacts';
+import { subjectOfLine } from '../../nodeLogs/recognize';
+import { readLogTexts } from '../../nodeLogs/texts';
 import { errorCodes } from '../../protocol/errors';
 import { printEnvelope } from '../../text/envelope';
 import type { CliContext } from '../context';
 import { languageHere } from '../language';
-import { type Field, readTable, type ToolError } from './entries';
+import { type Field, type LogSubject, readTable, type ToolError } from './entries';
 import type { ExplainOptions } from './options';
 import { Page } from './page';
 import { Setting } from './setting';
@@ -33,6 +35,12 @@ export function errorIn(errors: readonly ToolError[], line: string): ToolError |
   const saidIn = (text: string) => errors.find(({ says }) => new RegExp(says).test(text));
   const code = protocolErrorIn(line);
   return saidIn(line) ?? (code && saidIn(`${code} ${exceptionFacts[code][0]}`));
+}
+
+/** The table's entry for a line of a node's log. */
+function logSubjectIn(installedAt: string, line: string): LogSubject | undefined {
+  const found = subjectOfLine(readLogTexts(installedAt), line);
+  return found === undefined ? undefined : readTable(installedAt, 'logs').find(({ subject }) => subject === found);
 }
 
 /** A shorter message identifies its error only together with its last full stop. */
@@ -72,6 +80,7 @@ export function fieldsIn(fields: readonly Field[], line: string): readonly Found
 export function isKnownLine(installedAt: string, line: string): boolean {
   return (
     errorIn(readTable(installedAt, 'errors'), line) !== undefined ||
+    logSubjectIn(installedAt, line) !== undefined ||
     protocolErrorIn(line) !== undefined ||
     fieldsIn(readTable(installedAt, 'fields'), line).length > 0
   );
@@ -87,7 +96,7 @@ export async function explainLine(
   { format, lang = languageHere(context) }: ExplainOptions,
 ): Promise<string | undefined> {
   const page = await Page.open(context, lang);
-  const error = errorIn(readTable(context.installedAt, 'errors'), line);
+  const error = logSubjectIn(context.installedAt, line) ?? errorIn(readTable(context.installedAt, 'errors'), line);
   const code = error ? undefined : protocolErrorIn(line);
   const found = error || code ? [] : fieldsIn(readTable(context.installedAt, 'fields'), line);
   if (code) {

@@ -1,7 +1,9 @@
 import { type MetadataEntry, MetadataLogReader } from '../../cluster/kraft/readMetadataLog';
+import type { PartitionCounts } from '../../metrics/partitionCounts';
 import type { EventGroup } from '../../model/event';
 import type { HistoryEntry } from '../../model/history';
 import type { PastCluster, StoredCluster } from '../../model/storedCluster';
+import type { LogTail, TailLine } from '../../nodeLogs/logTail';
 import { causePhrase, causeText } from '../../story/causeText';
 import { english, type Tell } from '../../text/phrase';
 import { type EventOverview, eventOverview, isTrouble } from '../overview/events';
@@ -20,6 +22,8 @@ export interface Frame {
   readonly weight: 'trouble' | 'change' | 'quiet';
   /** The latest records that the event added to the KRaft quorum's log. */
   readonly metadata: readonly MetadataEntry[];
+  /** The last important lines that nodes logged since the frame before. */
+  readonly logLines: readonly TailLine[];
   readonly scene: Omit<Scene, 'partitions'>;
   /** The partitions, as indices into the list of all partitions that the film's parts have sent. */
   readonly partitions: readonly number[];
@@ -56,6 +60,8 @@ export class Film {
   private lastEvent = 0;
   private metadataLog = new MetadataLogReader();
   private known = new KnownTopics<TopicPartitions>();
+  private counted = new KnownTopics<PartitionCounts>();
+  private logLines: readonly TailLine[] = [];
 
   /**
    * @param hasTopic selects the topics that are shown; by default all except Kafka's own
@@ -64,6 +70,7 @@ export class Film {
   constructor(
     private readonly hasTopic?: (name: string) => boolean,
     private readonly tell: Tell = english,
+    private readonly logs?: LogTail,
   ) {}
 
   /**
@@ -81,6 +88,7 @@ export class Film {
       this.lastEvent = 0;
       this.metadataLog = new MetadataLogReader();
       this.known = new KnownTopics();
+      this.counted = new KnownTopics();
     }
     const { lastRow, byCause } = view.events.after(this.lastEvent, this.tell);
     this.lastEvent = lastRow;
@@ -89,9 +97,10 @@ export class Film {
     const partitions: ScenePartition[] = [];
     const frames: Frame[] = [];
     let metadata: MetadataEntry[] = [];
-    const scope = { known: this.known, ...(this.hasTopic && { hasTopic: this.hasTopic }) };
+    const scope = { known: this.known, counted: this.counted, ...(this.hasTopic && { hasTopic: this.hasTopic }) };
     const see = (entry: HistoryEntry) => {
       this.known.note(entry.record);
+      this.counted.note(entry.record);
       const found = this.metadataLog.read(entry);
       if (found.length > 0) metadata = [...metadata, ...found].slice(-mostMetadata);
     };
@@ -101,13 +110,17 @@ export class Film {
       this.events.delete(cause.id);
       const numbers = shown.map((partition) => this.numberOf(partition, partitions));
       const text = JSON.stringify([{ ...scene, nowMs: 0 }, numbers]);
-      if (text !== this.lastText || events.length > 0)
+      const shownLines = this.logLines;
+      this.logLines = this.logs?.at(view, offset) ?? [];
+      const logLines = this.logLines.filter((line) => !shownLines.includes(line));
+      if (text !== this.lastText || events.length > 0 || logLines.length > 0)
         frames.push({
           timeMs,
           why: this.tell === english ? causeText(cause) : this.tell(causePhrase(cause)),
           events,
           weight: weightOf(events),
           metadata,
+          logLines,
           scene,
           partitions: numbers,
         });

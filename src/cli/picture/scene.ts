@@ -1,8 +1,11 @@
 import { znodeAt } from '../../cluster/zookeeper/znodeTree';
+import type { PartitionCounts } from '../../metrics/partitionCounts';
 import type { Fate } from '../../model/ledger';
 import { DamagedRecords } from '../../model/ledger';
 import type { StoredCluster } from '../../model/storedCluster';
 import { byTopicPartition } from '../../protocol/topicPartition';
+import { type Alert, alertsOf } from '../overview/alerts';
+import type { KnownTopics } from '../overview/knownTopics';
 import { type ClusterOverview, clusterOverview } from '../overview/overview';
 import type { PartitionOverview, PartitionScope } from '../overview/partitions';
 
@@ -27,6 +30,7 @@ export interface ScenePartition extends PartitionOverview {
 /** The cluster at one moment as the page shows it. */
 export interface Scene extends Omit<ClusterOverview, 'partitions'> {
   readonly partitions: readonly ScenePartition[];
+  readonly alerts: readonly Alert[];
   /** The first znodes with their data. Empty if the cluster has no ZooKeeper, or if ZooKeeper does not answer. */
   readonly znodes: readonly { readonly path: string; readonly data: string | null }[];
 }
@@ -49,7 +53,7 @@ const utf8 = new TextDecoder();
  */
 export function sceneOf(
   view: StoredCluster,
-  scope: Pick<PartitionScope, 'hasTopic' | 'known'> = {},
+  scope: Pick<PartitionScope, 'hasTopic' | 'known'> & { readonly counted?: KnownTopics<PartitionCounts> } = {},
   lastOffset = Number.MAX_SAFE_INTEGER,
 ): Scene {
   const overview = clusterOverview(view, { mostPartitions, ...scope });
@@ -64,7 +68,12 @@ export function sceneOf(
     records: records.get(`${partition.topic}-${partition.partition}`) ?? [],
   }));
   partitions.sort(byTopicPartition);
-  return { ...overview, partitions, znodes: view.controller.znodes.isUp(view) ? znodesOf(view) : [] };
+  return {
+    ...overview,
+    partitions,
+    alerts: alertsOf(view, scope.counted),
+    znodes: view.controller.znodes.isUp(view) ? znodesOf(view) : [],
+  };
 }
 
 /** The znodes about leaders and running brokers. Configurations and the like are left out. */

@@ -1,4 +1,5 @@
 import { dueEvents } from '../../due/dueEvents';
+import { LogTail } from '../../nodeLogs/logTail';
 import { fileMark } from '../../runtime/fileMark';
 import { WakeUp } from '../../runtime/wakeUp';
 import { tellIn } from '../../text/language';
@@ -32,7 +33,7 @@ const tellingMs = 40;
 export async function servePage(context: CliContext, options: PageOptions): Promise<void> {
   const code = pageCode(context.installedAt);
   const language = languageHere(context);
-  const film = new Film(options.hasTopic, tellIn(language));
+  const film = new Film(options.hasTopic, tellIn(language), new LogTail(context.installedAt));
   /** The past that was sent so far, for pages that open later. */
   let told: FilmPart[] = [];
   let scene: Scene | undefined;

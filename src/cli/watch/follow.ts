@@ -1,3 +1,4 @@
+import { LogTail } from '../../nodeLogs/logTail';
 import { fileMark } from '../../runtime/fileMark';
 import type { Screen } from '../../runtime/terminalScreen';
 import type { WakeUp } from '../../runtime/wakeUp';
@@ -23,7 +24,7 @@ const secondMs = 1000;
  */
 export async function follow(context: CliContext, screen: Screen, wakeUp: WakeUp, ink: Ink): Promise<void> {
   const past = new Past();
-  const view = new WatchedCluster(context, past, ink.tell);
+  const view = new WatchedCluster(context, past, ink.tell, new LogTail(context.installedAt));
   const printed = (line: string) => context.colour?.printed(line) ?? visible(line);
   const fitted = (lines: readonly string[]) => lines.map((line) => cutLine(printed(line), screen.columns));
   let drawn = '';
@@ -69,6 +70,7 @@ class WatchedCluster {
     private readonly context: CliContext,
     private readonly past: Past,
     private readonly tell: Tell,
+    private readonly logs: LogTail,
   ) {}
 
   press(key: string, rows: number): void {
@@ -102,7 +104,7 @@ class WatchedCluster {
     this.lookedMs = nowMs;
     try {
       this.found = context.at(this.path, (session) =>
-        session.read((view) => look(view, this.past, wishes, rows, this.tell)),
+        session.read((view) => look(view, this.past, wishes, rows, this.tell, this.logs)),
       );
       this.wishes = { ...wishes, until: this.found.place?.offset, steps: 0 };
     } catch (error) {

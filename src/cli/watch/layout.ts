@@ -1,10 +1,10 @@
 import { columnsOf, wrapped } from '../../text/columns';
 import type { Phrase } from '../../text/phrase';
+import { timeText } from '../../text/timeText';
 import type { BrokerOverview } from '../overview/brokers';
 import type { Canvas } from '../overview/canvas';
 import { brokerTable, groupTable, headTexts } from '../overview/draw';
 import { type EventOverview, eventLine, eventLines } from '../overview/events';
-import type { ClusterOverview } from '../overview/overview';
 import { partitionTable } from '../overview/partitionTable';
 import type { Found } from './look';
 import type { PastPlace } from './past';
@@ -20,7 +20,7 @@ export interface Size {
 export type Ink = Pick<Canvas, 'paint' | 'tell'>;
 
 /** The cluster as it is drawn. */
-type Seen = Pick<Found, 'overview' | 'place'>;
+type Seen = Pick<Found, 'overview' | 'place' | 'alerts' | 'logLines'>;
 
 /** A part of the screen. */
 interface Part {
@@ -45,12 +45,12 @@ const leastRoom = 3;
  * Draws the cluster as a whole screen, with the keys in the last line. If there is not enough room, parts get shorter,
  * and the least important ones disappear.
  */
-export function screenLines({ overview, place }: Seen, wishes: Wishes, ink: Ink, size: Size): readonly string[] {
+export function screenLines(seen: Seen, wishes: Wishes, ink: Ink, size: Size): readonly string[] {
   const { columns, rows } = size;
-  const head = headLines({ overview, place }, ink, size);
+  const head = headLines(seen, ink, size);
   const gap = rows >= airyRows ? 1 : 0;
   const room = rows - 1 - head.length;
-  const parts = partsOf(overview, wishes.above, { ...ink, columns, isTight: columns < tightColumns });
+  const parts = partsOf(seen, wishes.above, { ...ink, columns, isTight: columns < tightColumns });
   const rooms = roomsFor(parts, room, gap);
   const lines = parts.flatMap((part, at) => {
     const own = rooms[at]!;
@@ -59,11 +59,11 @@ export function screenLines({ overview, place }: Seen, wishes: Wishes, ink: Ink,
   });
   const body = [...head, ...lines].slice(0, Math.max(0, rows - 1));
   const rest = Array<string>(Math.max(0, rows - 1 - body.length)).fill('');
-  return [...body, ...rest, footLine(wishes, place, ink)];
+  return [...body, ...rest, footLine(wishes, seen.place, ink)];
 }
 
-/** The parts from top to bottom: brokers, partitions, groups, events. */
-function partsOf(overview: ClusterOverview, above: number, canvas: Canvas): readonly Part[] {
+/** The parts from top to bottom: brokers, partitions, groups, events, log lines. */
+function partsOf({ overview, logLines }: Seen, above: number, canvas: Canvas): readonly Part[] {
   const { brokers, partitions, partitionCount, groups, events } = overview;
   const table = <T>(
     items: readonly T[],
@@ -84,7 +84,22 @@ function partsOf(overview: ClusterOverview, above: number, canvas: Canvas): read
       : table(partitions, (some) => partitionTable(some, brokers, canvas), 0.4, Math.max(0, partitionCount - above)),
     table(groups, (some) => groupTable(some, canvas), 0.15),
     eventPart(events, canvas),
+    logPart(logLines, canvas),
   ];
+}
+
+/** The last important lines of all nodes' logs, each with its node. */
+function logPart(logLines: Seen['logLines'], { paint, tell }: Canvas): Part {
+  const lines = logLines.map(({ timeMs, node, level, message }) => {
+    const painted = level === 'INFO' ? level : paint.bad(level);
+    return `${paint.faint(timeText(timeMs))} ${String(node).padStart(3)} ${painted} ${message}`;
+  });
+  const heading = paint.heading(tell(['Last log lines (all of a node: kafka-lab log ID)']));
+  return {
+    lines: lines.length === 0 ? [] : [heading, ...lines],
+    share: 0.15,
+    within: (room) => [heading, ...lines.slice(1 - room)],
+  };
 }
 
 function isWell({ state, process }: BrokerOverview): boolean {
@@ -128,7 +143,7 @@ function withRest(lines: readonly string[], rest: number, { paint, tell }: Ink):
 }
 
 /** The parts by importance, the least important first. It disappears first, and gets spare lines last. */
-const byImportance = [2, 3, 0, 1] as const;
+const byImportance = [4, 2, 3, 0, 1] as const;
 
 /** How many lines each part gets, 0 for none. */
 function roomsFor(parts: readonly Part[], room: number, gap: number): readonly number[] {
@@ -148,9 +163,14 @@ function roomsFor(parts: readonly Part[], room: number, gap: number): readonly n
 /**
  * Texts about the whole cluster, as many on a line as fit. If there are too many lines, the first ones are left out.
  */
-export function headLines({ overview, place }: Seen, ink: Ink, { columns, rows }: Size): readonly string[] {
+export function headLines({ overview, place, alerts }: Seen, ink: Ink, { columns, rows }: Size): readonly string[] {
   const lines: string[] = [];
-  for (const text of headTexts(overview, ink, place !== undefined)) {
+  // A low screen has room only for the alerts that fire.
+  const alertTexts = alerts.flatMap(({ name, value, isFiring }) => {
+    if (isFiring) return [ink.paint.bad(ink.tell(['ALERT {0} {1}', name, value]))];
+    return rows >= airyRows ? [ink.paint.faint(`${name} ${value}`)] : [];
+  });
+  for (const text of [...headTexts(overview, ink, place !== undefined), ...alertTexts]) {
     const last = lines.at(-1);
     if (last !== undefined && columnsOf(last) + columnsOf(text) + 3 <= columns)
       lines[lines.length - 1] = `${last}   ${text}`;

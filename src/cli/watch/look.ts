@@ -1,7 +1,9 @@
 import { dueEvents } from '../../due/dueEvents';
 import type { StoredCluster } from '../../model/storedCluster';
 import { isInternalTopic } from '../../model/topicNames';
+import type { LogTail, TailLine } from '../../nodeLogs/logTail';
 import { english, type Tell } from '../../text/phrase';
+import { type Alert, alertsOf } from '../overview/alerts';
 import { lastEvents } from '../overview/events';
 import { type ClusterOverview, clusterOverview } from '../overview/overview';
 import { type Past, type PastPlace, placeFrom } from './past';
@@ -10,6 +12,8 @@ import type { Shown, Wishes } from './wishes';
 /** The cluster as the screen shows it: now, or at an earlier moment. */
 export interface Found extends Pick<Shown, 'topics' | 'lastOffset'> {
   readonly overview: ClusterOverview;
+  readonly alerts: readonly Alert[];
+  readonly logLines: readonly TailLine[];
   /** The place in the history; undefined for the present. */
   readonly place: PastPlace | undefined;
   /**
@@ -24,7 +28,14 @@ export interface Found extends Pick<Shown, 'topics' | 'lastOffset'> {
  * @param rows of the screen: it shows no more partitions or events than that
  * @param tell puts events into words
  */
-export function look(view: StoredCluster, past: Past, wishes: Wishes, rows: number, tell: Tell = english): Found {
+export function look(
+  view: StoredCluster,
+  past: Past,
+  wishes: Wishes,
+  rows: number,
+  tell: Tell = english,
+  logs?: LogTail,
+): Found {
   const { topic, byName, above, until, steps } = wishes;
   const place = until === undefined && steps === 0 ? undefined : placeFrom(view, until, steps);
   const shown = place ? past.at(view, place.offset) : view;
@@ -40,6 +51,8 @@ export function look(view: StoredCluster, past: Past, wishes: Wishes, rows: numb
       partitions: overview.partitions.slice(above),
       events: lastEvents(view, rows, tell, place?.offset),
     },
+    alerts: alertsOf(shown),
+    logLines: logs?.at(view, place?.offset) ?? [],
     place,
     topics: shown.topics().flatMap(({ name }) => (isInternalTopic(name) ? [] : [name])),
     lastOffset: view.past.lastOffset(),

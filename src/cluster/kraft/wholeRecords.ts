@@ -95,7 +95,7 @@ function featuresOf({ profile }: ClusterView) {
  * The incarnation's id. Kafka draws a random one at each start. Here it follows from node and epoch, so that it is
  * reproducible.
  */
-function incarnationOf(nodeId: number, epoch: number): string {
+export function incarnationOf(nodeId: number, epoch: number): string {
   const bytes = Buffer.alloc(16);
   bytes.writeUInt32BE(Math.imul(nodeId, 0x9e3779b1) >>> 0, 0);
   bytes.writeUInt32BE(Math.imul(epoch + 1, 0x85ebca6b) >>> 0, 8);

@@ -31,4 +31,6 @@ export const metricSentences = {
   'records that producers wrote to the broker': '프로듀서가 브로커에 쓴 레코드 수',
   'topics of the cluster': '클러스터의 토픽 수',
   'partitions of the cluster': '클러스터의 파티션 수',
+  'ALERT {0} {1}': '경보 {0} {1}',
+  'Last log lines (all of a node: kafka-lab log ID)': '최근 로그(노드별 전체 로그: kafka-lab log ID)',
 } as const;

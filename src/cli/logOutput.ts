@@ -1,0 +1,136 @@
+import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { logTime } from '../jvm/dates';
+import type { ClusterNode } from '../model/cluster';
+import { isController } from '../model/liveness';
+import type { StoredCluster } from '../model/storedCluster';
+import type { LogReader, NodeLogLine } from '../nodeLogs/loggedCluster';
+import { NodeLogs } from '../nodeLogs/nodeLogs';
+import { type LogLevel, logLevels, readLogTexts } from '../nodeLogs/texts';
+import { type LogFile, logFiles } from '../nodeLogs/wording';
+import { WakeUp } from '../runtime/wakeUp';
+import { printEnvelope } from '../text/envelope';
+import { type CliContext, CliRefusal } from './context';
+import type { FormatOption } from './format';
+import { chosenNodes } from './metrics';
+import { sleepUntilChange } from './sleepUntilChange';
+
+/** The options of `kafka-lab log`. */
+export interface LogOptions extends FormatOption {
+  readonly file?: LogFile;
+  readonly follow?: boolean;
+  readonly last?: number;
+  readonly level?: LogLevel;
+  readonly grep?: string;
+  readonly dir?: string;
+}
+
+/** A file with this name shows that `--dir` wrote the folder. Logs of a real cluster are never replaced. */
+const folderMark = '.kafka-lab-logs';
+const bufferedCharacters = 1 << 18;
+
+/** Prints a node's log, and follows it if the user asks for that. */
+export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
+  const { path } = context;
+  const isJson = options.format === 'json';
+  /** While this list exists, lines wait in it. */
+  let kept: (readonly [NodeLogLine, string])[] | undefined;
+  const { last = Number.POSITIVE_INFINITY } = options;
+  const take = (line: NodeLogLine, text: string): void => {
+    if (!kept) context.print(text);
+    else if (kept.push([line, text]) > 2 * last) kept.splice(0, kept.length - last);
+  };
+  let logs: NodeLogs | undefined;
+  const read = (view: StoredCluster): void => {
+    if (logs?.isPastOf(view)) return logs.read(view);
+    if (logs) context.err("The cluster's history has changed. The log begins again.");
+    const nodes = chosenNodes(view, [id]);
+    const files = options.file ? [options.file] : logFiles.slice(0, isController(nodes[0]!) ? 2 : 1);
+    kept = isJson || options.last !== undefined ? [] : undefined;
+    logs = new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, take));
+    logs.read(view);
+    const lines = kept?.slice(Math.max(0, kept.length - last)) ?? [];
+    kept = undefined;
+    if (isJson)
+      printEnvelope(
+        context.print,
+        'log',
+        lines.map(([line]) => line),
+      );
+    else for (const [, text] of lines) context.print(text);
+  };
+  if (!options.follow) return context.open().read(read);
+  const wakeUp = new WakeUp();
+  try {
+    // The file is open only while it is read, so that other commands can replace it.
+    do context.at(path, (session) => session.read(read));
+    while (await sleepUntilChange(context, wakeUp, path));
+  } finally {
+    wakeUp.stop();
+  }
+}
+
+/** Writes the files of one node, or of all nodes, into a folder. */
+export function writeLogs(context: CliContext, id: number | undefined, folder: string, options: LogOptions): void {
+  const files = options.file ? [options.file] : logFiles;
+  const buffers = new Map<string, string>();
+  const take = ({ node, file }: NodeLogLine, text: string): void => {
+    const name = `${node}/${file}`;
+    const buffer = `${buffers.get(name) ?? ''}${text}\n`;
+    const isFull = buffer.length > bufferedCharacters;
+    if (isFull) inFolder(folder, () => appendFileSync(join(folder, name), buffer));
+    buffers.set(name, isFull ? '' : buffer);
+  };
+  context.open().read((view) => {
+    const nodes = chosenNodes(view, id === undefined ? [] : [id]);
+    inFolder(folder, () => createFiles(folder, nodes, files));
+    new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, take)).read(view);
+    for (const [name, buffer] of buffers) inFolder(folder, () => appendFileSync(join(folder, name), buffer));
+    for (const node of nodes) context.out(`${join(folder, String(node.id))}: ${files.join(', ')}`);
+  });
+}
+
+function createFiles(folder: string, nodes: readonly ClusterNode[], files: readonly LogFile[]): void {
+  mkdirSync(folder, { recursive: true });
+  if (!existsSync(join(folder, folderMark))) {
+    if (readdirSync(folder).length > 0)
+      throw new CliRefusal(`${folder} contains other files. Name a new or empty folder`);
+    writeFileSync(join(folder, folderMark), '');
+  }
+  for (const { id } of nodes) {
+    mkdirSync(join(folder, String(id)), { recursive: true });
+    for (const path of files.map((file) => join(folder, String(id), file))) {
+      rmSync(path, { force: true });
+      writeFileSync(path, '');
+    }
+  }
+}
+
+function inFolder(folder: string, write: () => void): void {
+  try {
+    write();
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw code === undefined ? error : new CliRefusal(`${folder} can't be written: ${code}`);
+  }
+}
+
+/** Selects lines by the options, and formats them with log4j's pattern "[%d] %p %m (%c)%n". */
+function readerOf(
+  nodes: readonly ClusterNode[],
+  files: readonly LogFile[],
+  { level: least = 'INFO', grep }: LogOptions,
+  take: (line: NodeLogLine, text: string) => void,
+): LogReader {
+  let time = { ms: Number.NaN, text: '' };
+  return {
+    readsNode: (id) => nodes.some((node) => node.id === id),
+    readsLine: ({ file, level }) => files.includes(file) && logLevels.indexOf(level) >= logLevels.indexOf(least),
+    take(line) {
+      const { timeMs, level, message, logger, exception } = line;
+      if (time.ms !== timeMs) time = { ms: timeMs, text: logTime(timeMs) };
+      const text = `${time.text} ${level} ${message} (${logger})${exception && `\n${exception}`}`;
+      if (grep === undefined || text.includes(grep)) take(line, text);
+    },
+  };
+}

@@ -1,0 +1,198 @@
+import { incarnationOf } from '../cluster/kraft/wholeRecords';
+import { noLeader } from '../model/cluster';
+import type { ClusterRecord, PartitionChangeRecord, RecordOf } from '../model/records';
+import { applyMetadata } from './kraftBroker';
+import type { LoggedCluster } from './loggedCluster';
+import { settingsOf } from './orders';
+import { finishStart, loadMetadata } from './processes';
+import { replay } from './quorum';
+import { directoriesOf, inRequests, isAskedByLeader, logIsrChange } from './replicas';
+import { type Leadership, type LoggedNode, type LoggedPartition, type LoggedTopic, leadershipAfter } from './state';
+
+/** Logs the waiting decisions of a quorum. @param next the record after them, which may be their reason */
+export function logQuorumDecisions(cluster: LoggedCluster, next: ClusterRecord | undefined): void {
+  const count = cluster.changes.size;
+  const peer = next && 'brokerId' in next ? cluster.nodes.get(next.brokerId) : undefined;
+  if (peer && next?.type === 'RegisterBrokerRecord') {
+    const values = {
+      peer,
+      count,
+      brokerEpoch: next.brokerEpoch,
+      incarnation: incarnationOf(peer.id, next.brokerEpoch),
+    };
+    cluster.write(cluster.controller, 'broker-registers', values, { oldIncarnation: peer.incarnation });
+  } else if (peer && next?.type === 'BrokerRegistrationChangeRecord' && next.fenced) {
+    const hadLeaders = peer.memory.isShuttingDown;
+    if (cluster.rule !== 'session-expired') beginShutdown(cluster, peer);
+    cluster.write(cluster.controller, peer.memory.isShuttingDown ? 'shutdown-granted' : 'broker-fenced', {
+      peer,
+      count: hadLeaders ? 0 : count,
+      hadLeaders,
+    });
+  }
+  for (const topicId of cluster.newTopics) logNewTopic(cluster, cluster.topics.get(topicId)!);
+  for (const partition of cluster.created) {
+    const directories = directoriesOf(cluster, partition, partition.state);
+    replay(cluster, 'partition-replayed', partition, partition.state, { directories });
+    announce(cluster, partition);
+  }
+  const moved = [...cluster.changes.values()].filter((all) => all.some(({ replicas }) => replicas)).length;
+  if (moved > 0 && cluster.rule === undefined)
+    cluster.write(cluster.controller, 'reassignments-altered', { count: moved });
+  const changed = [...cluster.changes.keys()];
+  const areAsked = changed[0] && isAskedByLeader(cluster, changed[0].state, cluster.changes.get(changed[0])![0]!);
+  for (const batch of areAsked ? inRequests(changed) : [changed]) {
+    for (const partition of batch)
+      for (const change of cluster.changes.get(partition)!) decide(cluster, partition, change);
+    for (const node of cluster.nodes.values()) applyMetadata(cluster, node);
+  }
+}
+
+/** The history does not have the request. The command's options show which of its fields were set. */
+function logNewTopic(cluster: LoggedCluster, topic: LoggedTopic): void {
+  const words = cluster.cause.kind === 'command' ? cluster.cause.words : [];
+  const values = cluster.configs.get(`topic ${topic.topic}`);
+  const has = (option: string): boolean => words.some((word) => word.startsWith(option));
+  const given = (option: string, value = 0): number => (has(option) || !has('--create') ? value : -1);
+  cluster.write(cluster.controller, 'topic-created', topic, {
+    assigned: has('--replica-assignment') ? topic.partitions : [],
+    count: given('--partitions', topic.partitions.length),
+    factor: given('--replication-factor', topic.partitions[0]?.state.replicas.length),
+    settings: settingsOf(values),
+  });
+  replay(cluster, 'topic-replayed', topic);
+  for (const setting of settingsOf(values))
+    replay(cluster, 'setting-replayed', setting, { type: 'TOPIC', resourceName: topic.topic });
+  if (cluster.view.profile.hasElr && values?.has('min.insync.replicas'))
+    replay(cluster, 'elr-cleared', { topicName: topic.topic, count: 0 });
+}
+
+/** The brokers with a replica of the partition will apply its state. */
+export function announce(cluster: LoggedCluster, partition: LoggedPartition): void {
+  for (const id of partition.state.replicas) {
+    const node = cluster.nodes.get(id);
+    if (node?.isRead && node.memory.isReady) node.memory.unapplied.add(partition);
+  }
+}
+
+function decide(cluster: LoggedCluster, partition: LoggedPartition, change: PartitionChangeRecord): void {
+  const before = partition.state;
+  if (change.replicas) announce(cluster, partition);
+  const after = (partition.state = leadershipAfter(before, change));
+  announce(cluster, partition);
+  if (isAskedByLeader(cluster, before, change) && after.leaderEpoch === before.leaderEpoch)
+    logIsrChange(cluster, partition, before);
+  if (!change.unclean && !change.replicas) return;
+  const [old, now] = [before, after].map((state) => ({
+    ...state,
+    directories: directoriesOf(cluster, partition, state),
+  }));
+  const values = { before: old, change, differences: differencesOf(old!, now!) };
+  if (change.unclean) cluster.write(cluster.controller, 'unclean-election', values, partition, now!);
+  else if (cluster.rule !== undefined)
+    cluster.write(cluster.controller, 'reassignment-complete', values, partition, now!, {
+      isNewLeader: change.leader !== undefined,
+    });
+  const isFromOutsideIsr = after.leader !== noLeader && !before.isr.includes(after.leader);
+  const fields = Object.fromEntries(listFields.map((name) => [name, change[name] ? textOf(change[name]) : null]));
+  const record = { ...fields, leader: change.leader ?? -2 };
+  replay(cluster, change.unclean ? 'unclean-replayed' : 'assignment-replayed', values, partition, now!, {
+    isFromOutsideIsr,
+    record,
+  });
+}
+
+const listFields = ['isr', 'replicas', 'removingReplicas', 'addingReplicas', 'elr', 'lastKnownElr'] as const;
+const comparedFields = [
+  'replicas',
+  'directories',
+  'isr',
+  'removingReplicas',
+  'addingReplicas',
+  'leader',
+  'recovering',
+  'leaderEpoch',
+  'elr',
+  'lastKnownElr',
+  'partitionEpoch',
+] as const;
+type Registration = Leadership & { readonly directories: readonly string[] };
+
+/** PartitionRegistration.diff */
+function differencesOf(before: Registration, after: Registration): readonly string[] {
+  return comparedFields.flatMap((name) => {
+    const [old, now] = [textOf(before[name]), textOf(after[name])];
+    return old === now ? [] : [`${name === 'recovering' ? 'leaderRecoveryState' : name}: ${old} -> ${now}`];
+  });
+}
+
+function textOf(value: Registration[keyof Registration]): string {
+  if (typeof value === 'boolean') return value ? 'RECOVERING' : 'RECOVERED';
+  return typeof value === 'number' ? String(value) : `[${value.join(', ')}]`;
+}
+
+/** The controller will log how many partitions the next decisions change. */
+export function countChanges(cluster: LoggedCluster, passage: string, values: object): void {
+  cluster.reaction = () => cluster.write(cluster.controller, passage, values, { count: cluster.changes.size });
+}
+
+/** A new process of a broker has registered. It loads its logs while it is still fenced. */
+export function logRegistration(cluster: LoggedCluster, node: LoggedNode): void {
+  const { brokerEpoch, incarnation: oldIncarnation } = node;
+  const incarnation = (node.incarnation = incarnationOf(node.id, brokerEpoch));
+  const directories = node.dirs.map((dir) => node.idOfDir(dir));
+  const values = { peer: node, brokerEpoch, incarnation, oldIncarnation, directories, isMigrating: !node.isKraft };
+  replay(cluster, 'registration-replayed', values, { supported: supportedFeatures(cluster) });
+  loadMetadata(cluster, node);
+}
+
+/** A controller's process has registered. */
+export function logControllerRegistration(
+  { controllerId }: RecordOf<'RegisterControllerRecord'>,
+  cluster: LoggedCluster,
+): void {
+  const peer = cluster.nodes.get(controllerId);
+  if (!peer) return;
+  const incarnation = incarnationOf(controllerId, 0);
+  replay(cluster, 'controller-replayed', {
+    peer,
+    incarnation,
+    supported: supportedFeatures(cluster),
+    isAgain: !peer.hasNewDisk,
+  });
+}
+
+function supportedFeatures({ view }: LoggedCluster): readonly object[] {
+  return Object.entries(view.profile.features).map(([name, range]) => ({ name, ...range }));
+}
+
+/** A broker is fenced or unfenced, or begins its controlled shutdown. */
+export function logFencing(record: RecordOf<'BrokerRegistrationChangeRecord'>, cluster: LoggedCluster): void {
+  const peer = cluster.nodes.get(record.brokerId);
+  if (!peer) return;
+  peer.isAlive = !record.fenced;
+  const values = { peer, brokerEpoch: peer.brokerEpoch };
+  if (record.inControlledShutdown) {
+    beginShutdown(cluster, peer);
+    countChanges(cluster, 'shutdown-requested', values);
+  } else if (!record.fenced) {
+    countChanges(cluster, 'broker-unfenced', values);
+    finishStart(cluster, peer);
+  } else if (peer.memory.isShuttingDown && cluster.view.profile.sessionsOutliveFencing && cluster.controller) {
+    const { controller } = cluster;
+    cluster.later(controller, cluster.setting(peer, 'broker.session.timeout.ms'), () =>
+      cluster.write(controller, 'broker-fenced', values),
+    );
+  }
+  const fenced = record.inControlledShutdown ? 0 : record.fenced ? 1 : -1;
+  const decision = cluster.reaction;
+  cluster.reaction = () => {
+    decision?.();
+    replay(cluster, 'fencing-replayed', values, { fenced, inShutdown: Number(fenced === 0), directories: [] });
+  };
+}
+
+function beginShutdown(cluster: LoggedCluster, node: LoggedNode): void {
+  if (!node.memory.isShuttingDown) cluster.write(node, 'shutdown-begins', { isControlled: true });
+  node.memory.isShuttingDown = true;
+}

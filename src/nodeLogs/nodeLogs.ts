@@ -1,0 +1,123 @@
+import { metadataRecordTypes } from '../cluster/kraft/metadataLog';
+import type { HistoryEntry } from '../model/history';
+import { type ClusterRecord, type RecordType, readRecord } from '../model/records';
+import type { StoredCluster } from '../model/storedCluster';
+import { checkConnections } from './connections';
+import { logQuorumDecisions } from './kraftController';
+import { LoggedCluster, type LogReader } from './loggedCluster';
+import { logSettings } from './processes';
+import { followController } from './quorum';
+import { logReaders } from './readers';
+import { fenceOldFetches } from './replicas';
+import type { LogTexts } from './texts';
+import { logBrokerDecisions } from './zooKeeperController';
+
+/** Events that a controller reacts to. The decisions between two of them reach the brokers together. */
+const eventTypes: ReadonlySet<RecordType> = new Set<RecordType>([
+  'NodeProcessRecord',
+  'RegisterBrokerRecord',
+  'UnregisterBrokerRecord',
+  'UnregisterNodeRecord',
+  'BrokerRegistrationChangeRecord',
+  'ControllerChangeRecord',
+  'FaultRecord',
+  'TopicDeletionRecord',
+  'RemoveTopicRecord',
+]);
+/** What brokers do only after the earlier decisions have reached them. */
+const workTypes: ReadonlySet<RecordType> = new Set<RecordType>([
+  'AppendRecord',
+  'ReplicaLogsRecord',
+  'RefusedWriteRecord',
+  'GroupMetadataRecord',
+]);
+
+/** Computes the nodes' logs from the history. Each call of `read` continues where the last one ended. */
+export class NodeLogs {
+  /** The last record that was read. */
+  private last: HistoryEntry | undefined;
+  private readonly cluster: LoggedCluster;
+  private readonly work: ClusterRecord[] = [];
+
+  constructor(view: StoredCluster, texts: LogTexts, reader: LogReader) {
+    this.cluster = new LoggedCluster(view, texts, reader);
+  }
+
+  /** The offset of the last record that was read. */
+  get offset(): number {
+    return this.last?.offset ?? -1;
+  }
+
+  /** Whether the cluster still has the history that was read. After an undo it does not. */
+  isPastOf(view: StoredCluster): boolean {
+    const { cluster, offset, last } = this;
+    if (view.clusterId !== cluster.clusterId || view.profile !== cluster.view.profile) return false;
+    const [entry] = view.past.records({ firstOffset: offset, lastOffset: offset });
+    return view.nowMs >= cluster.nowMs && JSON.stringify(entry) === JSON.stringify(last);
+  }
+
+  /** Gives the reader the new lines up to now, or up to the last record of a cause. */
+  read(view: StoredCluster, lastOffset?: number): void {
+    this.cluster.view = view;
+    let turn: HistoryEntry[] = [];
+    const part = { firstOffset: this.offset + 1, ...(lastOffset !== undefined && { lastOffset }) };
+    for (const entry of view.past.records(part)) {
+      if (turn[0] && (turn[0].cause.id !== entry.cause.id || turn[0].timeMs !== entry.timeMs)) {
+        this.readTurn(turn);
+        turn = [];
+      }
+      turn.push(entry);
+    }
+    if (turn[0]) this.readTurn(turn);
+    if (lastOffset === undefined) this.cluster.passTime(view.nowMs);
+  }
+
+  private readTurn(entries: readonly HistoryEntry[]): void {
+    const { cluster } = this;
+    cluster.passTime(entries[0]!.timeMs);
+    this.last = entries.at(-1)!;
+    cluster.cause = this.last.cause;
+    for (const { record } of entries) this.lookAhead(record);
+    for (const { record } of entries) {
+      if (eventTypes.has(record.type)) this.logDecisions(record);
+      const isDeciding = cluster.changes.size > 0 || cluster.created.length > 0 || cluster.reaction;
+      if (isDeciding && workTypes.has(record.type)) this.work.push(record);
+      else readRecord(logReaders, record, cluster);
+      if (metadataRecordTypes.has(record.type)) cluster.metadataRecords++;
+    }
+    this.logDecisions(undefined);
+    for (const node of cluster.nodesThat(({ isRead }) => isRead)) {
+      if (node.isRunning && !cluster.hearsController(node)) fenceOldFetches(cluster, node);
+      checkConnections(cluster, node);
+    }
+    cluster.passTime(cluster.nowMs);
+  }
+
+  /** Lines name the voters and a replica's directory before the history does. */
+  private lookAhead(record: ClusterRecord): void {
+    if (record.type === 'RegisterNodeRecord') readRecord(logReaders, record, this.cluster);
+    if (record.type !== 'AssignReplicasToDirsRecord' || record.future) return;
+    for (const partition of record.partitions)
+      this.cluster.nodes.get(record.brokerId)?.replicaDirs.set(`${record.topicId}-${partition}`, record.dir);
+  }
+
+  private logDecisions(next: ClusterRecord | undefined): void {
+    const { cluster } = this;
+    for (const node of cluster.nodes.values()) {
+      followController(cluster, node);
+      if (cluster.hearsController(node)) for (const action of node.memory.inbox.splice(0)) action();
+    }
+    cluster.reaction?.();
+    cluster.reaction = undefined;
+    (cluster.hasQuorum ? logQuorumDecisions : logBrokerDecisions)(cluster, next);
+    // With ZooKeeper, the settings of a new or deleted topic cause no notification.
+    for (const resource of cluster.hasQuorum || (cluster.newTopics.size === 0 && next?.type !== 'RemoveTopicRecord')
+      ? cluster.changedConfigs
+      : [])
+      for (const node of cluster.nodesThat(({ isRead, memory }) => isRead && memory.hasStarted))
+        cluster.deliver(node, () => logSettings(cluster, node, resource));
+    cluster.created = [];
+    for (const logged of [cluster.changes, cluster.changedConfigs, cluster.newTopics]) logged.clear();
+    for (const record of this.work.splice(0)) readRecord(logReaders, record, cluster);
+  }
+}

@@ -1,0 +1,34 @@
+import { javaPropertiesOrder } from '../jvm/concurrentHashOrder';
+import { javaHashOrder } from '../jvm/hashOrder';
+import { scalaMutableOrder, scalaSetOrder } from '../jvm/scalaOrder';
+import type { LoggedPartition, Replica } from './state';
+
+type Item = LoggedPartition | Replica;
+const hashOf = (item: Item): number => ('of' in item ? item.of : item).hash;
+
+/** The order of partitions in a java.util.HashMap. */
+export const inJavaMap = <T extends Item>(items: readonly T[]): readonly T[] => javaHashOrder(items, hashOf);
+/** The order of partitions in Scala's mutable maps and sets. */
+export const inMutableMap = <T extends Item>(items: readonly T[]): readonly T[] => scalaMutableOrder(items, hashOf);
+/** The order of partitions in Scala's immutable maps and sets. */
+export const inImmutableMap = <T extends Item>(items: readonly T[]): readonly T[] => scalaSetOrder(items, hashOf);
+
+/** Settings in the order of java.util.Properties, without passwords. */
+export function settingsOf(values: ReadonlyMap<string, string> = new Map()): readonly object[] {
+  return javaPropertiesOrder([...values.keys()]).map((key) => ({ key, value: shownValue(key, values.get(key)!) }));
+}
+
+/** Kafka does not log the values of secret settings. */
+export function shownValue(key: string, value: string): string {
+  return /password|secret|jaas\.config|keystore\.key|certificate/.test(key) ? '[hidden]' : value;
+}
+
+/** Groups items by a key, in the order of the keys' first appearance. */
+export function groupedBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): ReadonlyMap<Key, readonly T[]> {
+  const groups = new Map<Key, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
+  return groups;
+}

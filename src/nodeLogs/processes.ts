@@ -1,0 +1,148 @@
+import type { RecordOf } from '../model/records';
+import { applyMetadata } from './kraftBroker';
+import type { LoggedCluster } from './loggedCluster';
+import { groupedBy, inMutableMap, settingsOf } from './orders';
+import { enter, followController } from './quorum';
+import { endFetchers, fenceOldFetches, removeFetchers } from './replicas';
+import { filesOf } from './segments';
+import { type LoggedNode, NodeMemory } from './state';
+
+/** A node's process starts, ends, freezes or continues. A killed process logs nothing. */
+export function logProcess({ id, process }: RecordOf<'NodeProcessRecord'>, cluster: LoggedCluster): void {
+  const node = cluster.nodes.get(id);
+  if (!node) return;
+  const { isDown: wasDown, sinceMs } = node;
+  if (process === 'stopped') shutDown(cluster, node);
+  node.process = process;
+  node.sinceMs = cluster.nowMs;
+  if (node.isDown && !wasDown) forgetMemory(cluster, node);
+  else if (node.isRunning && wasDown) start(cluster, node);
+  else if (node.isRunning && !node.isKraft) {
+    fenceOldFetches(cluster, node);
+    if (!node.isAlive)
+      cluster.write(node, 'zookeeper-silent', zooKeeperOf(cluster, node), { silentMs: cluster.nowMs - sinceMs });
+  }
+}
+
+/** The values for lines about a broker's ZooKeeper client. */
+export function zooKeeperOf(cluster: LoggedCluster, node: LoggedNode): object {
+  const sessionMs = cluster.setting(node, 'zookeeper.session.timeout.ms');
+  return {
+    connect: node.properties['zookeeper.connect'] ?? '',
+    sessionMs,
+    reachesZooKeeper: !cluster.isCut(node, 'zookeeper'),
+    clientPort: 40_000 + (node.id % 10_000),
+  };
+}
+
+function start(cluster: LoggedCluster, node: LoggedNode): void {
+  for (const key of ['num.partitions', 'default.replication.factor'])
+    if (!node.isController && key in node.properties) cluster.write(node, 'setting-in-wrong-role', { key });
+  const metadataLog = { name: '__cluster_metadata-0', dir: node.metadataDir, endOffset: node.lastMetadataOffset };
+  cluster.write(node, 'process-starts', zooKeeperOf(cluster, node), metadataLog, { baseOffset: 0 });
+  if (node.isKraft && node.hasNewDisk) enter(cluster, node, { epoch: 0, hasWatermark: false });
+  if (!node.isBroker) finishStart(cluster, node);
+  followController(cluster, node);
+}
+
+/** LogManager.startup */
+export function loadLogs(cluster: LoggedCluster, node: LoggedNode): void {
+  node.memory.isReady = true;
+  const liveDirs = node.dirs.filter((dir) => !node.failedDirs.has(dir));
+  if (node.hasNewDisk) for (const dir of liveDirs) cluster.write(node, 'dir-new', { dir });
+  cluster.write(node, 'logs-loading', { liveDirs });
+  const byDir = groupedBy(
+    [...node.hosted.values()].filter(({ isOffline }) => !isOffline),
+    ({ dir }) => dir,
+  );
+  const isClean = !node.wasKilled && !node.hasNewDisk;
+  for (const dir of liveDirs) cluster.write(node, 'dir-loading', { dir, isClean, count: byDir.get(dir)?.length ?? 0 });
+  for (const replicas of cluster.prints(node, 'log-loading') ? byDir.values() : [])
+    for (const [index, replica] of replicas.entries()) {
+      const files = filesOf(cluster, replica);
+      const counts = { number: index + 1, count: replicas.length, segmentCount: files.length };
+      cluster.writeAbout(replica, 'log-loading', counts, { baseOffset: files.at(-1)!.baseOffset });
+    }
+  cluster.write(node, 'logs-loaded', {
+    count: [...byDir.values()].flat().length,
+    uncleanDirs: node.wasKilled ? liveDirs.filter((dir) => byDir.has(dir)) : [],
+    checkMs: cluster.setting(node, 'log.retention.check.interval.ms'),
+  });
+}
+
+/** A broker that has registered with the quorum applies the whole metadata. */
+export function loadMetadata(cluster: LoggedCluster, node: LoggedNode): void {
+  if (!node.isRead || node.memory.isReady) return;
+  cluster.write(node, 'metadata-loading');
+  loadLogs(cluster, node);
+  cluster.write(node, 'coordinators-start');
+  for (const partition of [...node.hosted.keys(), ...cluster.partitionsOn(node)]) node.memory.unapplied.add(partition);
+  applyMetadata(cluster, node);
+  for (const resource of cluster.configs.keys()) logSettings(cluster, node, resource);
+}
+
+/** A node applies the dynamic settings of a resource, which is written as "type name". */
+export function logSettings(cluster: LoggedCluster, node: LoggedNode, resource: string): void {
+  const [type, name] = resource.split(' ');
+  const isTopic = type === 'topic';
+  if (isTopic ? !node.isBroker : type !== 'broker' || (node.isKraft && name !== '' && name !== String(node.id))) return;
+  cluster.write(node, 'settings-applied', { isTopic, name, settings: settingsOf(cluster.configs.get(resource)) });
+}
+
+/** The last lines of a start. A broker that only returns into the cluster does not repeat them. */
+export function finishStart(cluster: LoggedCluster, node: LoggedNode): void {
+  if (!node.memory.hasStarted) cluster.write(node, 'process-started');
+  node.memory.hasStarted = true;
+}
+
+function shutDown(cluster: LoggedCluster, node: LoggedNode): void {
+  if (!node.memory.isShuttingDown) cluster.write(node, 'shutdown-begins');
+  if (node.isBroker) cluster.write(node, 'broker-stops');
+  endFetchers(cluster, node, 'all');
+  if (node.isBroker) cluster.write(node, 'broker-stopped');
+  if (!node.isKraft) resign(cluster, node);
+  cluster.write(node, 'process-ends');
+}
+
+/** KafkaController.onControllerResignation. Every broker runs it, also if it was not the controller. */
+export function resign(cluster: LoggedCluster, node: LoggedNode): void {
+  for (const _ of node.memory.followed?.controller === node ? cluster.alive : []) cluster.write(node, 'sender-ends');
+  cluster.write(node, 'controller-resigns');
+}
+
+function forgetMemory(cluster: LoggedCluster, node: LoggedNode): void {
+  node.memory = new NodeMemory();
+  node.hasNewDisk = false;
+  node.wasKilled = node.process === 'killed';
+  node.lastMetadataOffset = cluster.metadataOffset;
+  for (const replica of node.hosted.values()) {
+    replica.known = undefined;
+    replica.isCoordinator = false;
+    replica.ledEpoch = -1;
+  }
+}
+
+/** ReplicaManager.handleLogDirFailure. Returns whether the broker continues. */
+export function logFailedDir(cluster: LoggedCluster, node: LoggedNode, dir: string): boolean {
+  node.failedDirs.add(dir);
+  const lost = inMutableMap([...node.hosted.values()].filter((replica) => replica.dir === dir));
+  const isLast = node.dirs.every((each) => node.failedDirs.has(each));
+  const values = { dir, dirId: node.idOfDir(dir), lost, isLast, hasMetadata: dir === node.metadataDir };
+  cluster.write(node, 'dir-fails', values);
+  removeFetchers(cluster, lost);
+  cluster.write(node, 'dir-failed', values);
+  return !isLast && !values.hasMetadata;
+}
+
+/** Empty disks replace a broker's directories, or one of them. */
+export function forgetDisks({ brokerId, dir }: RecordOf<'LogDirsLostRecord'>, cluster: LoggedCluster): void {
+  const node = cluster.nodes.get(brokerId);
+  if (!node) return;
+  node.hasNewDisk ||= dir === undefined;
+  if (node.hasNewDisk) node.lastMetadataOffset = 0;
+  for (const partition of cluster.partitionsOn(node)) {
+    if (dir !== undefined && node.dirOf(partition) !== dir) continue;
+    node.hosted.delete(partition);
+    partition.logs?.delete(brokerId);
+  }
+}

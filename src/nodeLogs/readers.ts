@@ -1,0 +1,159 @@
+import { topicPartitionHash } from '../jvm/hashOrder';
+import { type FaultRecord, typedFault } from '../model/faults';
+import { nothing } from '../model/nothing';
+import type { RecordOf, RecordReaders } from '../model/records';
+import { logGroup, logGroupRecords } from './groups';
+import { announce, countChanges, logControllerRegistration, logFencing, logRegistration } from './kraftController';
+import type { LoggedCluster } from './loggedCluster';
+import { shownValue } from './orders';
+import { forgetDisks, logFailedDir, logProcess } from './processes';
+import { followController, logLostMajority, replay } from './quorum';
+import { logAppend, logReplicaLogs } from './segments';
+import { type Leadership, LoggedNode, leadershipAfter } from './state';
+import { logFailover, logLostSession, logNewSession, logOfflineReplicas } from './zooKeeperController';
+import { logTopicDeletion } from './zooKeeperTopics';
+
+const noLists = { elr: [], lastKnownElr: [], addingReplicas: [], removingReplicas: [], recovering: false };
+
+/** How each record changes the logged cluster, and what the nodes log about it. */
+export const logReaders: RecordReaders<[LoggedCluster], void> = {
+  RegisterNodeRecord(record, cluster) {
+    const { id, role, host, port, rack } = record;
+    if (cluster.nodes.has(id)) return cluster.nodes.get(id)!.configure(record);
+    const node = new LoggedNode(id, role, host, port, rack, cluster.reader.readsNode(id));
+    node.configure(record);
+    cluster.nodes.set(id, node);
+  },
+  UnregisterNodeRecord: ({ id }, cluster) => void cluster.nodes.delete(id),
+  NodeConfigRecord: (record, cluster) => cluster.nodes.get(record.id)?.configure(record),
+  NodeProcessRecord: logProcess,
+  RegisterBrokerRecord({ brokerId, brokerEpoch }, cluster) {
+    const node = cluster.nodes.get(brokerId);
+    if (!node) return;
+    node.brokerEpoch = brokerEpoch;
+    (cluster.hasQuorum ? logRegistration : logNewSession)(cluster, node);
+  },
+  UnregisterBrokerRecord({ brokerId }, cluster) {
+    const node = cluster.nodes.get(brokerId);
+    if (!node) return;
+    node.isAlive = false;
+    node.incarnation = '';
+    replay(cluster, 'unregistration-replayed', { brokerId, brokerEpoch: node.brokerEpoch });
+    if (!cluster.hasQuorum) logLostSession(cluster, node);
+  },
+  BrokerRegistrationChangeRecord: logFencing,
+  RegisterControllerRecord: logControllerRegistration,
+  ControllerChangeRecord({ controllerId: id, epoch, sinceMs, lostSinceMs = null, unlisted }, cluster) {
+    cluster.office = { id, epoch, sinceMs, lostSinceMs, unlisted: unlisted ?? 0 };
+    cluster.hasQuorum = unlisted !== undefined;
+    if (!cluster.hasQuorum) logFailover(cluster);
+    else if (lostSinceMs !== null && cluster.controller) logLostMajority(cluster, cluster.controller);
+    for (const node of cluster.nodes.values()) followController(cluster, node);
+  },
+  VotersRecord({ voters }, cluster) {
+    cluster.voterIds = voters.map(({ id }) => id);
+    for (const node of cluster.nodes.values()) cluster.write(node, 'voters-changed');
+  },
+  FeatureLevelRecord(record, cluster) {
+    const isMetadata = record.name === 'metadata.version';
+    if (isMetadata) cluster.metadataLevel = record.featureLevel;
+    replay(cluster, 'feature-replayed', record, { version: isMetadata && cluster.metadataVersion });
+  },
+  TopicRecord({ topicId, name: topic }, cluster) {
+    cluster.topics.set(topicId, { topicKey: ++cluster.topicCount, topicId, topic, partitions: [], isDeleting: false });
+    cluster.newTopics.add(topicId);
+  },
+  TopicDeletionRecord({ topicId, mark }, cluster) {
+    const topic = cluster.topics.get(topicId);
+    if (topic && mark === 'missed') topic.isDeleting = false;
+    else if (topic && !mark) logTopicDeletion(cluster, topic, false);
+  },
+  RemoveTopicRecord: removeTopic,
+  PartitionRecord(record, cluster) {
+    const { topicId, partitionId: partition } = record;
+    const { topicKey, topic, partitions } = cluster.topics.get(topicId)!;
+    const state = leadershipAfter(noLists as Partial<Leadership> as Leadership, record);
+    const hash = topicPartitionHash(topic, partition);
+    partitions[partition] = { topicKey, topicId, topic, partition, name: `${topic}-${partition}`, hash, state };
+    cluster.created.push(partitions[partition]);
+  },
+  PartitionChangeRecord(record, cluster) {
+    const partition = cluster.partitionOf(record);
+    if (partition && !cluster.changes.get(partition)?.push(record)) cluster.changes.set(partition, [record]);
+  },
+  ClearElrRecord({ topicName }, cluster) {
+    const cleared = [...cluster.topics.values()]
+      .flatMap(({ topic, partitions }) => (topicName === '' || topic === topicName ? partitions : []))
+      .filter(({ state }) => state.elr.length + state.lastKnownElr.length > 0);
+    for (const partition of cleared) partition.state = { ...partition.state, elr: [], lastKnownElr: [] };
+    replay(cluster, 'elr-cleared', { topicName, count: cleared.length });
+  },
+  ConfigRecord({ resourceType, resourceName, name: key, value }, cluster) {
+    const resource = `${resourceType} ${resourceName}`;
+    const values = cluster.configs.get(resource) ?? new Map<string, string>();
+    cluster.configs.set(resource, values);
+    cluster.changedConfigs.add(resource);
+    if (value === null) values.delete(key);
+    else values.set(key, value);
+    // The settings of a new topic are logged with the topic.
+    if (resourceType === 'topic' && cluster.newTopics.size > 0) return;
+    const change = { key, isRemoved: value === null, value: shownValue(key, value ?? '') };
+    replay(cluster, 'setting-replayed', change, { type: resourceType.toUpperCase().replace('-', '_'), resourceName });
+  },
+  AppendRecord(record, cluster) {
+    logAppend(record, cluster);
+    logGroupRecords(record, cluster);
+  },
+  RefusedWriteRecord(record, cluster) {
+    const partition = cluster.partitionOf(record);
+    const leader = partition && cluster.nodes.get(partition.state.leader);
+    if (leader && record.error === 'NOT_ENOUGH_REPLICAS')
+      cluster.write(leader, 'too-few-replicas', record, partition, partition.state);
+  },
+  ReplicaLogsRecord: logReplicaLogs,
+  GroupMetadataRecord: logGroup,
+  AssignReplicasToDirsRecord({ brokerId, topicId, partitions, moved }, cluster) {
+    for (const partitionId of moved ? partitions : [])
+      cluster.write(cluster.nodes.get(brokerId), 'dir-changed', cluster.partitionOf({ topicId, partitionId })!);
+  },
+  LogDirsLostRecord: forgetDisks,
+  FaultRecord: logFault,
+  ProducerIdsRecord(record, cluster) {
+    if (record.brokerId !== undefined) replay(cluster, 'producer-ids-replayed', record);
+  },
+  ...nothing('BrokerCatchUpRecord', 'ThrottledFetchRecord', 'LeaderImbalanceRecord', 'AcknowledgeRecord'),
+  ...nothing('ConsumerRedirectRecord', 'TransactionStateRecord', 'GroupHeartbeatRecord', 'FormatDirectoryRecord'),
+  ...nothing('ProducerIdRecord', 'ZnodeRecord', 'MigrationRecord', 'ControllerFencedRecord', 'ClientQuotaRecord'),
+  ...nothing('UserScramCredentialRecord', 'RemoveUserScramCredentialRecord'),
+  ...nothing('AccessControlEntryRecord', 'RemoveAccessControlEntryRecord'),
+};
+
+function removeTopic({ topicId, name }: RecordOf<'RemoveTopicRecord'>, cluster: LoggedCluster): void {
+  const topic = cluster.topics.get(topicId);
+  if (!topic) return;
+  const hadSettings = cluster.configs.delete(`topic ${name}`);
+  if (cluster.hasQuorum) {
+    cluster.write(cluster.controller, 'topic-deleted', topic);
+    replay(cluster, 'deletion-replayed', topic);
+    for (const partition of topic.partitions) announce(cluster, partition);
+    if (hadSettings) cluster.changedConfigs.add(`topic ${name}`);
+  } else logTopicDeletion(cluster, topic, true);
+  cluster.topics.delete(topicId);
+}
+
+/** Nodes do not know of faults. They notice only failed directories at once, and other faults by their effects. */
+function logFault(record: FaultRecord, cluster: LoggedCluster): void {
+  const fault = typedFault(record);
+  const { sinceMs, target } = record;
+  if (fault.kind === 'cut' && sinceMs === null) cluster.cuts.delete(target);
+  else if (fault.kind === 'cut' && sinceMs !== null) cluster.cuts.set(target, { ...fault, sinceMs });
+  if (fault.kind !== 'failed-dir') return;
+  const peer = cluster.nodes.get(fault.broker);
+  if (sinceMs === null) peer?.failedDirs.delete(fault.dir);
+  else if (peer && logFailedDir(cluster, peer, fault.dir)) {
+    const directories = peer.dirs.filter((dir) => !peer.failedDirs.has(dir)).map((dir) => peer.idOfDir(dir));
+    replay(cluster, 'fencing-replayed', { peer, brokerEpoch: peer.brokerEpoch, fenced: 0, inShutdown: 0, directories });
+    if (cluster.hasQuorum) countChanges(cluster, 'dir-reported', { peer, dirId: peer.idOfDir(fault.dir), directories });
+    else logOfflineReplicas(cluster, peer, fault.dir);
+  }
+}

@@ -1,0 +1,123 @@
+import { epochAt, extend } from '../log/lineage';
+import { type Segment, segmentsOf } from '../log/segments';
+import type { Deletion, ReplicaLog, ReplicaLogsRecord } from '../model/log';
+import type { AppendRecord } from '../model/records';
+import type { LoggedCluster } from './loggedCluster';
+import { type LoggedNode, type LoggedPartition, logOn, type Replica } from './state';
+
+// What a broker logs about the files of its replicas: kafka.log.UnifiedLog.
+
+type SegmentFile = Segment & { readonly fileName: string; readonly modifiedMs: number };
+
+/** The segments of a replica's log. */
+export function filesOf(cluster: LoggedCluster, replica: Replica, log = replica.log): readonly SegmentFile[] {
+  return [...segmentsOf(cluster.view, replica.of, log)].map((segment) => ({
+    ...segment,
+    fileName: String(segment.baseOffset).padStart(20, '0'),
+    modifiedMs: segment.bytes > 0 ? segment.maxTimestampMs : cluster.nowMs,
+  }));
+}
+
+/** A leader appends a batch, which may begin a new segment. */
+export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
+  const partition = cluster.partitionOf(record);
+  if (!partition) return;
+  const { leader, leaderEpoch: epoch, baseOffset: startOffset } = record;
+  const before = logOn(partition, leader);
+  const endOffset = record.lastOffset + 1;
+  for (const id of partition.state.replicas)
+    if (logOn(partition, id).endOffset === startOffset) (partition.caughtUpMs ??= new Map()).set(id, cluster.nowMs);
+  const range = { topicKey: partition.topicKey, partition: partition.partition, epoch, startOffset, endOffset };
+  if (startOffset > before.firstSegment && cluster.view.batchPlaceAt('first', range)?.segment === startOffset)
+    (partition.rolls ??= []).push(startOffset);
+  const lineage = extend(before.lineage, epoch, startOffset);
+  keepLog(cluster, partition, { ...before, broker: leader, endOffset, lineage });
+}
+
+/** Replicas have fetched, truncated or deleted records. */
+export function logReplicaLogs(record: ReplicaLogsRecord, cluster: LoggedCluster): void {
+  const partition = cluster.partitionOf(record);
+  if (!partition) return;
+  const peer = { id: partition.state.leader };
+  for (const log of record.logs) {
+    const replica = cluster.nodes.get(log.broker)?.hosted.get(partition);
+    const offset = record.truncations?.find(({ broker }) => broker === log.broker)?.fromOffset;
+    if (replica && offset !== undefined) {
+      const kept = filesOf(cluster, replica, { ...replica.log, endOffset: offset }).at(-1)!;
+      const commonEpoch = epochAt(replica.log, Math.max(0, offset - 1));
+      const losesCommitted = replica.log.highWatermark > offset;
+      const leaderWatermark = Math.min(replica.log.highWatermark, logOn(partition, peer.id).highWatermark);
+      const whole = leaderWatermark < replica.log.highWatermark && filesOf(cluster, replica).at(-1);
+      cluster.writeAbout(
+        replica,
+        'truncates',
+        { leaderWatermark, whole, fallsAgain: leaderWatermark > offset },
+        { peer, offset, commonEpoch, losesCommitted, kept },
+      );
+    }
+    if (replica && log.startOffset > replica.log.endOffset)
+      cluster.writeAbout(replica, 'starts-anew', { peer, offset: log.startOffset, files: filesOf(cluster, replica) });
+    else if (replica && !record.compaction) logDeletion(cluster, replica, log, record.deletion);
+    keepLog(cluster, partition, log);
+  }
+}
+
+function keepLog(cluster: LoggedCluster, partition: LoggedPartition, log: ReplicaLog): void {
+  const replica = cluster.nodes.get(log.broker)?.hosted.get(partition);
+  for (const offset of partition.rolls ?? [])
+    if (replica && offset >= replica.log.endOffset && offset > log.firstSegment && offset < log.endOffset)
+      cluster.writeAbout(replica, 'rolls', { offset });
+  (partition.logs ??= new Map()).set(log.broker, log);
+}
+
+function logDeletion(cluster: LoggedCluster, replica: Replica, log: ReplicaLog, deletion?: Deletion): void {
+  const { config } = deletion ?? {};
+  const offset = log.startOffset;
+  if (!config && offset > replica.log.startOffset)
+    cluster.writeAbout(replica, 'start-raised', { offset, leads: log.broker === replica.of.state.leader });
+  if (log.firstSegment <= replica.log.firstSegment) return;
+  const all = filesOf(cluster, replica);
+  const files = all.filter(({ baseOffset }) => baseOffset < log.firstSegment);
+  if (files.length === all.length) cluster.writeAbout(replica, 'rolls', { offset: log.firstSegment });
+  if (config) {
+    let bytesLeft = all.reduce((sum, { bytes }) => sum + bytes, 0);
+    const limit = { limit: config.value, isSize: config.name === 'retention.bytes', offset };
+    for (const file of files) {
+      bytesLeft -= file.bytes;
+      const place = { bytesLeft, isFirst: file === files[0], isLast: file === files.at(-1) };
+      cluster.writeAbout(replica, 'segment-expires', limit, place, file);
+    }
+  } else cluster.writeAbout(replica, 'segments-below-start', { offset, files });
+  cluster.later(replica.node, deleteDelayMs(cluster, replica.node), () => deleteFiles(cluster, replica, files, ''));
+}
+
+/** LogManager.asyncDelete: the broker renames the folders, and deletes them later. */
+export function deleteLogs(cluster: LoggedCluster, node: LoggedNode, replicas: readonly Replica[]): void {
+  for (const { of } of replicas) node.hosted.delete(of);
+  if (!cluster.prints(node, 'log-renamed') && !cluster.prints(node, 'file-deleted')) return;
+  const renamed = replicas.map((replica) => {
+    // Kafka draws this name at random.
+    const suffix = `.${Buffer.from(replica.of.topicId, 'base64url').toString('hex')}-delete`;
+    cluster.writeAbout(replica, 'log-renamed', { suffix });
+    return { replica, suffix, log: replica.log };
+  });
+  cluster.later(node, deleteDelayMs(cluster, node), () => {
+    for (const { replica, suffix, log } of renamed) {
+      const files = filesOf(cluster, replica, log);
+      cluster.writeAbout(replica, 'log-deleting', { files });
+      deleteFiles(cluster, replica, files, suffix);
+      cluster.writeAbout(replica, 'log-deleted', { suffix });
+    }
+  });
+}
+
+function deleteFiles(cluster: LoggedCluster, replica: Replica, files: readonly SegmentFile[], suffix: string): void {
+  cluster.writeAbout(replica, 'files-deleting', { files });
+  // A rolled segment gets its offset index only with its first record.
+  for (const file of files)
+    cluster.writeAbout(replica, 'file-deleted', { suffix, lacksIndex: file.bytes === 0 && file.baseOffset > 0 }, file);
+}
+
+function deleteDelayMs(cluster: LoggedCluster, node: LoggedNode): number {
+  return cluster.setting(node, 'log.segment.delete.delay.ms', 60_000);
+}

@@ -1,0 +1,182 @@
+import { type ClusterNode, noLeader, type Partition, type ProcessState } from '../model/cluster';
+import { emptyLog, type ReplicaLog } from '../model/log';
+import { logDirsOf, metadataDirOf } from '../model/logDirs';
+import { controllerPort } from '../model/ports';
+import type { PartitionChangeRecord } from '../model/records';
+
+// The texts in fixtures/logs use the fields and getters of this file by their names.
+
+/** A partition's leader and replicas after one decision. */
+export type Leadership = Omit<Partition, 'topicKey' | 'topicId' | 'topic' | 'partition'>;
+
+/** A partition at the moment that the reader has reached. */
+export interface LoggedPartition extends Pick<Partition, 'topicKey' | 'topicId' | 'topic' | 'partition'> {
+  /** Such as "orders-0". */
+  readonly name: string;
+  /** TopicPartition.hashCode */
+  readonly hash: number;
+  state: Leadership;
+  /** By broker. The following fields are missing until they are needed, because there may be many partitions. */
+  logs?: Map<number, ReplicaLog>;
+  /** Cluster time (ms) at which each follower last had the leader's whole log. */
+  caughtUpMs?: Map<number, number>;
+  /** The offsets at which an append began a new segment. */
+  rolls?: number[];
+}
+
+export interface LoggedTopic extends Pick<Partition, 'topicKey' | 'topicId' | 'topic'> {
+  readonly partitions: LoggedPartition[];
+  isDeleting: boolean;
+  lateBrokers?: ReadonlySet<number>;
+}
+
+/** What a node's process has in memory. */
+export class NodeMemory {
+  /** The broker has loaded its logs, and applies the controller's decisions. */
+  isReady = false;
+  hasStarted = false;
+  isShuttingDown = false;
+  correlationId = 0;
+  /** The number of metadata records that a controller has replayed. */
+  replayed = 0;
+  /** The controller that the node knows, and its epoch. */
+  followed: { readonly controller: LoggedNode; readonly epoch: number } | undefined;
+  /** The values of its last state in the quorum. */
+  raft: object | null = null;
+  /** The replicas of each fetcher thread, by the id of its leader. */
+  readonly fetchers = new Map<number, Set<Replica>>();
+  /** KRaft: partitions whose last change the broker has not applied yet. */
+  readonly unapplied = new Set<LoggedPartition>();
+  /** Connections whose failure the node logs repeatedly. */
+  readonly failing = new Map<string, object>();
+  /** Work that waits while the node is frozen or cut off. */
+  inbox: (() => void)[] = [];
+}
+
+/** A node at the moment that the reader has reached. */
+export class LoggedNode {
+  process: ProcessState = 'stopped';
+  /** Cluster time (ms) of the last change of `process`. */
+  sinceMs = 0;
+  memory = new NodeMemory();
+  /** The node has never run with this disk. */
+  hasNewDisk = true;
+  wasKilled = false;
+  /** The broker has a session and is not fenced. */
+  isAlive = false;
+  brokerEpoch = -1;
+  incarnation = '';
+  session = '';
+  /** The end of its metadata log when its process ended. */
+  lastMetadataOffset = 0;
+  readonly failedDirs = new Set<string>();
+  /** The directories of replicas by "topic id-partition", if the broker has several. */
+  readonly replicaDirs = new Map<string, string>();
+  /** The replicas on its disks. Empty if its log is not read. */
+  readonly hosted = new Map<LoggedPartition, Replica>();
+  properties: ClusterNode['properties'] = {};
+  directoryId = '';
+  dirs: readonly string[] = [];
+  metadataDir: string | undefined;
+
+  constructor(
+    readonly id: number,
+    readonly role: ClusterNode['role'],
+    readonly host: string,
+    readonly port: number,
+    readonly rack: string | null,
+    readonly isRead: boolean,
+  ) {}
+
+  configure({ properties, directoryId }: Pick<ClusterNode, 'properties'> & { readonly directoryId?: string }): void {
+    this.properties = properties;
+    this.directoryId = directoryId ?? this.directoryId;
+    this.dirs = logDirsOf(this);
+    this.metadataDir = metadataDirOf(this);
+  }
+
+  dirOf({ topicId, partition }: LoggedPartition): string {
+    return (this.dirs.length > 1 && this.replicaDirs.get(`${topicId}-${partition}`)) || this.dirs[0]!;
+  }
+
+  /** The simulation has one id for each node. Further directories get ids that differ in the first character. */
+  idOfDir(dir: string): string {
+    const index = this.dirs.indexOf(dir);
+    return index < 1 ? this.directoryId : (index % 36).toString(36) + this.directoryId.slice(1);
+  }
+
+  get quorumPort(): number {
+    return controllerPort(this);
+  }
+  get isKraft(): boolean {
+    return this.metadataDir !== undefined;
+  }
+  get isBroker(): boolean {
+    return this.role !== 'controller';
+  }
+  get isController(): boolean {
+    return this.role !== 'broker';
+  }
+  get isRunning(): boolean {
+    return this.process === 'running';
+  }
+  get isDown(): boolean {
+    return this.process === 'stopped' || this.process === 'killed';
+  }
+}
+
+/** A partition on one broker (kafka.cluster.Partition). */
+export class Replica {
+  /** The last decision that the broker's process has applied. */
+  known: Leadership | undefined;
+  fetchesFrom = noLeader;
+  /** The last epoch in which it led. Its log knows this epoch even without a record. */
+  ledEpoch = -1;
+  isCoordinator = false;
+
+  constructor(
+    readonly node: LoggedNode,
+    readonly of: LoggedPartition,
+  ) {}
+
+  get log(): ReplicaLog {
+    return logOn(this.of, this.node.id);
+  }
+  get name(): string {
+    return this.of.name;
+  }
+  get dir(): string {
+    return this.node.dirOf(this.of);
+  }
+  get isOffline(): boolean {
+    return this.node.failedDirs.size > 0 && this.node.failedDirs.has(this.dir);
+  }
+  /** The last leader epoch of its log; -1 without one. */
+  get lastEpoch(): number {
+    return Math.max(this.ledEpoch, this.log.lineage.at(-1)?.epoch ?? -1);
+  }
+}
+
+const noLog = emptyLog(noLeader);
+
+/** The log of a partition's replica. */
+export function logOn({ logs }: LoggedPartition, brokerId: number): ReplicaLog {
+  return logs?.get(brokerId) ?? noLog;
+}
+
+/** A partition's state after a change. */
+export function leadershipAfter(before: Leadership, change: Omit<PartitionChangeRecord, 'type'>): Leadership {
+  return {
+    leader: change.leader ?? before.leader,
+    replicas: change.replicas ?? before.replicas,
+    isr: change.isr ?? before.isr,
+    elr: change.elr ?? before.elr,
+    lastKnownElr: change.lastKnownElr ?? before.lastKnownElr,
+    addingReplicas: change.addingReplicas ?? before.addingReplicas,
+    removingReplicas: change.removingReplicas ?? before.removingReplicas,
+    recovering: change.recovering ?? before.recovering,
+    leaderEpoch: change.leaderEpoch,
+    partitionEpoch: change.partitionEpoch,
+    controllerEpoch: change.controllerEpoch,
+  };
+}

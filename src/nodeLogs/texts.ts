@@ -1,0 +1,66 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The levels of lines, the least severe first. */
+export const logLevels = ['INFO', 'WARN', 'ERROR'] as const;
+export type LogLevel = (typeof logLevels)[number];
+
+/** A row of a file in fixtures/logs. docs/logs.md describes the format. */
+export interface TextRow {
+  readonly conditions: readonly string[];
+  readonly kind: LogLevel | 'logger' | 'text' | 'include';
+  /** `watch` and the page show the line. */
+  readonly isImportant: boolean;
+  /** The logger of a line, the passage to include, or the name that the row defines. */
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Lines that a node writes together. */
+interface Passage {
+  /** The entry of fixtures/explain/logs.yaml. */
+  readonly subject: string;
+  readonly rows: TextRow[];
+}
+
+/** What the nodes of all releases can log. */
+export interface LogTexts {
+  readonly passages: ReadonlyMap<string, Passage>;
+  /** Loggers and parts of lines. The last row whose conditions hold is used. */
+  readonly definitions: ReadonlyMap<string, readonly TextRow[]>;
+}
+
+/** A place for a value: `{name}`, `{list,}` without blanks, or `{name:text}` with a text for each item. */
+export const placePattern = /\{([a-z]\w*(?::\w+)?,?)\}/;
+
+const rowPattern = /^(.*?)\b(INFO|WARN|ERROR|logger|text|include)(\*?) (\S+) ?(.*)$/;
+
+/** Reads the texts that come with the package. */
+export function readLogTexts(installedAt: string): LogTexts {
+  const folder = join(installedAt, 'fixtures', 'logs');
+  const passages = new Map<string, Passage>();
+  const definitions = new Map<string, TextRow[]>();
+  let rows: TextRow[] = [];
+  for (const file of readdirSync(folder)
+    .filter((name) => name.endsWith('.txt'))
+    .sort())
+    for (const line of readFileSync(join(folder, file), 'utf8').split(/\r?\n/)) {
+      if (line === '' || line.startsWith('#')) continue;
+      if (line.startsWith('[')) {
+        const [name = '', subject = ''] = line.slice(1).split('] ');
+        passages.set(name, { subject, rows: (rows = []) });
+        continue;
+      }
+      const [, conditions = '', kind, star, name = '', text = ''] = rowPattern.exec(line)!;
+      const row: TextRow = {
+        conditions: conditions.split(' ').slice(0, -1),
+        kind: kind as TextRow['kind'],
+        isImportant: star !== '',
+        name,
+        text: text.replaceAll('\\n', '\n').replaceAll('\\s', ' '),
+      };
+      if (kind === 'logger' || kind === 'text') definitions.set(name, [...(definitions.get(name) ?? []), row]);
+      else rows.push(row);
+    }
+  return { passages, definitions };
+}

@@ -1,0 +1,75 @@
+import { zooKeeperPartitions } from '../cluster/zookeeper/partitions';
+import { logFacts } from '../profiles/logFacts';
+import { moveCoordinators } from './groups';
+import type { LoggedCluster } from './loggedCluster';
+import { inImmutableMap, inMutableMap } from './orders';
+import { addFetchers, endFetchers, openLog, removeFetchers, replicaOn, stopFetching, takeRole } from './replicas';
+import { deleteLogs } from './segments';
+import type { Leadership, LoggedNode, LoggedPartition, Replica } from './state';
+
+/** The partitions of a request, with their states when the controller sent it. */
+export type SentStates = ReadonlyMap<LoggedPartition, Leadership>;
+
+/** ReplicaManager.becomeLeaderOrFollower */
+export function receiveLeaderAndIsr(cluster: LoggedCluster, node: LoggedNode, states: SentStates): void {
+  cluster.write(node, 'leader-and-isr-begins', { count: states.size });
+  const accepted = [...states.keys()].filter((partition) => {
+    const replica = replicaOn(node, partition);
+    if (replica.isOffline) cluster.writeAbout(replica, 'replica-offline');
+    else if (replica.known?.leaderEpoch === states.get(partition)!.leaderEpoch)
+      cluster.writeAbout(replica, 'epoch-known');
+    else return true;
+    return false;
+  });
+  const inRole = (leads: boolean): readonly Replica[] =>
+    zooKeeperPartitions
+      .orderOfMaking(accepted.filter((each) => (states.get(each)!.leader === node.id) === leads))
+      .map((each) => replicaOn(node, each));
+  const leaders = inRole(true);
+  stopFetching(cluster, leaders);
+  cluster.write(leaders[0]?.node, 'leaders-stop-fetching', { count: leaders.length });
+  for (const replica of leaders) {
+    const wasLeader = replica.known?.leader === node.id;
+    takeRole(cluster, replica, states.get(replica.of)!);
+    if (wasLeader) cluster.writeAbout(replica, 'stays-leader');
+  }
+  const followers = inRole(false).filter((replica) => {
+    const state = states.get(replica.of)!;
+    if (cluster.nodes.get(state.leader)?.isAlive) return takeRole(cluster, replica, state);
+    cluster.writeAbout(replica, 'leader-unavailable', state);
+    openLog(cluster, replica);
+    replica.known ??= { ...state, leaderEpoch: -1 };
+    return false;
+  });
+  removeFetchers(cluster, inMutableMap(followers), 'HashSet');
+  if (accepted.length > leaders.length) cluster.write(node, 'followers-stop-fetching', { count: followers.length });
+  if (!node.memory.isShuttingDown) addFetchers(cluster, node, inImmutableMap(followers));
+  endFetchers(cluster, node);
+  moveCoordinators(cluster, [...leaders, ...followers]);
+  cluster.write(node, 'leader-and-isr-ends', { count: states.size });
+}
+
+/** ReplicaManager.stopReplicas. */
+export function receiveStopReplica(
+  cluster: LoggedCluster,
+  node: LoggedNode,
+  states: SentStates,
+  deletes: boolean,
+): void {
+  cluster.write(node, 'stop-replica', { count: states.size });
+  const { ignoresKnownStops } = logFacts[cluster.view.profile.toolVersion];
+  const stopped = [...states].flatMap(([partition, { leaderEpoch }]) => {
+    const replica = node.hosted.get(partition);
+    const isKnown =
+      ignoresKnownStops &&
+      replica?.known?.leaderEpoch === leaderEpoch &&
+      !cluster.topics.get(partition.topicId)?.isDeleting;
+    if (!replica || !(replica.isOffline || (isKnown && !deletes))) return replica ?? [];
+    cluster.writeAbout(replica, 'stop-replica-ignored', { deletes });
+    return [];
+  });
+  if (ignoresKnownStops) removeFetchers(cluster, stopped);
+  else stopFetching(cluster, stopped);
+  if (deletes) deleteLogs(cluster, node, stopped);
+  endFetchers(cluster, node);
+}

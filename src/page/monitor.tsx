@@ -1,0 +1,37 @@
+import type { Scene } from '../cli/picture/scene';
+import { tell } from './start';
+import { clockText, type Story } from './story';
+
+interface MonitorProps {
+  readonly scene: Scene;
+  readonly story: Story;
+  readonly moment: number;
+}
+
+const shownLines = 4;
+
+/** What an operator sees first: the alerts, and the last important lines of the nodes' logs. */
+export function Monitor({ scene, story, moment }: MonitorProps) {
+  const lines = story.frames
+    .slice(0, moment + 1)
+    .flatMap(({ logLines }) => logLines)
+    .slice(-shownLines);
+  return (
+    <section class="monitor">
+      <div class="alerts">
+        {scene.alerts.map(({ name, value, isFiring, counts }) => (
+          <div key={name} class={isFiring ? 'firing' : ''} data-says={`${name}: ${tell([counts])}`}>
+            {isFiring ? '▲' : '✓'} {name} {value}
+          </div>
+        ))}
+      </div>
+      <div class="node-logs">
+        {lines.map(({ timeMs, node, level, message }, index) => (
+          <div key={`${index} ${message}`} class={level} data-says={`kafka-lab log ${node}: ${message}`}>
+            {clockText(timeMs)} <b>{node}</b> {level} {message}
+          </div>
+        ))}
+      </div>
+    </section>
+  );
+}

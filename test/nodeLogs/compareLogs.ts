@@ -1,0 +1,122 @@
+import { diffArrays } from 'diff';
+
+/** The texts of log files by names such as "2/server.log". */
+export type LogFolder = ReadonlyMap<string, string>;
+
+/** A line without its time, and with its exception. */
+export interface Line {
+  readonly file: string;
+  readonly level: string;
+  readonly logger: string;
+  /** The whole line, without values that differ between two runs of Kafka. */
+  readonly text: string;
+  /** The number of the scenario's step. Only recordings have it. */
+  readonly step: number;
+  /** The other side has an equal line in the same file of the same node. */
+  isFound: boolean;
+  /** It also has the same place among the lines of its logger. */
+  isInOrder: boolean;
+}
+
+/** INFO lines about threads, metrics and other machinery. docs/FIDELITY.md lists them. */
+const otherSubjects = new RegExp(
+  [
+    'Reaper|[mM]etrics|TopicStats|Quota|X509|Log4j|SignalHandler|Config\\)$|EventQueue|RequestHandler|EventProcess',
+    'MarkerChannel|AddPartitionsToTxn|TransactionStateManager|ProducerIdManager|ProducerStateManager|SnapshotFile',
+    'MetadataLoader|FinalizedFeature|FeaturesPublisher|ZkMetadataCache|NotificationListener|\\.share\\.|LogCleaner',
+    'ClientCnxnSocket|zookeeper\\.ZooKeeper\\)|FailureHandler|EndpointReady|AlterLogDirs|AssignmentsManager',
+    'ControllerRequestThread|ChannelManagerImpl|\\$SendThread|RaftClientDriver|EventThread\\)|RegistrationManager',
+    'PeriodicTask|PerformanceMonitor|OffsetControlManager|KafkaRaftLog|KafkaMetadataLog|UpdateVoterHandler',
+  ].join('|'),
+);
+
+/** Whether a line belongs to a subject that the simulated logs cover. */
+export const isOfSubjects = ({ logger }: Line): boolean => !otherSubjects.test(`${logger})`);
+
+/** Values that chance or the speed of the machine decides. */
+const masks: readonly RegExp[] = [
+  /[0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{32}|0x[0-9a-f]+|@[0-9a-f]+/g,
+  /(?<![\w.$-])(?=[\w-]*[A-Z])[\w-]{21}[AQgw](?![\w(=-])/g,
+  /\b\d{13}\b|(?<=\b(?:in|took|and|after|where|which|creation:|send:|value is) )\d+(?= ?m(?:s|illis))/g,
+  /(?<=correlation ?[iI]d |electionTimeoutMs=|sessionId=|sessionId=\d+, epoch=|metadata hash |client: \S+:)-?\d+/g,
+  // Broker epochs and offsets of the metadata log grow with time.
+  /(?<=[bB]roker ?[eE]poch(?:=| | is |\): | will become )|broker record |Fencing broker \d+ at epoch )\d+/g,
+  /(?<=(?:LogOffsetMetadata|OffsetAndEpoch).offset=|epochStartOffset=|(?:active|shutdown|write|stable) offset )\d+/g,
+  /(?<=^INFO .LogLoader partition=__cluster_metadata.*offset |^INFO \S+ \S+ \w+ broker epochs cache.* -> )\d+/g,
+  // Threads load logs at the same time, and each JVM has its own order of features.
+  /\(\d+(?=\/\d+ (?:loaded|completed))|BrokerFeature\([^)]*\)/g,
+];
+
+/** Lines that a node repeats as long as something lasts. Each of them counts once in a file. */
+const repeated =
+  /NetworkClient\)|FetchSessionHandler\)|Error in response|was unsuccessful|processing append|broker role|broker is in /;
+
+/** The recorder starts one node after the other. The nodes of a new simulated cluster do not wait for each other. */
+const waitsForOthers = /NetworkClient\)|was unsuccessful|Election (?:has )?timed out|to Unattached.* from Prospective/;
+
+function linesOf(file: string, content: string, more: (text: string) => string): Line[] {
+  const seen = new Set<string>();
+  let step = 0;
+  return content.split(/^\[\d{4}-[^\]]*\] /m).flatMap((entry) => {
+    const parts = entry.split('% step\n');
+    const whole = parts.join('').trimEnd();
+    const at = step;
+    step += parts.length - 1;
+    const [, level, logger] = /^(INFO|WARN|ERROR) [\s\S]*? \(([a-z]+\.[\w.$]+)\)$/m.exec(whole) ?? [];
+    if (!level || !logger) return [];
+    if (at === 0 && waitsForOthers.test(whole) && content.includes('% step')) return [];
+    const text = more(masks.reduce((masked, mask) => masked.replace(mask, '#'), whole));
+    if (repeated.test(text) && seen.has(text)) return [];
+    seen.add(text);
+    return [{ file, level, logger, text, step: at, isFound: false, isInOrder: false }];
+  });
+}
+
+function markFound(lines: readonly Line[], others: readonly Line[]): void {
+  const left = new Map<string, number>();
+  for (const { text, isInOrder } of others) if (!isInOrder) left.set(text, (left.get(text) ?? 0) + 1);
+  for (const line of lines) {
+    line.isFound = line.isInOrder || (left.get(line.text) ?? 0) > 0;
+    if (line.isFound && !line.isInOrder) left.set(line.text, left.get(line.text)! - 1);
+  }
+}
+
+/** Threads mix their lines by chance, so the order is compared for each logger. */
+function markOrder(real: readonly Line[], ours: readonly Line[]): void {
+  const thread = ({ logger, text }: Line) => `${logger} ${/^\w+ \[Broker id/.test(text)}`;
+  for (const name of new Set(real.map(thread))) {
+    const [theirs = [], mine = []] = [real, ours].map((lines) => lines.filter((line) => thread(line) === name));
+    for (const { added, removed, count } of diffArrays(
+      theirs.map(({ text }) => text),
+      mine.map(({ text }) => text),
+    ))
+      for (const line of [...theirs.splice(0, added ? 0 : count), ...mine.splice(0, removed ? 0 : count)])
+        line.isInOrder = !added && !removed;
+  }
+}
+
+/** Compares logger, level, text, values and order in each file. @param more masks further values */
+export function compareLogs(recorded: LogFolder, simulated: LogFolder, more = (text: string) => text) {
+  const files = [...recorded].map(([file, content]) => {
+    const [real, ours] = [linesOf(file, content, more), linesOf(file, simulated.get(file) ?? '', more)];
+    markOrder(real, ours);
+    markFound(real, ours);
+    markFound(ours, real);
+    return { real, ours };
+  });
+  const [real, ours] = [files.flatMap((each) => each.real), files.flatMap((each) => each.ours)];
+  const share = (lines: readonly Line[], test = ({ isFound }: Line) => isFound) => ({
+    count: lines.filter(test).length,
+    of: lines.length,
+    percent: (100 * lines.filter(test).length) / lines.length,
+  });
+  const info = real.filter(({ level }) => level === 'INFO');
+  const rates = {
+    problems: share(real.filter(({ level }) => level !== 'INFO')),
+    subjects: share(info.filter(isOfSubjects)),
+    inOrder: share(info.filter(isOfSubjects), ({ isInOrder }) => isInOrder),
+    allInfo: share(info),
+    onlyOurs: share(ours, ({ isFound }) => !isFound),
+  };
+  return { real, ours, rates };
+}

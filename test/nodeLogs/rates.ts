@@ -1,0 +1,20 @@
+// npm run compare:logs -- [PART OF PROFILE/NAME] [--folder FOLDER] [--differences]
+import { parseArgs } from 'node:util';
+import { recordings } from '../conformance/transcript';
+import { isOfSubjects } from './compareLogs';
+import { logRecordings, replayLogs } from './replayLogs';
+
+const options = { folder: { type: 'string', default: logRecordings }, differences: { type: 'boolean' } } as const;
+const { values, positionals } = parseArgs({ options, allowPositionals: true });
+console.log('| Recording | WARN and ERROR | INFO of the subjects | also in order | all INFO | only ours |');
+for (const recording of recordings(values.folder)) {
+  const title = `${recording.profile}/${recording.name}`;
+  if (!title.includes(positionals[0] ?? '')) continue;
+  const { real, ours, rates } = await replayLogs(recording);
+  const cells = Object.values(rates).map(({ count, of, percent }) => `${percent.toFixed(1)} % (${count}/${of})`);
+  console.log(`| ${title} | ${cells.join(' | ')} |`);
+  if (!values.differences) continue;
+  for (const line of real.filter((each) => !each.isInOrder && (each.level !== 'INFO' || isOfSubjects(each))))
+    console.log(`${line.isFound ? '~' : '-'} ${line.file} step ${line.step}: ${line.text.replaceAll('\n', ' ')}`);
+  for (const { file, text, isFound } of ours) if (!isFound) console.log(`+ ${file}: ${text.replaceAll('\n', ' ')}`);
+}

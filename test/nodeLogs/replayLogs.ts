@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
+import { profiles } from '../../src/profiles/profiles';
+import { birthCommands, faultCommands } from '../conformance/clusterCommands';
+import { ReplayShell } from '../conformance/replayShell';
+import { type Recording, readTranscript } from '../conformance/transcript';
+import { compareLogs, type LogFolder } from './compareLogs';
+
+export const logRecordings = join(import.meta.dirname, 'recordings');
+
+/** The real nodes' logs of a recording. */
+export function recordedLogs({ path }: Recording): LogFolder {
+  const text = brotliDecompressSync(readFileSync(path.replace(/\.trn$/, '.log.br'))).toString();
+  const files = text.split(/^% file /m).slice(1);
+  return new Map(files.map((each) => [each.slice(0, each.indexOf('\n')), each.slice(each.indexOf('\n') + 1)]));
+}
+
+/** A consumer in the background runs to its end here, so its part of the logs differs. */
+function withoutWaiting(command: string): string {
+  return command.replace(/ & echo \$!.*?;|; kill .*/, ';').replaceAll(/sleep (\d+)/g, 'kafka-lab clock advance $1s');
+}
+
+/** Runs the steps of a recording on a simulated cluster, and compares the logs. */
+export async function replayLogs(recording: Recording) {
+  const { profile, path } = recording;
+  const transcript = readTranscript(path);
+  const recorded = recordedLogs(recording);
+  const shell = new ReplayShell();
+  try {
+    for (const command of birthCommands(profile, transcript)) await shell.run(command);
+    for (const step of transcript.steps) {
+      if (step.kind === 'command')
+        await shell.run(withoutWaiting(step.text), step.stdin.map((line) => `${line}\n`).join(''));
+      else for (const command of faultCommands(profile, step.verb, step.words)) await shell.run(command);
+    }
+    const { out, err, exitCode } = await shell.run('kafka-lab log --dir logs > /dev/null && pwd');
+    if (exitCode !== 0) throw new Error(err.join('\n'));
+    const ours = new Map([...recorded.keys()].map((name) => [name, readFileSync(join(out[0]!, 'logs', name), 'utf8')]));
+    // In KRaft each assignment of a directory raises the partition epoch. The simulation does not do that.
+    const assignsDirs = profile.endsWith('kraft') && transcript.properties.some((line) => /^log\.dirs=.*,/.test(line));
+    const partitionEpochs = /(?<=partition ?[eE]poch(?:=|:? )|version updated to )\d+(?: -> \d+)?/g;
+    // Where the ISR is a set of Java, each JVM prints it in its own order.
+    const isr = /(?<=ISR (?:updated to |from |from \S+ to |\[))[\d,]+/g;
+    const sorted = (ids: string) =>
+      profiles[profile].isrOrder === 'java-hash-set' ? ids.split(',').sort().join() : ids;
+    return compareLogs(recorded, ours, (text) =>
+      (assignsDirs ? text.replace(partitionEpochs, '#') : text).replace(isr, sorted),
+    );
+  } finally {
+    shell.remove();
+  }
+}
