@@ -5,7 +5,7 @@ import { join } from 'node:path';
 export const logLevels = ['INFO', 'WARN', 'ERROR'] as const;
 export type LogLevel = (typeof logLevels)[number];
 
-/** A row of a file in fixtures/logs. docs/logs.md describes the format. */
+/** A row of a file in fixtures/logs. docs/CONTRIBUTING.md describes the format. */
 export interface TextRow {
   readonly conditions: readonly string[];
   readonly kind: LogLevel | 'logger' | 'text' | 'include';

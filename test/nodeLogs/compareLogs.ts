@@ -41,7 +41,8 @@ const masks: readonly RegExp[] = [
   /(?<=correlation ?[iI]d |electionTimeoutMs=|sessionId=|sessionId=\d+, epoch=|metadata hash |client: \S+:)-?\d+/g,
   // Broker epochs and offsets of the metadata log grow with time.
   /(?<=[bB]roker ?[eE]poch(?:=| | is |\): | will become )|broker record |Fencing broker \d+ at epoch )\d+/g,
-  /(?<=(?:LogOffsetMetadata|OffsetAndEpoch).offset=|epochStartOffset=|(?:active|shutdown|write|stable) offset )\d+/g,
+  /(?<=(?:LogOffsetMetadata|OffsetAndEpoch).offset=|epochStartOffset=)\d+/g,
+  /(?<=(?:active|shutdown|write|stable) offset )\d+/g,
   /(?<=^INFO .LogLoader partition=__cluster_metadata.*offset |^INFO \S+ \S+ \w+ broker epochs cache.* -> )\d+/g,
   // Threads load logs at the same time, and each JVM has its own order of features.
   /\(\d+(?=\/\d+ (?:loaded|completed))|BrokerFeature\([^)]*\)/g,

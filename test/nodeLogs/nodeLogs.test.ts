@@ -20,7 +20,8 @@ import { projectFolder, Sandbox } from '../process/sandbox';
 import { Console } from '../property/console';
 
 const servers = '--bootstrap-server localhost:9092';
-const create = `kafka-topics ${servers} --create --topic orders --replica-assignment 1:2,2:3 --config min.insync.replicas=2`;
+const replicas = '--replica-assignment 1:2,2:3 --config min.insync.replicas=2';
+const create = `kafka-topics ${servers} --create --topic orders ${replicas}`;
 const texts = readLogTexts(projectFolder);
 
 let console: Console;
@@ -80,7 +81,7 @@ test.each(Object.keys(profiles))(
 );
 
 test('a controller without a majority resigns, and a week of failed connections does not fill its log', async () => {
-  await after('kafka-lab init --seed 7', 'kafka-lab controller kill 102 103', 'kafka-lab clock advance 7d');
+  await after('kafka-lab init --seed 7', 'kafka-lab controller kill 102 103', 'kafka-lab clock advance 168h');
   const messages = messagesOf(101);
   expect(messages.filter((text) => text.includes('majority of the voters within 3000ms'))).toHaveLength(1);
   expect(messages.filter((text) => text.includes('Connection to node 102'))).toHaveLength(61);
