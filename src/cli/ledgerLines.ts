@@ -62,7 +62,7 @@ export function* ledgerLines(entry: LedgerEntry, { paint, tell, columns }: Canva
 /** The acknowledgement that the producer got, for the acks that it asked for. */
 function promisePhrase({ acks, promised, fate }: LedgerEntry): Phrase {
   if (promised === null) return [fate === 'refused' ? 'acks={0}: an error' : 'acks={0}: no answer', acks];
-  return [promised === 'isr' ? 'acks={0}: the ISR has it' : 'acks={0}: the leader has it', acks];
+  return [promised === 'isr' ? 'acks={0}: the ISR got it' : 'acks={0}: the leader got it', acks];
 }
 
 function padded(text: string, columns: number): string {

@@ -101,9 +101,10 @@ function produce(context: CliContext, topic: string, values: readonly string[], 
   const written: Phrase = ['Wrote {0} to {1}', counted(values.length, 'record'), topic];
   if (!transactions || !identity) {
     say(context, tell(written));
-    if (options.acks === 'all')
+    // Without --acks, only a wait for the followers is worth a line.
+    if (options.acks === 'all' || options.acks === undefined)
       for (const waited of session.read((view) => view.ledger.acknowledgementsSince(begun)))
-        say(context, tell(waitPhrase(waited, startMs)));
+        if (options.acks || waited.tookMs > 0) say(context, tell(waitPhrase(waited, startMs)));
     return;
   }
   if (options.end !== 'none') failed = transactions.end(options.end);

@@ -1,3 +1,4 @@
+import type { StoredCluster } from '../model/storedCluster';
 import { shellText } from '../text/shell';
 import type { Setting, Step } from './lab';
 import { reversals, waiting } from './repairs';
@@ -44,27 +45,40 @@ export class StepTrial {
   async remaining(): Promise<readonly string[] | undefined> {
     const { stage, solution, setting } = this;
     const [step, ...later] = this.steps;
-    if (traceOf(stage) === this.beginning.trace) return solution;
+    if (traceOf(stage) === this.beginning.trace) return solutionOf(step!, setting);
     const toNow = stage.keep('now');
     for (let from = solution.length; from >= 0; from--) {
       await act(stage, solution.slice(from));
       const failure = failedCheck(stage, step!) ?? (await deadEndIn(stage, later, (each) => wayThrough(each, setting)));
       toNow();
-      // The stage has the files of the solution, but the learner may not have written them yet.
-      if (!failure) return solution.filter((command, at) => at >= from || writesFileFor(command, solution.slice(from)));
+      if (!failure) return this.shownFrom(from);
     }
     return undefined;
   }
 
-  /** Prefers a command that an operator could run on a real cluster, too. Otherwise the repair is `undo`. */
+  /** The step's commands from one of its changes on. Those that only read are included: they show the lesson. */
+  private shownFrom(change: number): readonly string[] {
+    if (change === this.solution.length) return [];
+    const all = solutionOf(this.steps[0]!, this.setting);
+    const from = this.solution.slice(0, change + 1).reduce((at, command) => all.indexOf(command, at + 1), -1);
+    // The stage has the files of the solution, but the learner may not have written them yet.
+    return all.filter((command, at) => at >= from || writesFileFor(command, all.slice(from)));
+  }
+
+  /**
+   * Prefers a command that an operator could run on a real cluster, too. It must restore the leaders and ISRs from
+   * before the mistake, or the learner would not see what the step describes. Otherwise the repair is `undo`.
+   */
   async correction(): Promise<Correction | undefined> {
     const { stage } = this;
     const toMistake = stage.keep('mistake');
     const repairs = stage.read(reversals).filter((command) => !this.beginning.reversals.includes(command));
     const byUndo = await this.byUndo();
+    const roles = stage.read(rolesIn);
     for (const repair of [waiting, ...repairs.slice(0, mostTries)]) {
       toMistake();
       await act(stage, [repair]);
+      if (byUndo && repair !== waiting && stage.read(rolesIn).join() !== roles.join()) continue;
       const remaining = await this.remaining();
       // If waiting is enough, the learner has only taken a slower way.
       if (remaining) return { ...(repair !== waiting && byUndo), repair, remaining };
@@ -85,4 +99,14 @@ export class StepTrial {
     }
     return undefined;
   }
+}
+
+/** The leader and the ISR of each partition, as texts. */
+function rolesIn(view: StoredCluster): readonly string[] {
+  return view.topics().flatMap((topic) =>
+    Array.from({ length: view.partitionCount(topic) }, (_, number) => {
+      const { leader, isr } = view.partition(topic, number)!;
+      return `${topic.name}-${number} ${leader} ${[...isr].sort()}`;
+    }),
+  );
 }

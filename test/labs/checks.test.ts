@@ -132,13 +132,13 @@ describe('a failed check prints the actual value, the expected one, and the reas
   test.each([
     [
       'orders-0 isr 1,2,3',
-      'ISR of orders-0 is 2, but should be 1,2,3',
+      'ISR of orders-0 is 2, but should be 1,2,3 in any order',
       ['broker 1 was killed by kafka-lab broker kill 1', 'broker 3 was stopped by kafka-lab broker stop 3'],
     ],
     [
       'orders-0 leader 1',
       'leader of orders-0 is 2, but should be 1',
-      ['broker 1 was killed by kafka-lab broker kill 1, so it cannot become the leader'],
+      ['broker 1 was killed by kafka-lab broker kill 1, so a clean election cannot choose it'],
     ],
     [
       'orders-* isr at least 2',

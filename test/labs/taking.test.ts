@@ -165,9 +165,9 @@ describe('a lab', () => {
     all(...toStep3);
     expect(all('kafka-lab lab answer 1')).toMatch(/^✗ Not right. You said: It has no leader/);
     all('kafka-lab lab reset', 'kafka-lab lab start 1 --again', create, 'kafka-lab lab next');
-    expect(all('kafka-lab lab answer 2')).toMatch(/^Your answer: 2\n/);
+    expect(all('kafka-lab lab answer 2')).toMatch(/^Your answer: 2\. /);
     all('kafka-lab lab next');
-    expect(all('kafka-lab lab answer 2')).toMatch(/^✓ Right: Broker 3/);
+    expect(all('kafka-lab lab answer 2')).toMatch(/^✓ Right. Broker 3/);
   });
 
   test('is listed after the lab that it follows, with its own number', () => {

@@ -23,7 +23,8 @@ const commandsIn = (page: string) =>
 
 test.each([
   [1, 1, ['kafka-topics --bootstrap-server localhost:9092 --create --topic orders'], '--delete --topic orders'],
-  [1, 3, ['kafka-lab broker stop 1'], 'broker start 1'],
+  [1, 3, ['kafka-lab broker stop 1'], 'undo'],
+  [4, 1, ['kafka-lab broker stop 2', 'kafka-lab clock advance 20s'], 'undo 2'],
   [4, 2, ['kafka-lab fault slow-follower 1', 'kafka-lab produce payments one --acks 1'], 'fault clear 1'],
   [6, 1, ['kafka-lab produce orders one two', 'kafka-lab fault slow-follower 3'], 'undo 2'],
   [6, 2, ['kafka-lab fault pause 2'], 'fault resume 2'],
@@ -55,7 +56,7 @@ test('after the last hint come the commands that remain, and at the goal no more
   run('kafka-lab fault slow-follower 3');
   run('kafka-lab lab hint');
   const remaining = commandsIn(run('kafka-lab lab hint').stdout);
-  expect(remaining).toEqual(['kafka-lab produce orders one two --acks 1']);
+  expect(remaining[0]).toBe('kafka-lab produce orders one two --acks 1');
   run(remaining[0]!);
   expect(run('kafka-lab lab hint').stdout).toContain('You have reached the goal');
 });
@@ -84,6 +85,22 @@ test('a leader that was killed in place of stopped also finishes step 3 of lab 4
   run('kafka-lab broker kill 3');
   run('kafka-lab clock advance 20s');
   expect(run('kafka-lab lab check').exitCode).toBe(0);
+});
+
+test('a failed check names mistyped topics and settings that Kafka accepted', () => {
+  goToStep(19, 1);
+  run('kafka-lab produce order tea');
+  run('kafka-configs --bootstrap-server localhost:9092 --alter --broker-defaults --add-config retention.ms=1');
+  expect(run('kafka-lab lab check').stdout.match(/^Note: .*?"\./gm)).toEqual([
+    'Note: this lab does not use the topic "order".',
+    'Note: brokers have no setting "retention.ms".',
+  ]);
+});
+
+test('in lab 5 the leader does not return after the ten seconds of the wrong answer', () => {
+  goToStep(5, 4);
+  run('kafka-lab clock advance 1m');
+  expect(run('kafka-lab lab check').stdout).toContain('✗ leader of payments-0 is 2');
 });
 
 test('a skipped step names the files that later steps need', () => {

@@ -106,7 +106,7 @@ function* offlineLines({ partition, next }: PartitionAnswer, offline: Offline): 
 }
 
 function* preferredLines({ could, because }: Preferred, next: NextLeader | null | undefined): Iterable<Phrase> {
-  if (!could) for (const why of because) yield ['{0}.', ['{0}, so it cannot become the leader', why]];
+  if (!could) for (const why of because) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
   if (next) yield comingText(next, false);
   else if (next === null) yield ['It does not become the leader without a command.'];
   if (could) yield ['It is in sync. This command makes it the leader now:'];

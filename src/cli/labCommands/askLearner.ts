@@ -1,4 +1,5 @@
 import type { Question } from '../../labs/lab';
+import type { Phrase } from '../../text/phrase';
 import { visible } from '../../text/visible';
 import { answered } from '../ask';
 import { type CliContext, CliRefusal } from '../context';
@@ -62,6 +63,16 @@ export async function askForLab(
 }
 
 /** The text of a choice without Markdown's marks for code, for places that do not render Markdown. */
-export function withoutMarks(text: string): string {
+function withoutMarks(text: string): string {
   return text.replaceAll('`', '');
+}
+
+/** The placeholder for the answer in `kafka-lab lab answer`. */
+export function answerPlace(question: Question | undefined): Phrase {
+  return question && question.choices.length > 0 ? ['NUMBER'] : '...';
+}
+
+/** Prepares a text for quotes: without marks for code, and without its last full stop. */
+export function bare(text: string): string {
+  return withoutMarks(text).replace(/\.$/, '');
 }

@@ -4,6 +4,8 @@ import { blockFor, type Hint, type Part, type Question, questionsOf, type Step }
 import { labAfter, shippedFolder } from '../../labs/labShelf';
 import type { Stuck } from '../../labs/outlook';
 import type { Checked, TakenLab } from '../../labs/takenLab';
+import { typosIn } from '../../labs/typos';
+import { profiles } from '../../profiles/profiles';
 import { foldedCommand, foldedLine } from '../../text/columns';
 import { tellIn } from '../../text/language';
 import { markdownLines } from '../../text/markdownLines';
@@ -11,7 +13,7 @@ import type { Paint } from '../../text/paint';
 import type { Phrase, Tell } from '../../text/phrase';
 import { withoutTabs } from '../../text/tabs';
 import type { CliContext } from '../context';
-import { withoutMarks } from './askLearner';
+import { answerPlace, bare } from './askLearner';
 
 /** Longest line of prose, in columns: wider text is hard to read. */
 const widest = 100;
@@ -36,12 +38,14 @@ export class Page {
   intro(): void {
     const { front, intro } = this.taken.lab;
     const { minutes, variants } = front;
+    const { kafkaVersion, mode } = profiles[this.taken.progress.profile];
     const seed = this.taken.progress.variant + 1;
     this.say(
       this.paint.heading(front.title),
       variants.length > 1
         ? ['about {0} minutes. To get the same scenario again: --seed {1}', minutes, seed]
         : ['about {0} minutes', minutes],
+      ['This lab runs Kafka {0} ({1}).', kafkaVersion, mode === 'kraft' ? 'KRaft' : 'ZooKeeper'],
       '',
     );
     this.parts(intro);
@@ -66,8 +70,9 @@ export class Page {
   answered(question: Question, given: string): void {
     const { paint } = this;
     const isRight = isRightChoice(question, given);
-    if (isRight === undefined) this.say(['Your answer: {0}', given], '');
-    else if (isRight) this.say(paint.good(`✓ ${this.tell(['Right: {0}', given])}`), '');
+    if (isRight === undefined)
+      this.say(['Your answer: {0}. The result of the step shows whether it is right.', given], '');
+    else if (isRight) this.say(paint.good(`✓ ${this.tell(['Right. {0}', given])}`), '');
     else this.say(paint.bad(`✗ ${this.tell(['Not right. You said: {0}', given])}`), '');
   }
 
@@ -97,11 +102,11 @@ export class Page {
     // If a topic is missing, several checks give the same line. Print it once.
     for (const line of new Set(lines)) this.say(...foldedLine(line, this.columns));
     if (!isDone) {
-      const failed = verdicts.filter(({ holds }) => !holds).length;
-      if (stuck && failed === 0)
+      this.typos();
+      if (stuck && verdicts.every(({ holds }) => holds))
         this.say(['All checks pass, but step {0} would not work with the cluster as it is now.', stuck.step]);
       if (stuck) this.wayOut(stuck);
-      else this.say(['Not done yet. Failed checks: {0} of {1}. Stuck? kafka-lab lab hint', failed, verdicts.length]);
+      else this.say(['The step is not done yet. Stuck? kafka-lab lab hint']);
       return;
     }
     for (const { said, isRight, value } of outcomes)
@@ -129,9 +134,16 @@ export class Page {
     if (repair === undefined)
       return this.say(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
     if (mistake !== undefined) this.say(['The step went wrong at this command: {0}', mistake]);
-    this.commands(['To go on, run:'], [repair]);
+    this.commands(
+      [repair.includes(' undo ') ? 'Take back that command and the changes after it:' : 'To go on, run:'],
+      [repair],
+    );
     if (this.showsSolution) this.commands(['Then finish the step:'], remaining);
     this.say(['Or start the step again: {0}', wayBack]);
+  }
+
+  typos(): void {
+    this.say(...this.taken.read((view) => typosIn(view, this.taken.lab)));
   }
 
   hint({ parts }: Hint): void {
@@ -226,14 +238,4 @@ export class Page {
     else if (taken.step.checks.length === 0) faint(['Go on: kafka-lab lab next']);
     else faint(['Done? kafka-lab lab check    Stuck? kafka-lab lab hint']);
   }
-}
-
-/** The placeholder for the answer in `kafka-lab lab answer`. */
-export function answerPlace(question: Question | undefined): Phrase {
-  return question && question.choices.length > 0 ? ['NUMBER'] : '...';
-}
-
-/** Prepares a text for quotes: without marks for code, and without its last full stop. */
-function bare(text: string): string {
-  return withoutMarks(text).replace(/\.$/, '');
 }

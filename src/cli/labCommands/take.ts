@@ -13,9 +13,9 @@ import type { Phrase } from '../../text/phrase';
 import { type CliContext, CliRefusal, NotDone } from '../context';
 import type { FormatOption } from '../format';
 import { languageHere } from '../language';
-import { askQuestion } from './askLearner';
+import { answerPlace, askQuestion } from './askLearner';
 import type { ConsentOptions } from './consent';
-import { answerPlace, Page } from './page';
+import { Page } from './page';
 
 /** The active lab, and its pages. */
 interface Desk {
@@ -129,6 +129,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
         repair: stuck?.repair ?? null,
       });
     if (isReached) return page.say(['You have reached the goal of this step. Go on: kafka-lab lab next']);
+    page.typos();
     if (found) page.hint(found);
     if (stuck) return page.wayOut(stuck);
     if (found) return page.say(['Still stuck? kafka-lab lab hint']);

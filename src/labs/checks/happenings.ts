@@ -49,7 +49,7 @@ export const happeningAspect: Aspect<Happening> = {
     of === '' ? ['number of events "{0}"', [name]] : ['number of events "{0}" of {1}', [name], of],
   sentence({ name, of }, value) {
     const what: Phrase = of === '' ? [name] : ['{0} of {1}', [name], of];
-    return value === 0 ? ['this has not happened yet: {0}', what] : ['this has happened: {0}', what];
+    return value === 0 ? ['{0} has not happened yet', what] : ['{0} has happened', what];
   },
   read(view, { name, of }) {
     let count = 0;

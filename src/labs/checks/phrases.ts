@@ -34,6 +34,7 @@ function demand({ word, values }: Pattern, kind: ValueKind): Phrase {
   const all = values.map((each) => valuePhrase(each, kind)).reduce((one, other): Phrase => ['{0} or {1}', one, other]);
   if ((kind === 'ids' || kind === 'list') && (word === 'at least' || word === 'at most'))
     return [`have ${word} {0}`, counted(Number(values[0]), 'broker')];
+  if (kind === 'ids' && word === 'is' && String(values[0]).includes(',')) return ['be {0} in any order', all];
   return [kind === 'state' && word === 'is' ? 'be {0} now' : demands[word], all];
 }
 

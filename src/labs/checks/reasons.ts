@@ -1,4 +1,5 @@
 import { noLeader, type Partition } from '../../model/cluster';
+import { topicConfig } from '../../model/effectiveConfig';
 import { isAlive, isHeartbeating } from '../../model/liveness';
 import type { RecordCause } from '../../model/records';
 import type { StoredCluster } from '../../model/storedCluster';
@@ -6,6 +7,10 @@ import { causePhrase, commandOrReason } from '../../story/causeText';
 import { nodePhrase } from '../../story/told';
 import type { Phrase } from '../../text/phrase';
 import { Missing } from './missing';
+
+/** A command changes a leader or an ISR only indirectly, so "by" would mislead. */
+const afterCause = (cause: RecordCause): Phrase =>
+  cause.kind === 'command' ? ['after the command {0}', commandOrReason(cause)] : causePhrase(cause);
 
 /** The error of a check about a topic that does not exist. */
 export function missingTopic(view: StoredCluster | undefined, name: string): Missing {
@@ -46,7 +51,7 @@ export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: rea
     if (trouble !== undefined) return trouble;
     const left = changeWithout(view, partition, id);
     const since: Phrase = left
-      ? ['broker {0} left the ISR {1}', id, causePhrase(left)]
+      ? ['broker {0} left the ISR {1}', id, afterCause(left)]
       : ['broker {0} has not joined the ISR', id];
     return view.node(id)?.catchUpSinceMs === null ? since : ['{0}, and is catching up (kafka-lab settle)', since];
   });
@@ -73,8 +78,11 @@ function unnoticed(view: StoredCluster, id: number): Phrase | undefined {
 
 /** Why a broker does not lead a partition. */
 export function whyNotLeading(view: StoredCluster, partition: Partition, id: number): readonly Phrase[] {
+  const isCandidate = partition.leader === noLeader && partition.replicas.includes(id) && !troubleOf(view, id);
+  if (isCandidate && topicConfig(view, partition.topic, 'unclean.leader.election.enable') === 'true')
+    return [['unclean election is enabled, but the controller has not checked yet (kafka-lab clock advance 5m)']];
   if (!partition.isr.includes(id))
-    return whyOutOfSync(view, partition, [id]).map((why): Phrase => ['{0}, so it cannot become the leader', why]);
+    return whyOutOfSync(view, partition, [id]).map((why): Phrase => ['{0}, so a clean election cannot choose it', why]);
   const trouble = troubleOf(view, id);
   if (trouble !== undefined) return [trouble];
   return whyLeading(view, partition);
@@ -86,7 +94,7 @@ export function whyLeading(view: StoredCluster, partition: Partition): readonly 
   if (trouble !== undefined) return [trouble];
   const cause = lastElection(view, partition);
   return cause && partition.leader !== noLeader
-    ? [['broker {0} became the leader {1}', partition.leader, causePhrase(cause)]]
+    ? [['broker {0} became the leader {1}', partition.leader, afterCause(cause)]]
     : [];
 }
 

@@ -7,6 +7,9 @@ export const checkSentences = {
   'be {0}': '{0}{이어야/여야} 함',
   'be {0} now': '"{0}" 상태여야 함',
   'not be {0}': '{0}{이/가} 아니어야 함',
+  'be {0} in any order': '순서와 상관없이 {0}{이어야/여야} 함',
+  'unclean election is enabled, but the controller has not checked yet (kafka-lab clock advance 5m)':
+    '언클린 선출이 켜져 있지만 컨트롤러가 아직 확인하지 않음(kafka-lab clock advance 5m)',
   'be none': '없어야 함',
   'not be none': '있어야 함',
   'include {0}': '{0}{이/가} 있어야 함',
@@ -16,10 +19,10 @@ export const checkSentences = {
   'have at least {0}': '{0} 이상이어야 함',
   'have at most {0}': '{0} 이하여야 함',
   '{0}. Reason: {1}': '{0}. 이유: {1}',
-  'this has happened: {0}': '일어난 일: {0}',
-  'this has not happened yet: {0}': '아직 일어나지 않음: {0}',
+  '{0} has happened': '{0}: 발생함',
+  '{0} has not happened yet': '{0}: 아직 발생하지 않음',
   '{0} of {1}': '{1}의 {0}',
-  '{0} ({1} partitions have this result)': '{0}, 파티션 {1}개가 같은 결과',
+  '{0} ({1} partitions have this result)': '{0} (파티션 {1}개 동일)',
   '{0}: there is nothing of that name': '{0}: 그런 이름은 없음',
   '{0}: {1}': '{0}: {1}',
   '{0} or {1}': '{0} 또는 {1}',
@@ -76,7 +79,7 @@ export const checkSentences = {
   // Nodes and the controller.
   'the process of node {0}': '노드 {0}의 프로세스',
   'the process of broker {0}': '브로커 {0}의 프로세스',
-  'for the cluster, broker {0}': '클러스터가 보는 브로커 {0}',
+  'as the controller sees it, broker {0}': '클러스터가 보는 브로커 {0}',
   'number of partitions that broker {0} leads': '브로커 {0}{이/가} 리더인 파티션 수',
   'epoch of broker {0}': '브로커 {0}의 에포크',
   '{0} of broker {1}': '브로커 {1}의 {0}',
@@ -132,10 +135,11 @@ export const checkSentences = {
   'fenced controller': '차단된 컨트롤러',
   'fenced broker': '차단된 브로커',
   'expired session': '세션 만료',
-  truncation: '로그 잘라 내기',
+  truncation: 'truncation',
   'lost disk': '디스크 손실',
 
   // Reasons.
+  'after the command {0}': '{0} 실행 후',
   '{0} ({1})': '{0}({1})',
   '{0} was stopped by {1}': '{0}{이/가} {1}{으로/로} 정상 종료됨',
   '{0} was killed by {1}': '{0}{이/가} {1}{으로/로} 강제 종료됨',
@@ -152,5 +156,5 @@ export const checkSentences = {
   'broker {0} left the ISR {1}': '브로커 {0}{이/가} ISR에서 빠짐({1})',
   'broker {0} has not joined the ISR': '브로커 {0}{이/가} 아직 ISR에 들어오지 않음',
   '{0}, and is catching up (kafka-lab settle)': '{0}, 따라잡는 중(kafka-lab settle)',
-  '{0}, so it cannot become the leader': '{0}, 그래서 클린 선출로는 리더가 될 수 없음',
+  '{0}, so a clean election cannot choose it': '{0}, 그래서 클린 선출로는 리더가 될 수 없음',
 } as const;

@@ -20,8 +20,13 @@ export const labSentences = {
   'Step {0} is done.': '{0}단계를 마쳤습니다.',
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
   'The next one: {0}    Your own cluster: kafka-lab lab quit': '다음 실습: {0}    내 클러스터로: kafka-lab lab quit',
-  'Not done yet. Failed checks: {0} of {1}. Stuck? kafka-lab lab hint':
-    '조건 {1}개 중 {0}개가 아직 맞지 않습니다. 막히면: kafka-lab lab hint',
+  'The step is not done yet. Stuck? kafka-lab lab hint': '아직 맞지 않는 조건이 있습니다. 막히면: kafka-lab lab hint',
+  'This lab runs Kafka {0} ({1}).': '이 실습은 Kafka {0}({1})에서 진행합니다.',
+  'Take back that command and the changes after it:': '그 명령과 이후의 변경을 되돌리세요:',
+  'Note: this lab does not use the topic "{0}". Did you mistype a name?':
+    '참고: "{0}" 토픽은 이 실습에서 쓰지 않습니다. 이름에 오타가 없는지 확인하세요.',
+  'Note: brokers have no setting "{0}". Kafka stored it, but it has no effect.':
+    '참고: 브로커에는 "{0}" 설정이 없습니다. 값은 저장되었지만 아무 효과가 없습니다.',
   'The solution of this step no longer works from here. Go back with: {0}':
     '지금 상태에서는 이 단계의 해답대로 해도 끝낼 수 없습니다. 되돌리기: {0}',
   'All checks pass, but step {0} would not work with the cluster as it is now.':
@@ -32,8 +37,9 @@ export const labSentences = {
   'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset':
     '지금은 다른 힌트가 없습니다. 해답 보기: kafka-lab lab solution    단계 다시 시작: kafka-lab lab reset',
   'Still stuck? kafka-lab lab hint': '아직 막혀 있으면: kafka-lab lab hint',
-  'Your answer: {0}': '내 답: {0}',
-  'Right: {0}': '맞습니다: {0}',
+  'Your answer: {0}. The result of the step shows whether it is right.':
+    '{0}{으로/로} 답했습니다. 정답은 이 단계를 마칠 때 나옵니다.',
+  'Right. {0}': '맞습니다. {0}',
   'Not right. You said: {0}': '틀렸습니다. 내 답: {0}',
   NUMBER: '번호',
   'The step went wrong at this command: {0}': '이 명령부터 실습 내용과 달라졌습니다: {0}',
@@ -89,7 +95,7 @@ export const labSentences = {
     '{0}단계는 아직 시작하지 않았습니다. 계속하기: kafka-lab lab next',
   'This is the first step': '첫 단계입니다',
   'There is no question to answer now': '지금은 답할 질문이 없습니다',
-  'Answer with a number': '번호로 답하세요',
+  'Answer with a number': '숫자만 입력하세요',
   'Answer with ids such as 1,2,3': '1,2,3처럼 번호를 나열해 답하세요',
   'Answer with a number from 1 to {0}': '1부터 {0}까지의 번호로 답하세요',
   'Add your answer: kafka-lab lab answer {0}': '답을 함께 쓰세요: kafka-lab lab answer {0}',

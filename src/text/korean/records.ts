@@ -2,8 +2,8 @@
 export const recordSentences = {
   // The ledger.
   'epoch {0}': '에포크 {0}',
-  'acks={0}: the ISR has it': 'acks={0}: ISR에 있음',
-  'acks={0}: the leader has it': 'acks={0}: 리더에 있음',
+  'acks={0}: the ISR got it': 'acks={0}: ISR이 받음',
+  'acks={0}: the leader got it': 'acks={0}: 리더가 받음',
   'acks={0}: no answer': 'acks={0}: 응답 없음',
   'acks={0}: an error': 'acks={0}: 오류 응답',
   'on {0}': '위치 {0}',
@@ -33,9 +33,9 @@ export const recordSentences = {
     'ISR의 모든 레플리카({0})에 있어서 바로 응답받았습니다',
   'Acknowledged after {0} s of cluster time': '클러스터 시간으로 {0}초 뒤에 응답받았습니다',
   '{0}. The producer waited {1} s for a leader': '{0}. 프로듀서가 리더를 {1}초 동안 기다렸습니다',
-  '{0}. The leader waited until {1}': '{0}. 리더가 {1}{을/를} 기다렸습니다',
-  'broker {0} fetched it': '브로커 {0}의 복제',
-  'broker {0} left the ISR': '브로커 {0}의 ISR 이탈',
+  '{0}. The leader waited until {1}': '{0}. 리더는 {1} 기다렸습니다',
+  'broker {0} fetched it': '브로커 {0}{이/가} 복제할 때까지',
+  'broker {0} left the ISR': '브로커 {0}{이/가} ISR에서 빠질 때까지',
   '... and {0} more lines like these: the producer tried again': '... 비슷한 줄 {0}개 생략: 프로듀서가 다시 시도함',
   'No producer has used the transactional id {0} yet': '트랜잭션 ID {0}{을/를} 사용한 프로듀서가 아직 없습니다',
 

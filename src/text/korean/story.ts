@@ -134,7 +134,7 @@ export const storySentences = {
   // Causes: a command or an expired timeout.
   'by {0}': '명령: {0}',
   'because {0}': '원인: {0}',
-  'because {0} passed': '원인: {0}{이/가} 지남',
+  'because {0} passed': '원인: {0} 주기로 실행되는 점검',
   'session of {0} expired ({1})': '{0}의 세션 만료({1})',
   '{0} did not fetch for {1}': '{0}{이/가} {1} 동안 fetch 요청을 보내지 않음',
   '{0} was behind its leaders for longer than {1}': '{0}{이/가} {1} 넘게 리더를 따라잡지 못함',
