@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { checkServerProperties } from '../cluster/configs/checkServerProperties';
 import { controllerOf } from '../cluster/controllers';
 import { filled, mostControllers } from '../cluster/newNodes';
@@ -13,10 +13,12 @@ import { counted, type Phrase } from '../text/phrase';
 import { askForCluster } from './ask';
 import { type CliContext, causeOf } from './context';
 import { example, say } from './format';
+import { keyValue, seedNumber, timeZone } from './initValues';
 import { languageHere } from './language';
 import { withoutNames } from './like/anonymous';
-import { copyOf, keepCopy, readFiles } from './like/copy';
-import { likelyProfile } from './like/plan';
+import { copyOf, keepCopy } from './like/copy';
+import { likelyProfile } from './like/likelyProfile';
+import { readOriginal } from './like/original';
 import type { SavedCluster } from './like/savedCluster';
 import { placeOf } from './place';
 import { takeFrom } from './transfer';
@@ -34,6 +36,7 @@ interface InitOptions {
   brokerConfig?: Record<string, string>;
   from?: string;
   like?: readonly string[];
+  commandConfig?: string;
   anonymous?: boolean;
   force?: boolean;
   quiet?: boolean;
@@ -83,11 +86,11 @@ export function addInitCommand(program: Command, context: CliContext): void {
     )
     .addOption(
       new Option(
-        '--like <file...>',
-        'copy a real cluster from the saved output of kafka-topics, kafka-configs, kafka-consumer-groups --describe ' +
-          'and kafka-reassign-partitions --list',
+        '--like <source...>',
+        'copy a real cluster: HOST:PORT of a broker, or files with the output of kafka-topics --describe and others',
       ).conflicts('brokers'),
     )
+    .option('--command-config <file>', 'with --like HOST:PORT: a client.properties for TLS and SASL')
     .option('--anonymous', 'with --like: replace the names of topics and groups by others of the same length')
     .option('--force', 'replace the cluster that is there')
     .option('--quiet', 'print nothing, so that no path gets into a snapshot of the output')
@@ -98,12 +101,16 @@ export function addInitCommand(program: Command, context: CliContext): void {
         'kafka-lab init --profile 2.8-zk --brokers 5',
         'kafka-lab init --seed 7 --broker-config broker.rack=rack-{id} --broker-config min.insync.replicas=2',
         'kafka-lab init --like topics.txt groups.txt --anonymous',
+'kafka-lab init --like localhost:9092 --command-config client.properties',
       ),
     )
     .action(async (options: InitOptions, command: Command) => {
       if (options.from !== undefined) return takeFrom(context, ['init', '--from'], options.from, options);
       if (options.anonymous && !options.like) command.error("error: option '--anonymous' needs '--like'");
-      const named = options.like && readFiles(context, options.like);
+      if (options.commandConfig && !options.like) command.error("error: option '--command-config' needs '--like'");
+      // Reading a big cluster takes a while, so this refusal comes first.
+      if (options.like) requirePlace(placeOf(context), options.force === true);
+      const named = options.like && (await readOriginal(context, options.like, options.commandConfig));
       const saved = named && options.anonymous ? withoutNames(named) : named;
       if (saved && command.getOptionValueSource('profile') === 'default') options.profile = likelyProfile(saved);
       const hasQuorum = controllerOf(profiles[options.profile]).quorum.defaultControllers > 0;
@@ -154,29 +161,31 @@ const madeAnew = [
 
 function init(context: CliContext, path: string, options: InitOptions, saved?: SavedCluster): void {
   const profile = profiles[options.profile];
-  const copy = saved && copyOf(saved, profile, causeOf(context));
+  // The history keeps the command, and its arguments name hosts or files.
+  const cause = causeOf(options.anonymous ? { ...context, argv: ['init', '--like', '...', '--anonymous'] } : context);
+  const copy = saved && copyOf(saved, profile, cause, options.controllers === undefined && !options.combined);
   const brokerCount = copy?.brokers.length ?? options.brokers;
   const isSeeded = options.seed !== undefined;
   const clock = options.clock ?? (isSeeded ? 'manual' : 'live');
   const combined = options.combined === true;
   const { defaultControllers } = controllerOf(profile).quorum;
-  const controllers = combined ? 0 : (options.controllers ?? defaultControllers);
+  const controllers = combined ? 0 : (options.controllers ?? copy?.control.voters?.length ?? defaultControllers);
   createCluster(
     path,
     {
       profile,
       brokers: brokerCount,
-      ...(copy && { plannedBrokers: copy.brokers }),
+      ...(copy && { plannedBrokers: copy.brokers, control: copy.control }),
       controllers,
       combined,
-      ...(options.dynamicQuorum && { dynamicQuorum: true }),
+      ...((options.dynamicQuorum || copy?.control.features?.['kraft.version']) && { dynamicQuorum: true }),
       seed: options.seed ?? randomBytes(6).reduce((seed, byte) => (seed << 8n) | BigInt(byte), 0n),
       clock,
       // The same seed and commands must give the same bytes in every time zone.
       timeZone: options.timeZone ?? (isSeeded ? 'UTC' : undefined),
       startMs: isSeeded ? seededStartMs : context.wallClock(),
       brokerConfigs: options.brokerConfig ?? {},
-      words: causeOf(context).words,
+      words: cause.words,
     },
     context.wallClock,
     options.force === true,
@@ -209,24 +218,4 @@ function configProblem({ profile, brokerConfig = {} }: InitOptions): string | un
   if (shared !== undefined) return `${shared} needs {id} in it, because no two nodes can have one directory`;
   const properties = filled({ ...profiles[profile].serverProperties, ...brokerConfig }, { id: 1, port: 9092 }, '');
   return checkServerProperties(configCatalog(profile), new Map(Object.entries(properties)))?.message;
-}
-
-function timeZone(text: string): string {
-  try {
-    return new Intl.DateTimeFormat('en', { timeZone: text }).resolvedOptions().timeZone;
-  } catch {
-    throw new InvalidArgumentError('Write a name such as UTC or Asia/Seoul.');
-  }
-}
-
-function seedNumber(text: string): bigint {
-  if (!/^\d{1,18}$/.test(text)) throw new InvalidArgumentError('Write a whole number.');
-  return BigInt(text);
-}
-
-/** Parses one more KEY=VALUE, and adds it to those before it. */
-export function keyValue(text: string, collected: Record<string, string> | undefined): Record<string, string> {
-  const at = text.indexOf('=');
-  if (at < 1) throw new InvalidArgumentError('Write KEY=VALUE.');
-  return { ...collected, [text.slice(0, at).trim()]: text.slice(at + 1).trim() };
 }

@@ -8,7 +8,7 @@ import type { Phrase } from '../text/phrase';
 import { tableLines } from '../text/table';
 import { type CliContext, causeOf } from './context';
 import { example, type FormatOption, formatOption } from './format';
-import { keyValue } from './init';
+import { keyValue } from './initValues';
 import { addMembershipCommands, addQuorumCommands } from './membership';
 import { changeNodes, leadsPartitions, nodeIds, type Role, waitForJoin, waitForShutdown } from './nodeChanges';
 import { terminalCanvas } from './overview/canvas';

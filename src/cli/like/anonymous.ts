@@ -6,7 +6,7 @@ const characters = 'abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWX
 
 /**
  * The same cluster with other names of the same length. A name gets the same new name wherever it occurs, and the new
- * one says nothing about the old one. Hosts and clients have no names in a copy.
+ * one says nothing about the old one. Hosts and clients have no names in a copy. Directories get neutral paths.
  */
 export function withoutNames(cluster: SavedCluster): SavedCluster {
   const names = new Map<string, string>();
@@ -31,12 +31,19 @@ export function withoutNames(cluster: SavedCluster): SavedCluster {
     ([group, offsets]) =>
       [renamed(group), offsets.map((offset) => ({ ...offset, topic: renamed(offset.topic) }))] as const,
   );
+  const { earliest, latest } = cluster.offsets;
   return {
     ...cluster,
     topics: withKeys(cluster.topics),
     topicConfigs: withKeys(cluster.topicConfigs),
     reassignments: withKeys(cluster.reassignments, renamedPartition),
     groups: new Map(groups),
+    offsets: { earliest: withKeys(earliest, renamedPartition), latest: withKeys(latest, renamedPartition) },
+    logDirs: new Map([...cluster.logDirs].sort(([one], [other]) => one - other).map(([id, dirs]) => [
+      id,
+      dirs.map(({ hasFailed, sizes }, index) => ({ path: `/var/kafka/data-${id}${index > 0 ? `-${index + 1}` : ''}`, hasFailed, sizes: withKeys(sizes, renamedPartition) })),
+    ])),
+    control: { ...cluster.control, clusterId: undefined },
   };
 }
 

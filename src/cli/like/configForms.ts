@@ -42,7 +42,7 @@ export function configForms(): readonly Form[] {
       const [, key, , isSensitive, synonyms] = found;
       return (cluster) => {
         if (owner.type === 'topic' || owner.type === 'broker') cluster.settingNames.add(key!);
-        if (isSensitive === 'false') takeSetting(cluster, owner, synonyms!);
+        if (isSensitive === 'false') takeSynonyms(cluster, owner, synonyms!);
       };
     },
     expected:
@@ -53,18 +53,23 @@ export function configForms(): readonly Form[] {
 }
 
 /** Takes a setting on the levels on which it was set. */
-function takeSetting(cluster: SavedCluster, { type, name }: Owner, synonyms: string): void {
+function takeSynonyms(cluster: SavedCluster, owner: Owner, synonyms: string): void {
   const [, ...parts] = synonyms.split(levels);
   for (let at = 0; at < parts.length; at += 2) {
     const [level, text] = [parts[at]!, parts[at + 1]!.trim()];
     const [key, value] = [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)];
+    takeSetting(cluster, owner, level, key, value);
+  }
+}
+
+/** Takes the value that a setting has on one level, such as STATIC_BROKER_CONFIG. */
+export function takeSetting(cluster: SavedCluster, { type, name }: Owner, level: string, key: string, value: string): void {
     if (level === 'DYNAMIC_TOPIC_CONFIG' && type === 'topic') cluster.topicConfigs.get(name!)?.set(key, value);
     if (level === 'DYNAMIC_DEFAULT_BROKER_CONFIG') cluster.defaultConfigs.set(key, value);
-    if (type !== 'broker' || name === undefined) continue;
+    if (type !== 'broker' || name === undefined) return;
     const broker = cluster.brokers.get(Number(name));
     if (level === 'DYNAMIC_BROKER_CONFIG') broker?.dynamic.set(key, value);
     if (level === 'STATIC_BROKER_CONFIG') broker?.fixed?.set(key, value);
-  }
 }
 
 /** What `kafka-configs --zookeeper` printed: everything in one line. */

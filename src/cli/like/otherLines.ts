@@ -25,6 +25,7 @@ const patterns: readonly RegExp[] = [
   /^\s*(?:at [\w.$/]+\(|\.\.\. \d+ more)/,
   /^\s*(?:[\w$]+\.)+\w*(?:Exception|Error)\b/,
   // Messages of the tools.
+  /^\s*(?:Querying brokers for log|Received log directory information|Skip getting offsets)\s/,
   /^\s*Consumer group '.*' (?:has no active members|is rebalancing|does not exist)/,
   /^\s*(?:Current partition reassignments:|No partition reassignments found\.)\s*$/,
   /^\s*(?:Created topic|Completed updating|Quota configs for|SCRAM credential configs for)\s/,

@@ -1,71 +1,79 @@
 import { checkServerProperties } from '../../cluster/configs/checkServerProperties';
 import { filled } from '../../cluster/newNodes';
-import type { PlannedBroker } from '../../model/clusterPlan';
+import type { PlannedBroker, PlannedControl } from '../../model/clusterPlan';
 import { configCatalog } from '../../profiles/configs/configCatalog';
-import { type PrintedElr, printedElr } from '../../profiles/printedElr';
-import type { Profile, ProfileId } from '../../profiles/profile';
-import { profiles } from '../../profiles/profiles';
+import { controllerOf } from '../../cluster/controllers';
+import { noLeader } from '../../model/cluster';
+import type { Profile } from '../../profiles/profile';
 import type { SavedCluster } from './savedCluster';
 
 type Lines = Readonly<Record<string, string>>;
 
-/** From the earliest to the latest. */
-const elrColumns: readonly PrintedElr[] = ['absent', 'not-available', 'shown'];
-/** Settings that a broker has only with ZooKeeper, or only with KRaft. They show the cluster's mode. */
-const modeSigns = ['zookeeper.connect', 'process.roles'];
-
-/**
- * The profile that is most like the cluster: of the same mode if the text tells it, then the one that prints the same
- * columns, then the one that knows its settings.
- */
-export function likelyProfile(cluster: SavedCluster): ProfileId {
-  const { brokers, elr, settingNames } = cluster;
-  const lines = new Set([...brokers.values()].flatMap(({ fixed }) => [...(fixed?.keys() ?? [])]));
-  const signs = modeSigns.filter((name) => lines.has(name));
-  const distance = (id: ProfileId) => {
-    const isOtherMode = signs.length > 0 && !signs.some((name) => name in profiles[id].serverProperties);
-    const columns = Math.abs(elrColumns.indexOf(printedElr[id]) - elrColumns.indexOf(elr));
-    const { topic, broker } = configCatalog(id);
-    const unknown = [...settingNames].filter((name) => !topic.has(name) && !broker.has(name)).length;
-    const unseen = profiles[id].initialDefaultBrokerConfigs.filter((name) => isUnseen(cluster, name)).length;
-    return (isOtherMode ? 1e6 : 0) + columns * 1e4 + unknown * 10 + unseen;
-  };
-  const ids = Object.keys(profiles) as ProfileId[];
-  return ids.reduce((best, id) => (distance(id) <= distance(best) ? id : best));
-}
-
-/**
- * Lines of a server.properties that every copy has of its own: addresses, directories, roles, and everything that names
- * a class or a secret.
- */
 const ownLine = new RegExp(
   [
-    /^(?:broker\.id|node\.id|process\.roles|super\.users|log\.dirs?)$/,
-    /^(?:zookeeper|controller\.quorum|security|sasl|password|principal|remote\.log)\./,
-    /listener|ssl\.|\.class(?:es|\.name)?$|reporters$|protocol\.version$/,
+    /^(?:broker\.id|node\.id|process\.roles|super\.users|(?:metadata\.|cordoned\.)?log\.dirs?)$/,
+    /^(?:advertised\.)?(?:host\.name|port)$/,
+    /^(?:zookeeper(?!\.session\.timeout)|controller\.quorum|security|sasl|principal|remote\.log|config)\./,
+    /listener|ssl\.|password|secret|master\.key|ip\.overrides|\.class(?:es|\.name)?$|reporters$|protocol\.version$/,
   ]
     .map(({ source }) => source)
     .join('|'),
 );
 
-/** The brokers of the copy by id, with the lines of their server.properties as far as the text tells them. */
+/**
+ * Whether a broker's setting is never copied: addresses, directories, roles, and everything that names a class or a
+ * secret.
+ */
+export function isOwnSetting(name: string): boolean {
+  return ownLine.test(name);
+}
+
+/** The lines that all described brokers have in their server.properties; undefined if no broker is described. */
+export function sharedLines({ brokers }: SavedCluster): ReadonlyMap<string, string> | undefined {
+  const [first, ...others] = [...brokers.values()].flatMap(({ fixed }) => (fixed ? [fixed] : []));
+  const isShared = ([name, value]: [string, string]) => name !== 'broker.rack' && others.every((each) => each.get(name) === value);
+  return first && new Map([...first].filter(isShared));
+}
+
+/** The brokers of the copy by id, with the lines of their server.properties as far as they are known. */
 export function plannedBrokers(profile: Profile, cluster: SavedCluster): readonly PlannedBroker[] {
-  const ids = new Set(cluster.brokers.keys());
+  const ids = new Set([...cluster.brokers.keys(), ...cluster.racks.keys()]);
   for (const { partitions } of cluster.topics.values())
     for (const { replicas } of partitions.values()) for (const id of replicas) ids.add(id);
-  const described = [...cluster.brokers.values()].flatMap(({ fixed }) => (fixed ? [fixed] : []));
-  const [first, ...others] = described;
-  // A broker that did not answer has the lines that all others share.
-  const shared = new Map(
-    [...(first ?? [])].filter(([name, value]) => others.every((each) => each.get(name) === value)),
-  );
+  const shared = sharedLines(cluster);
   const accepts = lineCheck(profile);
+  const undescribed = shared ? withLines(profile, shared, accepts) : withoutUnseen(profile, cluster);
   return [...ids]
     .sort((one, other) => one - other)
     .map((id) => {
-      const lines = first ? (cluster.brokers.get(id)?.fixed ?? shared) : undefined;
-      return { id, properties: lines ? withLines(profile, lines, accepts) : withoutUnseen(profile, cluster) };
+      const lines = cluster.brokers.get(id)?.fixed;
+      const rack = cluster.racks.get(id);
+      // The first directory has the metadata log, so a running broker's first one has not failed.
+      const dirs = cluster.logDirs.get(id)?.toSorted((one, other) => Number(one.hasFailed) - Number(other.hasFailed));
+      const properties = {
+        ...(lines ? withLines(profile, lines, accepts) : undescribed),
+        ...(rack && { 'broker.rack': rack }),
+        ...(dirs && { 'log.dirs': dirs.map(({ path }) => path).join() }),
+      };
+      return { id, properties };
     });
+}
+
+/** The controllers of the copy. Clients cannot read the settings of KRaft controllers, so they get the brokers'. */
+export function plannedControl(profile: Profile, cluster: SavedCluster, keepsVoters: boolean): PlannedControl {
+  const { activeId = noLeader, voters: described, ...control } = cluster.control;
+  const shared = sharedLines(cluster) ?? new Map<string, string>();
+  const configured = shared.get('controller.quorum.voters')?.match(/\d{1,9}(?=@)/g)?.map(Number);
+  const { holdsMetadata } = controllerOf(profile).quorum;
+  const voters = holdsMetadata && keepsVoters ? (described ?? (configured && [...new Set(configured)])) : undefined;
+  const isCandidate = holdsMetadata ? voters?.includes(activeId) : cluster.brokers.has(activeId);
+  const accepts = lineCheck(profile);
+  return {
+    ...control,
+    voters,
+    activeId: isCandidate ? activeId : voters?.find((id) => cluster.brokers.has(id)),
+    properties: Object.fromEntries([...shared].filter(([name, value]) => accepts(name, value))),
+  };
 }
 
 function withLines(

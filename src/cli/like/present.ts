@@ -1,3 +1,4 @@
+import { isBroker } from '../../model/liveness';
 import { noLeader, type Partition } from '../../model/cluster';
 import type { PartitionChangeRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
@@ -7,26 +8,27 @@ import type { SavedCluster, SavedPartition } from './savedCluster';
 const silentForMs = 60_000;
 
 /**
- * Brokers that are dead: they have replicas, but are in no ISR of a partition with a leader. A broker that answered
- * kafka-configs lives.
+ * Nodes that are dead. A broker is dead if it is in no ISR of a partition with a leader, unless it has answered or the
+ * running cluster lists it.
  */
-export function deadBrokers({ topics, brokers }: SavedCluster): ReadonlySet<number> {
-  const dead = new Set<number>();
+export function deadNodes({ topics, brokers, racks, deadVoters }: SavedCluster, voters: readonly number[]): readonly number[] {
+  const known = new Set([...racks.keys(), ...voters.filter((id) => deadVoters.has(id))]);
   const alive = new Set(brokers.keys());
   for (const { partitions } of topics.values())
     for (const { replicas, leader, isr } of partitions.values()) {
-      for (const id of replicas) dead.add(id);
+      for (const id of replicas) known.add(id);
       if (leader !== noLeader) for (const id of isr) alive.add(id);
     }
-  for (const id of alive) dead.delete(id);
-  return dead;
+  return [...known].filter((id) => !alive.has(id)).sort((one, other) => one - other);
 }
 
-/** Lets brokers die; the controller elects other leaders, as always. */
-export function letDie(turn: Turn, ids: ReadonlySet<number>): void {
+/** Lets nodes die; the controller elects other leaders, as always. */
+export function letDie(turn: Turn, ids: readonly number[]): void {
   for (const id of ids) {
     turn.emit({ type: 'NodeProcessRecord', id, process: 'killed', sinceMs: turn.nowMs - silentForMs });
-    turn.controller.sessions.end(turn, turn.node(id)!);
+    const node = turn.node(id)!;
+    if (isBroker(node)) turn.controller.sessions.end(turn, node);
+    turn.controller.quorum.noteProcess(turn, node);
   }
 }
 
@@ -35,7 +37,10 @@ export function setPartitions(turn: Turn, { topics, reassignments }: SavedCluste
   const { epoch } = turn.activeController();
   for (const [name, { partitions }] of topics)
     for (const before of turn.partitions(turn.topic(name)!)) {
-      const saved = { ...partitions.get(before.partition)!, ...reassignments.get(`${name}-${before.partition}`) };
+      const moving = reassignments.get(`${name}-${before.partition}`);
+      // A reassignment may have begun or ended between the two answers.
+      const fits = moving && Object.values(moving).flat().every((id) => before.replicas.includes(id));
+      const saved = { ...partitions.get(before.partition)!, ...(fits && moving) };
       const change = changeOf(before, saved);
       if (Object.keys(change).length === 0) continue;
       turn.emit(

@@ -1,3 +1,4 @@
+import { endOffsetForm, logDirsForm } from './logForms';
 import { CliRefusal } from '../context';
 import { configForms } from './configForms';
 import type { Form } from './form';
@@ -31,8 +32,8 @@ export function readSaved(texts: readonly SavedText[]): SavedCluster {
 }
 
 const describing =
-  'output of kafka-topics --describe, kafka-configs --describe, kafka-reassign-partitions --list or ' +
-  'kafka-consumer-groups --describe';
+  'output of kafka-topics --describe, kafka-configs --describe, kafka-reassign-partitions --list, ' +
+  'kafka-consumer-groups --describe, kafka-log-dirs --describe or kafka-get-offsets';
 
 /** An entry whose lines are being collected. */
 interface Open {
@@ -43,7 +44,7 @@ interface Open {
 
 function readText({ name, text }: SavedText, cluster: SavedCluster): void {
   const table = groupTable();
-  const forms = [topicForm, ...configForms(), reassignmentForm, ...table.forms];
+  const forms = [topicForm, ...configForms(), reassignmentForm, logDirsForm, endOffsetForm, ...table.forms];
   const where = (line: number) => `${name}, line ${line}`;
   let open: Open | undefined;
   const finish = () => {

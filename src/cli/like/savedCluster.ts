@@ -1,3 +1,5 @@
+import type { PlannedControl } from '../../model/clusterPlan';
+import type { Phrase } from '../../text/phrase';
 import type { PrintedElr } from '../../profiles/printedElr';
 
 /** A partition as `kafka-topics --describe` prints it. */
@@ -46,12 +48,36 @@ export interface SavedOffset {
   readonly endOffset?: number | undefined;
 }
 
-/** What the saved output of Kafka's tools says about a cluster. If something was saved twice, the later text counts. */
+/** A log directory of a broker. */
+export interface SavedDir {
+  readonly path: string;
+  readonly hasFailed: boolean;
+  /** Bytes by partition, such as "orders-0". */
+  readonly sizes: ReadonlyMap<string, number>;
+}
+
+/** The parts of a running cluster that are read separately. */
+export type Part =
+  | `${'whole' | 'settings of' | 'offsets of'} topics`
+  | `${'settings' | 'throttles' | 'log sizes' | 'settings, logs and groups'} of brokers`
+  | 'offsets of groups'
+  | 'running reassignments'
+  | 'the controller quorum';
+
+/** Something that could not be read from a running cluster. */
+export interface Gap {
+  readonly part: Part;
+  readonly reason: Phrase;
+  /** The topics, brokers or groups that lack the part. */
+  readonly names: Set<string>;
+}
+
+/** What is known about a real cluster. If something was saved twice, the later text counts. */
 export interface SavedCluster {
   readonly topics: Map<string, SavedTopic>;
   /** Topics' own settings, from `kafka-configs`. */
   readonly topicConfigs: Map<string, Map<string, string>>;
-  /** Brokers that answered `kafka-configs`. */
+  /** Brokers that live: they have answered a tool, or the running cluster lists them. */
   readonly brokers: Map<number, SavedBroker>;
   /** Dynamic settings of all brokers. */
   readonly defaultConfigs: Map<string, string>;
@@ -63,6 +89,16 @@ export interface SavedCluster {
   readonly reassignments: Map<string, Pick<SavedPartition, 'addingReplicas' | 'removingReplicas'>>;
   /** What the lines of partitions say about the ELR: the release follows from it. */
   elr: PrintedElr;
+  /** The start and the end of logs, by partition. */
+  readonly offsets: Readonly<Record<'earliest' | 'latest', Map<string, number>>>;
+  readonly logDirs: Map<number, readonly SavedDir[]>;
+  /** The highest version of each request. This field and the next ones are known only of a running cluster. */
+  apiVersions?: ReadonlyMap<number, number>;
+  /** By broker, also of fenced ones if the release lists them. */
+  readonly racks: Map<number, string | null>;
+  control: PlannedControl;
+  readonly deadVoters: Set<number>;
+  readonly gaps: Map<string, Gap>;
 }
 
 /** A cluster about which nothing is known yet. */
@@ -76,5 +112,14 @@ export function emptySavedCluster(): SavedCluster {
     groups: new Map(),
     reassignments: new Map(),
     elr: 'absent',
+offsets: { earliest: new Map(), latest: new Map() }, logDirs: new Map(), racks: new Map(), control: {}, deadVoters: new Set(), gaps: new Map(),
   };
+}
+
+/** Notes that the copy lacks something. */
+export function noteGap({ gaps }: SavedCluster, part: Part, reason: Phrase, name?: string): void {
+  const key = `${part} ${reason}`;
+  const gap = gaps.get(key) ?? { part, reason, names: new Set<string>() };
+  if (name !== undefined) gap.names.add(name);
+  gaps.set(key, gap);
 }

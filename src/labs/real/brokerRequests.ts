@@ -36,7 +36,7 @@ export class BrokerRequests {
    * @throws RealTrouble if the client is not installed, or if no broker answers
    */
   static async connect(bootstrap: string): Promise<BrokerRequests> {
-    const requests = new BrokerRequests(await library(), bootstrap.split(',').map(addressOf));
+    const requests = new BrokerRequests(await clientLibrary(), bootstrap.split(',').map(addressOf));
     const { apiKeys } = await requests.anywhere([requests.kafka.apiVersionsV3.api], 'kafka-lab', '0').catch((error) => {
       throw new RealTrouble(`No broker of a real cluster answers at ${bootstrap}: ${(error as Error).message}`);
     });
@@ -127,13 +127,13 @@ function addressOf(text: string): Address {
   return { host: match[1] ?? match[2]!, port: Number(match[3]) };
 }
 
-/** Loads the client, which is optional for the package. @throws RealTrouble if it is not installed */
-async function library(): Promise<Kafka> {
+/** Loads the client, which is not in the bundles. @throws RealTrouble if it is missing, or Node is too old */
+export async function clientLibrary(): Promise<Kafka> {
   try {
     return await import('@platformatic/kafka');
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'ERR_REQUIRE_ESM') throw new RealTrouble('A real cluster is asked with Node 20.19 or newer');
+    if (code === 'ERR_REQUIRE_ESM') throw new RealTrouble('The client for real clusters needs Node 20.19, 22.12 or newer');
     if (code !== 'MODULE_NOT_FOUND' || !message.includes("'@platformatic/kafka'")) throw error;
     throw new RealTrouble(
       'A real cluster is asked through @platformatic/kafka, which is not installed. Install it beside kafka-lab: ' +

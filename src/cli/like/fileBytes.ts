@@ -1,0 +1,14 @@
+import { resolve } from 'node:path';
+import { readBytes } from '../../runtime/wholeText';
+import { CliRefusal } from '../context';
+
+/** Reads a file that the user named. @throws CliRefusal if it cannot be read */
+export function fileBytes(name: string): Uint8Array {
+  try {
+    return readBytes(resolve(name));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === undefined) throw error;
+    throw new CliRefusal(code === 'ENOENT' ? `There is no file ${name}` : `${name} cannot be read (${code})`);
+  }
+}

@@ -1,0 +1,81 @@
+import { throttledFetchMs } from '../../log/replicationThrottle';
+import { faultRecord } from '../../model/faults';
+import { aliveBrokerIds } from '../../model/liveness';
+import { emptyLog, type ReplicaLog } from '../../model/log';
+import { logDirsOf } from '../../model/logDirs';
+import type { Turn } from '../../model/turn';
+import type { SavedCluster } from './savedCluster';
+
+/** Gives the replicas of these topics the offsets and sizes of their originals. */
+export function setLogs(turn: Turn, cluster: SavedCluster, isWanted: (topic: string) => boolean): void {
+  const ends = logEnds(cluster);
+  for (const [name, { partitions }] of cluster.topics) {
+    if (!isWanted(name)) continue;
+    const { topicId } = turn.topic(name)!;
+    for (const [partitionId, partition] of partitions) {
+      const place = `${name}-${partitionId}`;
+      const { replicas, leader, isr, elr, addingReplicas } = { ...partition, ...cluster.reassignments.get(place) };
+      const sizeOn = (id: number) => cluster.logDirs.get(id)?.find(({ sizes }) => sizes.has(place))?.sizes.get(place);
+      const wholeBytes = sizeOn(leader) ?? Math.max(0, ...replicas.map((id) => sizeOn(id) ?? 0));
+      const startOffset = cluster.offsets.earliest.get(place) ?? 0;
+      // A log with bytes has at least one record, also if its offsets are not known.
+      const end = Math.max(ends.get(place) ?? 0, startOffset, Math.sign(wholeBytes));
+      if (end === 0) continue;
+      const logs = replicas.map((id): ReplicaLog => {
+        const isNew = addingReplicas.includes(id) && !isr.includes(id);
+        const bytes = sizeOn(id) ?? (isNew ? 0 : wholeBytes);
+        const isBehind = !isr.includes(id) && !elr.includes(id) && bytes < wholeBytes;
+        // Clients see only the leader's offsets. The size of a follower shows how far it is.
+        const endOffset = isBehind ? startOffset + Math.floor(((end - startOffset) * bytes) / wholeBytes) : end;
+        if (endOffset === 0 || (isNew && bytes === 0)) return emptyLog(id);
+        return {
+          ...emptyLog(id),
+          startOffset,
+          endOffset,
+          highWatermark: endOffset,
+          fetchedOffset: endOffset,
+          firstSegment: Math.min(startOffset, endOffset - 1),
+          ...(bytes > 0 && { original: { endOffset, bytes } }),
+        };
+      });
+      turn.emit({ type: 'ReplicaLogsRecord', topicId, partitionId, logs });
+    }
+  }
+}
+
+/** The ends of the partitions' logs. The output about groups has them too, and a log only grows. */
+function logEnds({ groups, offsets }: SavedCluster): ReadonlyMap<string, number> {
+  const ends = new Map(offsets.latest);
+  for (const { topic, partition, offset = 0, endOffset } of [...groups.values()].flat()) {
+    const place = `${topic}-${partition}`;
+    ends.set(place, Math.max(ends.get(place) ?? 0, endOffset ?? offsets.latest.get(place) ?? offset));
+  }
+  return ends;
+}
+
+/** Puts replicas into the directories that they have in the original, on brokers with several. */
+export function setDirs(turn: Turn, { logDirs, topics }: SavedCluster): void {
+  for (const broker of turn.nodes()) {
+    const { id: brokerId } = broker;
+    const dirs = logDirs.get(brokerId)?.filter(({ path }) => logDirsOf(broker).includes(path)) ?? [];
+    if (dirs.length < 2) continue;
+    for (const { topic, topicId, partition } of turn.replicaPlaces(brokerId)) {
+      // A failed directory does not list its replicas.
+      const isInSync = topics.get(topic)!.partitions.get(partition)!.isr.includes(brokerId);
+      const dir = (
+        dirs.find(({ sizes }) => sizes.has(`${topic}-${partition}`)) ?? dirs.find(({ hasFailed }) => hasFailed !== isInSync)
+      )?.path;
+      if (dir) turn.emit({ type: 'AssignReplicasToDirsRecord', brokerId, topicId, dir, partitions: [partition] });
+    }
+  }
+}
+
+/** Lets directories fail as in the original, and lets throttled brokers continue to fetch. */
+export function resume(turn: Turn, { logDirs }: SavedCluster): void {
+  for (const broker of aliveBrokerIds(turn)) {
+    for (const { path: dir, hasFailed } of logDirs.get(broker) ?? [])
+      if (hasFailed && logDirsOf(turn.node(broker)!).includes(dir))
+        turn.emit(faultRecord({ kind: 'failed-dir', broker, dir }, turn.nowMs));
+    if (throttledFetchMs(turn, broker)) turn.emit({ type: 'ThrottledFetchRecord', brokerId: broker, sinceMs: turn.nowMs });
+  }
+}

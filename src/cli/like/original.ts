@@ -1,0 +1,47 @@
+import { existsSync } from 'node:fs';
+import { savedText } from '../../labs/savedText';
+import type { Address } from '../../protocol/network';
+import { type CliContext, CliRefusal } from '../context';
+import { fileBytes } from './fileBytes';
+import { readSaved } from './readSaved';
+import type { SavedCluster } from './savedCluster';
+
+/**
+ * Reads the cluster that `--like` names: addresses of brokers, or files. "-" is standard input.
+ * @param configFile the client.properties for a running cluster
+ * @throws CliRefusal if the cluster cannot be read, or something is missing for a copy
+ */
+export async function readOriginal(
+  context: CliContext,
+  sources: readonly string[],
+  configFile: string | undefined,
+): Promise<SavedCluster> {
+  const addresses = sources.flatMap((each) => (existsSync(each) ? [undefined] : each.split(/,(?=.)/).map(addressIn)));
+  if (addresses.every((each) => each !== undefined))
+    return (await import('./running/readRunning')).readRunning(addresses, configFile);
+  if (addresses.some(Boolean)) throw new CliRefusal('--like takes either addresses (HOST:PORT) or files, not both');
+  if (configFile !== undefined) throw new CliRefusal('--command-config needs a running cluster: --like HOST:PORT');
+  const textOf = (name: string) => savedText(name === '-' ? context.readInput() : fileBytes(name));
+  const cluster = readSaved(sources.map((name) => ({ name, text: textOf(name) })));
+  for (const [name, { where, partitionCount, partitions }] of cluster.topics) {
+    const count = Math.max(partitionCount ?? 0, partitions.size);
+    for (let number = 0; number < count; number++)
+      if (!partitions.has(number))
+        throw new CliRefusal(
+          `${where}: topic ${name} has ${count} partitions, but the text has no line for partition ${number}. ` +
+            `Save all lines of: kafka-topics --describe --topic ${name}`,
+        );
+  }
+  if (cluster.topics.size === 0)
+    throw new CliRefusal(
+      `A copy needs the topics with their partitions. Add a file with the output of: kafka-topics --describe`,
+    );
+  return cluster;
+}
+
+function addressIn(text: string): Address | undefined {
+  const [, inBrackets, name, port] = /^(?:\w+:\/\/)?(?:\[([\w:.%]+)\]|([\w.-]+)):(\d+),?$/.exec(text.trim()) ?? [];
+  if (port === undefined) return undefined;
+  if (Number(port) < 1 || Number(port) > 65_535) throw new CliRefusal(`${text}: a port is a number from 1 to 65535`);
+  return { host: inBrackets ?? name!, port: Number(port) };
+}

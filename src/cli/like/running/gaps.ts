@@ -1,0 +1,22 @@
+import type { ErrorCode } from '../../../protocol/errors';
+import { noteGap, type Part, type SavedCluster } from '../savedCluster';
+
+/** The permission that each part needs, in the words of kafka-acls. */
+const permissions: Readonly<Partial<Record<Part, string>>> = {
+  'settings of topics': 'DescribeConfigs --topic',
+  'settings of brokers': 'DescribeConfigs --cluster',
+  'offsets of groups': 'Describe --group',
+  'offsets of topics': 'Describe --topic',
+  'whole topics': 'Describe --topic',
+};
+
+/** Whether a broker has answered without an error. If not, notes what the copy lacks and why. */
+export function isAnswered(cluster: SavedCluster, errorCode: ErrorCode | undefined, part: Part, name?: string): boolean {
+  if (errorCode === undefined || errorCode === 'NONE') return true;
+  // A code that no simulated release has stays a number.
+  const code = String(errorCode);
+  const permission = `--operation ${permissions[part] ?? 'Describe --cluster'}`;
+  const isDenied = code.endsWith('AUTHORIZATION_FAILED');
+  noteGap(cluster, part, isDenied ? ['the user lacks the permission {0}', permission] : code, name);
+  return false;
+}

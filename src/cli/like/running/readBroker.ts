@@ -1,0 +1,99 @@
+import { offsetTimestamps } from '../../../protocol/fields';
+import type { Response } from '../../../protocol/messages';
+import { perTopic } from '../../../protocol/perTopic';
+import type { TopicPartition } from '../../../protocol/topicPartition';
+import { takeSetting } from '../configForms';
+import { noteGap, type SavedCluster, type SavedDir } from '../savedCluster';
+import { isAnswered } from './gaps';
+import type { ReadingConnection } from './readingConnection';
+
+/**
+ * Reads what only one broker knows: its settings, the sizes of its logs, its groups, and the offsets of its leaders.
+ * @param led the partitions that it leads
+ */
+export async function readBroker(
+  from: ReadingConnection,
+  cluster: SavedCluster,
+  id: number,
+  led: readonly TopicPartition[],
+): Promise<void> {
+  await readConfigs(from, cluster, id);
+  await readLogDirs(from, cluster, id);
+  await readGroups(from, cluster);
+  if (led.length > 0) for (const edge of ['earliest', 'latest'] as const) await readOffsets(from, cluster, led, edge);
+}
+
+async function readConfigs(from: ReadingConnection, cluster: SavedCluster, id: number): Promise<void> {
+  const owner = { type: 'broker', name: String(id) };
+  const { results } = await from.ask('DescribeConfigs', {
+    resources: [{ resourceType: 'broker', resourceName: owner.name, configurationKeys: null }],
+    includeSynonyms: true,
+  });
+  for (const { errorCode, configs } of results) {
+    if (!isAnswered(cluster, errorCode, 'settings of brokers', owner.name)) continue;
+    cluster.brokers.get(id)!.fixed = new Map();
+    for (const { name: setting, isSensitive, synonyms = [] } of configs) {
+      for (const { source, name, value } of synonyms)
+        if (!isSensitive && value !== null) takeSetting(cluster, owner, source, name, value);
+      if (isSensitive && setting.endsWith('.throttled.rate'))
+        noteGap(cluster, 'throttles of brokers', ['this release hides their values'], owner.name);
+    }
+  }
+}
+
+async function readLogDirs(from: ReadingConnection, cluster: SavedCluster, id: number): Promise<void> {
+  const { errorCode = 'NONE', results } = await from.ask('DescribeLogDirs', { topics: null });
+  // Before version 3 the response has no error code. A broker refuses it with an empty list.
+  const error = errorCode === 'NONE' && results.length === 0 ? 'CLUSTER_AUTHORIZATION_FAILED' : errorCode;
+  if (!isAnswered(cluster, error, 'log sizes of brokers', String(id))) return;
+  const dirs = results.map(({ errorCode, logDir, topics }): SavedDir => {
+    const sizes = new Map<string, number>();
+    for (const { name, partitions } of topics) {
+      for (const { partitionIndex, partitionSize, isFutureKey } of partitions)
+        if (!isFutureKey) sizes.set(`${name}-${partitionIndex}`, partitionSize);
+      if (partitions.length > 0 && !cluster.topics.has(name))
+        noteGap(cluster, 'whole topics', ['the user lacks the permission {0}, or they are new or deleted', '--operation Describe --topic'], name);
+    }
+    return { path: logDir, hasFailed: errorCode !== 'NONE', sizes };
+  });
+  cluster.logDirs.set(id, dirs);
+}
+
+/** A broker lists only the groups that it coordinates, so no FindCoordinator is needed. */
+async function readGroups(from: ReadingConnection, cluster: SavedCluster): Promise<void> {
+  const listed = await from.ask('ListGroups', { statesFilter: [], typesFilter: [] });
+  isAnswered(cluster, listed.errorCode, 'offsets of groups');
+  for (const { groupId, protocolType } of listed.groups) {
+    if (protocolType !== '' && protocolType !== 'consumer') {
+      noteGap(cluster, 'offsets of groups', ['they are no consumer groups'], groupId);
+      continue;
+    }
+    // Before version 8, the request and the response have the fields of one group instead of a list.
+    const asked = { groupId, topics: null };
+    const response = await from.ask('OffsetFetch', { ...asked, groups: [asked] });
+    const { errorCode, topics } = response.groups[0] ?? (response as unknown as Response<'OffsetFetch'>['groups'][0]);
+    if (!isAnswered(cluster, errorCode, 'offsets of groups', groupId)) continue;
+    const offsets = topics.flatMap(({ name, partitions }) =>
+      partitions.map((each) => ({ topic: name!, partition: each.partitionIndex, offset: each.committedOffset })),
+    );
+    cluster.groups.set(groupId, offsets.filter(({ offset }) => offset >= 0));
+  }
+}
+
+async function readOffsets(
+  from: ReadingConnection,
+  cluster: SavedCluster,
+  led: readonly TopicPartition[],
+  edge: 'earliest' | 'latest',
+): Promise<void> {
+  const asked = perTopic(led, ({ partition }) => ({ partitionIndex: partition, timestamp: offsetTimestamps[edge] }));
+  const { topics } = await from.ask('ListOffsets', {
+    replicaId: -1,
+    isolationLevel: 'read_uncommitted',
+    topics: asked.map(([name, partitions]) => ({ name, partitions })),
+  });
+  for (const { name, partitions } of topics)
+    for (const { errorCode, partitionIndex, offset = 0 } of partitions)
+      if (isAnswered(cluster, errorCode, 'offsets of topics', name))
+        cluster.offsets[edge].set(`${name}-${partitionIndex}`, offset);
+}

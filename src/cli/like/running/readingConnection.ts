@@ -1,0 +1,133 @@
+import { isIP } from 'node:net';
+import type * as Library from '@platformatic/kafka';
+import { apiKeys } from '../../../protocol/apiKeys';
+import { errorCodes } from '../../../protocol/errors';
+import type { Request, Response } from '../../../protocol/messages';
+import type { Address } from '../../../protocol/network';
+import { MessageReader, MessageWriter } from '../../../wire/bytes';
+import { codecOf } from '../../../wire/codec';
+import { messages } from '../../../wire/schema';
+import { useSavedText } from './security';
+
+/**
+ * All requests that a copy sends, with their highest versions. They only read. FindCoordinator is missing, because it
+ * creates __consumer_offsets. Metadata can create the topics that it names, so its type here allows no names.
+ */
+const readingRequests = {
+  ApiVersions: 3,
+  Metadata: 12,
+  DescribeCluster: 2,
+  DescribeQuorum: 1,
+  DescribeTopicPartitions: 0,
+  DescribeConfigs: 4,
+  DescribeLogDirs: 4,
+  ListPartitionReassignments: 0,
+  ListOffsets: 6,
+  ListGroups: 4,
+  OffsetFetch: 8,
+} as const;
+
+type Reading = keyof typeof readingRequests;
+type ReadingRequest<A extends Reading> = A extends 'Metadata'
+  ? { readonly topics: null; readonly allowAutoTopicCreation: false }
+  : Request<A>;
+
+/** The defaults of Kafka's clients, ms: socket.connection.setup.timeout.ms and request.timeout.ms. */
+const connectTimeout = 10_000;
+const defaultRequestTimeoutMs = 30_000;
+const longestTimerMs = 2 ** 31 - 1;
+
+/** A broker cannot be reached, refuses the client, or does not answer. The message is the reason. */
+export class NoAnswer extends Error {}
+
+/**
+ * A connection to a real broker. The library does the socket, TLS and SASL. The messages are encoded here, because the
+ * library lacks the versions of older brokers and does not read feature levels.
+ */
+export class ReadingConnection {
+  /** The broker's requests and features. */
+  versions: Response<'ApiVersions'> = { errorCode: 'NONE', apiKeys: [] };
+  private readonly connection: Library.Connection;
+  /** Why the socket broke. The waiting request only learns that it is closed. */
+  private failure: unknown;
+
+  constructor(
+    private readonly kafka: typeof Library,
+    private readonly address: Address,
+    private readonly options: Library.ConnectionOptions,
+  ) {
+    const own = { connectTimeout, requestTimeout: longestTimerMs, tlsServerName: isIP(address.host) === 0 };
+    this.connection = new kafka.Connection('kafka-lab', { ...options, ...own });
+    this.connection.on('error', (error) => (this.failure ??= error));
+  }
+
+  /** Connects, runs the action, and closes the connection. @throws NoAnswer */
+  async during<T>(action: (connection: ReadingConnection) => Promise<T>): Promise<T> {
+    try {
+      await this.connection.connect(this.address.host, this.address.port).catch((error) => {
+        throw noAnswer(this.failure ?? error);
+      });
+      this.versions = await this.ask('ApiVersions', { clientSoftwareName: 'kafka-lab', clientSoftwareVersion: '1' });
+      return await action(this);
+    } finally {
+      void this.connection.close();
+      this.connection.socket?.destroy();
+    }
+  }
+
+  /** The highest version of a request that the broker offers; undefined if it has no such request. */
+  offered(name: Reading): number | undefined {
+    return this.versions.apiKeys.find(({ apiKey }) => apiKey === apiKeys[name])?.maxVersion;
+  }
+
+  /** Sends a request. Errors inside the response are returned. @throws NoAnswer */
+  async ask<A extends Reading>(name: A, request: ReadingRequest<A>): Promise<Response<A>> {
+    const message = messages.get(apiKeys[name])!();
+    const version = Math.min(readingRequests[name], this.offered(name) ?? readingRequests[name]);
+    const isFlexible = version >= message.flexibleFrom;
+    const body = new MessageWriter();
+    codecOf(message.request, version, isFlexible).write(body, request);
+    const { requestTimeout = defaultRequestTimeoutMs } = this.options;
+    const timer = setTimeout(
+      () => this.connection.socket.destroy(new Error(`no answer to ${name} within ${requestTimeout} ms`)),
+      Math.min(requestTimeout, longestTimerMs),
+    );
+    const read = (bytes: Buffer) => {
+      if (name === 'ApiVersions' && bytes.readInt16BE() === errorCodes.UNSUPPORTED_VERSION)
+        throw new Error(`the broker is older than Kafka 2.4. ${useSavedText}`);
+      return codecOf(message.response, version, isFlexible).read(new MessageReader(bytes)) as Response<A>;
+    };
+    return new Promise<Response<A>>((resolve, reject) =>
+      this.connection.send(
+        message.key,
+        version,
+        () => this.kafka.Writer.create().append(body.done()),
+        (_id, _key, _version, reader) => read(reader.buffer.buffer),
+        isFlexible,
+        isFlexible && name !== 'ApiVersions',
+        (error, response) => (error ? reject(noAnswer(this.failure ?? error)) : resolve(response!)),
+      ),
+    ).finally(() => clearTimeout(timer));
+  }
+}
+
+/** What the user can do, by the codes and messages of an error and its causes. The first match counts. */
+const advice: readonly (readonly [RegExp, string])[] = [
+  [/ALTNAME_INVALID/, 'Use a host name that the certificate has'],
+  [/SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/, "ssl.truststore.location must have the broker's authority"],
+  [/ALERT_(?:BAD_CERTIFICATE|CERTIFICATE|UNKNOWN_CA)/, 'The broker needs a client certificate: ssl.keystore.location'],
+  [/SASL authentication failed/, 'Check the user and the password in sasl.jaas.config'],
+  [/Connection closed|ECONNRESET|EPIPE|WRONG_VERSION/, 'Check security.protocol in the file of --command-config'],
+  [/suitable SASL mechanism/, 'Check sasl.mechanism and security.protocol'],
+];
+
+function noAnswer(error: unknown): NoAnswer {
+  type Failure = Error & { readonly code?: string; readonly reason?: string; readonly errors?: readonly unknown[] };
+  const chain: Failure[] = [];
+  for (let each = error as Failure | undefined; each; each = (each.cause ?? each.errors?.[0]) as Failure | undefined)
+    chain.push(each);
+  const all = chain.map(({ code, message }) => `${code} ${message}`).join();
+  const { message, reason = message } = chain.at(-1)!;
+  const help = advice.find(([sign]) => sign.test(all))?.[1];
+  return new NoAnswer(reason.trim().replace(/\.$/, '') + (help ? `. ${help}` : ''));
+}

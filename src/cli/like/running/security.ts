@@ -1,0 +1,80 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { createSecureContext, type ConnectionOptions as TlsOptions } from 'node:tls';
+import type { ConnectionOptions, SASLOptions } from '@platformatic/kafka';
+import { parseProperties } from '../../../jvm/properties';
+import { savedText } from '../../../labs/savedText';
+import { trustedCertificates } from '../../../runtime/trustedCertificates';
+import { CliRefusal } from '../../context';
+import { fileBytes } from '../fileBytes';
+import { readStore, type Store } from './stores';
+
+type Settings = ReadonlyMap<string, string>;
+
+const protocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
+const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
+
+/** The way that works with every cluster. */
+export const useSavedText = "Save the output of Kafka's own tools and copy that: kafka-lab init --like topics.txt";
+
+/**
+ * Reads the client.properties of Kafka's tools. No message quotes a secret.
+ * @throws CliRefusal that names the setting to correct
+ */
+export async function connectionOptions(file: string): Promise<ConnectionOptions> {
+  const parsed = parseProperties(savedText(fileBytes(file)));
+  if (parsed.kind === 'error') throw new CliRefusal(`${file} cannot be read: ${parsed.message}`);
+  const settings: Settings = new Map([...parsed.properties].map(([name, value]) => [name, value.trim()]));
+  for (const [name, value] of settings)
+    if (settings.has('config.providers') && /^(?:ssl|sasl)\./.test(name) && /\$\{\w+:/.test(value))
+      throw new CliRefusal(`${name} uses a config provider. Write the value itself into a copy of ${file}`);
+  const protocol = (settings.get('security.protocol') ?? 'PLAINTEXT').toUpperCase();
+  if (!protocols.includes(protocol)) throw new CliRefusal(`security.protocol must be one of ${protocols.join(', ')}`);
+  const requestTimeout = Number(settings.get('request.timeout.ms'));
+  return {
+    ...(requestTimeout > 0 && { requestTimeout }),
+    ...(protocol.startsWith('SASL') && { sasl: saslOptions(settings) }),
+    ...(protocol.endsWith('SSL') && { tls: await tlsOptions(settings) }),
+  };
+}
+
+function saslOptions(settings: Settings): SASLOptions {
+  const asked = settings.get('sasl.mechanism') ?? 'GSSAPI';
+  const mechanism = mechanisms.find((each) => each === asked.toUpperCase());
+  if (!mechanism)
+    throw new CliRefusal(`sasl.mechanism is ${asked}, but only ${mechanisms.join(', ')} work here. ${useSavedText}`);
+  const option = /(\w+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;]+))/g;
+  const { username, password, tokenauth } = Object.fromEntries(
+    [...(settings.get('sasl.jaas.config') ?? '').matchAll(option)].map(([, name, ...spellings]) => [
+      name!,
+      spellings.join('').replaceAll(/\\(.)/g, '$1'),
+    ]),
+  );
+  if (tokenauth === 'true') throw new CliRefusal(`Delegation tokens do not work here. ${useSavedText}`);
+  if (!username || !password)
+    throw new CliRefusal('sasl.jaas.config is missing or incomplete. It needs: username="..." password="...";');
+  return { mechanism, username, password };
+}
+
+async function tlsOptions(settings: Settings): Promise<TlsOptions> {
+  const ca = [...((await readStore(settings, 'ssl.truststore'))?.certificates ?? trustedCertificates())];
+  if (ca.length === 0) throw new CliRefusal('The trust store has no certificate. Check ssl.truststore.location');
+  const own = await readStore(settings, 'ssl.keystore');
+  // Java trusts every certificate of a trust store, not only the roots.
+  const trust = { ca, allowPartialTrustChain: true };
+  try {
+    return {
+      secureContext: createSecureContext({ ...trust, ...(own && identity(own, settings.get('ssl.key.password'))) }),
+      ...(settings.get('ssl.endpoint.identification.algorithm') === '' && { checkServerIdentity: () => undefined }),
+    };
+  } catch (error) {
+    throw new CliRefusal(`The key store cannot be used (${(error as Error).message}). Check ssl.key.password`);
+  }
+}
+
+/** The client's key with its chain. A store may list the authority first, but TLS needs the key's certificate first. */
+function identity({ keys: [key], certificates }: Store, passphrase = ''): TlsOptions {
+  if (key === undefined) return {};
+  const privateKey = createPrivateKey({ key, passphrase });
+  const own = certificates.filter((each) => new X509Certificate(each).checkPrivateKey(privateKey));
+  return { key, passphrase, cert: [...new Set([...own, ...certificates])].join('') };
+}
