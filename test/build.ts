@@ -37,7 +37,7 @@ function build(): void {
     bundle: true,
     platform: 'node',
     target: 'node20',
-    external: ['better-sqlite3', '@platformatic/kafka'],
+    external: ['better-sqlite3', '@platformatic/kafka', 'jks-js', 'node-forge'],
     supported: { 'dynamic-import': false },
     define: { onlyTools: 'false', __dirname: JSON.stringify(join(projectFolder, 'dist')) },
   });

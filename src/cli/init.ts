@@ -101,7 +101,6 @@ export function addInitCommand(program: Command, context: CliContext): void {
         'kafka-lab init --profile 2.8-zk --brokers 5',
         'kafka-lab init --seed 7 --broker-config broker.rack=rack-{id} --broker-config min.insync.replicas=2',
         'kafka-lab init --like topics.txt groups.txt --anonymous',
-'kafka-lab init --like localhost:9092 --command-config client.properties',
       ),
     )
     .action(async (options: InitOptions, command: Command) => {

@@ -1,26 +1,33 @@
 import type { Command } from 'commander';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { printEnvelope } from '../text/envelope';
-import { type CliContext, causeOf } from './context';
+import { type CliContext, causeOf, NotDone } from './context';
 import { withTrials } from './explain/trials';
 import { example, type FormatOption, formatOption } from './format';
 import { nodeIds } from './nodeChanges';
 import { terminalCanvas } from './overview/canvas';
-import { lossLines, restartLines } from './rehearse/lines';
+import { lossLines, orderLines, restartLines } from './rehearse/lines';
 import type { Outage } from './rehearse/outages';
 import { countsOf } from './rehearse/ranking';
+import { type ReassignOptions, reassign } from './rehearse/reassign';
+import { reassignLines } from './rehearse/reassignLines';
 import { loseBrokers, type Restart, restartBrokers } from './rehearse/trials';
+import { wholeNumber } from './wholeNumber';
 
 interface RehearseOptions extends FormatOption {
   readonly all?: boolean;
+  readonly safeOrder?: boolean;
 }
 
 /** `kafka-lab rehearse`: tries on a temporary copy what would happen to the partitions. */
 export function addRehearseCommand(program: Command, context: CliContext): void {
   const rehearse = program
     .command('rehearse')
-    .description('try on a temporary copy what a failure or a restart does; your cluster does not change')
-    .addHelpText('after', example('kafka-lab rehearse lose 3', 'kafka-lab rehearse restart'));
+    .description('try on a temporary copy what a failure, a restart or a plan does; your cluster does not change')
+    .addHelpText(
+      'after',
+      example('kafka-lab rehearse lose 3', 'kafka-lab rehearse restart', 'kafka-lab rehearse reassign plan.json'),
+    );
   rehearse
     .command('lose')
     .argument('<id...>', 'ids of the brokers that die at the same time', nodeIds)
@@ -43,20 +50,53 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     });
   rehearse
     .command('restart')
+    .argument('[id...]', 'ids of the brokers in their order (default: all running ones by id)', nodeIds)
     .description('restart the brokers one after another, and show what is interrupted meanwhile')
+    .option('--safe-order', 'choose the order: lagging brokers first, the controller last')
     .option('--all', 'print all lines of a long list')
     .addOption(formatOption())
-    .addHelpText('after', example('kafka-lab rehearse restart'))
-    .action(async ({ all = false, format }: RehearseOptions) => {
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab rehearse restart',
+        'kafka-lab rehearse restart 3 1 2',
+        'kafka-lab rehearse restart --safe-order',
+      ),
+    )
+    .action(async (ids: readonly number[], { all = false, format, safeOrder }: RehearseOptions, command: Command) => {
+      const given = ids.length > 0 ? [...new Set(ids)] : undefined;
+      if (safeOrder && given) command.error("error: option '--safe-order' does not go with ids of brokers");
       const canvas = await terminalCanvas(context);
-      const restarts = await onCopy(context, (session) => restartBrokers(session, causeOf(context)));
+      const rolling = await onCopy(context, (session) =>
+        restartBrokers(session, causeOf(context), safeOrder ? 'safe' : given),
+      );
+      const { restarts, ...facts } = rolling;
       if (format === 'json')
         return printEnvelope(context.print, 'rehearsed-restart', {
+          ...facts,
           brokers: restarts.map(({ outages, ...restart }) => ({ ...restart, ...countsOf(outages) })),
           partitions: partitionsOf(restarts),
         });
-      for (const line of restartLines(restarts, canvas, all)) context.out(line);
+      if (safeOrder) for (const line of orderLines(rolling, canvas)) context.out(line);
+      for (const line of restartLines(rolling, canvas, all)) context.out(line);
       return undefined;
+    });
+  rehearse
+    .command('reassign')
+    .argument('<plan>', 'the file for --reassignment-json-file of kafka-reassign-partitions')
+    .description('show whether a reassignment completes, how much it copies and how long it takes')
+    .option('--throttle <bytes>', 'bytes per second that each broker may send and receive', wholeNumber(1))
+    .option('--additional', 'start the plan although another reassignment is running')
+    .option('--all', 'print all lines of a long list')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab rehearse reassign plan.json --throttle 50000000'))
+    .action(async (plan: string, options: RehearseOptions & ReassignOptions) => {
+      const canvas = await terminalCanvas(context);
+      const result = await reassign(context, plan, options);
+      if (options.format === 'json')
+        printEnvelope(context.print, 'rehearsed-reassignment', { ...result, partitions: result.partitions.values() });
+      else for (const line of reassignLines(result, canvas, options.all === true)) context.out(line);
+      if (!result.isComplete) throw new NotDone();
     });
 }
 

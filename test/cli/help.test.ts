@@ -25,6 +25,12 @@ const before: Readonly<Record<string, string>> = {
     'kafka-consumer-groups --bootstrap-server localhost:9092 --describe --all-groups > groups.txt',
     'kafka-lab destroy --yes',
   ].join('; '),
+  ...Object.fromEntries(
+    ['rehearse', 'rehearse reassign'].map((name) => [
+      name,
+      `echo '{"partitions":[{"topic":"orders","partition":0,"replicas":[3,2,1]}]}' > plan.json`,
+    ]),
+  ),
   'lab lint': 'kafka-lab lab new my-lab',
   ...Object.fromEntries(
     ['status', 'hint', 'solution', 'reset', 'quit', 'hand-in'].map((name) => [`lab ${name}`, 'kafka-lab lab start 1']),

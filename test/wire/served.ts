@@ -24,11 +24,14 @@ import { type ServerOptions, WireServer } from '../../src/wire/server';
  */
 let nextOffset = 1000 + ((process.ppid % 4) * 4 + (Number(process.env.VITEST_POOL_ID ?? 0) % 4)) * 600;
 
+/** A port offset that no other served cluster of the tests has. */
+export const freePortOffset = (): number => (nextOffset += 20);
+
 /** A cluster with a live clock and open ports. A second session acts like another process. */
 export class Served {
   private readonly folder = mkdtempSync(join(tmpdir(), 'served-'));
   private readonly path = join(this.folder, 'cluster.db');
-  readonly portOffset = (nextOffset += 20);
+  readonly portOffset = freePortOffset();
   readonly log: string[] = [];
   readonly others: ClusterSession;
   private readonly session: ClusterSession;

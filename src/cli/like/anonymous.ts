@@ -39,10 +39,18 @@ export function withoutNames(cluster: SavedCluster): SavedCluster {
     reassignments: withKeys(cluster.reassignments, renamedPartition),
     groups: new Map(groups),
     offsets: { earliest: withKeys(earliest, renamedPartition), latest: withKeys(latest, renamedPartition) },
-    logDirs: new Map([...cluster.logDirs].sort(([one], [other]) => one - other).map(([id, dirs]) => [
-      id,
-      dirs.map(({ hasFailed, sizes }, index) => ({ path: `/var/kafka/data-${id}${index > 0 ? `-${index + 1}` : ''}`, hasFailed, sizes: withKeys(sizes, renamedPartition) })),
-    ])),
+    logDirs: new Map(
+      [...cluster.logDirs]
+        .sort(([one], [other]) => one - other)
+        .map(([id, dirs]) => [
+          id,
+          dirs.map(({ hasFailed, sizes }, index) => ({
+            path: `/var/kafka/data-${id}${index > 0 ? `-${index + 1}` : ''}`,
+            hasFailed,
+            sizes: withKeys(sizes, renamedPartition),
+          })),
+        ]),
+    ),
     control: { ...cluster.control, clusterId: undefined },
   };
 }

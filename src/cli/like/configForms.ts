@@ -63,13 +63,19 @@ function takeSynonyms(cluster: SavedCluster, owner: Owner, synonyms: string): vo
 }
 
 /** Takes the value that a setting has on one level, such as STATIC_BROKER_CONFIG. */
-export function takeSetting(cluster: SavedCluster, { type, name }: Owner, level: string, key: string, value: string): void {
-    if (level === 'DYNAMIC_TOPIC_CONFIG' && type === 'topic') cluster.topicConfigs.get(name!)?.set(key, value);
-    if (level === 'DYNAMIC_DEFAULT_BROKER_CONFIG') cluster.defaultConfigs.set(key, value);
-    if (type !== 'broker' || name === undefined) return;
-    const broker = cluster.brokers.get(Number(name));
-    if (level === 'DYNAMIC_BROKER_CONFIG') broker?.dynamic.set(key, value);
-    if (level === 'STATIC_BROKER_CONFIG') broker?.fixed?.set(key, value);
+export function takeSetting(
+  cluster: SavedCluster,
+  { type, name }: Owner,
+  level: string,
+  key: string,
+  value: string,
+): void {
+  if (level === 'DYNAMIC_TOPIC_CONFIG' && type === 'topic') cluster.topicConfigs.get(name!)?.set(key, value);
+  if (level === 'DYNAMIC_DEFAULT_BROKER_CONFIG') cluster.defaultConfigs.set(key, value);
+  if (type !== 'broker' || name === undefined) return;
+  const broker = cluster.brokers.get(Number(name));
+  if (level === 'DYNAMIC_BROKER_CONFIG') broker?.dynamic.set(key, value);
+  if (level === 'STATIC_BROKER_CONFIG') broker?.fixed?.set(key, value);
 }
 
 /** What `kafka-configs --zookeeper` printed: everything in one line. */

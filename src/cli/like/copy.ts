@@ -1,3 +1,4 @@
+import { firstBrokerPort } from '../../cluster/newNodes';
 import type { CommandCause } from '../../model/causes';
 import type { PlannedBroker, PlannedControl } from '../../model/clusterPlan';
 import { bootstrapServer } from '../../model/ports';
@@ -6,7 +7,6 @@ import type { Profile } from '../../profiles/profile';
 import type { ClusterSession } from '../../runtime/clusterSession';
 import { importedName, saveSnapshot } from '../../runtime/snapshots';
 import type { Phrase } from '../../text/phrase';
-import { firstBrokerPort } from '../../cluster/newNodes';
 import { commitGroups, furnish, type LeftOut } from './furnish';
 import { resume, setDirs, setLogs } from './logs';
 import { plannedBrokers, plannedControl } from './plan';
@@ -60,7 +60,8 @@ export function copyOf(cluster: SavedCluster, profile: Profile, cause: CommandCa
     },
     *report() {
       yield* reportOf(cluster, profile, dead, leftOut);
-      if (!server.endsWith(`:${firstBrokerPort}`)) yield ['The first broker is dead, so use --bootstrap-server {0}', server];
+      if (!server.endsWith(`:${firstBrokerPort}`))
+        yield ['The first broker is dead, so use --bootstrap-server {0}', server];
     },
   };
 }

@@ -72,8 +72,9 @@ function readRow(columns: readonly string[], lines: readonly string[]): Take | u
   if (topic === '-') return ({ groups }) => void groups.set(group, groups.get(group) ?? []);
   if (numbers.includes(null) || typeof partition !== 'number') return undefined;
   return ({ groups }) => {
-    const known = (groups.get(group) ?? []).filter((each) => each.topic !== topic || each.partition !== partition);
-    groups.set(group, [...known, { topic, partition, offset: offset!, endOffset: endOffset! }]);
+    const known = groups.get(group) ?? [];
+    known.push({ topic, partition, offset: offset!, endOffset: endOffset! });
+    groups.set(group, known);
   };
 }
 

@@ -28,7 +28,10 @@ export function likelyProfile(cluster: SavedCluster): ProfileId {
     const unknown = [...settingNames].filter((name) => !topic.has(name) && !broker.has(name)).length;
     const unseen = profiles[id].initialDefaultBrokerConfigs.filter((name) => isUnseen(cluster, name)).length;
     // With --all, a broker prints every setting of its release.
-    const unprinted = lines.size === 0 ? 0 : [...broker.values()].filter(({ name, isInternal }) => !isInternal && !settingNames.has(name)).length;
+    const unprinted =
+      lines.size === 0
+        ? 0
+        : [...broker.values()].filter(({ name, isInternal }) => !isInternal && !settingNames.has(name)).length;
     return (isOtherMode ? 1e6 : 0) + columns * 1e4 + (unknown + unprinted) * 10 + unseen;
   };
   const ids = Object.keys(profiles) as ProfileId[];

@@ -15,7 +15,11 @@ export function setLogs(turn: Turn, cluster: SavedCluster, isWanted: (topic: str
     for (const [partitionId, partition] of partitions) {
       const place = `${name}-${partitionId}`;
       const { replicas, leader, isr, elr, addingReplicas } = { ...partition, ...cluster.reassignments.get(place) };
-      const sizeOn = (id: number) => cluster.logDirs.get(id)?.find(({ sizes }) => sizes.has(place))?.sizes.get(place);
+      const sizeOn = (id: number) =>
+        cluster.logDirs
+          .get(id)
+          ?.find(({ sizes }) => sizes.has(place))
+          ?.sizes.get(place);
       const wholeBytes = sizeOn(leader) ?? Math.max(0, ...replicas.map((id) => sizeOn(id) ?? 0));
       const startOffset = cluster.offsets.earliest.get(place) ?? 0;
       // A log with bytes has at least one record, also if its offsets are not known.
@@ -63,7 +67,8 @@ export function setDirs(turn: Turn, { logDirs, topics }: SavedCluster): void {
       // A failed directory does not list its replicas.
       const isInSync = topics.get(topic)!.partitions.get(partition)!.isr.includes(brokerId);
       const dir = (
-        dirs.find(({ sizes }) => sizes.has(`${topic}-${partition}`)) ?? dirs.find(({ hasFailed }) => hasFailed !== isInSync)
+        dirs.find(({ sizes }) => sizes.has(`${topic}-${partition}`)) ??
+        dirs.find(({ hasFailed }) => hasFailed !== isInSync)
       )?.path;
       if (dir) turn.emit({ type: 'AssignReplicasToDirsRecord', brokerId, topicId, dir, partitions: [partition] });
     }
@@ -76,6 +81,7 @@ export function resume(turn: Turn, { logDirs }: SavedCluster): void {
     for (const { path: dir, hasFailed } of logDirs.get(broker) ?? [])
       if (hasFailed && logDirsOf(turn.node(broker)!).includes(dir))
         turn.emit(faultRecord({ kind: 'failed-dir', broker, dir }, turn.nowMs));
-    if (throttledFetchMs(turn, broker)) turn.emit({ type: 'ThrottledFetchRecord', brokerId: broker, sinceMs: turn.nowMs });
+    if (throttledFetchMs(turn, broker))
+      turn.emit({ type: 'ThrottledFetchRecord', brokerId: broker, sinceMs: turn.nowMs });
   }
 }

@@ -1,9 +1,9 @@
 import { checkServerProperties } from '../../cluster/configs/checkServerProperties';
+import { controllerOf } from '../../cluster/controllers';
 import { filled } from '../../cluster/newNodes';
+import { noLeader } from '../../model/cluster';
 import type { PlannedBroker, PlannedControl } from '../../model/clusterPlan';
 import { configCatalog } from '../../profiles/configs/configCatalog';
-import { controllerOf } from '../../cluster/controllers';
-import { noLeader } from '../../model/cluster';
 import type { Profile } from '../../profiles/profile';
 import type { SavedCluster } from './savedCluster';
 
@@ -31,7 +31,8 @@ export function isOwnSetting(name: string): boolean {
 /** The lines that all described brokers have in their server.properties; undefined if no broker is described. */
 export function sharedLines({ brokers }: SavedCluster): ReadonlyMap<string, string> | undefined {
   const [first, ...others] = [...brokers.values()].flatMap(({ fixed }) => (fixed ? [fixed] : []));
-  const isShared = ([name, value]: [string, string]) => name !== 'broker.rack' && others.every((each) => each.get(name) === value);
+  const isShared = ([name, value]: [string, string]) =>
+    name !== 'broker.rack' && others.every((each) => each.get(name) === value);
   return first && new Map([...first].filter(isShared));
 }
 
@@ -63,7 +64,10 @@ export function plannedBrokers(profile: Profile, cluster: SavedCluster): readonl
 export function plannedControl(profile: Profile, cluster: SavedCluster, keepsVoters: boolean): PlannedControl {
   const { activeId = noLeader, voters: described, ...control } = cluster.control;
   const shared = sharedLines(cluster) ?? new Map<string, string>();
-  const configured = shared.get('controller.quorum.voters')?.match(/\d{1,9}(?=@)/g)?.map(Number);
+  const configured = shared
+    .get('controller.quorum.voters')
+    ?.match(/\d{1,9}(?=@)/g)
+    ?.map(Number);
   const { holdsMetadata } = controllerOf(profile).quorum;
   const voters = holdsMetadata && keepsVoters ? (described ?? (configured && [...new Set(configured)])) : undefined;
   const isCandidate = holdsMetadata ? voters?.includes(activeId) : cluster.brokers.has(activeId);

@@ -1,5 +1,5 @@
-import { isBroker } from '../../model/liveness';
 import { noLeader, type Partition } from '../../model/cluster';
+import { isBroker } from '../../model/liveness';
 import type { PartitionChangeRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import type { SavedCluster, SavedPartition } from './savedCluster';
@@ -11,7 +11,10 @@ const silentForMs = 60_000;
  * Nodes that are dead. A broker is dead if it is in no ISR of a partition with a leader, unless it has answered or the
  * running cluster lists it.
  */
-export function deadNodes({ topics, brokers, racks, deadVoters }: SavedCluster, voters: readonly number[]): readonly number[] {
+export function deadNodes(
+  { topics, brokers, racks, deadVoters }: SavedCluster,
+  voters: readonly number[],
+): readonly number[] {
   const known = new Set([...racks.keys(), ...voters.filter((id) => deadVoters.has(id))]);
   const alive = new Set(brokers.keys());
   for (const { partitions } of topics.values())
@@ -39,7 +42,11 @@ export function setPartitions(turn: Turn, { topics, reassignments }: SavedCluste
     for (const before of turn.partitions(turn.topic(name)!)) {
       const moving = reassignments.get(`${name}-${before.partition}`);
       // A reassignment may have begun or ended between the two answers.
-      const fits = moving && Object.values(moving).flat().every((id) => before.replicas.includes(id));
+      const fits =
+        moving &&
+        Object.values(moving)
+          .flat()
+          .every((id) => before.replicas.includes(id));
       const saved = { ...partitions.get(before.partition)!, ...(fits && moving) };
       const change = changeOf(before, saved);
       if (Object.keys(change).length === 0) continue;

@@ -1,8 +1,8 @@
-import { endOffsetForm, logDirsForm } from './logForms';
 import { CliRefusal } from '../context';
 import { configForms } from './configForms';
 import type { Form } from './form';
 import { groupTable } from './groupForms';
+import { endOffsetForm, logDirsForm } from './logForms';
 import { isOtherLine, mayGoOn } from './otherLines';
 import { reassignmentForm } from './reassignmentForm';
 import { emptySavedCluster, type SavedCluster } from './savedCluster';

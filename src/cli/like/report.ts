@@ -19,13 +19,20 @@ export function* reportOf(
   const sizes = [counted(topics.size, 'topic'), counted(partitions, 'partition'), counted(groups.size, 'group')];
   yield ['It is a copy with {0}, {1} and {2}', ...sizes];
   if (apiVersions && requestDistance(apiVersions, profile.id) > 0)
-    yield ['The original runs another release. The copy follows the rules of {0} (--profile selects others)', profile.id];
+    yield [
+      'The original runs another release. The copy follows the rules of {0} (--profile selects others)',
+      profile.id,
+    ];
   if (dead.length > 0)
-    yield [apiVersions ? 'Dead, as in the original: {0}' : 'Dead, because no partition has them in its ISR: {0}', dead.join(', ')];
+    yield [
+      apiVersions ? 'Dead, as in the original: {0}' : 'Dead, because no partition has them in its ISR: {0}',
+      dead.join(', '),
+    ];
   const lines = [...brokers.values()].map(({ fixed }) => fixed);
   const hasRacks = [...racks.values()].some(Boolean) || lines.some((each) => each?.has('broker.rack'));
   const withoutRack = dead.filter((id) => !racks.has(id) && !cluster.deadVoters.has(id));
-  if (hasRacks && withoutRack.length > 0) yield ['The rack of these dead brokers is not known: {0}', withoutRack.join(', ')];
+  if (hasRacks && withoutRack.length > 0)
+    yield ['The rack of these dead brokers is not known: {0}', withoutRack.join(', ')];
   if (leftOut.configs.size > 0)
     yield ['Left out, because this release does not have these settings: {0}', [...leftOut.configs].join(', ')];
   if (leftOut.groups.size > 0)
@@ -42,6 +49,9 @@ export function* reportOf(
 
 function gapText({ part, reason, names }: Gap): Phrase {
   const named = [...names].sort().slice(0, namedAtMost).join(', ');
-  const all: Phrase = names.size > namedAtMost ? ['{0}, {1}', named, ['... {0} more', names.size - namedAtMost]] : named;
-  return names.size === 0 ? ['Not copied: {0}. Reason: {1}', [part], reason] : ['Not copied: {0} ({1}). Reason: {2}', [part], all, reason];
+  const all: Phrase =
+    names.size > namedAtMost ? ['{0}, {1}', named, ['... {0} more', names.size - namedAtMost]] : named;
+  return names.size === 0
+    ? ['Not copied: {0}. Reason: {1}', [part], reason]
+    : ['Not copied: {0} ({1}). Reason: {2}', [part], all, reason];
 }

@@ -1,6 +1,6 @@
 import type { PlannedControl } from '../../model/clusterPlan';
-import type { Phrase } from '../../text/phrase';
 import type { PrintedElr } from '../../profiles/printedElr';
+import type { Phrase } from '../../text/phrase';
 
 /** A partition as `kafka-topics --describe` prints it. */
 export interface SavedPartition {
@@ -112,7 +112,12 @@ export function emptySavedCluster(): SavedCluster {
     groups: new Map(),
     reassignments: new Map(),
     elr: 'absent',
-offsets: { earliest: new Map(), latest: new Map() }, logDirs: new Map(), racks: new Map(), control: {}, deadVoters: new Set(), gaps: new Map(),
+    offsets: { earliest: new Map(), latest: new Map() },
+    logDirs: new Map(),
+    racks: new Map(),
+    control: {},
+    deadVoters: new Set(),
+    gaps: new Map(),
   };
 }
 

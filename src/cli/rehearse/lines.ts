@@ -5,7 +5,7 @@ import type { Canvas } from '../overview/canvas';
 import { secondsText } from '../overview/draw';
 import type { Outage } from './outages';
 import { countsOf } from './ranking';
-import type { Loss, Restart } from './trials';
+import type { Loss, RollingRestart } from './trials';
 
 /** Lines of a table that are printed without `--all`. */
 const listedAtMost = 60;
@@ -26,6 +26,7 @@ export function* lossLines(loss: Loss, canvas: Canvas, isWhole: boolean): Iterab
     ...(hasController ? [] : [paint.bad(tell(['No controller is left that can elect leaders or change an ISR']))]),
     ...(offline > 0 ? [paint.bad(tell(['{0} offline until a broker returns', counted(offline, 'partition')]))] : []),
     ...(lostRecords > 0 ? [paint.bad(tell(['acknowledged records lost: {0}', lostRecords]))] : []),
+    ...uncleanTexts(outages, canvas),
     ...(belowMinIsr > 0
       ? [
           paint.bad(
@@ -64,8 +65,14 @@ export function* lossLines(loss: Loss, canvas: Canvas, isWhole: boolean): Iterab
 }
 
 /** What is interrupted while the brokers restart one after another. */
-export function* restartLines(restarts: readonly Restart[], canvas: Canvas, isWhole: boolean): Iterable<string> {
+export function* restartLines(rolling: RollingRestart, canvas: Canvas, isWhole: boolean): Iterable<string> {
   const { paint, tell } = canvas;
+  const { restarts, waitedMs, startFirst, hasBetterOrder } = rolling;
+  if (waitedMs > 0)
+    yield* folded(
+      tell(['The restarts begin after {0}, when the throttled replicas have caught up', spanText(waitedMs)]),
+      canvas,
+    );
   const calm = restarts.filter(({ outages }) => outages.length === 0).map(({ broker }) => broker);
   if (calm.length > 0)
     yield* folded(paint.good(tell(['Nothing is interrupted by the restart of: {0}', calm.join(', ')])), canvas);
@@ -75,6 +82,19 @@ export function* restartLines(restarts: readonly Restart[], canvas: Canvas, isWh
         paint.warning(tell(['Restart of broker {0}: {1} interrupted', broker, counted(outages.length, 'partition')])),
         canvas,
       );
+  const advice = [
+    ...uncleanTexts(
+      restarts.flatMap(({ outages }) => outages),
+      canvas,
+    ),
+    ...(startFirst.length > 0
+      ? [tell(['Partitions lack replicas on dead brokers. Start these first: {0}', startFirst.join(', ')])]
+      : []),
+    ...(hasBetterOrder
+      ? [tell(['Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order'])]
+      : []),
+  ];
+  for (const text of advice) yield* folded(text, canvas);
   const longestMs = Math.max(...restarts.map(({ durationMs }) => durationMs));
   yield* folded(
     tell(['A restart takes up to {0} here. If yours takes longer, so do the interruptions.', secondsText(longestMs)]),
@@ -101,11 +121,13 @@ export function* restartLines(restarts: readonly Restart[], canvas: Canvas, isWh
   yield* limitedTable(head, rows, canvas, isWhole);
 }
 
-function folded(text: string, { columns }: Canvas): Iterable<string> {
+/** A sentence in lines that fit the terminal. */
+export function folded(text: string, { columns }: Canvas): Iterable<string> {
   return columns === undefined ? [text] : wrapped(text, columns);
 }
 
-function* limitedTable(
+/** A table. Without `isWhole` it has only the first rows of a long list. */
+export function* limitedTable(
   head: readonly Phrase[],
   rows: readonly (readonly string[])[],
   { paint, tell, columns }: Canvas,
@@ -122,7 +144,15 @@ function alikeOutages(outages: readonly Outage[]): readonly Alike[] {
   const found = new Map<string, [Outage, ...Outage[]]>();
   for (const outage of outages) {
     const { topic, withoutLeaderMs, belowMinIsrMs, isrSize, waitsForDead, lostRecords } = outage;
-    const key = [topic, withoutLeaderMs, belowMinIsrMs, isrSize, waitsForDead, lostRecords > 0].join(' ');
+    const key = [
+      topic,
+      withoutLeaderMs,
+      belowMinIsrMs,
+      isrSize,
+      waitsForDead,
+      lostRecords > 0,
+      outage.hasUncleanElection,
+    ].join(' ');
     const alike = found.get(key);
     if (alike) alike.push(outage);
     else found.set(key, [outage]);
@@ -146,11 +176,11 @@ function numbersText(alike: Alike, { tell }: Canvas): string {
 
 function durationText(ms: number | null, { paint, tell }: Canvas): string {
   if (ms === null) return paint.bad(tell(['until a broker returns']));
-  return ms === 0 ? '-' : paint.warning(secondsText(ms));
+  return ms === 0 ? '-' : paint.warning(spanText(ms));
 }
 
 function problemText(alike: Alike, { paint, tell }: Canvas): string {
-  const [{ withoutLeaderMs, belowMinIsrMs, isrSize, minIsr, waitsForDead }] = alike;
+  const [{ withoutLeaderMs, belowMinIsrMs, isrSize, minIsr, waitsForDead, hasUncleanElection }] = alike;
   const lost = alike.reduce((sum, { lostRecords }) => sum + lostRecords, 0);
   const texts: readonly Phrase[] = [
     ...(withoutLeaderMs === null ? [['offline'] as const] : []),
@@ -158,7 +188,35 @@ function problemText(alike: Alike, { paint, tell }: Canvas): string {
     ...(withoutLeaderMs !== null && belowMinIsrMs === null
       ? [['under min ISR: {0} < {1}', isrSize, minIsr] as const]
       : []),
+    ...(hasUncleanElection && lost === 0 ? [['unclean election: records may be lost'] as const] : []),
+    ...(belowMinIsrMs ? [['under min ISR for {0}', spanText(belowMinIsrMs)] as const] : []),
     ...(waitsForDead ? [['a dead broker stays in the ISR'] as const] : []),
   ];
   return texts.length === 0 ? '-' : paint.bad(texts.map(tell).join(', '));
+}
+
+function uncleanTexts(outages: readonly Outage[], { paint, tell }: Canvas): readonly string[] {
+  const { length } = outages.filter(({ hasUncleanElection, lostRecords }) => hasUncleanElection && lostRecords === 0);
+  return length === 0
+    ? []
+    : [paint.bad(tell(['{0} with an unclean election: records may be lost', counted(length, 'partition')]))];
+}
+
+/** The first line of a rehearsal that has chosen the order. */
+export function orderLines({ restarts }: RollingRestart, canvas: Canvas): Iterable<string> {
+  const ids = restarts.map(({ broker }) => broker).join(', ');
+  const isSafe = restarts.every(({ outages }) => outages.length === 0);
+  return folded(
+    canvas.paint.heading(
+      canvas.tell([isSafe ? 'A safe order: {0}' : 'No safe order was found. The best one: {0}', ids]),
+    ),
+    canvas,
+  );
+}
+
+/** "9.0 s", "17 min" or "2 h 5 min". */
+export function spanText(ms: number): string {
+  const minutes = Math.round(ms / 60_000);
+  if (minutes < 10) return secondsText(ms);
+  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }

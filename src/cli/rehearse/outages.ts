@@ -1,8 +1,9 @@
-import { minInsyncReplicas } from '../../model/effectiveConfig';
+import { neededIsr } from '../../model/effectiveConfig';
 import type { HistoryEntry } from '../../model/history';
 import { isAlive, isBroker } from '../../model/liveness';
 import type { PartitionChangeRecord } from '../../model/records';
 import type { StoredCluster } from '../../model/storedCluster';
+import { brokerIdList } from '../../protocol/fields';
 
 /** What a partition went through. Times are cluster time in ms: 0 for never, null if it lasts. */
 export interface Outage {
@@ -18,6 +19,8 @@ export interface Outage {
   readonly waitsForDead: boolean;
   /** Acknowledged records that were lost. */
   readonly lostRecords: number;
+  /** A replica outside the ISR became leader. A copy has no records to count, but its original would lose some. */
+  readonly hasUncleanElection: boolean;
 }
 
 /** Measures how long something is wrong. What was wrong before the measurement does not count. */
@@ -57,6 +60,7 @@ interface Watched {
   leader: number;
   isr: readonly number[];
   nextLeader: number | null;
+  hasUncleanElection: boolean;
   readonly withoutLeader: Stopwatch;
   readonly belowMinIsr: Stopwatch;
 }
@@ -67,6 +71,7 @@ interface Watched {
  */
 export class Outages {
   private readonly partitions = new Map<string, Watched>();
+  private readonly byBroker = new Map<number, Watched[]>();
   private readonly serving: Set<number>;
   /** Brokers that died since the beginning and have not returned. */
   private readonly died = new Set<number>();
@@ -80,11 +85,13 @@ export class Outages {
     this.lostBefore = view.ledger.lostCounts();
     const brokers = view.nodes().filter((node) => isBroker(node) && isAlive(node) && node.process === 'running');
     this.serving = new Set(brokers.map(({ id }) => id));
+    for (const { id } of view.nodes()) this.byBroker.set(id, []);
     for (const topic of view.topics()) {
-      const minIsr = minInsyncReplicas(view, topic.name);
-      for (const { partition, leader, isr } of view.partitionTexts(topic)) {
-        const inSync = isr === '' ? [] : isr.split(',').map(Number);
-        this.partitions.set(`${topic.topicId}-${partition}`, {
+      for (const { partition, leader, replicas, isr } of view.partitionTexts(topic)) {
+        const inSync = brokerIdList(isr);
+        const holders = brokerIdList(replicas);
+        const minIsr = neededIsr(view, topic.name, leader, holders.length);
+        const watched: Watched = {
           topic: topic.name,
           lostKey: `${topic.key}-${partition}`,
           partition,
@@ -94,7 +101,10 @@ export class Outages {
           nextLeader: null,
           withoutLeader: new Stopwatch(!this.serving.has(leader)),
           belowMinIsr: new Stopwatch(inSync.length < minIsr),
-        });
+          hasUncleanElection: false,
+        };
+        this.partitions.set(`${topic.topicId}-${partition}`, watched);
+        for (const id of holders) this.byBroker.get(id)?.push(watched);
       }
     }
   }
@@ -105,15 +115,16 @@ export class Outages {
     const lostNow = view.ledger.lostCounts();
     const outages: Outage[] = [];
     for (const watched of this.touched) {
-      const { topic, partition, lostKey, minIsr, isr, nextLeader } = watched;
+      const { topic, partition, lostKey, minIsr, isr, nextLeader, hasUncleanElection } = watched;
       const withoutLeaderMs = watched.withoutLeader.ms;
       const belowMinIsrMs = watched.belowMinIsr.ms;
       const lost = Math.max(0, (lostNow.get(lostKey) ?? 0) - (this.lostBefore.get(lostKey) ?? 0));
       watched.withoutLeader.restart();
       watched.belowMinIsr.restart();
       watched.nextLeader = null;
+      watched.hasUncleanElection = false;
       const waitsForDead = withoutLeaderMs !== null && isr.some((id) => this.died.has(id));
-      if (withoutLeaderMs === 0 && belowMinIsrMs === 0 && lost === 0 && !waitsForDead) continue;
+      if (withoutLeaderMs === 0 && belowMinIsrMs === 0 && lost === 0 && !waitsForDead && !hasUncleanElection) continue;
       outages.push({
         topic,
         partition,
@@ -124,6 +135,7 @@ export class Outages {
         minIsr,
         waitsForDead,
         lostRecords: lost,
+        hasUncleanElection,
       });
     }
     this.touched.clear();
@@ -138,17 +150,18 @@ export class Outages {
       const [from, to] = record.process === 'running' ? [this.died, this.serving] : [this.serving, this.died];
       from.delete(record.id);
       to.add(record.id);
-      for (const watched of this.partitions.values()) {
+      for (const watched of this.byBroker.get(record.id) ?? []) {
         if (watched.isr.includes(record.id)) this.touched.add(watched);
         if (watched.leader === record.id) this.noteLeader(watched, timeMs);
       }
     }
   }
 
-  private change({ topicId, partitionId, leader, isr }: PartitionChangeRecord, timeMs: number): void {
+  private change({ topicId, partitionId, leader, isr, unclean }: PartitionChangeRecord, timeMs: number): void {
     const watched = this.partitions.get(`${topicId}-${partitionId}`);
     if (!watched) return;
     this.touched.add(watched);
+    if (unclean) watched.hasUncleanElection = true;
     if (leader !== undefined) {
       watched.leader = leader;
       this.noteLeader(watched, timeMs);

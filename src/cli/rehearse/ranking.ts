@@ -15,8 +15,18 @@ export interface OutageCounts {
 }
 
 /** How bad an outage is, 0 for the worst. */
-export function rankOf({ withoutLeaderMs, belowMinIsrMs, waitsForDead, lostRecords }: Outage): number {
-  const rank = [withoutLeaderMs === null, lostRecords > 0, belowMinIsrMs === null || waitsForDead].indexOf(true);
+export function rankOf({
+  withoutLeaderMs,
+  belowMinIsrMs,
+  waitsForDead,
+  lostRecords,
+  hasUncleanElection,
+}: Outage): number {
+  const rank = [
+    withoutLeaderMs === null,
+    lostRecords > 0 || hasUncleanElection,
+    belowMinIsrMs === null || waitsForDead,
+  ].indexOf(true);
   return rank < 0 ? 3 : rank;
 }
 

@@ -1,9 +1,11 @@
 import { killNode, startNode, stopNode } from '../../cluster/nodes';
 import type { CommandCause } from '../../model/causes';
+import { noLeader } from '../../model/cluster';
 import { isBroker } from '../../model/liveness';
 import type { ClusterSession } from '../../runtime/clusterSession';
 import { CliRefusal } from '../context';
 import { changeNodes, leadsPartitions, waitForJoin, waitForShutdown } from '../nodeChanges';
+import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, Outages } from './outages';
 import { worstFirst } from './ranking';
 
@@ -23,6 +25,17 @@ export interface Restart {
   readonly outages: readonly Outage[];
 }
 
+/** What happens while brokers restart one after another. */
+export interface RollingRestart {
+  readonly restarts: readonly Restart[];
+  /** Cluster time (ms) before the first restart, in which throttled replicas caught up. */
+  readonly waitedMs: number;
+  /** Dead brokers with replicas of partitions that cannot spare another one. */
+  readonly startFirst: readonly number[];
+  /** A broker restarts before a lagging one that could have replaced it. */
+  readonly hasBetterOrder: boolean;
+}
+
 /** Kills brokers at the same time, and lets everything happen that follows. @throws CliRefusal for an unknown id */
 export function loseBrokers(session: ClusterSession, cause: CommandCause, brokers: readonly number[]): Loss {
   const watched = session.read((view) => new Outages(view));
@@ -35,15 +48,35 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
   }));
 }
 
-/** Restarts the running brokers by id. Each one has caught up before the next one stops. */
-export function restartBrokers(session: ClusterSession, cause: CommandCause): readonly Restart[] {
+/**
+ * Restarts brokers. Each one has caught up before the next one stops.
+ * @param order their ids; default: all running brokers by id
+ */
+export function restartBrokers(
+  session: ClusterSession,
+  cause: CommandCause,
+  order?: readonly number[] | 'safe',
+): RollingRestart {
   const running = session.read((view) => view.nodes().filter((node) => isBroker(node) && node.process === 'running'));
   if (running.length === 0) throw new CliRefusal('No broker is running. Start one: kafka-lab broker start 1');
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);
+  const askedMs = session.presentTimeMs;
   // What an earlier death still changes is no effect of the restarts.
   session.settle();
   const watched = session.read((view) => new Outages(view));
-  return ids.map((broker) => {
+  const waitedMs = running.some(({ throttledSinceMs }) => throttledSinceMs !== null)
+    ? session.presentTimeMs - askedMs
+    : 0;
+  const shrunk = session.read(shrunkPartitions);
+  const chosen =
+    order === 'safe'
+      ? safeOrder(
+          shrunk,
+          ids,
+          session.read((view) => view.activeController().id),
+        )
+      : (order ?? ids);
+  const restarts = chosen.map((broker) => {
     const { leaders, startMs } = session.read((view) => ({
       leaders: leadsPartitions(view, broker) ? [broker] : [],
       startMs: view.nowMs,
@@ -58,4 +91,11 @@ export function restartBrokers(session: ClusterSession, cause: CommandCause): re
       outages: worstFirst(watched.found(view)),
     }));
   });
+  const missed = [...new Set(shrunk.flatMap(({ outside }) => outside))];
+  return {
+    restarts,
+    waitedMs,
+    startFirst: missed.filter((id) => !ids.includes(id)).sort((one, other) => one - other),
+    hasBetterOrder: order !== 'safe' && safeOrder(shrunk, chosen, noLeader).join() !== chosen.join(),
+  };
 }

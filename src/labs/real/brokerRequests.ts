@@ -133,7 +133,8 @@ export async function clientLibrary(): Promise<Kafka> {
     return await import('@platformatic/kafka');
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'ERR_REQUIRE_ESM') throw new RealTrouble('The client for real clusters needs Node 20.19, 22.12 or newer');
+    if (code === 'ERR_REQUIRE_ESM')
+      throw new RealTrouble('The client for real clusters needs Node 20.19, 22.12 or newer');
     if (code !== 'MODULE_NOT_FOUND' || !message.includes("'@platformatic/kafka'")) throw error;
     throw new RealTrouble(
       'A real cluster is asked through @platformatic/kafka, which is not installed. Install it beside kafka-lab: ' +

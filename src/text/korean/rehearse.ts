@@ -24,4 +24,31 @@ export const rehearsalSentences = {
   'until a broker returns': '브로커가 돌아올 때까지',
   '1 line': '1줄',
   '{0} lines': '{0}줄',
+  'unclean election: records may be lost': '언클린 리더 선출: 레코드 유실 가능',
+  '{0} with an unclean election: records may be lost': '언클린 리더 선출: {0}(레코드 유실 가능)',
+  'under min ISR for {0}': '{0} 동안 최소 ISR 미달',
+  'The restarts begin after {0}, when the throttled replicas have caught up':
+    '스로틀이 걸린 레플리카가 모두 따라잡는 {0} 뒤에 재시작을 시작합니다',
+  'Partitions lack replicas on dead brokers. Start these first: {0}':
+    '죽은 브로커 때문에 레플리카가 부족합니다. 먼저 시작할 브로커: {0}',
+  'Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order':
+    '뒤처진 브로커를 먼저 재시작하는 편이 좋습니다. 순서 찾기: kafka-lab rehearse restart --safe-order',
+  'A safe order: {0}': '안전한 순서: {0}',
+  'No safe order was found. The best one: {0}': '안전한 순서를 찾지 못했습니다. 그나마 나은 순서: {0}',
+  'The plan completes: {0}, {1} to copy': '계획이 완료됩니다: {0}, 복사할 데이터 {1}',
+  'The plan does not complete: {0} stuck': '계획이 완료되지 않습니다: {0} 멈춤',
+  '{0} less safe afterwards': '재할당 뒤 장애에 더 취약해짐: {0}',
+  'If the logs are not empty, make the copy again with the output of kafka-log-dirs --describe':
+    '로그가 비어 있지 않다면 kafka-log-dirs --describe 출력을 넣어 사본을 다시 만드세요',
+  'Add --throttle BYTES_PER_SECOND to see how long it takes':
+    '걸리는 시간을 보려면 --throttle에 초당 바이트 수를 지정하세요',
+  'At {0}/s it takes about {1}, because of broker {2}. New records make it longer':
+    '{0}/s에서 약 {1} 걸립니다(병목: 브로커 {2}). 새 레코드가 들어오면 더 오래 걸립니다',
+  stuck: '멈춤',
+  'stuck until broker {0} is in sync': '브로커 {0}{이/가} 동기화될 때까지 멈춤',
+  'fewer replicas than min.insync.replicas': '레플리카 수가 min.insync.replicas보다 적음',
+  'in fewer racks than before': '전보다 적은 랙에 배치됨',
+  Sends: '송신',
+  Receives: '수신',
+  'To copy': '복사량',
 } as const;

@@ -11,7 +11,12 @@ const permissions: Readonly<Partial<Record<Part, string>>> = {
 };
 
 /** Whether a broker has answered without an error. If not, notes what the copy lacks and why. */
-export function isAnswered(cluster: SavedCluster, errorCode: ErrorCode | undefined, part: Part, name?: string): boolean {
+export function isAnswered(
+  cluster: SavedCluster,
+  errorCode: ErrorCode | undefined,
+  part: Part,
+  name?: string,
+): boolean {
   if (errorCode === undefined || errorCode === 'NONE') return true;
   // A code that no simulated release has stays a number.
   const code = String(errorCode);

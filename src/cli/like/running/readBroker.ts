@@ -52,7 +52,12 @@ async function readLogDirs(from: ReadingConnection, cluster: SavedCluster, id: n
       for (const { partitionIndex, partitionSize, isFutureKey } of partitions)
         if (!isFutureKey) sizes.set(`${name}-${partitionIndex}`, partitionSize);
       if (partitions.length > 0 && !cluster.topics.has(name))
-        noteGap(cluster, 'whole topics', ['the user lacks the permission {0}, or they are new or deleted', '--operation Describe --topic'], name);
+        noteGap(
+          cluster,
+          'whole topics',
+          ['the user lacks the permission {0}, or they are new or deleted', '--operation Describe --topic'],
+          name,
+        );
     }
     return { path: logDir, hasFailed: errorCode !== 'NONE', sizes };
   });
@@ -76,7 +81,10 @@ async function readGroups(from: ReadingConnection, cluster: SavedCluster): Promi
     const offsets = topics.flatMap(({ name, partitions }) =>
       partitions.map((each) => ({ topic: name!, partition: each.partitionIndex, offset: each.committedOffset })),
     );
-    cluster.groups.set(groupId, offsets.filter(({ offset }) => offset >= 0));
+    cluster.groups.set(
+      groupId,
+      offsets.filter(({ offset }) => offset >= 0),
+    );
   }
 }
 

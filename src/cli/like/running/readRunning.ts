@@ -19,7 +19,10 @@ type Read<T> = (from: ReadingConnection, cluster: SavedCluster) => Promise<T>;
  * @param configFile a client.properties
  * @throws CliRefusal if none of the addresses answers
  */
-export async function readRunning(bootstrap: readonly Address[], configFile: string | undefined): Promise<SavedCluster> {
+export async function readRunning(
+  bootstrap: readonly Address[],
+  configFile: string | undefined,
+): Promise<SavedCluster> {
   const kafka = await clientLibrary().catch((error) => {
     throw error instanceof RealTrouble ? new CliRefusal(error.message) : error;
   });

@@ -64,7 +64,7 @@ export class ReadingConnection {
   /** Connects, runs the action, and closes the connection. @throws NoAnswer */
   async during<T>(action: (connection: ReadingConnection) => Promise<T>): Promise<T> {
     try {
-      await this.connection.connect(this.address.host, this.address.port).catch((error) => {
+      await Promise.resolve(this.connection.connect(this.address.host, this.address.port)).catch((error) => {
         throw noAnswer(this.failure ?? error);
       });
       this.versions = await this.ask('ApiVersions', { clientSoftwareName: 'kafka-lab', clientSoftwareVersion: '1' });

@@ -1,0 +1,50 @@
+import { effectiveMinIsr } from '../../log/replication';
+import { noLeader } from '../../model/cluster';
+import type { ClusterView } from '../../model/turn';
+
+/** A partition with replicas outside its ISR. */
+interface Shrunk {
+  readonly isr: readonly number[];
+  readonly outside: readonly number[];
+  readonly minIsr: number;
+}
+
+/** The partitions that one more replica in the ISR may protect from a restart. */
+export function shrunkPartitions(view: ClusterView): readonly Shrunk[] {
+  return view.topics().flatMap((topic) =>
+    view.partitions(topic).flatMap((partition) => {
+      const { leader, replicas, isr } = partition;
+      if (leader === noLeader || isr.length === replicas.length) return [];
+      const minIsr = effectiveMinIsr(view, partition);
+      return isr.length > minIsr ? [] : [{ isr, outside: replicas.filter((id) => !isr.includes(id)), minIsr }];
+    }),
+  );
+}
+
+/**
+ * An order of restarts that interrupts few partitions. A lagging broker returns to its ISRs with its restart, so it
+ * comes before the brokers that these partitions depend on. Restarts only add to ISRs. So if an order without avoidable
+ * interruptions exists, always taking a harmless broker finds it. The controller comes as late as possible, so that it
+ * moves only once.
+ */
+export function safeOrder(
+  shrunk: readonly Shrunk[],
+  brokers: readonly number[],
+  controller: number,
+): readonly number[] {
+  const waiting = new Set(brokers.toSorted((one, other) => Number(one === controller) - Number(other === controller)));
+  const restarted = new Set<number>();
+  while (waiting.size > 0) {
+    const harm = new Map<number, number>();
+    for (const { isr, outside, minIsr } of shrunk) {
+      const inSync = isr.length + outside.filter((id) => restarted.has(id)).length;
+      if ((inSync !== 1 && inSync !== minIsr) || !outside.some((id) => waiting.has(id))) continue;
+      // One offline partition is worse than any number below min.insync.replicas.
+      for (const id of isr) harm.set(id, (harm.get(id) ?? 0) + (inSync === 1 ? shrunk.length : 1));
+    }
+    const next = [...waiting].reduce((best, id) => ((harm.get(id) ?? 0) < (harm.get(best) ?? 0) ? id : best));
+    waiting.delete(next);
+    restarted.add(next);
+  }
+  return [...restarted];
+}

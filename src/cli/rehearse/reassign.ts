@@ -1,0 +1,175 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseOrders, type ReassignmentOrder } from '../../cluster/zookeeper/reassignmentZnode';
+import { missingBytes } from '../../log/replicationThrottle';
+import { noLeader, type Partition } from '../../model/cluster';
+import { minInsyncReplicas } from '../../model/effectiveConfig';
+import { findPartition } from '../../model/findPartition';
+import { servingBrokerIds } from '../../model/liveness';
+import { bootstrapServer } from '../../model/ports';
+import type { ClusterView } from '../../model/turn';
+import { partitionText } from '../../protocol/topicPartition';
+import { clusterIn } from '../../runtime/clusterPlace';
+import { keepCluster } from '../../runtime/keptClusters';
+import { inScratchFolder } from '../../runtime/scratchFolder';
+import { type CliContext, CliRefusal } from '../context';
+import { fileBytes } from '../like/fileBytes';
+
+/** The bytes that a broker sends as a leader, and receives as a follower. */
+interface Traffic {
+  readonly broker: number;
+  sentBytes: number;
+  receivedBytes: number;
+}
+
+/** What a plan does to one partition. */
+export interface Move extends ReassignmentOrder {
+  readonly replicasBefore: readonly number[];
+  readonly leaderBefore: number;
+  readonly leader: number;
+  /** Of all new replicas together. */
+  readonly bytes: number;
+  readonly isComplete: boolean;
+  /** The brokers that an incomplete move waits for. */
+  readonly waitsFor: readonly number[];
+  /** The plan gives the partition fewer replicas than min.insync.replicas. */
+  readonly isBelowMinIsr: boolean;
+  /** The replicas share racks more than before. */
+  readonly losesRack: boolean;
+}
+
+/** What a plan does to the cluster. */
+export interface Reassignment {
+  readonly isComplete: boolean;
+  /** Bytes/s; null without a throttle. */
+  readonly throttle: number | null;
+  /** The time that the busiest broker needs at the throttle; null without one, or if the plan never completes. */
+  readonly durationMs: number | null;
+  /** The busiest first. Running reassignments count too, because they share the throttle. */
+  readonly brokers: readonly Traffic[];
+  readonly partitions: readonly Move[];
+}
+
+/** The options of kafka-reassign-partitions that a rehearsal accepts. */
+export interface ReassignOptions {
+  readonly throttle?: number;
+  readonly additional?: boolean;
+}
+
+/**
+ * Lets kafka-reassign-partitions execute a plan on a temporary copy, so that it accepts only what the real tool accepts.
+ * @throws CliRefusal with the tool's message if it refuses the plan
+ */
+export function reassign(context: CliContext, file: string, options: ReassignOptions): Promise<Reassignment> {
+  const plan = Buffer.from(fileBytes(file));
+  const { throttle = null, additional } = options;
+  return inScratchFolder('trial', async (folder) => {
+    const path = clusterIn(folder);
+    const planFile = join(folder, 'plan.json');
+    keepCluster(context.path, path, context.wallClock);
+    writeFileSync(planFile, plan);
+    const { server, starts, brokers } = context.at(path, (session) => {
+      session.setClockMode('manual');
+      return session.read((view) => ({ server: bootstrapServer(view), ...workOf(view, parseOrders(plan.toString())) }));
+    });
+    const { exitCode, texts } = await context.answer({
+      folder,
+      home: folder,
+      name: 'kafka-reassign-partitions',
+      argv: [
+        '--bootstrap-server',
+        server,
+        '--execute',
+        '--reassignment-json-file',
+        planFile,
+        // Setting a throttle can fail too. This one is so high that the copy need not simulate hours of fetching.
+        ...(throttle ? ['--throttle', String(Number.MAX_SAFE_INTEGER)] : []),
+        ...(additional ? ['--additional'] : []),
+      ],
+      input: new Uint8Array(),
+    });
+    if (exitCode !== 0) {
+      // The tool prints the old assignment before it sends the plan, and a stack trace after some messages.
+      const printed = texts
+        .filter(({ stream }) => stream === 1)
+        .map(({ text }) => text)
+        .join('')
+        .split('during rollback\n')
+        .at(-1)!;
+      const message = printed
+        .split(/\n(?:\w+\.)+\w+Exception/)[0]!
+        .trim()
+        .replaceAll(/\s+/g, ' ');
+      const hint = plan[0]! > 0x7f ? ' (save the file as UTF-8 without a byte order mark)' : '';
+      throw new CliRefusal(`kafka-reassign-partitions refuses ${file}${hint}: ${message}`);
+    }
+    const partitions = context.at(path, (session) => {
+      session.settle();
+      return session.read((view) => starts.map((start) => moveOf(view, start)));
+    });
+    const isComplete = partitions.every((move) => move.isComplete);
+    const busiestBytes = brokers[0] ? loadOf(brokers[0]) : 0;
+    const durationMs = isComplete && throttle ? Math.round((busiestBytes / throttle) * 1000) : null;
+    return { isComplete, throttle, durationMs, brokers, partitions };
+  });
+}
+
+interface Start {
+  readonly order: ReassignmentOrder;
+  readonly before: Partition;
+  readonly bytes: number;
+}
+
+/** A broker has one quota for all that it sends, and one for all that it receives. */
+function loadOf({ sentBytes, receivedBytes }: Traffic): number {
+  return Math.max(sentBytes, receivedBytes);
+}
+
+function workOf(view: ClusterView, orders: readonly ReassignmentOrder[]) {
+  const traffic = new Map<number, Traffic>();
+  const serving = servingBrokerIds(view);
+  const trafficOf = (broker: number) =>
+    traffic.get(broker) ?? traffic.set(broker, { broker, sentBytes: 0, receivedBytes: 0 }).get(broker)!;
+  const count = (partition: Partition, targets: readonly number[]) => {
+    let sum = 0;
+    for (const id of targets) {
+      const bytes = serving.has(id) && !partition.isr.includes(id) ? missingBytes(view, partition, id) : 0;
+      if (bytes === 0) continue;
+      trafficOf(partition.leader).sentBytes += bytes;
+      trafficOf(id).receivedBytes += bytes;
+      sum += bytes;
+    }
+    return sum;
+  };
+  const starts = orders.flatMap((order): Start[] => {
+    const before = findPartition(view, order);
+    return before ? [{ order, before, bytes: count(before, order.replicas) }] : [];
+  });
+  const planned = new Set(orders.map(partitionText));
+  for (const running of [...view.reassigningPartitions()].flat())
+    if (!planned.has(partitionText(running))) count(running, running.addingReplicas);
+  return {
+    starts,
+    brokers: [...traffic.values()].sort((one, other) => loadOf(other) - loadOf(one) || one.broker - other.broker),
+  };
+}
+
+function moveOf(view: ClusterView, { order, before, bytes }: Start): Move {
+  const { replicas, leader, isr, addingReplicas } = findPartition(view, order) ?? before;
+  const isComplete = replicas.join() === order.replicas.join() && addingReplicas.length === 0;
+  const replicasBefore = before.replicas.filter((id) => !before.addingReplicas.includes(id));
+  const needed = leader === noLeader ? replicasBefore : order.replicas.filter((id) => !isr.includes(id));
+  // A broker without a known rack may be alone in one.
+  const racks = (ids: readonly number[]) => new Set(ids.map((id) => view.node(id)?.rack ?? id)).size;
+  return {
+    ...order,
+    replicasBefore,
+    leaderBefore: before.leader,
+    leader,
+    bytes,
+    isComplete,
+    waitsFor: isComplete ? [] : needed,
+    isBelowMinIsr: order.replicas.length < minInsyncReplicas(view, order.topic),
+    losesRack: racks(order.replicas) < Math.min(racks(replicasBefore), order.replicas.length),
+  };
+}

@@ -1,0 +1,69 @@
+import { noLeader } from '../../model/cluster';
+import { partitionText } from '../../protocol/topicPartition';
+import { counted, type Phrase } from '../../text/phrase';
+import type { Canvas } from '../overview/canvas';
+import { folded, limitedTable, spanText } from './lines';
+import type { Move, Reassignment } from './reassign';
+
+/** What a plan does: a summary, the traffic of the brokers, and the partitions, those with a problem first. */
+export function* reassignLines(result: Reassignment, canvas: Canvas, isWhole: boolean): Iterable<string> {
+  const { paint, tell } = canvas;
+  const { brokers, partitions, isComplete } = result;
+  const stuck = partitions.filter((move) => !move.isComplete).length;
+  const bytes = sizeText(partitions.reduce((sum, move) => sum + move.bytes, 0));
+  const troubled = partitions.filter((move) => problemsOf(move).length > 0);
+  const texts = isComplete
+    ? [
+        paint.good(tell(['The plan completes: {0}, {1} to copy', counted(partitions.length, 'partition'), bytes])),
+        tell(durationOf(result)),
+        ...(troubled.length > 0
+          ? [paint.warning(tell(['{0} less safe afterwards', counted(troubled.length, 'partition')]))]
+          : []),
+      ]
+    : [paint.bad(tell(['The plan does not complete: {0} stuck', counted(stuck, 'partition')]))];
+  for (const text of texts) yield* folded(text, canvas);
+  if (brokers.length > 0) {
+    yield '';
+    const rows = brokers.map((each) => [String(each.broker), sizeText(each.sentBytes), sizeText(each.receivedBytes)]);
+    yield* limitedTable([['Broker'], ['Sends'], ['Receives']], rows, canvas, isWhole);
+  }
+  yield '';
+  const change = (...states: readonly (string | number)[]) =>
+    [...new Set(states)].map((each) => (each === noLeader ? '-' : each)).join(' -> ');
+  const rows = [...new Set([...troubled, ...partitions])].map((move) => [
+    partitionText(move),
+    change(move.replicasBefore.join(), move.replicas.join()),
+    change(move.leaderBefore, move.leader),
+    sizeText(move.bytes),
+    problemsOf(move)
+      .map((problem) => paint.bad(tell(problem)))
+      .join(', ') || '-',
+  ]);
+  yield* limitedTable([['Partition'], ['Replicas'], ['Leader'], ['To copy'], ['Problem']], rows, canvas, isWhole);
+}
+
+function durationOf({ brokers: [busiest], throttle, durationMs }: Reassignment): Phrase {
+  if (!busiest) return ['If the logs are not empty, make the copy again with the output of kafka-log-dirs --describe'];
+  if (throttle === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
+  return [
+    'At {0}/s it takes about {1}, because of broker {2}. New records make it longer',
+    sizeText(throttle),
+    spanText(durationMs!),
+    busiest.broker,
+  ];
+}
+
+function problemsOf({ isComplete, waitsFor, isBelowMinIsr, losesRack }: Move): readonly Phrase[] {
+  const problems: Phrase[] = [];
+  if (!isComplete)
+    problems.push(waitsFor.length > 0 ? ['stuck until broker {0} is in sync', waitsFor.join(', ')] : ['stuck']);
+  if (isBelowMinIsr) problems.push(['fewer replicas than min.insync.replicas']);
+  if (losesRack) problems.push(['in fewer racks than before']);
+  return problems;
+}
+
+/** "1.5 GB". The units are decimal, because people write throttles so. */
+function sizeText(bytes: number): string {
+  const power = Math.min(Math.floor((String(bytes).length - 1) / 3), 4);
+  return power === 0 ? `${bytes} B` : `${(bytes / 1000 ** power).toFixed(1)} ${'kMGT'[power - 1]}B`;
+}
