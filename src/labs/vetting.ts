@@ -53,6 +53,8 @@ function objectionToCall([name = '', ...args]: readonly string[]): Objection | u
   }
   if (tool !== 'kafka-lab') return Object.hasOwn(tools, tool) ? undefined : `calls ${name}, which is none of its tools`;
   if (args[0] === 'lab') return 'calls kafka-lab lab, which is for people';
+  if (args.some((each) => each.startsWith('--like')) && args.some((each) => /:\d/.test(each)))
+    return 'connects to a real cluster';
   const path = args.find((each) => each.replaceAll(listenerScheme, '').includes('/') || each.includes('..'));
   return path === undefined ? undefined : `gives kafka-lab the path ${path}`;
 }

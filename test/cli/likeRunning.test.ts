@@ -86,7 +86,7 @@ test.each([
     `kafka-configs ${server} --alter --entity-type brokers --entity-name 2 --add-config background.threads=12`,
     'kafka-lab broker stop 1',
     'kafka-lab broker start 1',
-    'kafka-lab fault pause 5',
+    'kafka-lab fault slow-follower 5',
     `kafka-reassign-partitions ${server} --reassignment-json-file plan.json --execute`,
     'kafka-lab broker kill 5',
     'kafka-lab clock advance 40s',

@@ -213,7 +213,8 @@ async function copySecurely(): Promise<void> {
     makeCopy(what, expected, 'localhost:9192', [
       'security.protocol=SASL_SSL',
       `sasl.mechanism=${mechanism}`,
-      `sasl.jaas.config=${login(mechanism === 'PLAIN' ? 'Plain' : 'Scram')} \\\n  username="${user}" password="${secret}";`,
+      `sasl.jaas.config=${login(mechanism === 'PLAIN' ? 'Plain' : 'Scram')} \\`,
+      `  username="${user}" password="${secret}";`,
       ...trust,
     ]);
   await makeCopy('no settings', /security\.protocol/, 'localhost:9192');

@@ -57,7 +57,7 @@ export interface ReassignOptions {
 }
 
 /**
- * Lets kafka-reassign-partitions execute a plan on a temporary copy, so that it accepts only what the real tool accepts.
+ * Lets kafka-reassign-partitions execute a plan on a temporary copy, so that it is checked as by the real tool.
  * @throws CliRefusal with the tool's message if it refuses the plan
  */
 export function reassign(context: CliContext, file: string, options: ReassignOptions): Promise<Reassignment> {
