@@ -7,11 +7,16 @@ import type { ClusterView, Turn } from '../model/turn';
 /**
  * meta.properties of a directory; undefined if there is none. Files that kafka-storage wrote come first. kafka-lab
  * formatted all other directories of nodes.
+ * @param reader the node that reads it. In a copy of a real cluster, several brokers may have the same path.
  */
-export function metaPropertiesOf(view: ClusterView, directory: string): MetaProperties | undefined {
+export function metaPropertiesOf(
+  view: ClusterView,
+  directory: string,
+  reader?: ClusterNode,
+): MetaProperties | undefined {
   const formatted = view.formattedDir(directory);
   if (formatted) return { ...formatted, version: 1 };
-  const node = view.nodes().find((each) => allDirsOf(each).includes(directory));
+  const node = reader ?? view.nodes().find((each) => allDirsOf(each).includes(directory));
   if (!node || formatted === null || (metadataDirOf(node) !== undefined && node.directoryId === '')) return undefined;
   const { id: nodeId, directoryId } = node;
   return { clusterId: view.clusterId, directoryId, nodeId, version: view.profile.metaProperties };
@@ -53,7 +58,7 @@ export function storageProblem(view: ClusterView, node: ClusterNode): StoragePro
   const failed = view.failedDirs(node.id);
   const dirs = allDirsOf(node).filter((dir) => !failed.has(dir));
   const formatted = dirs.flatMap((dir) => {
-    const found = metaPropertiesOf(view, dir);
+    const found = metaPropertiesOf(view, dir, node);
     return found ? [{ dir, found }] : [];
   });
   const [first] = formatted;

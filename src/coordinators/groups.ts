@@ -56,7 +56,7 @@ export function findGroup(view: ClusterView, id: string): Group | undefined {
 /** Like `findGroup`, but as the coordinator's responses show it: without unreplicated records. */
 export function readableGroup(view: ClusterView, id: string): Group | undefined {
   const partition = coordinatorOf(view, 'group', id);
-  return partition && readableGroupsIn(view, partition).get(id);
+  return partition && readableGroupsIn(view, partition, id).get(id);
 }
 
 /** The group's state as its coordinator has it: rebalancing, with members, or without. */

@@ -32,6 +32,7 @@ interface LoadedGroup extends Group {
  * @param endOffset where to stop reading; default: the log's end
  * @param log the replica's log to read; default: the leader's
  * @param skipped the base offsets of batches to leave out
+ * @param only the one group that must be complete. Batches without its name are not decoded.
  */
 export function groupsIn(
   view: ClusterView,
@@ -39,6 +40,7 @@ export function groupsIn(
   endOffset?: number,
   log = leaderLog(view, partition),
   skipped?: ReadonlySet<number>,
+  only?: string,
 ): ReadonlyMap<string, Group> {
   const groups = new Map<string, LoadedGroup>();
   const positions = new Map<string, number>();
@@ -60,6 +62,7 @@ export function groupsIn(
       open.delete(producerId);
       continue;
     }
+    if (only !== undefined && batch.compression === 0 && !Buffer.from(batch.records).includes(only)) continue;
     for (const { key, value } of intactRecords(batch)) {
       const record = key && decodeGroupRecord(key, value);
       if (!record) continue;
@@ -76,7 +79,7 @@ export function groupsIn(
  * Like `groupsIn`, but as the coordinator's responses show the groups (OffsetFetch, DescribeGroups, ListGroups):
  * without unreplicated records. Offsets that are written but not replicated are pending.
  */
-export function readableGroupsIn(view: ClusterView, partition: Partition): ReadonlyMap<string, Group> {
+export function readableGroupsIn(view: ClusterView, partition: Partition, only?: string): ReadonlyMap<string, Group> {
   const log = leaderLog(view, partition);
   const endOffset = readableEndOf(view, partition);
   const failed = new Set(
@@ -86,7 +89,7 @@ export function readableGroupsIn(view: ClusterView, partition: Partition): Reado
         failedCommits && coordinatorOf(view, 'group', group)?.partition === partition.partition ? failedCommits : [],
       ),
   );
-  const groups = new Map(groupsIn(view, partition, endOffset, log, failed));
+  const groups = new Map(groupsIn(view, partition, endOffset, log, failed, only));
   // The later coordinator never shows unreplicated records.
   if (endOffset >= log.endOffset || hasCoordinatorRuntime(view)) return groups;
   for (const batch of batchesOf(view, partition, log, endOffset))

@@ -23,8 +23,14 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   replicaLogs({ topicKey, partition }: Pick<Partition, 'topicKey' | 'partition'>): ReadonlyMap<number, ReplicaLog> {
-    const rows = this.sql('SELECT * FROM log WHERE topic = ? AND partition = ?').all(topicKey, partition) as LogRow[];
-    return new Map(rows.map((row) => [row.broker, logFromRow(row)]));
+    // One text is read faster than an object for each row.
+    const text = this.sql(
+      `SELECT json_group_array(json_array(broker, start_offset, end_offset, high_watermark, fetched_offset, lineage,
+       first_segment, cleaned)) FROM log WHERE topic = ? AND partition = ?`,
+    )
+      .pluck()
+      .get(topicKey, partition) as string;
+    return new Map((JSON.parse(text) as LogRow[]).map((row) => [row[0], logFromRow(row)]));
   }
 
   hasNoLogs(): boolean {

@@ -151,7 +151,7 @@ export class Replay {
       this.partitions.changePartition(record);
     },
     ConfigRecord: (record) => {
-      this.view.forgetConfigs();
+      this.view.forgetConfigs(record.name);
       if (record.value === null)
         this.view
           .sql('DELETE FROM config WHERE type = ? AND resource = ? AND name = ?')

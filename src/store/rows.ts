@@ -124,16 +124,16 @@ export function nodeFromRow(row: NodeRow): ClusterNode {
   };
 }
 
-export interface LogRow {
-  readonly broker: number;
-  readonly start_offset: number;
-  readonly end_offset: number;
-  readonly high_watermark: number;
-  readonly fetched_offset: number;
-  readonly lineage: string;
-  readonly first_segment: number;
-  readonly cleaned: string;
-}
+export type LogRow = readonly [
+  broker: number,
+  startOffset: number,
+  endOffset: number,
+  highWatermark: number,
+  fetchedOffset: number,
+  lineage: string,
+  firstSegment: number,
+  cleaned: string,
+];
 
 export interface BatchRow {
   readonly leader_epoch: number;
@@ -188,17 +188,18 @@ function cleanedFromText(text: string): Cleaned | null {
 
 /** Converts a row to a replica's log. */
 export function logFromRow(row: LogRow): ReplicaLog {
-  const [cleaned = '', endOffset, bytes] = row.cleaned.split('/');
+  const [broker, startOffset, endOffset, highWatermark, fetchedOffset, lineage, firstSegment, rest] = row;
+  const [cleaned = '', originalEnd, bytes] = rest.split('/');
   return {
-    broker: row.broker,
-    startOffset: row.start_offset,
-    endOffset: row.end_offset,
-    highWatermark: row.high_watermark,
-    fetchedOffset: row.fetched_offset,
-    lineage: lineageFromText(row.lineage),
-    firstSegment: row.first_segment,
+    broker,
+    startOffset,
+    endOffset,
+    highWatermark,
+    fetchedOffset,
+    lineage: lineageFromText(lineage),
+    firstSegment,
     cleaned: cleanedFromText(cleaned),
-    ...(endOffset && { original: { endOffset: Number(endOffset), bytes: Number(bytes) } }),
+    ...(originalEnd && { original: { endOffset: Number(originalEnd), bytes: Number(bytes) } }),
   };
 }
 

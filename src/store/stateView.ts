@@ -60,8 +60,9 @@ export class StateView extends LogsView implements ClusterView {
   }
 
   /** Drops stored configurations and all values derived from them. */
-  forgetConfigs(): void {
-    this.logMemo.forget();
+  forgetConfigs(changed = ''): void {
+    // A reassignment sets throttles on hundreds of brokers, and no upkeep of logs depends on them.
+    if (!changed.includes('.replication.throttled.')) this.logMemo.forget();
     this.read.configs.clear();
   }
 
