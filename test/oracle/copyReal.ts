@@ -70,8 +70,9 @@ const onCopy = (command: string) => runCommand(command, '', cwd, [copy.links], c
 
 async function real(command: string): Promise<string> {
   const { out, err, exitCode } = await onReal(command);
-  if (exitCode !== 0) throw new Error(`${command}\n${out}${err}`);
-  await wait(500);
+  if (exitCode !== 0) check(command, false, out + err);
+  // Brokers need a moment to learn of a change.
+  if (!/describe|--list/.test(command)) await wait(500);
   return out;
 }
 
@@ -106,7 +107,7 @@ const describing = [
 ];
 const offsets =
   profile === '2.8-zk'
-    ? 'kafka-run-class.sh kafka.tools.GetOffsetShell --broker-list localhost:9092'
+    ? 'KAFKA_OPTS= kafka-run-class.sh kafka.tools.GetOffsetShell --broker-list localhost:9092'
     : `kafka-get-offsets.sh ${server}`;
 const describingMore = [
   `kafka-topics.sh ${server} --describe --under-min-isr-partitions`,
@@ -235,7 +236,9 @@ async function copySecurely(): Promise<void> {
 
 async function kill(id: number): Promise<void> {
   await cluster.killNode(id);
-  await wait(mode === 'zk' ? 28_000 : 16_000);
+  await wait(mode === 'zk' ? 22_000 : 12_000);
+  for (let tries = 0; tries < 20 && (await real(describing[0]!)).includes(`Leader: ${id}`); tries++) await wait(2000);
+  await wait(2000);
 }
 
 try {
