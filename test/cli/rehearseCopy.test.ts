@@ -104,6 +104,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
   test('a safe order restarts lagging brokers first, and a ZooKeeper controller last', () => {
     copy(profile, topic('a', '1,2', '1'), topic('b', '2,4,3', '2,4', 'min.insync.replicas=2'), sizes(0, 0, 0, 0));
     expect(rehearsed('restart')).toMatchObject({ hasBetterOrder: true, partitions: [{ broker: 1 }, { broker: 2 }] });
+    expect(rehearsed('lose 2')).toMatchObject({ belowMinIsr: 1 });
     const order = profile === '2.8-zk' ? '3, 2, 4, 1' : '3, 2, 1, 4';
     expect(rehearse('restart --safe-order').stdout).toContain(`A safe order: ${order}\n`);
     expect(rehearsed('restart 3 2 1')).toMatchObject({ hasBetterOrder: false, partitions: [] });
@@ -143,4 +144,12 @@ test('a copy keeps no password and no host name', () => {
 test('a lab may copy saved text, but not a running cluster', () => {
   expect(objectionTo('kafka-lab init --like topics.txt')).toBeUndefined();
   expect(objectionTo('kafka-lab init --like=localhost:9092')).toBe('connects to a real cluster');
+});
+
+test('a copy with the seed of its original gives new topics other ids', () => {
+  sandbox.run('kafka-lab init --seed 7');
+  sandbox.run(`kafka-topics ${server} --create --topic a`);
+  save('saved.txt', sandbox.run(`kafka-topics ${server} --describe`).stdout);
+  sandbox.run('kafka-lab init --seed 7 --force --like saved.txt');
+  expect(sandbox.run(`kafka-topics ${server} --create --topic b`)).toMatchObject({ stderr: '', exitCode: 0 });
 });

@@ -59,6 +59,11 @@ interface Watched {
   readonly minIsr: number;
   leader: number;
   isr: readonly number[];
+  /**
+   * Replicas of running brokers that stay outside the ISR. A copy does not know why, and lets them return at the next
+   * election. To be safe, they do not count until their broker has restarted.
+   */
+  lagging: readonly number[];
   nextLeader: number | null;
   hasUncleanElection: boolean;
   readonly withoutLeader: Stopwatch;
@@ -85,6 +90,9 @@ export class Outages {
     this.lostBefore = view.ledger.lostCounts();
     const brokers = view.nodes().filter((node) => isBroker(node) && isAlive(node) && node.process === 'running');
     this.serving = new Set(brokers.map(({ id }) => id));
+    const idle = new Set(
+      brokers.filter((node) => (node.catchUpSinceMs ?? node.throttledSinceMs) === null).map(({ id }) => id),
+    );
     for (const { id } of view.nodes()) this.byBroker.set(id, []);
     for (const topic of view.topics()) {
       for (const { partition, leader, replicas, isr } of view.partitionTexts(topic)) {
@@ -98,6 +106,7 @@ export class Outages {
           minIsr,
           leader,
           isr: inSync,
+          lagging: this.serving.has(leader) ? holders.filter((id) => idle.has(id) && !inSync.includes(id)) : [],
           nextLeader: null,
           withoutLeader: new Stopwatch(!this.serving.has(leader)),
           belowMinIsr: new Stopwatch(inSync.length < minIsr),
@@ -151,6 +160,7 @@ export class Outages {
       from.delete(record.id);
       to.add(record.id);
       for (const watched of this.byBroker.get(record.id) ?? []) {
+        watched.lagging = watched.lagging.filter((id) => id !== record.id);
         if (watched.isr.includes(record.id)) this.touched.add(watched);
         if (watched.leader === record.id) this.noteLeader(watched, timeMs);
       }
@@ -160,21 +170,19 @@ export class Outages {
   private change({ topicId, partitionId, leader, isr, unclean }: PartitionChangeRecord, timeMs: number): void {
     const watched = this.partitions.get(`${topicId}-${partitionId}`);
     if (!watched) return;
-    this.touched.add(watched);
-    if (unclean) watched.hasUncleanElection = true;
-    if (leader !== undefined) {
-      watched.leader = leader;
-      this.noteLeader(watched, timeMs);
+    if (unclean) {
+      watched.hasUncleanElection = true;
+      watched.lagging = [];
     }
-    if (isr) {
-      watched.isr = isr;
-      watched.belowMinIsr.note(isr.length < watched.minIsr, timeMs);
-    }
+    watched.leader = leader ?? watched.leader;
+    watched.isr = isr?.filter((id) => !watched.lagging.includes(id)) ?? watched.isr;
+    watched.belowMinIsr.note(watched.isr.length < watched.minIsr, timeMs);
+    this.noteLeader(watched, timeMs);
   }
 
   private noteLeader(watched: Watched, timeMs: number): void {
     this.touched.add(watched);
-    const isLed = this.serving.has(watched.leader);
+    const isLed = this.serving.has(watched.leader) && watched.isr.length > 0;
     if (isLed && watched.withoutLeader.ms === null) watched.nextLeader ??= watched.leader;
     watched.withoutLeader.note(!isLed, timeMs);
   }
