@@ -46,7 +46,10 @@ export function createTopic(
     const problem = checks[check]();
     if (problem) return problem;
   }
-  const topicId = randomUuid(() => turn.chance.bytes(16), turn.profile.idsMayStartWithDash);
+  let topicId: string;
+  // A copy with the seed of its original draws the ids that it already has.
+  do topicId = randomUuid(() => turn.chance.bytes(16), turn.profile.idsMayStartWithDash);
+  while (turn.topicById(topicId));
   turn.emit({ type: 'TopicRecord', topicId, name: topic.name });
   for (const [name, value] of Object.entries(topic.configs))
     turn.emit({ type: 'ConfigRecord', resourceType: 'topic', resourceName: topic.name, name, value });
