@@ -49,7 +49,7 @@ export function createTopic(
   let topicId: string;
   // A copy with the seed of its original draws the ids that it already has.
   do topicId = randomUuid(() => turn.chance.bytes(16), turn.profile.idsMayStartWithDash);
-  while (turn.topicById(topicId));
+  while (turn.partitionById(topicId, 0));
   turn.emit({ type: 'TopicRecord', topicId, name: topic.name });
   for (const [name, value] of Object.entries(topic.configs))
     turn.emit({ type: 'ConfigRecord', resourceType: 'topic', resourceName: topic.name, name, value });
