@@ -1,3 +1,6 @@
+import { Addresses, type Route } from '../model/addresses';
+import type { ClusterNode } from '../model/cluster';
+import type { ClusterView } from '../model/turn';
 import { logFacts } from '../profiles/logFacts';
 import type { LoggedCluster } from './loggedCluster';
 import { inMutableMap } from './orders';
@@ -29,11 +32,18 @@ export function checkConnections(cluster: LoggedCluster, node: LoggedNode): void
     failing.set(key, failure);
     const attempt = (repeats: number): void => {
       if (failing.get(key) !== failure) return;
-      cluster.write(node, failure.passage, { peer: failure.peer, repeats }, failure.values?.() ?? {});
+      cluster.write(node, failure.passage, failure.values?.() ?? {}, { peer: failure.peer, repeats });
       if (repeats < mostRepeats) cluster.later(node, failure.everyMs, () => attempt(repeats + 1));
     };
     cluster.later(node, failure.firstMs, () => attempt(0));
   }
+}
+
+/** Where a broker's address leads another broker. */
+function routeTo(cluster: LoggedCluster, node: LoggedNode, peer: LoggedNode): Route {
+  // Addresses reads only fields that logged nodes have, too.
+  const view = { nodes: () => [...cluster.nodes.values()], configuredResources: () => [] } as unknown as ClusterView;
+  return new Addresses(view).route(node as unknown as ClusterNode, peer.address);
 }
 
 function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<Failure> {
@@ -41,12 +51,17 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<Failure
   const { controller, office, view } = cluster;
   for (const [leaderId, replicas] of node.memory.fetchers) {
     const peer = cluster.nodes.get(leaderId);
-    if (!peer || replicas.size === 0 || !(peer.isDown || isSilent(peer))) continue;
+    if (!peer || replicas.size === 0) continue;
+    const isMisled = peer.misleads.has('brokers') && typeof routeTo(cluster, node, peer).end === 'string';
+    if (!isMisled && !peer.isDown && !isSilent(peer)) continue;
     const backoffMs =
       cluster.setting(node, 'replica.fetch.backoff.ms', 1000) * logFacts[view.profile.toolVersion].fetchBackoffs;
     const timeoutMs = isSilent(peer) ? cluster.setting(node, 'replica.socket.timeout.ms', 30_000) : 0;
     const values = (): object => ({
       ...fetchSession(cluster, node, leaderId),
+      ...routeTo(cluster, node, peer),
+      // There never was a connection that could break.
+      ...(isMisled && { repeats: 1, sessionId: 'INVALID' }),
       fetched: inMutableMap([...replicas]),
       timeoutMs,
     });
@@ -64,8 +79,8 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<Failure
     if (cluster.isCut(node, 'zookeeper'))
       yield { passage: 'zookeeper-silent', peer: node, firstMs: silentMs, everyMs: 1.5 * silentMs, values };
     for (const peer of node === controller ? cluster.alive : [])
-      if (peer.isDown && peer.memory.inbox.length > 0)
-        yield { passage: 'broker-refuses', peer, firstMs: 0, everyMs: 100 };
+      if (peer.memory.inbox.length > 0 && (peer.isDown || typeof routeTo(cluster, node, peer).end === 'string'))
+        yield { passage: 'broker-refuses', peer, firstMs: 0, everyMs: 100, values: () => routeTo(cluster, node, peer) };
     return;
   }
   if (!cluster.hasQuorum) return;
@@ -79,5 +94,5 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<Failure
   if (node.isBroker && known?.isDown && !isLed)
     yield { passage: 'heartbeat-refused', peer: known, firstMs: 1000, everyMs: 1000 };
   if (node.isBroker && (!isLed || isSilent(controller)))
-    yield { passage: 'heartbeat-times-out', peer: node, firstMs: 4500, everyMs: 4500 };
+    yield { passage: 'heartbeat-times-out', peer: node, firstMs: 4500, everyMs: 4500, values: () => ({ isLed }) };
 }

@@ -142,7 +142,7 @@ export function logRegistration(cluster: LoggedCluster, node: LoggedNode): void 
   const incarnation = (node.incarnation = incarnationOf(node.id, brokerEpoch));
   const directories = node.dirs.map((dir) => node.idOfDir(dir));
   const values = { peer: node, brokerEpoch, incarnation, oldIncarnation, directories, isMigrating: !node.isKraft };
-  replay(cluster, 'registration-replayed', values, { supported: supportedFeatures(cluster) });
+  replay(cluster, 'registration-replayed', values, node.listeners, { supported: supportedFeatures(cluster) });
   loadMetadata(cluster, node);
 }
 

@@ -7,6 +7,8 @@ import { readLogTexts } from './texts';
 export type TailLine = Pick<NodeLogLine, 'timeMs' | 'node' | 'level' | 'message'> & { readonly offset: number };
 
 const shownLines = 6;
+/** More new records than this would keep the screen waiting for a second or longer. */
+const mostRecords = 20_000;
 const longestMessage = 400;
 
 /** The last important lines of all nodes, at any moment of the history. */
@@ -26,6 +28,7 @@ export class LogTail {
         take: (line) => this.keep(line),
       });
     }
+    if ((offset ?? view.past.lastOffset()) - this.logs.offset > mostRecords) return [];
     this.logs.read(view, offset);
     if (offset === undefined) return this.lines.slice(-shownLines);
     const untilMs = view.recordTimeMs(offset) ?? view.nowMs;

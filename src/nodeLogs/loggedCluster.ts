@@ -119,6 +119,7 @@ export class LoggedCluster {
 
   hearsController(node: LoggedNode): boolean {
     const { controller } = this;
+    if (node.misleads.has('controller') || node.misleads.has('new-controller')) return false;
     return (
       node.isRunning && !(controller && (node.isKraft ? this.isCut(node, controller) : this.isCut(controller, node)))
     );

@@ -93,9 +93,10 @@ export class NodeLogs {
     cluster.passTime(cluster.nowMs);
   }
 
-  /** Lines name the voters and a replica's directory before the history does. */
+  /** Lines depend on the voters, on addresses and on a replica's directory before the history has them. */
   private lookAhead(record: ClusterRecord): void {
-    if (record.type === 'RegisterNodeRecord') readRecord(logReaders, record, this.cluster);
+    const isMisled = record.type === 'FaultRecord' && record.kind === 'wrong-address';
+    if (record.type === 'RegisterNodeRecord' || isMisled) readRecord(logReaders, record, this.cluster);
     if (record.type !== 'AssignReplicasToDirsRecord' || record.future) return;
     for (const partition of record.partitions)
       this.cluster.nodes.get(record.brokerId)?.replicaDirs.set(`${record.topicId}-${partition}`, record.dir);

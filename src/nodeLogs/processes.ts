@@ -91,7 +91,11 @@ export function logSettings(cluster: LoggedCluster, node: LoggedNode, resource: 
 
 /** The last lines of a start. A broker that only returns into the cluster does not repeat them. */
 export function finishStart(cluster: LoggedCluster, node: LoggedNode): void {
-  if (!node.memory.hasStarted) cluster.write(node, 'process-started');
+  if (node.memory.hasStarted) return;
+  if (node.isController) cluster.write(node, 'listener-opens', { name: 'CONTROLLER', port: node.quorumPort });
+  for (const each of node.listeners.bound)
+    cluster.write(node, 'listener-opens', { host: each.host || '0.0.0.0' }, each);
+  cluster.write(node, 'process-started');
   node.memory.hasStarted = true;
 }
 

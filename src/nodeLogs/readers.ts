@@ -116,6 +116,9 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
     for (const partitionId of moved ? partitions : [])
       cluster.write(cluster.nodes.get(brokerId), 'dir-changed', cluster.partitionOf({ topicId, partitionId })!);
   },
+  ControllerFencedRecord(record, cluster) {
+    for (const node of cluster.alive) if (node.id !== record.brokerId) cluster.write(node, 'old-controller', record);
+  },
   LogDirsLostRecord: forgetDisks,
   FaultRecord: logFault,
   ProducerIdsRecord(record, cluster) {
@@ -123,7 +126,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   },
   ...nothing('BrokerCatchUpRecord', 'ThrottledFetchRecord', 'LeaderImbalanceRecord', 'AcknowledgeRecord'),
   ...nothing('ConsumerRedirectRecord', 'TransactionStateRecord', 'GroupHeartbeatRecord', 'FormatDirectoryRecord'),
-  ...nothing('ProducerIdRecord', 'ZnodeRecord', 'MigrationRecord', 'ControllerFencedRecord', 'ClientQuotaRecord'),
+  ...nothing('ProducerIdRecord', 'ZnodeRecord', 'MigrationRecord', 'ClientQuotaRecord'),
   ...nothing('UserScramCredentialRecord', 'RemoveUserScramCredentialRecord'),
   ...nothing('AccessControlEntryRecord', 'RemoveAccessControlEntryRecord'),
 };
@@ -147,6 +150,8 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
   const { sinceMs, target } = record;
   if (fault.kind === 'cut' && sinceMs === null) cluster.cuts.delete(target);
   else if (fault.kind === 'cut' && sinceMs !== null) cluster.cuts.set(target, { ...fault, sinceMs });
+  if (fault.kind === 'wrong-address')
+    cluster.nodes.get(fault.broker)?.misleads[sinceMs === null ? 'delete' : 'add'](fault.misleads);
   if (fault.kind !== 'failed-dir') return;
   const peer = cluster.nodes.get(fault.broker);
   if (sinceMs === null) peer?.failedDirs.delete(fault.dir);

@@ -80,6 +80,19 @@ export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition,
   cluster.writeAbout(replica, 'isr-updated', values, state);
 }
 
+/** A replaced leader has written a record that no follower fetches. It asks for a smaller ISR, and gets no answer. */
+export function logVainShrink(cluster: LoggedCluster, partition: LoggedPartition, leaderId: number): void {
+  const replica = cluster.nodes.get(leaderId)?.hosted.get(partition);
+  if (!replica?.known || replica.shrinksFrom === replica.known) return;
+  const known = (replica.shrinksFrom = replica.known);
+  const position = { endOffset: replica.log.highWatermark, caughtUpMs: cluster.nowMs };
+  const late = known.isr.filter((id) => id !== leaderId).map((id) => ({ id, ...position }));
+  cluster.later(replica.node, cluster.setting(replica.node, 'replica.lag.time.max.ms') / 2, () => {
+    if (replica.known === known && late.length > 0)
+      cluster.writeAbout(replica, 'isr-shrinks', { oldIsr: known.isr, isr: [leaderId], late });
+  });
+}
+
 /** AbstractFetcherManager.removeFetcherForPartitions. @param setName the class of the set, as Scala prints it */
 export function removeFetchers(cluster: LoggedCluster, removed: readonly Replica[], setName = 'Set'): void {
   for (const replica of removed) {

@@ -3,6 +3,7 @@ import { type Segment, segmentsOf } from '../log/segments';
 import type { Deletion, ReplicaLog, ReplicaLogsRecord } from '../model/log';
 import type { AppendRecord } from '../model/records';
 import type { LoggedCluster } from './loggedCluster';
+import { logVainShrink } from './replicas';
 import { type LoggedNode, type LoggedPartition, logOn, type Replica } from './state';
 
 // What a broker logs about the files of its replicas: kafka.log.UnifiedLog.
@@ -32,6 +33,7 @@ export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
     (partition.rolls ??= []).push(startOffset);
   const lineage = extend(before.lineage, epoch, startOffset);
   keepLog(cluster, partition, { ...before, broker: leader, endOffset, lineage });
+  if (leader !== partition.state.leader) logVainShrink(cluster, partition, leader);
 }
 
 /** Replicas have fetched, truncated or deleted records. */
@@ -46,7 +48,7 @@ export function logReplicaLogs(record: ReplicaLogsRecord, cluster: LoggedCluster
       const kept = filesOf(cluster, replica, { ...replica.log, endOffset: offset }).at(-1)!;
       const commonEpoch = epochAt(replica.log, Math.max(0, offset - 1));
       const losesCommitted = replica.log.highWatermark > offset;
-      const leaderWatermark = Math.min(replica.log.highWatermark, logOn(partition, peer.id).highWatermark);
+      const leaderWatermark = Math.min(replica.log.endOffset, logOn(partition, peer.id).highWatermark);
       const whole = leaderWatermark < replica.log.highWatermark && filesOf(cluster, replica).at(-1);
       cluster.writeAbout(
         replica,

@@ -1,8 +1,10 @@
 import { type ClusterNode, noLeader, type Partition, type ProcessState } from '../model/cluster';
+import type { FaultOf } from '../model/faults';
+import { type Listener, type Listeners, listenersIn } from '../model/listeners';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import { logDirsOf, metadataDirOf } from '../model/logDirs';
 import { controllerPort } from '../model/ports';
-import type { PartitionChangeRecord } from '../model/records';
+import type { PartitionChangeRecord, RecordOf } from '../model/records';
 
 // The texts in fixtures/logs use the fields and getters of this file by their names.
 
@@ -78,19 +80,24 @@ export class LoggedNode {
   directoryId = '';
   dirs: readonly string[] = [];
   metadataDir: string | undefined;
+  listeners: Listeners = { bound: [], advertised: [], interBroker: '' };
+  /** Why brokers or the controller do not reach it at its address. */
+  readonly misleads = new Set<FaultOf<'wrong-address'>['misleads']>();
 
   constructor(
     readonly id: number,
     readonly role: ClusterNode['role'],
     readonly host: string,
-    readonly port: number,
+    public port: number,
     readonly rack: string | null,
     readonly isRead: boolean,
   ) {}
 
-  configure({ properties, directoryId }: Pick<ClusterNode, 'properties'> & { readonly directoryId?: string }): void {
+  configure({ properties, directoryId, port }: Omit<RecordOf<'NodeConfigRecord'>, 'type'>): void {
     this.properties = properties;
     this.directoryId = directoryId ?? this.directoryId;
+    this.port = port ?? this.port;
+    if (this.isBroker) this.listeners = listenersIn(properties, this.container);
     this.dirs = logDirsOf(this);
     this.metadataDir = metadataDirOf(this);
   }
@@ -105,6 +112,16 @@ export class LoggedNode {
     return index < 1 ? this.directoryId : (index % 36).toString(36) + this.directoryId.slice(1);
   }
 
+  get container(): string | undefined {
+    return this.host === 'localhost' ? undefined : this.host;
+  }
+  /** Where other brokers connect to it. */
+  get address(): Listener {
+    const { advertised, interBroker } = this.listeners;
+    return (
+      advertised.find(({ name }) => name === interBroker) ?? { name: interBroker, host: this.host, port: this.port }
+    );
+  }
   get quorumPort(): number {
     return controllerPort(this);
   }
@@ -129,6 +146,8 @@ export class LoggedNode {
 export class Replica {
   /** The last decision that the broker's process has applied. */
   known: Leadership | undefined;
+  /** The state for which a replaced leader has asked for a smaller ISR. */
+  shrinksFrom: Leadership | undefined;
   fetchesFrom = noLeader;
   /** The last epoch in which it led. Its log knows this epoch even without a record. */
   ledEpoch = -1;

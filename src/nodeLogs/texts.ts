@@ -30,8 +30,8 @@ export interface LogTexts {
   readonly definitions: ReadonlyMap<string, readonly TextRow[]>;
 }
 
-/** A place for a value: `{name}`, `{list,}` without blanks, or `{name:text}` with a text for each item. */
-export const placePattern = /\{([a-z]\w*(?::\w+)?,?)\}/;
+/** A place for a value: `{name}`, `{list,}` or `{list }` with this separator, or `{name:text}` with a text for each item. */
+export const placePattern = /\{([a-z]\w*(?::\w+)?[, ]?)\}/;
 
 const rowPattern = /^(.*?)\b(INFO|WARN|ERROR|logger|text|include)(\*?) (\S+) ?(.*)$/;
 

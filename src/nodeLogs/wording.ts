@@ -81,12 +81,12 @@ export class Wording {
   }
 
   private place(place: string): Filler {
-    const [name = '', itemText] = place.replace(',', '').split(':');
+    const [name = '', itemText] = place.replace(/[, ]$/, '').split(':');
     if (this.texts.definitions.has(name)) {
       const choices = this.defined(name).map((row) => ({ holds: testOf(row.conditions), fill: this.filler(row.text) }));
       return (values) => choices.findLast(({ holds }) => holds(values))?.fill(values) ?? '';
     }
-    const separator = place.endsWith(',') ? ',' : ', ';
+    const separator = /[, ]$/.exec(place)?.[0] ?? ', ';
     const fillItem = itemText === undefined ? undefined : this.place(itemText);
     const textOf = (item: unknown, values: Values): string => {
       if (fillItem) return fillItem([typeof item === 'object' && item ? item : { item }, ...values]);

@@ -75,12 +75,12 @@ function shutDownControlled(cluster: LoggedCluster, id: number): void {
 export function logNewSession(cluster: LoggedCluster, peer: LoggedNode): void {
   const others = cluster.alive;
   const { hasStarted } = peer.memory;
+  peer.isAlive = true;
   if (hasStarted) {
     cluster.write(peer, 'session-expired', zooKeeperOf(cluster, peer));
     resign(cluster, peer);
   }
   peer.session = `0x${(firstSession + cluster.sessionCount++).toString(16)}`;
-  peer.isAlive = true;
   peer.memory.correlationId = 0;
   cluster.write(peer, 'session-opened', zooKeeperOf(cluster, peer));
   if (!hasStarted) loadLogs(cluster, peer);

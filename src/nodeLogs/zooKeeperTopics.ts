@@ -12,7 +12,10 @@ export function logNewPartitions(cluster: LoggedCluster): void {
     const added = inImmutableMap(numbered);
     const settings = settingsOf(cluster.configs.get(`topic ${added[0]!.topic}`));
     const values = { numbered, added, settings, count: added.length, mapName: added.length > 4 ? 'HashMap' : 'Map' };
-    cluster.write(controller, 'partitions-added', values, added[0]!, { isNewTopic: cluster.newTopics.has(topicId) });
+    cluster.write(controller, 'partitions-added', values, added[0]!, {
+      setName: cluster.topics.size > 4 ? 'HashSet' : 'Set',
+      isNewTopic: cluster.newTopics.has(topicId),
+    });
     for (const each of added) cluster.write(controller, 'partition-new', each, each.state);
     quietSteps(cluster, 2);
     for (const each of added) cluster.write(controller, 'partition-online', each, each.state);

@@ -12,10 +12,9 @@ const shownLines = 4;
 
 /** What an operator sees first: the alerts, and the last important lines of the nodes' logs. */
 export function Monitor({ scene, story, moment }: MonitorProps) {
-  const lines = story.frames
-    .slice(0, moment + 1)
-    .flatMap(({ logLines }) => logLines)
-    .slice(-shownLines);
+  const lines = (scene.logLines ?? story.frames.slice(0, moment + 1).flatMap(({ logLines }) => logLines)).slice(
+    -shownLines,
+  );
   return (
     <section class="monitor">
       <div class="alerts">

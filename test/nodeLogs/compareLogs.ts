@@ -49,8 +49,10 @@ const masks: readonly RegExp[] = [
 ];
 
 /** Lines that a node repeats as long as something lasts. Each of them counts once in a file. */
-const repeated =
-  /NetworkClient\)|FetchSessionHandler\)|Error in response|was unsuccessful|processing append|broker role|broker is in /;
+const repeated = new RegExp(
+  'NetworkClient\\)|FetchSessionHandler\\)|Error in response|was unsuccessful|processing append|broker role|' +
+    'broker is in |Unable to send a heartbeat|Client session timed out',
+);
 
 /** The recorder starts one node after the other. The nodes of a new simulated cluster do not wait for each other. */
 const waitsForOthers = /NetworkClient\)|was unsuccessful|Election (?:has )?timed out|to Unattached.* from Prospective/;

@@ -3,6 +3,7 @@ import type { PartitionCounts } from '../../metrics/partitionCounts';
 import type { Fate } from '../../model/ledger';
 import { DamagedRecords } from '../../model/ledger';
 import type { StoredCluster } from '../../model/storedCluster';
+import type { TailLine } from '../../nodeLogs/logTail';
 import { byTopicPartition } from '../../protocol/topicPartition';
 import { type Alert, alertsOf } from '../overview/alerts';
 import type { KnownTopics } from '../overview/knownTopics';
@@ -31,6 +32,8 @@ export interface ScenePartition extends PartitionOverview {
 export interface Scene extends Omit<ClusterOverview, 'partitions'> {
   readonly partitions: readonly ScenePartition[];
   readonly alerts: readonly Alert[];
+  /** Only in the present, because nodes also log between two frames. */
+  readonly logLines?: readonly TailLine[];
   /** The first znodes with their data. Empty if the cluster has no ZooKeeper, or if ZooKeeper does not answer. */
   readonly znodes: readonly { readonly path: string; readonly data: string | null }[];
 }

@@ -33,7 +33,8 @@ const tellingMs = 40;
 export async function servePage(context: CliContext, options: PageOptions): Promise<void> {
   const code = pageCode(context.installedAt);
   const language = languageHere(context);
-  const film = new Film(options.hasTopic, tellIn(language), new LogTail(context.installedAt));
+  const logs = new LogTail(context.installedAt);
+  const film = new Film(options.hasTopic, tellIn(language), logs);
   /** The past that was sent so far, for pages that open later. */
   let told: FilmPart[] = [];
   let scene: Scene | undefined;
@@ -46,7 +47,7 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
     try {
       return context.at(context.path, (session) =>
         session.read((view) => {
-          scene = sceneOf(view, options.hasTopic ? { hasTopic: options.hasTopic } : {});
+          scene = { ...sceneOf(view, options.hasTopic ? { hasTopic: options.hasTopic } : {}), logLines: logs.at(view) };
           const next = scene.clockMode === 'live' ? dueEvents(view)[0] : undefined;
           dueMs = next ? context.wallClock() + Math.max(0, next.atMs - view.nowMs) : Number.POSITIVE_INFINITY;
           server.send(present());

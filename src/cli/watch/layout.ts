@@ -92,7 +92,7 @@ function partsOf({ overview, logLines }: Seen, above: number, canvas: Canvas): r
 function logPart(logLines: Seen['logLines'], { paint, tell }: Canvas): Part {
   const lines = logLines.map(({ timeMs, node, level, message }) => {
     const painted = level === 'INFO' ? level : paint.bad(level);
-    return `${paint.faint(timeText(timeMs))} ${String(node).padStart(3)} ${painted} ${message}`;
+    return `${paint.faint(timeText(timeMs).slice(11, 19))} ${String(node).padStart(3)} ${painted} ${message}`;
   });
   const heading = paint.heading(tell(['Last log lines (all of a node: kafka-lab log ID)']));
   return {
