@@ -1,15 +1,7 @@
-import type { ProfileId } from './profile';
-
-const later = ['3.9-zk', '3.9-kraft', '4.3-kraft'] as const;
+import { profilesSince } from './releases';
 
 /** The profiles that have a metric. The table in metrics/table names one of these groups for each metric. */
-export const metricReleases = {
-  all: new Set<ProfileId>(['2.8-zk', ...later]),
-  /** Since Kafka 3.x. */
-  later: new Set<ProfileId>(later),
-  /** Since Kafka 4.x. */
-  latest: new Set<ProfileId>(['4.3-kraft']),
-} as const;
+export const metricReleases = { all: profilesSince('2.8-zk'), later: profilesSince('3.9-zk') } as const;
 
-/** Since Kafka 4.x the numbers of raft-metrics are whole: "3" and not "3.0". */
-export const hasWholeRaftNumbers: ReadonlySet<ProfileId> = metricReleases.latest;
+/** In these profiles the numbers of raft-metrics are whole: "3" and not "3.0". */
+export const hasWholeRaftNumbers = profilesSince('4.3-kraft');

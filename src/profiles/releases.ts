@@ -70,6 +70,11 @@ export function isSince(release: Release, first: string): boolean {
   return kafkaReleases.indexOf(release) >= kafkaReleases.indexOf(first as KafkaRelease);
 }
 
+/** A profile and all later ones. */
+export function profilesSince(first: ProfileId): ReadonlySet<ProfileId> {
+  return new Set(profileIds.slice(profileIds.indexOf(first)));
+}
+
 function forEach<Key extends string, Value>(
   keys: readonly Key[],
   read: (key: Key) => Value,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffChars } from 'diff';
 import { parse } from 'yaml';
-import type { ProfileId } from '../../profiles/profile';
+import { type ProfileId, profilesSince } from '../../profiles/releases';
 import type { SettingsReader } from './readers';
 
 /** An explanation in one language. */
@@ -75,7 +75,10 @@ const tables = new Map<string, unknown>();
 /** Reads one of the tables that come with the package. */
 export function readTable<Name extends keyof Tables>(installedAt: string, name: Name): Tables[Name] {
   const path = join(installedAt, 'fixtures', 'explain', `${name}.yaml`);
-  if (!tables.has(path)) tables.set(path, parse(readFileSync(path, 'utf8')));
+  // `since: 3.9-kraft` stands for this profile and all later ones.
+  const withProfiles = ({ since, ...entry }: { readonly since?: ProfileId }) =>
+    since ? { ...entry, profiles: [...profilesSince(since)] } : entry;
+  if (!tables.has(path)) tables.set(path, (parse(readFileSync(path, 'utf8')) as readonly object[]).map(withProfiles));
   return tables.get(path) as Tables[Name];
 }
 

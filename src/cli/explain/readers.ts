@@ -1,4 +1,5 @@
 import type { Profile } from '../../profiles/profile';
+import { byRelease } from '../../profiles/releases';
 import type { Phrase } from '../../text/phrase';
 import type { Page, Row } from './page';
 
@@ -48,7 +49,8 @@ export function clientSettings(
   return new Map(
     readers.flatMap((reader) => {
       const { settings, clients: owners, default: value } = reader;
-      const defaultValue = typeof value === 'string' ? value : value?.[version];
+      const defaultValue =
+        typeof value === 'string' ? value : byRelease<string | undefined>({ '2.8': undefined, ...value })[version];
       if (owners === undefined || defaultValue === undefined) return [];
       return settings.map((name) => [name, { name, clients: owners, defaultValue, reader }] as const);
     }),
