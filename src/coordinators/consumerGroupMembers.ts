@@ -161,7 +161,7 @@ export class ConsumerGroupChange {
       if (before && JSON.stringify(numbersByTopicId(before)) === JSON.stringify(topicPartitions)) continue;
       this.add({ kind: 'target', group: id, member, value: { topicPartitions } });
     }
-    const assignmentTimestamp = turn.profile.groupRecords === 'later' ? { assignmentTimestamp: turn.nowMs } : {};
+    const assignmentTimestamp = turn.profile.timesAssignments ? { assignmentTimestamp: turn.nowMs } : {};
     const value = { assignmentEpoch: group.epoch, ...assignmentTimestamp };
     this.add({ kind: 'targetEpoch', group: id, member: null, value });
   }

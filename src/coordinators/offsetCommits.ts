@@ -82,7 +82,7 @@ function consumerCommitProblem(
   const isClassic = Boolean(member.about.classicMemberMetadata);
   if (!isTransactional && !isClassic && apiVersion < firstVersionWithEpochs) return 'UNSUPPORTED_VERSION';
   const isOld = generation < member.epoch && partitions.every((each) => gotBefore(view, member, each, generation));
-  if (generation === member.epoch || isOld) return 'NONE';
+  if (generation === member.epoch || (isOld && view.profile.acceptsLateCommits)) return 'NONE';
   return isClassic || isTransactional ? 'ILLEGAL_GENERATION' : 'STALE_MEMBER_EPOCH';
 }
 

@@ -44,7 +44,7 @@ export function groupToJoin(turn: Turn, id: string): ConsumerGroupChange | Failu
   const change = new ConsumerGroupChange(
     turn,
     id,
-    found?.consumer ?? new ConsumerGroup(turn.profile.groupRecords === 'later' ? 1 : 0),
+    found?.consumer ?? new ConsumerGroup(turn.profile.timesAssignments ? 1 : 0),
   );
   if (found?.consumer || (!found && !turn.groupMetadata(id))) return change;
   const isEmpty = found && stateOf(turn, found) === 'Empty';

@@ -34,7 +34,7 @@ export const adminExceptions = byRelease<{ readonly commandFailed: string; reado
     commandFailed: 'org.apache.kafka.server.common.AdminCommandFailedException',
     operation: 'org.apache.kafka.server.common.AdminOperationException',
   },
-  '4.3': {
+  '4.1': {
     commandFailed: 'org.apache.kafka.tools.AdminCommandFailedException',
     operation: 'org.apache.kafka.tools.AdminOperationException',
   },
@@ -44,6 +44,8 @@ export const adminExceptions = byRelease<{ readonly commandFailed: string; reado
 export const jacksonReleases = byRelease<JacksonRelease>({
   '2.8': jackson210,
   '3.9': jackson216,
+  // Jackson 2.19
+  '4.1': { ...jackson221, pointsAtToken: false },
   '4.3': jackson221,
 });
 

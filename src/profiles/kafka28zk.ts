@@ -24,6 +24,8 @@ export const kafka28zk: Profile = {
   toolVersion: '2.8',
   mode: 'zookeeper',
   emptyGroups: 'go',
+  timesAssignments: false,
+  acceptsLateCommits: false,
   groupRecords: 'classic',
   requestRules: 'zk-2',
   closestReplicaIsInSync: false,

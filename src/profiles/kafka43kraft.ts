@@ -6,6 +6,8 @@ import type { Profile } from './profile';
 export const kafka43kraft: Profile = {
   ...kafka39kraft,
   emptyGroups: 'stay',
+  timesAssignments: true,
+  acceptsLateCommits: true,
   groupRecords: 'later',
   offersConsumerProtocol: 'always',
   fetchOfUnknownPartition: { abortedTransactions: [], records: new Uint8Array() },

@@ -33,7 +33,7 @@ export interface Profile {
   readonly raisesHighWatermarkOnShrink: boolean;
   /**
    * A coordinator treats a partition without a leader as deleted and sends it no end marker, so the transaction hangs
-   * there (KRaftMetadataCache.getPartitionLeaderEndpoint, 4.x).
+   * there (KRaftMetadataCache.getPartitionLeaderEndpoint, 4.3).
    */
   readonly forgetsLeaderlessMarkers: boolean;
   /**
@@ -138,6 +138,10 @@ export interface Profile {
    * offsets (KIP-848).
    */
   readonly groupRecords: 'classic' | 'later';
+  /** KIP-1263: a group of the consumer protocol starts with epoch 1, and its assignments have a timestamp. */
+  readonly timesAssignments: boolean;
+  /** A member may commit with an earlier epoch if it already had the partitions then. */
+  readonly acceptsLateCommits: boolean;
   /** Leaders only redirect consumers to followers in the ISR (ReplicaManager.findPreferredReadReplica). */
   readonly closestReplicaIsInSync: boolean;
   /** These fields of a Fetch response for a partition that does not exist (FetchResponse.partitionResponse). */

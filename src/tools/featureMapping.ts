@@ -16,7 +16,10 @@ export function defaultLevels(profile: Profile, level: number): readonly (readon
 export function versionMapping(profile: Profile, release: string | undefined): readonly string[] {
   const latest = metadataVersionText(profile, profile.features[metadataVersion]!.max);
   const name = release ?? latest;
-  const version = metadataVersionNamed(profile, name) ?? unknownVersion(profile, name);
+  const version = metadataVersionNamed(profile, name);
+  const { unknownRelease } = toolsVersions[profile.toolVersion];
+  if (!version && unknownRelease) throw refused(unknownRelease(name, latest));
+  if (!version) unknownVersion(profile, name);
   return [
     `${metadataVersion}=${version.level} (${name})`,
     ...defaultLevels(profile, version.level).map(([feature, level]) => `${feature}=${level}`),
@@ -32,9 +35,9 @@ export function featureDependencies(profile: Profile, features: readonly string[
       if (!version) throw refused(`Unknown metadata.version ${level}`);
       return [`${name}=${level} (${version.name}) has no dependencies.`];
     }
-    const range = profile.features[name];
-    if (!range) throw refused(`Unknown feature: ${name}`);
-    if (level < range.min || level > range.max) throw refused(`No feature:${name} with feature level ${level}`);
+    const levels = new Map(toolsVersions[profile.toolVersion].featureBootstraps).get(name);
+    if (!levels) throw refused(`Unknown feature: ${name}`);
+    if (level < 0 || level > levels.length) throw refused(`No feature:${name} with feature level ${level}`);
     const needed = profile.featureDependencies[`${name}=${level}`];
     if (needed === undefined) return [`${name}=${level} has no dependencies.`];
     return [`${name}=${level} requires:`, `    ${metadataVersion}=${needed} (${metadataVersionText(profile, needed)})`];

@@ -18,6 +18,8 @@ interface ToolsVersion {
   /** The newest metadata.version in the message about an unknown one. */
   readonly newestNamedMetadataVersion: number;
   readonly unknownMetadataVersion: (name: string, known: string) => string;
+  /** The message of version-mapping, if it differs from that one. */
+  readonly unknownRelease?: ((name: string, latest: string) => string) | undefined;
 }
 
 const shareGroups = { why: 'was added in Kafka 4.0' };
@@ -66,7 +68,7 @@ export const toolsVersions = factsByRelease<ToolsVersion>({
       `${messageFormatIgnored(value)} or if the inter.broker.protocol.version is 3.0 or newer. This configuration is ` +
       'deprecated and it will be removed in Apache Kafka 4.0.',
   },
-  '4.3': {
+  '4.1': {
     missing: {
       'kafka-preferred-replica-election': preferredElection,
       'zookeeper-shell': { why: 'was removed together with ZooKeeper', instead: 'kafka-metadata-quorum' },
@@ -84,8 +86,15 @@ export const toolsVersions = factsByRelease<ToolsVersion>({
       ['share.version', [28]],
       ['streams.version', [29]],
     ],
+    newestNamedMetadataVersion: 27,
+    unknownMetadataVersion: (name, known) =>
+      `Unknown metadata.version ${name}. Supported metadata.version are ${known}`,
+    unknownRelease: (name, latest) => `Unknown release version '${name}'. Supported versions are: 3.3-IV3 to ${latest}`,
+  },
+  '4.3': {
     newestNamedMetadataVersion: 31,
     unknownMetadataVersion: (name, known) =>
       `Unknown metadata.version '${name}'. Supported metadata.version are: ${known}`,
+    unknownRelease: undefined,
   },
 });

@@ -33,7 +33,7 @@ export const producerMetrics: MetricNames = {
       io-wait-time-ns-total io-waittime-total iotime-total metadata-wait-time-ns-total
       txn-abort-time-ns-total txn-begin-time-ns-total txn-commit-time-ns-total
       txn-init-time-ns-total txn-send-offsets-time-ns-total`,
-    '4.3': `
+    '4.1': `
       bufferpool-wait-time-ns-total flush-time-ns-total io-time-ns-total io-wait-time-ns-total
       metadata-wait-time-ns-total txn-abort-time-ns-total txn-begin-time-ns-total
       txn-commit-time-ns-total txn-init-time-ns-total txn-prepare-time-ns-total
@@ -59,7 +59,7 @@ export const consumerMetrics: MetricNames = {
     '3.9': `
       commit-sync-time-ns-total committed-time-ns-total io-time-ns-total io-wait-time-ns-total
       io-waittime-total iotime-total`,
-    '4.3': 'commit-sync-time-ns-total committed-time-ns-total io-time-ns-total io-wait-time-ns-total',
+    '4.1': 'commit-sync-time-ns-total committed-time-ns-total io-time-ns-total io-wait-time-ns-total',
   }),
 };
 

@@ -14,5 +14,5 @@ interface ProducerVersion {
 export const producerVersions = factsByRelease<ProducerVersion>({
   '2.8': { lingerMs: 0, mayIgnoreKeys: false, leavesOutPartitions: true },
   '3.9': { mayIgnoreKeys: true, leavesOutPartitions: false },
-  '4.3': { lingerMs: 5 },
+  '4.1': { lingerMs: 5 },
 });

@@ -51,7 +51,11 @@ function runCheck(catalog: ConfigCatalog, check: ReconfigurationCheck, change: C
     case 'thread-pools':
       return checkPools(catalog, catalog.rules.threadPools, change);
     case 'remote-thread-pools':
-      return checkPools(catalog, catalog.rules.remoteThreadPools, change);
+      return checkPools(
+        catalog,
+        catalog.rules.remoteThreadPools.filter((name) => catalog.broker.has(name)),
+        change,
+      );
     case 'log-cleaner':
       return checkCleanerThreads(
         intOf(catalog, before, 'log.cleaner.threads'),

@@ -84,7 +84,7 @@ function checkCompactionLag(valueOf: ValueOf): ConfigFailure | undefined {
 }
 
 function checkRemotePolicy(
-  cleanupPolicies: 'not-compact' | 'only-delete',
+  cleanupPolicies: 'not-compact' | 'only-delete' | 'delete-or-none',
   valueOf: ValueOf,
 ): ConfigFailure | undefined {
   const policies = valueOf('cleanup.policy') as readonly string[];
@@ -94,6 +94,9 @@ function checkRemotePolicy(
         ? configException('Remote log storage is unsupported for the compacted topics')
         : undefined;
     case 'only-delete':
+      if (policies.length > 0 && policies.every((policy) => policy === 'delete')) return undefined;
+      return configException('Remote log storage only supports topics with cleanup.policy=delete');
+    case 'delete-or-none':
       if (policies.every((policy) => policy === 'delete')) return undefined;
       return configException(
         'Remote log storage only supports topics with cleanup.policy=delete or cleanup.policy being an empty list.',

@@ -49,7 +49,7 @@ export function validateGroupConfigs(
   if (parsed.kind === 'failure') return invalid(parsed.failure.message);
   const valueOf = (name: string): number => parsed.values.get(name) as number;
   const brokerLimit = (name: string): number => brokerValue(catalog, controllerTexts, name) as number;
-  for (const name of bounded) {
+  for (const name of bounded.filter((each) => table.has(each))) {
     const [protocol, ...rest] = name.split('.');
     const min = `group.${protocol}.min.${rest.join('.')}`;
     const max = irregularMaximums.get(name) ?? `group.${protocol}.max.${rest.join('.')}`;
@@ -88,6 +88,10 @@ export function describeGroupConfigs(
     const definition = table.get(name)!;
     const parsed = parseConfig(definition, texts.get(name) ?? fromBroker.get(name));
     const value = parsed.kind === 'value' ? configText(definition, parsed.value) : null;
+    if (!catalog.rules.groupsShowBrokerSynonyms)
+      return describedConfig(name, value, [
+        { name, value, source: texts.has(name) ? 'DYNAMIC_GROUP_CONFIG' : 'DEFAULT_CONFIG' },
+      ]);
     const below: readonly ConfigSynonym[] =
       definition.brokerName === undefined
         ? [{ name, value: definition.defaultValue, source: 'DEFAULT_CONFIG' }]

@@ -8,7 +8,7 @@ export type ConfigValidator =
   | { readonly kind: 'oneOfIgnoringCase'; readonly values: readonly string[] }
   | { readonly kind: 'listOf'; readonly values: readonly string[] }
   /**
-   * ValidList since 4.1: no value may be empty, and duplicates are removed before the check. Without `values` any value
+   * ValidList since KIP-1161: no value may be empty, and duplicates are removed before the check. Without `values` any value
    * is valid.
    */
   | {
@@ -90,7 +90,7 @@ export const atLeast = (min: number): ConfigValidator => ({ kind: 'range', min }
 export const between = (min: number, max: number): ConfigValidator => ({ kind: 'range', min, max });
 /** `ValidString.in`. */
 export const oneOf = (...values: readonly string[]): ConfigValidator => ({ kind: 'oneOf', values });
-/** `ValidList.in` before 4.1. */
+/** `ValidList.in` before KIP-1161. */
 export const listOf = (...values: readonly string[]): ConfigValidator => ({ kind: 'listOf', values });
 /** `ThrottledReplicaListValidator`: partition:broker pairs, or a star. */
 export const throttledReplicas: ConfigValidator = { kind: 'throttledReplicas' };

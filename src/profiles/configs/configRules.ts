@@ -48,7 +48,7 @@ export interface ConfigRules {
    * Tiered storage (KIP-405): the required cleanup.policy, and whether a topic can disable it again (KIP-950, KRaft).
    */
   readonly remoteStorage:
-    | { readonly cleanupPolicies: 'not-compact' | 'only-delete'; readonly canBeLeft: boolean }
+    | { readonly cleanupPolicies: 'not-compact' | 'only-delete' | 'delete-or-none'; readonly canBeLeft: boolean }
     | undefined;
   /** The longest value that the controller stores, in characters. */
   readonly maxValueLength: number | undefined;
@@ -74,6 +74,8 @@ export interface ConfigRules {
   readonly showsInternalsOnceReconfigured: boolean;
   /** The order of a resource's configurations in a broker's response. */
   readonly responseOrder: 'scala-map' | 'java-map';
+  /** A group's configuration has the broker's default for it as a synonym. */
+  readonly groupsShowBrokerSynonyms: boolean;
   /** A topic's default of message.format.version, if the release ignores the broker's log.message.format.version. */
   readonly fixedMessageFormat: string | undefined;
   /**
@@ -122,6 +124,7 @@ export const configRules = factsByProfile<ConfigRules>({
     completesNodeId: false,
     showsInternalsOnceReconfigured: true,
     responseOrder: 'scala-map',
+    groupsShowBrokerSynonyms: false,
     fixedMessageFormat: undefined,
     timestampBoundsYield: false,
     quotaValues: 'whole',
@@ -161,8 +164,7 @@ export const configRules = factsByProfile<ConfigRules>({
     quotaValues: 'positive',
     namesQuotasAsZnodes: false,
   },
-  '4.3-kraft': {
-    remoteStorage: { cleanupPolicies: 'only-delete', canBeLeft: true },
+  '4.1-kraft': {
     maxValueLength: 32767,
     guardsMinInsyncReplicas: true,
     reconfigurationChecks: [
@@ -181,11 +183,16 @@ export const configRules = factsByProfile<ConfigRules>({
       'remote.log.manager.expiration.thread.pool.size',
       'remote.log.manager.follower.thread.pool.size',
     ],
-    setText: 'java',
-    responseOrder: 'java-map',
     fixedMessageFormat: undefined,
     timestampBoundsYield: false,
     parsesClientMetrics: true,
     groupBounds: { orEqual: 'or equal to', comparesHeartbeats: true },
+    remoteStorage: { cleanupPolicies: 'only-delete', canBeLeft: true },
+  },
+  '4.3-kraft': {
+    remoteStorage: { cleanupPolicies: 'delete-or-none', canBeLeft: true },
+    setText: 'java',
+    responseOrder: 'java-map',
+    groupsShowBrokerSynonyms: true,
   },
 });

@@ -198,7 +198,7 @@ export const versions = factsByRelease<AclsVersion>({
     listsAfterChange: false,
     hashPlaces: places39,
   },
-  '4.3': {
+  '4.1': {
     options: laterOptions,
     hasAuthorizers: false,
     authorizerWarning: undefined,
@@ -221,8 +221,8 @@ export const versions = factsByRelease<AclsVersion>({
       USER: ['ALL', 'CREATE_TOKENS', 'DESCRIBE_TOKENS'],
     },
     operationsText: (operations) => `[${operations.join(', ')}]`,
-    looksBeforeItAdds: true,
     hashPlaces: undefined,
     asksConsole: true,
   },
+  '4.3': { looksBeforeItAdds: true },
 });

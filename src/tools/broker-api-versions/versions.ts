@@ -9,5 +9,5 @@ interface BrokerApiVersionsVersion {
 /** The differences by release. */
 export const versions = factsByRelease<BrokerApiVersionsVersion>({
   '2.8': { isScala: true },
-  '4.3': { isScala: false },
+  '4.1': { isScala: false },
 });

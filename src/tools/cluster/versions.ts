@@ -54,6 +54,16 @@ function version(configIsDeprecated: boolean, commands: readonly ArgparseCommand
   return { parser, configIsDeprecated };
 }
 
+function withEndpoints(common: ArgparseCommand['arguments']): readonly ArgparseCommand[] {
+  const help = 'Whether to include fenced brokers when listing broker endpoints';
+  const fenced = { flags: ['--include-fenced-brokers'], action: 'store-true', help } as const;
+  return [
+    { ...clusterId, arguments: common },
+    { ...unregister, arguments: [...common, { ...brokerId, required: true }] },
+    { name: 'list-endpoints', help: 'List endpoints', arguments: [...common, fenced] },
+  ];
+}
+
 /** Commands and options of kafka-cluster by release. */
 export const versions = byRelease<ClusterVersion>({
   '2.8': version(false, [
@@ -64,20 +74,6 @@ export const versions = byRelease<ClusterVersion>({
     { ...clusterId, arguments: laterArguments },
     { ...unregister, arguments: [...laterArguments, { ...brokerId, required: true }] },
   ]),
-  '4.3': version(true, [
-    { ...clusterId, arguments: renamedArguments },
-    { ...unregister, arguments: [...renamedArguments, { ...brokerId, required: true }] },
-    {
-      name: 'list-endpoints',
-      help: 'List endpoints',
-      arguments: [
-        ...renamedArguments,
-        {
-          flags: ['--include-fenced-brokers'],
-          action: 'store-true',
-          help: 'Whether to include fenced brokers when listing broker endpoints',
-        },
-      ],
-    },
-  ]),
+  '4.1': version(false, withEndpoints(laterArguments)),
+  '4.3': version(true, withEndpoints(renamedArguments)),
 });

@@ -48,11 +48,11 @@ function alterResource(context: ToolContext, admin: AdminClient, change: Change)
   const { type, name, added, deleted } = change;
   const entries = (all: boolean) => resourceConfigs(context.profile, admin, type, name, all);
   if (type === 'broker-loggers') requireKnown([...deleted, ...added.keys()], entries(true), 'broker logger');
-  // Tools up to 3.9 check that the configurations to delete exist.
-  const isChecked = versions[context.profile.toolVersion].altersBrokersWhole && ['brokers', 'topics'].includes(type);
+  const { checksDeletions, altersBrokersWhole } = versions[context.profile.toolVersion];
+  const isChecked = checksDeletions && type !== 'broker-loggers';
   const old = isChecked ? entries(false) : [];
   if (isChecked) requireKnown(deleted, old, 'config');
-  if (isChecked && type === 'brokers') replaceBrokerConfigs(admin, change, old);
+  if (altersBrokersWhole && type === 'brokers') replaceBrokerConfigs(admin, change, old);
   else alterIncrementally(admin, change);
 }
 

@@ -65,8 +65,10 @@ export interface ConfigsVersion {
   readonly namesFlagsOf: readonly (readonly [OptionName, string])[];
   /** Entries are sorted by name. 2.8 has the order of its hash map. */
   readonly sortsEntries: boolean;
-  /** The tool replaces all dynamic configurations of a broker, and checks deletions itself (up to 3.9). */
+  /** The tool replaces all dynamic configurations of a broker (up to 3.9). */
   readonly altersBrokersWhole: boolean;
+  /** The tool refuses to delete a configuration that is not set. */
+  readonly checksDeletions: boolean;
   /** An invalid topic name is reported in one line, like an invalid configuration (since 4.0). */
   readonly foreseesInvalidTopics: boolean;
   /** --describe first checks that the entity exists (since 4.0). */
@@ -137,6 +139,7 @@ export const versions = factsByRelease<ConfigsVersion>({
     namesFlagsOf: nameFlags,
     sortsEntries: false,
     altersBrokersWhole: true,
+    checksDeletions: true,
     foreseesInvalidTopics: false,
     looksForEntityFirst: false,
     onlyBootstrapsThroughZooKeeper: false,
@@ -171,7 +174,7 @@ export const versions = factsByRelease<ConfigsVersion>({
     sortsEntries: true,
   },
   '4.0': { foreseesInvalidTopics: true, looksForEntityFirst: true },
-  '4.3': {
+  '4.1': {
     options: laterOptions,
     about:
       'This tool helps to manipulate and describe entity config for a topic, client, user, broker, ip, ' +
@@ -192,8 +195,8 @@ export const versions = factsByRelease<ConfigsVersion>({
     badPair:
       'all configs to be added must be in the format "key=val" or  "key=[val1,val2]" to group values which contain ' +
       'commas.',
-    configName: /^[$a-zA-Z0-9._-]*$/,
     namesFlagsOf: [...nameFlags, ['client-metrics', 'client-metrics'], ['group', 'groups']],
     altersBrokersWhole: false,
   },
+  '4.3': { configName: /^[$a-zA-Z0-9._-]*$/, checksDeletions: false },
 });

@@ -51,6 +51,7 @@ export const consoleConsumerOptions = byRelease({
     text('key-deserializer', 'deserializer for key', keys),
     text('whitelist', 'Java regex (String)', 'DEPRECATED: use --include.'),
   ],
+  '4.1': [...laterOptions, text('key-deserializer', 'deserializer for key', keys)],
   '4.3': [
     ...laterOptions,
     text('command-config', 'config file', consumerConfig),
@@ -119,9 +120,7 @@ export const versions = factsByRelease<ConsoleConsumerVersion>({
     },
     offsetKeyField: 'version',
   },
-  '4.3': {
-    renamesProperties: true,
-    hintsAtConsumerProtocol: true,
+  '4.1': {
     formatters: [
       ...[...laterFormatters, 'ShareGroup'].map((name) => `org.apache.kafka.tools.consumer.${name}MessageFormatter`),
       'org.apache.kafka.tools.consumer.group.share.ShareGroupStateMessageFormatter',
@@ -130,4 +129,5 @@ export const versions = factsByRelease<ConsoleConsumerVersion>({
     offsetKeyField: 'type',
     hasEpochs: true,
   },
+  '4.3': { renamesProperties: true, hintsAtConsumerProtocol: true },
 });

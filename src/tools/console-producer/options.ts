@@ -48,15 +48,12 @@ const renamed = [
 const portsMessage = 'Please provide valid host:port like host1:9091,host2:9092\n';
 
 function checkBrokerList(line: Line): void {
-  line.require('topic');
   line.text('topic');
   const [servers, brokerList] = [line.text('bootstrap-server'), line.text('broker-list')];
   if (!hasPorts(servers ?? brokerList!, line.version)) line.usage(`${portsMessage} `);
 }
 
-/** ConsoleProducerOptions.checkArgs of 4.x: first checks renamed options, then the servers. */
 function checkRenamed(line: Line): void {
-  line.require('topic');
   for (const [now, before] of renamed) {
     if (line.count(now, before) === 2) line.usage(`Options --${now} and --${before} cannot be specified together.`);
   }
@@ -70,6 +67,9 @@ function checkRenamed(line: Line): void {
         'instead.',
     );
   }
+}
+
+function checkServers(line: Line): void {
   const servers = line.text('bootstrap-server') ?? '';
   if (servers.trim() === '') line.usage('Error while validating the bootstrap address\n');
   if (!hasPorts(servers, line.version)) line.usage(portsMessage);
@@ -104,8 +104,10 @@ export function parseConsoleProducerOptions(
     onParserException: 'usage',
     read: (line) => {
       line.helpOrVersion('This tool helps to read data from standard input and publish it to Kafka.');
+      line.require('topic');
       if (versions[line.version].renamesOptions) checkRenamed(line);
-      else checkBrokerList(line);
+      if (versions[line.version].hasBrokerList) checkBrokerList(line);
+      else checkServers(line);
       line.enterCommand();
       line.number('batch-size');
       const topic = line.text('topic')!;

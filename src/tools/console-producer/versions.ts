@@ -55,6 +55,13 @@ const laterOptions = [
   long('timeout', ...linger, { defaultValue: 1000 }),
 ] as const;
 
+const javaOptions = [
+  ...commonOptions,
+  ...laterOptions,
+  text('bootstrap-server', connection, brokers),
+  text('line-reader', ...reader, { defaultValue: javaReader }),
+] as const;
+
 /** Options of kafka-console-producer by release. */
 export const consoleProducerOptions = byRelease({
   '2.8': [
@@ -67,13 +74,11 @@ export const consoleProducerOptions = byRelease({
     integer('timeout', ...linger, { defaultValue: 1000 }),
   ],
   '3.9': [...commonOptions, ...brokerListOptions, ...laterOptions],
+  '4.1': javaOptions,
   '4.3': [
-    ...commonOptions,
-    ...laterOptions,
-    text('bootstrap-server', connection, brokers),
+    ...javaOptions,
     text('command-config', 'config file', 'Properties file for the producer.'),
     text('command-property', 'producer_prop', 'A configuration of the producer, as key=value.'),
-    text('line-reader', ...reader, { defaultValue: javaReader }),
     text('reader-property', 'prop', 'A property of the reader, such as parse.key=true or key.separator=:.'),
   ],
 });
@@ -86,8 +91,10 @@ interface ConsoleProducerVersion {
   readonly wrongReader: (className: string) => JavaException & { readonly message: string };
   /** --batch-size sets the size of batches. In 2.8 it has no effect. */
   readonly usesBatchSize: boolean;
-  /** Options have new names, and the old ones work with a warning. There is only one option for servers. */
+  /** Options have new names, and the old ones work with a warning. */
   readonly renamesOptions: boolean;
+  /** The tool accepts --broker-list for --bootstrap-server. */
+  readonly hasBrokerList: boolean;
   /** Messages of the line reader: short, or with the name of the missing part. */
   readonly readerErrors: 'terse' | 'named';
   /** An error while reading becomes a KafkaException. */
@@ -106,6 +113,7 @@ export const versions = factsByRelease<ConsoleProducerVersion>({
     wrongReader: (className) => unusableClass(className, 'kafka.common.MessageReader'),
     usesBatchSize: false,
     renamesOptions: false,
+    hasBrokerList: true,
     readerErrors: 'terse',
     wrapsReaderExceptions: false,
     closesInHook: true,
@@ -116,11 +124,12 @@ export const versions = factsByRelease<ConsoleProducerVersion>({
     readerErrors: 'named',
     closesInHook: false,
   },
-  '4.3': {
+  '4.1': {
     readerClass: javaReader,
     wrongReader: () => illegalArgument('The reader must implement org.apache.kafka.tools.api.RecordReader interface'),
-    renamesOptions: true,
     wrapsReaderExceptions: true,
     closesInHook: true,
+    hasBrokerList: false,
   },
+  '4.3': { renamesOptions: true },
 });

@@ -13,7 +13,7 @@ export type ConsumerGroupsAction = (typeof laterActions)[number];
 export const consumerGroupsOptions = byRelease({
   '2.8': [...commonOptions, long(...timeout, { defaultValue: 5000 })],
   '3.9': [...commonOptions, long(...timeout, { defaultValue: 5000 }), typeOption],
-  '4.3': [
+  '4.1': [
     ...commonOptions,
     long(...timeout, { defaultValue: 30000 }),
     typeOption,
@@ -32,8 +32,8 @@ const noExecuteWarning = 'WARN: No action will be performed as the --execute opt
 const shouldAddDryRun =
   'You should add the --dry-run option explicitly if you are scripting this command and want to keep the current ' +
   'default behavior without prompting.';
-const futureRelease =
-  `${noExecuteWarning}In a future major release, the default behavior of this command will be to ` +
+const futureRelease = (gap: string) =>
+  `${noExecuteWarning}${gap}In a future major release, the default behavior of this command will be to ` +
   `prompt the user before executing the reset rather than doing a dry run. ${shouldAddDryRun}`;
 
 /** Differences between releases in checking arguments. */
@@ -43,7 +43,7 @@ export interface ConsumerGroupsRules {
   readonly exceptionsShowUsage: boolean;
   /** 2.8 checks the servers before it prints the help. */
   readonly helpComes: 'before-checks' | 'after-checks';
-  /** The order in which sets of options are checked and printed. In 4.x it is random. */
+  /** The order in which sets of options are checked and printed. In 4.3 it is random. */
   readonly order: <N extends OptionName>(names: readonly N[]) => readonly N[];
   readonly scenarioOrder: <N extends OptionName>(names: readonly N[]) => readonly N[];
   readonly scenarioSetText: (names: readonly string[]) => string;
@@ -69,7 +69,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     scenarioOrder: scalaOptionOrder,
     scenarioSetText: (names) => `HashSet(${names.join(', ')})`,
     offered: { describe: scopes, deleteOffsets: ['group', 'topic'] },
-    dryRunWarning: futureRelease,
+    dryRunWarning: futureRelease(''),
     states: classicStates,
     statesIgnoreCase: false,
     types: [],
@@ -85,15 +85,18 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     statesIgnoreCase: true,
     types: ['Consumer', 'Classic'],
   },
-  '4.3': {
+  '4.1': {
     actions: laterActions,
+    offered: { describe: scopes, deleteOffsets: ['group', 'topic'] },
+    types: ['Classic', 'Consumer'],
+    dryRunWarning: futureRelease(' '),
+  },
+  '4.3': {
     order: asGiven,
     scenarioOrder: asGiven,
-    offered: { describe: scopes, deleteOffsets: ['group', 'topic'] },
     dryRunWarning:
       `${noExecuteWarning} In version 5.0, this command will require either --dry-run or --execute to be ` +
       `specified. ${shouldAddDryRun}`,
-    types: ['Classic', 'Consumer'],
   },
 });
 
@@ -119,7 +122,7 @@ export interface GroupsWords {
   readonly lostPartitions: 'at-once' | 'in-time' | 'refused';
   /** The tool warns if a partition has no record after the given date. */
   readonly warnsOfEmptyPartitions: boolean;
-  /** 4.3 prints the exception of a failed deletion without the future's exception around it. */
+  /** 4.x prints the exception of a failed deletion without the future's exception around it. */
   readonly deletionFailures: 'wrapped' | 'bare';
   readonly resetRows: 'ended' | 'run-on' | 'begun-then-ended';
   readonly resetWidths: 'fixed' | 'fitted';
@@ -210,16 +213,12 @@ export const groupsWords = factsByRelease<GroupsWords>({
     alsoDeletedList: (groups) => `'${groups.join("'")}', '`,
     deletedRows: { widths: [30, 15, 15], rows: 'run-on', error: 'Error: :' },
   },
-  '4.3': {
+  '4.1': {
     rows: 'begun-then-ended',
-    offsetRows: 'by-name',
     resetFailures: { own: 'runtime', future: 'bare' },
-    lostPartitions: 'refused',
     deletionFailures: 'bare',
     resetRows: 'begun-then-ended',
-    resetWidths: 'fitted',
     assignment: 'colon',
-    logger: 'org.apache.kafka.tools.OffsetsUtils',
     stateGroupWidth: 'own',
     stateWidth: 20,
     noAssignor: '-',
@@ -232,5 +231,11 @@ export const groupsWords = factsByRelease<GroupsWords>({
     partitionErrors: 'Encountered some partition-level error, see the follow-up details.',
     unknownError: 'Encountered some unknown error',
     deletedRows: { widths: [15, 10, 15], rows: 'begun-then-ended', error: 'Error: ' },
+  },
+  '4.3': {
+    offsetRows: 'by-name',
+    lostPartitions: 'refused',
+    resetWidths: 'fitted',
+    logger: 'org.apache.kafka.tools.OffsetsUtils',
   },
 });

@@ -40,6 +40,13 @@ const earlyOptions = [
   integer('num-fetch-threads', 'count', 'DEPRECATED: does nothing.', { defaultValue: 1 }),
 ] as const;
 
+const laterOptions = (drawn: string) => [
+  ...commonOptions,
+  text(...connection),
+  long(...interval),
+  text('group', 'gid', group, { defaultValue: drawn }),
+];
+
 /**
  * Options of kafka-consumer-perf-test by release.
  * @param drawn a random group name, which differs in each run
@@ -51,11 +58,9 @@ export const consumerPerfTestOptions = byRelease({
     text('group', 'gid', group, { defaultValue: drawn }),
   ],
   '3.9': (drawn: string) => [...earlyOptions, long(...interval), text('group', 'gid', group, { defaultValue: drawn })],
+  '4.1': laterOptions,
   '4.3': (drawn: string) => [
-    ...commonOptions,
-    text(...connection),
-    long(...interval),
-    text('group', 'gid', group, { defaultValue: drawn }),
+    ...laterOptions(drawn),
     text('include', 'Java regex (String)', 'Topics to read, as a regular expression.'),
     text('command-property', 'prop1=val1', 'A configuration of the consumer, as key=value.'),
     text('command-config', 'config file', 'Properties file for the consumer.'),

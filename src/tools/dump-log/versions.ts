@@ -43,7 +43,7 @@ const laterOptions = [
 export const dumpLogOptions = byRelease({
   '2.8': [...commonOptions, ...decoderOptions(`${earlyPackage}StringDecoder`)],
   '3.9': laterOptions,
-  '4.3': [...laterOptions, flag('share-group-state-decoder', 'Read the log as __share_group_state.')],
+  '4.1': [...laterOptions, flag('share-group-state-decoder', 'Read the log as __share_group_state.')],
 });
 
 /** Differences between the releases of kafka-dump-log. */
@@ -56,9 +56,9 @@ export interface DumpWords {
   readonly optional: (offset: number | undefined) => string;
   /** Producer snapshots show when each producer last wrote. */
   readonly tellsLastTimestamp: boolean;
-  /** If a segment does not start at offset 0, the tool reports a gap before it (4.x). */
+  /** If a segment does not start at offset 0, the tool reports a gap before it. */
   readonly firstOffsetIsGap: boolean;
-  /** A file name without a suffix is reported as unknown. Before 4.x it causes an exception. */
+  /** A file name without a suffix is reported as unknown. In the Scala tool it causes an exception. */
   readonly ignoresNamesWithoutSuffix: boolean;
   /** The package of the exceptions about indexes. */
   readonly storagePackage: 'kafka.log' | 'org.apache.kafka.storage.internals.log';
@@ -91,6 +91,11 @@ const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 
 const optionalLong = (value: number | null | undefined) =>
   typeof value === 'number' ? `OptionalLong[${value}]` : 'OptionalLong.empty';
+
+const missingKey = (decoder: string) => (offset: number) => ({
+  exception: 'java.lang.RuntimeException',
+  message: `Failed to decode message at offset ${offset} using ${decoder} decoder (message had a missing key)`,
+});
 
 /** The messages of each release. */
 export const dumpWords = factsByRelease<DumpWords>({
@@ -130,18 +135,16 @@ export const dumpWords = factsByRelease<DumpWords>({
     storagePackage: 'org.apache.kafka.storage.internals.log',
     detail: 'own',
     problem: ({ message }) => message,
-    missingKey: (offset) => ({
-      exception: 'java.lang.RuntimeException',
-      message: `Failed to decode message at offset ${offset} using offset topic decoder (message had a missing key)`,
-    }),
+    missingKey: missingKey('offset topic'),
     groupKey: (record) => versioned(groupKey(record), 'type'),
     groupValue: (record) => versioned(groupValue(record, 'decoded')),
   },
-  '4.0': { firstOffsetIsGap: true, ignoresNamesWithoutSuffix: true },
+  '4.1': { tellsLeaderChanges: true, missingKey: missingKey('the specified') },
   '4.3': {
     listsBackwards: false,
     offsetsNotFound: (file) => `The following indexed offsets are not found in :${file}`,
-    tellsLeaderChanges: true,
+    firstOffsetIsGap: true,
+    ignoresNamesWithoutSuffix: true,
   },
 });
 
@@ -163,15 +166,21 @@ function refuseEarly(className: string): JavaException {
     : { exception: 'java.lang.ClassNotFoundException', message: className };
 }
 
+const noDecoder = (className: string) => ({ exception: 'java.lang.ClassCastException', message: `class ${className}` });
+
 /** The decoder classes of each release. */
 export const decoderClasses = byRelease<DecoderClasses>({
   '2.8': { package: earlyPackage, refuse: refuseEarly },
   '3.9': { package: laterPackage, movedFrom: earlyPackage, refuse: refuseEarly },
+  '4.1': {
+    package: laterPackage,
+    refuse: (className) => (isOtherClass(className) ? noDecoder(className) : refuseEarly(className)),
+  },
   '4.3': {
     package: laterPackage,
     refuse: (className) =>
       isOtherClass(className)
-        ? { exception: 'java.lang.ClassCastException', message: `class ${className}` }
+        ? noDecoder(className)
         : {
             exception: 'java.lang.RuntimeException',
             message: `Failed to load decoder class\nCaused by: java.lang.ClassNotFoundException: ${className}`,

@@ -99,20 +99,21 @@ const parserUpTo39 = parserOf(true, [
 
 const deprecated = 'DEPRECATED -- ';
 
-const laterParser = parserOf(false, [
-  {
-    name: 'describe',
-    help: describeHelp,
-    arguments: [
-      {
-        flags: ['--node-id'],
-        type: 'Integer',
-        help:
-          'The node id to which the requests should be sent. If not specified, the requests will be sent to an ' +
-          'arbitrary controller/broker.',
-      },
-    ],
-  },
+const nodeId = {
+  flags: ['--node-id'],
+  type: 'Integer',
+  help:
+    'The node id to which the requests should be sent. If not specified, the requests will be sent to an ' +
+    'arbitrary controller/broker.',
+} as const;
+
+/** @param latest the release's newest metadata.version */
+const laterCommands = (
+  latest: string,
+  downgradeHelp: string,
+  ofDescribe: ArgparseCommand['arguments'],
+): readonly ArgparseCommand[] => [
+  { name: 'describe', help: describeHelp, arguments: ofDescribe },
   {
     name: 'upgrade',
     help: upgradeHelp,
@@ -120,7 +121,7 @@ const laterParser = parserOf(false, [
   },
   {
     name: 'downgrade',
-    help: 'Downgrade one or more feature flags.',
+    help: downgradeHelp,
     arguments: [
       metadata('downgrade', deprecated),
       changedRelease('downgrade'),
@@ -138,7 +139,7 @@ const laterParser = parserOf(false, [
     arguments: [
       releaseVersion(
         'The release version to use for the corresponding feature mapping. The minimum is 3.3-IV3; the default is ' +
-          '4.3-IV0',
+          latest,
       ),
     ],
   },
@@ -158,7 +159,7 @@ const laterParser = parserOf(false, [
       },
     ],
   },
-]);
+];
 
 /** Differences between the releases of kafka-features. */
 interface FeaturesVersion {
@@ -184,8 +185,9 @@ export const versions = factsByRelease<FeaturesVersion>({
   },
   '3.9': { parser: parserUpTo39 },
   '4.0': { deprecatesMetadata: true },
+  '4.1': { parser: parserOf(true, laterCommands('4.1-IV1', upgradeHelp, [])) },
   '4.3': {
-    parser: laterParser,
+    parser: parserOf(false, laterCommands('4.3-IV0', 'Downgrade one or more feature flags.', [nodeId])),
     helpStatus: 0,
     shortensErrors: true,
     columns: { widths: [40, 15, 15, 15], separator: '  ' },

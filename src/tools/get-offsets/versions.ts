@@ -2,6 +2,7 @@ import { defaultOptions, flag, integer, long, on, text } from '../../parsing/jop
 import { byRelease, factsByRelease } from '../../profiles/releases';
 
 const addresses = 'HOST1:PORT1,...,HOST3:PORT3';
+const servers = text('bootstrap-server', addresses, 'REQUIRED: brokers to connect to.');
 
 const earlyOptions = [
   text('broker-list', 'hostname:port,...,hostname:port', 'REQUIRED: brokers to connect to.'),
@@ -27,9 +28,9 @@ const laterOptions = [
   ),
 ] as const;
 
-const timesUpTo39 = '-1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered';
-const placesUpTo39 = `<timestamp> / ${timesUpTo39}` as const;
-const places = `${placesUpTo39} / -6 or earliest-pending-upload`;
+const fiveTimes = '-1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered';
+const fivePlaces = `<timestamp> / ${fiveTimes}` as const;
+const places = `${fivePlaces} / -6 or earliest-pending-upload`;
 const timeOption = [
   'Which offset: a place of the log, or the first one at or after a timestamp.',
   { defaultValue: 'latest' },
@@ -40,15 +41,12 @@ export const getOffsetsOptions = byRelease({
   '2.8': earlyOptions,
   '3.9': [
     ...laterOptions,
-    on({ requiredUnless: 'broker-list' }, text('bootstrap-server', addresses, 'REQUIRED: brokers to connect to.')),
+    on({ requiredUnless: 'broker-list' }, servers),
     text('broker-list', addresses, 'DEPRECATED: use --bootstrap-server.'),
-    text('time', placesUpTo39, ...timeOption),
+    text('time', fivePlaces, ...timeOption),
   ],
-  '4.3': [
-    ...laterOptions,
-    text('bootstrap-server', addresses, 'REQUIRED: brokers to connect to.'),
-    text('time', places, ...timeOption),
-  ],
+  '4.1': [...laterOptions, servers, text('time', fivePlaces, ...timeOption)],
+  '4.3': [...laterOptions, servers, text('time', places, ...timeOption)],
 });
 
 /** Differences between the releases of kafka-get-offsets. */
@@ -64,6 +62,6 @@ interface GetOffsetsVersion {
 /** The differences by release. */
 export const versions = factsByRelease<GetOffsetsVersion>({
   '2.8': { isScala: true, timeCount: 2, times: '' },
-  '3.9': { isScala: false, timeCount: 5, times: timesUpTo39 },
-  '4.3': { timeCount: 6, times: `${timesUpTo39} / -6 or earliest-pending-upload` },
+  '3.9': { isScala: false, timeCount: 5, times: fiveTimes },
+  '4.3': { timeCount: 6, times: `${fiveTimes} / -6 or earliest-pending-upload` },
 });

@@ -96,7 +96,7 @@ interface MetadataQuorumVersion {
 /** The differences by release. 2.8 does not have kafka-metadata-quorum. */
 export const versions = factsByRelease<MetadataQuorumVersion>({
   '2.8': { parser: parserOf(commandConfig), showsUnknownDirectory: true },
-  '4.3': {
+  '4.1': {
     parser: parserOf(
       `${commandConfig} For add-controller, the file is used to specify the controller properties as well.`,
     ),

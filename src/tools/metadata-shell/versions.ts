@@ -38,17 +38,15 @@ export const versions = factsByRelease<MetadataShellVersion>({
     hasAclRecords: false,
     treeNeedsNodes: true,
   },
-  '4.3': {
+  '4.1': {
     parser: {
       ...earlyParser,
       arguments: [{ ...snapshot, required: true, help: 'The metadata snapshot file to read.' }],
     },
     hasMigration: false,
-    cordonsDirectories: true,
     wrapsMetadataVersion: true,
-    hasAclRecords: true,
-    treeNeedsNodes: false,
   },
+  '4.3': { cordonsDirectories: true, hasAclRecords: true, treeNeedsNodes: false },
 });
 
 const paths = (name: string, takes: 'any' | 'some', help: string): ArgparsePositional => ({ name, takes, help });

@@ -26,7 +26,7 @@ export function parseOtherGroupsOptions(
   argv: readonly string[],
   profile: ToolProfile,
 ): ParseOutcome<OtherGroupsOptions> {
-  const { options, about, oneAction, states } = groupKinds[kind];
+  const { options, about, oneAction, states } = groupKinds[profile.toolVersion][kind];
   return parseCommandLine(argv, profile, {
     options,
     read: (line): OtherGroupsOptions => {

@@ -25,7 +25,7 @@ function runTool(context: ToolContext, kind: GroupKind) {
     (_, thrown, thrownIn) => {
       if (thrownIn === 'options') return failInJvm(context, thrown);
       printError(context, `Executing ${kind} group command failed due to ${thrown.message}`, thrown);
-      return groupKinds[kind].failed;
+      return groupKinds[context.profile.toolVersion][kind].failed;
     },
   );
 }
@@ -46,7 +46,7 @@ function act(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions)
       const message = throwableText(exceptionOf(failure('GROUP_ID_NOT_FOUND', why)));
       const thrown = { exception: 'java.util.concurrent.ExecutionException', message };
       printError(context, `Executing ${kind} group command failed due to ${message}`, thrown);
-      return groupKinds[kind].failed;
+      return groupKinds[context.profile.toolVersion][kind].failed;
     }
     case 'delete':
       if (options.groups.length === 0) {

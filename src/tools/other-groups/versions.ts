@@ -1,4 +1,5 @@
 import { defaultOptions, flag, long, on, text } from '../../parsing/joptOption';
+import { byRelease } from '../../profiles/releases';
 
 const common = [
   ...defaultOptions,
@@ -8,14 +9,7 @@ const common = [
   flag('all-groups', 'All groups of this kind.'),
   flag('delete', 'Delete groups.'),
   flag('delete-offsets', 'Delete offsets of a group.'),
-  long('timeout', 'timeout (ms)', 'Longest to wait for the cluster.', { defaultValue: 30000 }),
   text('command-config', 'command config property file', 'Properties file for the admin client.'),
-  flag('reset-offsets', 'Reset offsets of a group without members.'),
-  flag('dry-run', 'Only show what --reset-offsets would do.'),
-  flag('execute', 'Carry out --reset-offsets.'),
-  text('to-datetime', 'datetime', 'Reset to a time, as YYYY-MM-DDThh:mm:ss.sss.'),
-  flag('to-earliest', 'Reset to the earliest offsets.'),
-  flag('to-latest', 'Reset to the latest offsets.'),
   on({ availableIf: ['describe'] }, flag('members', 'Describe the members of the group.')),
   on({ availableIf: ['describe'] }, flag('offsets', 'Describe partitions with their offsets, as without it.')),
   on(
@@ -25,14 +19,34 @@ const common = [
   on({ availableIf: ['describe'] }, flag('verbose', 'Describe more.')),
 ] as const;
 
+const timeout = (defaultValue: number) =>
+  long('timeout', 'timeout (ms)', 'Longest to wait for the cluster.', { defaultValue });
+
+const resetOptions = [
+  flag('reset-offsets', 'Reset offsets of a group without members.'),
+  flag('dry-run', 'Only show what --reset-offsets would do.'),
+  flag('execute', 'Carry out --reset-offsets.'),
+  text('to-datetime', 'datetime', 'Reset to a time, as YYYY-MM-DDThh:mm:ss.sss.'),
+  flag('to-earliest', 'Reset to the earliest offsets.'),
+  flag('to-latest', 'Reset to the latest offsets.'),
+] as const;
+
+const streamsOptions = [
+  ...common,
+  text('group', 'streams group', 'A group; may be repeated.'),
+  text('input-topic', 'topic', 'An input topic, or some of its partitions; may be repeated.'),
+  flag('all-input-topics', 'All input topics of a group.'),
+] as const;
+
 /** Kinds of groups that have their own tool since 4.1. */
 export type GroupKind = 'share' | 'streams';
 
-/** The options and messages of each tool. */
-export const groupKinds = {
+const kinds = {
   share: {
     options: [
       ...common,
+      ...resetOptions,
+      timeout(30000),
       text('group', 'share group', 'A group; may be repeated.'),
       text('topic', 'topic', 'A topic, or some of its partitions, as topic:0,1; may be repeated.'),
       flag('all-topics', 'All topics of a group.'),
@@ -46,10 +60,9 @@ export const groupKinds = {
   },
   streams: {
     options: [
-      ...common,
-      text('group', 'streams group', 'A group; may be repeated.'),
-      text('input-topic', 'topic', 'An input topic, or some of its partitions; may be repeated.'),
-      flag('all-input-topics', 'All input topics of a group.'),
+      ...streamsOptions,
+      ...resetOptions,
+      timeout(30000),
       long('to-offset', 'offset', 'Reset to an offset.'),
       text('from-file', 'path to CSV file', 'Reset to the offsets of a CSV file.'),
       text('by-duration', 'duration', 'Reset to what came so long ago, as PnDTnHnMnS.'),
@@ -66,3 +79,17 @@ export const groupKinds = {
     failed: 1,
   },
 } as const;
+
+/** The options and messages of each tool. The first kafka-streams-groups cannot reset offsets. */
+export const groupKinds = byRelease({
+  '2.8': {
+    ...kinds,
+    streams: {
+      ...kinds.streams,
+      options: [...streamsOptions, on({ availableIf: ['describe'] }, timeout(5000))],
+      oneAction: 'Command must include exactly one action: --list, --describe, --delete, or --delete-offsets.',
+      failed: 0,
+    },
+  },
+  '4.3': kinds,
+});

@@ -30,6 +30,7 @@ export interface ProducerPerfTestOptions {
 }
 
 const defaultClientId = 'perf-producer-client';
+const noProperties = 'Either --producer-props or --producer.config must be specified.';
 
 type Line = ArgparseLine<ProducerPerfTestOptions>;
 
@@ -71,8 +72,7 @@ function readCommon(
 function readEarly(line: Line, readFile: ReadFile, namesClient: boolean): ProducerPerfTestOptions {
   const given = line.texts('producer-props');
   const path = line.text('producer.config');
-  if (given === undefined && path === undefined)
-    line.wrong('Either --producer-props or --producer.config must be specified.');
+  if (given === undefined && path === undefined) line.wrong(noProperties);
   const properties = readProperties(line, path, given ?? [], readFile);
   const durationMs = line.number('transaction-duration-ms')!;
   if (durationMs > 0) properties.set('transactional.id', line.text('transactional-id')!);
@@ -87,24 +87,25 @@ function readEarly(line: Line, readFile: ReadFile, namesClient: boolean): Produc
 }
 
 /** ProducerPerformance.ConfigPostProcessor */
-function readLate(line: Line, readFile: ReadFile): ProducerPerfTestOptions {
+function readLate(line: Line, readFile: ReadFile, renamesOptions: boolean): ProducerPerfTestOptions {
+  const notPositive = (name: string) => line.wrong(`--${name} should be greater than zero${renamesOptions ? '.' : ''}`);
   const together = (one: string, other: string): void => {
     if (line.has(one) && line.has(other)) line.wrong(`--${one} and --${other} cannot be specified together.`);
   };
   const numRecords = line.number('num-records')!;
-  const warmupRecords = Math.max(line.number('warmup-records')!, 0);
-  const reportingIntervalMs = line.number('reporting-interval')!;
+  const warmupRecords = Math.max(line.number('warmup-records') ?? 0, 0);
+  const reportingIntervalMs = line.number('reporting-interval') ?? 5000;
   const duration = line.number('transaction-duration-ms');
-  if (numRecords <= 0) line.wrong('--num-records should be greater than zero.');
+  if (numRecords <= 0) notPositive('num-records');
   if (warmupRecords >= numRecords) {
     line.wrong(
       'The value for --warmup-records must be strictly fewer than the number of records in the test, --num-records.',
     );
   }
-  if (line.has('record-size') && line.number('record-size')! <= 0)
-    line.wrong('--record-size should be greater than zero.');
+  if (line.has('record-size') && line.number('record-size')! <= 0) notPositive('record-size');
   const sources = ['bootstrap-server', 'command-property', 'producer-props', 'producer.config', 'command-config'];
   if (!sources.some((name) => line.has(name))) {
+    if (!renamesOptions) line.wrong(noProperties);
     line.wrong(
       'At least one of --bootstrap-server, --command-property, --producer-props, --producer.config or ' +
         '--command-config must be specified.',
@@ -112,13 +113,13 @@ function readLate(line: Line, readFile: ReadFile): ProducerPerfTestOptions {
   }
   together('command-property', 'producer-props');
   together('command-config', 'producer.config');
-  if (duration !== undefined && duration <= 0) line.wrong('--transaction-duration-ms should be greater than zero.');
-  if (reportingIntervalMs <= 0) line.wrong('--reporting-interval should be greater than zero.');
+  if (duration !== undefined && duration <= 0) notPositive('transaction-duration-ms');
+  if (reportingIntervalMs <= 0) notPositive('reporting-interval');
   for (const [before, now] of [
     ['producer-props', 'command-property'],
     ['producer.config', 'command-config'],
   ] as const) {
-    if (line.has(before))
+    if (renamesOptions && line.has(before))
       line.print(
         `Option --${before} has been deprecated and will be removed in a future version. Use --${now} instead.`,
       );
@@ -149,12 +150,12 @@ export function parseProducerPerfTestOptions(
   profile: ToolProfile,
   readFile: ReadFile,
 ): ParseOutcome<ProducerPerfTestOptions> {
-  const { prog, parser, isEarly, namesClient } = versions[profile.toolVersion];
+  const { prog, parser, isEarly, namesClient, renamesOptions } = versions[profile.toolVersion];
   const tool: ArgparseTool<ProducerPerfTestOptions> = {
     prog,
     parser,
     helpStatus: 1,
-    read: (line) => (isEarly ? readEarly(line, readFile, namesClient) : readLate(line, readFile)),
+    read: (line) => (isEarly ? readEarly(line, readFile, namesClient) : readLate(line, readFile, renamesOptions)),
   };
   if (argv.length === 0) return { kind: 'usage', lines: argparseToolHelp(tool), exitCode: 0 };
   return parseArgparseTool(argv, tool);

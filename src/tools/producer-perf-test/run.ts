@@ -152,8 +152,8 @@ function run(
   }
   if (inTransaction > 0) throwIf(transactions?.end('commit'));
   producer.flush();
-  context.out(stats.total(clock.nowMs));
-  if (steady) context.out(steady.total(clock.nowMs));
+  context.out(stats.total(clock.nowMs, versions[context.profile.toolVersion].rateDecimals));
+  if (steady) context.out(steady.total(clock.nowMs, versions[context.profile.toolVersion].rateDecimals));
 }
 
 /** The payloads of the records: random capital letters, parts of a file, or the record's number. */
@@ -169,7 +169,7 @@ function readPayloads(context: ToolContext, { payload }: ProducerPerfTestOptions
       if (!text) throw new Thrown(illegalArgument('File does not exist or empty file provided.'));
       const pieces = text.split(payload.delimiter);
       while (pieces.at(-1) === '') pieces.pop();
-      context.out(`Number of messages read: ${pieces.length}`);
+      context.out(`Number of ${versions[context.profile.toolVersion].noun} read: ${pieces.length}`);
       const payloads = pieces.map((piece) => Buffer.from(piece));
       const next = generator();
       return () => payloads[next() % payloads.length]!;

@@ -35,13 +35,13 @@ export class PerfStats {
     return line;
   }
 
-  total(nowMs: number): string {
+  total(nowMs: number, decimals: number): string {
     const elapsedMs = Math.max(1, nowMs - this.startMs);
     const sorted = Int32Array.from(this.latenciesMs).sort();
     const records = sorted.length;
     const percentiles = [50, 95, 99, 99.9].map((n) => `${sorted[Math.floor((n / 100) * records)] ?? 0} ms ${n}th`);
     return (
-      `${records}${this.name} records sent, ${rate(records, elapsedMs).toFixed(6)} records/sec ` +
+      `${records}${this.name} records sent, ${rate(records, elapsedMs).toFixed(decimals)} records/sec ` +
       `(${megabytes(this.bytes, elapsedMs)} MB/sec), ${latencyText(this.latenciesMs, 2)}, ${percentiles.join(', ')}.`
     );
   }

@@ -64,10 +64,13 @@ function earlyArguments(throughputType: 'Integer' | 'Double') {
     { ...pairs, flags: ['--producer-props'], help: configs },
     { ...file, flags: ['--producer.config'] },
     printMetrics,
-    { ...transactionalId, defaultValue: 'performance-producer-default-transactional-id' },
-    { ...duration, defaultValue: 0 },
   ] as const;
 }
+
+const earlyTransactions = [
+  { ...transactionalId, defaultValue: 'performance-producer-default-transactional-id' },
+  { ...duration, defaultValue: 0 },
+] as const;
 
 const laterParser: ArgparseParser = {
   ...early,
@@ -108,6 +111,12 @@ interface PerfTestVersion {
   readonly parser: ArgparseParser;
   /** The tool has the options and checks of releases up to 3.9. */
   readonly isEarly: boolean;
+  /** Options have new names, and the old ones work with a warning. The tool can warm up. */
+  readonly renamesOptions: boolean;
+  /** The word for the payloads of a file. */
+  readonly noun: 'messages' | 'records';
+  /** Decimals of the records per second in the last line. */
+  readonly rateDecimals: number;
   /** The producer has a client id even if its properties name none. */
   readonly namesClient: boolean;
   /** The number of "sent" records includes those that failed. */
@@ -118,15 +127,35 @@ interface PerfTestVersion {
 export const versions = factsByRelease<PerfTestVersion>({
   '2.8': {
     prog: 'producer-performance',
-    parser: { ...early, arguments: [...earlyArguments('Integer'), payload(size, payloadFile)] },
+    parser: { ...early, arguments: [...earlyArguments('Integer'), ...earlyTransactions, payload(size, payloadFile)] },
     isEarly: true,
+    renamesOptions: false,
+    noun: 'messages',
+    rateDecimals: 6,
     namesClient: false,
     countsFailures: true,
   },
   '3.9': {
-    parser: { ...early, arguments: [...earlyArguments('Double'), payload(size, payloadFile, monotonic)] },
+    parser: {
+      ...early,
+      arguments: [...earlyArguments('Double'), ...earlyTransactions, payload(size, payloadFile, monotonic)],
+    },
     namesClient: true,
     countsFailures: false,
   },
-  '4.3': { prog: 'kafka-producer-perf-test', parser: laterParser, isEarly: false },
+  '4.1': {
+    parser: {
+      ...early,
+      arguments: [...earlyArguments('Double'), transactionalId, duration, payload(size, payloadFile, monotonic)],
+    },
+    isEarly: false,
+    rateDecimals: 1,
+  },
+  '4.3': {
+    prog: 'kafka-producer-perf-test',
+    parser: laterParser,
+    renamesOptions: true,
+    noun: 'records',
+    rateDecimals: 6,
+  },
 });

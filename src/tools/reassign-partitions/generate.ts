@@ -61,7 +61,7 @@ function propose(session: Session, current: readonly Target[], brokers: readonly
       current.filter((each) => each.topic === topic),
     );
     const placed = proposePlacement(
-      context.environment.chance,
+      context,
       words.placement,
       brokers,
       partitions.length,

@@ -60,7 +60,7 @@ export type OptionName = (typeof zookeeperOptions | typeof controllerOptions)[nu
 export const reassignPartitionsOptions = byRelease({
   '2.8': zookeeperOptions,
   '3.9': [...commonOptions, text('bootstrap-server', servers, 'REQUIRED: brokers to connect to.')],
-  '4.3': controllerOptions,
+  '4.1': controllerOptions,
 });
 
 /** Differences between the releases of kafka-reassign-partitions. */
@@ -115,11 +115,11 @@ export const versions = factsByRelease<ReassignVersion>({
     connections: ['bootstrap-server'],
     cancels: (adding, removing) => adding.length === 0 || removing.length > 0,
   },
-  '4.3': {
+  '4.1': {
     connections: ['bootstrap-server', 'bootstrap-controller'],
     noConnection: 'Please specify either --bootstrap-server or --bootstrap-controller',
-    showsLogDirs: true,
     cancels: (adding, removing) => adding.length > 0 || removing.length > 0,
     placement: 'striped',
   },
+  '4.3': { showsLogDirs: true },
 });

@@ -41,6 +41,17 @@ const moved: Classes = {
   'org.apache.kafka.tools.reassign.ReassignPartitionsCommand': 'kafka-reassign-partitions',
 };
 
+const withoutZooKeeper: Classes = {
+  ...inAll,
+  ...moved,
+  'org.apache.kafka.tools.AclCommand': 'kafka-acls',
+  'org.apache.kafka.tools.BrokerApiVersionsCommand': 'kafka-broker-api-versions',
+  'org.apache.kafka.tools.ConsoleProducer': 'kafka-console-producer',
+  'org.apache.kafka.tools.GroupsCommand': 'kafka-groups',
+  'org.apache.kafka.tools.consumer.group.ShareGroupCommand': 'kafka-share-groups',
+  'org.apache.kafka.tools.streams.StreamsGroupCommand': 'kafka-streams-groups',
+};
+
 /** The main classes by release, as the scripts in Kafka's bin folder name them. */
 export const mainClasses = byRelease<Classes>({
   '2.8': {
@@ -62,15 +73,6 @@ export const mainClasses = byRelease<Classes>({
     'kafka.tools.StreamsResetter': 'kafka-streams-application-reset',
   },
   '3.9': { ...withZooKeeper, ...moved },
-  '4.3': {
-    ...inAll,
-    ...moved,
-    'org.apache.kafka.tools.AclCommand': 'kafka-acls',
-    'org.apache.kafka.tools.BrokerApiVersionsCommand': 'kafka-broker-api-versions',
-    'org.apache.kafka.tools.ConsoleProducer': 'kafka-console-producer',
-    'org.apache.kafka.tools.DumpLogSegments': 'kafka-dump-log',
-    'org.apache.kafka.tools.GroupsCommand': 'kafka-groups',
-    'org.apache.kafka.tools.consumer.group.ShareGroupCommand': 'kafka-share-groups',
-    'org.apache.kafka.tools.streams.StreamsGroupCommand': 'kafka-streams-groups',
-  },
+  '4.1': { ...withoutZooKeeper, 'kafka.tools.DumpLogSegments': 'kafka-dump-log' },
+  '4.3': { ...withoutZooKeeper, 'org.apache.kafka.tools.DumpLogSegments': 'kafka-dump-log' },
 });

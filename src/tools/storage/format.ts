@@ -81,11 +81,11 @@ export function alreadyFormatted(directory: string): Error {
 function releaseNamed({ profile }: ToolContext, name: string) {
   const version = metadataVersionNamed(profile, name);
   if (version) return version;
-  if (versions[profile.toolVersion].showsBootstrap)
-    unknownVersion(profile, name, profile.features[metadataVersion]!.max);
+  const { versionRange } = versions[profile.toolVersion];
+  if (versionRange === undefined) unknownVersion(profile, name, profile.features[metadataVersion]!.max);
   const old = versionBeforeKraft(profile, name);
   if (old !== undefined) throw refused(`metadata.version ${old} is too old to be supported.`);
-  throw new Thrown(illegalArgument(`Version ${name} is not a valid version`));
+  throw new Thrown(illegalArgument(`Version ${name} is not a valid version${versionRange}`));
 }
 
 function isStatic(config: Config): boolean {

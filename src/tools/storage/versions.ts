@@ -69,8 +69,10 @@ interface StorageVersion {
   readonly helpStatus: 0 | 1;
   /** `format` prints the metadata.version. It does not parse the cluster id as a Uuid any more (since 3.3). */
   readonly formatNamesVersion: boolean;
-  /** `format` prints the first records of the metadata log (4.x). */
+  /** `format` prints the first records of the metadata log. */
   readonly showsBootstrap: boolean;
+  /** The text after the exception's message about an unknown --release-version. Undefined if it lists the known ones. */
+  readonly versionRange: string | undefined;
   /** Required configurations of a node, in the order of the checks. */
   readonly required: readonly string[];
   /** Features that `format` accepts in addition to the cluster's own. */
@@ -84,6 +86,7 @@ export const versions = factsByRelease<StorageVersion>({
     helpStatus: 1,
     formatNamesVersion: false,
     showsBootstrap: false,
+    versionRange: '',
     required: [],
     moreFeatures: [],
   },
@@ -93,8 +96,7 @@ export const versions = factsByRelease<StorageVersion>({
     helpStatus: 0,
     moreFeatures: ['transaction.version'],
   },
-  '4.0': { showsBootstrap: true },
-  '4.3': {
+  '4.1': {
     parser: parserOf(false, [
       info,
       laterFormat('Skip directories that are formatted.'),
@@ -106,7 +108,13 @@ export const versions = factsByRelease<StorageVersion>({
       },
       randomUuid,
     ]),
-    required: ['process.roles', 'node.id', 'controller.listener.names'],
     moreFeatures: [],
+    required: ['process.roles', 'node.id'],
+    versionRange: '. The minimum version is 3.3-IV3 and the maximum version is 4.2-IV1',
+  },
+  '4.3': {
+    required: ['process.roles', 'node.id', 'controller.listener.names'],
+    showsBootstrap: true,
+    versionRange: undefined,
   },
 });

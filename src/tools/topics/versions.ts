@@ -51,7 +51,7 @@ export type OptionName = (typeof laterOptions | typeof zookeeperOptions)[number]
 export const topicsOptions = byRelease({
   '2.8': zookeeperOptions,
   '3.9': [...laterOptions, integer(limitOption, 'maximum number of partitions in one response.', responseLimit)],
-  '4.3': [...laterOptions, integer(limitOption, 'maximum number of partitions per response', responseLimit)],
+  '4.1': [...laterOptions, integer(limitOption, 'maximum number of partitions per response', responseLimit)],
 });
 
 /** Differences between the releases of kafka-topics. */
@@ -95,7 +95,7 @@ export const versions = factsByRelease<TopicsVersion>({
     missingTopic: (name) => `Optional[${name}]`,
     brokerListText: (brokers) => `[${brokers.join(', ')}]`,
   },
-  '4.3': {
+  '4.1': {
     deletesConfigs: false,
     configHint: ' (To alter topic configurations, the kafka-configs tool can be used.)',
     missingTopic: (name) => name,

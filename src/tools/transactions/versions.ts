@@ -108,7 +108,7 @@ const first = parserOf([{ ...listHelp, arguments: [durationFilter] }, describe, 
 export const parsers = byRelease<ArgparseParser>({
   // Not used, because the tool exists since 3.0.
   '2.8': first,
-  '4.3': parserOf([
+  '4.1': parserOf([
     {
       ...listHelp,
       arguments: [

@@ -3,9 +3,10 @@ import { factsByRelease } from '../../profiles/releases';
 
 /**
  * @param hasProtocols whether the consumer protocol can be chosen (since 3.7)
+ * @param isEarly whether there are --broker-list and a default for --session-timeout (up to 3.9)
  * @param isLate whether options have their new names and hyphens in placeholders (since 4.2)
  */
-function parser(hasProtocols: boolean, isLate: boolean): ArgparseParser {
+function parser({ hasProtocols = true, isEarly = false, isLate = false }): ArgparseParser {
   const placeholder = (words: string) => words.replaceAll('-', isLate ? '-' : '_');
   const text = (flag: string, words: string, help: string): ArgparseArgument => ({
     flags: [flag],
@@ -29,7 +30,7 @@ function parser(hasProtocols: boolean, isLate: boolean): ArgparseParser {
         required: true,
         title: 'Connection Group',
         description: 'Group of arguments for connection to brokers',
-        arguments: isLate ? [brokers] : [brokers, brokerList],
+        arguments: isEarly ? [brokers, brokerList] : [brokers],
       },
       { flags: ['--topic'], metavar: 'TOPIC', required: true, help: 'topic to read' },
       ...(hasProtocols ? protocols : []),
@@ -42,7 +43,7 @@ function parser(hasProtocols: boolean, isLate: boolean): ArgparseParser {
         defaultValue: -1,
         help: 'how many to read',
       },
-      { ...sessionTimeout, type: 'Integer', ...(isLate ? {} : { defaultValue: 30000 }) },
+      { ...sessionTimeout, type: 'Integer', ...(isEarly && { defaultValue: 30000 }) },
       { flags: ['--verbose'], action: 'store-true', help: 'print each record' },
       { flags: ['--enable-autocommit'], action: 'store-true', help: 'let the consumer commit' },
       { flags: ['--reset-policy'], defaultValue: 'earliest', help: 'auto.offset.reset' },
@@ -64,10 +65,15 @@ interface VerifiableConsumerVersion {
 
 /** The releases of kafka-verifiable-consumer. */
 export const versions = factsByRelease<VerifiableConsumerVersion>({
-  '2.8': { parser: parser(false, false), renamedOption: undefined, tellsShutdownRequest: false },
-  '3.7': { parser: parser(true, false) },
+  '2.8': {
+    parser: parser({ hasProtocols: false, isEarly: true }),
+    renamedOption: undefined,
+    tellsShutdownRequest: false,
+  },
+  '3.7': { parser: parser({ isEarly: true }) },
+  '4.1': { parser: parser({}) },
   '4.2': {
-    parser: parser(true, true),
+    parser: parser({ isLate: true }),
     renamedOption:
       'Option --consumer.config has been deprecated and will be removed in a future version. Use --command-config ' +
       'instead.',

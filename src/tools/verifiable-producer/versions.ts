@@ -18,14 +18,14 @@ const brokerList: ArgparseArgument = {
   help: 'DEPRECATED, use --bootstrap-server',
 };
 
-function parser(isLate: boolean): ArgparseParser {
+function parser({ hasBrokerList = false, isLate = false }): ArgparseParser {
   const file = isLate ? 'CONFIG-FILE' : 'CONFIG_FILE';
   return {
     defaultHelp: true,
     description: 'Writes counting numbers to a topic, and says in JSON of each what became of it.',
     arguments: [
       { flags: ['--topic'], metavar: 'TOPIC', required: true, help: 'topic to write to' },
-      { ...brokers, arguments: isLate ? [bootstrapServer] : [bootstrapServer, brokerList] },
+      { ...brokers, arguments: hasBrokerList ? [bootstrapServer, brokerList] : [bootstrapServer] },
       {
         flags: ['--max-messages'],
         metavar: 'MAX-MESSAGES',
@@ -84,6 +84,7 @@ interface VerifiableProducerVersion {
 
 /** The releases of kafka-verifiable-producer. */
 export const versions = factsByRelease<VerifiableProducerVersion>({
-  '2.8': { parser: parser(false), renamesOptions: false },
-  '4.3': { parser: parser(true), renamesOptions: true },
+  '2.8': { parser: parser({ hasBrokerList: true }), renamesOptions: false },
+  '4.1': { parser: parser({}) },
+  '4.3': { parser: parser({ isLate: true }), renamesOptions: true },
 });
