@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { endDirFaults } from '../cluster/fullDisks';
 import { repairLink } from '../cluster/linkChanges';
 import { pauseNode, resumeNode } from '../cluster/nodes';
 import { endMoves, failDir } from '../cluster/replicaDirs';
@@ -10,6 +11,7 @@ import type { Turn } from '../model/turn';
 import type { TopicPartition } from '../protocol/topicPartition';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { addCutCommand, addDelayCommand } from './cutLink';
+import { addFillDiskCommand, restartHints } from './fillDisk';
 import { example } from './format';
 import { changeNodes, existingNode, nodeIds } from './nodeChanges';
 import { existingPartition, partitionName } from './partitionName';
@@ -23,7 +25,9 @@ interface DiskOptions {
 export function addFaultCommand(program: Command, context: CliContext): void {
   const fault = program
     .command('fault')
-    .description('cause a fault: a frozen process, a slow follower, a cut or slow link, a lost answer, a lost disk')
+    .description(
+      'cause a fault: a frozen process, a slow follower, a cut or slow link, a lost answer, a lost or full disk',
+    )
     .addHelpText(
       'after',
       example(
@@ -97,18 +101,22 @@ export function addFaultCommand(program: Command, context: CliContext): void {
         for (const id of ids) loseDisk(turn, brokerOf(turn, id), options);
       });
     });
+  addFillDiskCommand(fault, context);
   addCutCommand(fault, context);
   addDelayCommand(fault, context);
   fault
     .command('clear')
     .argument('[id...]', 'ids of nodes; without an id all faults end', nodeIds)
-    .description('end slow followers, cut and slow links, pending lost answers and failures of log directories')
+    .description(
+      'end slow followers, cut and slow links, pending lost answers, full disks and failures of log directories',
+    )
     .addHelpText('after', example('kafka-lab fault clear'))
     .action((ids: readonly number[] | undefined) => {
       context.open().change(causeOf(context), (turn) => {
         for (const id of ids ?? []) existingNode(turn, id);
         for (const fault of turn.faults()) readFault(clearing, fault, turn, ids ?? []);
       });
+      for (const hint of context.open().read(restartHints)) context.err(hint);
     });
 }
 
@@ -129,6 +137,13 @@ const clearing: FaultReaders<[Turn, readonly number[]], void> = {
   },
   // `kafka-lab replication settled` ends it.
   stepwise: 'nothing',
+  'full-disk': (fault, turn, ids) => {
+    if (isAbout(ids, fault.broker)) turn.emit(faultRecord(fault, null));
+  },
+  'offline-dir': (fault, turn, ids) => {
+    const broker = turn.node(fault.broker);
+    if (isAbout(ids, fault.broker) && !(broker && hasProcess(broker))) turn.emit(faultRecord(fault, null));
+  },
   'failed-dir': (fault, turn, ids) => {
     if (!isAbout(ids, fault.broker)) return;
     requireDown(turn, fault);
@@ -160,9 +175,7 @@ function loseDisk(turn: Turn, broker: ClusterNode, { dir, unformatted }: DiskOpt
     failDir(turn, broker, dir);
     return;
   }
-  for (const failed of turn.failedDirs(id))
-    if (dir === undefined || failed === dir)
-      turn.emit(faultRecord({ kind: 'failed-dir', broker: id, dir: failed }, null));
+  endDirFaults(turn, ['failed-dir', 'full-disk', 'offline-dir'], broker, dir);
   if (dir !== undefined) endMoves(turn, id, dir);
   turn.emit({
     type: 'LogDirsLostRecord',

@@ -1,6 +1,7 @@
 import type { ClusterNode } from '../model/cluster';
 import { isBroker } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
+import { endDirFaults } from './fullDisks';
 import { brokerIdAfter } from './newNodes';
 import { type Refusal, refused, stopNode } from './nodes';
 
@@ -40,6 +41,7 @@ export function removeBroker(turn: Turn, broker: ClusterNode): Refusal | undefin
   const stopped = turn.node(id)!;
   const problem = turn.controller.sessions.forget(turn, stopped);
   if (problem !== undefined) return refused(problem);
+  endDirFaults(turn, ['failed-dir', 'full-disk', 'offline-dir'], stopped);
   turn.emit({ type: 'UnregisterNodeRecord', id });
   return undefined;
 }

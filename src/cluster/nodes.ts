@@ -3,6 +3,7 @@ import { controllerProfile } from '../model/controllerProfile';
 import { aliveBrokerIds, hasProcess, isAlive, isBroker, isHeartbeating, noteLaggards } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
 import { addressProblem } from './brokerAddresses';
+import { endDirFaults, whyDiskIsTooFull } from './fullDisks';
 import { formatCommand, type StorageProblem, storageProblem, takeDirectoryId } from './metaProperties';
 import { setProcess } from './processes';
 import { whyDirsAreTooFew } from './replicaDirs';
@@ -27,6 +28,9 @@ const wrongState = (node: ClusterNode, state: NonNullable<Refusal['state']>): Re
 export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused') return wrongState(node, 'frozen');
   if (node.process === 'running') return wrongState(node, 'running already');
+  const tooFull = whyDiskIsTooFull(turn, node);
+  if (tooFull !== undefined) return refused(`${title(node)} cannot start: ${tooFull}`);
+  endDirFaults(turn, ['offline-dir'], node);
   const tooFew = whyDirsAreTooFew(turn, node);
   if (tooFew !== undefined)
     return refused(`${title(node)} cannot start: ${tooFew}. Another disk: kafka-lab fault lose-disk ${node.id}`);

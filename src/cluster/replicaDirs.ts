@@ -104,8 +104,13 @@ export function endMoves(turn: Turn, brokerId: number, lost: string): void {
  * brokers lead. The broker continues with its other directories. Its process ends if it has none left or, in KRaft, if
  * the directory has the metadata log.
  */
-export function failDir(turn: Turn, broker: ClusterNode, dir: string): void {
-  turn.emit(faultRecord({ kind: 'failed-dir', broker: broker.id, dir }, turn.nowMs));
+export function failDir(
+  turn: Turn,
+  broker: ClusterNode,
+  dir: string,
+  kind: 'failed-dir' | 'offline-dir' = 'failed-dir',
+): void {
+  turn.emit(faultRecord({ kind, broker: broker.id, dir }, turn.nowMs));
   endMoves(turn, broker.id, dir);
   if (whyDirsAreTooFew(turn, broker) !== undefined) setProcess(turn, broker, 'killed');
   else if (turn.controller.isAvailable(turn))

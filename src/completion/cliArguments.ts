@@ -38,6 +38,7 @@ const argumentsOf: Readonly<Record<string, Source>> = {
   'fault cut': allNodes,
   'fault delay': inState('brokers', () => true),
   'fault lose-disk': inState('brokers', () => true),
+  'fault fill-disk': inState('brokers', () => true),
   'fault lose-ack': live(liveValues.topicPartitions),
   'metadata files': allNodes,
   explain: live(liveValues.topicPartitions),

@@ -12,6 +12,7 @@ import { isBroker } from '../model/liveness';
 import { emptyLog } from '../model/log';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { byConfig, ofBroker } from './eventCauses';
+import { failedWrite } from './failedWrite';
 
 /** The due events of the present faults. */
 export function faultEvents(view: ClusterView): readonly DueEvent[] {
@@ -28,6 +29,8 @@ const events: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   'lose-ack': 'nothing',
   stepwise: (_, view) => stepEvent(view),
   'failed-dir': 'nothing',
+  'full-disk': failedWrite,
+  'offline-dir': 'nothing',
   cut: (fault, view) =>
     brokers(view)
       .filter((node) => node.newsCutSinceMs !== undefined || brokers(view).some((to) => isCutBy(fault, node, to)))

@@ -111,6 +111,8 @@ export class Unsettled {
       this.all = true;
     },
     'failed-dir': 'nothing',
+    'full-disk': 'nothing',
+    'offline-dir': 'nothing',
     cut: () => {
       this.isLinkRepaired = true;
     },

@@ -25,6 +25,7 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'fell-behind' } & OfNode & ByConfig)
   | ({ readonly rule: 'came-up'; readonly wasRunning?: true } & OfNode)
   | ({ readonly rule: 'caught-up'; readonly throttled: boolean } & OfNode)
+  | ({ readonly rule: 'disk-full'; readonly dir: string } & OfNode)
   /** The broker has copied replicas into other directories. */
   | ({ readonly rule: 'moved-directories' } & OfNode)
   | ({ readonly rule: 'fetched'; readonly partition: string; readonly fromOffset: number } & OfNode)

@@ -1,5 +1,5 @@
 import type { TopicPartition } from '../protocol/topicPartition';
-import { failedDirName, readFailedDir } from './replicaDirs';
+import { type BrokerDir, dirTarget } from './replicaDirs';
 
 /** The fields of each kind of fault. A fault is a failure that the user causes in a running cluster. */
 interface FaultFields {
@@ -15,7 +15,11 @@ interface FaultFields {
   /** Followers fetch one at a time. */
   readonly stepwise: unknown;
   /** This log directory of a broker gives errors. */
-  readonly 'failed-dir': { readonly broker: number; readonly dir: string };
+  readonly 'failed-dir': BrokerDir;
+  /** The disk of this log directory has no free space. */
+  readonly 'full-disk': BrokerDir;
+  /** A write to this full directory has failed. The broker does not use it again until it restarts. */
+  readonly 'offline-dir': BrokerDir;
   /** Connections fail between this node and another node, a group of nodes, or every other node and client. */
   readonly cut: {
     readonly node: number;
@@ -96,13 +100,9 @@ const targets: {
     },
   },
   stepwise: { write: () => '', read: () => ({}) },
-  'failed-dir': {
-    write: ({ broker, dir }) => failedDirName(broker, dir),
-    read(target) {
-      const { brokerId, dir } = readFailedDir(target);
-      return { broker: brokerId, dir };
-    },
-  },
+  'failed-dir': dirTarget,
+  'full-disk': dirTarget,
+  'offline-dir': dirTarget,
   delay: {
     write: ({ node, other, delayMs }) => [node, ...(other === 'all' ? [] : [other]), `${delayMs}ms`].join(' '),
     read(target) {

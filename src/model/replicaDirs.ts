@@ -50,13 +50,17 @@ export interface ReplicaPlace {
   readonly leader: number;
 }
 
-/** The target text of a `failed-dir` fault. */
-export function failedDirName(brokerId: number, dir: string): string {
-  return `${brokerId} ${dir}`;
+/** A log directory of a broker. */
+export interface BrokerDir {
+  readonly broker: number;
+  readonly dir: string;
 }
 
-/** Parses the target text of a `failed-dir` fault. */
-export function readFailedDir(target: string): { readonly brokerId: number; readonly dir: string } {
-  const space = target.indexOf(' ');
-  return { brokerId: Number(target.slice(0, space)), dir: target.slice(space + 1) };
-}
+/** Writes and parses the target text of a directory's fault. */
+export const dirTarget = {
+  write: ({ broker, dir }: BrokerDir): string => `${broker} ${dir}`,
+  read(target: string): BrokerDir {
+    const space = target.indexOf(' ');
+    return { broker: Number(target.slice(0, space)), dir: target.slice(space + 1) };
+  },
+};

@@ -1,7 +1,7 @@
 import type { ClusterNode, Partition } from '../model/cluster';
 import { type Cut, type Delay, type FaultKind, type FaultOf, type LastingFault, typedFault } from '../model/faults';
 import { allDirsOf } from '../model/logDirs';
-import { type CopiedLog, type FutureReplica, type ReplicaPlace, readFailedDir } from '../model/replicaDirs';
+import { type CopiedLog, dirTarget, type FutureReplica, type ReplicaPlace } from '../model/replicaDirs';
 import type { FormattedDir, QuorumVoter } from '../model/storage';
 import { cutOf } from '../model/wrongAddresses';
 import { TopicsView } from './topicsView';
@@ -104,8 +104,9 @@ export class DisksView extends TopicsView {
   private failed(): ReadonlyMap<number, ReadonlySet<string>> {
     if (this.disks.failed) return this.disks.failed;
     const failed = new Map<number, Set<string>>();
-    const targets = this.sql("SELECT target FROM fault WHERE kind = 'failed-dir'").pluck().all() as string[];
-    for (const { brokerId, dir } of targets.map(readFailedDir))
+    const offline = "SELECT target FROM fault WHERE kind IN ('failed-dir', 'offline-dir')";
+    const targets = this.sql(offline).pluck().all() as string[];
+    for (const { broker: brokerId, dir } of targets.map(dirTarget.read))
       failed.set(brokerId, (failed.get(brokerId) ?? new Set()).add(dir));
     return (this.disks.failed = failed);
   }

@@ -38,6 +38,7 @@ const reasons: Reasons = {
     throttled ? '{0} caught up with its leaders under a throttle' : '{0} caught up with its leaders',
     nodeText(node),
   ],
+  'disk-full': ({ node, dir }) => ['{0} could not write to {1} (No space left on device)', nodeText(node), dir],
   'moved-directories': ({ node }) => ['{0} copied replicas into other directories', nodeText(node)],
   fetched: ({ node, partition, fromOffset }) => [
     '{0} fetched {1} from offset {2}',

@@ -39,6 +39,11 @@ const sentences: {
     sinceMs === null
       ? ofNode('fault', facts, broker, ['{0} works again', dir], 'directory works')
       : ofNode('loss', facts, broker, ['{0} fails: the replicas in it are offline', dir], 'directory failed'),
+  'full-disk': ({ broker, dir }, { sinceMs }, facts) =>
+    sinceMs === null
+      ? ofNode('fault', facts, broker, ['{0} has free space again', dir], 'disk has space')
+      : ofNode('fault', facts, broker, ['{0} is full', dir], 'disk full'),
+  'offline-dir': (fault, record, facts) => sentences['failed-dir']({ ...fault, kind: 'failed-dir' }, record, facts),
   stepwise: (_, { sinceMs }) => {
     const what = sinceMs === null ? 'fetch at once again' : 'now fetch one at a time';
     return plain('fault', ['followers'], [what], what);

@@ -42,6 +42,10 @@ export function faultCommands(profile: string, verb: string, words: readonly str
       return [`kafka-lab broker start ${words.join(' --broker-config ')}`, 'kafka-lab clock advance 6s'];
     case 'fail-dir':
       return [`kafka-lab fault lose-disk ${words[0]} --dir ${words[1]}`, 'kafka-lab clock advance 9s'];
+    case 'fill-disk':
+      return [`kafka-lab fault fill-disk ${words[0]} --dir ${words[1]}`];
+    case 'free-disk':
+      return [`kafka-lab fault clear ${words[0]}`];
     case 'replace-dir':
       return [`kafka-lab fault lose-disk ${words[0]} --dir ${words[1]}`];
     case 'cut':

@@ -15,9 +15,12 @@ export async function replay({ profile, name, path }: Recording): Promise<Replay
     const transcript = readTranscript(path);
     const comparison = new Comparison(transcript, `${profile}/${name}`);
     const differences: Difference[] = [];
+    // The recorder goes on if a broker dies of a full disk. The next answers show whether the broker runs.
+    const fillsDisk = transcript.steps.some((step) => step.kind === 'fault' && step.verb === 'fill-disk');
     const lab = async (command: string) => {
       const { out, err, exitCode } = await shell.run(command);
       const simulator = `${exitCode}: ${[...out, ...err].join('\n')}`;
+      if (fillsDisk && /cannot start: \S+ is full|is not running/.test(simulator)) return;
       if (exitCode !== 0) differences.push({ command, stream: 'exit code', real: '0', simulator });
     };
     for (const command of birthCommands(profile, transcript)) await lab(command);

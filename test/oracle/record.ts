@@ -16,6 +16,7 @@ import { enterOwnNetwork, NodeNetwork } from './nodeNetwork';
 import { cacheFolder, type Release, releaseOf } from './release';
 import { type Answer, runCommand } from './runCommand';
 import { readScenario, type Scenario, type ScenarioStep } from './scenario';
+import { fillDisk, freeDisk, mountSmallDisks } from './smallDisks';
 import { ToolHost } from './toolHost';
 
 const usage = `npm run record -- PROFILE SCENARIO... [--out FOLDER] [--compare] [--hosted] [--logs FOLDER]
@@ -74,6 +75,9 @@ async function carryOut(cluster: RealCluster, release: Release, verb: string, wo
     case 'fail-dir':
       cluster.failDirectory(words[1]!.replace('/var/kafka', cluster.folder));
       return wait(9000);
+    case 'fill-disk':
+    case 'free-disk':
+      return (verb === 'fill-disk' ? fillDisk : freeDisk)(words[1]!.replace('/var/kafka', cluster.folder));
     case 'replace-dir':
       return cluster.replaceDirectory(ids[0]!, words[1]!.replace('/var/kafka', cluster.folder));
     default:
@@ -120,6 +124,7 @@ async function record(
     { mode, properties: own.common, ofBroker: own.of, network, ...scenario },
     folder,
   );
+  const unmount = mountSmallDisks(scenario, folder);
   let tools: ToolHost | undefined;
   const lines = [`# Apache Kafka ${release.version} (${mode}), ${scenario.brokers} brokers`];
   const take = async (step: ScenarioStep): Promise<void> => {
@@ -151,6 +156,7 @@ async function record(
     for (const step of scenario.steps) await take(step);
   } finally {
     tools?.close();
+    unmount();
     if (logFolder !== undefined) {
       cluster.keepLogs(logFolder);
       writeFileSync(join(logFolder, 'steps.log'), times.join(''));

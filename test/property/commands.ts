@@ -69,6 +69,7 @@ const deeds: Readonly<Record<string, number>> = {
   'kafka-lab fault (pause|pause|resume|resume|resume) ({broker}|{broker}|101)': 4,
   'kafka-lab fault slow-follower {broker}': 6,
   'kafka-lab fault (clear|clear|clear 1|lose-ack a-0|lose-disk {broker})': 3,
+  'kafka-lab fault fill-disk ({broker}|1 --dir /var/kafka/y-1|2 --dir /var/kafka/(x|y)-2)': 2,
   'kafka-lab fault cut {broker} ({broker}|controllers|zookeeper|clients|{broker} --outgoing)': 4,
   'kafka-lab fault cut (101|102|103|1) (|controllers|101|102|103 --outgoing|--outgoing)': 3,
   'kafka-lab fault delay {broker} (||{broker}|clients) (0ms|200ms|3s|12s|40s)': 4,

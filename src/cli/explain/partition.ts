@@ -11,6 +11,7 @@ import { type StaleLeader, staleLeaders } from '../overview/staleLeaders';
 import { existingPartition } from '../partitionName';
 import { unreachableLeader } from './broker';
 import { type Causes, causesOf } from './causes';
+import { diskRepair } from './diskRepair';
 import { electionCommand, mayLead, type NextLeader, nextLeader } from './prospects';
 import { withTrials } from './trials';
 import { type Plan, planWaysOut, tryWaysOut, type WayOut } from './waysOut';
@@ -30,7 +31,12 @@ export interface Writes {
   /** The topic has its own min.insync.replicas, and does not use the brokers' value. */
   readonly isTopics: boolean;
   /** Brokers with a replica outside the ISR, and the command that brings each one back. */
-  readonly missing: readonly { readonly broker: number; readonly remedy: Remedy }[];
+  readonly missing: readonly {
+    readonly broker: number;
+    readonly remedy: Remedy;
+    /** Commands that repair its disks before it starts. */
+    readonly repair?: readonly (readonly string[])[];
+  }[];
 }
 
 /** `start`: its process ended. `resume`: it is frozen. `clear`: a fault stops its fetches. `settle`: it fetches. */
@@ -133,7 +139,11 @@ function look(
       isTopics: ownConfigs.has('min.insync.replicas'),
       missing: replicas
         .filter((broker) => !isr.includes(broker))
-        .map((broker) => ({ broker, remedy: remedyFor(view, broker) })),
+        .map((broker) => {
+          const node = view.node(broker);
+          const repair = node ? diskRepair(view, partition, node) : [];
+          return repair.length > 0 ? { broker, remedy: 'start', repair } : { broker, remedy: remedyFor(view, broker) };
+        }),
     },
     ...(isOffline && {
       offline: {

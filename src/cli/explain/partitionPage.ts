@@ -162,8 +162,14 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
     minIsr,
     whose(isTopics),
   ];
+  for (const { broker, repair } of missing) {
+    if (!repair) continue;
+    const commands = [...repair.map((words) => words.join(' ')), `kafka-lab broker start ${broker}`].join('; ');
+    yield ['Broker {0} could not write to its disk. Bring its replica back: {1}', broker, commands];
+  }
   if (areRefusedWithAll) {
-    const needing = (wanted: string) => missing.flatMap(({ broker, remedy }) => (remedy === wanted ? broker : []));
+    const needing = (wanted: string) =>
+      missing.flatMap(({ broker, remedy, repair }) => (remedy === wanted && !repair ? broker : []));
     const [stopped, frozen, held] = ['start', 'resume', 'clear'].map(needing);
     if (stopped!.length > 0)
       yield ['Start {0}: kafka-lab broker start {1}', brokersPhrase(stopped!), stopped!.join(' ')];

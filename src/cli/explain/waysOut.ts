@@ -3,6 +3,7 @@ import { findPartition } from '../../model/findPartition';
 import { isController, servingBrokerIds } from '../../model/liveness';
 import type { StoredCluster } from '../../model/storedCluster';
 import type { ClusterSession } from '../../runtime/clusterSession';
+import { diskRepair } from './diskRepair';
 import { electionCommand, joinMs, mayLead } from './prospects';
 import type { TryOut } from './trials';
 
@@ -31,6 +32,8 @@ export interface Plan {
   readonly first: readonly Words[];
   /** Replicas whose brokers do not answer. Those that can lead without a loss come first. */
   readonly missing: readonly ClusterNode[];
+  /** Commands that repair the disks of a broker, by its id. */
+  readonly repairs: ReadonlyMap<number, readonly Words[]>;
   /** The unclean election, if a running replica could win it. */
   readonly election: Words | undefined;
   /** The partition's records now, by epoch and offset. */
@@ -43,7 +46,7 @@ const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** Collects what can be tried for a partition without a leader. */
 export function planWaysOut(view: StoredCluster, partition: Partition): Plan {
-  const serving = servingBrokerIds(view);
+  const serving = new Set([...servingBrokerIds(view)].filter((id) => !view.isOffline(partition, id)));
   const eligible = mayLead(partition);
   const replicas = partition.replicas.flatMap((id) => view.node(id) ?? []);
   const living = replicas.find(({ id }) => serving.has(id));
@@ -53,6 +56,7 @@ export function planWaysOut(view: StoredCluster, partition: Partition): Plan {
     missing: replicas
       .filter(({ id }) => !serving.has(id))
       .sort((one, other) => Number(eligible.includes(other.id)) - Number(eligible.includes(one.id))),
+    repairs: new Map(replicas.map((broker) => [broker.id, diskRepair(view, partition, broker)])),
     election: living && electionCommand(living, partition, 'UNCLEAN'),
     records: recordsOf(view, partition),
   };
@@ -65,11 +69,16 @@ export function planWaysOut(view: StoredCluster, partition: Partition): Plan {
 export async function tryWaysOut(
   tryOut: TryOut,
   partition: Partition,
-  { first, missing, election, records }: Plan,
+  { first, missing, repairs, election, records }: Plan,
 ): Promise<readonly WayOut[]> {
   const found: (WayOut & { readonly started: readonly ClusterNode[] })[] = [];
   const attempt = async (started: readonly ClusterNode[], last: readonly Words[] = []) => {
-    const commands = [...first, ...commandsThatStart(started), ...last];
+    const commands = [
+      ...first,
+      ...started.flatMap(({ id }) => repairs.get(id)!),
+      ...commandsThatStart(started),
+      ...last,
+    ];
     const [command, ...then] = commands;
     if (!command) return;
     const outcome = await tryOut(commands, (session) => outcomeOf(session, partition, records));

@@ -1,3 +1,4 @@
+import { dirsWith } from '../../cluster/fullDisks';
 import { noLeader, type Partition } from '../../model/cluster';
 import { topicConfig } from '../../model/effectiveConfig';
 import { isAlive, isHeartbeating } from '../../model/liveness';
@@ -26,6 +27,8 @@ export function troubleOf(view: StoredCluster, id: number): Phrase | undefined {
   if (!node) return ['there is no broker {0}', id];
   const subject = nodePhrase(node.role, id);
   const cause = view.events.lastOfNode(id)?.cause;
+  if (node.process !== 'running' && dirsWith(view, 'full-disk', node).length > 0)
+    return ['{0} has a full disk (kafka-lab fault clear {1})', subject, id];
   if (node.process !== 'running')
     return cause?.kind === 'command'
       ? [`{0} was ${node.process} by {1}`, subject, commandOrReason(cause)]

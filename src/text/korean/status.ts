@@ -1,7 +1,9 @@
+import { diskSentences } from './disks';
 import { linkSentences } from './links';
 
 /** Overviews of the cluster: `kafka-lab status`, `watch`, `events` and the lists of nodes. */
 export const statusSentences = {
+  ...diskSentences,
   ...linkSentences,
   // The cluster as a whole.
   '{0} ({1}), cluster {2}': '{0}({1}), 클러스터 {2}',

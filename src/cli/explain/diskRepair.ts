@@ -1,0 +1,18 @@
+import { dirsWith } from '../../cluster/fullDisks';
+import type { ClusterNode, Partition } from '../../model/cluster';
+import type { ClusterView } from '../../model/turn';
+
+/** The commands that must run before a broker can start with its replica. Empty if its disks are no obstacle. */
+export function diskRepair(
+  view: ClusterView,
+  partition: Partition,
+  broker: ClusterNode,
+): readonly (readonly string[])[] {
+  const { id, process } = broker;
+  if (process === 'paused' || (process === 'running' && !view.isOffline(partition, id))) return [];
+  const hasFault = dirsWith(view, 'full-disk', broker).length + dirsWith(view, 'failed-dir', broker).length > 0;
+  return [
+    ...(process === 'running' ? [['kafka-lab', 'broker', 'stop', String(id)]] : []),
+    ...(hasFault ? [['kafka-lab', 'fault', 'clear', String(id)]] : []),
+  ];
+}

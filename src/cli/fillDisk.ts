@@ -1,0 +1,59 @@
+import type { Command } from 'commander';
+import { dirsWith } from '../cluster/fullDisks';
+import { type Refusal, refused } from '../cluster/nodes';
+import type { ClusterNode } from '../model/cluster';
+import { faultRecord } from '../model/faults';
+import { allDirsOf } from '../model/logDirs';
+import type { ClusterView, Turn } from '../model/turn';
+import { type CliContext, causeOf } from './context';
+import { example } from './format';
+import { changeNodes, nodeIds } from './nodeChanges';
+
+/** `kafka-lab fault fill-disk`. */
+export function addFillDiskCommand(fault: Command, context: CliContext): void {
+  fault
+    .command('fill-disk')
+    .argument('<id...>', 'ids of brokers', nodeIds)
+    .option('--dir <directory>', 'fill only the disk of this log directory')
+    .description("fill a broker's disks; a full directory goes offline, and a broker without directories stops")
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab fault fill-disk 2',
+        'kafka-lab fault clear 2',
+        'kafka-lab broker start 2',
+        'kafka-lab fault fill-disk 3 --dir /var/kafka/data-3',
+      ),
+    )
+    .action((ids: readonly number[], { dir }: { readonly dir?: string }) => {
+      const session = context.open();
+      changeNodes(session, causeOf(context), 'broker', ids, (turn, broker) => fillDisk(turn, broker, dir));
+      // The failed writes belong to this command, so that one undo takes them back too.
+      session.advance(0);
+    });
+}
+
+function fillDisk(turn: Turn, broker: ClusterNode, only: string | undefined): Refusal | undefined {
+  const { id } = broker;
+  const dirs = allDirsOf(broker);
+  if (only !== undefined && !dirs.includes(only))
+    return refused(`broker ${id} has no log directory ${only}; it has ${dirs.join(' and ')}`);
+  const full = dirsWith(turn, 'full-disk', broker);
+  const free = (only === undefined ? dirs : [only]).filter((dir) => !full.includes(dir));
+  if (free.length === 0) return refused(`${only ?? 'every disk'} of broker ${id} is full already`);
+  for (const dir of free) turn.emit(faultRecord({ kind: 'full-disk', broker: id, dir }, turn.nowMs));
+  return undefined;
+}
+
+/** A hint for each broker that has space again, but keeps a directory offline. */
+export function restartHints(view: ClusterView): readonly string[] {
+  return view.nodes().flatMap((broker) => {
+    const { id } = broker;
+    const offline = dirsWith(view, 'offline-dir', broker);
+    if (offline.length === 0 || dirsWith(view, 'full-disk', broker).length > 0) return [];
+    return (
+      `broker ${id} uses ${offline.join(' and ')} again after a restart: ` +
+      `kafka-lab broker stop ${id}, then kafka-lab broker start ${id}`
+    );
+  });
+}

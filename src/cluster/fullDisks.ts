@@ -1,0 +1,39 @@
+import type { ClusterNode } from '../model/cluster';
+import { faultRecord } from '../model/faults';
+import { allDirsOf, logDirsOf, metadataDirOf } from '../model/logDirs';
+import { dirTarget } from '../model/replicaDirs';
+import type { ClusterView, Turn } from '../model/turn';
+
+type DirFault = 'failed-dir' | 'full-disk' | 'offline-dir';
+
+/** The directories of a broker that have this fault. */
+export function dirsWith(view: ClusterView, kind: DirFault, broker: ClusterNode): readonly string[] {
+  return allDirsOf(broker).filter(
+    (dir) => view.faultSinceMs(kind, dirTarget.write({ broker: broker.id, dir })) !== undefined,
+  );
+}
+
+/** Ends these faults in one directory of a broker, or in all of them. */
+export function endDirFaults(turn: Turn, kinds: readonly DirFault[], broker: ClusterNode, only?: string): void {
+  for (const kind of kinds)
+    for (const dir of dirsWith(turn, kind, broker))
+      if (only === undefined || dir === only) turn.emit(faultRecord({ kind, broker: broker.id, dir }, null));
+}
+
+/** Whether a directory has replicas, copies of them, or the metadata log. */
+export function hasLogs(view: ClusterView, broker: ClusterNode, dir: string): boolean {
+  if (dir === metadataDirOf(broker)) return true;
+  if (view.futureReplicas().some((copy) => copy.brokerId === broker.id && copy.dir === dir)) return true;
+  if (logDirsOf(broker).length > 1) return (view.replicasByDir(broker.id).get(dir) ?? 0) > 0;
+  for (const page of view.partitionsOnBroker(broker.id)) if (page.length > 0) return true;
+  return false;
+}
+
+/**
+ * Why a full disk keeps a broker from starting, in kafka-lab's words. After a failed write the broker must rebuild the
+ * indexes of that directory's logs. Its process ends there, even if its other directories have space.
+ */
+export function whyDiskIsTooFull(view: ClusterView, broker: ClusterNode): string | undefined {
+  const dir = dirsWith(view, 'full-disk', broker).find((each) => hasLogs(view, broker, each));
+  return dir && `${dir} is full. Free some space: kafka-lab fault clear ${broker.id}`;
+}

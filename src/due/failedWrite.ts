@@ -1,0 +1,30 @@
+import { hasLogs } from '../cluster/fullDisks';
+import { failDir } from '../cluster/replicaDirs';
+import { isAlive } from '../model/liveness';
+import { logDirsOf, metadataDirOf } from '../model/logDirs';
+import { type BrokerDir, dirTarget } from '../model/replicaDirs';
+import type { ClusterView, DueEvent } from '../model/turn';
+import { ofBroker } from './eventCauses';
+import { nextTickMs } from './ticks';
+
+/** LogManager writes checkpoints into every directory, also into an empty one. */
+const firstCheckpointMs = 30_000;
+const checkpointIntervalMs = 60_000;
+
+/** A running broker's next write to a full disk fails. The broker then takes the directory offline. */
+export function failedWrite(full: BrokerDir, view: ClusterView): readonly DueEvent[] {
+  const { broker: id, dir } = full;
+  const broker = view.node(id);
+  if (broker?.process !== 'running' || view.failedDirs(id).has(dir)) return [];
+  // The controller hears of an offline directory only once, so a broker that may go on waits for one.
+  if (logDirsOf(broker).length > 1 && dir !== metadataDirOf(broker) && !view.controller.isAvailable(view)) return [];
+  const fullMs = view.faultSinceMs('full-disk', dirTarget.write(full))!;
+  const checkpointMs = nextTickMs(broker.processSinceMs + firstCheckpointMs, checkpointIntervalMs, fullMs);
+  return [
+    {
+      atMs: isAlive(broker) && hasLogs(view, broker, dir) ? view.nowMs : Math.max(checkpointMs, view.nowMs),
+      cause: { kind: 'due', rule: 'disk-full', ...ofBroker(id), dir },
+      run: (turn) => failDir(turn, turn.node(id)!, dir, 'offline-dir'),
+    },
+  ];
+}
