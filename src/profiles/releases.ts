@@ -70,6 +70,14 @@ export function isSince(release: Release, first: string): boolean {
   return kafkaReleases.indexOf(release) >= kafkaReleases.indexOf(first as KafkaRelease);
 }
 
+/** A release's value in a table that was read from a file. Undefined if the table begins later. */
+export function valueInRelease<Value>(
+  table: Readonly<Partial<Record<string, Value>>>,
+  release: Release,
+): Value | undefined {
+  return rowsUpTo(release, kafkaReleases, table).at(-1);
+}
+
 /** A profile and all later ones. */
 export function profilesSince(first: ProfileId): ReadonlySet<ProfileId> {
   return new Set(profileIds.slice(profileIds.indexOf(first)));

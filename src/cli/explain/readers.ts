@@ -1,5 +1,5 @@
 import type { Profile } from '../../profiles/profile';
-import { byRelease } from '../../profiles/releases';
+import { valueInRelease } from '../../profiles/releases';
 import type { Phrase } from '../../text/phrase';
 import type { Page, Row } from './page';
 
@@ -49,8 +49,7 @@ export function clientSettings(
   return new Map(
     readers.flatMap((reader) => {
       const { settings, clients: owners, default: value } = reader;
-      const defaultValue =
-        typeof value === 'string' ? value : byRelease<string | undefined>({ '2.8': undefined, ...value })[version];
+      const defaultValue = typeof value === 'string' ? value : valueInRelease(value ?? {}, version);
       if (owners === undefined || defaultValue === undefined) return [];
       return settings.map((name) => [name, { name, clients: owners, defaultValue, reader }] as const);
     }),

@@ -8,8 +8,8 @@ export type ConfigValidator =
   | { readonly kind: 'oneOfIgnoringCase'; readonly values: readonly string[] }
   | { readonly kind: 'listOf'; readonly values: readonly string[] }
   /**
-   * ValidList since KIP-1161: no value may be empty, and duplicates are removed before the check. Without `values` any value
-   * is valid.
+   * ValidList since KIP-1161: no value may be empty, and duplicates are removed before the check. Without `values`
+   * any value is valid.
    */
   | {
       readonly kind: 'distinctList';

@@ -71,7 +71,7 @@ interface StorageVersion {
   readonly formatNamesVersion: boolean;
   /** `format` prints the first records of the metadata log. */
   readonly showsBootstrap: boolean;
-  /** The text after the exception's message about an unknown --release-version. Undefined if it lists the known ones. */
+  /** The end of the message about an unknown --release-version. Undefined if it lists the known ones. */
   readonly versionRange: string | undefined;
   /** Required configurations of a node, in the order of the checks. */
   readonly required: readonly string[];
