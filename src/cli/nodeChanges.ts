@@ -79,7 +79,7 @@ export function waitForShutdown(session: ClusterSession, leaders: readonly numbe
 /** Moves the clock forward until these brokers have joined and caught up. */
 export function waitForJoin(session: ClusterSession, ids: readonly number[]): void {
   session.advanceUntil((view) => {
-    const started = ids.map((id) => view.node(id)!);
+    const started = ids.map((id) => view.node(id)!).filter(({ process }) => process !== 'killed');
     const joined = (node: ClusterNode) => isAlive(node) && isHeartbeating(node) && node.catchUpSinceMs === null;
     // Without a majority of controllers no broker can register, so do not wait.
     const isStuck = !view.controller.quorum.hasMajority(view);

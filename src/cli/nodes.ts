@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { whyDiskIsTooFull } from '../cluster/fullDisks';
 import { killNode, type Refusal, startDuplicate, startNode, stopNode } from '../cluster/nodes';
 import type { ClusterNode } from '../model/cluster';
 import type { Turn } from '../model/turn';
@@ -87,6 +88,10 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
       if (brokerConfig) change(session, ids, (turn, node) => startWith(turn, node, brokerConfig));
       else change(session, ids, options.asDuplicate ? startDuplicate : startNode);
       if (options.wait) waitForJoin(session, ids);
+      for (const id of ids) {
+        const why = session.read((view) => whyDiskIsTooFull(view, view.node(id)!));
+        if (why !== undefined) context.err(`broker ${id} started, but its first write failed: ${why}`);
+      }
       if (session.read((view) => !view.controller.quorum.hasMajority(view)))
         context.err(
           `no majority of controllers runs: ` +

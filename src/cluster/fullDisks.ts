@@ -30,10 +30,11 @@ export function hasLogs(view: ClusterView, broker: ClusterNode, dir: string): bo
 }
 
 /**
- * Why a full disk keeps a broker from starting, in kafka-lab's words. After a failed write the broker must rebuild the
- * indexes of that directory's logs. Its process ends there, even if its other directories have space.
+ * Why a full disk keeps a broker from starting, in kafka-lab's words. The broker must rebuild the indexes of logs that
+ * it did not close. Its process ends there, even if its other directories have space.
  */
 export function whyDiskIsTooFull(view: ClusterView, broker: ClusterNode): string | undefined {
-  const dir = dirsWith(view, 'full-disk', broker).find((each) => hasLogs(view, broker, each));
+  const isUnclosed = (dir: string) => broker.process === 'killed' || view.failedDirs(broker.id).has(dir);
+  const dir = dirsWith(view, 'full-disk', broker).find((each) => isUnclosed(each) && hasLogs(view, broker, each));
   return dir && `${dir} is full. Free some space: kafka-lab fault clear ${broker.id}`;
 }

@@ -44,6 +44,13 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s', (profile) => {
     ).toContain('t:0:1');
   });
 
+  test('after a clean stop a broker starts on a full disk, and stops at its first write', async () => {
+    await lab(init);
+    await create('t', '2:1');
+    expect(await lab('broker stop 2', 'fault fill-disk 2', 'broker start 2')).toContain('its first write failed');
+    expect(await lab('broker list')).toContain('killed');
+  });
+
   test('a full directory stays offline until the broker restarts', async () => {
     await lab(initWithDirs);
     await create('t', '2:1');
