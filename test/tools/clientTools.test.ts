@@ -175,3 +175,29 @@ test('kafka-replica-verification starts, and lists the topics that it does not f
   expect(missing.err).toContain('ERROR No topics found. [topic-white-list] if specified');
   expect(missing.exitCode).toBe(1);
 });
+
+test('kafka-verifiable-producer gives its first record the time of --message-create-time', async () => {
+  await cluster('4.3-kraft');
+  await console.run(
+    `kafka-verifiable-producer ${server} --topic t --max-messages 1 --message-create-time 1767000000000`,
+  );
+  const { out } = await console.run('kafka-dump-log --files /var/kafka/data-1/t-0/00000000000000000000.log');
+  expect(out).toContain('CreateTime: 1767000000000');
+});
+
+test('kafka-producer-perf-test keeps a rate below one record a second', async () => {
+  await cluster('4.3-kraft');
+  const { out } = await console.run(
+    `kafka-producer-perf-test ${server} --topic t --num-records 4 --record-size 1 --throughput 0.5`,
+  );
+  expect(Number(/^4 records sent, ([\d.]+)[^\n]*99th/m.exec(out)?.[1])).toBeCloseTo(0.5, 1);
+});
+
+test('kafka-acls takes an empty answer as no', async () => {
+  await console.run(
+    'kafka-lab init --seed 7 --profile 2.8-zk --broker-config authorizer.class.name=kafka.security.authorizer.AclAuthorizer',
+  );
+  await console.run(`kafka-acls ${server} --add --allow-principal User:app --operation Read --topic t`);
+  expect(await console.run(`kafka-acls ${server} --remove --topic t`, '\n')).toMatchObject({ exitCode: 0 });
+  expect((await console.run(`kafka-acls ${server} --list`)).out).toContain('User:app');
+});

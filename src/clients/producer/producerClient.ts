@@ -23,6 +23,8 @@ export interface ProducerRecord {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers?: readonly Header[];
+  /** Default: the time at which the record is sent. */
+  readonly timestampMs?: number | undefined;
 }
 
 interface OpenBatch extends ReadyBatch {
@@ -198,7 +200,7 @@ export class ProducerClient {
     const partition = this.partitions.of(record, partitions, isOpen);
     const place = `${topic}-${partition}`;
     const open = this.open.get(place);
-    if (open?.builder.add(nowMs, key, value, headers)) {
+    if (open?.builder.add(record.timestampMs ?? nowMs, key, value, headers)) {
       open.callbacks.push(callback);
       return;
     }
@@ -211,7 +213,7 @@ export class ProducerClient {
       }
     }
     const builder = newBatch(this.settings.batchSize, this.settings.compression);
-    builder.add(nowMs, key, value, headers);
+    builder.add(record.timestampMs ?? nowMs, key, value, headers);
     this.open.set(place, { topic, partition, builder, callbacks: [callback], createdMs: nowMs });
   }
 

@@ -100,12 +100,12 @@ function isConfirmed(session: Session, question: string): boolean {
     });
   if (version.asksConsole && !context.isTerminal)
     throw nothing('java.io.Console.readLine()', 'java.lang.System.console()');
-  session.answers ??= Buffer.from(readInput(context).bytes)
-    .toString()
-    .replace(/\r?\n$/, '')
-    .split(/\r?\n/);
-  const answer = session.answers.shift();
-  if (!answer) throw nothing('String.equalsIgnoreCase(String)', 'scala.io.StdIn$.readLine()');
+  session.answers ??=
+    Buffer.from(readInput(context).bytes)
+      .toString()
+      .match(/.*\r?\n|.+/g) ?? [];
+  const answer = session.answers.shift()?.replace(/\r?\n$/, '');
+  if (answer === undefined) throw nothing('String.equalsIgnoreCase(String)', 'scala.io.StdIn$.readLine()');
   return answer.toLowerCase() === 'y';
 }
 

@@ -142,10 +142,10 @@ function run(
       throwIf(transactions.end('commit'));
       inTransaction = 0;
     }
-    // After each second's share of records, move the clock by one second.
+    // After each second's share of records, move the clock by one second. A rate below 1 needs longer.
     if (throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
       producer.flush();
-      clock.sleep(Math.max(0, sentMs + 1000 - clock.nowMs));
+      clock.sleep(Math.max(0, sentMs + Math.round(1000 / Math.min(1, throughput)) - clock.nowMs));
       const report = stats.report(clock.nowMs);
       if (report !== undefined) context.out(report);
     }

@@ -23,6 +23,8 @@ interface VerifiableProducerOptions {
   readonly throughput: number;
   readonly valuePrefix: number | undefined;
   readonly repeatingKeys: number | undefined;
+  /** The timestamp of the first record, ms; -1 for the current time. */
+  readonly createTimeMs: number;
   readonly properties: Properties;
 }
 
@@ -54,6 +56,7 @@ export const verifiableProducer: Tool = (context) => {
         throughput: line.number('throughput')!,
         valuePrefix: line.number('value-prefix'),
         repeatingKeys: line.number('repeating-keys'),
+        createTimeMs: line.number('message-create-time')!,
         properties: new Map([
           ['bootstrap.servers', servers],
           ['acks', line.text('acks')!],
@@ -81,6 +84,7 @@ function produce(context: ToolContext, options: VerifiableProducerOptions): void
   const producer = orThrow(ProducerClient.create(context.environment, options.properties));
   const startMs = clock.nowMs;
   let acked = 0;
+  let timestampMs = options.createTimeMs === -1 ? undefined : options.createTimeMs;
   print('startup_complete');
   for (let index = 0; index < maxMessages; index++) {
     const { key, value } = recordAt(options, index);
@@ -95,7 +99,9 @@ function produce(context: ToolContext, options: VerifiableProducerOptions): void
         partition: written?.partition,
       });
     };
-    producer.send({ topic, key: key === null ? null : Buffer.from(key), value: Buffer.from(value) }, tell);
+    producer.send({ topic, key: key === null ? null : Buffer.from(key), value: Buffer.from(value), timestampMs }, tell);
+    // The real tool adds the whole running time after each record.
+    if (timestampMs !== undefined) timestampMs += clock.nowMs - startMs;
     // After each second's share of records, move the clock by one second.
     if (throughput > 0 && (index + 1) % throughput === 0) {
       producer.flush();
