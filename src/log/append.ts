@@ -67,7 +67,8 @@ export function appendBatch(
   const { leaderEpoch, baseOffset, lastOffset } = stored;
   const { topicId, partition: number, leader } = partition;
   const place = { topicId, partition: number, leader, leaderEpoch, baseOffset, endOffset: lastOffset + 1 };
-  const time = stored.hasAppendTime ? { logAppendTimeMs: stored.maxTimestampMs } : {};
+  // For a duplicate Kafka reports the timestamp of the first copy, whatever its type.
+  const time = known || stored.hasAppendTime ? { logAppendTimeMs: stored.maxTimestampMs } : {};
   const written = { place, ...time, status: 'written' } as const;
   if (acks !== -1) return written;
   const outcome = confirmationOf(turn, place);

@@ -29,10 +29,10 @@ export const java = (name: string, ...words: readonly string[]): readonly [strin
 export const numbers = ({ lines }: Program, word: string): readonly number[] =>
   lines.flatMap((line) => (line.startsWith(`${word} `) ? [Number(line.slice(word.length + 1))] : []));
 
-/** The last output of a program without its numbers. */
+/** The last output of a program with only its last numbers. */
 export const told = ({ lines }: Program): string =>
   lines
-    .filter((line) => !/^(?:written|read) \d/.test(line))
+    .filter((line, index) => index >= lines.length - 4 || !/^(?:written|read) \d/.test(line))
     .slice(-20)
     .join('\n');
 

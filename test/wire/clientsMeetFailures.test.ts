@@ -44,6 +44,8 @@ describe.skipIf(!isLong || why !== undefined)(
           const running = new Map(
             chosen.map((name) => [name, served.run(clients[name][0], [...clients[name].slice(1), servers, name])]),
           );
+          // A client that hangs is ended, so that the test fails with its output.
+          setTimeout(() => running.forEach((each) => void each.kill()), 300_000).unref();
           /** Waits until each client has got this many more acknowledgements. */
           const goOn = async (more: number) => {
             const before = new Map(chosen.map((name) => [name, numbers(running.get(name)!, 'written').length]));

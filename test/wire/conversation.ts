@@ -87,7 +87,13 @@ export async function converse(
       versions === 'newest' ? [range.max] : versions === 'each' ? all : versions.filter((each) => all.includes(each));
     for (const version of asked) {
       const fields = typeof given === 'function' ? given(learnt) : given;
-      const answer = await request(await nodeFor(at), name, version, withIds(fields, ids) as Fields);
+      const send = async () => request(await nodeFor(at), name, version, withIds(fields, ids) as Fields);
+      let answer = await send();
+      // A real broker gets its first producer ids on demand.
+      for (let left = 50; left > 0 && answer?.errorCode === 'COORDINATOR_LOAD_IN_PROGRESS'; left--) {
+        await new Promise((resolve) => setTimeout(resolve, 200));
+        answer = await send();
+      }
       if (answer?.errorCode === 'NONE' && answer.producerId !== -1) learnt = { ...learnt, ...answer };
       exchanges.push({ question: `${name} ${version}, ${about}`, answer: answer ? told(answer, ids) : 'closed' });
     }

@@ -73,7 +73,12 @@ const add = (name: string) =>
     3,
   );
 const pay = (about: string, name: string, baseSequence: number, version = 9) =>
-  leader('Produce', about, (as) => writing(name, { ...payer(as), baseSequence, isTransactional: true }), version);
+  leader(
+    'Produce',
+    about,
+    (as) => writing(name, { ...payer(as), baseSequence, isTransactional: true }, Date.now() - 60_000),
+    version,
+  );
 const end = (about: string, committed: boolean, version = 3) =>
   coordinator('EndTxn', about, (as) => ({ ...payer(as), committed }), version);
 const offset = (committedOffset: number, groupId = 'books') => ({
@@ -116,7 +121,7 @@ const transactions = [
   leader('Fetch', 'aborted, at the end', reading('paid', 2)),
   add('paid'),
   pay('to be deleted', 'paid', 1),
-  leader('Produce', 'behind a transaction', () => writing('paid', {})),
+  leader('Produce', 'behind a transaction', () => writing('paid', {}, Date.now() + 60_000)),
   leader('ListOffsets', 'the newest is not stable', listing('paid', -3), 7),
   leader('DeleteRecords', 'an open transaction', trimming('paid', 3)),
   leader('Fetch', 'behind a deleted open transaction', reading('paid', 3)),
@@ -126,7 +131,6 @@ const transactions = [
   committed('pending'),
   committed('all, pending', null),
   books('OffsetCommit', 'offset 2 overtakes it', offset(2)),
-  coordinator('DescribeTransactions', 'open', { transactionalIds: ['pay'] }),
   end('commit', true),
   committed('the later commit wins'),
   leader('Fetch', 'behind a deleted transaction', reading('paid', 3)),

@@ -11,7 +11,7 @@ import { leaveGroup } from '../../coordinators/leaveGroup';
 import { makeRoomForClassic } from '../../coordinators/protocolChange';
 import { coordinatorProblem, memberProblem } from '../../coordinators/requestChecks';
 import { isSyncOver, presentAnswer, type SyncAnswer, syncGroup } from '../../coordinators/syncGroup';
-import { javaUuidText } from '../../jvm/uuid';
+import { javaUuidText, randomUuid } from '../../jvm/uuid';
 import type { GroupMetadata, JoiningMember } from '../../model/groups';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
@@ -130,7 +130,8 @@ const toldToLeader = (member: JoiningMember, { protocol }: GroupMetadata) => ({
 
 /** A member of the classic protocol joins a group of the consumer protocol. The answer waits for no other member. */
 function joinOther(turn: Turn, groupId: string, join: Join): Outcome<'JoinGroup'> {
-  const { joiner, newMemberId, requiresMemberId, protocolType } = join;
+  const { joiner, requiresMemberId, protocolType } = join;
+  const newMemberId = joiner.memberId || randomUuid(() => turn.chance.bytes(16), true);
   if (!supportsClassic(turn, groupId, protocolType, joiner)) return refuseJoin('INCONSISTENT_GROUP_PROTOCOL', '');
   if (joiner.memberId === '' && requiresMemberId) return refuseJoin('MEMBER_ID_REQUIRED', newMemberId);
   const joined = joinAsClassic(turn, groupId, { ...joiner, memberId: newMemberId });

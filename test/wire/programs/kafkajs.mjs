@@ -4,7 +4,7 @@ import { Kafka, logLevel } from 'kafkajs';
 
 const [servers, topic] = process.argv.slice(2);
 const retry = { initialRetryTime: 100, maxRetryTime: 1000, retries: 100 };
-const kafka = new Kafka({ brokers: servers.split(','), logLevel: logLevel.NOTHING, retry });
+const kafka = new Kafka({ brokers: servers.split(','), logLevel: logLevel.WARN, retry });
 const seen = new Set();
 // After a lost connection it joins as a new member, and the group waits until the old member's session expires.
 const session = { sessionTimeout: 6000, heartbeatInterval: 500 };
