@@ -53,7 +53,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<Failure
     const peer = cluster.nodes.get(leaderId);
     if (!peer || replicas.size === 0) continue;
     const isMisled = peer.misleads.has('brokers') && typeof routeTo(cluster, node, peer).end === 'string';
-    if (!isMisled && !peer.isDown && !isSilent(peer)) continue;
+    if (!isMisled && peer.memory.hasStarted && !isSilent(peer)) continue;
     const backoffMs =
       cluster.setting(node, 'replica.fetch.backoff.ms', 1000) * logFacts[view.profile.toolVersion].fetchBackoffs;
     const timeoutMs = isSilent(peer) ? cluster.setting(node, 'replica.socket.timeout.ms', 30_000) : 0;
@@ -90,6 +90,8 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<Failure
     if (isSilent(peer)) yield { passage: 'voter-silent', peer, firstMs: 2000, everyMs: 10_000 };
     else if (peer.isDown) yield { passage: 'voter-refuses', peer, firstMs: 0, everyMs: 1000 };
   }
+  if (isLed && node.isAlive && !node.memory.isReady)
+    yield { passage: 'session-taken', peer: node, firstMs: 1000, everyMs: 2000 };
   const known = node.memory.followed?.controller;
   if (node.isBroker && known?.isDown && !isLed)
     yield { passage: 'heartbeat-refused', peer: known, firstMs: 1000, everyMs: 1000 };

@@ -75,7 +75,7 @@ export function loadMetadata(cluster: LoggedCluster, node: LoggedNode): void {
   if (!node.isRead || node.memory.isReady) return;
   cluster.write(node, 'metadata-loading');
   loadLogs(cluster, node);
-  cluster.write(node, 'coordinators-start');
+  if (node.isKraft) cluster.write(node, 'coordinators-start');
   for (const partition of [...node.hosted.keys(), ...cluster.partitionsOn(node)]) node.memory.unapplied.add(partition);
   applyMetadata(cluster, node);
   for (const resource of cluster.configs.keys()) logSettings(cluster, node, resource);

@@ -3,6 +3,7 @@ import { type FaultRecord, typedFault } from '../model/faults';
 import { nothing } from '../model/nothing';
 import type { RecordOf, RecordReaders } from '../model/records';
 import { logGroup, logGroupRecords } from './groups';
+import { applyMetadata } from './kraftBroker';
 import { announce, countChanges, logControllerRegistration, logFencing, logRegistration } from './kraftController';
 import type { LoggedCluster } from './loggedCluster';
 import { shownValue } from './orders';
@@ -112,10 +113,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   },
   ReplicaLogsRecord: logReplicaLogs,
   GroupMetadataRecord: logGroup,
-  AssignReplicasToDirsRecord({ brokerId, topicId, partitions, moved }, cluster) {
-    for (const partitionId of moved ? partitions : [])
-      cluster.write(cluster.nodes.get(brokerId), 'dir-changed', cluster.partitionOf({ topicId, partitionId })!);
-  },
+  AssignReplicasToDirsRecord: assignDirectory,
   ControllerFencedRecord(record, cluster) {
     for (const node of cluster.alive) if (node.id !== record.brokerId) cluster.write(node, 'old-controller', record);
   },
@@ -142,6 +140,21 @@ function removeTopic({ topicId, name }: RecordOf<'RemoveTopicRecord'>, cluster: 
     if (hadSettings) cluster.changedConfigs.add(`topic ${name}`);
   } else logTopicDeletion(cluster, topic, true);
   cluster.topics.delete(topicId);
+}
+
+function assignDirectory(record: RecordOf<'AssignReplicasToDirsRecord'>, cluster: LoggedCluster): void {
+  const node = cluster.nodes.get(record.brokerId);
+  if (!node || record.future || record.kept) return;
+  const partitions = record.partitions.flatMap(
+    (number) => cluster.topics.get(record.topicId)?.partitions[number] ?? [],
+  );
+  if (record.moved) for (const partition of partitions) cluster.write(node, 'dir-changed', partition);
+  if (!node.isKraft) return;
+  // The broker reports the directory to the controller, so each replica sees a change of the partition.
+  cluster.later(node, 0, () => {
+    for (const partition of partitions) announce(cluster, partition);
+    for (const each of cluster.nodes.values()) applyMetadata(cluster, each);
+  });
 }
 
 /** Nodes do not know of faults. They notice only failed directories at once, and other faults by their effects. */

@@ -87,6 +87,30 @@ test('a controller without a majority resigns, and a week of failed connections 
   expect(messages.filter((text) => text.includes('Connection to node 102'))).toHaveLength(61);
 });
 
+test('a broker that restarts right after its crash waits for its old session', async () => {
+  await after(
+    'kafka-lab init --seed 7',
+    'kafka-lab broker kill 2',
+    'kafka-lab broker start 2',
+    'kafka-lab clock advance 1m',
+  );
+  const registrations = messagesOf(2).filter((text) => /register(ed)? broker 2/.test(text));
+  expect(registrations.at(-2)).toContain('DUPLICATE_BROKER_REGISTRATION');
+  expect(registrations.at(-1)).toContain('Successfully registered');
+});
+
+test('the controller names the wrong address of a broker', async () => {
+  const start = 'kafka-lab broker start 2 --broker-config advertised.listeners=PLAINTEXT://localhost:9999';
+  await after(
+    'kafka-lab init --seed 7 --profile 3.9-zk',
+    create,
+    'kafka-lab broker stop 2',
+    start,
+    'kafka-lab clock advance 5s',
+  );
+  expect(messagesOf(1).join()).toContain('Connection to node 2 (localhost/127.0.0.1:9999) could not be established');
+});
+
 test('alerts and last lines follow the user into the past, and an undo', async () => {
   await after('kafka-lab init --seed 7', create, 'kafka-lab broker kill 3', 'kafka-lab clock advance 20s');
   const [past, tail] = [new Past(), new LogTail(projectFolder)];
