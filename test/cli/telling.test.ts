@@ -136,6 +136,11 @@ test('status and explain say that writes wait for a slow follower in the ISR', a
   );
 });
 
+test('status does not say "no problems" while a link is cut', async () => {
+  await after('kafka-lab init --seed 7', `${create} a --replica-assignment 1:2:3`, 'kafka-lab fault cut 1 2');
+  expect(await after('kafka-lab status')).toContain('1 topic, 1 partition\n');
+});
+
 test('explain names the dead leader, although only a new controller noticed it', async () => {
   await after('kafka-lab init --seed 7 --profile 2.8-zk', `${create} a --replica-assignment 3`);
   await after('kafka-lab broker stop 1 2', 'kafka-lab broker kill 3', 'kafka-lab settle', 'kafka-lab broker start 1');

@@ -49,7 +49,7 @@ describe('a lab', () => {
     expect(text).toContain(
       'You said "It has no leader until broker 2 is back". The right answer is "Broker 3 leads it',
     );
-    expect(text).toContain('Take along:');
+    expect(text).toContain('Remember:');
     expect(data('kafka-lab lab status')).toMatchObject({
       lab: 'a-topic',
       finished: true,
@@ -205,7 +205,7 @@ describe('a lab', () => {
   test('has the same variant for the same seed, and the next one for a learner who repeats it', () => {
     const isSecond = 'kafka-lab assert "payments-0 leader 2" "node 101 killed"';
     all('kafka-lab lab start night-shift --seed 2', isSecond);
-    expect(sandbox.run('kafka-lab lab start night-shift --seed 1').stderr).toMatch(/begun otherwise.*--again/);
+    expect(sandbox.run('kafka-lab lab start night-shift --seed 1').stderr).toMatch(/other options.*--again/);
     all('kafka-lab lab start night-shift --again --seed 5', isSecond);
     all('kafka-lab lab start night-shift --again', 'kafka-lab assert "node 101 running" "broker 2 paused"');
     expect(sandbox.run('kafka-lab lab start 1 --seed 2').stderr).toMatch(/the same for everybody/);

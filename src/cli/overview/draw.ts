@@ -94,7 +94,10 @@ function* countTexts(overview: ClusterOverview, { paint, tell }: Pick<Canvas, 'p
   const problems = problemText(overview, { paint, tell });
   if (partitionCount > 0) {
     if (problems !== undefined) yield tell(['{0}: {1}', all, problems]);
-    else yield isWaitedFor(overview) ? tell(all) : paint.good(tell(['{0}: no problems', all]));
+    else
+      yield isWaitedFor(overview) || overview.faults.some(({ kind }) => kind === 'cut')
+        ? tell(all)
+        : paint.good(tell(['{0}: no problems', all]));
   }
   const ofInternal = problemText(internal, { paint, tell });
   if (ofInternal !== undefined)
