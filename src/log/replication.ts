@@ -76,8 +76,11 @@ export function forgetFollowers(turn: Turn, partition: Partition): void {
   if (!leader) return;
   const isLagging = leader.highWatermark < leader.endOffset;
   const after = new Map(logs);
+  // A copied log without records has nothing to confirm, and first fetches would slow down a big rehearsal.
+  const isCopied = leader.lineage.length === 0 && leader.endOffset > 0;
   for (const [id, log] of logs)
-    if (id !== partition.leader)
+    if (isCopied) after.set(id, { ...log, fetchedOffset: Math.min(log.endOffset, leader.endOffset) });
+    else if (id !== partition.leader)
       after.set(id, { ...log, fetchedOffset: isLagging ? -1 : Math.min(log.fetchedOffset, leader.endOffset) });
   writeLogs(turn, partition, logs, after);
 }

@@ -76,7 +76,8 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
     sandbox.run('kafka-lab produce big new');
     expect(
       sandbox.run(
-        `kafka-console-consumer ${server} --topic big --partition 0 --offset earliest --max-messages 1 --property print.offset=true`,
+        `kafka-console-consumer ${server} --topic big --partition 0 --offset earliest --max-messages 1 ` +
+          '--property print.offset=true',
       ).stdout,
     ).toContain('Offset:5000\tnew');
     expect(sandbox.run('kafka-lab verify').exitCode).toBe(0);

@@ -19,7 +19,7 @@ export interface LeftOut {
 /** Offsets in one batch of a coordinator. */
 const offsetsAtOnce = 1000;
 
-/** Gives a new cluster, whose brokers all live, the settings, topics and groups of the saved text. */
+/** Gives a new cluster, whose brokers all live, the settings, topics and groups of the original. */
 export function furnish(turn: Turn, cluster: SavedCluster, leftOut: LeftOut): void {
   setBrokerConfigs(turn, cluster, leftOut);
   const describe = topicConfigDescriber(catalogOf(turn), brokerConfigState(turn, answeringBroker(turn)));
