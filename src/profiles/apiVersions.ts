@@ -58,20 +58,25 @@ const ofBrokers = factsByProfile<Apis>({
     LeaderAndIsr 4, StopReplica 5, UpdateMetadata 6, ControlledShutdown 7, DescribeQuorum 55 0-2, AlterPartition 56,
     Envelope 58, UnregisterBroker 64 0-0, AllocateProducerIds 67, ListClientMetricsResources 74 0-0,
     DescribeTopicPartitions 75 0-0, AddRaftVoter 80 0-0, RemoveRaftVoter 81 0-0`),
-  '4.3-kraft': apis(`
-    Produce 0 0-13, Fetch 1 4-18, ListOffsets 2 1-11, Metadata 3 0-13, LeaderAndIsr 4 removed, StopReplica 5 removed,
-    UpdateMetadata 6 removed, ControlledShutdown 7 removed, OffsetCommit 8 2-10, OffsetFetch 9 1-10,
+  '4.1-kraft': apis(`
+    Produce 0 0-13, Fetch 1 4-18, ListOffsets 2 1-10, Metadata 3 0-13, LeaderAndIsr 4 removed, StopReplica 5 removed,
+    UpdateMetadata 6 removed, ControlledShutdown 7 removed, OffsetCommit 8 2-9, OffsetFetch 9 1-9,
     DescribeGroups 15 0-6, CreateTopics 19 2-7, DeleteTopics 20 1-6, OffsetForLeaderEpoch 23 2-4, EndTxn 26 0-5,
-    WriteTxnMarkers 27 1-2, TxnOffsetCommit 28 0-5, DescribeAcls 29 1-3, CreateAcls 30 1-3, DeleteAcls 31 1-3,
-    DescribeConfigs 32 1-4, AlterReplicaLogDirs 34 1-2, DescribeLogDirs 35 1-5, CreateDelegationToken 38 1-3,
+    WriteTxnMarkers 27 1-1, TxnOffsetCommit 28 0-5, DescribeAcls 29 1-3, CreateAcls 30 1-3, DeleteAcls 31 1-3,
+    DescribeConfigs 32 1-4, AlterReplicaLogDirs 34 1-2, DescribeLogDirs 35 1-4, CreateDelegationToken 38 1-3,
     RenewDelegationToken 39 1-2, ExpireDelegationToken 40 1-2, DescribeDelegationToken 41 1-3,
     AlterPartitionReassignments 45 0-1, AlterPartition 56 removed, UpdateFeatures 57 0-2, Envelope 58 removed,
     DescribeCluster 60 0-2, ListTransactions 66 0-2, AllocateProducerIds 67 removed, ConsumerGroupHeartbeat 68 0-1,
     ConsumerGroupDescribe 69 0-1, ListConfigResources 74 0-1, ShareGroupHeartbeat 76 1-1, ShareGroupDescribe 77 1-1,
-    ShareFetch 78 1-2, ShareAcknowledge 79 1-2, AddRaftVoter 80 0-1, InitializeShareGroupState 83 0-0,
-    ReadShareGroupState 84 0-0, WriteShareGroupState 85 0-1, DeleteShareGroupState 86 0-0,
+    ShareFetch 78 1-1, ShareAcknowledge 79 1-1, InitializeShareGroupState 83 0-0, ReadShareGroupState 84 0-0,
+    WriteShareGroupState 85 0-0, DeleteShareGroupState 86 0-0, ReadShareGroupStateSummary 87 0-0,
+    StreamsGroupHeartbeat 88, StreamsGroupDescribe 89, DescribeShareGroupOffsets 90 0-0,
+    AlterShareGroupOffsets 91 0-0, DeleteShareGroupOffsets 92 0-0`),
+  '4.3-kraft': apis(`
+    ListOffsets 2 1-11, OffsetCommit 8 2-10, OffsetFetch 9 1-10, WriteTxnMarkers 27 1-2, DescribeLogDirs 35 1-5,
+    ShareFetch 78 1-2, ShareAcknowledge 79 1-2, AddRaftVoter 80 0-1, WriteShareGroupState 85 0-1,
     ReadShareGroupStateSummary 87 0-1, StreamsGroupHeartbeat 88 0-0, StreamsGroupDescribe 89 0-0,
-    DescribeShareGroupOffsets 90 0-1, AlterShareGroupOffsets 91 0-0, DeleteShareGroupOffsets 92 0-0`),
+    DescribeShareGroupOffsets 90 0-1`),
 });
 
 /** KRaft controllers' responses to ApiVersions. */
@@ -88,12 +93,14 @@ const ofControllers = factsByProfile<Apis>({
     UpdateFeatures 57 0-1, Envelope 58 0-0, FetchSnapshot 59 0-1, DescribeCluster 60 0-1, BrokerRegistration 62 0-4,
     BrokerHeartbeat 63 0-1, UnregisterBroker 64 0-0, AllocateProducerIds 67 0-0, ControllerRegistration 70 0-0,
     AssignReplicasToDirs 73 0-0, AddRaftVoter 80 0-0, RemoveRaftVoter 81 0-0, UpdateRaftVoter 82 0-0`),
-  '4.3-kraft': apis(`
+  '4.1-kraft': apis(`
     Fetch 1 4-18, ControlledShutdown 7 removed, CreateTopics 19 2-7, DeleteTopics 20 1-6, DescribeAcls 29 1-3,
     CreateAcls 30 1-3, DeleteAcls 31 1-3, DescribeConfigs 32 1-4, CreateDelegationToken 38 1-3,
     RenewDelegationToken 39 1-2, ExpireDelegationToken 40 1-2, DescribeDelegationToken 41 1-3,
     AlterPartitionReassignments 45 0-1, Vote 52 0-2, AlterPartition 56 2-3, UpdateFeatures 57 0-2,
-    DescribeCluster 60 0-2, BrokerHeartbeat 63 0-2, AddRaftVoter 80 0-1`),
+    DescribeCluster 60 0-2`),
+  '4.3-kraft': apis(`
+    BrokerHeartbeat 63 0-2, AddRaftVoter 80 0-1`),
 });
 
 /** The requests that a broker of this profile offers, or a controller on its own listener. */

@@ -1,7 +1,7 @@
 /**
  * The loggers of a broker that has just become leader of the first topic. With ZooKeeper it is also the controller.
  * They come from the recording `loggers`, in its order. Levels other than INFO are listed. A real broker gets more
- * loggers when it loads further classes.
+ * loggers when it loads further classes. A minus removes a logger of the release before.
  */
 export const brokerLoggers28zk = `
 org.apache.zookeeper.CreateMode=WARN org.apache.kafka.common.requests.FetchMetadata kafka.server.FetchSessionCache
@@ -138,77 +138,53 @@ org.apache.kafka.storage.internals.utils.Throttler org.apache.zookeeper=WARN org
 org.apache.zookeeper.common.ZKConfig=WARN root state.change.logger=TRACE
 `;
 
-/** The loggers of 4.3. */
-export const brokerLoggers43kraft = `
-LogFutureTimestampLogger com.yammer.metrics.reporting.JmxReporter kafka.cluster.Partition
-kafka.coordinator.transaction.TransactionCoordinator kafka.coordinator.transaction.TransactionMarkerChannelManager
-kafka.log.LogCleaner kafka.log.LogManager kafka.network.ConnectionQuotas kafka.network.DataPlaneAcceptor
-kafka.network.Processor kafka.network.RequestChannel$ kafka.network.SocketServer kafka.request.logger
-kafka.server.BrokerServer kafka.server.ConfigAdminManager kafka.server.KafkaApis kafka.server.KafkaConfig
-kafka.server.KafkaRaftServer kafka.server.KafkaRequestHandler kafka.server.ReplicaFetcherManager
-kafka.server.ReplicaManager kafka.server.ReplicaManager$LogDirFailureHandler kafka.server.ReplicationQuotaManager
-kafka.server.SharedServer kafka.server.metadata.BrokerMetadataPublisher kafka.server.metadata.DynamicConfigPublisher
+/** The loggers of 4.1. */
+export const brokerLoggers41kraft = `${brokerLoggers39kraft}
+-kafka.cluster.Replica -kafka.coordinator.group.GroupCoordinator -kafka.log.LocalLog -kafka.log.LogCleaner$CleanerThread
+-kafka.log.UnifiedLog -kafka.log.UnifiedLog$ -kafka.raft.TimingWheelExpirationService$ExpiredOperationReaper
+-kafka.server.AddPartitionsToTxnManager -kafka.server.DelayedOperationPurgatory$ExpiredOperationReaper
+-kafka.server.KafkaConfig -org.apache.kafka.common.record.MemoryRecords
+-org.apache.kafka.storage.internals.log.LogConfig -org.apache.zookeeper -org.apache.zookeeper.common.X509Util
+-org.apache.zookeeper.common.ZKConfig -state.change.logger LogFutureTimestampLogger kafka.server.IncrementalFetchContext
+kafka.server.ReplicationQuotaManager kafka.server.metadata.DynamicConfigPublisher
 kafka.server.share.ShareCoordinatorMetadataCacheHelperImpl kafka.server.share.SharePartitionManager
-kafka.utils.Log4jControllerRegistration$ org.apache.kafka.clients.ClientUtils
-org.apache.kafka.clients.ClusterConnectionStates org.apache.kafka.clients.CommonClientConfigs
-org.apache.kafka.clients.NetworkClient org.apache.kafka.common.config.AbstractConfig
-org.apache.kafka.common.config.ConfigDef org.apache.kafka.common.metrics.JmxReporter
-org.apache.kafka.common.metrics.Metrics org.apache.kafka.common.metrics.stats.Percentiles
-org.apache.kafka.common.network.ChannelBuilders org.apache.kafka.common.network.NetworkReceive
-org.apache.kafka.common.network.Selector org.apache.kafka.common.protocol.Errors
-org.apache.kafka.common.record.internal.ControlRecordType org.apache.kafka.common.requests.FetchMetadata
-org.apache.kafka.common.security.oauthbearer.DefaultJwtRetriever org.apache.kafka.common.utils.AppInfoParser
-org.apache.kafka.common.utils.ConfigUtils org.apache.kafka.common.utils.KafkaThread
-org.apache.kafka.common.utils.LoggingSignalHandler org.apache.kafka.common.utils.ThreadUtils
-org.apache.kafka.common.utils.Utils org.apache.kafka.coordinator.common.runtime.CoordinatorLoaderImpl
+org.apache.kafka.common.config.AbstractConfig org.apache.kafka.common.security.oauthbearer.DefaultJwtRetriever
 org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime
 org.apache.kafka.coordinator.common.runtime.MultiThreadedEventProcessor
 org.apache.kafka.coordinator.common.runtime.MultiThreadedEventProcessor$EventProcessorThread
-org.apache.kafka.coordinator.group.GroupConfig org.apache.kafka.coordinator.group.GroupCoordinatorConfig
-org.apache.kafka.coordinator.group.GroupCoordinatorService org.apache.kafka.coordinator.group.assignor.SimpleAssignor
-org.apache.kafka.coordinator.group.assignor.UniformAssignor org.apache.kafka.coordinator.share.ShareCoordinatorService
-org.apache.kafka.coordinator.transaction.RPCProducerIdManager org.apache.kafka.image.loader.MetadataBatchLoader
-org.apache.kafka.image.loader.MetadataLoader org.apache.kafka.image.publisher.BrokerRegistrationTracker
-org.apache.kafka.image.publisher.SnapshotEmitter org.apache.kafka.image.publisher.SnapshotGenerator
-org.apache.kafka.metadata.KRaftMetadataCache org.apache.kafka.metadata.ListenerInfo
-org.apache.kafka.metadata.properties.MetaPropertiesEnsemble org.apache.kafka.metadata.publisher.AclPublisher
-org.apache.kafka.metadata.util.BatchFileReader org.apache.kafka.queue.KafkaEventQueue
-org.apache.kafka.raft.FileQuorumStateStore org.apache.kafka.raft.FollowerState org.apache.kafka.raft.KafkaNetworkChannel
-org.apache.kafka.raft.KafkaNetworkChannel$SendThread org.apache.kafka.raft.KafkaRaftClient
-org.apache.kafka.raft.KafkaRaftClientDriver org.apache.kafka.raft.QuorumState
-org.apache.kafka.raft.TimingWheelExpirationService$ExpiredOperationReaper org.apache.kafka.raft.UnattachedState
-org.apache.kafka.raft.internals.AddVoterHandler org.apache.kafka.raft.internals.DefaultRequestSender
-org.apache.kafka.raft.internals.KRaftControlRecordStateMachine org.apache.kafka.raft.internals.KafkaRaftLog
-org.apache.kafka.raft.internals.RecordsIterator org.apache.kafka.raft.internals.RemoveVoterHandler
-org.apache.kafka.raft.internals.UpdateVoterHandler org.apache.kafka.raft.internals.VoterSetHistory
-org.apache.kafka.server.AssignmentsManager org.apache.kafka.server.BrokerFeatures
-org.apache.kafka.server.BrokerLifecycleManager org.apache.kafka.server.ClientMetricsManager
-org.apache.kafka.server.DelayedActionQueue org.apache.kafka.server.FetchContext$FullFetchContext
-org.apache.kafka.server.FetchContext$IncrementalFetchContext org.apache.kafka.server.FetchManager
-org.apache.kafka.server.FetchSessionCacheShard org.apache.kafka.server.NodeToControllerChannelManagerImpl
-org.apache.kafka.server.NodeToControllerRequestThread org.apache.kafka.server.config.ConfigSynonym
-org.apache.kafka.server.config.DynamicProducerStateManagerConfig org.apache.kafka.server.fault.LoggingFaultHandler
-org.apache.kafka.server.fault.ProcessTerminatingFaultHandler org.apache.kafka.server.logger.LoggingController
-org.apache.kafka.server.metrics.LinuxIoMetricsCollector org.apache.kafka.server.network.EndpointReadyFutures
+org.apache.kafka.coordinator.group.GroupCoordinatorService org.apache.kafka.coordinator.share.ShareCoordinatorService
+org.apache.kafka.coordinator.transaction.RPCProducerIdManager org.apache.kafka.metadata.publisher.AclPublisher
+org.apache.kafka.raft.TimingWheelExpirationService$ExpiredOperationReaper
+org.apache.kafka.raft.internals.RecordsIterator org.apache.kafka.raft.internals.UpdateVoterHandler
+org.apache.kafka.server.BrokerFeatures org.apache.kafka.server.DelayedActionQueue
+org.apache.kafka.server.config.DynamicProducerStateManagerConfig org.apache.kafka.server.logger.LoggingController
 org.apache.kafka.server.purgatory.DelayedOperationPurgatory
 org.apache.kafka.server.purgatory.DelayedOperationPurgatory$ExpiredOperationReaper
-org.apache.kafka.server.quota.ClientQuotaManager org.apache.kafka.server.quota.ClientQuotaManager$ThrottledChannelReaper
-org.apache.kafka.server.quota.ControllerMutationQuotaManager org.apache.kafka.server.replica.Replica
-org.apache.kafka.server.share.persister.DefaultStatePersister
+org.apache.kafka.server.replica.Replica org.apache.kafka.server.share.persister.DefaultStatePersister
 org.apache.kafka.server.share.persister.PersisterStateManager$SendThread
-org.apache.kafka.server.transaction.AddPartitionsToTxnManager org.apache.kafka.server.util.FileLock
-org.apache.kafka.server.util.KafkaScheduler org.apache.kafka.server.util.NetworkPartitionMetadataClient
-org.apache.kafka.server.util.timer.SystemTimerReaper$Reaper org.apache.kafka.snapshot.Snapshots
-org.apache.kafka.storage.internals.checkpoint.CheckpointFileWithFailureHandler
-org.apache.kafka.storage.internals.checkpoint.CleanShutdownFileHandler
-org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache org.apache.kafka.storage.internals.log.AbstractIndex
-org.apache.kafka.storage.internals.log.Cleaner org.apache.kafka.storage.internals.log.LocalLog
-org.apache.kafka.storage.internals.log.LogCleaner org.apache.kafka.storage.internals.log.LogCleaner$CleanerThread
-org.apache.kafka.storage.internals.log.LogDirFailureChannel org.apache.kafka.storage.internals.log.LogLoader
-org.apache.kafka.storage.internals.log.LogSegment org.apache.kafka.storage.internals.log.OffsetIndex
-org.apache.kafka.storage.internals.log.ProducerStateManager org.apache.kafka.storage.internals.log.TimeIndex
-org.apache.kafka.storage.internals.log.UnifiedLog org.apache.kafka.storage.internals.utils.Throttler
-org.apache.kafka.storage.log.metrics.BrokerTopicStats root state.change.logger
+org.apache.kafka.server.transaction.AddPartitionsToTxnManager org.apache.kafka.storage.internals.log.Cleaner
+org.apache.kafka.storage.internals.log.LocalLog org.apache.kafka.storage.internals.log.LogCleaner
+org.apache.kafka.storage.internals.log.LogCleaner$CleanerThread org.apache.kafka.storage.internals.log.LogLoader
+org.apache.kafka.storage.internals.log.UnifiedLog org.apache.kafka.storage.log.metrics.BrokerTopicStats
+state.change.logger
+`;
+
+/** The loggers of 4.3. */
+export const brokerLoggers43kraft = `${brokerLoggers41kraft}
+-kafka.raft.KafkaMetadataLog$ -kafka.server.BrokerLifecycleManager
+-kafka.server.ClientQuotaManager$ThrottledChannelReaper -kafka.server.FetchManager -kafka.server.FetchSessionCacheShard
+-kafka.server.FullFetchContext -kafka.server.IncrementalFetchContext -kafka.server.NodeToControllerRequestThread
+-kafka.utils.CoreUtils$ -org.apache.kafka.common.record.ControlRecordType kafka.server.KafkaConfig
+org.apache.kafka.common.config.ConfigDef org.apache.kafka.common.record.internal.ControlRecordType
+org.apache.kafka.common.utils.ThreadUtils org.apache.kafka.coordinator.common.runtime.CoordinatorLoaderImpl
+org.apache.kafka.coordinator.group.GroupConfig org.apache.kafka.coordinator.group.GroupCoordinatorConfig
+org.apache.kafka.coordinator.group.assignor.SimpleAssignor org.apache.kafka.metadata.KRaftMetadataCache
+org.apache.kafka.raft.internals.KafkaRaftLog org.apache.kafka.server.BrokerLifecycleManager
+org.apache.kafka.server.FetchContext$FullFetchContext org.apache.kafka.server.FetchContext$IncrementalFetchContext
+org.apache.kafka.server.FetchManager org.apache.kafka.server.FetchSessionCacheShard
+org.apache.kafka.server.NodeToControllerChannelManagerImpl org.apache.kafka.server.NodeToControllerRequestThread
+org.apache.kafka.server.quota.ClientQuotaManager org.apache.kafka.server.quota.ClientQuotaManager$ThrottledChannelReaper
+org.apache.kafka.server.quota.ControllerMutationQuotaManager org.apache.kafka.server.util.NetworkPartitionMetadataClient
 `;
 
 /**
@@ -228,11 +204,11 @@ kafka.server.IncrementalFetchContext kafka.server.SessionlessFetchContext
 
 /** A list's logger names with their levels, in the list's order. */
 export function loggerLevels(list: string): ReadonlyMap<string, string> {
-  return new Map(
-    list
-      .trim()
-      .split(/\s+/)
-      .map((line) => line.split('='))
-      .map(([name = '', level = 'INFO']) => [name, level]),
-  );
+  const levels = new Map<string, string>();
+  for (const word of list.trim().split(/\s+/)) {
+    const [name = '', level = 'INFO'] = word.split('=');
+    if (name.startsWith('-')) levels.delete(name.slice(1));
+    else levels.set(name, level);
+  }
+  return levels;
 }

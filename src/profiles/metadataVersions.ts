@@ -14,10 +14,12 @@ export interface MetadataVersion {
 const firstLevels =
   '3.0-IV1* 3.1-IV0 3.2-IV0* 3.3-IV0 3.3-IV1* 3.3-IV2* 3.3-IV3* 3.4-IV0* 3.5-IV0 3.5-IV1 3.5-IV2* 3.6-IV0 3.6-IV1* ' +
   '3.6-IV2* 3.7-IV0* 3.7-IV1 3.7-IV2* 3.7-IV3 3.7-IV4 3.8-IV0 3.9-IV0';
+const levelsOf41 = '4.0-IV0 4.0-IV1* 4.0-IV2 4.0-IV3 4.1-IV0 4.1-IV1 4.2-IV0 4.2-IV1';
 /** The levels after 3.9. A release also has levels that were begun for the next one. */
 const laterLevels = byRelease<string>({
   '2.8': '4.0-IV0* 4.0-IV1',
-  '4.3': '4.0-IV0 4.0-IV1* 4.0-IV2 4.0-IV3 4.1-IV0 4.1-IV1 4.2-IV0 4.2-IV1 4.3-IV0* 4.4-IV0',
+  '4.1': levelsOf41,
+  '4.3': `${levelsOf41} 4.3-IV0* 4.4-IV0`,
 });
 
 /** The levels that a release knows, from the oldest to the unreleased ones. */
@@ -32,13 +34,14 @@ export function metadataVersions(profile: Profile): readonly MetadataVersion[] {
   return all.filter(({ level }) => level >= oldest);
 }
 
-/** A level by its name or release (MetadataVersion.fromVersionString). "3.5" means the last level of 3.5. */
+/** A level by its name or release (MetadataVersion.fromVersionString). "3.5" means its last released level. */
 export function metadataVersionNamed(profile: Profile, name: string): MetadataVersion | undefined {
   const all = metadataVersions(profile);
   const segments = name.split('.');
   const key = segments.length > 2 ? segments.slice(0, 2).join('.') : name;
+  const released = all.filter(({ level }) => level <= (profile.features['metadata.version']?.max ?? level));
   return (
-    all.find((version) => version.name === key) ?? all.filter((version) => version.name.startsWith(`${key}-IV`)).at(-1)
+    all.find((version) => version.name === key) ?? released.findLast((version) => version.name.startsWith(`${key}-IV`))
   );
 }
 

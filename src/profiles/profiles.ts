@@ -1,6 +1,7 @@
 import { kafka28zk } from './kafka28zk';
 import { kafka39kraft } from './kafka39kraft';
 import { kafka39zk } from './kafka39zk';
+import { kafka41kraft } from './kafka41kraft';
 import { kafka43kraft } from './kafka43kraft';
 import type { Profile, ProfileId } from './profile';
 
@@ -9,6 +10,7 @@ export const profiles: Readonly<Record<ProfileId, Profile>> = {
   '2.8-zk': kafka28zk,
   '3.9-zk': kafka39zk,
   '3.9-kraft': kafka39kraft,
+  '4.1-kraft': kafka41kraft,
   '4.3-kraft': kafka43kraft,
 };
 

@@ -7,6 +7,7 @@ import { profiles } from '../../src/profiles/profiles';
 import { StateView } from '../../src/store/stateView';
 import { ReplayShell } from '../conformance/replayShell';
 import { projectFolder } from '../process/sandbox';
+import { testedProfiles } from '../testedProfiles';
 
 const servers = '--bootstrap-server localhost:9092';
 const dirs = "--broker-config 'log.dirs=/var/kafka/data-{id},/var/kafka/more-{id}'";
@@ -78,7 +79,7 @@ const ofOtherClients = /^group\.consumer\.|timestamp\.\w+\.max\.ms$|two\.phase|^
 const shell = new ReplayShell();
 afterAll(() => shell.remove());
 
-it.each(Object.values(profiles))(
+it.each(testedProfiles.map((id) => profiles[id]))(
   '$id: the configurations with an effect are exactly those that the simulation reads',
   async ({ id, mode }) => {
     const said = readTable(projectFolder, 'configs')

@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { readTable } from '../../src/cli/explain/entries';
 import { errorIn, fieldsIn } from '../../src/cli/explain/lines';
-import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { ReplayShell } from '../conformance/replayShell';
 import { projectFolder } from '../process/sandbox';
+import { testedProfiles } from '../testedProfiles';
 
 const errors = readTable(projectFolder, 'errors');
 const fields = readTable(projectFolder, 'fields');
@@ -13,7 +13,7 @@ const create = 'kafka-topics --bootstrap-server localhost:9092 --create --topic 
 const shell = new ReplayShell();
 afterAll(() => shell.remove());
 
-describe.each(Object.keys(profiles) as ProfileId[])('%s', (profile) => {
+describe.each(testedProfiles)('%s', (profile) => {
   const begin = async () => {
     for (const command of [`kafka-lab init --force --seed 7 --profile ${profile}`, create])
       expect((await shell.run(command)).exitCode).toBe(0);

@@ -1,14 +1,13 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { configNames } from '../../src/cli/explain/configFacts';
 import { findName, findWords, readTable } from '../../src/cli/explain/entries';
-import type { ProfileId } from '../../src/profiles/profile';
-import { profiles } from '../../src/profiles/profiles';
 import { ReplayShell } from '../conformance/replayShell';
 import { projectFolder } from '../process/sandbox';
+import { testedProfiles } from '../testedProfiles';
 
 const words = readTable(projectFolder, 'words');
 
-describe.each(Object.keys(profiles) as ProfileId[])('%s', (profile) => {
+describe.each(testedProfiles)('%s', (profile) => {
   const shell = new ReplayShell();
   afterAll(() => shell.remove());
   const run = async (command: string): Promise<string> => {

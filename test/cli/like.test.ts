@@ -5,6 +5,7 @@ import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { recordings } from '../conformance/transcript';
 import { type Answer, Sandbox } from '../process/sandbox';
+import { testedProfiles } from '../testedProfiles';
 
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());
@@ -54,7 +55,7 @@ function makeOriginal(profile: ProfileId): void {
   run('kafka-lab clock advance 40s');
 }
 
-describe.each(Object.keys(profiles) as ProfileId[])('a copy of a cluster of %s', (profile) => {
+describe.each(testedProfiles)('a copy of a cluster of %s', (profile) => {
   test('prints the same as the original, also after the same broker has died in both', () => {
     makeOriginal(profile);
     const before = descriptions('original');
@@ -89,7 +90,7 @@ function realDescriptions(profile: ProfileId): readonly string[] {
     .filter((text) => text.includes('Partition: 0'));
 }
 
-test.each(Object.keys(profiles) as ProfileId[])('a copy of a real cluster of %s prints the same', (profile) => {
+test.each(testedProfiles)('a copy of a real cluster of %s prints the same', (profile) => {
   const texts = realDescriptions(profile).slice(0, 3);
   expect(texts.length).toBeGreaterThan(0);
   for (const text of texts) {

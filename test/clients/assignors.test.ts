@@ -21,6 +21,7 @@ interface Case<Q, A> {
 const releases = Object.values({
   '2.8.2': profiles['2.8-zk'],
   '3.9.2': profiles['3.9-kraft'],
+  '4.1.1': profiles['4.1-kraft'],
   '4.3.1': profiles['4.3-kraft'],
 });
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { profiles } from '../../src/profiles/profiles';
 import { Console } from '../property/console';
+import { testedProfiles } from '../testedProfiles';
 
 const server = '--bootstrap-server localhost:9092';
 
@@ -16,7 +16,7 @@ async function run(line: string): Promise<string> {
   return out;
 }
 
-test.each(Object.keys(profiles))(
+test.each(testedProfiles)(
   'a silent follower of %s stays in the ISR until the leader has a record that it lacks',
   async (profile) => {
     const sessions = ['broker', 'zookeeper'].map((each) => `--broker-config ${each}.session.timeout.ms=600000`);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { coordinatorOf } from '../../src/coordinators/internalTopics';
-import { profiles } from '../../src/profiles/profiles';
 import { Console } from '../property/console';
+import { testedProfiles } from '../testedProfiles';
 
 let console: Console;
 beforeEach(() => {
@@ -34,7 +34,7 @@ const isr = async () =>
     .exec(await all('kafka-topics --bootstrap-server localhost:9094 --describe --topic a'))![1]!
     .split(',')
     .sort();
-describe.each(Object.keys(profiles))('cut links: %s', (profile) => {
+describe.each(testedProfiles)('cut links: %s', (profile) => {
   const isKRaft = profile.endsWith('kraft');
   const init = `kafka-lab init --seed 7 --profile ${profile}`;
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { profiles } from '../../src/profiles/profiles';
 import { Console } from '../property/console';
+import { testedProfiles } from '../testedProfiles';
 
 const servers = '--bootstrap-server localhost:9092,localhost:9093,localhost:9094';
 
@@ -24,7 +24,7 @@ async function all(...lines: readonly string[]): Promise<string> {
   return out;
 }
 
-describe.each(Object.keys(profiles))('an event that repeated for ever: %s', (profile) => {
+describe.each(testedProfiles)('an event that repeated for ever: %s', (profile) => {
   test('a slow follower that holds back the high watermark rejoins the ISR only after a fetch', async () => {
     await all(
       `kafka-lab init --seed 7 --profile ${profile}`,

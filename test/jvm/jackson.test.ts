@@ -3,7 +3,8 @@ import type { ParsedJson } from '../../src/jvm/jackson';
 import { parseJson } from '../../src/jvm/jackson';
 import { jackson210, jackson216, jackson221 } from '../../src/jvm/jacksonRelease';
 import { jacksonText, jsonNodeText } from '../../src/jvm/jacksonText';
-// Answers of readTree in Jackson 2.10.5, 2.16.2 and 2.21.2: the node's text and type, or getMessage() with R for
+import { jacksonReleases } from '../../src/parsing/toolVersion';
+// Answers of readTree in Jackson 2.10, 2.16, 2.19 and 2.21: the node's text and type, or getMessage() with R for
 // "REDACTED (...)". An answer is omitted if it equals the one of the release before.
 import facts from './facts/jackson.json';
 
@@ -28,7 +29,8 @@ function answer(parsed: ParsedJson): Answer {
 test.each([
   ['2.10', jackson210, 0],
   ['2.16', jackson216, 1],
-  ['2.21', jackson221, 2],
+  ['2.19', jacksonReleases['4.1'], 2],
+  ['2.21', jackson221, 3],
 ] as const)('Jackson %s', (_, release, index) => {
   for (const [text, ...answers] of facts as [string, ...Answer[]][]) {
     expect([text, answer(parseJson(text, release))]).toEqual([text, answers[Math.min(index, answers.length - 1)]]);

@@ -78,13 +78,15 @@ function artifacts(version: string): readonly Coordinates[] {
   if (version.startsWith('2.')) return kafka;
   const shell = `org.apache.kafka:kafka-shell:${version}`;
   if (version.startsWith('3.')) return [...kafka, shell, 'org.slf4j:slf4j-reload4j:1.7.36'];
+  // These jars must have the version of the release's own Jackson, whose messages the tools print.
+  const jackson = version.startsWith('4.1.') ? '2.19.0' : '2.21.2';
   return [
     ...kafka,
     shell,
     'org.apache.logging.log4j:log4j-slf4j-impl:2.25.2',
     'org.apache.logging.log4j:log4j-core:2.25.2',
-    'com.fasterxml.jackson.dataformat:jackson-dataformat-yaml:2.21.2',
-    'com.fasterxml.jackson.core:jackson-core:2.21.2',
+    `com.fasterxml.jackson.dataformat:jackson-dataformat-yaml:${jackson}`,
+    `com.fasterxml.jackson.core:jackson-core:${jackson}`,
   ];
 }
 

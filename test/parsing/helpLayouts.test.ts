@@ -6,7 +6,7 @@ import { parsers, toolProfiles } from './tools';
 
 const root = new URL('./helpLayouts/', import.meta.url).pathname;
 
-describe.each(['2.8', '3.9', '4.3'] as const)('%s', (version: ToolVersion) => {
+describe.each(['2.8', '3.9', '4.1', '4.3'] as const)('%s', (version: ToolVersion) => {
   const blocks = readdirSync(root + version).flatMap((file) =>
     readFileSync(`${root}${version}/${file}`, 'utf8').trimEnd().split('\n\n'),
   );

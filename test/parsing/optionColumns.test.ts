@@ -22,7 +22,7 @@ function ourColumn(version: ToolVersion, tool: string): string {
   return optionColumn(lines);
 }
 
-const recorded = (['2.8', '3.9', '4.3'] as const).flatMap((version) =>
+const recorded = (['2.8', '3.9', '4.1', '4.3'] as const).flatMap((version) =>
   Object.keys(parsers).flatMap((tool) => (realColumn(version, tool) === undefined ? [] : [[tool, version] as const])),
 );
 

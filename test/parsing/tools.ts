@@ -28,6 +28,7 @@ export type Parser = (argv: readonly string[], profile: ToolProfile, readFile: R
 export const toolProfiles: Readonly<Record<ToolVersion, ToolProfile>> = {
   '2.8': profiles['2.8-zk'],
   '3.9': profiles['3.9-kraft'],
+  '4.1': profiles['4.1-kraft'],
   '4.3': profiles['4.3-kraft'],
 };
 

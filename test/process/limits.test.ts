@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { profiles } from '../../src/profiles/profiles';
 import { expectSoon } from '../soon';
+import { testedProfiles } from '../testedProfiles';
 import { type Answer, Sandbox } from './sandbox';
 
 const broker = 'localhost:9092';
@@ -29,7 +29,7 @@ function run(command: string): Answer {
 const counts = () =>
   run(`kafka-topics ${server} --describe`).stdout.match(/Topic: \S+(?=\tTopicId)|(?<=PartitionCount: )\d+/g) ?? [];
 
-describe.each(Object.keys(profiles))('%s: very large numbers', (profile) => {
+describe.each(testedProfiles)('%s: very large numbers', (profile) => {
   test('of partitions are refused', () => {
     run(`kafka-lab init --seed 1 --profile ${profile}`);
     run(`kafka-topics ${server} --create --topic a --partitions 2 --replication-factor 3`);
@@ -123,7 +123,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (pro
   });
 });
 
-test.each(Object.keys(profiles))('%s: a cluster can have a thousand brokers', (profile) => {
+test.each(testedProfiles)('%s: a cluster can have a thousand brokers', (profile) => {
   expect(run(`kafka-lab init --seed 1 --brokers 1000 --profile ${profile}`).exitCode).toBe(0);
   expect(run(`kafka-topics ${server} --create --topic a --partitions 1 --replication-factor 1000`).exitCode).toBe(0);
   expect(run('kafka-lab verify').exitCode).toBe(0);

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { apiVersions } from '../../src/profiles/apiVersions';
+import { profiles } from '../../src/profiles/profiles';
 import { commandsOf, readTranscript, recordings } from '../conformance/transcript';
 
 const walks = recordings().filter(({ name }) => name === 'cluster-tools');
 
-test('every profile has a recording', () => expect(walks.length).toBe(4));
+test('every profile has a recording', () => expect(walks.length).toBe(Object.keys(profiles).length));
 
 test.each(walks)('$profile: brokers offer the recorded versions of requests', ({ profile, path }) => {
   const call = /^kafka-broker-api-versions\.sh --bootstrap-server localhost:9092$/;

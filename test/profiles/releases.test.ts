@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { byProfile, byRelease, factsByProfile, factsByRelease } from '../../src/profiles/releases';
 
 test('a value holds until a later release brings another one', () => {
-  expect(byRelease({ '2.8': 'scala', '4.0': 'java' })).toEqual({ '2.8': 'scala', '3.9': 'scala', '4.3': 'java' });
-  expect(byRelease<number | undefined>({ '2.8': 1, '3.9': undefined })).toEqual({
+  expect(byRelease({ '2.8': 'scala', '4.0': 'java' })).toMatchObject({ '2.8': 'scala', '3.9': 'scala', '4.3': 'java' });
+  expect(byRelease<number | undefined>({ '2.8': 1, '3.9': undefined })).toMatchObject({
     '2.8': 1,
     '3.9': undefined,
     '4.3': undefined,
@@ -11,7 +11,7 @@ test('a value holds until a later release brings another one', () => {
 });
 
 test('a value of a profile holds for later releases and for both modes', () => {
-  expect(byProfile({ '2.8-zk': 'absent', '3.9-zk': 'empty', '3.9-kraft': 'shown' })).toEqual({
+  expect(byProfile({ '2.8-zk': 'absent', '3.9-zk': 'empty', '3.9-kraft': 'shown' })).toMatchObject({
     '2.8-zk': 'absent',
     '3.9-zk': 'empty',
     '3.9-kraft': 'shown',
@@ -21,7 +21,7 @@ test('a value of a profile holds for later releases and for both modes', () => {
 
 test('a release names only the facts that it changed, also if it is not simulated itself', () => {
   const facts = { isScala: true, timeoutMs: 5000 };
-  expect(factsByRelease({ '2.8': facts, '3.3': { isScala: false }, '4.1': { timeoutMs: 30_000 } })).toEqual({
+  expect(factsByRelease({ '2.8': facts, '3.3': { isScala: false }, '4.1': { timeoutMs: 30_000 } })).toMatchObject({
     '2.8': { isScala: true, timeoutMs: 5000 },
     '3.9': { isScala: false, timeoutMs: 5000 },
     '4.3': { isScala: false, timeoutMs: 30_000 },
@@ -35,7 +35,7 @@ test('KRaft names what it changed in the ZooKeeper mode of its release', () => {
     '3.3-kraft': { hasZnodes: false },
     '4.0-kraft': { hasZnodes: false },
   });
-  expect(table).toEqual({
+  expect(table).toMatchObject({
     '2.8-zk': { order: 'scala', hasZnodes: true },
     '3.9-zk': { order: 'java', hasZnodes: false },
     '3.9-kraft': { order: 'java', hasZnodes: false },

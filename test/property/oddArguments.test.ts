@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { clusterViolations } from '../../src/cluster/invariants';
-import type { ProfileId } from '../../src/profiles/profile';
-import { profiles } from '../../src/profiles/profiles';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
 import { isLong } from '../long';
 import { expectSoon } from '../soon';
+import { testedProfiles } from '../testedProfiles';
 import { drawer, fill, oddCommand, optionsOf, runHere } from './oddArguments';
 import { withCluster } from './walk';
 
@@ -17,7 +16,7 @@ const slowest = 2_000;
 const internal =
   /fault of kafka-lab|SQLITE|constraint failed|Cannot read prop|is not a function|\[object |\bat .*\.ts:\d/;
 
-describe.each(Object.keys(profiles) as ProfileId[])('%s', (profile) => {
+describe.each(testedProfiles)('%s', (profile) => {
   test('for random arguments a tool ends in time with its own message, and the cluster stays consistent', async () => {
     for (let seed = 0; seed < clusters; seed++) {
       await withCluster({ profile, brokers: 3, seed }, async (session) => {

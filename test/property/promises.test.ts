@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ProfileId } from '../../src/profiles/profile';
-import { profiles } from '../../src/profiles/profiles';
 import { figure, isLong } from '../long';
+import { testedProfiles } from '../testedProfiles';
 import { walks } from './promisesSteps';
 import { PromisedWorld } from './promisesWorld';
 
@@ -10,7 +9,7 @@ import { PromisedWorld } from './promisesWorld';
 const seed = process.env.KAFKA_LAB_SEED ?? (isLong ? undefined : '7');
 const [numRuns, length] = isLong ? [1000, 40] : [12, 25];
 
-test.each(Object.keys(profiles) as ProfileId[])(
+test.each(testedProfiles)(
   '%s: acknowledged and committed data stays correct after random failures',
   (profile) => {
     fc.assert(

@@ -1,6 +1,7 @@
 import { factsByProfile, type ProfileId } from '../releases';
 import { brokerConfigs28 } from './brokerConfigs28';
 import { brokerConfigs39 } from './brokerConfigs39';
+import { brokerConfigs41 } from './brokerConfigs41';
 import { brokerConfigs43 } from './brokerConfigs43';
 import { clientMetricsConfigs39, clientMetricsConfigs43 } from './clientMetricsConfigs';
 import { type ConfigRow, type ConfigTable, configTable } from './configDefinition';
@@ -9,14 +10,15 @@ import {
   type DynamicBrokerConfigs,
   dynamicBrokerConfigs28,
   dynamicBrokerConfigs39,
+  dynamicBrokerConfigs41,
   dynamicBrokerConfigs43,
   throttleRows,
 } from './dynamicBrokerConfigs';
-import { groupConfigs43 } from './groupConfigs43';
+import { groupConfigs41, groupConfigs43 } from './groupConfigs';
 import { ipQuotaRows, scramRows, userAndClientQuotaRows } from './quotaConfigs';
+import { topicConfigs41, topicConfigs43 } from './topicConfigs4';
 import { topicConfigs28 } from './topicConfigs28';
 import { topicConfigs39 } from './topicConfigs39';
-import { topicConfigs43 } from './topicConfigs43';
 
 /** All configurations of one profile, and the rules for them. */
 export interface ConfigCatalog {
@@ -57,6 +59,12 @@ const sources = factsByProfile<CatalogSource>({
   '3.9-kraft': {
     clientMetrics: clientMetricsConfigs39,
     userQuotas: userAndClientQuotaRows,
+  },
+  '4.1-kraft': {
+    topic: topicConfigs41,
+    broker: brokerConfigs41,
+    dynamicBroker: dynamicBrokerConfigs41,
+    group: groupConfigs41,
   },
   '4.3-kraft': {
     topic: topicConfigs43,

@@ -153,6 +153,18 @@ const added39 = [
   'remote.fetch.max.wait.ms',
 ];
 
+const removed41 = [
+  'advertised.listeners',
+  'log.message.downconversion.enable',
+  'log.message.timestamp.difference.max.ms',
+];
+const added41 = [
+  'remote.list.offsets.request.timeout.ms',
+  'remote.log.manager.copier.thread.pool.size',
+  'remote.log.manager.expiration.thread.pool.size',
+  'remote.log.reader.threads',
+];
+
 const names43 = [
   'remote.log.index.file.cache.total.size.bytes',
   'remote.log.manager.copier.thread.pool.size',
@@ -221,6 +233,12 @@ export const dynamicBrokerConfigs39 = (): DynamicBrokerConfigs => ({
   ...dynamicBrokerConfigs28(),
   names: [...names28, ...added39],
   checkOrder: 'scala-map',
+});
+/** The dynamic configurations of 4.1. */
+export const dynamicBrokerConfigs41 = (): DynamicBrokerConfigs => ({
+  names: [...dynamicBrokerConfigs39().names.filter((name) => !removed41.includes(name)), ...added41],
+  checkOrder: 'scala-map',
+  perBroker: new Set(perBrokerNames),
 });
 /** The dynamic configurations of 4.3, in the order of its `DynamicBrokerConfig`. */
 export const dynamicBrokerConfigs43 = (): DynamicBrokerConfigs => ({

@@ -45,6 +45,7 @@ export class RecordedCluster {
   constructor(
     readonly id: ProfileId,
     private readonly added: Readonly<Record<string, string>>,
+    private readonly controllers = 3,
   ) {
     this.catalog = configCatalog(id);
     this.defaultConfigs = new Map(
@@ -53,7 +54,7 @@ export class RecordedCluster {
   }
 
   state(brokerId: number): BrokerConfigState {
-    const voters = '101@localhost:19092,102@localhost:19093,103@localhost:19094';
+    const voters = Array.from({ length: this.controllers }, (_, at) => `${101 + at}@localhost:${19092 + at}`).join();
     const filled = Object.entries({ ...profiles[this.id].serverProperties, ...this.added }).map(([name, text]) => [
       name,
       text

@@ -161,7 +161,7 @@ function checkTopicLines(cluster: RecordedCluster, { text: command, out }: Comma
 function replay(id: ProfileId, path: string): readonly [number, number] {
   const transcript = readTranscript(path);
   const properties = transcript.properties.map((line) => /^([^=]*)=(.*)$/.exec(line)!.slice(1, 3));
-  const cluster = new RecordedCluster(id, Object.fromEntries(properties));
+  const cluster = new RecordedCluster(id, Object.fromEntries(properties), transcript.controllers);
   let alterations = 0;
   let described = 0;
   for (const step of commandsOf(transcript)) {

@@ -34,7 +34,9 @@ final class ConfigTables {
       case "topic":
         return ask("configKeys", "org.apache.kafka.storage.internals.log.LogConfig", "kafka.log.LogConfig$");
       case "group":
-        return field("CONFIG_DEF", "org.apache.kafka.coordinator.group.GroupConfig");
+        String group = "org.apache.kafka.coordinator.group.GroupConfig";
+        Object table = field("CONFIG_DEF", group);
+        return table != null ? table : ask("configDef", group);
       case "clientMetrics":
         return ask("configDef", "org.apache.kafka.server.metrics.ClientMetricsConfigs");
       case "dynamic":

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fetchRelease, type Release } from '../release';
 
 /** The releases that answer questions, oldest first. */
-export const versions = ['2.8.2', '3.9.2', '4.3.1'] as const;
+export const versions = ['2.8.2', '3.9.2', '4.1.1', '4.3.1'] as const;
 export type Version = (typeof versions)[number];
 
 const opened = ['java.util', 'java.util.concurrent'].flatMap((name) => [

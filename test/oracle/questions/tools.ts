@@ -8,7 +8,7 @@ import type { Fact } from './fact';
 import { versions } from './java';
 
 /** The name of a release in options and facts: "3.9" for 3.9.2. */
-type Minor = '2.8' | '3.9' | '4.3';
+type Minor = '2.8' | '3.9' | '4.1' | '4.3';
 
 interface WrongArguments {
   readonly version: Minor;
@@ -25,7 +25,7 @@ function run(minor: Minor, tool: string, argv: readonly string[]) {
 const toLines = (text: string) => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 
 const folder = join(import.meta.dirname, '..', '..', 'parsing');
-const minors: readonly Minor[] = ['2.8', '3.9', '4.3'];
+const minors: readonly Minor[] = ['2.8', '3.9', '4.1', '4.3'];
 const filesOf = (kind: string) =>
   minors.flatMap((minor) =>
     readdirSync(join(folder, kind, minor)).map((file) => ({ minor, tool: file.replace('.txt', ''), file })),

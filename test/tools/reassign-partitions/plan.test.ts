@@ -3,7 +3,7 @@ import { profiles } from '../../../src/profiles/profiles';
 import { readExecutablePlan, readMoveRequest } from '../../../src/tools/reassign-partitions/plan';
 import { Thrown } from '../../../src/tools/thrown';
 import type { ToolContext } from '../../../src/tools/tool';
-// Exceptions of parseExecuteAssignmentArgs and parseGenerateAssignmentArgs in 2.8.2, 3.9.2 and 4.3.1: class and
+// Exceptions of parseExecuteAssignmentArgs and parseGenerateAssignmentArgs in each release: class and
 // message, or nothing.
 import facts from './facts/plans.json';
 
@@ -22,18 +22,19 @@ function outcome(action: () => unknown): Outcome {
 describe.each([
   ['2.8-zk', 1],
   ['3.9-kraft', 2],
-  ['4.3-kraft', 3],
+  ['4.1-kraft', 3],
+  ['4.3-kraft', 4],
 ] as const)('%s', (id, column) => {
   const context = { profile: profiles[id] } as ToolContext;
 
   test('plans for --execute are accepted and refused as recorded', () => {
-    for (const row of facts.execute as unknown as [string, Outcome, Outcome, Outcome][]) {
+    for (const row of facts.execute as unknown as [string, ...Outcome[]][]) {
       expect([row[0], ...outcome(() => readExecutablePlan(context, row[0]))]).toEqual([row[0], ...row[column]]);
     }
   });
 
   test('topics and brokers for --generate are accepted and refused as recorded', () => {
-    for (const row of facts.generate as unknown as [[string, string], Outcome, Outcome, Outcome][]) {
+    for (const row of facts.generate as unknown as [[string, string], ...Outcome[]][]) {
       const [brokers, text] = row[0];
       expect([brokers, text, ...outcome(() => readMoveRequest(context, text, brokers))]).toEqual([
         brokers,

@@ -1,13 +1,12 @@
 import { atLeast, type ConfigRow, changeRows, distinctList } from './configDefinition';
 import { topicConfigs39 } from './topicConfigs39';
 
-/** Topic configurations of 4.3. */
-export const topicConfigs43 = (): readonly ConfigRow[] =>
+/** Topic configurations of 4.1. */
+export const topicConfigs41 = (): readonly ConfigRow[] =>
   changeRows(topicConfigs39(), {
     removed: ['message.format.version', 'message.timestamp.difference.max.ms', 'message.downconversion.enable'],
     changed: [
       ['segment.bytes', 'INT', '1073741824', atLeast(1048576), { broker: 'log.segment.bytes' }],
-      ['cleanup.policy', 'LIST', 'delete', distinctList('compact', 'delete'), { broker: 'log.cleanup.policy' }],
       [
         'message.timestamp.after.max.ms',
         'LONG',
@@ -19,4 +18,12 @@ export const topicConfigs43 = (): readonly ConfigRow[] =>
     after: {
       'remote.log.delete.on.disable': [['internal.segment.bytes', 'INT', null, undefined, { isInternal: true }]],
     },
+  });
+
+/** Topic configurations of 4.3. */
+export const topicConfigs43 = (): readonly ConfigRow[] =>
+  changeRows(topicConfigs41(), {
+    changed: [
+      ['cleanup.policy', 'LIST', 'delete', distinctList('compact', 'delete'), { broker: 'log.cleanup.policy' }],
+    ],
   });

@@ -1,0 +1,50 @@
+import { brokerLoggers41kraft } from './brokerLoggers';
+import { kafka39kraft } from './kafka39kraft';
+import type { Profile } from './profile';
+
+/** Apache Kafka 4.1.1: KRaft only, with eligible leader replicas (KIP-966) from the start. */
+export const kafka41kraft: Profile = {
+  ...kafka39kraft,
+  emptyGroups: 'stay',
+  groupRecords: 'later',
+  offersConsumerProtocol: 'always',
+  fetchOfUnknownPartition: { abortedTransactions: [], records: new Uint8Array() },
+  id: '4.1-kraft',
+  kafkaVersion: '4.1.1',
+  commit: 'be816b82d25370ce',
+  toolVersion: '4.1',
+  brokerLoggers: brokerLoggers41kraft,
+  hasElr: true,
+  defaults: {
+    ...kafka39kraft.defaults,
+    'group.consumer.migration.policy': 'bidirectional',
+    'log.message.timestamp.after.max.ms': '3600000',
+  },
+  migration: null,
+  featureDependencies: { 'eligible.leader.replicas.version=1': 23 },
+  updatesFeaturesTogether: true,
+  oldestSettableMetadataVersion: 7,
+  canMakeQuorumDynamic: true,
+  sessionsOutliveFencing: true,
+  hasPreVote: true,
+  features: {
+    'eligible.leader.replicas.version': { min: 0, max: 1, initial: 1 },
+    'group.version': { min: 0, max: 1, initial: 1 },
+    'kraft.version': { min: 0, max: 1, initial: 0 },
+    'metadata.version': { min: 7, max: 27, initial: 27 },
+    'share.version': { min: 0, max: 1, initial: 0 },
+    'transaction.version': { min: 0, max: 2, initial: 2 },
+  },
+  metadataRecordVersions: { RegisterBrokerRecord: 3, PartitionRecord: 2, PartitionChangeRecord: 2 },
+  leaderRebalanceClock: 'since-controller',
+  initialDefaultBrokerConfigs: ['min.insync.replicas'],
+  words: {
+    ...kafka39kraft.words,
+    voter: (id, directoryId) => `ReplicaKey(id=${id}, directoryId=${directoryId})`,
+    duplicateBroker: (id) =>
+      `Unable to register broker ${id} because the controller returned error DUPLICATE_BROKER_REGISTRATION: Another ` +
+      'broker is registered with that broker id. If the broker was recently restarted this should self-resolve ' +
+      `once the heartbeat manager expires the broker's session.`,
+    brokerNotRegistered: (id) => `Broker ID ${id} is not currently registered`,
+  },
+};

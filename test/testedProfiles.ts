@@ -1,0 +1,13 @@
+import type { ProfileId } from '../src/profiles/profile';
+import { profiles } from '../src/profiles/profiles';
+import { isLong } from './long';
+
+const all = Object.values(profiles);
+
+/** The profiles of slow tests: the oldest and the newest release of each mode. The long run has all of them. */
+export const testedProfiles: readonly ProfileId[] = all
+  .filter((profile) => {
+    const sameMode = all.filter(({ mode }) => mode === profile.mode);
+    return isLong || profile === sameMode[0] || profile === sameMode.at(-1);
+  })
+  .map(({ id }) => id);
