@@ -37,6 +37,9 @@ function test(context: ToolContext, options: ConsumerPerfTestOptions): void {
     context.out(
       `${options.showsDetailedStats ? 'time, threadId' : 'start.time, end.time'}, data.consumed.in.MB, ${rates}`,
     );
+  // 4.1 does not check that --bootstrap-server is given.
+  if (options.consumerProperties.get('bootstrap.servers') === undefined)
+    throw new Thrown({ exception: 'java.lang.NullPointerException', message: null });
   const { clock } = context.environment;
   const startMs = clock.nowMs;
   const consumer = orThrow(

@@ -1,4 +1,6 @@
+import { describeFeatures } from '../../clients/admin/features';
 import { listGroups } from '../../clients/admin/groups';
+import { logAs } from '../../clients/bootstrap';
 import { exceptionOf, throwableText } from '../../clients/exceptions';
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { LimitReached } from '../../jvm/limit';
@@ -41,9 +43,19 @@ function act(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions)
       return 0;
     case 'describe': {
       const [group] = javaHashMapOrder(options.groups);
-      if (group === undefined) return 0;
+      if (group === undefined || !groupKinds[context.profile.toolVersion][kind].asksForGroup) return 0;
       const why = known.includes(group) ? `Group ${group} is not a ${kind} group.` : `Group ${group} not found.`;
-      const message = throwableText(exceptionOf(failure('GROUP_ID_NOT_FOUND', why)));
+      const isOff = kind === 'share' && !describeFeatures(admin).finalized.get('share.version');
+      if (isOff)
+        logAs(
+          admin.identity,
+          'ERROR',
+          `\`DescribeShareGroups\` request for group id ${group} failed due to unexpected error UNSUPPORTED_VERSION`,
+          'org.apache.kafka.clients.admin.internals.DescribeShareGroupsHandler',
+        );
+      const message = throwableText(
+        exceptionOf(isOff ? failure('UNSUPPORTED_VERSION') : failure('GROUP_ID_NOT_FOUND', why)),
+      );
       const thrown = { exception: 'java.util.concurrent.ExecutionException', message };
       printError(context, `Executing ${kind} group command failed due to ${message}`, thrown);
       return groupKinds[context.profile.toolVersion][kind].failed;

@@ -57,6 +57,8 @@ const kinds = {
     states: ['Stable', 'Dead', 'Empty'],
     /** The exit code of a failed command. */
     failed: 0,
+    /** --describe asks for the named group, even if the cluster does not list it. */
+    asksForGroup: true,
   },
   streams: {
     options: [
@@ -77,6 +79,7 @@ const kinds = {
       'Command must include exactly one action: --list, --describe, --delete, --reset-offsets, or --delete-offsets.',
     states: ['Stable', 'Dead', 'Empty', 'Assigning', 'Reconciling', 'NotReady'],
     failed: 1,
+    asksForGroup: true,
   },
 } as const;
 
@@ -89,6 +92,7 @@ export const groupKinds = byRelease({
       options: [...streamsOptions, on({ availableIf: ['describe'] }, timeout(5000))],
       oneAction: 'Command must include exactly one action: --list, --describe, --delete, or --delete-offsets.',
       failed: 0,
+      asksForGroup: false,
     },
   },
   '4.3': kinds,

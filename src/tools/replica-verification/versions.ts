@@ -16,10 +16,11 @@ const laterOptions = [
   text('topics-include', 'Java regex (String)', 'Topics to look at.', { defaultValue: '.*' }),
 ] as const;
 
-/** Options of kafka-replica-verification by release. 4.x does not have the tool. */
+/** Options of kafka-replica-verification by release. */
 export const replicaVerificationOptions = byRelease({
   '2.8': commonOptions,
   '3.9': laterOptions,
+  '4.1': laterOptions.filter(({ name }) => name !== 'topic-white-list'),
 });
 
 /** Differences between the releases of kafka-replica-verification. */

@@ -28,6 +28,7 @@ function run(context: ToolContext, options: StorageOptions): number {
     case 'version-mapping':
       return print(context, versionMapping(profile, options.releaseVersion));
     case 'feature-dependencies':
+      requireLevels(context, options.features);
       return print(context, featureDependencies(profile, options.features));
     case 'info': {
       const config = loadProperties(context, options.config);
@@ -147,4 +148,14 @@ function metaText({ clusterId, directoryId, nodeId, version }: MetaProperties): 
 function print(context: ToolContext, lines: readonly string[]): number {
   for (const line of lines) context.out(line);
   return 0;
+}
+
+function requireLevels({ profile }: ToolContext, features: readonly string[]): void {
+  const bare = features.find((feature) => !feature.includes('='));
+  if (bare === undefined) return;
+  if (versions[profile.toolVersion].checksFeatureFormat)
+    throw refused(`Invalid feature format: ${bare}. Expected format: 'feature=version' (e.g. 'group.version=1')`);
+  // The array's hash code is random in the real tool.
+  const message = '[Ljava.lang.String;@1b6d3586 (of class [Ljava.lang.String;)';
+  throw new Thrown({ exception: 'scala.MatchError', message });
 }

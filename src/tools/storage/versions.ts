@@ -73,6 +73,8 @@ interface StorageVersion {
   readonly showsBootstrap: boolean;
   /** The end of the message about an unknown --release-version. Undefined if it lists the known ones. */
   readonly versionRange: string | undefined;
+  /** `feature-dependencies` has a message for a feature without a level. Before, Scala throws an error. */
+  readonly checksFeatureFormat: boolean;
   /** Required configurations of a node, in the order of the checks. */
   readonly required: readonly string[];
   /** Features that `format` accepts in addition to the cluster's own. */
@@ -87,6 +89,7 @@ export const versions = factsByRelease<StorageVersion>({
     formatNamesVersion: false,
     showsBootstrap: false,
     versionRange: '',
+    checksFeatureFormat: false,
     required: [],
     moreFeatures: [],
   },
@@ -115,6 +118,7 @@ export const versions = factsByRelease<StorageVersion>({
   '4.3': {
     required: ['process.roles', 'node.id', 'controller.listener.names'],
     showsBootstrap: true,
+    checksFeatureFormat: true,
     versionRange: undefined,
   },
 });
