@@ -68,13 +68,6 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     by: '$1N',
   },
   {
-    what: 'whether the client or the broker gave up first without a controller',
-    in: ['4.1-kraft/changed-in-4'],
-    command: /--describe --topic after-failover/,
-    pattern: /(TimeoutException: ).*/,
-    by: '$1...',
-  },
-  {
     what: 'the recording took five minutes, so the controller had already moved the leader of rep-2 back',
     in: ['4.1-kraft/elections-and-topics'],
     command: /--describe$/,
