@@ -1,16 +1,21 @@
 import { existsSync } from 'node:fs';
 import { ShellGone } from '../runtime/commandShell';
 import { bringBack } from '../runtime/keptClusters';
+import { english, type Phrase } from '../text/phrase';
 import type { Lab, Setting, Step } from './lab';
 import type { LabFolder } from './labFolder';
 import { requireOwnTools } from './preparation';
 import { type Host, Stage } from './stage';
 import { type Correction, StepTrial } from './stepTrial';
+import { typosIn } from './typos';
 import { objectionTo, toolsIn } from './vetting';
 import { act, actAndSift, deadEndIn, solutionOf, traceIn, wayThrough } from './wayOn';
 
 /** Commands that run until the user ends them. */
 const staying = /\bkafka-lab (?:serve|shell|tour|watch|web)\b/;
+
+/** Most mistyped names that are reported. */
+const mostTypos = 3;
 
 /** The learner can no longer finish the lab from the present state. */
 export interface Stuck extends Partial<Correction> {
@@ -49,6 +54,15 @@ export class Outlook {
   /** The commands of the step's solution that the learner still has to run; undefined if that is not known. */
   remaining(folder: LabFolder, step: Step): Promise<readonly string[] | undefined> {
     return this.trial(folder, step, (trial) => trial.remaining());
+  }
+
+  /** The names that the learner has probably mistyped since the step began. */
+  typos(folder: LabFolder, step: Step): readonly Phrase[] {
+    const at = (path: string) => this.host.at(path, (session) => session.read((view) => typosIn(view, this.lab)));
+    const earlier = folder.hasBeginning(step.number) ? at(folder.beginningOf(step.number)).map(english) : [];
+    return at(folder.cluster)
+      .filter((typo) => !earlier.includes(english(typo)))
+      .slice(0, mostTypos);
   }
 
   private async trial<T>(folder: LabFolder, step: Step, ask: (trial: StepTrial) => Promise<T>): Promise<T | undefined> {

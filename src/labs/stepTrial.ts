@@ -66,19 +66,19 @@ export class StepTrial {
   }
 
   /**
-   * Prefers a command that an operator could run on a real cluster, too. It must restore the leaders and ISRs from
-   * before the mistake, or the learner would not see what the step describes. Otherwise the repair is `undo`.
+   * Prefers a command that an operator could run on a real cluster, too. It must restore the leaders, ISRs and records
+   * from before the mistake, or the learner would not see what the lab describes. Otherwise the repair is `undo`.
    */
   async correction(): Promise<Correction | undefined> {
     const { stage } = this;
     const toMistake = stage.keep('mistake');
     const repairs = stage.read(reversals).filter((command) => !this.beginning.reversals.includes(command));
     const byUndo = await this.byUndo();
-    const roles = stage.read(rolesIn);
+    const before = stage.read(partitionStates);
     for (const repair of [waiting, ...repairs.slice(0, mostTries)]) {
       toMistake();
       await act(stage, [repair]);
-      if (byUndo && repair !== waiting && stage.read(rolesIn).join() !== roles.join()) continue;
+      if (byUndo && repair !== waiting && stage.read(partitionStates).join() !== before.join()) continue;
       const remaining = await this.remaining();
       // If waiting is enough, the learner has only taken a slower way.
       if (remaining) return { ...(repair !== waiting && byUndo), repair, remaining };
@@ -101,12 +101,14 @@ export class StepTrial {
   }
 }
 
-/** The leader and the ISR of each partition, as texts. */
-function rolesIn(view: StoredCluster): readonly string[] {
+/** The leader, the ISR and the log end of each partition, as texts. */
+function partitionStates(view: StoredCluster): readonly string[] {
   return view.topics().flatMap((topic) =>
     Array.from({ length: view.partitionCount(topic) }, (_, number) => {
-      const { leader, isr } = view.partition(topic, number)!;
-      return `${topic.name}-${number} ${leader} ${[...isr].sort()}`;
+      const partition = view.partition(topic, number)!;
+      const { leader, isr } = partition;
+      const end = view.replicaLogs(partition).get(leader)?.endOffset ?? 0;
+      return `${topic.name}-${number} ${leader} ${[...isr].sort()} ${end}`;
     }),
   );
 }

@@ -3,9 +3,6 @@ import type { StoredCluster } from '../model/storedCluster';
 import type { Phrase } from '../text/phrase';
 import { commandsOf, type Lab } from './lab';
 
-/** Most names that are reported. */
-const mostTypos = 3;
-
 /**
  * Names that the learner has probably mistyped, although Kafka reported no error. Kafka creates a topic at its first
  * use, and it accepts any name for a setting of the brokers.
@@ -23,5 +20,5 @@ export function typosIn(view: StoredCluster, lab: Lab): readonly Phrase[] {
     ...settings.map(
       (name): Phrase => ['Note: brokers have no setting "{0}". Kafka stored it, but it has no effect.', name],
     ),
-  ].slice(0, mostTypos);
+  ];
 }

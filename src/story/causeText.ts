@@ -32,7 +32,7 @@ type Reasons = { readonly [Rule in DueCause['rule']]: (cause: Extract<DueCause, 
 const reasons: Reasons = {
   'session-expired': ({ node, config }) => ['session of {0} expired ({1})', nodeText(node), config.name],
   'stopped-fetching': ({ node, config }) => ['{0} did not fetch for {1}', nodeText(node), config.name],
-  'fell-behind': ({ node, config }) => ['{0} was behind its leaders for longer than {1}', nodeText(node), config.name],
+  'fell-behind': ({ node, config }) => ['{0} was behind the leader for longer than {1}', nodeText(node), config.name],
   'came-up': ({ node, wasRunning }) => [wasRunning ? '{0} got a new session' : '{0} started', nodeText(node)],
   'caught-up': ({ node, throttled }) => [
     throttled ? '{0} caught up with its leaders under a throttle' : '{0} caught up with its leaders',

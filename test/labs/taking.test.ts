@@ -165,7 +165,7 @@ describe('a lab', () => {
     all(...toStep3);
     expect(all('kafka-lab lab answer 1')).toMatch(/^✗ Not right. You said: It has no leader/);
     all('kafka-lab lab reset', 'kafka-lab lab start 1 --again', create, 'kafka-lab lab next');
-    expect(all('kafka-lab lab answer 2')).toMatch(/^Your answer: 2\. /);
+    expect(all('kafka-lab lab answer 2')).toMatch(/^Your answer: 2\n/);
     all('kafka-lab lab next');
     expect(all('kafka-lab lab answer 2')).toMatch(/^✓ Right. Broker 3/);
   });
@@ -208,7 +208,7 @@ describe('a lab', () => {
     expect(sandbox.run('kafka-lab lab start night-shift --seed 1').stderr).toMatch(/other options.*--again/);
     all('kafka-lab lab start night-shift --again --seed 5', isSecond);
     all('kafka-lab lab start night-shift --again', 'kafka-lab assert "node 101 running" "broker 2 paused"');
-    expect(sandbox.run('kafka-lab lab start 1 --seed 2').stderr).toMatch(/the same for everybody/);
+    expect(sandbox.run('kafka-lab lab start 1 --seed 2').stderr).toMatch(/only one scenario/);
   });
 
   test('can change its language while it runs', () => {

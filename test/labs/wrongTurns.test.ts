@@ -25,10 +25,11 @@ test.each([
   [1, 1, ['kafka-topics --bootstrap-server localhost:9092 --create --topic orders'], '--delete --topic orders'],
   [1, 3, ['kafka-lab broker stop 1'], 'undo'],
   [4, 1, ['kafka-lab broker stop 2', 'kafka-lab clock advance 20s'], 'undo 2'],
-  [4, 2, ['kafka-lab fault slow-follower 1', 'kafka-lab produce payments one --acks 1'], 'fault clear 1'],
+  [4, 2, ['kafka-lab fault slow-follower 1'], 'fault clear 1'],
   [6, 1, ['kafka-lab produce orders one two', 'kafka-lab fault slow-follower 3'], 'undo 2'],
   [6, 2, ['kafka-lab fault pause 2'], 'fault resume 2'],
-  [7, 1, ['kafka-lab fault slow-follower 2', 'kafka-lab produce orders one --acks all'], 'fault clear 2'],
+  [7, 1, ['kafka-lab fault slow-follower 2'], 'fault clear 2'],
+  [7, 1, ['kafka-lab fault slow-follower 2', 'kafka-lab produce orders one --acks all'], 'undo 2'],
   [19, 2, [`${setRetention} --entity-name clicks`], 'clicks --delete-config retention.ms'],
 ])(
   'lab %i, step %i: after %j the check names the mistake, and its commands finish the step',
@@ -45,9 +46,9 @@ test.each([
 
 test("a hint gives the lab's reason for a mistake, then the commands that lead on", () => {
   goToStep(6, 1);
-  run('kafka-lab produce orders one two');
+  run('kafka-lab produce orders one two --acks 1');
   const { stdout } = run('kafka-lab lab hint');
-  expect(stdout).toContain('because it was not slow yet');
+  expect(stdout).toMatch(/because it was not slow yet.*This command came too early/s);
   expect(commandsIn(stdout)[0]).toBe('kafka-lab undo');
 });
 
@@ -95,6 +96,10 @@ test('a failed check names mistyped topics and settings that Kafka accepted', ()
     'Note: this lab does not use the topic "order".',
     'Note: brokers have no setting "retention.ms".',
   ]);
+  for (const command of commandsIn(run('kafka-lab lab solution').stdout)) run(command);
+  run('kafka-lab lab next');
+  expect(run('kafka-lab lab answer 3번').stdout).toContain('✓ Right.');
+  expect(run('kafka-lab lab check').stdout).not.toContain('Note:');
 });
 
 test('in lab 5 the leader does not return after the ten seconds of the wrong answer', () => {

@@ -4,7 +4,6 @@ import { blockFor, type Hint, type Part, type Question, questionsOf, type Step }
 import { labAfter, shippedFolder } from '../../labs/labShelf';
 import type { Stuck } from '../../labs/outlook';
 import type { Checked, TakenLab } from '../../labs/takenLab';
-import { typosIn } from '../../labs/typos';
 import { profiles } from '../../profiles/profiles';
 import { foldedCommand, foldedLine } from '../../text/columns';
 import { tellIn } from '../../text/language';
@@ -70,7 +69,8 @@ export class Page {
   answered(question: Question, given: string): void {
     const { paint } = this;
     const isRight = isRightChoice(question, given);
-    if (isRight === undefined)
+    if (isRight === undefined && this.taken.step.checks.length === 0) this.say(['Your answer: {0}', given], '');
+    else if (isRight === undefined)
       this.say(['Your answer: {0}. The result of the step shows whether it is right.', given], '');
     else if (isRight) this.say(paint.good(`✓ ${this.tell(['Right. {0}', given])}`), '');
     else this.say(paint.bad(`✗ ${this.tell(['Not right. You said: {0}', given])}`), '');
@@ -96,8 +96,11 @@ export class Page {
    */
   checked({ verdicts, isDone, stuck, outcomes, isOver }: Checked, step: Step = this.taken.step): void {
     const { tell, paint, taken } = this;
+    // A reason may advise another command than the way out does.
     const lines = verdicts.map((verdict) =>
-      verdict.holds ? `${paint.good('✓')} ${tell(verdict.says)}` : `${paint.bad('✗')} ${verdictText(verdict, tell)}`,
+      verdict.holds
+        ? `${paint.good('✓')} ${tell(verdict.says)}`
+        : `${paint.bad('✗')} ${stuck?.mistake ? tell(verdict.says) : verdictText(verdict, tell)}`,
     );
     // If a topic is missing, several checks give the same line. Print it once.
     for (const line of new Set(lines)) this.say(...foldedLine(line, this.columns));
@@ -133,7 +136,9 @@ export class Page {
   wayOut({ mistake, repair, remaining = [], wayBack }: Stuck): void {
     if (repair === undefined)
       return this.say(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
-    if (mistake !== undefined) this.say(['The step went wrong at this command: {0}', mistake]);
+    if (mistake && remaining.findIndex((command) => command.endsWith(mistake)) > 0)
+      this.say(['This command came too early, because another one has to run first: {0}', mistake]);
+    else if (mistake) this.say(['The step went wrong at this command: {0}', mistake]);
     this.commands(
       [repair.includes(' undo ') ? 'Take back that command and the changes after it:' : 'To go on, run:'],
       [repair],
@@ -143,7 +148,7 @@ export class Page {
   }
 
   typos(): void {
-    this.say(...this.taken.read((view) => typosIn(view, this.taken.lab)));
+    this.say(...this.taken.outlook.typos(this.taken.folder, this.taken.step));
   }
 
   hint({ parts }: Hint): void {

@@ -16,7 +16,7 @@ export interface PartitionCounts {
   readonly topicCount: number;
   readonly partitionCount: number;
   readonly problems: Readonly<Record<(typeof partitionProblems)[number], number>>;
-  /** Records that were acknowledged and are lost. */
+  /** Records that were lost after an acknowledgement. */
   readonly lostRecords: number;
 }
 

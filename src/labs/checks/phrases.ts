@@ -7,7 +7,6 @@ const states = [
   'gone',
   'marked for deletion',
   'running',
-  'stopped',
   'killed',
   'paused',
   'alive',
@@ -23,6 +22,7 @@ const states = [
 function valuePhrase(value: Value, kind: ValueKind): Phrase {
   const text = valueText(value);
   if (text === 'none') return ['none'];
+  if (kind === 'state' && text === 'stopped') return ['stopped cleanly'];
   const state = kind === 'state' ? states.find((each) => each === text) : undefined;
   return state === undefined ? text : [state];
 }

@@ -88,6 +88,8 @@ export function whyNotLeading(view: StoredCluster, partition: Partition, id: num
     return whyOutOfSync(view, partition, [id]).map((why): Phrase => ['{0}, so a clean election cannot choose it', why]);
   const trouble = troubleOf(view, id);
   if (trouble !== undefined) return [trouble];
+  if (id === partition.replicas[0] && !troubleOf(view, partition.leader))
+    return [['broker {0} is in sync again, but no preferred election has run since then', id]];
   return whyLeading(view, partition);
 }
 

@@ -42,7 +42,7 @@ type Title =
   | 'are not committed yet'
   | 'were written'
   | 'were acknowledged'
-  | 'were acknowledged and are lost';
+  | 'were lost after an acknowledgement';
 
 function counting(title: Title, counts: (record: Judged) => boolean): Aspect<RecordsOf> {
   return {
@@ -117,7 +117,7 @@ export const recordChecks: SubjectKind<RecordsOf> = {
     },
     acknowledged: counting('were acknowledged', ({ batch }) => batch.isAcknowledged),
     lost: {
-      ...counting('were acknowledged and are lost', ({ fate }) => fate === 'lost'),
+      ...counting('were lost after an acknowledgement', ({ fate }) => fate === 'lost'),
       why: (view, of) => {
         const by = [...written(view, of)].flatMap(({ lostBy }) => (lostBy ? [lostBy] : []));
         return [

@@ -33,6 +33,7 @@ export const checkSentences = {
   gone: '없음',
   running: '실행 중',
   stopped: '정상 종료됨',
+  'stopped cleanly': '정상 종료됨',
   killed: '강제 종료됨',
   paused: '일시 정지됨',
   alive: '살아 있음',
@@ -79,7 +80,7 @@ export const checkSentences = {
   // Nodes and the controller.
   'the process of node {0}': '노드 {0}의 프로세스',
   'the process of broker {0}': '브로커 {0}의 프로세스',
-  'as the controller sees it, broker {0}': '클러스터가 보는 브로커 {0}',
+  'as the controller sees it, broker {0}': '컨트롤러 기준 브로커 {0} 상태',
   'number of partitions that broker {0} leads': '브로커 {0}{이/가} 리더인 파티션 수',
   'epoch of broker {0}': '브로커 {0}의 에포크',
   '{0} of broker {1}': '브로커 {1}의 {0}',
@@ -113,7 +114,7 @@ export const checkSentences = {
   'number of records{0} that are there': '남아 있는{0} 레코드 수',
   'number of records{0} that were written': '쓴{0} 레코드 수',
   'number of records{0} that were acknowledged': '성공 응답을 받은{0} 레코드 수',
-  'number of records{0} that were acknowledged and are lost': '성공 응답 후 유실된{0} 레코드 수',
+  'number of records{0} that were lost after an acknowledgement': '성공 응답 후 유실된{0} 레코드 수',
   'number of records{0} that are there twice': '두 번 들어 있는{0} 레코드 수',
   ' of {0}': ' {0}',
   '{0} is damaged at offset {1}': '{0}{이/가} 오프셋 {1}에서 손상됨',
@@ -139,6 +140,8 @@ export const checkSentences = {
   'lost disk': '디스크 손실',
 
   // Reasons.
+  'broker {0} is in sync again, but no preferred election has run since then':
+    '브로커 {0}{이/가} ISR에 돌아온 뒤 선호 리더 선출이 아직 실행되지 않음',
   'after the command {0}': '{0} 실행 후',
   '{0} ({1})': '{0}({1})',
   '{0} was stopped by {1}': '{0}{이/가} {1}{으로/로} 정상 종료됨',
@@ -156,5 +159,5 @@ export const checkSentences = {
   'broker {0} left the ISR {1}': '브로커 {0}{이/가} ISR에서 빠짐({1})',
   'broker {0} has not joined the ISR': '브로커 {0}{이/가} 아직 ISR에 들어오지 않음',
   '{0}, and is catching up (kafka-lab settle)': '{0}, 따라잡는 중(kafka-lab settle)',
-  '{0}, so a clean election cannot choose it': '{0}, 그래서 클린 선출로는 리더가 될 수 없음',
+  '{0}, so a clean election cannot choose it': '{0}. ISR에 없으므로 리더 후보가 아님',
 } as const;

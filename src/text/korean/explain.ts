@@ -115,7 +115,7 @@ export const explainSentences = {
   'Solutions, tried in a copy of this cluster:': '해결 방법(클러스터 사본에서 실행해 본 결과):',
   'Broker {0} becomes the leader. No record is lost.': '브로커 {0}{이/가} 리더가 됩니다. 유실되는 레코드는 없습니다.',
   'Broker {0} becomes the leader. You lose {1} ({2} acknowledged): {3}.':
-    '브로커 {0}{이/가} 리더가 됩니다. {1}{이/가} 유실됩니다. 그중 {2}개는 성공 응답을 받은 레코드입니다: {3}.',
+    '브로커 {0}{이/가} 리더가 됩니다. {1}{이/가} 유실됩니다. 유실 대상: {3}. 성공 응답을 받은 레코드는 {2}개입니다.',
   '{0}, and {1} more': '{0} 외 {1}개',
 
   // Writes.

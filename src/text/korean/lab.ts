@@ -21,7 +21,7 @@ export const labSentences = {
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
   'The next one: {0}    Your own cluster: kafka-lab lab quit': '다음 실습: {0}    내 클러스터로: kafka-lab lab quit',
   'The step is not done yet. Stuck? kafka-lab lab hint': '아직 맞지 않는 조건이 있습니다. 막히면: kafka-lab lab hint',
-  'This lab runs Kafka {0} ({1}).': '이 실습은 Kafka {0}({1})에서 진행합니다.',
+  'This lab runs Kafka {0} ({1}).': '이 실습은 카프카 {0}({1})에서 진행합니다.',
   'Take back that command and the changes after it:': '그 명령과 이후의 변경을 되돌리세요:',
   'Note: this lab does not use the topic "{0}". Did you mistype a name?':
     '참고: "{0}" 토픽은 이 실습에서 쓰지 않습니다. 이름에 오타가 없는지 확인하세요.',
@@ -39,10 +39,13 @@ export const labSentences = {
   'Still stuck? kafka-lab lab hint': '아직 막혀 있으면: kafka-lab lab hint',
   'Your answer: {0}. The result of the step shows whether it is right.':
     '{0}{으로/로} 답했습니다. 정답은 이 단계를 마칠 때 나옵니다.',
+  'Your answer: {0}': '{0}{으로/로} 답했습니다.',
   'Right. {0}': '맞습니다. {0}',
   'Not right. You said: {0}': '틀렸습니다. 내 답: {0}',
   NUMBER: '번호',
   'The step went wrong at this command: {0}': '이 명령부터 실습 내용과 달라졌습니다: {0}',
+  'This command came too early, because another one has to run first: {0}':
+    '이 명령보다 먼저 실행해야 할 명령이 빠졌습니다: {0}',
   'To go on, run:': '계속하려면 다음 명령을 실행하세요:',
   'Then finish the step:': '이어서 남은 명령을 실행하세요:',
   'Or start the step again: {0}': '이 단계를 처음부터 다시 하려면: {0}',

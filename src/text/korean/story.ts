@@ -137,7 +137,7 @@ export const storySentences = {
   'because {0} passed': '원인: {0} 주기로 실행되는 점검',
   'session of {0} expired ({1})': '{0}의 세션 만료({1})',
   '{0} did not fetch for {1}': '{0}{이/가} {1} 동안 fetch 요청을 보내지 않음',
-  '{0} was behind its leaders for longer than {1}': '{0}{이/가} {1} 넘게 리더를 따라잡지 못함',
+  '{0} was behind the leader for longer than {1}': '{0}{이/가} {1} 넘게 리더를 따라잡지 못함',
   '{0} started': '{0}{이/가} 시작됨',
   '{0} caught up with its leaders': '{0}{이/가} 리더를 따라잡음',
   '{0} caught up with its leaders under a throttle': '{0}{이/가} 스로틀이 걸린 채 리더를 따라잡음',
