@@ -1,4 +1,4 @@
-import { korean } from './korean/sentences';
+import { korean, type Sentence } from './korean/sentences';
 import { english, type Tell, teller } from './phrase';
 
 /** Digits whose Korean names end in a consonant: yeong, il, sam, yuk, chil, pal. */
@@ -21,10 +21,31 @@ function endsInConsonant(text: string, particle: string): boolean {
   return /[mn]/i.test(last) || (/[lr]/i.test(last) && !takesLiquid);
 }
 
-/** An event that an earlier release stored may have a sentence that is no longer in the table. It stays English. */
-const inKorean = teller((sentence) => korean[sentence] ?? sentence, endsInConsonant);
+/** The languages other than English, by their codes. A table of sentences is loaded when it is first used. */
+const translators = { ko: translator(() => korean, endsInConsonant) };
+
+type LanguageCode = keyof typeof translators;
+
+/** The codes of the languages other than English. */
+export const languageCodes = Object.keys(translators) as readonly LanguageCode[];
+
+/** An entry of fixtures/explain has its translations under the codes of the languages. */
+export type Translations<Text> = { readonly [Code in LanguageCode]?: Text };
+
+function translator(
+  sentences: () => Readonly<Record<Sentence, string>>,
+  isFirstParticle?: typeof endsInConsonant,
+): Tell {
+  // An event that an earlier release stored may have a sentence that is no longer in the table. It stays English.
+  return teller((sentence) => sentences()[sentence] ?? sentence, isFirstParticle);
+}
+
+/** An entry's text in a language; undefined for English and for a language without a translation. */
+export function translationOf<Text>(entry: Translations<Text>, language = 'en'): Text | undefined {
+  return Object.hasOwn(translators, language) ? entry[language as LanguageCode] : undefined;
+}
 
 /** Returns the function that translates phrases. A language without translations gives English. */
 export function tellIn(language: string | undefined): Tell {
-  return language === 'ko' ? inKorean : english;
+  return translationOf(translators, language) ?? english;
 }

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { diffChars } from 'diff';
 import { parse } from 'yaml';
 import { type ProfileId, profilesSince } from '../../profiles/releases';
+import type { Translations } from '../../text/language';
+import { languageCodes } from '../../text/language';
 import type { SettingsReader } from './readers';
 
 /** An explanation in one language. */
@@ -20,43 +22,39 @@ interface OfProfiles {
 }
 
 /** A term of Kafka, as in fixtures/explain/words.yaml. */
-export interface Word extends Said, OfProfiles {
+export interface Word extends Said, Translations<Said>, OfProfiles {
   readonly word: string;
   /** Commands that show it. They run in a cluster with the topic orders on brokers 1, 2 and 3. */
   readonly see: readonly string[];
   /** Texts that these commands print, in this order. They prove what the explanation says. */
   readonly shows: readonly string[];
   readonly more: readonly string[];
-  readonly ko: Said;
 }
 
 /** The effect of a configuration in the simulation, as in fixtures/explain/configs.yaml. */
-export interface Decision extends OfProfiles {
+export interface Decision extends Translations<string>, OfProfiles {
   readonly configs: readonly string[];
   readonly text: string;
-  readonly ko: string;
 }
 
 /** An error message of the tools, as in fixtures/explain/errors.yaml. */
-export interface ToolError extends Said, OfProfiles {
+export interface ToolError extends Said, Translations<Said>, OfProfiles {
   /** A regular expression that matches the message within a line. */
   readonly says: string;
   /** Commands that solve the problem. */
   readonly way?: readonly string[];
   /** Commands whose last one prints the error. They run in the same cluster as those of terms. */
   readonly provoke: readonly string[];
-  readonly ko: Said;
 }
 
 /** A field in the output of --describe, as in fixtures/explain/fields.yaml. */
-export interface Field {
+export interface Field extends Translations<string> {
   readonly fields: readonly string[];
   readonly text: string;
-  readonly ko: string;
 }
 
 /** The meaning of lines that nodes log, as in fixtures/explain/logs.yaml. */
-export interface LogSubject extends Pick<ToolError, 'title' | 'text' | 'way' | 'ko'> {
+export interface LogSubject extends Pick<ToolError, 'title' | 'text' | 'way'>, Translations<Said> {
   readonly subject: string;
 }
 
@@ -138,8 +136,9 @@ function distance(key: string, wanted: string): number {
   return other / (key.length + wanted.length);
 }
 
-function keysOf({ word, title, also = [], ko }: Word): readonly string[] {
-  return [word, title, ...also, ko.title, ...(ko.also ?? [])].map(keyOf);
+function keysOf(entry: Word): readonly string[] {
+  const texts = [entry, ...languageCodes.flatMap((code) => entry[code] ?? [])];
+  return [entry.word, ...texts.flatMap(({ title, also = [] }) => [title, ...also])].map(keyOf);
 }
 
 /** Makes a key from a spelling: case, plurals and the characters between words make no difference. */

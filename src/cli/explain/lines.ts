@@ -3,6 +3,7 @@ import { subjectOfLine } from '../../nodeLogs/recognize';
 import { readLogTexts } from '../../nodeLogs/texts';
 import { errorCodes } from '../../protocol/errors';
 import { printEnvelope } from '../../text/envelope';
+import { translationOf } from '../../text/language';
 import type { CliContext } from '../context';
 import { languageHere } from '../language';
 import { type Field, type LogSubject, readTable, type ToolError } from './entries';
@@ -113,10 +114,9 @@ export async function explainLine(
     return page.tell([
       'kafka-lab does not know this line. Paste a line of --describe output, or an error message of a tool',
     ]);
-  const isKorean = lang === 'ko';
   return Setting.use(context, (setting) => {
     if (error) {
-      const { title, text } = isKorean ? error.ko : error;
+      const { title, text } = translationOf(error, lang) ?? error;
       const way = error.way ? setting.runnable(error.way) : [];
       if (format === 'json') printEnvelope(context.print, 'explain', { error: { title, text, way } });
       else {
@@ -127,7 +127,11 @@ export async function explainLine(
       }
       return undefined;
     }
-    const fields = found.map(({ name, value, field }) => ({ name, value, text: isKorean ? field.ko : field.text }));
+    const fields = found.map(({ name, value, field }) => ({
+      name,
+      value,
+      text: translationOf(field, lang) ?? field.text,
+    }));
     if (format === 'json') printEnvelope(context.print, 'explain', { fields });
     else
       page.table(

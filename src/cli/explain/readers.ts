@@ -1,5 +1,6 @@
 import type { Profile } from '../../profiles/profile';
 import { valueInRelease } from '../../profiles/releases';
+import { type Translations, translationOf } from '../../text/language';
 import type { Phrase } from '../../text/phrase';
 import type { Page, Row } from './page';
 
@@ -20,7 +21,7 @@ const nodes = {
 const clients = { producer: 'a producer', consumer: 'a consumer', admin: 'an admin client' } as const;
 
 /** Settings that one class of Kafka reads, as in fixtures/explain/settings.yaml. */
-export interface SettingsReader {
+export interface SettingsReader extends Translations<string> {
   readonly settings: readonly string[];
   readonly node: keyof typeof nodes;
   readonly class: string;
@@ -30,7 +31,6 @@ export interface SettingsReader {
   readonly default?: string | Partial<Record<ToolVersion, string>>;
   /** Their effect in this simulation. Undefined if they have none, or if configs.yaml describes it. */
   readonly text?: string;
-  readonly ko?: string;
 }
 
 /** A client's setting in one release. */
@@ -69,7 +69,7 @@ export function readerRow(reader: SettingsReader): Row {
 /** Prints the facts about a client's setting. */
 export function printClientSetting(page: Page, setting: ClientSetting, language: string, nothing: Phrase): void {
   const { name, defaultValue, reader } = setting;
-  const decides = language === 'ko' ? reader.ko : reader.text;
+  const decides = translationOf(reader, language) ?? reader.text;
   page.heading(name);
   page.table([
     { label: ['Default'], text: defaultValue === '' ? '""' : defaultValue, isValue: true },

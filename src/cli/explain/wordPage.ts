@@ -1,4 +1,5 @@
 import { frontsIn, shippedFolder } from '../../labs/labShelf';
+import { translationOf } from '../../text/language';
 import { joined, type Phrase } from '../../text/phrase';
 import type { Change, ConfigFacts, Scope } from './configFacts';
 import { holdingFor, spellingsOf, type Word } from './entries';
@@ -23,7 +24,7 @@ export interface WordAnswer {
 /** The answer about a term, in a language and for the cluster of this folder. */
 export function wordAnswer(found: readonly Word[], setting: Setting, language: string): WordAnswer {
   const entry = holdingFor(found, setting.profile.id)!;
-  const { title, text } = language === 'ko' ? entry.ko : entry;
+  const { title, text } = translationOf(entry, language) ?? entry;
   const isHere = entry.profiles?.includes(setting.profile.id) ?? true;
   return {
     word: entry.word,
@@ -111,7 +112,7 @@ export function printConfig(
     rows.push({ label: ['Scope'], text: joined([[scopes[scope]], ...more])! });
   }
   if (reader) rows.push(readerRow(reader));
-  const decided = decides && (language === 'ko' ? decides.ko : decides.text);
+  const decided = decides && (translationOf(decides, language) ?? decides.text);
   rows.push({ label: ['Decides'], text: decided ?? [decidesNothing] });
   page.heading(name);
   page.table(rows);
