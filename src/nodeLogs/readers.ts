@@ -153,7 +153,7 @@ function assignDirectory(record: RecordOf<'AssignReplicasToDirsRecord'>, cluster
   // The broker reports the directory to the controller, so each replica sees a change of the partition.
   cluster.later(node, 0, () => {
     for (const partition of partitions) announce(cluster, partition);
-    for (const each of cluster.nodes.values()) applyMetadata(cluster, each);
+    for (const each of cluster.nodes.values()) cluster.later(each, 0, () => applyMetadata(cluster, each));
   });
 }
 
