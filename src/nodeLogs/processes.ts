@@ -127,11 +127,11 @@ function forgetMemory(cluster: LoggedCluster, node: LoggedNode): void {
 }
 
 /** ReplicaManager.handleLogDirFailure. Returns whether the broker continues. */
-export function logFailedDir(cluster: LoggedCluster, node: LoggedNode, dir: string): boolean {
+export function logFailedDir(cluster: LoggedCluster, node: LoggedNode, dir: string, isFull: boolean): boolean {
   node.failedDirs.add(dir);
   const lost = inMutableMap([...node.hosted.values()].filter((replica) => replica.dir === dir));
   const isLast = node.dirs.every((each) => node.failedDirs.has(each));
-  const values = { dir, dirId: node.idOfDir(dir), lost, isLast, hasMetadata: dir === node.metadataDir };
+  const values = { dir, dirId: node.idOfDir(dir), lost, isLast, isFull, hasMetadata: dir === node.metadataDir };
   cluster.write(node, 'dir-fails', values);
   removeFetchers(cluster, lost);
   cluster.write(node, 'dir-failed', values);

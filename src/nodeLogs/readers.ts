@@ -165,10 +165,10 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
   else if (fault.kind === 'cut' && sinceMs !== null) cluster.cuts.set(target, { ...fault, sinceMs });
   if (fault.kind === 'wrong-address')
     cluster.nodes.get(fault.broker)?.misleads[sinceMs === null ? 'delete' : 'add'](fault.misleads);
-  if (fault.kind !== 'failed-dir') return;
+  if (fault.kind !== 'failed-dir' && fault.kind !== 'offline-dir') return;
   const peer = cluster.nodes.get(fault.broker);
   if (sinceMs === null) peer?.failedDirs.delete(fault.dir);
-  else if (peer && logFailedDir(cluster, peer, fault.dir)) {
+  else if (peer && logFailedDir(cluster, peer, fault.dir, fault.kind === 'offline-dir')) {
     const directories = peer.dirs.filter((dir) => !peer.failedDirs.has(dir)).map((dir) => peer.idOfDir(dir));
     replay(cluster, 'fencing-replayed', { peer, brokerEpoch: peer.brokerEpoch, fenced: 0, inShutdown: 0, directories });
     if (cluster.hasQuorum) countChanges(cluster, 'dir-reported', { peer, dirId: peer.idOfDir(fault.dir), directories });

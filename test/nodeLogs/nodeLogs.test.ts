@@ -111,6 +111,13 @@ test('the controller names the wrong address of a broker', async () => {
   expect(messagesOf(1).join()).toContain('Connection to node 2 (localhost/127.0.0.1:9999) could not be established');
 });
 
+test('a broker with a full disk names the reason before it ends', async () => {
+  await after('kafka-lab init --seed 7', create, 'kafka-lab fault fill-disk 2', 'kafka-lab clock advance 20s');
+  const errors = follower((id) => id === 2)().filter(({ level }) => level === 'ERROR');
+  expect(errors[0]!.exception).toBe('java.io.IOException: No space left on device');
+  expect(messagesOf(2).at(-1)).toBe('Shutdown broker because all log dirs in /var/kafka/data-2 have failed');
+});
+
 test('alerts and last lines follow the user into the past, and an undo', async () => {
   await after('kafka-lab init --seed 7', create, 'kafka-lab broker kill 3', 'kafka-lab clock advance 20s');
   const [past, tail] = [new Past(), new LogTail(projectFolder)];
