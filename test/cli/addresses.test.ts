@@ -78,6 +78,7 @@ describe('a wrong address', () => {
     const log = await said(`echo tea | ${write} --producer-property delivery.timeout.ms=8000`);
     // The recorded producers tried 12 or 13 times.
     expect(log.match(/Error connecting to node no:9094/g)).toHaveLength(12);
+    expect(log.match(/Temporary failure in name resolution/g)).toHaveLength(1);
   });
 
   it('of the controller stops only the calls that go to the controller, with ZooKeeper', async () => {

@@ -14,6 +14,13 @@ export interface ChanceAnswer {
 
 export const chanceAnswers: readonly ChanceAnswer[] = [
   {
+    what: 'the JMX port, which only some recordings give to their brokers',
+    in: ['2.8-zk/addresses', '3.9-zk/addresses'],
+    command: /zookeeper-shell/,
+    pattern: /("jmx_port":)-?\d+/,
+    by: '$1N',
+  },
+  {
     what: "the order of entries that a broker read again: a Java set by hash codes of the broker's JVM",
     in: ['3.9-zk/access-lists'],
     command: /zookeeper-shell\.sh .* get -s \/kafka-acl\/Topic\/pay$/,

@@ -8,6 +8,8 @@ const failedConnection = /WARN \[.*\] (?:Error connecting|Connection) to node .*
 export function withEachWarningOnce(lines: readonly string[]): readonly string[] {
   const warnings = lines
     .flatMap((line) => failedConnection.exec(line)?.[0] ?? [])
+    // Only a repeated attempt has the exception without a reason.
+    .filter((line) => !/UnknownHostException: [^:]+$/.test(line))
     .map((line) => (/\b21474836\d\d\b/.test(line) ? line.replace(/\d+/g, 'N') : line));
   return [...[...new Set(warnings)].sort(), ...lines.filter((line) => !failedConnection.test(line))];
 }

@@ -1,5 +1,5 @@
 import type { Failure } from '../../protocol/errors';
-import { logAs } from '../bootstrap';
+import { type ClientIdentity, logAs } from '../bootstrap';
 import type { ClusterMetadata } from '../cluster';
 import { exceptionOf } from '../exceptions';
 import { clientVersions } from '../versions';
@@ -24,6 +24,13 @@ export function warnOfRetry(
     `Got error produce response with correlation id ${correlationId} on topic-partition ${place}, retrying ` +
       `(${left} attempts left). Error: ${errorCode}${details}`,
   );
+  warnOfOldMetadata(identity, failed, place);
+}
+
+/** The log line for an error that calls for new metadata. It also follows the last attempt. */
+export function warnOfOldMetadata(identity: ClientIdentity, failed: Failure, place: string): void {
+  const warn = (message: string) => logAs(identity, 'WARN', message, sender);
+  const { errorCode } = failed;
   if (errorCode === 'UNKNOWN_TOPIC_OR_PARTITION') {
     warn(
       `Received unknown topic or partition error in produce request on partition ${place}. The topic-partition may ` +

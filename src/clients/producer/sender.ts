@@ -11,7 +11,7 @@ import type { ProducerMetadata } from './producerMetadata';
 import type { ProducerSettings } from './producerSettings';
 import { finishBatch, type ReadyBatch } from './readyBatch';
 import { doubtsLeader, lostAnswer, type Refused, retriable, tellsOfGap, undelivered } from './refusedBatch';
-import { warnOfRetry, warnOfSplit } from './retryWarnings';
+import { warnOfOldMetadata, warnOfRetry, warnOfSplit } from './retryWarnings';
 
 /**
  * org.apache.kafka.clients.producer.internals.Sender: sends the batches of each partition one after the other. Each
@@ -139,6 +139,8 @@ export class Sender {
       }
       if (this.isGivenUp(delivery, failed)) {
         finishBatch(delivery.batch, undelivered(failed, profile.toolVersion));
+        const { topic, partition } = delivery.batch;
+        warnOfOldMetadata(this.metadata.cluster.identity, failed, `${topic}-${partition}`);
         return true;
       }
     }
