@@ -42,6 +42,7 @@ export function storageReaders(
       for (const path of dirsLost(view.node(brokerId)!, dir)) view.sql(mark).run(path);
       // The mark of a clean shutdown was on the lost disk.
       if (dir === undefined) view.sql('UPDATE node SET unclean_shutdown = 1 WHERE id = ?').run(brokerId);
+      view.forgetNode(brokerId);
     },
   };
 }
