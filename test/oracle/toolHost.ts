@@ -71,7 +71,7 @@ export class ToolHost {
 function launcher(folder: string, tool: string, main: string): string {
   const readsInput = readers.includes(basename(tool));
   return `#!/bin/bash
-isThere() { kill -0 "$(cat ${folder}/pid)" 2>/dev/null; }
+isThere() { kill -0 "$(cat ${folder}/pid 2>/dev/null)" 2>/dev/null; }
 for try in {1..100}; do [ -e ${folder}/pid ] && break; sleep 0.1; done
 isThere || exec ${tool} "$@"
 call=$(mktemp -d ${folder}/XXXXXX); mkfifo $call/done; exec 3<>$call/done
