@@ -154,3 +154,14 @@ test('a copy with the seed of its original gives new topics other ids', () => {
   sandbox.run('kafka-lab init --seed 7 --force --like saved.txt');
   expect(sandbox.run(`kafka-topics ${server} --create --topic b`)).toMatchObject({ stderr: '', exitCode: 0 });
 });
+
+test('kafka-log-dirs prints directories in the order in which Kafka 4.3.1 printed them', () => {
+  const logDirs = ['data-3', 'more-3'].map((name) => ({
+    partitions: [],
+    error: null,
+    logDir: `/tmp/kafka-oracle-5eJFj5/${name}`,
+  }));
+  const printed = JSON.stringify({ brokers: [{ broker: 3, logDirs }], version: 1 });
+  copy('4.3-kraft', topic('a', '1'), printed);
+  expect(sandbox.run(`kafka-log-dirs ${server} --describe --broker-list 3`).stdout).toContain(printed);
+});

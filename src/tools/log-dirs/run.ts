@@ -44,8 +44,12 @@ function describe(context: ToolContext, options: LogDirsOptions): number {
     }));
     return isEarly ? { logDir, error, partitions } : { partitions, error, logDir };
   };
+  // KafkaAdminClient.logDirDescriptions creates its map with the number of directories as the capacity.
   const inOrder = (dirs: readonly LogDirDescription[]) =>
-    javaHashMapOrder(dirs.map(({ dir }) => dir)).map((name) => dirs.find(({ dir }) => dir === name)!);
+    javaHashMapOrder(
+      dirs.map(({ dir }) => dir),
+      dirs.length,
+    ).map((name) => dirs.find(({ dir }) => dir === name)!);
   const listed = answers.map(({ brokerId, dirs }) => ({ broker: brokerId, logDirs: inOrder(dirs).map(printed) }));
   context.out(JSON.stringify(isEarly ? { version: 1, brokers: listed } : { brokers: listed, version: 1 }));
   return 0;
