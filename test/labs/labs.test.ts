@@ -147,7 +147,9 @@ test('--update writes the output into translations too', () => {
   expect(sandbox.run(`kafka-lab lab lint ${korean}`).stdout).toContain('console blocks are not those of the original');
   expect(sandbox.run(`kafka-lab lab run ${file} --yes --update`)).toMatchObject({ stderr: '', exitCode: 0 });
   expect(sandbox.run(`kafka-lab lab lint ${korean}`)).toMatchObject({ stderr: '', exitCode: 0 });
-  expect(readFileSync(korean, 'utf8')).toContain('broker 1 is not running\n');
+  expect(readFileSync(korean, 'utf8')).toContain('브로커 1은 실행 중이 아닙니다\n');
+  writeFileSync(korean, readFileSync(korean, 'utf8').replace('아닙니다', '맞습니다'));
+  expect(sandbox.run(`kafka-lab lab lint ${korean} --yes`).stdout).toContain('+ 브로커 1은 실행 중이 아닙니다');
   expect(readFileSync(korean, 'utf8')).toContain('글.');
   expect(sandbox.run(`kafka-lab lab run ${korean} --yes`).stderr).toMatch(/is a translation/);
 });

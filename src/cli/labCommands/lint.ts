@@ -2,7 +2,7 @@ import { dirname, resolve } from 'node:path';
 import type { Finding } from '../../labs/finding';
 import { playThrough } from '../../labs/gate';
 import { commandsOf, consolesOf, type Lab, variantOf } from '../../labs/lab';
-import { labsIn, shippedFolder } from '../../labs/labShelf';
+import { isShipped, labsIn, shippedFolder } from '../../labs/labShelf';
 import { trimmed } from '../../labs/play';
 import { differencesIn, playFile } from '../../labs/playFile';
 import { readLab } from '../../labs/readLab';
@@ -65,6 +65,8 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
     for (const { line, message } of drift(original, lab)) say(line, message);
     // A translation may keep the English output, which is checked with the original.
     if (found.length > 0 || trimmed(withBlocksOf(originalText, text) ?? '') === trimmed(text)) return found;
+    // Without --yes no command of a translation runs, so that its lint needs no consent.
+    if (!options.yes && !isShipped(file, context.installedAt)) return found;
     await requireConsent(context, file, commandsOf(original), options);
     const played = await playFile(context, { text, lab: translated(original, lab) }, languageOf(file));
     return differencesIn(played).map(({ profile, line, command, lines }) => ({
