@@ -13,9 +13,9 @@ type NamedType = keyof typeof fixedTypes | 'string' | 'bytes' | '[]string' | '[]
 /** The type of a field. `each` means an array of structures. */
 export type FieldType = NamedType | { readonly each: MessageDefinition } | { readonly struct: MessageDefinition };
 
-/** Types of fields by name, in order. Tagged fields are written only if they are not 0 or null. */
+/** Types of fields by name, in order. A tagged field is omitted if it is null, or 0 without `writesZero`. */
 export interface MessageDefinition {
-  readonly [name: string]: FieldType | { readonly tag: number; readonly type: FieldType };
+  readonly [name: string]: FieldType | { readonly tag: number; readonly type: FieldType; readonly writesZero?: true };
 }
 
 /** A field of a definition. */
@@ -23,6 +23,7 @@ interface Field {
   readonly name: string;
   readonly type: FieldType;
   readonly tag: number | undefined;
+  readonly writesZero?: true;
 }
 
 const known = new WeakMap<MessageDefinition, readonly Field[]>();
@@ -58,7 +59,7 @@ function writeFields(writer: BinaryWriter, definition: MessageDefinition, value:
   const fields = fieldsOf(definition);
   for (const { name, type, tag } of fields) if (tag === undefined) writeField(writer, type, value[name] ?? null);
   const tagged = fields
-    .filter(({ name, tag }) => tag !== undefined && Boolean(value[name]))
+    .filter(({ name, tag, writesZero }) => tag !== undefined && (value[name] === 0 ? writesZero : value[name]))
     .sort((a, b) => a.tag! - b.tag!);
   writer.unsignedVarint(tagged.length);
   for (const { name, type, tag = 0 } of tagged) {

@@ -66,7 +66,7 @@ const types: Readonly<Record<string, MetadataRecordType>> = {
       partitionId: 'int32',
       topicId: 'uuid',
       isr: { tag: 0, type: '[]int32' },
-      leader: { tag: 1, type: 'int32' },
+      leader: { tag: 1, type: 'int32', writesZero: true },
       replicas: { tag: 2, type: '[]int32' },
       removingReplicas: { tag: 3, type: '[]int32' },
       addingReplicas: { tag: 4, type: '[]int32' },

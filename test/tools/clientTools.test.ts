@@ -195,7 +195,8 @@ test('kafka-producer-perf-test keeps a rate below one record a second', async ()
 
 test('kafka-acls takes an empty answer as no', async () => {
   await console.run(
-    'kafka-lab init --seed 7 --profile 2.8-zk --broker-config authorizer.class.name=kafka.security.authorizer.AclAuthorizer',
+    'kafka-lab init --seed 7 --profile 2.8-zk ' +
+      '--broker-config authorizer.class.name=kafka.security.authorizer.AclAuthorizer',
   );
   await console.run(`kafka-acls ${server} --add --allow-principal User:app --operation Read --topic t`);
   expect(await console.run(`kafka-acls ${server} --remove --topic t`, '\n')).toMatchObject({ exitCode: 0 });

@@ -23,7 +23,6 @@ export interface ProducerRecord {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers?: readonly Header[];
-  /** Default: the time at which the record is sent. */
   readonly timestampMs?: number | undefined;
 }
 
