@@ -81,6 +81,10 @@ export interface ClientVersion {
   readonly halvesSplitBatches: boolean;
   /** A producer's request without an answer in time gets its own error, not that of a closed connection. */
   readonly tellsTimeouts: boolean;
+  /** What an admin client says that it failed to alter. */
+  readonly alteredOffsets: string;
+  /** An admin client logs each offset that the coordinator's replicas did not fetch in time. */
+  readonly logsCommitTimeouts: boolean;
   /** If broker and producer have the same timeout for the replicas, the producer gives up first. */
   readonly timesOutFirst: boolean;
   /** The timeout message of a transactional step. */

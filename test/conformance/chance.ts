@@ -171,7 +171,7 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
   },
   {
     what: 'which partition a producer without keys took',
-    in: ['3.9-kraft/crash-window', '4.3-kraft/crash-window', '4.3-kraft/noticed-meanwhile'],
+    in: ['3.9-zk/crash-window', '3.9-kraft/crash-window', '4.3-kraft/crash-window', '4.3-kraft/noticed-meanwhile'],
     command: /kafka-get-offsets\.sh .* --topic jobs /,
     pattern: /^jobs:\d:[05]$/,
     by: 'jobs:N:N',
@@ -191,8 +191,20 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     by: '',
   },
   {
+    what: 'the same, for an admin client',
+    in: ['2.8-zk/tools-after-crash'],
+    command: /"trimmed".*kafka-delete-records/,
+    pattern: /(TimeoutException): .*/,
+    by: '$1',
+  },
+  {
+    what: 'a call for any broker went to the frozen one',
+    in: ['3.9-kraft/tools-while-frozen'],
+    command: /kafka-topics\.sh .* --describe|find-hanging/,
+  },
+  {
     what: 'the order of brokers, which the tool shuffles',
-    in: ['2.8-zk/crash-window', '3.9-kraft/crash-window'],
+    in: ['2.8-zk/crash-window', '3.9-zk/crash-window', '3.9-kraft/crash-window'],
     command: /kafka-broker-api-versions\.sh .* \| grep 'id:'/,
     pattern: /^localhost:\d+ \(id: \d rack: null\) -> .*/,
     by: '(one of three)',

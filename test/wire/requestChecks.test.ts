@@ -22,6 +22,8 @@ const others: readonly RegExp[] = [
   /^Produce .*null records/,
   // Before 3.0 a broker treats an incomplete batch as empty. In one recording it then closed the connection.
   /^Produce 9, (a torn batch|two hours ahead|two batches)/,
+  // 2.8 refuses a batch that claims to have the broker's time.
+  /^Produce 9, a time of the broker/,
   // Without a timeout the answer races with the followers.
   /^Produce .*(no timeout|a negative timeout)/,
   // kafka-lab accepts clients without a name.
@@ -35,6 +37,8 @@ const onlyErrors: readonly RegExp[] = [
   // The answer depends on the computer, on placement, or on how fast the broker learnt of the last change.
   /^DescribeConfigs .*(a broker|what AlterConfigs left|what was appended)/,
   /^(FindCoordinator .*no group|ListGroups |Fetch .*another leader|DescribeClientQuotas )/,
+  // Records of the same millisecond are equally new.
+  /^ListOffsets .*timestamp -3/,
   // Kafka adds the beginning of the next batch, or topics without partitions.
   /^(Fetch .*[12]00 bytes|ElectLeaders .*all|DescribeLogDirs )/,
   // Other fields of answers to requests that no client sends.

@@ -195,24 +195,6 @@ export function listGroupOffsets(admin: AdminClient, group: string): readonly Co
   });
 }
 
-/** Admin.alterConsumerGroupOffsets, from outside the group. Returns the first partition's error. @throws CallFailed */
-export function alterGroupOffsets(
-  admin: AdminClient,
-  group: string,
-  offsets: readonly (TopicPartition & { readonly offset: number })[],
-): Failure {
-  const topics = perTopic(offsets, ({ partition, offset }) => ({
-    partitionIndex: partition,
-    committedOffset: offset,
-    committedMetadata: '',
-  })).map(([name, partitions]) => ({ name, partitions }));
-  return askCoordinator(admin, 'alterConsumerGroupOffsets', 'group', group, (options) => {
-    const answer = admin.call('alterConsumerGroupOffsets', 'OffsetCommit', { groupId: group, topics }, options);
-    const codes = answer.topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorCode));
-    return failure(codes.find((code) => code !== 'NONE') ?? 'NONE');
-  });
-}
-
 /** Admin.deleteConsumerGroups of one group. @throws CallFailed */
 export function deleteGroup(admin: AdminClient, group: string): Failure {
   return askCoordinator(admin, 'deleteConsumerGroups', 'group', group, (options) => {

@@ -1,4 +1,4 @@
-import { alterGroupOffsets } from '../../clients/admin/groups';
+import { alterGroupOffsets } from '../../clients/admin/alterGroupOffsets';
 import { partitionLeaders } from '../../clients/admin/leaders';
 import { exceptionOf } from '../../clients/exceptions';
 import { parseJavaDuration, parseKafkaDateTime } from '../../jvm/dates';

@@ -1,0 +1,41 @@
+import { javaTopicPartitionOrder } from '../../jvm/hashOrder';
+import { type Failure, failure, noError } from '../../protocol/errors';
+import { perTopic } from '../../protocol/perTopic';
+import { partitionText, type TopicPartition } from '../../protocol/topicPartition';
+import type { AdminClient } from '../adminClient';
+import { logAs } from '../bootstrap';
+import { clientVersions } from '../versions';
+import { askCoordinator } from './coordinators';
+
+const logger = 'org.apache.kafka.clients.admin.internals.AlterConsumerGroupOffsetsHandler';
+
+/** Admin.alterConsumerGroupOffsets, from outside the group. Returns the first partition's error. @throws CallFailed */
+export function alterGroupOffsets(
+  admin: AdminClient,
+  group: string,
+  offsets: readonly (TopicPartition & { readonly offset: number })[],
+): Failure {
+  const topics = perTopic(offsets, ({ partition, offset }) => ({
+    partitionIndex: partition,
+    committedOffset: offset,
+    committedMetadata: '',
+  })).map(([name, partitions]) => ({ name, partitions }));
+  const { alteredOffsets, logsCommitTimeouts } = clientVersions[admin.environment.profile.toolVersion];
+  return askCoordinator(admin, 'alterConsumerGroupOffsets', 'group', group, (options) => {
+    const answer = admin.call('alterConsumerGroupOffsets', 'OffsetCommit', { groupId: group, topics }, options);
+    const failed = answer.topics.flatMap(({ name: topic = '', partitions }) =>
+      partitions.flatMap(({ partitionIndex: partition, errorCode }) =>
+        errorCode === 'NONE' ? [] : { topic, partition, errorCode },
+      ),
+    );
+    for (const each of failed) {
+      if (!logsCommitTimeouts || each.errorCode !== 'REQUEST_TIMED_OUT') continue;
+      const request = `OffsetCommit request for group id ${group} and partition ${partitionText(each)}`;
+      logAs(admin.identity, 'ERROR', `${request} failed due to unexpected error ${each.errorCode}.`, logger);
+    }
+    const ordered = javaTopicPartitionOrder(failed);
+    if (!ordered[0]) return noError;
+    const names = ordered.map(partitionText).join(', ');
+    return failure(ordered[0].errorCode, `Failed altering ${alteredOffsets} for the following partitions: [${names}]`);
+  });
+}
