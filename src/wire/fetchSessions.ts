@@ -108,6 +108,7 @@ export class FetchSessions {
    */
   private makesRoom(size: number, nowMs: number): boolean {
     const all = [...this.sessions.values()];
+    if (all.length === 0) return false;
     const last = all.reduce((a, b) => (b.usedMs < a.usedMs ? b : a));
     const smallest = all
       .filter(({ createdMs }) => nowMs - createdMs > evictionMs)
@@ -163,7 +164,14 @@ function hasChanged({ partitions, usesTopicIds }: FetchSession, topic: Shape, pa
   const key = keyOf(topic, partition.partitionIndex, usesTopicIds);
   const known = partitions.get(key);
   if (!known) return true;
-  const { errorCode, highWatermark, logStartOffset = -1, records, divergingEpoch } = partition;
+  const {
+    errorCode,
+    highWatermark,
+    logStartOffset = -1,
+    records,
+    divergingEpoch,
+    preferredReadReplica = -1,
+  } = partition;
   const hasRecords = ((records as Uint8Array | null)?.length ?? 0) > 0;
   const hasMoved = known.highWatermark !== highWatermark || known.logStartOffset !== logStartOffset;
   const hasFailed = errorCode !== 'NONE';
@@ -174,5 +182,5 @@ function hasChanged({ partitions, usesTopicIds }: FetchSession, topic: Shape, pa
     partitions.delete(key);
     partitions.set(key, known);
   }
-  return hasRecords || hasMoved || hasFailed || divergingEpoch !== undefined;
+  return hasRecords || hasMoved || hasFailed || divergingEpoch !== undefined || preferredReadReplica !== -1;
 }

@@ -96,3 +96,24 @@ test('a broker that does not lead the partition returns the leader and its addre
     nodeEndpoints,
   });
 });
+
+describe('the sessions of a broker', () => {
+  const answer = (sessions: FetchSessions, sessionId: unknown, sessionEpoch: number, more: Fields = {}) => {
+    const topics = [{ topic: 't', partitions: [from(0, 0)] }];
+    const step = sessions.take(11, { sessionId, sessionEpoch, topics, forgottenTopicsData: [] }, 0);
+    const partitions = [{ partitionIndex: 0, errorCode: 'NONE', highWatermark: 0, ...more }];
+    return step.kind === 'read' ? step.shorten({ responses: [{ topic: 't', partitions }] }) : step.response;
+  };
+
+  test('without slots a fetch is answered without a session', () => {
+    const first = answer(new FetchSessions(0, 1), 0, 0);
+    expect([first.sessionId, told(first)]).toEqual([undefined, [0]]);
+  });
+
+  test('a closer replica is a change', () => {
+    const sessions = new FetchSessions(1, 1);
+    const { sessionId } = answer(sessions, 0, 0);
+    expect(told(answer(sessions, sessionId, 1))).toEqual([]);
+    expect(told(answer(sessions, sessionId, 2, { preferredReadReplica: 3 }))).toEqual([0]);
+  });
+});

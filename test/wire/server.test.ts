@@ -153,14 +153,9 @@ describe('a fetch', () => {
     expect(await ask({ lastFetchedEpoch: 3 })).toMatchObject({ errorCode: 'OFFSET_OUT_OF_RANGE' });
   });
 
-  test.each([
-    ['2.8-zk', 0],
-    ['3.9-zk', null],
-    ['3.9-kraft', null],
-    ['4.3-kraft', 0],
-  ] as const)(
-    'in %s, an error comes with empty records; only 3.9 sends null for unknown partitions',
-    async (profile, unknown) => {
+  test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
+    'in %s, an error comes with empty records',
+    async (profile) => {
       const served = serve(profile);
       const client = await served.client(1);
       await topic(client, [1, 2]);
@@ -174,7 +169,7 @@ describe('a fetch', () => {
         return [errorCode, records?.length ?? null];
       };
       expect(await ask(client, 0, 5)).toEqual(['OFFSET_OUT_OF_RANGE', 0]);
-      expect(await ask(client, 7, 0)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION', unknown]);
+      expect(await ask(client, 7, 0)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION', 0]);
       expect(await ask(await served.client(3), 0, 0)).toEqual(['NOT_LEADER_OR_FOLLOWER', 0]);
     },
   );

@@ -5,6 +5,7 @@ import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import type { AdminClient } from '../adminClient';
 import { logAs } from '../bootstrap';
+import { Patience } from '../patience';
 import { clientVersions } from '../versions';
 import { askLeaders, askLeadersPatiently, messageOf } from './leaders';
 
@@ -49,15 +50,40 @@ function logFailed({ environment, identity }: AdminClient, place: string, errorC
 /** The broker's time limit for a deletion, ms. */
 const requestTimeoutMs = 30_000;
 
+type AskedOffset = TopicPartition & { readonly at: OffsetSpec };
+
 /**
- * Admin.listOffsets, from the leaders. A partition whose leader does not answer gets its own error.
+ * Admin.listOffsets, from the leaders. A partition whose leader does not answer gets its own error. Since 3.x the
+ * client waits for a new leader whose high watermark lags (ListOffsetsHandler).
  * @throws CallFailed
  */
 export function listOffsets(
   admin: AdminClient,
-  partitions: readonly (TopicPartition & { readonly at: OffsetSpec })[],
+  partitions: readonly AskedOffset[],
   isolationLevel: IsolationLevel = 'read_uncommitted',
 ): readonly ListedOffset[] {
+  const { clock, profile } = admin.environment;
+  const { looksUpLeadersAgain, noNodeTimeout, callName } = clientVersions[profile.toolVersion];
+  const patience = new Patience(clock, admin.timeoutMs);
+  const lags = ({ errorCode }: Failure) => errorCode === 'OFFSET_NOT_AVAILABLE';
+  let listed = listOnce(admin, partitions, isolationLevel);
+  while (looksUpLeadersAgain && listed.some(lags)) {
+    if (!patience.pauseUntilChange()) {
+      const failed = failure('REQUEST_TIMED_OUT', noNodeTimeout(callName('listOffsets', 'ListOffsets'), clock.nowMs));
+      return listed.map((each) => (lags(each) ? { ...each, ...failed } : each));
+    }
+    const lagging = partitions.filter((_, index) => lags(listed[index]!));
+    const again = listOnce(admin, lagging, isolationLevel);
+    listed = listed.map((each) => (lags(each) ? again.shift()! : each));
+  }
+  return listed;
+}
+
+function listOnce(
+  admin: AdminClient,
+  partitions: readonly AskedOffset[],
+  isolationLevel: IsolationLevel,
+): ListedOffset[] {
   const answers = askLeaders(admin, 'listOffsets', partitions, (options, led) => {
     const topics = perTopic(led, ({ partition, at }) => ({
       partitionIndex: partition,
