@@ -1,4 +1,4 @@
-// npm run bench:copy [-- --restart]: copies a served cluster with 300 brokers, 10,000 topics and 100,000 partitions.
+// npm run bench:copy: copies a served cluster with 300 brokers, 10,000 topics and 100,000 partitions.
 // Every partition has three replicas, a size and a committed offset. Needs npm run build and the ports 9092 and up.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -48,7 +48,7 @@ try {
   await measure('copy', 'kafka-topics --bootstrap-server localhost:9092 --describe --topic topic-1');
   await measure('copy', 'kafka-lab rehearse lose 3');
   await measure('copy', 'kafka-lab rehearse reassign plan.json --throttle 50000000');
-  if (process.argv.includes('--restart')) await measure('copy', 'kafka-lab rehearse restart --safe-order');
+  await measure('copy', 'kafka-lab rehearse restart {100..129}');
 } finally {
   await original.close();
 }

@@ -124,10 +124,9 @@ const describingMore = [
     : []),
 ];
 
-/** The lines of an output without settings that are never copied, and throttles whose value the release hides. */
+/** The lines of an output without settings that are never copied. */
 function comparable(text: string): readonly string[] {
-  const isLeftOut = (line: string) =>
-    isOwnSetting(/^ {2}([\w.-]+)=/.exec(line)?.[1] ?? '') || line.includes('throttled.rate=null');
+  const isLeftOut = (line: string) => isOwnSetting(/^ {2}([\w.-]+)=/.exec(line)?.[1] ?? '');
   return text.split('\n').filter((line) => !isLeftOut(line));
 }
 

@@ -59,7 +59,7 @@ export interface SavedDir {
 /** The parts of a running cluster that are read separately. */
 export type Part =
   | `${'whole' | 'settings of' | 'offsets of'} topics`
-  | `${'settings' | 'throttles' | 'log sizes' | 'settings, logs and groups'} of brokers`
+  | `${'settings' | 'log sizes' | 'settings, logs and groups'} of brokers`
   | 'offsets of groups'
   | 'running reassignments'
   | 'the controller quorum';

@@ -20,7 +20,6 @@ export const copySentences = {
   'settings of topics': '토픽 설정',
   'offsets of topics': '토픽 오프셋',
   'settings of brokers': '브로커 설정',
-  'throttles of brokers': '브로커 스로틀',
   'log sizes of brokers': '브로커의 로그 크기',
   'settings, logs and groups of brokers': '브로커의 설정, 로그, 그룹',
   'offsets of groups': '그룹 오프셋',
@@ -30,6 +29,5 @@ export const copySentences = {
   'the user lacks the permission {0}, or they are new or deleted':
     '권한이 없거나({0}) 방금 생성 또는 삭제된 토픽입니다',
   'a partition of {0} has no leader': '{0}에 리더 없는 파티션이 있습니다',
-  'this release hides their values': '이 버전은 값을 보여 주지 않습니다',
   'they are no consumer groups': '컨슈머 그룹이 아닙니다',
 };

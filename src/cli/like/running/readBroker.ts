@@ -32,11 +32,9 @@ async function readConfigs(from: ReadingConnection, cluster: SavedCluster, id: n
   for (const { errorCode, configs } of results) {
     if (!isAnswered(cluster, errorCode, 'settings of brokers', owner.name)) continue;
     cluster.brokers.get(id)!.fixed = new Map();
-    for (const { name: setting, isSensitive, synonyms = [] } of configs) {
+    for (const { isSensitive, synonyms = [] } of configs) {
       for (const { source, name, value } of synonyms)
         if (!isSensitive && value !== null) takeSetting(cluster, owner, source, name, value);
-      if (isSensitive && setting.endsWith('.throttled.rate'))
-        noteGap(cluster, 'throttles of brokers', ['this release hides their values'], owner.name);
     }
   }
 }
