@@ -45,11 +45,11 @@ export function* ledgerLines(entry: LedgerEntry, { paint, tell, columns }: Canva
   const sent = [
     padded(text, shownValue),
     padded(offset === null ? partition : `${partition} ${offset}`, 14),
-    padded(leaderEpoch === null ? '' : tell(['epoch {0}', leaderEpoch]), 7),
+    padded(leaderEpoch === null ? '' : tell(['epoch {0}', leaderEpoch]), columnsOf(tell(['epoch {0}', 0]))),
   ].join('  ');
   const known = [
     padded(tell(promisePhrase(entry)), 25),
-    padded(tell(['on {0}', heldBy.length > 0 ? heldBy.join() : ['none']]), 8),
+    padded(tell(['on {0}', heldBy.length > 0 ? heldBy.join() : ['none']]), columnsOf(tell(['on {0}', '1,2,3']))),
     colour(tell([fate === 'never acknowledged' ? 'gone' : fate])),
   ].join('  ');
   const line = `${sent}  ${known}`;

@@ -48,7 +48,7 @@ test("a hint gives the lab's reason for a mistake, then the commands that lead o
   goToStep(6, 1);
   run('kafka-lab produce orders one two --acks 1');
   const { stdout } = run('kafka-lab lab hint');
-  expect(stdout).toMatch(/because it was not slow yet.*This command came too early/s);
+  expect(stdout).toMatch(/because it was not slow yet.*You ran this command too early/s);
   expect(commandsIn(stdout)[0]).toBe('kafka-lab undo');
 });
 

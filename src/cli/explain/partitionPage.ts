@@ -108,7 +108,7 @@ function* offlineLines({ partition, next }: PartitionAnswer, offline: Offline): 
 function* preferredLines({ could, because }: Preferred, next: NextLeader | null | undefined): Iterable<Phrase> {
   if (!could) for (const why of because) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
   if (next) yield comingText(next, false);
-  else if (next === null) yield ['It does not become the leader without a command.'];
+  else if (next === null) yield ['In the present state, waiting does not make it the leader.'];
   if (could) yield ['It is in sync. This command makes it the leader now:'];
 }
 
@@ -176,7 +176,7 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
     if (frozen!.length > 0) yield ['Resume {0}: kafka-lab fault resume {1}', brokersPhrase(frozen!), frozen!.join(' ')];
     if (held!.length > 0)
       yield ['A fault keeps {0} from fetching. End it: kafka-lab fault clear', brokersPhrase(held!)];
-    yield ['Or lower min.insync.replicas. Writes with acks=1 succeed.'];
+    yield ['Or lower min.insync.replicas. Writes with acks=1 succeed. Both raise the risk of losing records.'];
   }
 }
 

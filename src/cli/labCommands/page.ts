@@ -37,14 +37,14 @@ export class Page {
   intro(): void {
     const { front, intro } = this.taken.lab;
     const { minutes, variants } = front;
-    const { kafkaVersion, mode } = profiles[this.taken.progress.profile];
+    const { kafkaVersion, id } = profiles[this.taken.progress.profile];
     const seed = this.taken.progress.variant + 1;
     this.say(
       this.paint.heading(front.title),
       variants.length > 1
         ? ['about {0} minutes. To get the same scenario again: --seed {1}', minutes, seed]
         : ['about {0} minutes', minutes],
-      ['This lab runs Kafka {0} ({1}).', kafkaVersion, mode === 'kraft' ? 'KRaft' : 'ZooKeeper'],
+      ['This lab runs Kafka {0} ({1}).', kafkaVersion, id],
       '',
     );
     this.parts(intro);
@@ -82,6 +82,7 @@ export class Page {
     const { parts, checks } = taken.step;
     const open = taken.openQuestion;
     const rest = parts.slice(parts.indexOf(answered) + 1, open ? parts.indexOf(open) + 1 : parts.length);
+    if (rest[0]?.kind === 'console') this.say(['Now try it:'], '');
     this.parts(rest);
     if (open || checks.length > 0 || rest.some(({ kind }) => kind === 'console')) return this.whatNext();
     const checked = await taken.check();
@@ -137,7 +138,7 @@ export class Page {
     if (repair === undefined)
       return this.say(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
     if (mistake && remaining.findIndex((command) => command.endsWith(mistake)) > 0)
-      this.say(['This command came too early, because another one has to run first: {0}', mistake]);
+      this.say(['You ran this command too early or too often: {0}', mistake]);
     else if (mistake) this.say(['The step went wrong at this command: {0}', mistake]);
     this.commands(
       [repair.includes(' undo ') ? 'Take back that command and the changes after it:' : 'To go on, run:'],

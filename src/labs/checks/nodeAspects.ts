@@ -76,7 +76,7 @@ export const brokerChecks: SubjectKind<number> = {
     },
     session: {
       kind: 'state',
-      says: (id) => ['as the controller sees it, broker {0}', id],
+      says: (id) => ['as the cluster sees it, broker {0}', id],
       // A removed broker has no row, but still has a history.
       read: (view, id) => (!view.node(id) && view.events.lastOfNode(id) ? 'gone' : sessionOf(brokerOf(view, id))),
       ask: (cluster, id) => cluster.session(id),

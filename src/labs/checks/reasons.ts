@@ -98,6 +98,8 @@ export function whyLeading(view: StoredCluster, partition: Partition): readonly 
   const trouble = unnoticed(view, partition.leader);
   if (trouble !== undefined) return [trouble];
   const cause = lastElection(view, partition);
+  if (cause?.kind === 'command' && cause.words.includes('--create') && partition.leader !== noLeader)
+    return [['broker {0} has been the leader since the topic was created', partition.leader]];
   return cause && partition.leader !== noLeader
     ? [['broker {0} became the leader {1}', partition.leader, afterCause(cause)]]
     : [];

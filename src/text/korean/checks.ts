@@ -56,7 +56,7 @@ export const checkSentences = {
   'removing replicas of {0}': '{0}에서 제거 중인 레플리카',
   'high watermark of {0}': '{0}의 하이 워터마크',
   'log start offset of {0}': '{0}의 로그 시작 오프셋',
-  'log end offset of {0}': '{0}의 로그 끝 오프셋',
+  'log end offset of {0}': '{0}의 로그 끝 오프셋(LEO)',
   '{0} on broker {1}': '브로커 {1}에 있는 {0}',
   'there is no partition {0}': '파티션 {0}{이/가} 없음',
   'topic {0} has {1}': '토픽 {0}에는 {1}{이/가} 있음',
@@ -80,7 +80,7 @@ export const checkSentences = {
   // Nodes and the controller.
   'the process of node {0}': '노드 {0}의 프로세스',
   'the process of broker {0}': '브로커 {0}의 프로세스',
-  'as the controller sees it, broker {0}': '컨트롤러 기준 브로커 {0} 상태',
+  'as the cluster sees it, broker {0}': '컨트롤러 기준 브로커 {0} 상태',
   'number of partitions that broker {0} leads': '브로커 {0}{이/가} 리더인 파티션 수',
   'epoch of broker {0}': '브로커 {0}의 에포크',
   '{0} of broker {1}': '브로커 {1}의 {0}',
@@ -140,6 +140,7 @@ export const checkSentences = {
   'lost disk': '디스크 손실',
 
   // Reasons.
+  'broker {0} has been the leader since the topic was created': '토픽을 만든 뒤로 계속 브로커 {0}{이/가} 리더임',
   'broker {0} is in sync again, but no preferred election has run since then':
     '브로커 {0}{이/가} ISR에 돌아온 뒤 선호 리더 선출이 아직 실행되지 않음',
   'after the command {0}': '{0} 실행 후',

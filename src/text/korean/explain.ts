@@ -101,14 +101,14 @@ export const explainSentences = {
     '{0}({1})이므로 컨트롤러가 다음에 확인할 때 리더가 됩니다.',
   'It is not elected because of {0} ({1}).': '{0}({1}) 때문에 리더로 선출되지 않습니다.',
   'set for the topic': '토픽에 설정한 값',
-  'from the brokers': '브로커의 값',
+  'from the brokers': '브로커 설정',
   'The partition stays offline until you act.': '그대로 두면 복구되지 않습니다.',
 
   // Why the preferred leader does not lead.
   'Broker {0} is the preferred leader, but broker {1} leads:':
     '선호 리더는 브로커 {0}인데 지금은 브로커 {1}{이/가} 리더입니다:',
   '{0}.': '{0}.',
-  'It does not become the leader without a command.': '그대로 두면 리더가 되지 않습니다.',
+  'In the present state, waiting does not make it the leader.': '지금 상태에서는 기다려도 리더가 되지 않습니다.',
   'It is in sync. This command makes it the leader now:': 'ISR에 있으므로 이 명령으로 바로 리더가 될 수 있습니다:',
 
   // Solutions.
@@ -136,6 +136,6 @@ export const explainSentences = {
   'Resume {0}: kafka-lab fault resume {1}': '{0}{을/를} 재개하세요: kafka-lab fault resume {1}',
   'A fault keeps {0} from fetching. End it: kafka-lab fault clear':
     '장애 때문에 {0}{이/가} 복제하지 못합니다. 장애를 해제하세요: kafka-lab fault clear',
-  'Or lower min.insync.replicas. Writes with acks=1 succeed.':
-    '또는 min.insync.replicas를 낮추세요. acks=1 쓰기는 성공합니다.',
+  'Or lower min.insync.replicas. Writes with acks=1 succeed. Both raise the risk of losing records.':
+    '또는 min.insync.replicas를 낮추거나 acks=1로 쓸 수 있습니다. 둘 다 유실 위험이 커집니다.',
 } as const;

@@ -7,6 +7,7 @@ export const labSentences = {
   'about {0} minutes': '약 {0}분',
   'about {0} minutes. To get the same scenario again: --seed {1}': '약 {0}분. 똑같은 실습을 다시 하려면: --seed {1}',
   'Before you go on:': '계속하기 전에:',
+  'Now try it:': '직접 실행해 보세요:',
   Hint: '힌트',
   Solution: '해답',
   'Answer: kafka-lab lab answer {0}': '답하기: kafka-lab lab answer {0}',
@@ -44,8 +45,7 @@ export const labSentences = {
   'Not right. You said: {0}': '틀렸습니다. 내 답: {0}',
   NUMBER: '번호',
   'The step went wrong at this command: {0}': '이 명령부터 실습 내용과 달라졌습니다: {0}',
-  'This command came too early, because another one has to run first: {0}':
-    '이 명령보다 먼저 실행해야 할 명령이 빠졌습니다: {0}',
+  'You ran this command too early or too often: {0}': '이 명령을 너무 일찍 또는 여러 번 실행했습니다: {0}',
   'To go on, run:': '계속하려면 다음 명령을 실행하세요:',
   'Then finish the step:': '이어서 남은 명령을 실행하세요:',
   'Or start the step again: {0}': '이 단계를 처음부터 다시 하려면: {0}',

@@ -6,7 +6,7 @@ export const recordSentences = {
   'acks={0}: the leader got it': 'acks={0}: 리더가 받음',
   'acks={0}: no answer': 'acks={0}: 응답 없음',
   'acks={0}: an error': 'acks={0}: 오류 응답',
-  'on {0}': '사본 {0}',
+  'on {0}': '브로커 {0}',
   'cause: {0}': '원인: {0}',
   committed: '커밋됨',
   waiting: '대기 중',
