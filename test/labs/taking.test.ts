@@ -69,12 +69,12 @@ describe('a lab', () => {
 
   test('accepts only possible answers', () => {
     all(...toStep2);
-    for (const said of ['broker 2', 'at least 1', 'some', '1 or 2', 'kafka-lab lab next'])
+    for (const said of ['leader 2', 'at least 1', 'some', '1 or 2', 'kafka-lab lab next'])
       expect(sandbox.run(`kafka-lab lab answer ${said}`)).toMatchObject({
         stderr: 'Answer with a number\n',
         exitCode: 1,
       });
-    expect(all('kafka-lab lab answer 2')).toContain('Your answer: 2');
+    expect(all('kafka-lab lab answer broker 2')).toContain('Your answer: 2');
   });
 
   test('does not continue before the step is done, and names the reason', () => {
