@@ -29,14 +29,14 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
   },
   {
     what: 'whether the time ended during a short attempt to connect, or in the random pause after it',
-    in: ['3.9-zk/broken-links', '3.9-kraft/broken-links', '4.3-kraft/broken-links'],
+    in: ['3.9-zk/broken-links', '3.9-kraft/broken-links', '4.1-kraft/broken-links', '4.3-kraft/broken-links'],
     command: /kafka-log-dirs/,
     pattern: /for a node assignment|to send the call/,
     by: '(one of two)',
   },
   {
     what: "a leader does not count an ISR change that it reads in the metadata log before the controller's answer",
-    in: ['3.9-kraft/broken-links'],
+    in: ['3.9-kraft/broken-links', '4.1-kraft/broken-links', '4.3-kraft/broken-links'],
     command: /name=Isr\*PerSec/,
     pattern: /(IsrShrinksPerSec:Count=)\d/,
     by: '$1N',
