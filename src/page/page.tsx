@@ -39,7 +39,7 @@ function useCluster(): { scene: Scene | null | undefined; story: Story; isHeard:
     return () => events.close();
   }, []);
   return {
-    scene: scene ?? (start.kind === 'film' ? sceneAt(story, story.frames.length - 1) : undefined),
+    scene: start.kind === 'film' ? sceneAt(story, story.frames.length - 1) : scene,
     story,
     isHeard,
   };

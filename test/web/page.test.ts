@@ -146,5 +146,10 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     await page.locator('.roof').first().waitFor();
   });
 
+  test('says that there is no cluster after it was destroyed', async () => {
+    sandbox.run('kafka-lab destroy --yes');
+    expect(await page.locator('p.nothing').textContent()).toContain('There is no cluster here');
+  });
+
   test('follows its own content security policy and logs no error', () => expect(troubles).toEqual([]));
 });
