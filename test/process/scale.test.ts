@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commands } from '../cli/helpTexts';
@@ -51,6 +51,7 @@ const kraft: readonly Step[] = [
   'kafka-lab events --all',
   'kafka-lab events --all --format json',
   'kafka-lab timeline',
+  ['kafka-lab log 1', { seconds: 3 * limits.seconds }],
   ['kafka-lab explain t1-7', limitsOfOneTopic],
   ['kafka-lab explain t1-7 --format json', limitsOfOneTopic],
   ["kafka-lab assert 't1-7 leader some'", limitsOfOneTopic],
@@ -59,6 +60,7 @@ const kraft: readonly Step[] = [
   'kafka-lab metadata log --from 1000',
   'kafka-lab verify',
   'kafka-lab verify --format json',
+  'kafka-lab rehearse reassign plan.json',
   `${kafkaTopics} --list`,
   `${kafkaTopics} --describe`,
   `kafka-get-offsets ${bootstrap}`,
@@ -112,6 +114,8 @@ const kraft: readonly Step[] = [
   'kafka-lab clock advance 30s',
   'kafka-lab broker start 2',
   'kafka-lab ledger --summary',
+  'kafka-lab fault fill-disk 3',
+  'kafka-lab fault clear',
   'kafka-lab compact',
   'kafka-lab snapshot save s',
   'kafka-lab snapshot list',
@@ -192,6 +196,8 @@ describe.each([
     expect(sandbox.run(`kafka-lab init --seed 1 --profile ${profile}`).exitCode).toBe(0);
     for (let topic = 0; topic < topics; topic++)
       sandbox.run(`${kafkaTopics} --create --topic t${topic} --partitions ${partitionsOfTopic} --replication-factor 3`);
+    const partitions = [{ topic: 't1', partition: 0, replicas: [3, 1] }];
+    writeFileSync(join(sandbox.folder, 'plan.json'), JSON.stringify({ version: 1, partitions }));
   }, 600_000);
   afterAll(() => sandbox.remove());
 
