@@ -63,7 +63,7 @@ export class AdminClient {
     readonly identity: ClientIdentity,
     private readonly endpointType: EndpointType,
     apiTimeoutMs: number,
-    private readonly settings: Pick<AdminTimeouts, 'requestTimeoutMs' | 'backoffMs'>,
+    readonly settings: Pick<AdminTimeouts, 'requestTimeoutMs' | 'backoffMs'>,
   ) {
     this.timeoutMs = apiTimeoutMs;
   }

@@ -136,13 +136,9 @@ export class BatchReader extends DisksView {
 
   /** See LogView.writeTimeMs. */
   writeTimeMs({ topicKey, partition }: Place, { leaderEpoch, baseOffset }: BatchHeader): number {
-    const row = this.sql(`SELECT r.time_ms AS ms FROM batch b JOIN record r ON r.rowid = b.id WHERE ${inRange}`).get(
-      topicKey,
-      partition,
-      leaderEpoch,
-      baseOffset,
-      baseOffset + 1,
-    ) as { ms: number } | undefined;
+    const row = this.sql(
+      `SELECT r.time_ms AS ms FROM batch b JOIN record r ON r.offset = b.record WHERE ${inRange}`,
+    ).get(topicKey, partition, leaderEpoch, baseOffset, baseOffset + 1) as { ms: number } | undefined;
     return row?.ms ?? 0;
   }
 

@@ -191,16 +191,26 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     by: '',
   },
   {
-    what: 'the same, for an admin client',
-    in: ['2.8-zk/tools-after-crash'],
-    command: /"trimmed".*kafka-delete-records/,
-    pattern: /(TimeoutException): .*/,
-    by: '$1',
+    what: 'how many attempts fit into the timeout',
+    in: ['4.3-kraft/tools-while-frozen'],
+    command: /--group a .*--reset-offsets/,
+    pattern: /\d+ attempt/,
+    by: 'N attempt',
   },
   {
     what: 'a call for any broker went to the frozen one',
     in: ['3.9-kraft/tools-while-frozen'],
     command: /kafka-topics\.sh .* --describe|find-hanging/,
+  },
+  {
+    what: 'the same',
+    in: ['4.3-kraft/tools-while-frozen'],
+    command: /kafka-topics\.sh .* --describe|forceTerminate/,
+  },
+  {
+    what: 'the same',
+    in: ['2.8-zk/tools-while-frozen'],
+    command: /--describe (?:--topic|--group [ac])|--delete-offsets/,
   },
   {
     what: 'the order of brokers, which the tool shuffles',

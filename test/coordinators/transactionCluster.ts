@@ -63,10 +63,10 @@ export class TransactionCluster extends TestCluster {
     topic: string,
     producer: ProducerIdentity,
     baseSequence: number,
-    { apiVersion = 11, isTransactional = true } = {},
+    { apiVersion = 11, isTransactional = true, ageMs = 0 } = {},
   ): string | number {
     const builder = new BatchBuilder(1000);
-    builder.add(this.session.view.nowMs, null, Buffer.from('a'));
+    builder.add(this.session.view.nowMs - ageMs, null, Buffer.from('a'));
     const { baseTimestampMs, maxTimestampMs } = builder;
     const records = encodeBatch({
       ...{ baseOffset: 0, lastOffset: 0, leaderEpoch: -1, compression: 0, isTransactional, isControl: false },

@@ -52,3 +52,10 @@ test('a leader forgets a silent producer only at its next check', () => {
   });
   expect(offsets).toEqual([0, 0, 1]);
 });
+
+test('a leader that has run for long detects the duplicate of a batch with old timestamps', () => {
+  const [producer] = start('3.9-kraft');
+  lab.session.advance(3_660_000);
+  const write = () => lab.write('a', producer, 0, { isTransactional: false, ageMs: 172_800_000 });
+  expect([write(), write()]).toEqual([0, 0]);
+});

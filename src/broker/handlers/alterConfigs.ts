@@ -6,7 +6,6 @@ import { changedTexts, duplicateKeysRefusal, validateTopicConfigs } from '../../
 import { isElrEnabled } from '../../cluster/kraft/features';
 import { answeringBroker, brokerConfigState, catalogOf, controllerTexts } from '../../cluster/nodeConfigs';
 import { controllerProfile } from '../../model/controllerProfile';
-import { uncleanElectionEnabled } from '../../model/effectiveConfig';
 import type { ClusterView, Turn } from '../../model/turn';
 import { type Failure, failure, noError } from '../../protocol/errors';
 import type { ConfigResourceType } from '../../protocol/fields';
@@ -155,5 +154,7 @@ function problem(turn: Turn, { type, name }: ConfigResource, changes: Changes): 
 function electWhereAllowedNow(turn: Turn, { type, name }: ConfigResource): void {
   if (controllerProfile(turn).uncleanElection !== 'on-config-change') return;
   if (type === 'broker') turn.controller.partitions.electUnclean(turn);
-  if (type === 'topic' && uncleanElectionEnabled(turn, name)) turn.controller.partitions.electUnclean(turn, name);
+  // Only the topic's own value counts, not a default that it falls back to (TopicConfigHandler).
+  if (type === 'topic' && turn.configs(type, name).get('unclean.leader.election.enable') === 'true')
+    turn.controller.partitions.electUnclean(turn, name);
 }

@@ -118,7 +118,10 @@ export function deleteRecords(admin: AdminClient, deletions: readonly RecordsToD
       partitionIndex: partition,
       offset: beforeOffset,
     })).map(([name, asked]) => ({ name, partitions: asked }));
-    const request = { topics, timeoutMs: requestTimeoutMs };
+    // A client that does not try again reports the broker's timeout, which ends before its own.
+    const { looksUpLeadersAgain } = clientVersions[admin.environment.profile.toolVersion];
+    const timeoutMs = looksUpLeadersAgain ? requestTimeoutMs : admin.settings.requestTimeoutMs;
+    const request = { topics, timeoutMs };
     const response = admin.call('deleteRecords', 'DeleteRecords', request, options);
     const found = new Map(
       response.topics.flatMap(({ name, partitions }) =>
