@@ -62,8 +62,9 @@ export function logGroupRecords(append: AppendRecord, cluster: LoggedCluster): v
     const write: Write = (passage, ...values) => cluster.writeAbout(replica, passage, ...values, record);
     if ((record.kind === 'group' || record.kind === 'epoch') && !record.value) {
       const offsetCount = records.filter(({ kind }) => kind === 'offset').length;
-      // A group that changes its protocol gets a tombstone, too.
-      if (cluster.rule === undefined && records.every(({ value }) => !value)) write('group-deleted', { offsetCount });
+      // A group that changes its protocol, or loses its last topic, gets a tombstone, too.
+      if (cluster.rule === undefined && !cluster.removesTopic && records.every(({ value }) => !value))
+        write('group-deleted', { offsetCount });
     } else if (record.kind === 'group' && cluster.groups.get(record.group)?.phase === 'CompletingRebalance') {
       const { members } = record.value!;
       const staticCount = members.filter(({ groupInstanceId }) => groupInstanceId !== null).length;

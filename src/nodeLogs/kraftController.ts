@@ -82,12 +82,15 @@ function decide(cluster: LoggedCluster, partition: LoggedPartition, change: Part
   announce(cluster, partition);
   if (isAskedByLeader(cluster, before, change) && after.leaderEpoch === before.leaderEpoch)
     logIsrChange(cluster, partition, before);
-  if (!change.unclean && !change.replicas) return;
+  const isMove = change.replicas ?? change.addingReplicas ?? change.removingReplicas;
+  const isFromElr = change.leader !== undefined && before.elr.includes(change.leader);
+  if (!change.unclean && !isMove && !isFromElr) return;
   const [old, now] = [before, after].map((state) => ({
     ...state,
     directories: directoriesOf(cluster, partition, state),
   }));
-  const values = { before: old, change, differences: differencesOf(old!, now!) };
+  const values = { before: old, differences: differencesOf(old!, now!) };
+  if (isFromElr) return cluster.write(cluster.controller, 'elr-election', values, partition, now!);
   if (change.unclean) cluster.write(cluster.controller, 'unclean-election', values, partition, now!);
   else if (cluster.rule !== undefined)
     cluster.write(cluster.controller, 'reassignment-complete', values, partition, now!, {
@@ -95,7 +98,11 @@ function decide(cluster: LoggedCluster, partition: LoggedPartition, change: Part
     });
   const isFromOutsideIsr = after.leader !== noLeader && !before.isr.includes(after.leader);
   const fields = Object.fromEntries(listFields.map((name) => [name, change[name] ? textOf(change[name]) : null]));
-  const record = { ...fields, leader: change.leader ?? -2 };
+  const record = {
+    ...fields,
+    leader: change.leader ?? -2,
+    directories: change.replicas ? textOf(now!.directories) : null,
+  };
   replay(cluster, change.unclean ? 'unclean-replayed' : 'assignment-replayed', values, partition, now!, {
     isFromOutsideIsr,
     record,

@@ -35,6 +35,8 @@ export interface LogReader {
 export class LoggedCluster {
   nowMs = 0;
   cause: Cause = { kind: 'command', words: [] };
+  /** The cause deletes a topic. */
+  removesTopic = false;
   readonly nodes = new Map<number, LoggedNode>();
   /** By id. */
   readonly topics = new Map<string, LoggedTopic>();

@@ -77,6 +77,7 @@ export class NodeLogs {
     cluster.passTime(entries[0]!.timeMs);
     this.last = entries.at(-1)!;
     cluster.cause = this.last.cause;
+    cluster.removesTopic = entries.some(({ record }) => record.type === 'RemoveTopicRecord');
     for (const { record } of entries) this.lookAhead(record);
     for (const { record } of entries) {
       if (eventTypes.has(record.type)) this.logDecisions(record);
@@ -112,7 +113,7 @@ export class NodeLogs {
     cluster.reaction = undefined;
     (cluster.hasQuorum ? logQuorumDecisions : logBrokerDecisions)(cluster, next);
     // With ZooKeeper, the settings of a new or deleted topic cause no notification.
-    for (const resource of cluster.hasQuorum || (cluster.newTopics.size === 0 && next?.type !== 'RemoveTopicRecord')
+    for (const resource of cluster.hasQuorum || (cluster.newTopics.size === 0 && !cluster.removesTopic)
       ? cluster.changedConfigs
       : [])
       for (const node of cluster.nodesThat(({ isRead, memory }) => isRead && memory.hasStarted))

@@ -14,7 +14,9 @@ export const inMutableMap = <T extends Item>(items: readonly T[]): readonly T[] 
 export const inImmutableMap = <T extends Item>(items: readonly T[]): readonly T[] => scalaSetOrder(items, hashOf);
 
 /** Settings in the order of java.util.Properties, without passwords. */
-export function settingsOf(values: ReadonlyMap<string, string> = new Map()): readonly object[] {
+export function settingsOf(
+  values: ReadonlyMap<string, string> = new Map(),
+): { readonly key: string; readonly value: string }[] {
   return javaPropertiesOrder([...values.keys()]).map((key) => ({ key, value: shownValue(key, values.get(key)!) }));
 }
 

@@ -15,7 +15,9 @@ export function replicaOn(node: LoggedNode, partition: LoggedPartition): Replica
 export function openLog(cluster: LoggedCluster, replica: Replica): void {
   const { node, of } = replica;
   if (!node.hosted.has(of) && cluster.prints(node, 'log-created'))
-    cluster.writeAbout(replica, 'log-created', { settings: settingsOf(cluster.configs.get(`topic ${of.topic}`)) });
+    cluster.writeAbout(replica, 'log-created', {
+      settings: settingsOf(cluster.configs.get(`topic ${of.topic}`)).sort((a, b) => (a.key < b.key ? -1 : 1)),
+    });
   node.hosted.set(of, replica);
   if (!replica.known) cluster.writeAbout(replica, 'log-opened');
 }
