@@ -20,11 +20,11 @@ export interface Outcome {
 export function answerIn(question: Question | undefined, text: string): string {
   if (!question) throw new LabStop(['There is no question to answer now']);
   const { choices } = question;
-  // Learners add a word to a number: "broker 2", "2번", "1개".
-  const number = /^(?:broker|브로커)?\s*(\d+)\s*(?:번|개|records?|\.)?$/i.exec(text.trim())?.[1];
+  // Learners add a word to a number: "broker 2", "브로커 2", "2번", "1개".
+  const number = /^(?:broker|\ube0c\ub85c\ucee4)?\s*(\d+)\s*(?:\ubc88|\uac1c|records?|\.)?$/i.exec(text.trim())?.[1];
   // In a list of choices, "broker 2" does not mean the second choice.
   const said =
-    number !== undefined && (choices.length === 0 || /^\d+(?:번|\.)$/.test(text.trim())) ? number : text.trim();
+    number !== undefined && (choices.length === 0 || /^\d+(?:\ubc88|\.)$/.test(text.trim())) ? number : text.trim();
   const choice = choices[Number(said) - 1] ?? choices.find((each) => each.text === said);
   if (choices.length > 0 && !choice) throw new LabStop(['Answer with a number from 1 to {0}', choices.length]);
   const missed = question.value && missedShape(question.value, said);

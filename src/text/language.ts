@@ -14,7 +14,7 @@ function endsInConsonant(text: string, particle: string): boolean {
   const last = text.match(/[\p{L}\p{N}]/gu)?.at(-1) ?? '';
   const takesLiquid = particle === '으로';
   if (/\d/.test(last)) return consonantDigits.includes(last) && !(takesLiquid && liquidDigits.includes(last));
-  if (/[가-힣]/.test(last)) {
+  if (/[\uac00-\ud7a3]/.test(last)) {
     const ending = (last.charCodeAt(0) - firstSyllable) % endings;
     return ending > 0 && !(takesLiquid && ending === liquid);
   }

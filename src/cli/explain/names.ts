@@ -37,7 +37,7 @@ export async function explain(context: CliContext, name: string, options: Explai
 function subjectOf(text: string): string {
   const forms = [
     /^what(?:'s| is| are) (?:an? |the )?(.+?)\??$/i,
-    /^(.+?)(?:이?란|[이가은는] (?:뭐|뭔|무엇)\S*)\??$/,
+    /^(.+?)(?:\uc774?\ub780|[\uc774\uac00\uc740\ub294] (?:\ubb50|\ubb54|\ubb34\uc5c7)\S*)\??$/,
     /^([a-z][\w.]+)=\S*$/,
   ];
   return forms.map((form) => form.exec(text)?.[1]).find(Boolean) ?? text;
@@ -50,7 +50,7 @@ function subjectOf(text: string): string {
  * @throws CliRefusal if the partition does not exist
  */
 async function explainName(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
-  const brokerId = /^(?:broker|브로커) (\d{1,9})$/i.exec(name)?.[1];
+  const brokerId = /^(?:broker|\ube0c\ub85c\ucee4) (\d{1,9})$/i.exec(name)?.[1];
   if (brokerId !== undefined) return void (await tellBroker(context, Number(brokerId), options));
   if (looksLikePartition.test(name) && isThere(context, name)) {
     await tellPartition(context, name, options);

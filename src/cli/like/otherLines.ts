@@ -6,7 +6,7 @@ const tool = new RegExp(`(?:^|[\\s/\\\\"'>$#%])(?:${toolNames.join('|')})(?:\\.s
 const patterns: readonly RegExp[] = [
   tool,
   // A prompt.
-  /^\s*[$#%❯➜+](?:\s|$)/,
+  /^\s*[$#%\u276f\u279c+](?:\s|$)/,
   /^\s*(?:\(\S+\)\s*)?(?:\[[^\]]*@[^\]]*\]|[\w.! -]*@[\w.-]+[^$#%>]{0,80})[$#%>](?:\s|$)/,
   /^\s*(?:(?:ba|z)?sh-[\d.]+|PS [^>]*|[A-Z]:\\[^>]*)[$#%>](?:\s|$)/,
   // The rest of a command.

@@ -9,7 +9,7 @@ export const commandSentences = {
     '살펴보기: kafka-lab status    첫 실습: kafka-lab lab start 1',
 
   // Going back.
-  'Took back: {0}, {1}': '클러스터 시간으로 {1} 실행한 명령을 되돌렸습니다: {0}',
+  'Took back: {0}, {1}': '명령을 되돌렸습니다(실행 시점: 클러스터 시간으로 {1}): {0}',
   'Brought back: {0}': '다시 실행함: {0}',
   '{0} h ago': '{0}시간 전',
   '{0} m ago': '{0}분 전',
