@@ -3,6 +3,7 @@ import { Meter } from '../metrics/meter';
 import { metricName, metricsOf } from '../metrics/metricsOf';
 import type { ClusterNode } from '../model/cluster';
 import { jmxPort } from '../model/jmxPort';
+import { isController } from '../model/liveness';
 import type { StoredCluster } from '../model/storedCluster';
 import type { Sentence } from '../text/korean/sentences';
 
@@ -33,25 +34,34 @@ export interface NodeReadings {
 /** Reads the metrics of these nodes, the most urgent ones first. */
 export function nodeReadings(view: StoredCluster, nodes: readonly ClusterNode[]): readonly NodeReadings[] {
   const cluster = new Measurements(view);
+  const active = view.nodes().filter((node) => node.process === 'running' && cluster.isActiveController(node));
   return nodes.map((node) => ({
     id: node.id,
     role: node.role,
     process: node.process,
     jmxUrl: `service:jmx:rmi:///jndi/rmi://${node.host}:${jmxPort(node)}/jmxrmi`,
-    metrics: node.process === 'running' ? readingsOf(cluster, node) : [],
+    metrics: node.process === 'running' ? readingsOf(cluster, node, active) : [],
   }));
 }
 
-function readingsOf(cluster: Measurements, node: ClusterNode): readonly MetricReading[] {
+function readingsOf(
+  cluster: Measurements,
+  node: ClusterNode,
+  active: readonly ClusterNode[],
+): readonly MetricReading[] {
+  // Early in a migration, ZooKeeper and the quorum each have an active controller.
+  const hasRival = active.some((each) => each.id !== node.id && isController(each) === isController(node));
   return metricsOf(cluster.view, node).map((metric) => {
     const read = metric.read(cluster, node);
     const value = read instanceof Meter ? read.count : Number(read);
+    // Only the sum over all nodes shows that a controller is missing, or that there are two.
+    const isSumWrong = metric.name === 'ActiveControllerCount' && (active.length === 0 || (hasRival && value > 0));
     return {
       name: metricName(metric),
       shortName: metric.name,
       value,
       ...(read instanceof Meter && { perSecond: read.movingRate(1) }),
-      healthy: value <= (metric.healthyUpTo ?? Number.POSITIVE_INFINITY),
+      healthy: !isSumWrong && value <= (metric.healthyUpTo ?? Number.POSITIVE_INFINITY),
       counts: metric.counts,
     };
   });

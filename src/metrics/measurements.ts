@@ -1,4 +1,5 @@
 import { describeQuorum, type QuorumDescription } from '../cluster/kraft/describeQuorum';
+import { checkQuorumTimeoutMs } from '../cluster/kraft/quorum';
 import { heldEpoch } from '../cluster/zookeeper/sessions';
 import { isServed } from '../log/replication';
 import type { ClusterNode } from '../model/cluster';
@@ -31,7 +32,10 @@ export class Measurements {
   /** The node is the active controller: of the quorum, or the broker that ZooKeeper's brokers elected. */
   isActiveController(node: ClusterNode): boolean {
     const { view } = this;
-    const { id } = isController(node) ? view.controller.quorum.leader(view) : view.activeController();
+    const { id, lostSinceMs } = isController(node) ? view.controller.quorum.leader(view) : view.activeController();
+    // A KRaft leader without a majority resigns, even if no successor can be elected.
+    if (isController(node) && lostSinceMs !== null && view.nowMs >= lostSinceMs + checkQuorumTimeoutMs(view))
+      return false;
     // A controller without ZooKeeper does not learn that its session has expired.
     const isCutOff = node.sessionCutSinceMs !== undefined && node.incarnationRegistered && !isController(node);
     return id === node.id || (isCutOff && heldEpoch(view, node) !== undefined);

@@ -240,7 +240,7 @@ export function fetchTimeoutMs(view: ClusterView): number {
 }
 
 /** A leader resigns after this time without fetches from a majority (LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR). */
-function checkQuorumTimeoutMs(view: ClusterView): number {
+export function checkQuorumTimeoutMs(view: ClusterView): number {
   return fetchTimeoutMs(view) * 1.5;
 }
 
