@@ -76,6 +76,7 @@ export function addMigrateCommand(program: Command, context: CliContext): void {
       const phase = nextPhase(opened(context).read((view) => view.migration().phase));
       if (phase === undefined)
         throw new CliRefusal(tellHere(context)(['The migration is finished: this is a KRaft cluster']));
+      if (phase !== 'controllers-provisioned') requireLinks(opened(context));
       steps[phase](context);
       context.out(tellHere(context)(['{0}: {1}', phase, meanings[phase]]));
     });
@@ -216,6 +217,14 @@ function restart(
   session.change(cause, (turn) => configure(turn, turn.node(id)!));
   changeNodes(session, cause, 'node', [id], startNode);
   wait();
+}
+
+/** Kafka's controller waits until every broker has registered, and a rolling restart waits for full ISRs. */
+function requireLinks(session: ClusterSession): void {
+  if (session.read((view) => view.cuts().some(({ other, misleads }) => other !== 'clients' && !misleads)))
+    throw new CliRefusal([
+      'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear',
+    ]);
 }
 
 function requireAll(session: ClusterSession, tell: Tell): void {

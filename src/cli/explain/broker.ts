@@ -1,6 +1,7 @@
+import { dirsWith } from '../../cluster/fullDisks';
 import { clientPlaces } from '../../model/addresses';
 import type { ClusterNode } from '../../model/cluster';
-import { isLinked, isOpenToClients } from '../../model/linkedNodes';
+import { isLinked, isOpenToClients, isUninformed, roundTripMs } from '../../model/linkedNodes';
 import { addressText, endpointText } from '../../model/listeners';
 import type { ClusterView } from '../../model/turn';
 import { clientPlace } from '../../runtime/clientPlace';
@@ -42,13 +43,18 @@ export async function tellBroker(context: CliContext, id: number, { format, lang
     page.heading(['Who can reach it:']);
     const brokersByAnswer = new Map<string, number[]>();
     for (const { from, address, problem } of ways) {
-      const answer = page.tell(problem ? ['no, {0}', problem] : ['yes, at {0}', address!]);
+      const tripMs = roundTripMs(view, typeof from === 'number' ? from : 'clients', id);
+      const yes: Phrase =
+        tripMs > 0 ? ['yes, at {0}, but a round trip takes {1} ms', address!, tripMs] : ['yes, at {0}', address!];
+      const answer = page.tell(problem ? ['no, {0}', problem] : yes);
       if (typeof from === 'number') brokersByAnswer.set(answer, [...(brokersByAnswer.get(answer) ?? []), from]);
       else page.plain(`${page.tell(clientsIn[from])} (KAFKA_LAB_FROM=${from}): ${answer}`, 2);
     }
     for (const [answer, ids] of brokersByAnswer)
       page.plain(`${page.tell([ids.length > 1 ? 'Brokers' : 'Broker'])} ${ids.join(', ')}: ${answer}`, 2);
     for (const line of linkAdvice(view, broker)) page.plain(line);
+    for (const dir of dirsWith(view, 'full-disk', broker))
+      page.plain(['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id]);
     if ([clientPlace(), ...brokers].some((origin) => reachability.wrongAddress(origin, broker)))
       printRepair(page, view, broker);
     return undefined;
@@ -77,6 +83,19 @@ function* linkAdvice(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
   const isCut = !isOpenToClients(view, id) || others.some((each) => !isLinked(view, each.id, id));
   if (isCut || unlinked.length > 0 || broker.sessionCutSinceMs !== undefined)
     yield ['Repair the links: kafka-lab fault clear'];
+}
+
+/** Slow links to a partition's leader, and running replicas that the controller's decisions do not reach. */
+export function* linkWarnings(view: ClusterView, leaderId: number, replicas: readonly number[]): Iterable<Phrase> {
+  const running = replicas.filter((id) => view.node(id)?.process === 'running');
+  if (!running.includes(leaderId)) return;
+  for (const from of ['clients' as const, ...running]) {
+    if (from !== 'clients' && isUninformed(view, from))
+      yield ["Broker {0} does not get the controller's decisions (kafka-lab explain broker {0})", from];
+    const tripMs = from === leaderId ? 0 : roundTripMs(view, from, leaderId);
+    const who: Phrase = from === 'clients' ? clientsIn[clientPlace()] : ['The follower on broker {0}', from];
+    if (tripMs > 0) yield ['{0}: a round trip to the leader takes {1} ms, because the link is slow', who, tripMs];
+  }
 }
 
 /** Why clients or followers cannot reach the running leader of a partition. */

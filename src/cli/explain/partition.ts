@@ -9,7 +9,7 @@ import { english, type Phrase, type Tell } from '../../text/phrase';
 import type { CliContext } from '../context';
 import { type StaleLeader, staleLeaders } from '../overview/staleLeaders';
 import { existingPartition } from '../partitionName';
-import { unreachableLeader } from './broker';
+import { linkWarnings, unreachableLeader } from './broker';
 import { type Causes, causesOf } from './causes';
 import { diskRepair } from './diskRepair';
 import { electionCommand, mayLead, type NextLeader, nextLeader } from './prospects';
@@ -81,6 +81,7 @@ export interface PartitionAnswer extends Causes {
   readonly staleLeaders?: readonly StaleLeader[];
   /** Why clients or followers cannot reach the leader. */
   readonly unreachable: readonly Phrase[];
+  readonly linkWarnings: readonly Phrase[];
   /** The next leader if the user does nothing. Undefined if that was not tried; null if nothing changes. */
   readonly next?: NextLeader | null;
   readonly waysOut?: readonly WayOut[];
@@ -130,6 +131,7 @@ function look(
     partition,
     ...causes,
     ...(stale.length > 0 && { staleLeaders: stale }),
+    linkWarnings: isOffline ? [] : [...linkWarnings(view, leader, replicas)],
     unreachable: unreachableLeader(view, leader, replicas),
     writes: {
       areRefused: isOffline,
@@ -178,6 +180,7 @@ function look(
 export function partitionData({ explanations, preferred, ...answer }: PartitionAnswer) {
   return {
     ...answer,
+    linkWarnings: answer.linkWarnings.map(english),
     unreachable: answer.unreachable.map(english),
     explanations: explanations.map(({ about, chain }) => ({ about: english(about), chain })),
     ...(preferred && { preferred: { ...preferred, because: preferred.because.map(english) } }),

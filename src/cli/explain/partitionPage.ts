@@ -54,8 +54,8 @@ export function printPartition(page: Page, answer: PartitionAnswer): void {
     page.commands([way.command, ...(way.then ?? [])].map(shellText), 2);
     page.plain(costOf(way), 4);
   }
-  for (const line of answer.unreachable) page.plain(line);
-  page.heading([answer.unreachable.length > 0 && !offline ? 'Once a write arrives at the leader:' : 'Writes:']);
+  for (const line of [...answer.unreachable, ...answer.linkWarnings]) page.plain(line);
+  page.heading([answer.unreachable.length > 0 && !offline ? 'Writes that arrive at the leader:' : 'Writes:']);
   for (const line of writesLines(answer)) page.plain(line, 2);
 }
 

@@ -82,7 +82,18 @@ export function* restartLines(rolling: RollingRestart, canvas: Canvas, isWhole: 
         paint.warning(tell(['Restart of broker {0}: {1} interrupted', broker, counted(outages.length, 'partition')])),
         canvas,
       );
+  const behind = restarts.filter(({ staysBehind }) => staysBehind).map(({ broker }) => broker);
   const advice = [
+    ...(behind.length > 0
+      ? [
+          paint.bad(
+            tell([
+              'These brokers do not return to all their ISRs after the restart: {0}. See: kafka-lab status',
+              behind.join(', '),
+            ]),
+          ),
+        ]
+      : []),
     ...uncleanTexts(
       restarts.flatMap(({ outages }) => outages),
       canvas,
@@ -205,7 +216,7 @@ function uncleanTexts(outages: readonly Outage[], { paint, tell }: Canvas): read
 /** The first line of a rehearsal that has chosen the order. */
 export function orderLines({ restarts }: RollingRestart, canvas: Canvas): Iterable<string> {
   const ids = restarts.map(({ broker }) => broker).join(', ');
-  const isSafe = restarts.every(({ outages }) => outages.length === 0);
+  const isSafe = restarts.every(({ outages, staysBehind }) => outages.length === 0 && !staysBehind);
   return folded(
     canvas.paint.heading(
       canvas.tell([isSafe ? 'A safe order: {0}' : 'No safe order was found. The best one: {0}', ids]),

@@ -58,6 +58,7 @@ interface Watched {
   readonly partition: number;
   readonly minIsr: number;
   leader: number;
+  replicas: readonly number[];
   isr: readonly number[];
   /**
    * Replicas of running brokers that stay outside the ISR. A copy does not know why, and lets them return at the next
@@ -105,6 +106,7 @@ export class Outages {
           partition,
           minIsr,
           leader,
+          replicas: holders,
           isr: inSync,
           lagging: this.serving.has(leader) ? holders.filter((id) => idle.has(id) && !inSync.includes(id)) : [],
           nextLeader: null,
@@ -153,6 +155,13 @@ export class Outages {
     return outages;
   }
 
+  /** Whether a broker was missing from the ISR of a partition with a leader, at the last answer. */
+  isBehind(broker: number): boolean {
+    return (this.byBroker.get(broker) ?? []).some(
+      ({ leader, replicas, isr }) => this.serving.has(leader) && replicas.includes(broker) && !isr.includes(broker),
+    );
+  }
+
   private take({ record, timeMs }: HistoryEntry): void {
     if (record.type === 'PartitionChangeRecord') this.change(record, timeMs);
     else if (record.type === 'NodeProcessRecord') {
@@ -167,13 +176,17 @@ export class Outages {
     }
   }
 
-  private change({ topicId, partitionId, leader, isr, unclean }: PartitionChangeRecord, timeMs: number): void {
+  private change(
+    { topicId, partitionId, leader, replicas, isr, unclean }: PartitionChangeRecord,
+    timeMs: number,
+  ): void {
     const watched = this.partitions.get(`${topicId}-${partitionId}`);
     if (!watched) return;
     if (unclean) {
       watched.hasUncleanElection = true;
       watched.lagging = [];
     }
+    watched.replicas = replicas ?? watched.replicas;
     watched.leader = leader ?? watched.leader;
     watched.isr = isr?.filter((id) => !watched.lagging.includes(id)) ?? watched.isr;
     watched.belowMinIsr.note(watched.isr.length < watched.minIsr, timeMs);

@@ -5,6 +5,7 @@ import { missingBytes } from '../../log/replicationThrottle';
 import { noLeader, type Partition } from '../../model/cluster';
 import { minInsyncReplicas } from '../../model/effectiveConfig';
 import { findPartition } from '../../model/findPartition';
+import { isUninformed } from '../../model/linkedNodes';
 import { servingBrokerIds } from '../../model/liveness';
 import { bootstrapServer } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
@@ -12,6 +13,7 @@ import { partitionText } from '../../protocol/topicPartition';
 import { clusterIn } from '../../runtime/clusterPlace';
 import { keepCluster } from '../../runtime/keptClusters';
 import { inScratchFolder } from '../../runtime/scratchFolder';
+import { Reachability } from '../../story/reachability';
 import { type CliContext, CliRefusal } from '../context';
 import { fileBytes } from '../like/fileBytes';
 
@@ -70,7 +72,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     writeFileSync(planFile, plan);
     const { server, starts, brokers } = context.at(path, (session) => {
       session.setClockMode('manual');
-      return session.read((view) => ({ server: bootstrapServer(view), ...workOf(view, parseOrders(plan.toString())) }));
+      return session.read((view) => ({ server: reachableServer(view), ...workOf(view, parseOrders(plan.toString())) }));
     });
     const { exitCode, texts } = await context.answer({
       folder,
@@ -100,6 +102,12 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
         .split(/\n(?:\w+\.)+\w+Exception/)[0]!
         .trim()
         .replaceAll(/\s+/g, ' ');
+      const timeout = /errors\.(TimeoutException.*)/.exec(message)?.[1];
+      if (timeout)
+        throw new CliRefusal([
+          'The plan was not tested, because a node does not answer (see kafka-lab status): {0}',
+          timeout,
+        ]);
       const hint = plan[0]! > 0x7f ? ' (save the file as UTF-8 without a byte order mark)' : '';
       throw new CliRefusal(`kafka-reassign-partitions refuses ${file}${hint}: ${message}`);
     }
@@ -112,6 +120,15 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const durationMs = isComplete && throttle ? Math.round((busiestBytes / throttle) * 1000) : null;
     return { isComplete, throttle, durationMs, brokers, partitions };
   });
+}
+
+/** The address of a broker that the tool can reach, if there is one. */
+function reachableServer(view: ClusterView): string {
+  const reachability = new Reachability(view);
+  const broker = reachability.brokers.find(
+    (each) => !isUninformed(view, each.id) && !reachability.whyNot('here', each),
+  );
+  return broker ? `${broker.host}:${broker.port}` : bootstrapServer(view);
 }
 
 interface Start {

@@ -22,6 +22,8 @@ export interface Restart {
   readonly broker: number;
   /** Cluster time (ms) from the stop until the broker is back in the ISRs. */
   readonly durationMs: number;
+  /** The broker does not return to all its ISRs, for example because a link is cut. */
+  readonly staysBehind: boolean;
   readonly outages: readonly Outage[];
 }
 
@@ -63,6 +65,8 @@ export function restartBrokers(
   const askedMs = session.presentTimeMs;
   // What an earlier death still changes is no effect of the restarts.
   session.settle();
+  if (!session.read((view) => view.controller.quorum.hasMajority(view)))
+    throw new CliRefusal(['No controller is active, so a restarted broker cannot return. See: kafka-lab status']);
   const watched = session.read((view) => new Outages(view));
   const waitedMs = running.some(({ throttledSinceMs }) => throttledSinceMs !== null)
     ? session.presentTimeMs - askedMs
@@ -89,6 +93,7 @@ export function restartBrokers(
       broker,
       durationMs: view.nowMs - startMs,
       outages: worstFirst(watched.found(view)),
+      staysBehind: watched.isBehind(broker),
     }));
   });
   const missed = [...new Set(shrunk.flatMap(({ outside }) => outside))];

@@ -38,7 +38,7 @@ export const addressSentences = {
   'The follower on broker {0}': '브로커 {0}의 팔로워',
   '{0} cannot reach the leader: {2} (kafka-lab explain broker {1})':
     '{0}{이/가} 리더에 접속할 수 없습니다: {2} (kafka-lab explain broker {1})',
-  'Once a write arrives at the leader:': '쓰기가 리더에 도착하면:',
+  'Writes that arrive at the leader:': '쓰기가 리더에 도착하면:',
   'brokers that can be reached from {0}': '{0}에서 접속할 수 있는 브로커',
   'broker {0}: {1}': '브로커 {0}: {1}',
   '{0} is not here, inside or outside': '{0}: here, inside, outside 중 하나여야 합니다',

@@ -19,4 +19,13 @@ export const linkSentences = {
   'the controllers': '컨트롤러',
   'the clients': '클라이언트',
   'all nodes and clients': '모든 노드 및 클라이언트',
+  'yes, at {0}, but a round trip takes {1} ms': '가능({0}). 단, 왕복에 {1} ms가 걸립니다',
+  '{0}: a round trip to the leader takes {1} ms, because the link is slow':
+    '{0}: 링크가 느려 리더까지 왕복에 {1} ms가 걸립니다',
+  "Broker {0} does not get the controller's decisions (kafka-lab explain broker {0})":
+    '브로커 {0}{은/는} 컨트롤러의 결정을 받지 못합니다 (kafka-lab explain broker {0})',
+  'The disk of {0} is full. Free some space: kafka-lab fault clear {1}':
+    '{0}의 디스크가 가득 찼습니다. 공간 확보: kafka-lab fault clear {1}',
+  'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear':
+    '마이그레이션하려면 모든 노드와 ZooKeeper가 서로 연결되어 있어야 합니다. 연결 복구: kafka-lab fault clear',
 } as const;

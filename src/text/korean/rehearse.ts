@@ -51,4 +51,10 @@ export const rehearsalSentences = {
   Sends: '송신',
   Receives: '수신',
   'To copy': '복사량',
+  'No controller is active, so a restarted broker cannot return. See: kafka-lab status':
+    '활성 컨트롤러가 없어 재시작한 브로커가 복귀할 수 없습니다. 확인: kafka-lab status',
+  'These brokers do not return to all their ISRs after the restart: {0}. See: kafka-lab status':
+    '재시작 후에도 일부 ISR에 복귀하지 못하는 브로커: {0}. 확인: kafka-lab status',
+  'The plan was not tested, because a node does not answer (see kafka-lab status): {0}':
+    '응답하지 않는 노드가 있어 계획을 검증하지 못했습니다(kafka-lab status 참고): {0}',
 } as const;
