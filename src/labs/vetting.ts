@@ -47,6 +47,9 @@ export function objectionTo(command: string): Objection | undefined {
 function objectionToCall([name = '', ...args]: readonly string[]): Objection | undefined {
   if (/^KAFKA_LAB_FROM=[a-z]+$/.test(name) && args.length > 0) return objectionToCall(args);
   const tool = name.replace(/\.sh$/, '');
+  // printf -v could set PATH, and bash runs commands in the index of a variable's name. %n sets a variable, too.
+  if (name === 'printf' && (args[0]?.startsWith('-v') || args.some((each) => /%[-+ #'\d.*hjlLtz]*n/.test(each))))
+    return 'sets a variable of the shell';
   if (feeders.has(name)) {
     const file = name === 'cat' ? args.find((each) => !plainName.test(each)) : undefined;
     return file === undefined ? undefined : `reads ${file}, which is not a file beside it`;

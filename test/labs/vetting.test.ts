@@ -32,6 +32,8 @@ describe('a lab without --shell may not run', () => {
     ['echo x >> .bashrc', /redirects to/],
     ['echo x 2> ~/x', /has a/],
     ['cat /etc/passwd', /reads \/etc\/passwd/],
+    ['printf -v PATH .', /sets a variable/],
+    ['printf %n PATH', /sets a variable/],
     ['PATH=. kafka-topics', /sets PATH/],
     ['kafka-topics --list &', /"&"/],
     ['(rm x)', /"\("/],
