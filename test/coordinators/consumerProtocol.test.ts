@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { findGroup } from '../../src/coordinators/groups';
+import { judge, parseCheck } from '../../src/labs/checks/check';
 import type { Request } from '../../src/protocol/messages';
 import { GroupCluster } from './groupCluster';
 
@@ -47,4 +48,9 @@ test('the coordinator offers the assignors of group.consumer.assignors', () => {
 test('3.9: a heartbeat without news keeps the epoch', () => {
   group = new GroupCluster('3.9-kraft', { 'group.coordinator.rebalance.protocols': 'classic,consumer' });
   expect([beat({ subscribedTopicNames: ['t'] }), beat(), beat()].map((each) => each.memberEpoch)).toEqual([1, 1, 1]);
+});
+
+test("a lab's check counts the members of the consumer protocol", () => {
+  beat({ subscribedTopicNames: ['t'] });
+  expect(group.lab.session.read((view) => judge(view, parseCheck('group g members 1')).holds)).toBe(true);
 });

@@ -70,7 +70,10 @@ export const groupChecks: SubjectKind<string> = {
     members: {
       kind: 'number',
       says: (id) => ['number of members of group {0}', id],
-      read: (view, id) => groupOf(view, id).metadata?.members.length ?? 0,
+      read: (view, id) => {
+        const { metadata, consumer } = groupOf(view, id);
+        return metadata?.members.length ?? consumer?.members.size ?? 0;
+      },
       ask: async (cluster, id) => (await realGroupOf(cluster, id)).members,
     },
     generation: {
