@@ -62,8 +62,6 @@ it("explain names the reader of a setting, and whether a client's setting has an
   };
   expect(await told('min.insync.replicas')).toContain('Read by the leader of the partition (Partition)');
   expect(await told('auto.offset.reset')).toContain('Scope a consumer Read by the client itself (SubscriptionState)');
-  expect(await told('partitioner.availability.timeout.ms')).toContain(
-    'Decides Nothing that happens in this simulation.',
-  );
+  expect(await told('partitioner.availability.timeout.ms')).toContain('Decides It has no effect in this simulation.');
   expect(await told('compression.type')).toMatch(/Scope brokers.*Read by the leader/);
 });

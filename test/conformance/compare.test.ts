@@ -55,11 +55,10 @@ describe('compare', () => {
 
 /** What a real cluster may answer otherwise each time; every other number of the recordings counts. */
 const chanceNumbers: Readonly<Record<string, RegExp>> = {
-  // __consumer_offsets is placed at random, and so are the coordinators of its groups; a member's id is drawn. A call
-  // that timed out tells when, and how often it was tried.
-  'kafka-consumer-groups':
-    /localhost:«\d+»|localhost:\d+ +\(«\d»\)|^team +[\w«»-]{24} +\/127|«\d{13}»|tries=«\d+»|after «\d+» attempt/,
-  'kafka-log-dirs': /"words-2","size":«1(?:59|60)»/,
+  // __consumer_offsets is placed at random, and so are the coordinators of its groups; a member's id is drawn.
+  'kafka-consumer-groups': /localhost:«\d+»|localhost:\d+ +\(«\d»\)|^team +[\w«»-]{24} +\/127/,
+  // chance.ts gives the reasons for w-0 and jobs.
+  'kafka-log-dirs': /"words-2","size":«1(?:59|60)»|"w-0","size":«0»|"jobs-[^}]*«0»/,
   // An array is shown with its identity hash; a directory's id is drawn.
   'kafka-dump-log': /(?:CreateTime|time): ?«\d{13}»|\[B@[\da-f]*«\d+»|DirectoryId":"[\w-]*«\d+»/i,
   // Chance decides which partition gets the records without a key.
@@ -67,6 +66,9 @@ const chanceNumbers: Readonly<Record<string, RegExp>> = {
   // A coordinator, the time of a transaction's start, for how long it has been there, and a producer's last time.
   'kafka-transactions': /^«\d+»|^[\w-]+ *\t«\d»|«\d{13}»|\t\d{13} *\t«\d+»/,
 };
+
+/** The time of a log line, and the times and attempts of a call that timed out. */
+const timing = /^\[[\d :,-]*«|(?:deadlineMs=|nextAllowedTryMs=|timed out at |tries=)«|after «\d+» attempt/;
 
 describe('every number of the recordings', () => {
   const walks = recordings().map((recording) => ({ ...recording, transcript: readTranscript(recording.path) }));
@@ -90,7 +92,7 @@ describe('every number of the recordings', () => {
             changed++;
             if (comparison().compare(step, { ...step, out }).length > 0) continue;
             const marked = `${before}«${number[0]}»${after}`;
-            if (!allowed.test(marked)) missed.add(marked);
+            if (!allowed.test(marked) && !timing.test(marked)) missed.add(marked);
           }
       }
     expect(changed).toBeGreaterThan(20);

@@ -196,7 +196,7 @@ test('skips a check whose value clients cannot read, and prints the reason', asy
   expect(await untold('t-0 log-end 3')).toEqual({ untold: 'nobody knows' });
   expect(await untold('t-* isr 1,2')).toMatchObject({
     holds: false,
-    says: ['{0} is {1}, not {2}', ['ISR of {0}', 't-0'], '1,2,3', '1,2'],
+    says: ['{0}, but should {1}', ['{0} is {1}', ['ISR of {0}', 't-0'], '1,2,3'], ['be {0} in any order', '1,2']],
   });
 });
 

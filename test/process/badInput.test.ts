@@ -304,7 +304,7 @@ describe('wrong usage', () => {
   test('a name that does not exist is refused', () => {
     sandbox.run('kafka-lab init --profile 2.8-zk');
     expectRefusal(sandbox.run('kafka-lab broker stop 9'), /no broker 9: there are 1, 2, 3/);
-    expectRefusal(sandbox.run('kafka-lab controller stop 101'), /ZooKeeper elects a broker/);
+    expectRefusal(sandbox.run('kafka-lab controller stop 101'), /with ZooKeeper, a broker is the controller/);
     expectRefusal(sandbox.run('kafka-lab explain nope-0'), /no partition nope-0/);
     expectRefusal(sandbox.run('kafka-lab status --topic nope'), /no topic nope/);
     expectRefusal(sandbox.run('kafka-lab broker start 1'), /running already/);

@@ -22,6 +22,13 @@ const earlier = [
   [6, 'version6.zookeeper'],
 ] as const;
 
+/** Replaces the wording of earlier releases by today's. All values must still be the same. */
+const reworded = (text: string) =>
+  text
+    .replaceAll(' alike, such as', ' similar events, such as')
+    .replace(/(the ISR|the leader) has it/g, '$1 got it')
+    .replace(/^ {4}by /gm, '    cause: ');
+
 const facts = join(import.meta.dirname, 'facts');
 const unpacked = (name: string) => gunzipSync(readFileSync(join(facts, `${name}.db.gz`)));
 
@@ -71,7 +78,7 @@ describe.each(earlier)('a file of version %i (%s)', (version, name) => {
       if (command === 'kafka-lab verify') {
         expect(told).toEqual(expect.arrayContaining(lines));
         expect(stdout).not.toContain('broken');
-      } else expect([command, told.join('\n')]).toEqual([command, lines.join('\n')]);
+      } else expect([command, told.join('\n')]).toEqual([command, reworded(lines.join('\n'))]);
       expect(stderr).toBe('');
     }
   });
