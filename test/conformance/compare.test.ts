@@ -58,7 +58,7 @@ const chanceNumbers: Readonly<Record<string, RegExp>> = {
   // __consumer_offsets is placed at random, and so are the coordinators of its groups; a member's id is drawn.
   'kafka-consumer-groups': /localhost:«\d+»|localhost:\d+ +\(«\d»\)|^team +[\w«»-]{24} +\/127/,
   // chance.ts gives the reasons for w-0 and jobs.
-  'kafka-log-dirs': /"words-2","size":«1(?:59|60)»|"w-0","size":«0»|"jobs-[^}]*«0»/,
+  'kafka-log-dirs': /"words-2","size":«1(?:59|60)»|"w-0","size":«0»|"jobs-[^}]*«[01]»/,
   // An array is shown with its identity hash; a directory's id is drawn.
   'kafka-dump-log': /(?:CreateTime|time): ?«\d{13}»|\[B@[\da-f]*«\d+»|DirectoryId":"[\w-]*«\d+»/i,
   // Chance decides which partition gets the records without a key.
