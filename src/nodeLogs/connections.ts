@@ -40,7 +40,7 @@ export function checkConnections(cluster: LoggedCluster, node: LoggedNode): void
 }
 
 /** Where a broker's address leads another broker. */
-function routeTo(cluster: LoggedCluster, node: LoggedNode, peer: LoggedNode): Route {
+export function routeTo(cluster: LoggedCluster, node: LoggedNode, peer: LoggedNode): Route {
   // Addresses reads only fields that logged nodes have, too.
   const view = { nodes: () => [...cluster.nodes.values()], configuredResources: () => [] } as unknown as ClusterView;
   return new Addresses(view).route(node as unknown as ClusterNode, peer.address);

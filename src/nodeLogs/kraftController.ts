@@ -94,7 +94,7 @@ function decide(cluster: LoggedCluster, partition: LoggedPartition, change: Part
   if (change.unclean) cluster.write(cluster.controller, 'unclean-election', values, partition, now!);
   else if (cluster.rule !== undefined)
     cluster.write(cluster.controller, 'reassignment-complete', values, partition, now!, {
-      isNewLeader: change.leader !== undefined,
+      isNewLeader: after.leader !== before.leader,
     });
   const isFromOutsideIsr = after.leader !== noLeader && !before.isr.includes(after.leader);
   const fields = Object.fromEntries(listFields.map((name) => [name, change[name] ? textOf(change[name]) : null]));

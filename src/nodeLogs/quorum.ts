@@ -46,7 +46,7 @@ function follow(cluster: LoggedCluster, node: LoggedNode, leader: LoggedNode, fo
   const voted = hasWatermark && cluster.voters.includes(node) && leader;
   if (hasWatermark) enter(cluster, node, { hasWatermark, isObserver: !voted });
   if (voted) enter(cluster, node, { hasWatermark, voted });
-  enter(cluster, node, { hasWatermark, voted, isFollower: true });
+  enter(cluster, node, { hasWatermark, voted, isFollower: true, isRestored: node.memory.raft === null });
   node.memory.raft = { ...node.memory.raft, hasWatermark: true };
   cluster.write(node, 'follows-leader', { hasWatermark, voted });
 }

@@ -49,11 +49,12 @@ export function logReplicaLogs(record: ReplicaLogsRecord, cluster: LoggedCluster
       const commonEpoch = epochAt(replica.log, Math.max(0, offset - 1));
       const losesCommitted = replica.log.highWatermark > offset;
       const leaderWatermark = Math.min(replica.log.endOffset, logOn(partition, peer.id).highWatermark);
-      const whole = leaderWatermark < replica.log.highWatermark && filesOf(cluster, replica).at(-1);
+      const committed = filesOf(cluster, replica, { ...replica.log, endOffset: replica.log.highWatermark }).at(-1);
+      const fallsFirst = leaderWatermark < replica.log.highWatermark;
       cluster.writeAbout(
         replica,
         'truncates',
-        { leaderWatermark, whole, fallsAgain: leaderWatermark > offset },
+        { leaderWatermark, committed, fallsFirst, fallsAgain: leaderWatermark > offset },
         { peer, offset, commonEpoch, losesCommitted, kept },
       );
     }

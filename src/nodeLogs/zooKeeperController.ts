@@ -3,6 +3,7 @@ import { javaStringHash } from '../jvm/hashOrder';
 import { scalaMutableOrder } from '../jvm/scalaOrder';
 import type { ClusterRecord } from '../model/records';
 import { logFacts } from '../profiles/logFacts';
+import { routeTo } from './connections';
 import type { LoggedCluster } from './loggedCluster';
 import { inImmutableMap, inMutableMap } from './orders';
 import { finishStart, loadLogs, resign, zooKeeperOf } from './processes';
@@ -75,6 +76,7 @@ function shutDownControlled(cluster: LoggedCluster, id: number): void {
 export function logNewSession(cluster: LoggedCluster, peer: LoggedNode): void {
   const others = cluster.alive;
   const { hasStarted } = peer.memory;
+  const isStarting = !hasStarted && cluster.rule === 'came-up';
   peer.isAlive = true;
   if (hasStarted) {
     cluster.write(peer, 'session-expired', zooKeeperOf(cluster, peer));
@@ -87,7 +89,12 @@ export function logNewSession(cluster: LoggedCluster, peer: LoggedNode): void {
   cluster.write(peer, 'znode-created');
   finishStart(cluster, peer);
   react(cluster, () => {
-    cluster.write(cluster.controller, 'broker-added', { peer });
+    cluster.write(
+      cluster.controller,
+      'broker-added',
+      { peer, isStarting },
+      isStarting ? routeTo(cluster, cluster.controller!, peer) : {},
+    );
     updateMetadata(cluster, 0, others);
     updateMetadata(cluster, cluster.partitionsOn().length, [peer]);
     const own = cluster.partitionsOn(peer);

@@ -1,8 +1,14 @@
 // npm run compare:logs -- [PART OF PROFILE/NAME] [--folder FOLDER] [--differences]
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { recordings } from '../conformance/transcript';
 import { isOfSubjects } from './compareLogs';
-import { logRecordings, replayLogs } from './replayLogs';
+
+// The commands run in this process, so they need the names that the bundle gives them.
+const __dirname = join(import.meta.dirname, '..', '..', 'src');
+Object.assign(globalThis, { onlyTools: false, __dirname, require: createRequire(import.meta.url) });
+const { logRecordings, replayLogs } = await import('./replayLogs');
 
 const options = { folder: { type: 'string', default: logRecordings }, differences: { type: 'boolean' } } as const;
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
