@@ -24,7 +24,8 @@ export function subjectOfLine({ passages, definitions }: LogTexts, line: string)
 /** The length of a text's fixed parts that the line has in their order, up to the first missing one. */
 function knownLength(text: string, line: string): number {
   let [length, from] = [0, 0];
-  for (const part of text.split(placePattern).filter((_, index) => index % 2 === 0)) {
+  // Durations and other numbers differ in the lines of a real cluster.
+  for (const part of text.split(placePattern).flatMap((each, index) => (index % 2 === 0 ? each.split(/\d+/) : []))) {
     const at = line.indexOf(part.trim(), from);
     if (at < 0) break;
     length += part.length;
