@@ -30,7 +30,7 @@ export interface LogTexts {
   readonly definitions: ReadonlyMap<string, readonly TextRow[]>;
 }
 
-/** A place for a value: `{name}`, `{list,}` or `{list }` with this separator, or `{name:text}` with a text for each item. */
+/** A place for a value: `{name}`, `{list,}` or `{list }` with this separator, or `{name:text}` for each item. */
 export const placePattern = /\{([a-z]\w*(?::\w+)?[, ]?)\}/;
 
 const rowPattern = /^(.*?)\b(INFO|WARN|ERROR|logger|text|include)(\*?) (\S+) ?(.*)$/;
