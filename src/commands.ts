@@ -1,80 +1,38 @@
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { CliContext } from './cli/context';
-import { runningFrom } from './runtime/clientPlace';
-import { clusterHome, clusterIn, folderName, homeOf, type Place, placeHere, standingIn } from './runtime/clusterPlace';
-import { ClusterSession } from './runtime/clusterSession';
+import { withClientPlace } from './runtime/clientPlace';
+import {
+  type ClusterPaths,
+  clusterHome,
+  clusterIn,
+  currentPaths,
+  folderName,
+  runInFolder,
+} from './runtime/clusterPaths';
 import { reachableCluster } from './runtime/commandEnvironment';
 import type { ToolAnswer, ToolCall } from './runtime/commandShell';
 import { failureText } from './runtime/failureText';
-import { requireTrusted } from './runtime/ownership';
-import {
-  gatheringStreams,
-  type Output,
-  processStreams,
-  ReaderGone,
-  type Streams,
-  terminalColumns,
-} from './runtime/streams';
-import { readTextIfThere } from './runtime/wholeText';
-import { isThere, requireCluster } from './store/clusterFile';
-import { ClusterFileError, damaged } from './store/fileErrors';
-import { openStore } from './store/sqliteStore';
+import { closeSessions, openSession, sessions, withSession } from './runtime/openSessions';
+import { capturingStreams, processStreams, ReaderGone, type Streams, terminalColumns } from './runtime/streams';
+import { readTextIfReadable } from './runtime/wholeText';
+import { pathExists } from './store/clusterFile';
 import { ColourCodes } from './text/visible';
-import { properCall, toolNames, tools, whyMissing } from './tools/registry';
+import { howToCall, toolNames, tools, whyMissing } from './tools/registry';
 import type { ToolContext } from './tools/tool';
 
 /**
  * Set when bundling: Kafka's tools get a bundle without kafka-lab's own commands and their libraries, because a tool
- * must start in a blink.
+ * must start quickly.
  */
 declare const onlyTools: boolean;
 
-/** The user's own time zone: a cluster may have another. */
-const zoneOfUser = process.env.TZ;
-
-/** Sessions that are open in this process. */
-const sessions: ClusterSession[] = [];
-
-function openSession(path: string, output: Output, words?: readonly string[]): ClusterSession {
-  // These checks open the file. The system releases all locks of a process on a file when it closes any handle of it,
-  // so an open session would lose its locks.
-  if (sessions.length === 0) {
-    requireTrusted(path, homeOf(path));
-    requireCluster(path);
-  }
-  try {
-    const session = new ClusterSession(openStore(path), Date.now, output.tell, words);
-    sessions.push(session);
-    const zone = session.view.meta('timeZone');
-    if (zone !== undefined) process.env.TZ = zone;
-    return session;
-  } catch (error) {
-    // The file lacks something that every cluster has.
-    throw error instanceof ClusterFileError ? error : damaged(path);
-  }
-}
-
-/** Runs `action` on a cluster's file, and closes the file afterwards. */
-function withSession<T>(path: string, output: Output, action: (session: ClusterSession) => T): T {
-  const session = openSession(path, output);
-  try {
-    return action(session);
-  } finally {
-    sessions.splice(sessions.indexOf(session), 1);
-    session.close();
-  }
-}
-
-/** Closes all sessions. The last process that closes the file moves the journal into it. */
-function closeSessions(): void {
-  for (const session of sessions.splice(0)) session.close();
-  if (process.env.TZ === zoneOfUser) return;
-  if (zoneOfUser === undefined) delete process.env.TZ;
-  else process.env.TZ = zoneOfUser;
-}
-
-async function runTool(name: string, argv: readonly string[], { path }: Place, streams: Streams): Promise<number> {
+async function runTool(
+  name: string,
+  argv: readonly string[],
+  { path }: ClusterPaths,
+  streams: Streams,
+): Promise<number> {
   const { output, readInput, isTerminal } = streams;
   const tool = await tools[name]?.();
   const session = openSession(path, output, [name, ...argv]);
@@ -85,7 +43,7 @@ async function runTool(name: string, argv: readonly string[], { path }: Place, s
     return 1;
   }
   // Print this advice only on a terminal. Scripts get exactly what the tool prints.
-  const call = properCall(name, profile);
+  const call = howToCall(name, profile);
   if (call !== undefined && isTerminal(1)) output.tell(call);
   const context: ToolContext = {
     argv,
@@ -109,7 +67,7 @@ async function runTool(name: string, argv: readonly string[], { path }: Place, s
       session.isStaying = isStaying;
     },
     isClockManual: session.clock().mode === 'manual',
-    readFile: readTextIfThere,
+    readFile: readTextIfReadable,
     readInput,
     takeInput: streams.takeInput,
     checkError: () => output.checkError(),
@@ -127,15 +85,15 @@ async function runTool(name: string, argv: readonly string[], { path }: Place, s
   return tool(context);
 }
 
-/** Sleeps, and shows the printed text. The sleep begins first, because the text may cause an interrupt at once. */
+/** Flushes the output and sleeps. The sleep starts first, because a reader may send a signal immediately. */
 async function pause({ output, sleep }: Streams, ms: number, isWoken?: () => boolean): Promise<number | undefined> {
-  const slept = sleep(ms, isWoken);
+  const sleeping = sleep(ms, isWoken);
   output.flush();
-  return slept;
+  return sleeping;
 }
 
 /** Runs kafka-lab. Its bundle contains Kafka's tools too, because the tour runs them. */
-async function runCli(argv: readonly string[], place: Place, streams: Streams): Promise<number> {
+async function runCli(argv: readonly string[], place: ClusterPaths, streams: Streams): Promise<number> {
   const { output, readInput, isTerminal } = streams;
   const { recentFolders, rememberCluster, userFolder } = await import('./runtime/userFolder');
   const { cli } = await import('./cli/cli');
@@ -162,7 +120,7 @@ async function runCli(argv: readonly string[], place: Place, streams: Streams): 
       return answerCall(call);
     },
     play: (name, words) => runCommand(name, words, place, streams),
-    run: (name, words) => gathered(name, words, new Uint8Array(), place),
+    run: (name, words) => runCaptured(name, words, new Uint8Array(), place),
     nextKey: async () => {
       output.flush();
       return (await import('./runtime/terminalLines')).readTerminalKey();
@@ -172,7 +130,7 @@ async function runCli(argv: readonly string[], place: Place, streams: Streams): 
     pause: async (ms) => ((await pause(streams, ms)) === undefined ? 'slept' : 'interrupted'),
     readInput,
     userFolder: userFolder(),
-    recentFolders: () => recentFolders().filter((folder) => isThere(clusterIn(join(folder, folderName)))),
+    recentFolders: () => recentFolders().filter((folder) => pathExists(clusterIn(join(folder, folderName)))),
     wallClock: Date.now,
     out: (line) => print(codes.printed(line)),
     print,
@@ -194,7 +152,7 @@ async function runCli(argv: readonly string[], place: Place, streams: Streams): 
     const exitCode = await cli(context);
     // Labs and the web page run commands too. Do not remember their folders: the user did not choose them.
     if (exitCode === 0 && streams === processStreams)
-      rememberCluster(() => (isThere(place.path) ? clusterHome() : undefined));
+      rememberCluster(() => (pathExists(place.path) ? clusterHome() : undefined));
     return exitCode;
   } finally {
     pager?.end((text) => output.write(1, text));
@@ -203,19 +161,21 @@ async function runCli(argv: readonly string[], place: Place, streams: Streams): 
 
 /** Runs a command for a shell that this process started. */
 export function answerCall({ folder, home, from, name, argv, input, language }: ToolCall): Promise<ToolAnswer> {
-  return standingIn(folder, home, () => runningFrom(from, () => gathered(name, argv, input, placeHere, language)));
+  return runInFolder(folder, home, () =>
+    withClientPlace(from, () => runCaptured(name, argv, input, currentPaths, language)),
+  );
 }
 
-/** Runs a command and keeps what it prints. */
-async function gathered(
+/** Runs a command and captures its output. */
+async function runCaptured(
   name: string,
   argv: readonly string[],
   input: Uint8Array,
-  place: Place,
+  place: ClusterPaths,
   language?: string,
 ): Promise<ToolAnswer> {
   const texts: { stream: 1 | 2; text: string }[] = [];
-  const streams = gatheringStreams(input, (stream, text) => texts.push({ stream, text }));
+  const streams = capturingStreams(input, (stream, text) => texts.push({ stream, text }));
   const exitCode = await runCommand(name, argv, place, { ...streams, language });
   streams.output.flush();
   return { texts, exitCode };
@@ -225,7 +185,7 @@ async function gathered(
 export async function runCommand(
   name: string,
   argv: readonly string[],
-  place: Place,
+  place: ClusterPaths,
   streams: Streams,
 ): Promise<number> {
   const { output } = streams;

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { runCommand } from './commands';
-import { placeHere } from './runtime/clusterPlace';
+import { currentPaths } from './runtime/clusterPaths';
 import { processStreams } from './runtime/streams';
 
 /** The process's entry. The name by which it was called selects the tool. */
@@ -8,7 +8,7 @@ export function main(): void {
   const name = basename(process.argv[1] ?? '').replace(/\.(?:c?js|sh)$/, '');
   const argv = process.argv.slice(2);
   const { output } = processStreams;
-  runCommand(name, argv, placeHere, processStreams).then((exitCode) => {
+  runCommand(name, argv, currentPaths, processStreams).then((exitCode) => {
     const trouble = output.finish();
     if (trouble !== undefined) {
       const stands = exitCode === 0 ? '. What the command changed stands' : '';

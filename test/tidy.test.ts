@@ -6,7 +6,7 @@ import { toolNames } from '../src/tools/registry';
 import { projectFolder } from './process/sandbox';
 
 /** The parts of store that deal with files as a whole. Code reads a cluster through model/storedCluster. */
-const clusterFiles = ['store/clusterFile', 'store/fileErrors', 'store/moment'];
+const clusterFiles = ['store/clusterFile', 'store/fileErrors', 'store/fileSummary'];
 
 /**
  * The folders that each folder of src may import (see the picture in docs/ARCHITECTURE.md). A name with a slash allows
@@ -45,7 +45,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   // A web server for one page. It does not know the page's content.
   web: [],
   // The code of the page, which runs in a browser.
-  page: ['cli/picture/', 'story/told', 'text'],
+  page: ['cli/picture/', 'story/basicEvents', 'text'],
   // Kafka's tools, which use clients, and read some file formats themselves.
   tools: [
     'broker/disks',
@@ -138,7 +138,7 @@ const mostLines = 250;
 
 /** Longer files with their current maximum. This list may only shrink. */
 const longFiles: Readonly<Record<string, number>> = {
-  'runtime/clusterSession.ts': 260,
+  'runtime/clusterSession.ts': 258,
   'clients/exceptionFacts.ts': 351,
 };
 

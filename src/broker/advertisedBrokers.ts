@@ -10,13 +10,13 @@ import type { BrokerConnection } from './handler';
  * The brokers with the host and port that they advertise for the listener of a connection. A broker without this
  * listener is left out.
  */
-export function advertisedTo(
+export function advertisedBrokers(
   view: ClusterView,
   { listenerName }: BrokerConnection,
   brokers: readonly ClusterNode[],
 ): readonly ClusterNode[] {
   const addresses = new Addresses(view);
-  if (addresses.areUsual) return brokers;
+  if (addresses.areDefault) return brokers;
   return brokers.flatMap((broker) => {
     const address = addresses.advertised(broker, listenerName);
     return address ? [{ ...broker, host: address.host, port: address.port }] : [];
@@ -24,21 +24,21 @@ export function advertisedTo(
 }
 
 /** Ids of the brokers that advertise no address for the listener of a connection. */
-export function withoutListener(view: ClusterView, { listenerName }: BrokerConnection): readonly number[] {
+export function brokersWithoutListener(view: ClusterView, { listenerName }: BrokerConnection): readonly number[] {
   const addresses = new Addresses(view);
-  if (addresses.areUsual) return [];
+  if (addresses.areDefault) return [];
   return view.nodes().flatMap((node) => (isBroker(node) && !addresses.advertised(node, listenerName) ? node.id : []));
 }
 
 /** The metadata for the listener of a connection. A leader without this listener counts as no leader. */
-export function forListener(
+export function metadataForListener(
   view: ClusterView,
   connection: BrokerConnection,
   request: MetadataRequest,
   respond: () => MetadataResponse,
 ): MetadataResponse {
   const addresses = new Addresses(view);
-  if (addresses.areUsual) return respond();
+  if (addresses.areDefault) return respond();
   if (view.node(connection.nodeId)?.newsCutSinceMs === neverInformedMs) return emptyMetadata(view, request);
   const response = respond();
   const missing = new Set<number>();

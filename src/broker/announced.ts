@@ -5,7 +5,7 @@ import type { ClusterView } from '../model/turn';
 export function announcedTopics(view: ClusterView): readonly Topic[] {
   const unannounced = view.controller.topics.unannounced(view);
   return view.topics().filter((topic) => {
-    const hidden = unannounced.get(topic.topicId);
-    return !topic.deleting && (!hidden || hidden.size !== view.partitionCount(topic));
+    const hiddenPartitions = unannounced.get(topic.topicId);
+    return !topic.deleting && (!hiddenPartitions || hiddenPartitions.size !== view.partitionCount(topic));
   });
 }

@@ -16,9 +16,9 @@ const clientHosts = { here: '/127.0.0.1', inside: '/172.18.0.200', outside: '/19
 
 /**
  * The result of a request. `waiting`: call `resume` once `isReady` is true or cluster time reaches `untilMs` (ms). A
- * command moves the cluster's clock until then, a socket waits in real time. `waitsFor` says whether other clients must
- * do something first. `closed`: the node stopped or cut the connection. `unsupported`: this listener does not offer the
- * request.
+ * command advances the cluster's clock to that time. A socket client waits in real time. `waitsFor` says whether other
+ * clients must do something first. `closed`: the node stopped or cut the connection. `unsupported`: this listener does
+ * not offer the request.
  */
 export type Answer<T> =
   | { readonly kind: 'response'; readonly value: T }
@@ -33,12 +33,13 @@ export type Answer<T> =
   | { readonly kind: 'unsupported' };
 
 /**
- * The ports of the simulated nodes: finds the node and listener that a client connects to, and answers its requests.
+ * Handles requests to the simulated nodes. It finds the node and listener that a client connects to, and answers its
+ * requests.
  */
 export class Brokers {
   constructor(
     private readonly host: ClusterHost,
-    /** The cause that the history names for changes by these requests. */
+    /** The history stores this cause with the changes that these requests make. */
     private readonly cause: CommandCause,
   ) {}
 
@@ -50,7 +51,7 @@ export class Brokers {
     return this.host.read((view) => connectionTo(view, new Addresses(view).route(place, address).end, place));
   }
 
-  /** Like `connect`, for a real client that has already arrived at a port of this computer. */
+  /** Like `connect`, for a real client that has already connected to a port of this computer. */
   accept(port: number): BrokerConnection | undefined {
     return this.host.read((view) => connectionTo(view, new Addresses(view).onComputer(port), 'here'));
   }
@@ -67,23 +68,23 @@ export class Brokers {
   ): Answer<T> {
     if (!isOffered(this.host.view.profile.id, connection, header.apiKey)) return { kind: 'unsupported' };
     const handler = handlerOf(header.apiKey, request);
-    const again = () => this.answer(connection, header, request, take);
+    const retry = () => this.answer(connection, header, request, take);
     const call: Call<A> = { connection, header };
-    const notNow = (view: ClusterView): Answer<T> | undefined =>
-      unlessRunning(view, connection, again) ??
-      this.unlessDecidable(view, connection, handler, header, request, take, again);
+    const answerIfBlocked = (view: ClusterView): Answer<T> | undefined =>
+      answerIfUnreachable(view, connection, retry) ??
+      this.waitIfNoController(view, connection, handler, header, request, take, retry);
     if (handler.by === 'broker' || handler.by === 'last-controller')
       return this.host.read(
-        (view) => notNow(view) ?? this.taken(connection, handler.answer(view, request, call), take),
+        (view) => answerIfBlocked(view) ?? this.toAnswer(connection, handler.answer(view, request, call), take),
       );
     return this.host.change(this.cause, (turn) => {
       if (handler.by === 'leader' && turn.node(connection.nodeId)?.process === 'paused')
         handler.unread?.(turn, request);
-      return notNow(turn) ?? this.taken(connection, handler.answer(turn, request, call), take);
+      return answerIfBlocked(turn) ?? this.toAnswer(connection, handler.answer(turn, request, call), take);
     });
   }
 
-  private taken<A extends ApiName, T>(
+  private toAnswer<A extends ApiName, T>(
     connection: BrokerConnection,
     outcome: Outcome<A>,
     take: (response: Response<A>) => T,
@@ -98,7 +99,7 @@ export class Brokers {
     const resume = (): Answer<T> =>
       this.host.change(
         this.cause,
-        (turn) => unlessRunning(turn, connection, resume) ?? this.taken(connection, finish(turn), take),
+        (turn) => answerIfUnreachable(turn, connection, resume) ?? this.toAnswer(connection, finish(turn), take),
       );
     return { kind: 'waiting', isReady, untilMs, waitsFor, resume };
   }
@@ -106,30 +107,30 @@ export class Brokers {
   /**
    * If no controller can decide, the request waits for one. If none is available before the client's timeout, it fails.
    */
-  private unlessDecidable<A extends ApiName, T>(
+  private waitIfNoController<A extends ApiName, T>(
     view: ClusterView,
     { nodeId }: BrokerConnection,
     handler: Handler<A>,
     { deadlineMs }: RequestHeader<A>,
     request: Request<A>,
     take: (response: Response<A>) => T,
-    again: () => Answer<T>,
+    retry: () => Answer<T>,
   ): Answer<T> | undefined {
     const { by } = handler;
     if (by === 'broker' || by === 'leader') return undefined;
     // KRaft's brokers forward requests to the controller. With ZooKeeper the client sends them to the controller
     // itself.
-    const isCutOff = (later: ClusterView) =>
-      later.controller.quorum.holdsMetadata && later.node(nodeId)?.controllerCutSinceMs !== undefined;
-    const isReady = (later: ClusterView) => canDecide(later, by) && !isCutOff(later);
+    const isCutOff = (laterView: ClusterView) =>
+      laterView.controller.quorum.holdsMetadata && laterView.node(nodeId)?.controllerCutSinceMs !== undefined;
+    const isReady = (laterView: ClusterView) => canDecide(laterView, by) && !isCutOff(laterView);
     if (isReady(view)) return undefined;
     const resume = (): Answer<T> => {
-      if (this.host.read(isReady)) return again();
+      if (this.host.read(isReady)) return retry();
       if (handler.changesMetadata)
         this.host.change(this.cause, (turn) => turn.controller.quorum.forgetLastLeader(turn));
-      return this.host.read((later): Answer<T> => {
-        const failed = handler.fail(later, request, failure('REQUEST_TIMED_OUT'));
-        return failed === undefined ? never : { kind: 'response', value: take(failed) };
+      return this.host.read((laterView): Answer<T> => {
+        const errorResponse = handler.fail(laterView, request, failure('REQUEST_TIMED_OUT'));
+        return errorResponse === undefined ? neverAnswered : { kind: 'response', value: take(errorResponse) };
       });
     };
     return { kind: 'waiting', isReady, untilMs: deadlineMs, waitsFor: 'cluster', resume };
@@ -141,24 +142,24 @@ function isSilent(view: ClusterView, nodeId: number): boolean {
   return view.node(nodeId)?.process === 'paused' || !isOpenToClients(view, nodeId);
 }
 
-/** A dead node closes the connection. A silent node answers later. */
-function unlessRunning<T>(
+/** A dead node closes the connection. A silent node answers later. Returns undefined if the node can answer now. */
+function answerIfUnreachable<T>(
   view: ClusterView,
   { nodeId }: BrokerConnection,
-  again: () => Answer<T>,
+  retry: () => Answer<T>,
 ): Answer<T> | undefined {
   if (!isSilent(view, nodeId)) return view.node(nodeId)?.process === 'running' ? undefined : { kind: 'closed' };
-  const isReady = (later: ClusterView) => !isSilent(later, nodeId);
-  return { kind: 'waiting', isReady, untilMs: Number.POSITIVE_INFINITY, waitsFor: 'cluster', resume: again };
+  const isReady = (laterView: ClusterView) => !isSilent(laterView, nodeId);
+  return { kind: 'waiting', isReady, untilMs: Number.POSITIVE_INFINITY, waitsFor: 'cluster', resume: retry };
 }
 
 /** Kafka would answer only after every client's timeout, so the request never gets an answer. */
-export const never: Answer<never> = {
+export const neverAnswered: Answer<never> = {
   kind: 'waiting',
   isReady: () => false,
   untilMs: Number.POSITIVE_INFINITY,
   waitsFor: 'cluster',
-  resume: () => never,
+  resume: () => neverAnswered,
 };
 
 function isListening(view: ClusterView, nodeId: number): boolean {
@@ -168,16 +169,16 @@ function isListening(view: ClusterView, nodeId: number): boolean {
 
 function connectionTo(
   view: ClusterView,
-  end: Route['end'] | undefined,
+  destination: Route['end'] | undefined,
   place: ClientPlace,
 ): BrokerConnection | undefined {
-  if (typeof end !== 'object' || !isListening(view, end.node.id)) return undefined;
-  const listener = end.name === undefined ? 'controller' : 'broker';
-  return { nodeId: end.node.id, listener, listenerName: end.name, clientHost: clientHosts[place] };
+  if (typeof destination !== 'object' || !isListening(view, destination.node.id)) return undefined;
+  const listener = destination.name === undefined ? 'controller' : 'broker';
+  return { nodeId: destination.node.id, listener, listenerName: destination.name, clientHost: clientHosts[place] };
 }
 
 /** Requests that controllers do not answer. All other simulated requests work on both listeners. */
-const onlyOfBrokers: ReadonlySet<ApiName> = new Set([
+const brokerOnlyApis: ReadonlySet<ApiName> = new Set([
   'Metadata',
   'DescribeTopicPartitions',
   'Produce',
@@ -187,14 +188,14 @@ const onlyOfBrokers: ReadonlySet<ApiName> = new Set([
 ]);
 
 /** Requests about the quorum. Brokers with ZooKeeper do not offer them, but the controllers of a migration do. */
-const onlyOfQuorums: ReadonlySet<ApiName> = new Set(['DescribeQuorum', 'AddRaftVoter', 'RemoveRaftVoter']);
+const quorumOnlyApis: ReadonlySet<ApiName> = new Set(['DescribeQuorum', 'AddRaftVoter', 'RemoveRaftVoter']);
 
 function isOffered(profile: ProfileId, { listener }: BrokerConnection, name: ApiName): boolean {
-  if (listener === 'controller') return !onlyOfBrokers.has(name);
-  return !onlyOfQuorums.has(name) || apiVersions(profile).some((api) => api.name === name && api.range !== undefined);
+  if (listener === 'controller') return !brokerOnlyApis.has(name);
+  return !quorumOnlyApis.has(name) || apiVersions(profile).some((api) => api.name === name && api.range !== undefined);
 }
 
-/** Whether a controller can process the request. The last leader still answers reads that need no majority. */
+/** Whether a controller can process the request. The quorum's last leader still answers reads that need no majority. */
 function canDecide(view: ClusterView, by: 'controller' | 'last-controller'): boolean {
   return by === 'last-controller' ? view.controller.answersReads(view) : view.controller.isAvailable(view);
 }

@@ -4,15 +4,18 @@ import type { ErrorCode } from '../protocol/errors';
 import { CorruptBatchError, decodeBatches, type RecordBatch } from '../protocol/recordBatch';
 
 /** From this version of Produce on, clients may use zstd (KIP-110). */
-const firstWithZstd = 7;
+const firstVersionWithZstd = 7;
 
 /** The batch for one partition. A request must have exactly one (ProduceRequest.validateRecords). */
-export function onlyBatch(records: Uint8Array | null, apiVersion = firstWithZstd): RecordBatch | ErrorCode {
+export function decodeSingleBatch(
+  records: Uint8Array | null,
+  apiVersion = firstVersionWithZstd,
+): RecordBatch | ErrorCode {
   try {
     const [batch, second] = decodeBatches(records ?? new Uint8Array());
     if (!batch || second) return 'INVALID_RECORD';
-    const isTooNew = apiVersion < firstWithZstd && batch.compression === codecNumber('zstd');
-    return isTooNew ? 'UNSUPPORTED_COMPRESSION_TYPE' : batch;
+    const isCodecTooNew = apiVersion < firstVersionWithZstd && batch.compression === codecNumber('zstd');
+    return isCodecTooNew ? 'UNSUPPORTED_COMPRESSION_TYPE' : batch;
   } catch (error) {
     if (error instanceof CorruptBatchError) return 'CORRUPT_MESSAGE';
     throw error;

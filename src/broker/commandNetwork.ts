@@ -9,26 +9,26 @@ import type {
   Address,
   ClientClock,
   InFlight,
-  LookedUp,
+  LookupResult,
   Network,
   NodeConnection,
   SendOptions,
 } from '../protocol/network';
-import { type Answer, Brokers, never } from './brokers';
+import { type Answer, Brokers, neverAnswered } from './brokers';
 import type { BrokerConnection } from './handler';
 import type { ClusterHost } from './host';
 
 /** How long a waiting request lets other clients work first, ms of real time. */
-const giveWayMs = 1000;
-/** How long a command that stays open waits for an answer before it continues with other work, ms of real time. */
-const momentMs = 100;
+const waitForClientsMs = 1000;
+/** How long a long-running command waits for an answer before it continues with other work, ms of real time. */
+const briefPollMs = 100;
 
 /** If a node is too slow for these requests, a client gets the answer from another one. */
-const forAnyNode: ReadonlySet<ApiName> = new Set(['Metadata', 'InitProducerId', 'FindCoordinator']);
+const anyNodeApis: ReadonlySet<ApiName> = new Set(['Metadata', 'InitProducerId', 'FindCoordinator']);
 
 /** A request with its latest result. */
-class Asked<T> implements InFlight<T> {
-  private hasGivenWay = false;
+class SentRequest<T> implements InFlight<T> {
+  private hasWaitedForClients = false;
 
   constructor(private answer: Answer<T>) {}
 
@@ -45,10 +45,10 @@ class Asked<T> implements InFlight<T> {
     return this.answer.kind === 'waiting' ? this.answer.untilMs : Number.NEGATIVE_INFINITY;
   }
 
-  /** True once, if the request waits for other clients and has not let them work yet. */
-  takeWait(): boolean {
-    const waits = !this.hasGivenWay && this.answer.kind === 'waiting' && this.answer.waitsFor === 'clients';
-    this.hasGivenWay ||= waits;
+  /** Returns true if the request waits for other clients, but only the first time. */
+  startWaitForClients(): boolean {
+    const waits = !this.hasWaitedForClients && this.answer.kind === 'waiting' && this.answer.waitsFor === 'clients';
+    this.hasWaitedForClients ||= waits;
     return waits;
   }
 
@@ -69,8 +69,8 @@ const states = {
 } as const;
 
 /**
- * The network and the clock of a command-line tool. When the tool waits, the cluster's clock jumps forward, and
- * everything due in that time happens. The user never waits.
+ * The network and the clock of a command-line tool. When the tool waits, the cluster's clock jumps forward, and all due
+ * events in that period run. The user never waits.
  */
 export class CommandNetwork implements Network, ClientClock {
   private readonly brokers: Brokers;
@@ -99,11 +99,11 @@ export class CommandNetwork implements Network, ClientClock {
 
   connect(address: Address): NodeConnection | undefined {
     const connection = this.brokers.connect(address, this.place);
-    if (connection) return { send: (...sent) => this.send(connection, ...sent) };
-    return this.isZooKeeper(address) ? { send: () => new Asked({ kind: 'closed' }) } : undefined;
+    if (connection) return { send: (...args) => this.send(connection, ...args) };
+    return this.isZooKeeper(address) ? { send: () => new SentRequest({ kind: 'closed' }) } : undefined;
   }
 
-  lookUp(address: Address): LookedUp {
+  lookUp(address: Address): LookupResult {
     const { ip, end } = this.host.read((view) => new Addresses(view).route(this.place, address));
     return { ip, isSilent: end === 'other-network', isWrong: typeof end === 'string' };
   }
@@ -114,27 +114,30 @@ export class CommandNetwork implements Network, ClientClock {
   }
 
   poll(requests: readonly InFlight<unknown>[], limitMs: number): void {
-    const asked = requests.filter((each) => each instanceof Asked);
-    if (this.host.isStaying) return this.pollAMoment(asked, limitMs);
+    const sentRequests = requests.filter((each) => each instanceof SentRequest);
+    if (this.host.isStaying) return this.pollBriefly(sentRequests, limitMs);
     const untilMs = this.nowMs + limitMs;
-    while (asked.every(({ state }) => state === 'waiting')) {
-      const isReady = (view: ClusterView) => asked.some((each) => each.isReady(view));
-      const nextMs = Math.min(untilMs, ...asked.map((each) => each.untilMs));
-      // Other clients are separate processes. They get a moment of real time before the cluster's clock jumps forward.
-      const isDone = limitMs > 0 && asked.some((each) => each.takeWait()) && this.host.giveWay(isReady, giveWayMs);
+    while (sentRequests.every(({ state }) => state === 'waiting')) {
+      const isReady = (view: ClusterView) => sentRequests.some((each) => each.isReady(view));
+      const nextMs = Math.min(untilMs, ...sentRequests.map((each) => each.untilMs));
+      // Other clients are separate processes. They get some real time to work before the cluster's clock jumps forward.
+      const isDone =
+        limitMs > 0 &&
+        sentRequests.some((each) => each.startWaitForClients()) &&
+        this.host.giveWay(isReady, waitForClientsMs);
       if (!isDone) this.host.advanceUntil(isReady, Math.max(0, nextMs - this.nowMs));
-      this.resumeReady(asked);
+      this.resumeReady(sentRequests);
       if (this.nowMs >= untilMs) return;
     }
   }
 
-  private pollAMoment(asked: readonly Asked<unknown>[], limitMs: number): void {
-    const isDone = (view: ClusterView) => asked.some((each) => view.nowMs >= each.untilMs || each.isReady(view));
-    if (this.host.giveWay(isDone, Math.min(limitMs, momentMs))) this.resumeReady(asked);
+  private pollBriefly(sentRequests: readonly SentRequest<unknown>[], limitMs: number): void {
+    const isDone = (view: ClusterView) => sentRequests.some((each) => view.nowMs >= each.untilMs || each.isReady(view));
+    if (this.host.giveWay(isDone, Math.min(limitMs, briefPollMs))) this.resumeReady(sentRequests);
   }
 
-  private resumeReady(asked: readonly Asked<unknown>[]): void {
-    for (const each of asked)
+  private resumeReady(sentRequests: readonly SentRequest<unknown>[]): void {
+    for (const each of sentRequests)
       if (this.nowMs >= each.untilMs || this.host.read((view) => each.isReady(view))) each.resume();
   }
 
@@ -142,7 +145,7 @@ export class CommandNetwork implements Network, ClientClock {
    * A group member sends heartbeats even while it waits, because the real client has a thread for them
    * (HeartbeatThread).
    */
-  private noteMember(apiKey: ApiName, request: Request<ApiName>): void {
+  private trackMember(apiKey: ApiName, request: Request<ApiName>): void {
     if (apiKey === 'SyncGroup' || apiKey === 'Heartbeat')
       this.host.clients.note((request as Request<'SyncGroup' | 'Heartbeat'>).memberId, true);
     if (apiKey === 'ConsumerGroupHeartbeat') {
@@ -159,15 +162,15 @@ export class CommandNetwork implements Network, ClientClock {
     request: Request<A>,
     { clientId, correlationId, timeoutMs }: SendOptions,
     take: (response: Response<A>) => T,
-  ): Asked<T> {
-    this.noteMember(apiKey, request);
+  ): SentRequest<T> {
+    this.trackMember(apiKey, request);
     const apiVersion = this.versions.get(apiKey) ?? 0;
     const header = { apiKey, apiVersion, clientId, correlationId, deadlineMs: this.nowMs + timeoutMs };
-    // Clients use ApiVersions to choose a node. A command that stays open must not move the clock while it polls.
+    // Clients use ApiVersions to choose a node. A long-running command must not move the clock while it polls.
     const isDelayed = apiKey !== 'ApiVersions' && !this.host.isStaying;
     const tripMs = isDelayed ? roundTripMs(this.host.view, 'clients', connection.nodeId) : 0;
-    if (tripMs > timeoutMs && !forAnyNode.has(apiKey)) return new Asked(never);
+    if (tripMs > timeoutMs && !anyNodeApis.has(apiKey)) return new SentRequest(neverAnswered);
     if (tripMs > 0) this.sleep(Math.min(tripMs, timeoutMs));
-    return new Asked(this.brokers.answer(connection, header, request, take));
+    return new SentRequest(this.brokers.answer(connection, header, request, take));
   }
 }

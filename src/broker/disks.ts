@@ -30,7 +30,7 @@ export interface FileIndexes extends Indexes {
 }
 
 /** The replica's segment that belongs to a path. */
-interface Found {
+interface FoundSegment {
   readonly partition: Partition;
   readonly log: ReplicaLog;
   readonly segment: Segment;
@@ -40,7 +40,7 @@ interface Found {
 export class Disks {
   constructor(
     private readonly host: ClusterHost,
-    /** The cause that the history names for formatting. */
+    /** The history stores this cause when a directory is formatted. */
     private readonly cause: CommandCause,
   ) {}
 
@@ -64,7 +64,7 @@ export class Disks {
     return this.host.read((view) => view.formattedDir(directory) === null);
   }
 
-  /** Why a directory does not belong to this node and cluster, in Kafka's words; undefined if it does. */
+  /** Kafka's error message if the directory belongs to another node or cluster, otherwise undefined. */
   ownerProblem(directory: string, clusterId: string, nodeId: number): string | undefined {
     const found = this.metaProperties(directory);
     return found && ownerProblem(directory, found, clusterId, nodeId);
@@ -98,8 +98,8 @@ export class Disks {
       const { partition, log, segment } = found;
       const interval = new LogConfig(view, partition.topic, log.broker).number('index.interval.bytes');
       const batches = fileBatches(view, found);
-      const places = batches.map((batch) => ({ ...batch, bytes: batchSize(batch) }));
-      return { ...indexesOf(places, interval, !segment.isActive), batches, isActive: segment.isActive };
+      const sizedBatches = batches.map((batch) => ({ ...batch, bytes: batchSize(batch) }));
+      return { ...indexesOf(sizedBatches, interval, !segment.isActive), batches, isActive: segment.isActive };
     });
   }
 
@@ -128,7 +128,7 @@ export class Disks {
   }
 }
 
-function findSegment(view: ClusterView, path: string): Found | undefined {
+function findSegment(view: ClusterView, path: string): FoundSegment | undefined {
   const match = /^(.*)\/([^/]+)-(\d+)\/(\d{20})\.[a-z]+$/.exec(path);
   if (!match) return undefined;
   const [, dir = '', topic = '', number, base] = match;
@@ -141,6 +141,6 @@ function findSegment(view: ClusterView, path: string): Found | undefined {
   return undefined;
 }
 
-function fileBatches(view: ClusterView, { partition, log, segment }: Found): readonly FileBatch[] {
+function fileBatches(view: ClusterView, { partition, log, segment }: FoundSegment): readonly FileBatch[] {
   return Array.from(batchesOf(view, partition, log, segment.baseOffset, segment.endOffset), asRecordBatch);
 }

@@ -21,13 +21,13 @@ export interface Call<A extends ApiName = ApiName> {
 
 /**
  * An answer that has to wait (a DelayedOperation in a purgatory). A later turn completes it, as soon as it is ready or
- * its time is over.
+ * times out.
  */
 export class Held<A extends ApiName> {
   constructor(
-    /** Whether the request can continue before its time is over. */
+    /** Whether the request can continue before its timeout. */
     readonly isReady: (view: ClusterView) => boolean,
-    /** Cluster time, ms. */
+    /** When the wait times out (cluster time, ms). */
     readonly untilMs: number,
     readonly finish: (turn: Turn) => Outcome<A>,
     /** Whether the request waits for the cluster or for an action of other clients. */
@@ -39,9 +39,10 @@ export class Held<A extends ApiName> {
 export type Outcome<A extends ApiName> = Response<A> | Held<A> | 'disconnect';
 
 /**
- * Which node answers a request. `broker`: the asked node, from what it knows, without changes. `leader`: the asked
- * node, which also writes. `controller`: the active controller, whichever node was asked. Without one the request
- * waits. `last-controller`: like `controller`, for a read that the last leader answers even without a majority.
+ * Which node answers a request. `broker`: the node that receives it, read-only. `leader`: the node that receives it,
+ * and it may write. `controller`: the active controller, whichever node receives it. The request waits while there is
+ * no controller. `last-controller`: like `controller`, for a read that the quorum's last leader answers even without a
+ * majority.
  */
 export type Handler<A extends ApiName> =
   | {
@@ -51,26 +52,27 @@ export type Handler<A extends ApiName> =
   | {
       readonly by: 'leader';
       readonly answer: (turn: Turn, request: Request<A>, call: Call<A>) => Outcome<A>;
-      /** Called if a frozen process does not read the request. */
+      /** Called if the broker is frozen and therefore does not read the request. */
       readonly unread?: (turn: Turn, request: Request<A>) => void;
     }
-  | (ByController<A> & {
+  | (ControllerHandling<A> & {
       readonly by: 'controller';
       readonly answer: (turn: Turn, request: Request<A>, call: Call<A>) => Outcome<A>;
     })
-  | (ByController<A> & {
+  | (ControllerHandling<A> & {
       readonly by: 'last-controller';
       readonly answer: (view: ClusterView, request: Request<A>, call: Call<A>) => Outcome<A>;
     });
 
-interface ByController<A extends ApiName> {
+interface ControllerHandling<A extends ApiName> {
   /**
    * The response in which everything failed (AbstractRequest.getErrorResponse). Undefined if brokers keep the request
-   * for longer than clients wait, so that no client ever gets this response (as recorded, in KRaft).
+   * for longer than clients wait, so that no client ever gets this response (recordings of KRaft show this).
    */
   readonly fail: (view: ClusterView, request: Request<A>, failure: Failure) => Response<A> | undefined;
   /**
-   * A leader without a majority refuses changes. The broker that forwarded the request then looks for another leader.
+   * Whether the request changes metadata. A quorum leader without a majority refuses such a request. The broker that
+   * forwarded the request then looks for another leader.
    */
   readonly changesMetadata: boolean;
 }

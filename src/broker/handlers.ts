@@ -25,13 +25,9 @@ import { listOffsetsHandler } from './handlers/listOffsets';
 import { listPartitionReassignmentsHandler } from './handlers/listPartitionReassignments';
 import { alterReplicaLogDirsHandler, describeLogDirsHandler } from './handlers/logDirs';
 import { creatingMetadataHandler, metadataHandler } from './handlers/metadata';
+import { offsetFetchHandler } from './handlers/offsetFetch';
 import { offsetForLeaderEpochHandler } from './handlers/offsetForLeaderEpoch';
-import {
-  offsetCommitHandler,
-  offsetDeleteHandler,
-  offsetFetchHandler,
-  txnOffsetCommitHandler,
-} from './handlers/offsets';
+import { offsetCommitHandler, offsetDeleteHandler, txnOffsetCommitHandler } from './handlers/offsets';
 import { produceHandler } from './handlers/produce';
 import { describeProducersHandler, writeTxnMarkersHandler } from './handlers/producers';
 import { addRaftVoterHandler, removeRaftVoterHandler } from './handlers/quorumMembers';
@@ -106,11 +102,11 @@ const handlers: { readonly [A in ApiName]: Handler<A> } = {
 
 /** The handler of a request. A Metadata request is a write if it may create a topic. */
 export function handlerOf<A extends ApiName>(apiKey: A, request: Request<A>): Handler<A> {
-  return apiKey === 'Metadata' && mayCreate(request as Request<'Metadata'>)
+  return apiKey === 'Metadata' && mayCreateTopic(request as Request<'Metadata'>)
     ? (creatingMetadataHandler as unknown as Handler<A>)
     : handlers[apiKey];
 }
 
-function mayCreate({ topics, allowAutoTopicCreation = true }: Request<'Metadata'>): boolean {
+function mayCreateTopic({ topics, allowAutoTopicCreation = true }: Request<'Metadata'>): boolean {
   return allowAutoTopicCreation && topics !== null && topics.length > 0;
 }

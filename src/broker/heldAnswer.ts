@@ -4,10 +4,10 @@ import { Held, type Outcome } from './handler';
 
 /**
  * Answers a request once everything that it started is complete (DelayedOperation).
- * @param outcomeOf the final result of one item, undefined while it waits; a later change of leader does not matter
+ * @param outcomeOf returns 'waiting' until the item is done. The first result is kept, even if the leader changes later
  * @param timeoutMs how long the broker waits at most
- * @param finish creates the response from the outcomes in the order of `items`; undefined for those that the timeout
- * cut off
+ * @param finish creates the response from the outcomes in the order of `items`. An item that timed out has the outcome
+ * undefined
  */
 export function onceAllAreDone<A extends ApiName, I, T>(
   turn: Turn,
@@ -24,10 +24,10 @@ export function onceAllAreDone<A extends ApiName, I, T>(
     });
     return done.size === items.length;
   };
-  const answer = (later: Turn) => {
-    isReady(later);
+  const answer = (laterTurn: Turn) => {
+    isReady(laterTurn);
     return finish(
-      later,
+      laterTurn,
       items.map((_, index) => done.get(index)),
     );
   };

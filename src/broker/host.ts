@@ -9,11 +9,11 @@ export interface ClusterHost {
   /** Runs a change in one transaction, which is rolled back after an exception. */
   change<T>(cause: CommandCause, action: (turn: Turn) => T): T;
   /**
-   * The command stays open while other processes work. Then its requests wait in real time, for a moment each, and are
-   * polled later. Otherwise the cluster's clock jumps forward.
+   * Whether the command keeps running while other processes work. If so, each request waits briefly in real time and is
+   * polled again later. Otherwise the cluster's clock jumps forward.
    */
   readonly isStaying: boolean;
-  /** Moves the cluster's clock forward by this time (ms). Everything due in it happens. */
+  /** Moves the cluster's clock forward by this time (ms). All due events in that period run. */
   advance(ms: number): void;
   /**
    * Lets other processes work until `done` is true, at most for this real time (ms). Returns whether it became true.
@@ -23,8 +23,8 @@ export interface ClusterHost {
    * Moves the cluster's clock forward until `done` is true, at most by this time (ms). Returns whether it became true.
    */
   advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean;
-  /** Notes that a group member runs in this process, or has left. Its heartbeats continue while the clock moves. */
-  readonly clients: { note(memberId: string, isHere: boolean): void };
+  /** Tracks whether a group member runs in this process. Its heartbeats continue while the clock moves. */
+  readonly clients: { note(memberId: string, isInThisProcess: boolean): void };
   /** Moves the cluster's clock forward until something in the cluster changes, at most by this time (ms). */
   advanceUntilChange(limitMs: number): void;
 }

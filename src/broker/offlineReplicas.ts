@@ -5,16 +5,19 @@ import type { BrokerIds } from '../protocol/fields';
 /** Selects the replicas of a list whose brokers are not alive. */
 export type OfflineReplicas = (replicas: BrokerIds) => BrokerIds;
 
-/** Finds offline replicas (MetadataCache.getOfflineReplicas). Partitions share lists, so each list is read once. */
+/**
+ * Finds offline replicas (MetadataCache.getOfflineReplicas). Many partitions have the same replica list, so the results
+ * are cached.
+ */
 export function offlineReplicas(view: ClusterView): OfflineReplicas {
   const alive = new Set(view.nodes().flatMap((node) => (isAlive(node) ? [String(node.id)] : [])));
-  const known = new Map<BrokerIds, BrokerIds>();
+  const cache = new Map<BrokerIds, BrokerIds>();
   return (replicas) => {
-    let offline = known.get(replicas);
+    let offline = cache.get(replicas);
     if (offline === undefined) {
       const ids = replicas === '' ? [] : replicas.split(',');
       offline = ids.filter((id) => !alive.has(id)).join();
-      known.set(replicas, offline);
+      cache.set(replicas, offline);
     }
     return offline;
   };

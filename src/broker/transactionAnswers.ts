@@ -1,4 +1,8 @@
-import { type JoinProblems, joinTransaction, type TransactionalWrite } from '../coordinators/joinTransaction';
+import {
+  ensureInTransaction,
+  type PartitionErrorLookup,
+  type TransactionalWrite,
+} from '../coordinators/joinTransaction';
 import { AfterReplication, type Answer, isFailure } from '../coordinators/transactionStates';
 import type { Turn } from '../model/turn';
 import type { ErrorCode, Failure } from '../protocol/errors';
@@ -10,11 +14,11 @@ export function respondToAll<A extends ApiName, T>(
   answers: readonly Answer<T>[],
   respond: (outcomes: readonly (T | Failure)[]) => Response<A>,
 ): Outcome<A> {
-  const later = answers.filter((answer) => answer instanceof AfterReplication);
-  if (later.length === 0) return respond(answers as readonly (T | Failure)[]);
+  const pendingAnswers = answers.filter((answer) => answer instanceof AfterReplication);
+  if (pendingAnswers.length === 0) return respond(answers as readonly (T | Failure)[]);
   return new Held(
-    (view) => later.every((answer) => answer.isReady(view)),
-    Math.max(...later.map(({ untilMs }) => untilMs)),
+    (view) => pendingAnswers.every((answer) => answer.isReady(view)),
+    Math.max(...pendingAnswers.map(({ untilMs }) => untilMs)),
     (turn) => respond(answers.map((answer) => (answer instanceof AfterReplication ? answer.finish(turn) : answer))),
   );
 }
@@ -27,24 +31,25 @@ export function respondTo<A extends ApiName, T>(
   return respondToAll<A, T>([answer], ([outcome]) => respond(outcome!));
 }
 
-/** The error of an outcome, NONE without one. */
+/** The error code of an outcome, or NONE if it succeeded. */
 export function errorOf(outcome: unknown): ErrorCode {
   return isFailure(outcome) ? outcome.errorCode : 'NONE';
 }
 
-/** Earlier clients do not know PRODUCER_FENCED (90) and get INVALID_PRODUCER_EPOCH (47) instead. */
-export function asClientsKnowIt(errorCode: ErrorCode, apiVersion: number, firstKnowing: number): ErrorCode {
-  return errorCode === 'PRODUCER_FENCED' && apiVersion < firstKnowing ? 'INVALID_PRODUCER_EPOCH' : errorCode;
+/** Older clients do not know PRODUCER_FENCED (90) and get INVALID_PRODUCER_EPOCH (47) instead. */
+export function errorForVersion(errorCode: ErrorCode, apiVersion: number, firstVersionWithFenced: number): ErrorCode {
+  return errorCode === 'PRODUCER_FENCED' && apiVersion < firstVersionWithFenced ? 'INVALID_PRODUCER_EPOCH' : errorCode;
 }
 
 /** Continues a write once its partitions belong to the transaction, or the coordinator has refused them. */
-export function onceJoined<A extends ApiName>(
+export function onceInTransaction<A extends ApiName>(
   turn: Turn,
   write: TransactionalWrite,
-  then: (turn: Turn, problemOf: JoinProblems) => Outcome<A>,
+  then: (turn: Turn, problemOf: PartitionErrorLookup) => Outcome<A>,
 ): Outcome<A> {
-  const goOn = (now: Turn, outcome: JoinProblems | Failure) => then(now, isFailure(outcome) ? () => outcome : outcome);
-  const answer = joinTransaction(turn, write);
-  if (!(answer instanceof AfterReplication)) return goOn(turn, answer);
-  return new Held(answer.isReady, answer.untilMs, (later) => goOn(later, answer.finish(later)));
+  const proceed = (currentTurn: Turn, outcome: PartitionErrorLookup | Failure) =>
+    then(currentTurn, isFailure(outcome) ? () => outcome : outcome);
+  const answer = ensureInTransaction(turn, write);
+  if (!(answer instanceof AfterReplication)) return proceed(turn, answer);
+  return new Held(answer.isReady, answer.untilMs, (laterTurn) => proceed(laterTurn, answer.finish(laterTurn)));
 }

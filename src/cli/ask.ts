@@ -10,10 +10,10 @@ export interface InitAnswers {
   readonly clock: 'live' | 'manual';
 }
 
-/** Asks on the terminal which cluster to make. @throws CliRefusal if the user ends the questions */
+/** Asks on the terminal which cluster to make. @throws CliRefusal if the user cancels the questions */
 export async function askForCluster(context: CliContext): Promise<InitAnswers> {
   const { default: inquirer } = await import('inquirer');
-  return answered(context, async () => {
+  return runPrompt(context, async () => {
     const answers = await inquirer.prompt([
       {
         type: 'select',
@@ -54,7 +54,7 @@ export async function askForCluster(context: CliContext): Promise<InitAnswers> {
 /** Asks a yes-or-no question. Enter means no. */
 export async function confirm(context: CliContext, message: string): Promise<boolean> {
   const { default: inquirer } = await import('inquirer');
-  return answered(
+  return runPrompt(
     context,
     async () =>
       (await inquirer.prompt([{ type: 'confirm', name: 'yes', message: visible(message), default: false }])).yes ===
@@ -63,10 +63,10 @@ export async function confirm(context: CliContext, message: string): Promise<boo
 }
 
 /**
- * Shows the printed text, then asks.
+ * Flushes the output, then asks the user.
  * @throws CliRefusal at Ctrl-C: then the command does nothing
  */
-export async function answered<T>(context: CliContext, ask: () => Promise<T>): Promise<T> {
+export async function runPrompt<T>(context: CliContext, ask: () => Promise<T>): Promise<T> {
   context.flush();
   try {
     return await ask();

@@ -4,7 +4,7 @@ import { tellIn } from '../text/language';
 import { loadPaint } from '../text/paint';
 import { type CliContext, CliRefusal } from './context';
 import { example, type FormatOption, formatOption } from './format';
-import { languageHere } from './language';
+import { userLanguage } from './language';
 
 /** `kafka-lab assert`: the checks of labs, for scripts. */
 export function addAssertCommand(program: Command, context: CliContext): void {
@@ -15,13 +15,13 @@ export function addAssertCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .addHelpText('after', example("kafka-lab assert 'orders-0 leader 1' 'orders-0 isr 1,2,3' 'no record lost'"))
     .action(async (texts: readonly string[], options: FormatOption, command: Command) => {
-      const { judge, parseCheck, verdictData, verdictText } = await import('../labs/checks/check');
-      const tell = tellIn(languageHere(context));
+      const { evaluateCheck, parseCheck, verdictData, verdictText } = await import('../labs/checks/check');
+      const tell = tellIn(userLanguage(context));
       const checks = texts.map((text) => {
         const check = parseCheck(text);
         return 'problem' in check ? command.error(`error: ${check.problem}`) : check;
       });
-      const verdicts = context.open().read((view) => checks.map((check) => judge(view, check)));
+      const verdicts = context.open().read((view) => checks.map((check) => evaluateCheck(view, check)));
       const failed = verdicts.filter(({ holds }) => !holds);
       if (options.format === 'json') printEnvelope(context.print, 'assert', verdicts.map(verdictData));
       else {

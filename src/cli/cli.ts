@@ -10,7 +10,7 @@ import { addAssertCommand } from './assert';
 import { addClockCommand } from './clock';
 import { addCompactCommand } from './compact';
 import { addCompletionCommand } from './completion';
-import { type CliContext, CliRefusal, EndedWith, NotDone } from './context';
+import { CheckFailed, type CliContext, CliExit, CliRefusal } from './context';
 import { addDestroyCommand } from './destroy';
 import { noClusterHere } from './elsewhere';
 import { addEnvCommand } from './env';
@@ -19,7 +19,7 @@ import { addExplainCommand } from './explain';
 import { addFaultCommand } from './fault';
 import { addInitCommand } from './init';
 import { addLabCommand } from './labCommands/labCommand';
-import { languageHere } from './language';
+import { userLanguage } from './language';
 import { addLedgerCommand } from './ledger';
 import { addLogCommand } from './log';
 import { addMetadataCommand } from './metadata';
@@ -106,8 +106,8 @@ function linesOf(text: string): string[] {
 
 /** Runs kafka-lab. Returns the exit code: 0 done, 1 refused or a check failed, 2 wrong usage. */
 export async function cli(context: CliContext): Promise<number> {
-  const refuse = (says: Phrase): number => {
-    context.err(tellIn(languageHere(context))(says));
+  const refuse = (message: Phrase): number => {
+    context.err(tellIn(userLanguage(context))(message));
     return 1;
   };
   const program = new Command('kafka-lab')
@@ -131,8 +131,8 @@ export async function cli(context: CliContext): Promise<number> {
     else await program.parseAsync(first === 'help' ? [...rest, '--help'] : [...context.argv], { from: 'user' });
     return 0;
   } catch (error) {
-    if (error instanceof NotDone) return 1;
-    if (error instanceof EndedWith) return error.exitCode;
+    if (error instanceof CheckFailed) return 1;
+    if (error instanceof CliExit) return error.exitCode;
     if (error instanceof CliRefusal) return refuse(error.says);
     if (error instanceof ShellGone) return refuse(error.message);
     if (error instanceof NoClusterError) return refuse(noClusterHere(context, error));

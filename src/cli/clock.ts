@@ -1,13 +1,13 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { stepOnce } from '../log/steps';
 import { longestDurationMs, parseDuration } from '../model/time';
-import { letClientsFollow, passTime } from '../runtime/passTime';
+import { passTime, waitForClients } from '../runtime/passTime';
 import { printEnvelope } from '../text/envelope';
 import { tellIn } from '../text/language';
 import { timeText } from '../text/timeText';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { example, type FormatOption, formatOption, say } from './format';
-import { languageHere } from './language';
+import { userLanguage } from './language';
 import { stepPhrase } from './replication';
 
 /** `kafka-lab clock` and `kafka-lab settle`: the cluster's time. */
@@ -27,7 +27,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
       if (options.format === 'json') printEnvelope(context.print, 'clock', { mode, nowMs });
       else
         context.out(
-          tellIn(languageHere(context))([
+          tellIn(userLanguage(context))([
             mode === 'manual'
               ? '{0} (manual: it stands still between commands)'
               : '{0} (live: it follows the wall clock)',
@@ -51,7 +51,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
       example('kafka-lab replication stepwise', 'kafka-lab clock step', 'kafka-lab replication show orders-0'),
     )
     .action(() => {
-      const tell = tellIn(languageHere(context));
+      const tell = tellIn(userLanguage(context));
       const step = context.open().change(causeOf(context), (turn) => {
         if (turn.faultSinceMs('stepwise', '') === undefined)
           throw new CliRefusal(
@@ -84,7 +84,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
     .action(() => {
       const session = context.open();
       session.settle();
-      letClientsFollow(session, context.wallClock);
+      waitForClients(session, context.wallClock);
     });
 }
 

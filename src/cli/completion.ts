@@ -1,13 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Argument, type Command } from 'commander';
-import type { Candidate, Offer } from '../completion/candidates';
+import type { Candidate, Completions } from '../completion/candidates';
 import { complete } from '../completion/complete';
 import { completionScript, type ShellName, shells } from '../completion/scripts';
-import type { Surroundings } from '../completion/surroundings';
+import type { CompletionSources } from '../completion/sources';
 import { readToolHelp } from '../completion/toolHelp';
-import { shippedFolder } from '../labs/labShelf';
-import { accompany, seeToCompanion } from '../runtime/companion';
+import { shippedFolder } from '../labs/labCatalog';
+import { ensureCompanion, runCompanion } from '../runtime/companion';
 import { snapshotsOf } from '../runtime/snapshots';
 import { isPlainWord, typedWords } from '../text/typedWords';
 import { tools } from '../tools/registry';
@@ -31,15 +31,15 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
     .requiredOption('--line <text>', 'the line up to the cursor')
     .option('--shell <pid>', 'a shell that is to have a companion, which answers the next questions')
     .action(async ({ line, shell }: { readonly line: string; readonly shell?: string }) => {
-      const offer = await completed(line, context);
-      if (shell !== undefined) seeToCompanion(shell, [launcherOf(context), 'accompany', shell], line);
+      const offer = await completeLine(line, context);
+      if (shell !== undefined) ensureCompanion(shell, [launcherOf(context), 'accompany', shell], line);
       for (const text of offer === 'files' ? ['*'] : offer.map(candidateLine)) context.print(text);
     });
   program
     .command('accompany <shell> <folder>', { hidden: true })
     .description('answer the questions of a shell')
     .action((shell: string, folder: string) =>
-      accompany(
+      runCompanion(
         { shell: Number(shell), folder, program: join(context.installedAt, 'dist', 'cli.cjs') },
         context.pause,
         async (question) => {
@@ -54,17 +54,17 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
 const candidateLine = ({ text, about }: Candidate) => (about === '' ? text : `${text}\t${about}`);
 
 /**
- * Returns the possible ends of a line. Only its last command counts. A group's id can contain any characters, so an id
- * that a shell would run is not offered.
+ * Returns the completions for the last command of a line. A group's id can contain any characters, so an id that a
+ * shell would run is not offered.
  */
-export async function completed(line: string, context: CliContext): Promise<Offer> {
+export async function completeLine(line: string, context: CliContext): Promise<Completions> {
   const { words, isOpen } = typedWords(line.split(/\|\|?|&&|;/).at(-1)!);
   const current = isOpen ? words.at(-1)! : '';
-  const offer = await complete({ before: isOpen ? words.slice(0, -1) : words, current }, surroundings(context));
+  const offer = await complete({ before: isOpen ? words.slice(0, -1) : words, current }, completionSources(context));
   return offer === 'files' ? offer : offer.filter(({ text }) => isPlainWord(text));
 }
 
-function surroundings(context: CliContext): Surroundings {
+function completionSources(context: CliContext): CompletionSources {
   return {
     help: async ([name = '', ...rest]) => {
       if (!commandNames.includes(name)) return { options: [], commands: [] };
@@ -75,7 +75,7 @@ function surroundings(context: CliContext): Surroundings {
       try {
         return context.at(context.path, (session) => session.read(action));
       } catch {
-        // Without a cluster there is less to offer.
+        // Without a cluster, its topics, groups and brokers are not offered.
         return undefined;
       }
     },
@@ -85,7 +85,7 @@ function surroundings(context: CliContext): Surroundings {
   };
 }
 
-/** The shipped labs by their numbers: the names of their files begin with them. */
+/** The labs of the package, by number. Each file name begins with the lab's number. */
 function shippedLabs({ installedAt }: CliContext): readonly Candidate[] {
   return readdirSync(shippedFolder(installedAt)).flatMap((name) => {
     const [, number, title] = /^0*(\d+)-([^.]+)\.md$/.exec(name) ?? [];

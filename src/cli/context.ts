@@ -9,7 +9,7 @@ export interface CliContext {
   readonly argv: readonly string[];
   /** Path of the cluster's file. The file may not exist. */
   readonly path: string;
-  /** The path at which init makes a cluster. It differs from `path` if the cluster is in a folder above. */
+  /** The path at which init makes a cluster. It differs from `path` if the cluster is in a parent folder. */
   readonly ownPath: string;
   /** The folder of the cluster's file. While a lab is active, it is the folder of the user's own cluster. */
   readonly home: string;
@@ -24,7 +24,7 @@ export interface CliContext {
   readonly run: (name: string, argv: readonly string[]) => Promise<ToolAnswer>;
   /** Reads the whole standard input. */
   readonly readInput: () => Uint8Array;
-  /** The user's own folder for kafka-lab, which outlives clusters; undefined if there is none. */
+  /** The user's own folder for kafka-lab, which remains when clusters are deleted. Undefined if there is none. */
   readonly userFolder: string | undefined;
   /** Folders of other clusters that the user worked with, newest first. */
   readonly recentFolders: () => readonly string[];
@@ -33,7 +33,7 @@ export interface CliContext {
   flush(): void;
   /** Shows the printed text and sleeps (ms). Returns `interrupted` if the user ends the command. */
   readonly pause: (ms: number) => Promise<'slept' | 'interrupted'>;
-  /** Prints a line to standard output. Control characters, also line ends, become visible text. */
+  /** Prints a line to standard output. Control characters, including line breaks, become visible text. */
   out(line: string): void;
   /** Prints lines to standard output as they are. They must not contain control characters that act on a terminal. */
   print(lines: string): void;
@@ -66,11 +66,11 @@ export class CliRefusal extends Error {
 }
 
 /** Ends the command with this exit code. The command has already printed the reason. */
-export class EndedWith extends Error {
+export class CliExit extends Error {
   constructor(readonly exitCode: number) {
     super(`exit code ${exitCode}`);
   }
 }
 
 /** A check of the command fails. The command has already printed that, and ends with exit code 1. */
-export class NotDone extends Error {}
+export class CheckFailed extends Error {}

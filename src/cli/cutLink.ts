@@ -19,7 +19,7 @@ export function addCutCommand(fault: Command, context: CliContext): void {
   fault
     .command('cut')
     .argument('<id>', 'id of a node', nodeId)
-    .argument('[peer]', 'id of another node, controllers, zookeeper or clients; all of them without it', linkEnd)
+    .argument('[peer]', 'id of another node, controllers, zookeeper or clients; all of them without it', parsePeer)
     .option('--outgoing', 'block only the connections that the first node opens')
     .description('break the link between a node and others; kafka-lab fault clear repairs it')
     .addHelpText(
@@ -36,7 +36,7 @@ export function addCutCommand(fault: Command, context: CliContext): void {
       context.open().change(causeOf(context), (turn) => {
         const other = peer === 'controllers' ? controllersOf(turn, node) : (peer ?? 'all');
         const cut: FaultOf<'cut'> = { kind: 'cut', node, other, isOutgoing: options.outgoing ?? false };
-        const problem = whyNot(turn, cut);
+        const problem = cutProblem(turn, cut);
         if (problem !== undefined) throw new CliRefusal(problem);
         cutLink(turn, cut);
       });
@@ -84,8 +84,8 @@ function controllersOf(turn: Turn, node: number): number | LinkGroup {
   return id;
 }
 
-/** Why a link cannot be cut, in words for the user. */
-function whyNot(turn: Turn, { node: id, other, isOutgoing }: FaultOf<'cut'>): string | undefined {
+/** Why a link cannot be cut, as a message for the user. */
+function cutProblem(turn: Turn, { node: id, other, isOutgoing }: FaultOf<'cut'>): string | undefined {
   const node = existingNode(turn, id);
   const peer = typeof other === 'number' ? existingNode(turn, other) : undefined;
   const { phase } = turn.migration();
@@ -102,7 +102,7 @@ function nodeId(text: string): number {
   return Number(text);
 }
 
-function linkEnd(text: string): number | LinkGroup {
+function parsePeer(text: string): number | LinkGroup {
   if (groups.includes(text)) return text as LinkGroup;
   if (!isId(text)) throw new InvalidArgumentError(`Write the id of a node, or ${groups.join(', ')}.`);
   return Number(text);

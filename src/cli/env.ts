@@ -2,8 +2,8 @@ import { lstatSync, readlinkSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { makeFolder, removeEmptyFolder } from '../runtime/createCluster';
-import { currentUser, distrustCommands } from '../runtime/ownership';
-import { isThere } from '../store/clusterFile';
+import { currentUser, whyCommandsUntrusted } from '../runtime/ownership';
+import { pathExists } from '../store/clusterFile';
 import { quoted } from '../text/shell';
 import { visible } from '../text/visible';
 import { toolNames } from '../tools/registry';
@@ -32,7 +32,7 @@ export function addEnvCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** Makes a folder of links at the user's path. Other files in it stay. */
+/** Makes a folder of links at the user's path. Other files in it are kept. */
 function makeBin(folder: string, context: CliContext): void {
   writeLinks(resolve(folder), launcherOf(context));
   context.out(
@@ -52,7 +52,7 @@ export function linkFolder(context: CliContext): string {
   const user = currentUser();
   // Users who can change the running code gain nothing by changing links to it, so they are trusted here.
   const installer = () => user && { ...user, running: statSync(launcher) };
-  const places = [
+  const candidates = [
     { folder: join(context.installedAt, 'dist', 'path'), who: installer },
     ...(context.userFolder === undefined
       ? []
@@ -60,11 +60,11 @@ export function linkFolder(context: CliContext): string {
     { folder: join(dirname(context.path), linkFolderName), who: () => user },
   ];
   let problem = '';
-  for (const { folder, who } of places) {
+  for (const { folder, who } of candidates) {
     try {
       if (folder.includes(':')) throw new CliRefusal(`PATH can't hold ${folder}, because of its colon`);
       if (visible(folder) !== folder) throw new CliRefusal(`${folder} can't be printed as it is`);
-      const reason = distrustCommands(folder, who());
+      const reason = whyCommandsUntrusted(folder, who());
       if (reason !== undefined) throw new CliRefusal(reason);
       writeLinks(folder, launcher);
       return folder;
@@ -84,20 +84,20 @@ export function launcherOf(context: CliContext): string {
 
 /** Removes the links to this installation from a folder, and the folder if it is then empty. */
 export function removeLinks(folder: string, context: CliContext): void {
-  const ours = linkNames.filter((name) => pointsTo(join(folder, name), launcherOf(context)));
-  for (const name of ours) rmSync(join(folder, name), { force: true });
-  if (ours.length > 0) removeEmptyFolder(folder);
+  const ownLinks = linkNames.filter((name) => pointsTo(join(folder, name), launcherOf(context)));
+  for (const name of ownLinks) rmSync(join(folder, name), { force: true });
+  if (ownLinks.length > 0) removeEmptyFolder(folder);
 }
 
-/** Updates the links. Several processes may do so at once. */
+/** Updates the links. Several processes may do so at the same time. */
 function writeLinks(folder: string, target: string): void {
   makeFolder(folder);
-  const foreign = linkNames.map((name) => join(folder, name)).find((path) => isThere(path) && !isOurs(path));
-  if (foreign !== undefined) throw new CliRefusal(`${foreign} is none of kafka-lab's links: move it away`);
+  const foreignFile = linkNames.map((name) => join(folder, name)).find((path) => pathExists(path) && !isOwnLink(path));
+  if (foreignFile !== undefined) throw new CliRefusal(`${foreignFile} is none of kafka-lab's links: move it away`);
   for (const name of linkNames) {
     const link = join(folder, name);
     if (pointsTo(link, target)) continue;
-    if (isOurs(link)) rmSync(link, { force: true });
+    if (isOwnLink(link)) rmSync(link, { force: true });
     try {
       symlinkSync(target, link);
     } catch (error) {
@@ -110,8 +110,8 @@ function pointsTo(link: string, target: string): boolean {
   return isLink(link) && readlinkSync(link) === target;
 }
 
-/** Whether the path is a link to kafka-lab: to this installation, to its former place, or to another one. */
-function isOurs(path: string): boolean {
+/** Whether the path is a link to kafka-lab: to this installation, to its former path, or to another one. */
+function isOwnLink(path: string): boolean {
   return isLink(path) && readlinkSync(path).endsWith(join('/', launcherPath));
 }
 

@@ -6,7 +6,7 @@ import { english, type Tell } from '../text/phrase';
 import type { CliContext } from './context';
 import { example, type FormatOption, formatOption } from './format';
 import { terminalCanvas } from './overview/canvas';
-import { type EventOverview, eventLine, eventLines, eventOverview, isTrouble } from './overview/events';
+import { type EventOverview, eventLine, eventLines, eventOverview, isProblem } from './overview/events';
 import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
 import { wholeNumber } from './wholeNumber';
 
@@ -33,7 +33,7 @@ export function addEventsCommand(program: Command, context: CliContext): void {
     .action(async (options: EventsOptions) => {
       const canvas = await terminalCanvas(context);
       context.open().read((view) => {
-        const events = chosen(view, options, options.format === 'json' ? english : canvas.tell);
+        const events = selectedEvents(view, options, options.format === 'json' ? english : canvas.tell);
         if (options.format === 'json') return printEnvelope(context.print, 'events', events);
         if (options.oneline) for (const event of events) context.out(eventLine(event, canvas));
         else for (const line of eventLines(events, canvas)) context.out(line);
@@ -43,37 +43,37 @@ export function addEventsCommand(program: Command, context: CliContext): void {
 }
 
 /** The events that the options select. */
-function* chosen(
+function* selectedEvents(
   view: StoredCluster,
   { all, last, topic, problems }: EventsOptions,
   tell: Tell,
 ): Iterable<EventOverview> {
-  const known = topic && view.events.topics();
-  if (topic) requireTopic(topic, known!);
-  const topics = known?.filter((name) => topic!.matches(name));
+  const knownTopics = topic && view.events.topics();
+  if (topic) requireTopic(topic, knownTopics!);
+  const topics = knownTopics?.filter((name) => topic!.matches(name));
   if (!all && !problems && last !== undefined) {
     for (const group of view.events.lastGroups(last, topics, undefined, tell)) yield eventOverview(group, tell);
     return;
   }
-  const groups = all ? mapped(view.events.each(topics, tell), alone) : view.events.groups(topics, tell);
+  const groups = all ? mapped(view.events.each(topics, tell), groupOfOne) : view.events.groups(topics, tell);
   const events = mapped(groups, (group) => eventOverview(group, tell));
-  yield* lastOf(problems ? filtered(events, isTrouble) : events, last);
+  yield* lastOf(problems ? filtered(events, isProblem) : events, last);
 }
 
-const alone = (first: EventGroup['first']): EventGroup => ({ first, count: 1 });
+const groupOfOne = (first: EventGroup['first']): EventGroup => ({ first, count: 1 });
 
 function* mapped<T, R>(values: Iterable<T>, change: (value: T) => R): Iterable<R> {
   for (const value of values) yield change(value);
 }
 
-function* filtered<T>(values: Iterable<T>, isMeant: (value: T) => boolean): Iterable<T> {
-  for (const value of values) if (isMeant(value)) yield value;
+function* filtered<T>(values: Iterable<T>, matches: (value: T) => boolean): Iterable<T> {
+  for (const value of values) if (matches(value)) yield value;
 }
 
 /** The last `last` values, or all if it is undefined. Keeps at most twice as many in memory. */
 function* lastOf<T>(values: Iterable<T>, last: number | undefined): Iterable<T> {
   if (last === undefined) return yield* values;
-  const kept: T[] = [];
-  for (const value of values) if (kept.push(value) > 2 * last) kept.splice(0, last);
-  yield* kept.slice(-last);
+  const buffer: T[] = [];
+  for (const value of values) if (buffer.push(value) > 2 * last) buffer.splice(0, last);
+  yield* buffer.slice(-last);
 }

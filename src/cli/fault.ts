@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { endDirFaults } from '../cluster/fullDisks';
 import { repairLink } from '../cluster/linkChanges';
 import { pauseNode, resumeNode } from '../cluster/nodes';
-import { endMoves, failDir } from '../cluster/replicaDirs';
+import { cancelMovesOfDir, failDir } from '../cluster/replicaDirs';
 import type { ClusterNode } from '../model/cluster';
 import { type FaultOf, type FaultReaders, faultRecord, readFault } from '../model/faults';
 import { hasProcess, isBroker } from '../model/liveness';
@@ -114,23 +114,23 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .action((ids: readonly number[] | undefined) => {
       context.open().change(causeOf(context), (turn) => {
         for (const id of ids ?? []) existingNode(turn, id);
-        for (const fault of turn.faults()) readFault(clearing, fault, turn, ids ?? []);
+        for (const fault of turn.faults()) readFault(clearHandlers, fault, turn, ids ?? []);
       });
       for (const hint of context.open().read(restartHints)) context.err(hint);
     });
 }
 
 /** How `fault clear` ends each kind of fault. It ends the faults of the given brokers, or all if none is given. */
-const clearing: FaultReaders<[Turn, readonly number[]], void> = {
+const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   'wrong-address': 'nothing',
   'slow-follower': (fault, turn, ids) => {
-    if (isAbout(ids, fault.broker)) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },
   cut: (fault, turn, ids) => {
-    if (isAbout(ids, fault.node, fault.other)) repairLink(turn, fault);
+    if (isSelected(ids, fault.node, fault.other)) repairLink(turn, fault);
   },
   delay: (fault, turn, ids) => {
-    if (isAbout(ids, fault.node, fault.other)) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.node, fault.other)) turn.emit(faultRecord(fault, null));
   },
   'lose-ack': (fault, turn, ids) => {
     if (ids.length === 0) turn.emit(faultRecord(fault, null));
@@ -138,24 +138,24 @@ const clearing: FaultReaders<[Turn, readonly number[]], void> = {
   // `kafka-lab replication settled` ends it.
   stepwise: 'nothing',
   'full-disk': (fault, turn, ids) => {
-    if (isAbout(ids, fault.broker)) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },
   'offline-dir': (fault, turn, ids) => {
     const broker = turn.node(fault.broker);
-    if (isAbout(ids, fault.broker) && !(broker && hasProcess(broker))) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.broker) && !(broker && hasProcess(broker))) turn.emit(faultRecord(fault, null));
   },
   'failed-dir': (fault, turn, ids) => {
-    if (!isAbout(ids, fault.broker)) return;
+    if (!isSelected(ids, fault.broker)) return;
     requireDown(turn, fault);
     turn.emit(faultRecord(fault, null));
   },
 };
 
-function isAbout(ids: readonly number[], ...ends: readonly (number | string)[]): boolean {
-  return ids.length === 0 || ids.some((id) => ends.includes(id));
+function isSelected(ids: readonly number[], ...faultNodes: readonly (number | string)[]): boolean {
+  return ids.length === 0 || ids.some((id) => faultNodes.includes(id));
 }
 
-/** Empties a broker's disks, or one of its log directories. Under a running broker, the directory fails instead. */
+/** Empties a broker's disks, or one of its log directories. If the broker is running, the directory fails instead. */
 function loseDisk(turn: Turn, broker: ClusterNode, { dir, unformatted }: DiskOptions): void {
   const { id } = broker;
   const dirs = logDirsOf(broker);
@@ -176,7 +176,7 @@ function loseDisk(turn: Turn, broker: ClusterNode, { dir, unformatted }: DiskOpt
     return;
   }
   endDirFaults(turn, ['failed-dir', 'full-disk', 'offline-dir'], broker, dir);
-  if (dir !== undefined) endMoves(turn, id, dir);
+  if (dir !== undefined) cancelMovesOfDir(turn, id, dir);
   turn.emit({
     type: 'LogDirsLostRecord',
     brokerId: id,

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { dirsWith } from '../cluster/fullDisks';
+import { dirsWithFault } from '../cluster/fullDisks';
 import { type Refusal, refused } from '../cluster/nodes';
 import type { ClusterNode } from '../model/cluster';
 import { faultRecord } from '../model/faults';
@@ -28,20 +28,20 @@ export function addFillDiskCommand(fault: Command, context: CliContext): void {
     .action((ids: readonly number[], { dir }: { readonly dir?: string }) => {
       const session = context.open();
       changeNodes(session, causeOf(context), 'broker', ids, (turn, broker) => fillDisk(turn, broker, dir));
-      // The failed writes belong to this command, so that one undo takes them back too.
+      // The failed writes belong to this command, so that one undo reverts them too.
       session.advance(0);
     });
 }
 
-function fillDisk(turn: Turn, broker: ClusterNode, only: string | undefined): Refusal | undefined {
+function fillDisk(turn: Turn, broker: ClusterNode, onlyDir: string | undefined): Refusal | undefined {
   const { id } = broker;
   const dirs = allDirsOf(broker);
-  if (only !== undefined && !dirs.includes(only))
-    return refused(`broker ${id} has no log directory ${only}; it has ${dirs.join(' and ')}`);
-  const full = dirsWith(turn, 'full-disk', broker);
-  const free = (only === undefined ? dirs : [only]).filter((dir) => !full.includes(dir));
-  if (free.length === 0) return refused(`${only ?? 'every disk'} of broker ${id} is full already`);
-  for (const dir of free) turn.emit(faultRecord({ kind: 'full-disk', broker: id, dir }, turn.nowMs));
+  if (onlyDir !== undefined && !dirs.includes(onlyDir))
+    return refused(`broker ${id} has no log directory ${onlyDir}; it has ${dirs.join(' and ')}`);
+  const fullDirs = dirsWithFault(turn, 'full-disk', broker);
+  const freeDirs = (onlyDir === undefined ? dirs : [onlyDir]).filter((dir) => !fullDirs.includes(dir));
+  if (freeDirs.length === 0) return refused(`${onlyDir ?? 'every disk'} of broker ${id} is full already`);
+  for (const dir of freeDirs) turn.emit(faultRecord({ kind: 'full-disk', broker: id, dir }, turn.nowMs));
   return undefined;
 }
 
@@ -49,8 +49,8 @@ function fillDisk(turn: Turn, broker: ClusterNode, only: string | undefined): Re
 export function restartHints(view: ClusterView): readonly string[] {
   return view.nodes().flatMap((broker) => {
     const { id } = broker;
-    const offline = dirsWith(view, 'offline-dir', broker);
-    if (offline.length === 0 || dirsWith(view, 'full-disk', broker).length > 0) return [];
+    const offline = dirsWithFault(view, 'offline-dir', broker);
+    if (offline.length === 0 || dirsWithFault(view, 'full-disk', broker).length > 0) return [];
     return (
       `broker ${id} uses ${offline.join(' and ')} again after a restart: ` +
       `kafka-lab broker stop ${id}, then kafka-lab broker start ${id}`

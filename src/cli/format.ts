@@ -1,5 +1,5 @@
 import { Option } from 'commander';
-import { foldedLine } from '../text/columns';
+import { wrapLine } from '../text/columns';
 import type { CliContext } from './context';
 
 export interface FormatOption {
@@ -16,7 +16,7 @@ export function example(...lines: readonly string[]): string {
   return `\n${lines.length > 1 ? 'Examples' : 'Example'}:\n${lines.map((line) => `  ${line}`).join('\n')}`;
 }
 
-/** Prints a sentence. On a narrow terminal, lines end between words. */
+/** Prints a sentence. On a narrow terminal, it is wrapped between words. */
 export function say(context: CliContext, sentence: string): void {
-  for (const line of foldedLine(sentence, context.columns ?? Number.POSITIVE_INFINITY)) context.out(line);
+  for (const line of wrapLine(sentence, context.columns ?? Number.POSITIVE_INFINITY)) context.out(line);
 }

@@ -2,26 +2,26 @@ import { randomBytes } from 'node:crypto';
 import { type Command, Option } from 'commander';
 import { checkServerProperties } from '../cluster/configs/checkServerProperties';
 import { controllerOf } from '../cluster/controllers';
-import { filled, mostControllers } from '../cluster/newNodes';
+import { fillPlaceholders, maxControllers } from '../cluster/newNodes';
 import { configCatalog } from '../profiles/configs/configCatalog';
 import type { ProfileId } from '../profiles/profile';
 import { defaultProfileId, profiles } from '../profiles/profiles';
 import { type ClockMode, seededStartMs } from '../runtime/clock';
-import { createCluster, requirePlace } from '../runtime/createCluster';
+import { createCluster, requireUsablePath } from '../runtime/createCluster';
 import { tellIn } from '../text/language';
 import { counted, type Phrase } from '../text/phrase';
 import { askForCluster } from './ask';
+import { newClusterPath } from './clusterPath';
 import { type CliContext, causeOf } from './context';
 import { example, say } from './format';
 import { keyValue, seedNumber, timeZone } from './initValues';
-import { languageHere } from './language';
+import { userLanguage } from './language';
 import { withoutNames } from './like/anonymous';
-import { copyOf, keepCopy } from './like/copy';
+import { copyOf, saveCopy } from './like/copy';
 import { likelyProfile } from './like/likelyProfile';
 import { readOriginal } from './like/original';
 import type { SavedCluster } from './like/savedCluster';
-import { placeOf } from './place';
-import { takeFrom } from './transfer';
+import { importCluster } from './transfer';
 import { wholeNumber } from './wholeNumber';
 
 interface InitOptions {
@@ -56,7 +56,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
     .option(
       '--controllers <n>',
       'number of KRaft controllers; their ids start at 101 (default: 3)',
-      wholeNumber(1, mostControllers),
+      wholeNumber(1, maxControllers),
     )
     .option('--combined', 'KRaft: every broker is also a controller (process.roles=broker,controller)')
     .option('--dynamic-quorum', 'KRaft: you can add and remove voters (kraft.version 1, KIP-853)')
@@ -82,7 +82,10 @@ export function addInitCommand(program: Command, context: CliContext): void {
       keyValue,
     )
     .addOption(
-      new Option('--from <file>', 'load a cluster that kafka-lab export wrote').conflicts([...madeAnew, 'like']),
+      new Option('--from <file>', 'load a cluster that kafka-lab export wrote').conflicts([
+        ...newClusterOptions,
+        'like',
+      ]),
     )
     .addOption(
       new Option(
@@ -104,13 +107,13 @@ export function addInitCommand(program: Command, context: CliContext): void {
       ),
     )
     .action(async (options: InitOptions, command: Command) => {
-      if (options.from !== undefined) return takeFrom(context, ['init', '--from'], options.from, options);
+      if (options.from !== undefined) return importCluster(context, ['init', '--from'], options.from, options);
       if (options.anonymous && !options.like) command.error("error: option '--anonymous' needs '--like'");
       if (options.commandConfig && !options.like) command.error("error: option '--command-config' needs '--like'");
       // Reading a big cluster takes a while, so this refusal comes first.
-      if (options.like) requirePlace(placeOf(context), options.force === true);
-      const named = options.like && (await readOriginal(context, options.like, options.commandConfig));
-      const saved = named && options.anonymous ? withoutNames(named) : named;
+      if (options.like) requireUsablePath(newClusterPath(context), options.force === true);
+      const original = options.like && (await readOriginal(context, options.like, options.commandConfig));
+      const saved = original && options.anonymous ? withoutNames(original) : original;
       if (saved && command.getOptionValueSource('profile') === 'default') options.profile = likelyProfile(saved);
       const hasQuorum = controllerOf(profiles[options.profile]).quorum.defaultControllers > 0;
       if (options.controllers !== undefined && !hasQuorum) {
@@ -128,17 +131,17 @@ export function addInitCommand(program: Command, context: CliContext): void {
       const problem = configProblem(options);
       if (problem !== undefined) command.error(`error: option '--broker-config': ${problem}`);
       const { broker } = configCatalog(options.profile);
-      // A broker accepts unknown names silently, so the user would not notice a typing error. Kafka's clients print
-      // this.
+      // A broker accepts unknown names silently, so the user would not notice a typing error. This warning has the text
+      // that Kafka's clients print.
       for (const name of Object.keys(options.brokerConfig ?? {})) {
         if (broker.has(name)) continue;
-        const [near] = (await import('./explain/entries')).nearest([], broker.keys(), name);
-        const hint = near === undefined ? '' : ` Did you mean ${near}?`;
+        const [suggestion] = (await import('./explain/entries')).nearest([], broker.keys(), name);
+        const hint = suggestion === undefined ? '' : ` Did you mean ${suggestion}?`;
         context.err(`The configuration '${name}' was supplied but isn't a known config.${hint}`);
       }
-      const path = placeOf(context);
+      const path = newClusterPath(context);
       const hasFlags = context.argv.length > 1;
-      requirePlace(path, options.force === true);
+      requireUsablePath(path, options.force === true);
       const answers = hasFlags || !context.canAsk ? {} : await askForCluster(context);
       init(context, path, { ...options, ...answers }, saved);
       return undefined;
@@ -146,7 +149,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
 }
 
 /** Options that describe a new cluster. They cannot be combined with --from, which loads an existing one. */
-const madeAnew = [
+const newClusterOptions = [
   'profile',
   'brokers',
   'controllers',
@@ -160,7 +163,7 @@ const madeAnew = [
 
 function init(context: CliContext, path: string, options: InitOptions, saved?: SavedCluster): void {
   const profile = profiles[options.profile];
-  // The history keeps the command, and its arguments name hosts or files.
+  // The history stores the command line. --anonymous removes its host names and file names.
   const cause = causeOf(options.anonymous ? { ...context, argv: ['init', '--like', '...', '--anonymous'] } : context);
   const copy = saved && copyOf(saved, profile, cause, options.controllers === undefined && !options.combined);
   const brokerCount = copy?.brokers.length ?? options.brokers;
@@ -190,9 +193,9 @@ function init(context: CliContext, path: string, options: InitOptions, saved?: S
     options.force === true,
     copy?.furnish,
   );
-  if (copy) keepCopy(path, context.wallClock);
+  if (copy) saveCopy(path, context.wallClock);
   if (options.quiet) return;
-  const tell = tellIn(languageHere(context));
+  const tell = tellIn(userLanguage(context));
   const mode: Phrase =
     defaultControllers > 0
       ? ['KRaft, {0}', combined ? ['brokers are controllers too'] : counted(controllers, 'controller')]
@@ -204,17 +207,22 @@ function init(context: CliContext, path: string, options: InitOptions, saved?: S
 }
 
 /** Settings that kafka-lab itself gives to each node. */
-const ownConfigs = ['broker.id', 'node.id', 'process.roles', 'controller.quorum.voters', 'zookeeper.connect'];
+const reservedConfigs = ['broker.id', 'node.id', 'process.roles', 'controller.quorum.voters', 'zookeeper.connect'];
 
 /** Settings that need a different value for each node. */
 const dirConfigs = ['log.dirs', 'log.dir', 'metadata.log.dir'];
 
 /** Why a broker would refuse this server.properties when it starts; undefined if it would not. */
 function configProblem({ profile, brokerConfig = {} }: InitOptions): string | undefined {
-  const given = ownConfigs.find((name) => name in brokerConfig);
-  if (given !== undefined) return `${given} is given by kafka-lab, to each node its own`;
-  const shared = dirConfigs.find((name) => name in brokerConfig && !brokerConfig[name]!.includes('{id}'));
-  if (shared !== undefined) return `${shared} needs {id} in it, because no two nodes can have one directory`;
-  const properties = filled({ ...profiles[profile].serverProperties, ...brokerConfig }, { id: 1, port: 9092 }, '');
+  const reservedName = reservedConfigs.find((name) => name in brokerConfig);
+  if (reservedName !== undefined) return `${reservedName} is given by kafka-lab, to each node its own`;
+  const sharedDirConfig = dirConfigs.find((name) => name in brokerConfig && !brokerConfig[name]!.includes('{id}'));
+  if (sharedDirConfig !== undefined)
+    return `${sharedDirConfig} needs {id} in it, because no two nodes can have one directory`;
+  const properties = fillPlaceholders(
+    { ...profiles[profile].serverProperties, ...brokerConfig },
+    { id: 1, port: 9092 },
+    '',
+  );
   return checkServerProperties(configCatalog(profile), new Map(Object.entries(properties)))?.message;
 }

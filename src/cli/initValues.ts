@@ -15,7 +15,7 @@ export function seedNumber(text: string): bigint {
   return BigInt(text);
 }
 
-/** Parses KEY=VALUE, and adds it to those before it. */
+/** Parses KEY=VALUE, and adds it to the earlier pairs. */
 export function keyValue(text: string, collected: Record<string, string> | undefined): Record<string, string> {
   const at = text.indexOf('=');
   if (at < 1) throw new InvalidArgumentError('Write KEY=VALUE.');

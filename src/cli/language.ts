@@ -1,10 +1,10 @@
 import { LabFolder } from '../labs/labFolder';
-import { activeLab } from '../runtime/clusterPlace';
+import { activeLab } from '../runtime/clusterPaths';
 import { ClusterFileError } from '../store/fileErrors';
 import type { CliContext } from './context';
 
 /** The language for the user: that of the active lab, else that of the locale. */
-export function languageHere(context: CliContext): string {
+export function userLanguage(context: CliContext): string {
   return languageOfLab(context) ?? context.language ?? 'en';
 }
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Topic } from '../model/cluster';
-import type { Judged, LossEvent, RefusedWrite } from '../model/ledger';
+import type { LossEvent, RecordWithFate, RefusedWrite } from '../model/ledger';
 import { DamagedRecords } from '../model/ledger';
 import type { StoredCluster } from '../model/storedCluster';
 import { isInternalTopic } from '../model/topicNames';
@@ -11,7 +11,7 @@ import { counted, english, joined, type Phrase, type Tell } from '../text/phrase
 import { timeText } from '../text/timeText';
 import { type CliContext, CliRefusal } from './context';
 import { example, type FormatOption, formatOption, say } from './format';
-import { type LedgerEntry, ledgerLines, type ToldLoss } from './ledgerLines';
+import { type LedgerEntry, ledgerLines, type TranslatedLoss } from './ledgerLines';
 import { type Canvas, terminalCanvas } from './overview/canvas';
 import { staleLeaders, staleLeaderTexts } from './overview/staleLeaders';
 import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
@@ -23,7 +23,7 @@ interface Summary {
   lost: number;
   refused: number;
   /** The elections and lost disks that removed records, each one once. */
-  lostBy: readonly ToldLoss[];
+  lostBy: readonly TranslatedLoss[];
 }
 
 interface LedgerOptions extends FormatOption {
@@ -33,7 +33,7 @@ interface LedgerOptions extends FormatOption {
 
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** `kafka-lab ledger`: each record with its acknowledgement, the brokers that hold it, and its fate. */
+/** `kafka-lab ledger`: each record with its acknowledgement, the brokers that store it, and its status. */
 export function addLedgerCommand(program: Command, context: CliContext): void {
   program
     .command('ledger')
@@ -54,7 +54,7 @@ export function addLedgerCommand(program: Command, context: CliContext): void {
         const summaries: Summary[] = [];
         const topics = topicsOf(view, pattern);
         const stale = staleLeaders(view, view.cuts().length > 0 ? topics.flatMap((each) => view.partitions(each)) : []);
-        const entries = chosen(ledgerEntries(view, topics, summaries, tell), options);
+        const entries = selectedEntries(ledgerEntries(view, topics, summaries, tell), options);
         if (options.format === 'json')
           return printEnvelope(context.print, 'ledger', {
             ...(!options.summary && { records: entries }),
@@ -71,7 +71,7 @@ export function addLedgerCommand(program: Command, context: CliContext): void {
     });
 }
 
-function* chosen(entries: Iterable<LedgerEntry>, { problems }: LedgerOptions): Iterable<LedgerEntry> {
+function* selectedEntries(entries: Iterable<LedgerEntry>, { problems }: LedgerOptions): Iterable<LedgerEntry> {
   for (const entry of entries)
     if (!problems || ['lost', 'never acknowledged', 'refused'].includes(entry.fate)) yield entry;
 }
@@ -102,14 +102,14 @@ function* ledgerEntries(
   for (const topic of topics) {
     const summary: Summary = { topic: topic.name, records: 0, acknowledged: 0, lost: 0, refused: 0, lostBy: [] };
     /** Losses by text and time. An election can affect many partitions, but is listed once. */
-    const lostBy = new Map<string, ToldLoss>();
-    for (const judged of intact(view.ledger.fates(topic), tell)) {
+    const lostBy = new Map<string, TranslatedLoss>();
+    for (const entry of requireIntact(view.ledger.fates(topic), tell)) {
       summary.records++;
-      if (judged.batch.isAcknowledged) summary.acknowledged++;
-      if (judged.fate === 'lost') summary.lost++;
-      const loss = judged.lostBy && toldLoss(judged.lostBy, tell);
+      if (entry.batch.isAcknowledged) summary.acknowledged++;
+      if (entry.fate === 'lost') summary.lost++;
+      const loss = entry.lostBy && translateLoss(entry.lostBy, tell);
       if (loss && !lostBy.has(loss.what + loss.timeMs)) lostBy.set(loss.what + loss.timeMs, loss);
-      yield writtenEntry(judged, tell);
+      yield writtenEntry(entry, tell);
     }
     for (const refused of view.ledger.refusedWrites(topic)) {
       summary.refused++;
@@ -120,7 +120,7 @@ function* ledgerEntries(
 }
 
 /** @throws CliRefusal if the file is damaged */
-function* intact(records: Iterable<Judged>, tell: Tell): Iterable<Judged> {
+function* requireIntact(records: Iterable<RecordWithFate>, tell: Tell): Iterable<RecordWithFate> {
   try {
     yield* records;
   } catch (error) {
@@ -136,7 +136,10 @@ function* intact(records: Iterable<Judged>, tell: Tell): Iterable<Judged> {
   }
 }
 
-function writtenEntry({ partition, batch, record, heldBy, fate, lostBy, takenBy }: Judged, tell: Tell): LedgerEntry {
+function writtenEntry(
+  { partition, batch, record, heldBy, fate, lostBy, takenBy }: RecordWithFate,
+  tell: Tell,
+): LedgerEntry {
   return {
     value: valueOf(record),
     partition: `${partition.topic}-${partition.partition}`,
@@ -146,8 +149,8 @@ function writtenEntry({ partition, batch, record, heldBy, fate, lostBy, takenBy 
     promised: batch.isAcknowledged ? (batch.acks === -1 ? 'isr' : 'leader') : null,
     heldBy,
     fate,
-    lostBy: lostBy && toldLoss(lostBy, tell),
-    takenBy: takenBy && toldLoss(takenBy, tell),
+    lostBy: lostBy && translateLoss(lostBy, tell),
+    takenBy: takenBy && translateLoss(takenBy, tell),
   };
 }
 
@@ -169,7 +172,7 @@ function valueOf({ value }: LogRecord): string | null {
   return value && utf8.decode(value);
 }
 
-function toldLoss(loss: LossEvent, tell: Tell): ToldLoss {
+function translateLoss(loss: LossEvent, tell: Tell): TranslatedLoss {
   return { ...loss, what: tell(loss.what) };
 }
 
@@ -177,23 +180,23 @@ function acksText(acks: number): LedgerEntry['acks'] {
   return acks === -1 ? 'all' : acks === 0 ? '0' : '1';
 }
 
-function lossPhrase({ what, timeMs, cause }: ToldLoss): Phrase {
+function lossPhrase({ what, timeMs, cause }: TranslatedLoss): Phrase {
   return ['{0} at {1} ({2})', what, timeText(timeMs), commandOrReason(cause)];
 }
 
 function summaryText(summary: Summary, { paint, tell }: Canvas): string {
   const { topic, records, acknowledged, lost, refused, lostBy } = summary;
   const written = counted(records, 'record');
-  const by = joined(lostBy.map(lossPhrase));
-  const told =
+  const causes = joined(lostBy.map(lossPhrase));
+  const text =
     lost === 0
       ? tell(['{0}: {1} written, {2} acknowledged, none lost', topic, written, acknowledged])
       : paint.bad(
           tell([
             '{0}: {1}',
             ['{0}: {1} written, {2} acknowledged, {3} lost', topic, written, acknowledged, lost],
-            by ?? '',
+            causes ?? '',
           ]),
         );
-  return refused > 0 ? tell(['{0}; {1} refused', told, refused]) : told;
+  return refused > 0 ? tell(['{0}; {1} refused', text, refused]) : text;
 }

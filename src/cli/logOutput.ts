@@ -26,19 +26,19 @@ export interface LogOptions extends FormatOption {
 }
 
 /** A file with this name shows that `--dir` wrote the folder. Logs of a real cluster are never replaced. */
-const folderMark = '.kafka-lab-logs';
+const markerFile = '.kafka-lab-logs';
 const bufferedCharacters = 1 << 18;
 
 /** Prints a node's log, and follows it if the user asks for that. */
 export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
   const { path } = context;
   const isJson = options.format === 'json';
-  /** While this list exists, lines wait in it. */
-  let kept: (readonly [NodeLogLine, string])[] | undefined;
+  /** If this list is defined, lines are collected here instead of being printed. */
+  let pendingLines: (readonly [NodeLogLine, string])[] | undefined;
   const { last = Number.POSITIVE_INFINITY } = options;
-  const take = (line: NodeLogLine, text: string): void => {
-    if (!kept) context.print(text);
-    else if (kept.push([line, text]) > 2 * last) kept.splice(0, kept.length - last);
+  const onLine = (line: NodeLogLine, text: string): void => {
+    if (!pendingLines) context.print(text);
+    else if (pendingLines.push([line, text]) > 2 * last) pendingLines.splice(0, pendingLines.length - last);
   };
   let logs: NodeLogs | undefined;
   const read = (view: StoredCluster): void => {
@@ -46,11 +46,11 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
     if (logs) context.err("The cluster's history has changed. The log begins again.");
     const nodes = chosenNodes(view, [id]);
     const files = options.file ? [options.file] : logFiles.slice(0, isController(nodes[0]!) ? 2 : 1);
-    kept = isJson || options.last !== undefined ? [] : undefined;
-    logs = new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, take));
+    pendingLines = isJson || options.last !== undefined ? [] : undefined;
+    logs = new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, onLine));
     logs.read(view);
-    const lines = kept?.slice(Math.max(0, kept.length - last)) ?? [];
-    kept = undefined;
+    const lines = pendingLines?.slice(Math.max(0, pendingLines.length - last)) ?? [];
+    pendingLines = undefined;
     if (isJson)
       printEnvelope(
         context.print,
@@ -74,7 +74,7 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
 export function writeLogs(context: CliContext, id: number | undefined, folder: string, options: LogOptions): void {
   const files = options.file ? [options.file] : logFiles;
   const buffers = new Map<string, string>();
-  const take = ({ node, file }: NodeLogLine, text: string): void => {
+  const onLine = ({ node, file }: NodeLogLine, text: string): void => {
     const name = `${node}/${file}`;
     const buffer = `${buffers.get(name) ?? ''}${text}\n`;
     const isFull = buffer.length > bufferedCharacters;
@@ -84,7 +84,7 @@ export function writeLogs(context: CliContext, id: number | undefined, folder: s
   context.open().read((view) => {
     const nodes = chosenNodes(view, id === undefined ? [] : [id]);
     inFolder(folder, () => createFiles(folder, nodes, files));
-    new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, take)).read(view);
+    new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, onLine)).read(view);
     for (const [name, buffer] of buffers) inFolder(folder, () => appendFileSync(join(folder, name), buffer));
     for (const node of nodes) context.out(`${join(folder, String(node.id))}: ${files.join(', ')}`);
   });
@@ -92,10 +92,10 @@ export function writeLogs(context: CliContext, id: number | undefined, folder: s
 
 function createFiles(folder: string, nodes: readonly ClusterNode[], files: readonly LogFile[]): void {
   mkdirSync(folder, { recursive: true });
-  if (!existsSync(join(folder, folderMark))) {
+  if (!existsSync(join(folder, markerFile))) {
     if (readdirSync(folder).length > 0)
       throw new CliRefusal(`${folder} contains other files. Name a new or empty folder`);
-    writeFileSync(join(folder, folderMark), '');
+    writeFileSync(join(folder, markerFile), '');
   }
   for (const { id } of nodes) {
     mkdirSync(join(folder, String(id)), { recursive: true });
@@ -119,13 +119,13 @@ function inFolder(folder: string, write: () => void): void {
 function readerOf(
   nodes: readonly ClusterNode[],
   files: readonly LogFile[],
-  { level: least = 'INFO', grep }: LogOptions,
+  { level: minLevel = 'INFO', grep }: LogOptions,
   take: (line: NodeLogLine, text: string) => void,
 ): LogReader {
   let time = { ms: Number.NaN, text: '' };
   return {
     readsNode: (id) => nodes.some((node) => node.id === id),
-    readsLine: ({ file, level }) => files.includes(file) && logLevels.indexOf(level) >= logLevels.indexOf(least),
+    readsLine: ({ file, level }) => files.includes(file) && logLevels.indexOf(level) >= logLevels.indexOf(minLevel),
     take(line) {
       const { timeMs, level, message, logger, exception } = line;
       if (time.ms !== timeMs) time = { ms: timeMs, text: logTime(timeMs) };

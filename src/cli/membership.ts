@@ -1,11 +1,11 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { removeBroker } from '../cluster/membership';
-import { addBroker, addBrokerOf } from '../cluster/newBroker';
+import { addBroker, addBrokerFromProperties } from '../cluster/newBroker';
 import { addController } from '../cluster/newController';
 import { parseProperties } from '../jvm/properties';
 import { isBroker, isController } from '../model/liveness';
 import { bootstrapServer } from '../model/ports';
-import { readTextIfThere } from '../runtime/wholeText';
+import { readTextIfReadable } from '../runtime/wholeText';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { example } from './format';
 import { changeNodes, nodeIds, type Role, waitForJoin } from './nodeChanges';
@@ -33,15 +33,15 @@ export function addMembershipCommands(broker: Command, context: CliContext): voi
       ),
     )
     .action(({ rack, properties, wait }: AddOptions) => {
-      const lines = properties === undefined ? undefined : readLines(properties);
+      const configs = properties === undefined ? undefined : readProperties(properties);
       const session = context.open();
       const brokerConfigs = JSON.parse(session.view.meta('brokerConfigs') ?? '{}') as Record<string, string>;
       const id = session.change(causeOf(context), (turn) => {
-        const added = lines
-          ? addBrokerOf(turn, properties!, lines)
+        const result = configs
+          ? addBrokerFromProperties(turn, properties!, configs)
           : addBroker(turn, { ...brokerConfigs, ...(rack !== undefined && { 'broker.rack': rack }) });
-        if (typeof added !== 'number') throw new CliRefusal(added.message);
-        return added;
+        if (typeof result !== 'number') throw new CliRefusal(result.message);
+        return result;
       });
       if (wait) waitForJoin(session, [id]);
       const { host, port } = session.read((view) => view.node(id)!);
@@ -67,9 +67,9 @@ interface AddOptions {
   readonly wait: boolean;
 }
 
-/** The lines of a properties file. @throws CliRefusal if it can't be read */
-function readLines(path: string): ReadonlyMap<string, string> {
-  const text = readTextIfThere(path);
+/** Reads a properties file. @throws CliRefusal if it can't be read */
+function readProperties(path: string): ReadonlyMap<string, string> {
+  const text = readTextIfReadable(path);
   if (text === undefined) throw new CliRefusal(`${path} can't be read`);
   const parsed = parseProperties(text);
   if (parsed.kind === 'error') throw new CliRefusal(`${path}: ${parsed.message}`);
@@ -78,7 +78,7 @@ function readLines(path: string): ReadonlyMap<string, string> {
 
 /** `kafka-lab broker config` and `controller config`: prints a node's properties file, for tools that need one. */
 function addConfigCommand(command: Command, role: Role, context: CliContext): void {
-  const someId = role === 'broker' ? '1' : '101';
+  const exampleId = role === 'broker' ? '1' : '101';
   command
     .command('config')
     .argument('<id>', `id of a ${role}`, nodeIds)
@@ -87,7 +87,7 @@ function addConfigCommand(command: Command, role: Role, context: CliContext): vo
         ? 'print server.properties of a broker for kafka-storage'
         : 'print server.properties of a controller for kafka-metadata-quorum add-controller',
     )
-    .addHelpText('after', example(`kafka-lab ${role} config ${someId}`))
+    .addHelpText('after', example(`kafka-lab ${role} config ${exampleId}`))
     .action(([id]: readonly number[]) => {
       const node = context.open().read((view) => view.node(id!));
       if (!node || !(role === 'broker' ? isBroker : isController)(node))
@@ -111,9 +111,9 @@ export function addQuorumCommands(controller: Command, context: CliContext): voi
     .action(() => {
       const session = context.open();
       const id = session.change(causeOf(context), (turn) => {
-        const added = addController(turn);
-        if (typeof added !== 'number') throw new CliRefusal(added.message);
-        return added;
+        const result = addController(turn);
+        if (typeof result !== 'number') throw new CliRefusal(result.message);
+        return result;
       });
       context.out(
         `Controller ${id} follows the quorum. To let it vote: kafka-lab controller config ${id} > c${id}.properties, ` +

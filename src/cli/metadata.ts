@@ -4,7 +4,7 @@ import { type MetadataEntry, readMetadataLog } from '../cluster/kraft/readMetada
 import { kraftHasTakenOver } from '../cluster/zookeeper/migrationState';
 import type { ClusterView } from '../model/turn';
 import { printEnvelope } from '../text/envelope';
-import { timeTeller } from '../text/timeText';
+import { timeFormatter } from '../text/timeText';
 import { type CliContext, CliRefusal } from './context';
 import { example, type FormatOption, formatOption } from './format';
 import { knownNodes, nodeIds } from './nodeChanges';
@@ -36,8 +36,8 @@ export function addMetadataCommand(program: Command, context: CliContext): void 
         const entries = entriesFrom(from, readMetadataLog(view));
         if (options.format === 'json') printEnvelope(context.print, 'metadata-log', entries);
         else {
-          const tellTime = timeTeller();
-          for (const entry of entries) context.out(entryLine(entry, tellTime(entry.timeMs)));
+          const formatTime = timeFormatter();
+          for (const entry of entries) context.out(entryLine(entry, formatTime(entry.timeMs)));
         }
       });
     });

@@ -30,7 +30,7 @@ export function addMetricsCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** The nodes with these ids; all nodes without ids. @throws CliRefusal if a node does not exist */
+/** The nodes with these ids, or all nodes if the list is empty. @throws CliRefusal if a node does not exist */
 export function chosenNodes(view: StoredCluster, ids: readonly number[]): readonly ClusterNode[] {
   if (ids.length === 0) return view.nodes();
   return [...new Set(ids)].map((id) => {

@@ -6,28 +6,28 @@ import type { Canvas } from './overview/canvas';
 import { groupTable } from './overview/draw';
 import type { GroupOverview } from './overview/groups';
 
-/** The metrics as lines for a terminal: what is not healthy, then a table of all metrics by node, then the groups. */
+/** The metrics as lines for a terminal: the unhealthy metrics, then a table of all metrics by node, then the groups. */
 export function* metricsLines(
   nodes: readonly NodeReadings[],
   groups: readonly GroupOverview[],
   canvas: Canvas,
 ): Iterable<string> {
   const { paint, tell } = canvas;
-  const silent = nodes.filter(({ metrics }) => metrics.length === 0);
-  for (const { id, process } of silent)
+  const downNodes = nodes.filter(({ metrics }) => metrics.length === 0);
+  for (const { id, process } of downNodes)
     yield paint.bad(tell(['Node {0} does not answer. Its process: {1}', id, [process]]));
-  if (silent.length > 0) yield '';
+  if (downNodes.length > 0) yield '';
   const problems = problemRows(nodes, canvas);
   if (problems.length > 0) {
     const head: readonly Phrase[] = [['Not healthy'], ['Value by node'], ['What it counts']];
     yield* tableLines(paint, head.map(tell), () => problems, canvas.columns);
     yield '';
-  } else if (silent.length === 0) {
+  } else if (downNodes.length === 0) {
     yield paint.good(tell(['All metrics are healthy']));
     yield '';
   }
-  for (const alike of nodesWithSameMetrics(nodes)) {
-    yield* valueTable(alike, canvas);
+  for (const nodeGroup of nodesWithSameMetrics(nodes)) {
+    yield* valueTable(nodeGroup, canvas);
     yield '';
   }
   if (groups.length > 0) {
@@ -37,7 +37,7 @@ export function* metricsLines(
   yield tell(['The JMX name of each metric: kafka-lab metrics --format json']);
 }
 
-/** A row for each metric that is not healthy somewhere, the most urgent first. */
+/** A row for each metric that is not healthy on some node, the most urgent first. */
 function problemRows(nodes: readonly NodeReadings[], { paint, tell }: Canvas): readonly (readonly string[])[] {
   return metrics.flatMap(({ name, counts }) => {
     const values = nodes.flatMap(({ id, metrics: readings }) =>
@@ -47,7 +47,7 @@ function problemRows(nodes: readonly NodeReadings[], { paint, tell }: Canvas): r
   });
 }
 
-/** Nodes by the metrics that they have: brokers, and the controllers of KRaft. */
+/** Groups nodes by the metrics that they have: brokers, and the controllers of KRaft. */
 function nodesWithSameMetrics(nodes: readonly NodeReadings[]): Iterable<readonly NodeReadings[]> {
   const groups = new Map<string, NodeReadings[]>();
   for (const node of nodes) {

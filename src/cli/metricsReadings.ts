@@ -18,6 +18,7 @@ export interface MetricReading {
   /** For a metric that counts events: the moving average of the last minute. */
   readonly perSecond?: number;
   readonly healthy: boolean;
+  /** A sentence that explains what the metric counts. */
   readonly counts: Sentence;
 }
 
@@ -52,15 +53,15 @@ function readingsOf(
   // Early in a migration, ZooKeeper and the quorum each have an active controller.
   const hasRival = active.some((each) => each.id !== node.id && isController(each) === isController(node));
   return metricsOf(cluster.view, node).map((metric) => {
-    const read = metric.read(cluster, node);
-    const value = read instanceof Meter ? read.count : Number(read);
+    const reading = metric.read(cluster, node);
+    const value = reading instanceof Meter ? reading.count : Number(reading);
     // Only the sum over all nodes shows that a controller is missing, or that there are two.
     const isSumWrong = metric.name === 'ActiveControllerCount' && (active.length === 0 || (hasRival && value > 0));
     return {
       name: metricName(metric),
       shortName: metric.name,
       value,
-      ...(read instanceof Meter && { perSecond: read.movingRate(1) }),
+      ...(reading instanceof Meter && { perSecond: reading.movingRate(1) }),
       healthy: !isSumWrong && value <= (metric.healthyUpTo ?? Number.POSITIVE_INFINITY),
       counts: metric.counts,
     };

@@ -26,7 +26,7 @@ import { tellIn } from '../text/language';
 import type { Phrase, Tell } from '../text/phrase';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { example, type FormatOption, formatOption } from './format';
-import { languageHere } from './language';
+import { userLanguage } from './language';
 import { changeNodes, shutdownMs, waitForJoin } from './nodeChanges';
 
 /** Time until a controller's process has started and follows the leader, ms. */
@@ -43,7 +43,7 @@ const meanings: Readonly<Record<MigrationPhase, Phrase>> = {
   finalised: ['the controllers no longer use ZooKeeper. You cannot go back'],
 };
 
-const tellHere = (context: CliContext): Tell => tellIn(languageHere(context));
+const userTranslator = (context: CliContext): Tell => tellIn(userLanguage(context));
 
 /** `kafka-lab migrate`: from ZooKeeper to KRaft, a phase at a time (KIP-866). */
 export function addMigrateCommand(program: Command, context: CliContext): void {
@@ -60,10 +60,10 @@ export function addMigrateCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab migrate status'))
     .action(({ format }: FormatOption) => {
-      const { phase } = opened(context).read((view) => view.migration());
+      const { phase } = openForMigration(context).read((view) => view.migration());
       if (format === 'json')
         return printEnvelope(context.print, 'migration', { phase, next: nextPhase(phase) ?? null });
-      const tell = tellHere(context);
+      const tell = userTranslator(context);
       for (const each of migrationPhases)
         context.out(tell(['{0} {1}: {2}', each === phase ? '>' : ' ', each, meanings[each]]));
       return undefined;
@@ -73,12 +73,12 @@ export function addMigrateCommand(program: Command, context: CliContext): void {
     .description('start the next phase')
     .addHelpText('after', example('kafka-lab migrate next'))
     .action(() => {
-      const phase = nextPhase(opened(context).read((view) => view.migration().phase));
+      const phase = nextPhase(openForMigration(context).read((view) => view.migration().phase));
       if (phase === undefined)
-        throw new CliRefusal(tellHere(context)(['The migration is finished: this is a KRaft cluster']));
-      if (phase !== 'controllers-provisioned') requireLinks(opened(context));
+        throw new CliRefusal(userTranslator(context)(['The migration is finished: this is a KRaft cluster']));
+      if (phase !== 'controllers-provisioned') requireLinks(openForMigration(context));
       steps[phase](context);
-      context.out(tellHere(context)(['{0}: {1}', phase, meanings[phase]]));
+      context.out(userTranslator(context)(['{0}: {1}', phase, meanings[phase]]));
     });
   migrate
     .command('rollback')
@@ -86,7 +86,7 @@ export function addMigrateCommand(program: Command, context: CliContext): void {
     .addHelpText('after', example('kafka-lab migrate rollback'))
     .action(() => {
       rollback(context);
-      context.out(tellHere(context)(['{0}: {1}', 'not-started', meanings['not-started']]));
+      context.out(userTranslator(context)(['{0}: {1}', 'not-started', meanings['not-started']]));
     });
 }
 
@@ -94,7 +94,7 @@ const steps: Readonly<Record<MigrationPhase, (context: CliContext) => void>> = {
   'not-started': () => undefined,
 
   'controllers-provisioned': (context) => {
-    const session = opened(context);
+    const session = openForMigration(context);
     session.change(causeOf(context), (turn) => {
       provisionControllers(turn, profiles[turn.profile.migration!.to]);
       enterPhase(turn, 'controllers-provisioned');
@@ -103,25 +103,28 @@ const steps: Readonly<Record<MigrationPhase, (context: CliContext) => void>> = {
   },
 
   'brokers-in-migration-mode': (context) => {
-    const session = opened(context);
-    restartBrokers(session, causeOf(context), enterMigrationMode, tellHere(context));
+    const session = openForMigration(context);
+    restartBrokers(session, causeOf(context), enterMigrationMode, userTranslator(context));
     session.change(causeOf(context), (turn) => enterPhase(turn, 'brokers-in-migration-mode'));
   },
 
   'dual-write': (context) => {
-    opened(context).change(causeOf(context), (turn) => {
+    openForMigration(context).change(causeOf(context), (turn) => {
       const leader = turn.nodes().find((node) => isController(node) && node.process === 'running');
       if (!leader)
         throw new CliRefusal(
-          tellHere(context)(['No KRaft controller runs. Start one: kafka-lab controller start {0}', firstControllerId]),
+          userTranslator(context)([
+            'No KRaft controller runs. Start one: kafka-lab controller start {0}',
+            firstControllerId,
+          ]),
         );
       takeOver(turn, leader.id);
     });
   },
 
   'brokers-in-kraft': (context) => {
-    const session = opened(context);
-    restartBrokers(session, causeOf(context), enterKraft, tellHere(context));
+    const session = openForMigration(context);
+    restartBrokers(session, causeOf(context), enterKraft, userTranslator(context));
     session.switchProfile(session.view.profile.migration!.to, causeOf(context), (turn) =>
       enterPhase(turn, 'brokers-in-kraft'),
     );
@@ -130,8 +133,8 @@ const steps: Readonly<Record<MigrationPhase, (context: CliContext) => void>> = {
   },
 
   finalised: (context) => {
-    const session = opened(context);
-    // The leader last, so that the quorum changes its leader once.
+    const session = openForMigration(context);
+    // Restart the leader last, so that the quorum changes its leader once.
     const leaderId = session.read((view) => view.activeController().id);
     const controllers = session
       .read((view) => view.nodes().filter(isController))
@@ -143,14 +146,14 @@ const steps: Readonly<Record<MigrationPhase, (context: CliContext) => void>> = {
 };
 
 function rollback(context: CliContext): void {
-  const tell = tellHere(context);
-  let session = opened(context);
+  const tell = userTranslator(context);
+  let session = openForMigration(context);
   const { phase } = session.read((view) => view.migration());
   if (phase === 'finalised') throw new CliRefusal(tell(['The migration is finished: you cannot go back to ZooKeeper']));
   if (phase === 'not-started') throw new CliRefusal(tell(['Nothing to roll back: the migration has not started']));
   const { from } = session.view.profile.migration!;
   if (phase === 'brokers-in-kraft') {
-    requireAll(session, tell);
+    requireAllRunning(session, tell);
     const features = session.read((view) => Object.keys(view.profile.features));
     session.switchProfile(from, causeOf(context), (turn) => {
       for (const name of features) turn.emit({ type: 'FeatureLevelRecord', name, featureLevel: 0 });
@@ -166,15 +169,15 @@ function rollback(context: CliContext): void {
 }
 
 /** Opens a cluster that can be migrated, or that was migrated. */
-function opened(context: CliContext): ClusterSession {
+function openForMigration(context: CliContext): ClusterSession {
   const session = context.open();
   const { migration, id, kafkaVersion } = session.view.profile;
-  const isOnTheWay =
+  const hasMigration =
     migration !== null && (id === migration.from || session.read((view) => view.migration().phase) !== 'not-started');
   const source = Object.values(profiles).find((profile) => profile.migration?.from === profile.id)!.id;
-  if (!isOnTheWay)
+  if (!hasMigration)
     throw new CliRefusal(
-      tellHere(context)([
+      userTranslator(context)([
         'Kafka {0} ({1}) has no migration. Create a cluster that has: kafka-lab init --profile {2}',
         kafkaVersion,
         id,
@@ -195,7 +198,7 @@ function restartBrokers(
   configure: (turn: Turn, broker: ClusterNode) => void,
   tell: Tell,
 ): void {
-  requireAll(session, tell);
+  requireAllRunning(session, tell);
   const brokers = session.read((view) =>
     view
       .nodes()
@@ -227,7 +230,7 @@ function requireLinks(session: ClusterSession): void {
     ]);
 }
 
-function requireAll(session: ClusterSession, tell: Tell): void {
+function requireAllRunning(session: ClusterSession, tell: Tell): void {
   const down = session.read((view) =>
     view
       .nodes()

@@ -6,7 +6,7 @@ import type { ClusterNode } from '../model/cluster';
 import { isAlive, isBroker, isController, isHeartbeating } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
 import type { ClusterSession } from '../runtime/clusterSession';
-import { nodePhrase } from '../story/told';
+import { nodePhrase } from '../story/basicEvents';
 import type { Phrase } from '../text/phrase';
 import { CliRefusal } from './context';
 
@@ -52,7 +52,7 @@ export function existingNode(turn: Turn, id: number): ClusterNode {
   return node;
 }
 
-/** Parses one more id, and adds it to those before it. */
+/** Parses one more id, and adds it to the earlier ids. */
 export function nodeIds(text: string, before: readonly number[] | undefined): readonly number[] {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Write a number such as 1.');
   return [...(before ?? []), Number(text)];
@@ -69,21 +69,21 @@ export function leadsPartitions(view: ClusterView, brokerId: number): boolean {
  * @param leaders the brokers that led partitions before they were stopped
  */
 export function waitForShutdown(session: ClusterSession, leaders: readonly number[]): void {
-  const othersMs = session.read((view) => {
+  const controlledMs = session.read((view) => {
     const isControlled = leaders.some((id) => !isAlive(view.node(id)!));
     return isControlled ? view.controller.sessions.shutdownEndMs(view) - view.nowMs : 0;
   });
-  session.advance(Math.max(shutdownMs, othersMs));
+  session.advance(Math.max(shutdownMs, controlledMs));
 }
 
 /** Moves the clock forward until these brokers have joined and caught up. */
 export function waitForJoin(session: ClusterSession, ids: readonly number[]): void {
   session.advanceUntil((view) => {
     const started = ids.map((id) => view.node(id)!).filter(({ process }) => process !== 'killed');
-    const joined = (node: ClusterNode) => isAlive(node) && isHeartbeating(node) && node.catchUpSinceMs === null;
+    const hasJoined = (node: ClusterNode) => isAlive(node) && isHeartbeating(node) && node.catchUpSinceMs === null;
     // Without a majority of controllers no broker can register, so do not wait.
     const isStuck = !view.controller.quorum.hasMajority(view);
-    return isStuck || started.every((node) => (isBroker(node) ? joined(node) : hasQuorum(view)));
+    return isStuck || started.every((node) => (isBroker(node) ? hasJoined(node) : hasQuorum(view)));
   }, joinLimitMs);
 }
 

@@ -43,7 +43,7 @@ export function addControllerCommand(program: Command, context: CliContext): voi
 const controllerColumns: readonly Phrase[] = [['Controller'], ['Address'], ['Process'], ['Votes'], ['Active']];
 
 function addNodeCommands(command: Command, role: Role, context: CliContext): void {
-  const someId = role === 'broker' ? '1' : '101';
+  const exampleId = role === 'broker' ? '1' : '101';
   const change = (
     session: ClusterSession,
     ids: readonly number[],
@@ -51,7 +51,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
   ) => {
     changeNodes(session, causeOf(context), role, ids, action);
   };
-  command.addHelpText('after', example(`kafka-lab ${role} list`, `kafka-lab ${role} stop ${someId}`));
+  command.addHelpText('after', example(`kafka-lab ${role} list`, `kafka-lab ${role} stop ${exampleId}`));
   command
     .command('stop')
     .argument('<id...>', `ids of ${role}s`, nodeIds)
@@ -59,7 +59,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
       role === 'broker' ? 'shut down cleanly (SIGTERM); its leaders move first' : 'shut down cleanly (SIGTERM)',
     )
     .option('--no-wait', 'do not wait')
-    .addHelpText('after', example(`kafka-lab ${role} stop ${someId}`))
+    .addHelpText('after', example(`kafka-lab ${role} stop ${exampleId}`))
     .action((ids: readonly number[], options: WaitOption) => {
       const session = context.open();
       const leaders = session.read((view) => ids.filter((id) => leadsPartitions(view, id)));
@@ -70,7 +70,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     .command('kill')
     .argument('<id...>', `ids of ${role}s`, nodeIds)
     .description('kill the process (SIGKILL); the cluster notices later')
-    .addHelpText('after', example(`kafka-lab ${role} kill ${someId}`))
+    .addHelpText('after', example(`kafka-lab ${role} kill ${exampleId}`))
     .action((ids: readonly number[]) => {
       change(context.open(), ids, killNode);
     });
@@ -81,7 +81,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
       role === 'broker' ? 'start the process, and wait until it has joined and caught up' : 'start the process',
     )
     .option('--no-wait', 'do not wait')
-    .addHelpText('after', example(`kafka-lab ${role} start ${someId}`))
+    .addHelpText('after', example(`kafka-lab ${role} start ${exampleId}`))
     .action((ids: readonly number[], options: StartOption) => {
       const session = context.open();
       const { brokerConfig } = options;

@@ -1,5 +1,5 @@
 import { closeSync, openSync, statSync, writeFileSync } from 'node:fs';
-import { beginningOf } from '../store/clusterFile';
+import { firstBytesOf } from '../store/clusterFile';
 import { CliRefusal } from './context';
 
 /** The mark must be among the first bytes of a file. */
@@ -7,12 +7,12 @@ const headBytes = 4096;
 
 /**
  * Writes a file that the user names. Replaces an existing file only if it is of the same kind.
- * @param mark text near the beginning of every such file, and of no other
+ * @param mark text near the beginning of every such file, which other files do not have
  * @throws CliRefusal if the file can't be written, or if a file of another kind is there
  */
 export function writeOutput(path: string, text: string, mark: string): void {
   try {
-    if (holdsOther(path, mark))
+    if (isForeignFile(path, mark))
       throw new CliRefusal(`${path} is there, and was not written by this command. Move it away, or name another file`);
     writeFileSync(path, text);
   } catch (error) {
@@ -23,12 +23,12 @@ export function writeOutput(path: string, text: string, mark: string): void {
 }
 
 /** Whether the path is an ordinary file without the mark. */
-function holdsOther(path: string, mark: string): boolean {
+function isForeignFile(path: string, mark: string): boolean {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (!stats?.isFile() || stats.size === 0) return false;
   const file = openSync(path, 'r');
   try {
-    return !beginningOf(file, headBytes).includes(mark);
+    return !firstBytesOf(file, headBytes).includes(mark);
   } finally {
     closeSync(file);
   }

@@ -14,7 +14,7 @@ import { tellIn } from '../text/language';
 import { counted, joined, type Phrase, type Tell } from '../text/phrase';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { example, say } from './format';
-import { languageHere } from './language';
+import { userLanguage } from './language';
 import { wholeNumber } from './wholeNumber';
 
 /** The greatest partition number, and the greatest producer epoch. */
@@ -67,7 +67,7 @@ export function addProduceCommand(program: Command, context: CliContext): void {
 
 function produce(context: CliContext, topic: string, values: readonly string[], options: ProduceOptions): void {
   const session = context.open();
-  const tell = tellIn(languageHere(context));
+  const tell = tellIn(userLanguage(context));
   const { begun, startMs } = session.read((view) => ({ begun: view.past.nextOffset(), startMs: view.nowMs }));
   const log = new RepeatedLines(context.err, tell);
   const properties = new Map([
@@ -81,7 +81,7 @@ function produce(context: CliContext, topic: string, values: readonly string[], 
   const transactions =
     options.transactionalId === undefined ? undefined : new TransactionalProducer(producer, options.transactionalId);
   if (transactions) start(session, transactions, options, tell);
-  let failed: JavaException | undefined;
+  let failure: JavaException | undefined;
   for (const value of values) {
     const key = options.key === undefined ? null : Buffer.from(options.key);
     producer.send(
@@ -91,24 +91,24 @@ function produce(context: CliContext, topic: string, values: readonly string[], 
         value: Buffer.from(value),
         ...(options.partition !== undefined && { partition: options.partition }),
       },
-      (thrown?: DeliveryException) => (failed ??= thrown?.lastRefusal ?? thrown),
+      (thrown?: DeliveryException) => (failure ??= thrown?.lastRefusal ?? thrown),
     );
   }
   producer.flush();
   log.finish();
   const identity = transactions?.producerIdentity;
-  if (failed) throw refusal(failed);
+  if (failure) throw refusal(failure);
   const written: Phrase = ['Wrote {0} to {1}', counted(values.length, 'record'), topic];
   if (!transactions || !identity) {
     say(context, tell(written));
-    // Without --acks, only a wait for the followers is worth a line.
+    // Without --acks, print a line only if the leader waited for followers.
     if (options.acks === 'all' || options.acks === undefined)
-      for (const waited of session.read((view) => view.ledger.acknowledgementsSince(begun)))
-        if (options.acks || waited.tookMs > 0) say(context, tell(waitPhrase(waited, startMs)));
+      for (const ack of session.read((view) => view.ledger.acknowledgementsSince(begun)))
+        if (options.acks || ack.tookMs > 0) say(context, tell(waitPhrase(ack, startMs)));
     return;
   }
-  if (options.end !== 'none') failed = transactions.end(options.end);
-  if (failed) throw refusal(failed);
+  if (options.end !== 'none') failure = transactions.end(options.end);
+  if (failure) throw refusal(failure);
   const { producerId, producerEpoch } = identity;
   say(context, tell(['{0} as producer {1}, epoch {2}. {3}', written, producerId, producerEpoch, endings[options.end]]));
 }
@@ -120,16 +120,16 @@ const endings: Readonly<Record<ProduceOptions['end'], Phrase>> = {
 };
 
 /** Shorter waits for a leader are not reported, ms. */
-const feltMs = 1000;
+const minReportedMs = 1000;
 
 /** How long an acknowledgement took in cluster time, and why. */
 function waitPhrase({ writtenMs, tookMs, isr, fetched, left }: Acknowledgement, startMs: number): Phrase {
   const leaderlessMs = writtenMs - startMs;
   const totalMs = tookMs + leaderlessMs;
-  const isFelt = leaderlessMs >= feltMs;
-  if (tookMs === 0 && !isFelt) return ['Acknowledged at once: every replica in the ISR ({0}) has it', isr.join()];
-  const after: Phrase = ['Acknowledged after {0} s of cluster time', (isFelt ? totalMs : tookMs) / 1000];
-  const withLeader: Phrase = isFelt
+  const isLongWait = leaderlessMs >= minReportedMs;
+  if (tookMs === 0 && !isLongWait) return ['Acknowledged at once: every replica in the ISR ({0}) has it', isr.join()];
+  const after: Phrase = ['Acknowledged after {0} s of cluster time', (isLongWait ? totalMs : tookMs) / 1000];
+  const withLeader: Phrase = isLongWait
     ? ['{0}. The producer waited {1} s for a leader', after, leaderlessMs / 1000]
     : after;
   const waits = joined(
@@ -142,7 +142,7 @@ function waitPhrase({ writtenMs, tookMs, isr, fetched, left }: Acknowledgement, 
   return waits === undefined ? withLeader : ['{0}. The leader waited until {1}', withLeader, waits];
 }
 
-/** Prints lines. Of lines that differ only in their numbers it prints the first one and the count. */
+/** Prints lines. If lines differ only in their numbers, it prints the first one and counts the others. */
 class RepeatedLines {
   private readonly counts = new Map<string, number>();
 
@@ -152,9 +152,9 @@ class RepeatedLines {
   ) {}
 
   readonly take = (line: string): void => {
-    const shape = line.replaceAll(/\d+/g, '');
-    const count = (this.counts.get(shape) ?? 0) + 1;
-    this.counts.set(shape, count);
+    const pattern = line.replaceAll(/\d+/g, '');
+    const count = (this.counts.get(pattern) ?? 0) + 1;
+    this.counts.set(pattern, count);
     if (count === 1) this.print(line);
   };
 
@@ -172,21 +172,21 @@ function start(
   tell: Tell,
 ): void {
   if (epoch === undefined) {
-    const failed = transactions.init();
-    if (failed) throw refusal(failed);
+    const failure = transactions.init();
+    if (failure) throw refusal(failure);
     return;
   }
-  const known = session.read((view) => view.transaction(transactionalId));
-  if (!known) throw new CliRefusal(tell(['No producer has used the transactional id {0} yet', transactionalId]));
-  transactions.resumeAs({ producerId: known.producerId, producerEpoch: epoch });
+  const transaction = session.read((view) => view.transaction(transactionalId));
+  if (!transaction) throw new CliRefusal(tell(['No producer has used the transactional id {0} yet', transactionalId]));
+  transactions.resumeAs({ producerId: transaction.producerId, producerEpoch: epoch });
 }
 
 function bootstrapOf(session: ClusterSession): string {
   return session.read((view) => {
     const brokers = view.nodes().filter(isBroker);
-    const living = brokers.filter(({ process }) => process === 'running');
+    const runningBrokers = brokers.filter(({ process }) => process === 'running');
     const addresses = new Addresses(view);
-    return (living.length > 0 ? living : brokers)
+    return (runningBrokers.length > 0 ? runningBrokers : brokers)
       .map((each) => addressText(addresses.bootstrap(clientPlace(), each)))
       .join();
   });

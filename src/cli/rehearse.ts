@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { printEnvelope } from '../text/envelope';
-import { type CliContext, causeOf, NotDone } from './context';
+import { CheckFailed, type CliContext, causeOf } from './context';
 import { withTrials } from './explain/trials';
 import { example, type FormatOption, formatOption } from './format';
 import { nodeIds } from './nodeChanges';
@@ -38,10 +38,10 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .action(async (ids: readonly number[], { all = false, format }: RehearseOptions) => {
       const canvas = await terminalCanvas(context);
       const loss = await onCopy(context, (session) => loseBrokers(session, causeOf(context), [...new Set(ids)]));
-      const { outages, ...facts } = loss;
+      const { outages, ...summary } = loss;
       if (format === 'json')
         return printEnvelope(context.print, 'rehearsed-loss', {
-          ...facts,
+          ...summary,
           ...countsOf(outages),
           partitions: outages.values(),
         });
@@ -64,21 +64,21 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
       ),
     )
     .action(async (ids: readonly number[], { all = false, format, safeOrder }: RehearseOptions, command: Command) => {
-      const given = ids.length > 0 ? [...new Set(ids)] : undefined;
-      if (safeOrder && given) command.error("error: option '--safe-order' does not go with ids of brokers");
+      const order = ids.length > 0 ? [...new Set(ids)] : undefined;
+      if (safeOrder && order) command.error("error: option '--safe-order' does not go with ids of brokers");
       const canvas = await terminalCanvas(context);
-      const rolling = await onCopy(context, (session) =>
-        restartBrokers(session, causeOf(context), safeOrder ? 'safe' : given),
+      const result = await onCopy(context, (session) =>
+        restartBrokers(session, causeOf(context), safeOrder ? 'safe' : order),
       );
-      const { restarts, ...facts } = rolling;
+      const { restarts, ...summary } = result;
       if (format === 'json')
         return printEnvelope(context.print, 'rehearsed-restart', {
-          ...facts,
+          ...summary,
           brokers: restarts.map(({ outages, ...restart }) => ({ ...restart, ...countsOf(outages) })),
           partitions: partitionsOf(restarts),
         });
-      if (safeOrder) for (const line of orderLines(rolling, canvas)) context.out(line);
-      for (const line of restartLines(rolling, canvas, all)) context.out(line);
+      if (safeOrder) for (const line of orderLines(result, canvas)) context.out(line);
+      for (const line of restartLines(result, canvas, all)) context.out(line);
       return undefined;
     });
   rehearse
@@ -96,7 +96,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
       if (options.format === 'json')
         printEnvelope(context.print, 'rehearsed-reassignment', { ...result, partitions: result.partitions.values() });
       else for (const line of reassignLines(result, canvas, options.all === true)) context.out(line);
-      if (!result.isComplete) throw new NotDone();
+      if (!result.isComplete) throw new CheckFailed();
     });
 }
 
@@ -104,7 +104,7 @@ function* partitionsOf(restarts: readonly Restart[]): Iterable<Outage & { readon
   for (const { broker, outages } of restarts) for (const outage of outages) yield { broker, ...outage };
 }
 
-/** Does something with a copy of the cluster whose clock moves only when told, so that the times are exact. */
+/** Runs `action` on a copy of the cluster. The copy has a manual clock, so that the times are exact. */
 function onCopy<T>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
   return withTrials(context, async (tryOut) => {
     const result = await tryOut([], (session) => {

@@ -17,8 +17,8 @@ import { existingPartition, partitionName } from './partitionName';
 
 /** The drawing of a log shows at most this many records, the last ones. */
 const drawnRecords = 60;
-/** Least width of a replica's role, columns. */
-const leastRoleColumns = 22;
+/** Minimum width of a replica's role, columns. */
+const minRoleColumns = 22;
 const epochDigits = '0123456789abcdefghijklmnopqrstuvwxyz';
 
 interface ReplicaView extends Omit<ReplicaLog, 'lineage' | 'fetchedOffset' | 'firstSegment' | 'cleaned'> {
@@ -28,7 +28,7 @@ interface ReplicaView extends Omit<ReplicaLog, 'lineage' | 'fetchedOffset' | 'fi
   readonly knownToLeader: number | null;
 }
 
-/** `kafka-lab replication`: the replicas' logs, and whether followers fetch at once or step by step. */
+/** `kafka-lab replication`: the replicas' logs, and whether followers fetch immediately or step by step. */
 export function addReplicationCommand(program: Command, context: CliContext): void {
   const replication = program
     .command('replication')
@@ -41,7 +41,7 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab replication show orders-0'))
     .action(async (name: TopicPartition, options: FormatOption) => {
-      const { partition, replicas } = context.open().read((view) => look(view, name));
+      const { partition, replicas } = context.open().read((view) => readReplicas(view, name));
       if (options.format === 'json')
         return printEnvelope(context.print, 'replication', {
           ...name,
@@ -52,7 +52,7 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
           replicas: replicas.map((replica) => ({ ...replica, role: english(replica.role) })),
         });
       const canvas = await terminalCanvas(context);
-      for (const line of drawnReplicas(partition, replicas, canvas)) context.out(line);
+      for (const line of replicaLines(partition, replicas, canvas)) context.out(line);
       return undefined;
     });
   for (const [mode, description] of [
@@ -79,7 +79,7 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
 }
 
 /** Draws the logs of a partition's replicas below each other, with one character for each record. */
-function* drawnReplicas(
+function* replicaLines(
   { topic, partition, leader, leaderEpoch, isr }: Partition,
   replicas: readonly ReplicaView[],
   { paint, tell }: Canvas,
@@ -93,11 +93,11 @@ function* drawnReplicas(
       isr.length === 0 ? ['none'] : isr.join(),
     ]),
   );
-  const longest = Math.max(...replicas.map(({ endOffset }) => endOffset));
-  const from = Math.max(0, longest - drawnRecords);
-  if (longest === 0) yield tell(['No records yet.']);
+  const maxEndOffset = Math.max(...replicas.map(({ endOffset }) => endOffset));
+  const from = Math.max(0, maxEndOffset - drawnRecords);
+  if (maxEndOffset === 0) yield tell(['No records yet.']);
   const roles = replicas.map(({ role }) => tell(role));
-  const widest = Math.max(leastRoleColumns, ...roles.map(columnsOf));
+  const roleWidth = Math.max(minRoleColumns, ...roles.map(columnsOf));
   for (const [index, replica] of replicas.entries()) {
     const { broker, endOffset, highWatermark, knownToLeader } = replica;
     const role = roles[index]!;
@@ -105,10 +105,10 @@ function* drawnReplicas(
       knownToLeader === null
         ? ['LEO {0}, HW {1}', endOffset, highWatermark]
         : ['LEO {0}, HW {1}, leader knows {2}', endOffset, highWatermark, knownToLeader];
-    const place = `${String(broker).padStart(3)} ${role}${' '.repeat(widest - columnsOf(role))}`;
-    yield `  ${place} ${drawing(replica, from, longest)}  ${tell(offsets)}`;
+    const label = `${String(broker).padStart(3)} ${role}${' '.repeat(roleWidth - columnsOf(role))}`;
+    yield `  ${label} ${drawing(replica, from, maxEndOffset)}  ${tell(offsets)}`;
   }
-  if (longest === 0) return;
+  if (maxEndOffset === 0) return;
   yield paint.faint(
     [
       tell(['Each character is a record and shows its leader epoch.']),
@@ -118,7 +118,7 @@ function* drawnReplicas(
   if (from > 0) yield paint.faint(tell(['Only the last {0} records are shown.', drawnRecords]));
 }
 
-/** The effect of one fetch, in words. */
+/** The effect of one fetch, as a sentence. */
 export function stepPhrase({ partition, before, after }: FetchStep): Phrase {
   const fetched = after.endOffset - after.fetchedOffset;
   let phrase: Phrase = [
@@ -128,14 +128,14 @@ export function stepPhrase({ partition, before, after }: FetchStep): Phrase {
     after.fetchedOffset,
     fetched === 0 ? ['nothing new'] : counted(fetched, 'record'),
   ];
-  const cut = before.endOffset - after.fetchedOffset;
-  if (cut > 0) phrase = ['{0}. First it cut off {1}', phrase, counted(cut, 'record')];
+  const truncatedCount = before.endOffset - after.fetchedOffset;
+  if (truncatedCount > 0) phrase = ['{0}. First it cut off {1}', phrase, counted(truncatedCount, 'record')];
   if (after.highWatermark !== before.highWatermark)
     phrase = ['{0}. It learned the high watermark {1}', phrase, after.highWatermark];
   return phrase;
 }
 
-function look(
+function readReplicas(
   view: ClusterView,
   name: TopicPartition,
 ): { readonly partition: Partition; readonly replicas: readonly ReplicaView[] } {
@@ -160,18 +160,18 @@ function look(
 
 function roleOf(view: ClusterView, partition: Partition, id: number): Phrase {
   if (id === partition.leader) return [isFetching(view, id) ? 'leader' : 'leader, silent'];
-  const place: Phrase = [
+  const syncState: Phrase = [
     partition.isr.includes(id) ? 'in sync' : partition.elr.includes(id) ? 'eligible (ELR)' : 'out of sync',
   ];
-  if (!isFetching(view, id)) return ['{0}, down', place];
-  if (view.partitionKnownTo(id, partition)?.leader === id) return ['{0}, still leads', place];
-  if (!isLinked(view, id, partition.leader)) return ['{0}, link cut', place];
+  if (!isFetching(view, id)) return ['{0}, down', syncState];
+  if (view.partitionKnownTo(id, partition)?.leader === id) return ['{0}, still leads', syncState];
+  if (!isLinked(view, id, partition.leader)) return ['{0}, link cut', syncState];
   return isFetchingFrom(view, partition, id) && roundTripMs(view, id, partition.leader) === 0
-    ? place
-    : ['{0}, slow', place];
+    ? syncState
+    : ['{0}, slow', syncState];
 }
 
-/** A character for each offset from `from` to `to`, and the high watermark between two. */
+/** A character for each offset from `from` to `to`, and a "|" at the high watermark. */
 function drawing(replica: ReplicaView, from: number, to: number): string {
   let text = '';
   for (let offset = from; offset <= to; offset++) {

@@ -8,7 +8,7 @@ import type { ProfileId } from '../profiles/profile';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { type ServerEvents, WireServer } from '../wire/server';
 import { type CliContext, CliRefusal, causeOf } from './context';
-import { holdingFor, readTable } from './explain/entries';
+import { entryForProfile, readTable } from './explain/entries';
 import { example } from './format';
 import { MetricsServer } from './serveMetrics';
 import { portNumber } from './wholeNumber';
@@ -24,12 +24,12 @@ interface ServeOptions {
 }
 
 /** Default of the brokers' socket.request.max.bytes, bytes. */
-const mostRequestBytes = 100 * 1024 * 1024;
-const mostConnections = 5000;
+const maxRequestBytes = 100 * 1024 * 1024;
+const maxConnections = 5000;
 /** Longest time that a client may take to send one request, ms. */
 const requestTimeoutMs = 30_000;
 /** Time between two checks for a port that could not be opened, ms. */
-const lookMs = 200;
+const pollMs = 200;
 
 /** `kafka-lab serve`: opens the nodes' ports, so that any Kafka client can talk to the simulated cluster. */
 export function addServeCommand(program: Command, context: CliContext): void {
@@ -75,8 +75,8 @@ async function serve(context: CliContext, options: ServeOptions): Promise<void> 
       listen: options.listen,
       host: options.advertise,
       portOffset: options.portOffset,
-      mostRequestBytes,
-      mostConnections,
+      mostRequestBytes: maxRequestBytes,
+      mostConnections: maxConnections,
       requestTimeoutMs,
       now: context.wallClock,
       documentation: documentationOf(context, session.view.profile.id),
@@ -89,7 +89,7 @@ async function serve(context: CliContext, options: ServeOptions): Promise<void> 
   warn();
   server.start();
   try {
-    while (failures.length === 0 && (await context.pause(lookMs)) === 'slept') warn();
+    while (failures.length === 0 && (await context.pause(pollMs)) === 'slept') warn();
   } finally {
     server.stop();
     metrics?.stop();
@@ -99,8 +99,8 @@ async function serve(context: CliContext, options: ServeOptions): Promise<void> 
 }
 
 /**
- * Returns a function that warns of advertised addresses that do not lead from this computer to their broker, each
- * once. It reads only the settings, and opens no connection.
+ * Returns a function that warns once about each advertised address at which this computer cannot reach the broker. It
+ * reads only the settings, and opens no connection.
  */
 function addressWarner(context: CliContext, session: ClusterSession, { advertise }: ServeOptions): () => void {
   const warned = new Set<string>();
@@ -118,7 +118,7 @@ function addressWarner(context: CliContext, session: ClusterSession, { advertise
 
 function* addressWarnings(view: ClusterView, givenHost: string | undefined): Iterable<string> {
   const addresses = new Addresses(view);
-  if (addresses.areUsual) return;
+  if (addresses.areDefault) return;
   for (const broker of view.nodes().filter(isBroker))
     for (const port of addresses.portsOf(broker)) {
       const { name } = addresses.onComputer(port)!;
@@ -136,7 +136,7 @@ function* addressWarnings(view: ClusterView, givenHost: string | undefined): Ite
 function documentationOf({ installedAt }: CliContext, profile: ProfileId): (name: string) => string | undefined {
   return (name) => {
     const entries = readTable(installedAt, 'configs').filter(({ configs }) => configs.includes(name));
-    return holdingFor(entries, profile)?.text;
+    return entryForProfile(entries, profile)?.text;
   };
 }
 

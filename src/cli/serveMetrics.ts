@@ -9,10 +9,10 @@ import { CliRefusal } from './context';
 import { groupOverviews } from './overview/groups';
 
 /** In bigger clusters the metrics of single partitions are left out: Prometheus would get millions of lines. */
-const mostPartitions = 10_000;
+const maxPartitions = 10_000;
 
 /** Host names that a request may use. A web page that reached the port by another name gets no answer. */
-const ownName = /^(?:127\.[\d.]+|localhost|\[::1\])(?::\d+)?$/;
+const loopbackHost = /^(?:127\.[\d.]+|localhost|\[::1\])(?::\d+)?$/;
 
 /** Offers the metrics of all nodes at one address, `/metrics`. */
 export class MetricsServer {
@@ -31,10 +31,10 @@ export class MetricsServer {
       );
       this.server.listen(port, listen, resolve);
     });
-    const { address, port: opened } = this.server.address() as AddressInfo;
+    const { address, port: boundPort } = this.server.address() as AddressInfo;
     const host = address.includes(':') ? `[${address}]` : address;
-    this.isLocal = ownName.test(host);
-    return `http://${host}:${opened}/metrics`;
+    this.isLocal = loopbackHost.test(host);
+    return `http://${host}:${boundPort}/metrics`;
   }
 
   stop(): void {
@@ -45,7 +45,7 @@ export class MetricsServer {
   private answer({ method, url, headers }: IncomingMessage, response: ServerResponse): void {
     const end = (status: number, text: string) =>
       response.writeHead(status, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text);
-    if (this.isLocal && !ownName.test(headers.host ?? '')) return void end(403, 'This server has another name.\n');
+    if (this.isLocal && !loopbackHost.test(headers.host ?? '')) return void end(403, 'This server has another name.\n');
     if (method !== 'GET' || url?.split('?')[0] !== '/metrics') return void end(404, 'The metrics are at /metrics.\n');
     try {
       end(200, this.session.read(metricsText));
@@ -59,7 +59,7 @@ export class MetricsServer {
 function metricsText(view: StoredCluster): string {
   const cluster = new Measurements(view);
   const text = new PrometheusText();
-  const hasPartitions = cluster.partitions.partitions <= mostPartitions;
+  const hasPartitions = cluster.partitions.partitions <= maxPartitions;
   for (const node of view.nodes()) {
     const labels = { instance: `${node.host}:${node.port}` };
     const isUp = node.process === 'running';

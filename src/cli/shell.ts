@@ -1,19 +1,21 @@
 import type { Command } from 'commander';
-import { judge } from '../labs/checks/check';
-import { TakenLab } from '../labs/takenLab';
+import { evaluateCheck } from '../labs/checks/check';
+import { LabAttempt } from '../labs/labAttempt';
 import { isBroker } from '../model/liveness';
-import { activeLab } from '../runtime/clusterPlace';
+import { activeLab } from '../runtime/clusterPaths';
 import { ShellHistory } from '../runtime/shellHistory';
 import type { Completer, ShellPrompt } from '../runtime/shellPrompt';
-import { isThere } from '../store/clusterFile';
+import { pathExists } from '../store/clusterFile';
 import { endsInBackslash, typedWords } from '../text/typedWords';
-import { completed } from './completion';
+import { completeLine } from './completion';
 import type { CliContext } from './context';
 import { linkFolder } from './env';
 import { example } from './format';
 import { toolCall } from './toolCall';
 
-/** `kafka-lab shell`: a prompt in which all tools answer at once, beside the programs of the real shell. */
+/**
+ * `kafka-lab shell`: a prompt that runs the tools in this process, without start-up time. Other commands run in bash.
+ */
 export function addShellCommand(program: Command, context: CliContext): void {
   program
     .command('shell')
@@ -25,7 +27,7 @@ export function addShellCommand(program: Command, context: CliContext): void {
         const { runScript } = await import('./shellScript');
         return runScript(context, bash, linkFolder(context));
       }
-      return bash.shielded(() => shell(context, bash));
+      return bash.ignoringCtrlC(() => shell(context, bash));
     });
 }
 
@@ -42,18 +44,22 @@ async function shell(context: CliContext, bash: typeof import('../runtime/hostSh
     if (answer === 'interrupted') continue;
     // A line that is copied from the page of a lab may begin with its "$".
     const typed = answer.line.trim().replace(/^\$ +/, '');
-    const line = await wholeLine(typed, prompt, bash.isOpenInBash);
+    const line = await readFullCommand(typed, prompt, bash.isOpenInBash);
     if (/^(?:exit|quit|logout)\b/.test(line)) return;
     if (line === '') continue;
     const call = toolCall(line);
     await (call ? context.play(call.name, call.argv) : bash.runInBash(line, path));
-    if (isLabReached(context)) await context.play('kafka-lab', ['lab', 'check']);
+    if (isStepJustDone(context)) await context.play('kafka-lab', ['lab', 'check']);
   }
 }
 
 /** Reads the further lines of a command that is not complete yet. Returns the whole command. */
-async function wholeLine(begun: string, prompt: ShellPrompt, isOpenInBash: (text: string) => boolean): Promise<string> {
-  let line = begun;
+async function readFullCommand(
+  firstLine: string,
+  prompt: ShellPrompt,
+  isOpenInBash: (text: string) => boolean,
+): Promise<string> {
+  let line = firstLine;
   while (endsInBackslash(line) || (line !== '' && !toolCall(line) && isOpenInBash(line))) {
     const more = await prompt.ask('> ');
     if (more === undefined || more === 'interrupted') return '';
@@ -65,7 +71,7 @@ async function wholeLine(begun: string, prompt: ShellPrompt, isOpenInBash: (text
 /** The cluster's time and release, the number of running brokers, and the current step of the lab. */
 function promptText(context: CliContext): string {
   const paint = (text: string) => (context.colour ? `\u001b[2m${text}\u001b[22m` : text);
-  if (!isThere(context.path)) return `${paint('no cluster yet: kafka-lab init')} $ `;
+  if (!pathExists(context.path)) return `${paint('no cluster yet: kafka-lab init')} $ `;
   try {
     // Close the file again: a command that replaces it waits until no process has it open.
     const text = context.at(context.path, (session) =>
@@ -84,27 +90,27 @@ function promptText(context: CliContext): string {
 }
 
 function labText(context: CliContext): string {
-  const taken = takenLab(context);
-  return taken ? `, ${taken.lab.front.id} step ${taken.step.number}` : '';
+  const attempt = activeAttempt(context);
+  return attempt ? `, ${attempt.lab.front.id} step ${attempt.step.number}` : '';
 }
 
-function takenLab(context: CliContext): TakenLab | undefined {
+function activeAttempt(context: CliContext): LabAttempt | undefined {
   const id = activeLab(context.home);
-  return id === undefined ? undefined : TakenLab.find(context, context.home, id);
+  return id === undefined ? undefined : LabAttempt.find(context, context.home, id);
 }
 
-/** Whether the step's checks hold, and the learner does not know it yet. */
-function isLabReached(context: CliContext): boolean {
-  const taken = takenLab(context);
-  if (!taken || taken.openQuestion || taken.stepProgress.doneMs !== null) return false;
-  const { checks } = taken.step;
-  return checks.length > 0 && taken.read((view) => checks.every((check) => judge(view, check).holds));
+/** Whether the step's checks pass, and the learner does not know it yet. */
+function isStepJustDone(context: CliContext): boolean {
+  const attempt = activeAttempt(context);
+  if (!attempt || attempt.openQuestion || attempt.stepProgress.doneMs !== null) return false;
+  const { checks } = attempt.step;
+  return checks.length > 0 && attempt.read((view) => checks.every((check) => evaluateCheck(view, check).holds));
 }
 
 /** Completes words for readline. A blank ends a complete word. */
 function completer(context: CliContext): Completer {
   return async (line) => {
-    const offer = await completed(line, context);
+    const offer = await completeLine(line, context);
     const { words, isOpen } = typedWords(line);
     const current = isOpen ? words.at(-1)! : '';
     if (offer === 'files') return [[], current];

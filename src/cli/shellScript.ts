@@ -1,13 +1,13 @@
 import { decodedText } from '../labs/savedText';
 import type { runInBash } from '../runtime/hostShell';
 import { endsInBackslash } from '../text/typedWords';
-import { type CliContext, EndedWith } from './context';
+import { type CliContext, CliExit } from './context';
 import { toolCall } from './toolCall';
 
 /**
  * Runs the lines of standard input as `kafka-lab shell` runs typed ones: tools inside this process, everything else in
  * bash. It goes on after a command that fails, as bash does.
- * @throws EndedWith the exit code of the last command, unless it is 0
+ * @throws CliExit with the exit code of the last command, unless it is 0
  */
 export async function runScript(
   context: CliContext,
@@ -18,8 +18,8 @@ export async function runScript(
   let exitCode = 0;
   for (let at = 0; at < lines.length; at++) {
     let line = lines[at]!;
-    const isOpen = () => endsInBackslash(line) || (!toolCall(line) && bash.isOpenInBash(line));
-    while (at + 1 < lines.length && line.trim() !== '' && isOpen()) line += `\n${lines[++at]}`;
+    const isIncomplete = () => endsInBackslash(line) || (!toolCall(line) && bash.isOpenInBash(line));
+    while (at + 1 < lines.length && line.trim() !== '' && isIncomplete()) line += `\n${lines[++at]}`;
     const text = line.trim();
     if (text === '' || text.startsWith('#')) continue;
     const end = /^(?:exit|quit)(?:\s+(\d+))?$/.exec(text);
@@ -31,5 +31,5 @@ export async function runScript(
     context.flush();
     exitCode = await (call ? context.play(call.name, call.argv) : bash.runInBash(text, path));
   }
-  if (exitCode !== 0) throw new EndedWith(exitCode);
+  if (exitCode !== 0) throw new CliExit(exitCode);
 }

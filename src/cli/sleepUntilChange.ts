@@ -2,29 +2,29 @@ import { dirname } from 'node:path';
 import type { WakeUp } from '../runtime/wakeUp';
 import type { CliContext } from './context';
 
-/** Longest time between two checks of a file, ms: without, and with, a report of its changes by the system. */
-const lookMs = 70;
-const toldMs = 500;
+/** Longest time between two checks of a file, ms. The second value applies if the system reports file changes. */
+const pollMs = 70;
+const watchedPollMs = 500;
 /** Shortest time between two checks, ms, even if a process writes all the time. */
-const leastMs = 40;
+const minSleepMs = 40;
 
 /**
  * Sleeps until a cluster's file may have changed, or until `wakeUp` ends the sleep: half a second at most.
  * @param path of the cluster's file; undefined if there is none. Then the folder is not watched, because it may be
  * replaced
- * @param mostMs longest sleep, ms
+ * @param maxSleepMs longest sleep, ms
  * @returns false if the user ends the command
  */
 export async function sleepUntilChange(
   context: CliContext,
   wakeUp: WakeUp,
   path: string | undefined,
-  mostMs = toldMs,
+  maxSleepMs = watchedPollMs,
 ): Promise<boolean> {
   if (path === undefined) wakeUp.stop();
-  const isTold = path !== undefined && wakeUp.listenTo(dirname(path));
+  const isWatched = path !== undefined && wakeUp.listenTo(dirname(path));
   const woken = wakeUp.next();
-  if ((await context.pause(leastMs)) !== 'slept') return false;
-  const leftMs = Math.max(0, Math.min(isTold ? toldMs : lookMs, mostMs) - leastMs);
+  if ((await context.pause(minSleepMs)) !== 'slept') return false;
+  const leftMs = Math.max(0, Math.min(isWatched ? watchedPollMs : pollMs, maxSleepMs) - minSleepMs);
   return (await Promise.race([woken, context.pause(leftMs)])) !== 'interrupted';
 }

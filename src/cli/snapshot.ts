@@ -9,7 +9,7 @@ import {
   snapshotsOf,
 } from '../runtime/snapshots';
 import { DamagedFileError } from '../store/fileErrors';
-import { type Moment, momentIn } from '../store/moment';
+import { type FileSummary, readFileSummary } from '../store/fileSummary';
 import { printEnvelope } from '../text/envelope';
 import { loadPaint } from '../text/paint';
 import { shellText } from '../text/shell';
@@ -18,7 +18,7 @@ import { timeText } from '../text/timeText';
 import { type CliContext, CliRefusal } from './context';
 import { example, type FormatOption, formatOption } from './format';
 
-/** `kafka-lab snapshot`: saves states of the cluster beside it, and restores them. */
+/** `kafka-lab snapshot`: saves states of the cluster next to its file, and restores them. */
 export function addSnapshotCommand(program: Command, context: CliContext): void {
   const snapshot = program
     .command('snapshot')
@@ -56,11 +56,11 @@ export function addSnapshotCommand(program: Command, context: CliContext): void 
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab snapshot list'))
     .action(async ({ format }: FormatOption) => {
-      const found = snapshotsOf(context.path).map((each) => ({ ...each, moment: momentOf(each) }));
-      if (format === 'json') return printEnvelope(context.print, 'snapshots', found.map(dataOf));
-      if (found.length === 0) return context.out('None. Keep one with: kafka-lab snapshot save NAME');
+      const snapshots = snapshotsOf(context.path).map((each) => ({ ...each, moment: momentOf(each) }));
+      if (format === 'json') return printEnvelope(context.print, 'snapshots', snapshots.map(dataOf));
+      if (snapshots.length === 0) return context.out('None. Keep one with: kafka-lab snapshot save NAME');
       const paint = await loadPaint(context.colour);
-      const rows = found.map(({ name, size, moment }) => [
+      const rows = snapshots.map(({ name, size, moment }) => [
         name,
         moment ? timeText(moment.nowMs) : 'damaged',
         moment?.profile ?? '-',
@@ -89,16 +89,16 @@ function snapshotName(text: string): string {
 }
 
 /** Undefined if the file is damaged. */
-function momentOf({ path }: Snapshot): Moment | undefined {
+function momentOf({ path }: Snapshot): FileSummary | undefined {
   try {
-    return momentIn(path);
+    return readFileSummary(path);
   } catch (error) {
     if (error instanceof DamagedFileError) return undefined;
     throw error;
   }
 }
 
-function dataOf({ name, size, moment }: Snapshot & { readonly moment: Moment | undefined }): unknown {
-  const shown = moment && { profile: moment.profile, nowMs: moment.nowMs, lastCommand: moment.lastCommand };
-  return { name, bytes: size, moment: shown ?? null };
+function dataOf({ name, size, moment }: Snapshot & { readonly moment: FileSummary | undefined }): unknown {
+  const summary = moment && { profile: moment.profile, nowMs: moment.nowMs, lastCommand: moment.lastCommand };
+  return { name, bytes: size, moment: summary ?? null };
 }

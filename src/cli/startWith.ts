@@ -1,5 +1,5 @@
 import { checkServerProperties } from '../cluster/configs/checkServerProperties';
-import { filled, withControllerListener } from '../cluster/newNodes';
+import { fillPlaceholders, withControllerListener } from '../cluster/newNodes';
 import { catalogOf } from '../cluster/nodeConfigs';
 import { type Refusal, refused, startNode } from '../cluster/nodes';
 import type { ClusterNode } from '../model/cluster';
@@ -29,7 +29,7 @@ export function startWith(turn: Turn, broker: ClusterNode, changes: ClusterNode[
     if (!catalog.broker.has(name) && !name.startsWith('listener.name.') && changes[name] !== '')
       return refused(`${name} is not a setting of brokers. Look for it with: kafka-lab explain ${name}`);
   }
-  const merged = Object.entries({ ...broker.properties, ...filled(changes, broker, '') });
+  const merged = Object.entries({ ...broker.properties, ...fillPlaceholders(changes, broker, '') });
   const lines = Object.fromEntries(merged.filter(([name]) => changes[name] !== ''));
   const properties = broker.role === 'combined' ? withControllerListener(lines, controllerPort(broker)) : lines;
   const invalid = checkServerProperties(catalog, new Map(Object.entries(properties)));

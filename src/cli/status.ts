@@ -8,8 +8,8 @@ import { clusterOverview } from './overview/overview';
 import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
 
 /** Partitions that are listed, unless the user asks for all of them or for a topic. */
-const listedAtMost = 60;
-const toldEvents = 5;
+const maxListed = 60;
+const eventCount = 5;
 
 interface StatusOptions extends FormatOption {
   readonly all?: boolean;
@@ -17,7 +17,7 @@ interface StatusOptions extends FormatOption {
   readonly topic?: TopicPattern;
 }
 
-/** `kafka-lab status`: the cluster at a glance. */
+/** `kafka-lab status`: an overview of the cluster. */
 export function addStatusCommand(program: Command, context: CliContext): void {
   program
     .command('status')
@@ -39,12 +39,12 @@ export function addStatusCommand(program: Command, context: CliContext): void {
             view.topics().map(({ name }) => name),
           );
         const hasTopic = topic?.matches ?? (all ? () => true : undefined);
-        const isWhole = all || topic || format === 'json';
+        const showAll = all || topic || format === 'json';
         const overview = clusterOverview(view, {
           ...(hasTopic && { hasTopic }),
-          ...(!isWhole && { mostPartitions: listedAtMost }),
+          ...(!showAll && { mostPartitions: maxListed }),
           onlyProblems: problems === true,
-          events: toldEvents,
+          events: eventCount,
           ...(format !== 'json' && { tell: canvas.tell }),
         });
         if (format === 'json')

@@ -4,7 +4,7 @@ import { LogTail } from '../nodeLogs/logTail';
 import type { Tell } from '../text/phrase';
 import type { CliContext } from './context';
 import { example } from './format';
-import { languageHere } from './language';
+import { userLanguage } from './language';
 import { writeOutput } from './outputFile';
 import { terminalCanvas } from './overview/canvas';
 import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
@@ -48,7 +48,7 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
       if (svg !== undefined) write(canvas.tell, context, svg, (await import('./picture/svg')).timelineSvg(timeline));
       if (html !== undefined) {
         const { filmPage } = await import('./picture/pageText');
-        write(canvas.tell, context, html, filmPage(context.installedAt, [part], languageHere(context)));
+        write(canvas.tell, context, html, filmPage(context.installedAt, [part], userLanguage(context)));
       }
       if (svg === undefined && html === undefined)
         for (const line of timelineLines(timeline, canvas)) context.out(line);

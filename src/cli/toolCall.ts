@@ -11,7 +11,7 @@ export interface Call {
 export function toolCall(line: string): Call | undefined {
   const { words, needsShell } = typedWords(line);
   const name = words[0]?.replace(/^\.\//, '').replace(/\.sh$/, '');
-  // Nothing could end a kafka-lab shell inside this shell.
+  // A nested kafka-lab shell must not run in this process: the user could not leave it.
   if (needsShell || name === undefined || !commandNames.includes(name) || words[1] === 'shell') return undefined;
   return { name, argv: words.slice(1) };
 }

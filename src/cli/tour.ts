@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander';
 import type { Profile, ProfileId } from '../profiles/profile';
 import { defaultProfileId, profiles } from '../profiles/profiles';
 import { inScratchFolder } from '../runtime/scratchFolder';
-import { foldedCommand, foldedLine } from '../text/columns';
+import { wrapCommand, wrapLine } from '../text/columns';
 import type { Phrase } from '../text/phrase';
 import { withoutTabs } from '../text/tabs';
 import { type CliContext, CliRefusal } from './context';
@@ -18,7 +18,7 @@ interface Step {
   readonly commands: readonly string[];
 }
 
-const ask = (port: number) => `kafka-topics --bootstrap-server localhost:${port} --describe --topic orders`;
+const describeCommand = (port: number) => `kafka-topics --bootstrap-server localhost:${port} --describe --topic orders`;
 
 function stepsOf({ id, hasElr }: Profile): readonly Step[] {
   return [
@@ -34,7 +34,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
       commands: [
         'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3 ' +
           '--config min.insync.replicas=2',
-        ask(9092),
+        describeCommand(9092),
       ],
     },
     {
@@ -46,7 +46,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
         ['Broker 1 shuts down cleanly. Before it stops, its leadership moves to the next in-sync replica.'],
         ['Any living broker can answer. Here broker 2 answers, on port 9093.'],
       ],
-      commands: ['kafka-lab broker stop 1', ask(9093)],
+      commands: ['kafka-lab broker stop 1', describeCommand(9093)],
     },
     {
       says: [
@@ -57,7 +57,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
         'kafka-lab broker start 1',
         'kafka-leader-election --bootstrap-server localhost:9092 --election-type preferred --topic orders ' +
           '--partition 0',
-        ask(9092),
+        describeCommand(9092),
       ],
     },
     {
@@ -71,7 +71,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
             ]
           : []),
       ],
-      commands: ['kafka-lab broker kill 2 3', 'kafka-lab clock advance 40s', ask(9092)],
+      commands: ['kafka-lab broker kill 2 3', 'kafka-lab clock advance 40s', describeCommand(9092)],
     },
     {
       says: [
@@ -82,7 +82,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
     },
     {
       says: [['Broker 2 comes back. It may lack records that broker 1 has, so it cannot become the leader.']],
-      commands: ['kafka-lab broker start 2', ask(9093)],
+      commands: ['kafka-lab broker start 2', describeCommand(9093)],
     },
     {
       says: [
@@ -92,7 +92,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
       commands: [
         'kafka-leader-election --bootstrap-server localhost:9093 --election-type unclean --topic orders --partition 0',
         'kafka-lab broker start 1 3',
-        ask(9092),
+        describeCommand(9092),
       ],
     },
     {
@@ -102,7 +102,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
   ];
 }
 
-/** `kafka-lab tour`: a first lesson that plays by itself, on a temporary cluster. */
+/** `kafka-lab tour`: a first lesson that runs automatically, on a temporary cluster. */
 export function addTourCommand(program: Command, context: CliContext): void {
   program
     .command('tour')
@@ -123,7 +123,7 @@ export function addTourCommand(program: Command, context: CliContext): void {
           if (index > 0) context.out('');
           for (const [line, phrase] of step.says.entries())
             context.out(paint.heading(line === 0 ? `${index + 1}. ${tell(phrase)}` : tell(phrase)));
-          for (const command of step.commands) await play(context, home, command, paint.good);
+          for (const command of step.commands) await runCommand(context, home, command, paint.good);
           if (!isStepwise || index === steps.length - 1) continue;
           context.out('');
           context.out(
@@ -142,21 +142,21 @@ export function addTourCommand(program: Command, context: CliContext): void {
     });
 }
 
-async function play(
+async function runCommand(
   context: CliContext,
   home: string,
   command: string,
   prompt: (text: string) => string,
 ): Promise<void> {
   context.out('');
-  for (const [index, line] of foldedCommand(command, columns - 4).entries())
+  for (const [index, line] of wrapCommand(command, columns - 4).entries())
     context.out(`${index === 0 ? prompt('$') : '   '} ${line}`);
   const [name, ...argv] = command.split(' ');
   const { texts, exitCode } = await context.answer({ folder: home, home, name: name!, argv, input: Buffer.alloc(0) });
   const printed = texts.map(({ text }) => text).join('');
   if (printed !== '')
     for (const line of printed.replace(/\n$/, '').split('\n'))
-      for (const each of foldedLine(withoutTabs(line), columns)) context.out(each);
+      for (const each of wrapLine(withoutTabs(line), columns)) context.out(each);
   if (exitCode !== 0)
     throw new CliRefusal(
       `The tour stops here: ${name} ended with exit code ${exitCode}, which it should not. Please report it`,

@@ -1,14 +1,14 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { mayBePackedLab, packLab, unpackLab } from '../labs/packedLab';
-import { activeLab, setActiveLab } from '../runtime/clusterPlace';
-import { bringBack, keepCluster } from '../runtime/keptClusters';
+import { activeLab, setActiveLab } from '../runtime/clusterPaths';
+import { restoreCluster, saveCluster } from '../runtime/savedClusters';
 import { importedName, saveSnapshot } from '../runtime/snapshots';
 import { requireCluster } from '../store/clusterFile';
 import { shellText } from '../text/shell';
+import { newClusterPath } from './clusterPath';
 import type { CliContext } from './context';
 import { example, say } from './format';
-import { placeOf } from './place';
 
 interface ForceOption {
   readonly force?: boolean;
@@ -26,7 +26,7 @@ export function addExportCommand(program: Command, context: CliContext): void {
       const path = resolve(file);
       const lab = activeLab(context.home);
       if (lab !== undefined) {
-        packLab(context.home, lab, path, forced(['export'], file, options));
+        packLab(context.home, lab, path, forceHint(['export'], file, options));
         return say(
           context,
           `Wrote the lab ${lab}, as far as you are, to ${path}. Go on elsewhere with: ` +
@@ -34,7 +34,7 @@ export function addExportCommand(program: Command, context: CliContext): void {
         );
       }
       requireCluster(context.path);
-      keepCluster(context.path, path, context.wallClock, forced(['export'], file, options));
+      saveCluster(context.path, path, context.wallClock, forceHint(['export'], file, options));
       return say(
         context,
         `Wrote the cluster to ${path}. Another user can load it with: ${shellText(['kafka-lab', 'import', file])}`,
@@ -52,25 +52,30 @@ export function addImportCommand(program: Command, context: CliContext): void {
     .addHelpText('after', example('kafka-lab export broken.klab', 'kafka-lab import --force broken.klab'))
     .action((file: string, options: ForceOption) => {
       const path = resolve(file);
-      if (!mayBePackedLab(path)) return takeFrom(context, ['import'], file, options);
-      const lab = unpackLab(path, context.home, forced(['import'], file, options));
+      if (!mayBePackedLab(path)) return importCluster(context, ['import'], file, options);
+      const lab = unpackLab(path, context.home, forceHint(['import'], file, options));
       setActiveLab(context.home, lab);
       return say(context, `The lab ${lab} is on, as far as it was. Go on with: kafka-lab lab`);
     });
 }
 
 /**
- * Puts the cluster of a file where init would make one.
+ * Copies an exported cluster to the path that init uses.
  * @param command the words before the file's name
  */
-export function takeFrom(context: CliContext, command: readonly string[], file: string, options: ForceOption): void {
-  const path = placeOf(context);
-  bringBack(resolve(file), path, context.wallClock, forced(command, file, options), true);
+export function importCluster(
+  context: CliContext,
+  command: readonly string[],
+  file: string,
+  options: ForceOption,
+): void {
+  const path = newClusterPath(context);
+  restoreCluster(resolve(file), path, context.wallClock, forceHint(command, file, options), true);
   saveSnapshot(path, importedName, context.wallClock);
   say(context, `The cluster of ${resolve(file)} is in ${path} now`);
 }
 
 /** The same command with --force, for the error message; undefined if the user gave --force. */
-function forced(command: readonly string[], file: string, { force }: ForceOption): string | undefined {
+function forceHint(command: readonly string[], file: string, { force }: ForceOption): string | undefined {
   return force ? undefined : shellText(['kafka-lab', ...command, file, '--force']);
 }

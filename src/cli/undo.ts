@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import type { Taken } from '../model/store';
+import type { UndoRedoResult } from '../model/store';
 import { tellIn } from '../text/language';
 import type { Phrase } from '../text/phrase';
 import { shellText } from '../text/shell';
 import { type CliContext, CliRefusal } from './context';
 import { example, say } from './format';
-import { languageHere } from './language';
+import { userLanguage } from './language';
 import { wholeNumber } from './wholeNumber';
 
 /** `kafka-lab undo`: reverts the latest changes, which Kafka itself cannot do. */
@@ -18,9 +18,9 @@ export function addUndoCommand(program: Command, context: CliContext): void {
     .action((count: number) => {
       const session = context.open();
       const nowMs = session.presentTimeMs;
-      const taken = session.undo(count);
-      const tell = tellIn(languageHere(context));
-      for (const { words, startMs } of required(taken, 'take back', 'undo'))
+      const result = session.undo(count);
+      const tell = tellIn(userLanguage(context));
+      for (const { words, startMs } of requireCommands(result, 'take back', 'undo'))
         say(context, tell(['Took back: {0}, {1}', shellText(words), agePhrase(nowMs - startMs)]));
     });
 }
@@ -33,18 +33,18 @@ export function addRedoCommand(program: Command, context: CliContext): void {
     .description('repeat the command that undo took back last')
     .addHelpText('after', example('kafka-lab broker kill 1', 'kafka-lab undo', 'kafka-lab redo'))
     .action((count: number) => {
-      const tell = tellIn(languageHere(context));
-      for (const { words } of required(context.open().redo(count), 'bring back', 'redo'))
+      const tell = tellIn(userLanguage(context));
+      for (const { words } of requireCommands(context.open().redo(count), 'bring back', 'redo'))
         say(context, tell(['Brought back: {0}', shellText(words)]));
     });
 }
 
-function required(taken: Taken, deed: 'take back' | 'bring back', command: string) {
-  if (taken.kind === 'taken') return taken.commands;
-  const { available } = taken;
-  if (available === 0) throw new CliRefusal([`There is nothing to ${deed}`]);
+function requireCommands(result: UndoRedoResult, verb: 'take back' | 'bring back', command: string) {
+  if (result.kind === 'taken') return result.commands;
+  const { available } = result;
+  if (available === 0) throw new CliRefusal([`There is nothing to ${verb}`]);
   throw new CliRefusal(
-    `There ${available === 1 ? 'is 1 command' : `are ${available} commands`} to ${deed}, not more: kafka-lab ` +
+    `There ${available === 1 ? 'is 1 command' : `are ${available} commands`} to ${verb}, not more: kafka-lab ` +
       `${command} ${available}`,
   );
 }

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { clusterViolations, EpochWatch, invariants, type Violation } from '../cluster/invariants';
+import { clusterViolations, EpochChecker, invariants, type Violation } from '../cluster/invariants';
 import type { StoredCluster } from '../model/storedCluster';
 import { damaged } from '../store/fileErrors';
 import { countText } from '../text/countText';
@@ -8,12 +8,13 @@ import { loadPaint } from '../text/paint';
 import { type CliContext, CliRefusal } from './context';
 import { example, type FormatOption, formatOption } from './format';
 
-/** Places that are named for one broken rule. The others are only counted. */
-const namedPlaces = 3;
+/** The maximum number of violations that are listed for one rule. The others are only counted. */
+const maxListed = 3;
 
 interface Check {
+  /** The rule, as a sentence. */
   readonly says: string;
-  /** The places where the rule does not hold, and the values there. */
+  /** The places where the rule is violated, and the values there. */
   readonly broken: readonly string[];
 }
 
@@ -39,8 +40,8 @@ export function addVerifyCommand(program: Command, context: CliContext): void {
         for (const check of checks) {
           const isBroken = check.broken.length > 0;
           context.out(`${isBroken ? paint.bad('broken') : paint.good('holds ')}  ${check.says}`);
-          for (const place of check.broken.slice(0, namedPlaces)) context.out(`          ${place}`);
-          if (check.broken.length > namedPlaces) context.out(`          and ${check.broken.length - namedPlaces} more`);
+          for (const place of check.broken.slice(0, maxListed)) context.out(`          ${place}`);
+          if (check.broken.length > maxListed) context.out(`          and ${check.broken.length - maxListed} more`);
         }
         if (lost > 0)
           context.out(
@@ -59,15 +60,15 @@ export function addVerifyCommand(program: Command, context: CliContext): void {
 
 function verify(view: StoredCluster): Check[] {
   const damage = view.audit.fileProblems();
-  const watch = new EpochWatch();
+  const watch = new EpochChecker();
   const violations: Violation[] = [...clusterViolations(view)];
-  const untimely: string[] = [];
-  let reachedMs = 0;
-  const otherTables = view.audit.tablesOtherThanReplayed(({ offset, timeMs, record }) => {
-    for (const violation of watch.see(record)) violations.push(violation);
-    if (!(Number.isInteger(timeMs) && timeMs >= reachedMs && timeMs <= view.nowMs))
-      untimely.push(`record ${offset}: ${timeMs} ms, after ${reachedMs} ms and before ${view.nowMs} ms`);
-    else reachedMs = timeMs;
+  const timeViolations: string[] = [];
+  let latestMs = 0;
+  const differingTables = view.audit.tablesOtherThanReplayed(({ offset, timeMs, record }) => {
+    for (const violation of watch.check(record)) violations.push(violation);
+    if (!(Number.isInteger(timeMs) && timeMs >= latestMs && timeMs <= view.nowMs))
+      timeViolations.push(`record ${offset}: ${timeMs} ms, after ${latestMs} ms and before ${view.nowMs} ms`);
+    else latestMs = timeMs;
   });
   return [
     { says: 'The file is sound', broken: damage },
@@ -75,14 +76,14 @@ function verify(view: StoredCluster): Check[] {
       says: 'Every batch of records is what was written, and no log has a hole',
       broken: Array.from(view.audit.batchDamage(), ({ where, found }) => `${where}: ${found}`),
     },
-    { says: 'Time never goes back, and nothing happened later than the clock shows', broken: untimely },
+    { says: 'Time never goes back, and nothing happened later than the clock shows', broken: timeViolations },
     ...Object.entries(invariants).map(([name, says]) => ({
       says,
       broken: violations.filter(({ invariant }) => invariant === name).map(({ where, found }) => `${where}: ${found}`),
     })),
     {
       says: 'Replaying all records gives the same state',
-      broken: otherTables.map((table) => `table ${table}`),
+      broken: differingTables.map((table) => `table ${table}`),
     },
   ];
 }

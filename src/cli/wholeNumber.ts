@@ -1,12 +1,12 @@
 import { InvalidArgumentError } from 'commander';
 
-/** Returns a parser for a whole number between `least` and `most`. */
-export function wholeNumber(least: number, most = Number.MAX_SAFE_INTEGER): (text: string) => number {
+/** Returns a parser for a whole number between `min` and `max`. */
+export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
   return (text) => {
     const value = Number(text);
-    if (/^\d+$/.test(text) && value >= least && value <= most) return value;
-    const end = most === Number.MAX_SAFE_INTEGER ? '' : ` to ${most}`;
-    throw new InvalidArgumentError(`Write a whole number from ${least}${end}.`);
+    if (/^\d+$/.test(text) && value >= min && value <= max) return value;
+    const end = max === Number.MAX_SAFE_INTEGER ? '' : ` to ${max}`;
+    throw new InvalidArgumentError(`Write a whole number from ${min}${end}.`);
   };
 }
 

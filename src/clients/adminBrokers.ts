@@ -4,7 +4,7 @@ import type { MetadataResponse, MetadataResponseBroker } from '../protocol/messa
 import type { ClientIdentity } from './bootstrap';
 
 /** Requests that an admin client sends to the controller (KafkaAdminClient.ControllerNodeProvider). */
-const forController: ReadonlySet<ApiName> = new Set([
+const controllerApis: ReadonlySet<ApiName> = new Set([
   'CreateTopics',
   'DeleteTopics',
   'CreatePartitions',
@@ -15,7 +15,7 @@ const forController: ReadonlySet<ApiName> = new Set([
 
 /**
  * The brokers that an admin client may send a request to, after its first metadata has replaced the bootstrap list.
- * Undefined if the bootstrap list has an advertised address anyway.
+ * Returns undefined if the bootstrap list already has an advertised address, so the list can still be used.
  */
 export function brokersFor(
   { addresses, environment: { network, profile } }: ClientIdentity,
@@ -24,11 +24,11 @@ export function brokersFor(
 ): readonly MetadataResponseBroker[] | undefined {
   if (!metadata) return undefined;
   const { brokers, controllerId } = metadata;
-  const controller = forController.has(apiKey) && brokers.find(({ nodeId }) => nodeId === controllerId);
-  // Brokers that have a quorum forward such requests.
+  const controller = controllerApis.has(apiKey) && brokers.find(({ nodeId }) => nodeId === controllerId);
+  // KRaft brokers forward such requests to the controller.
   const isForwarded = () => apiVersions(profile.id).some(({ name, range }) => name === 'DescribeQuorum' && range);
   if (controller && network.lookUp(controller).isWrong && !isForwarded()) return [controller];
-  const near = brokers.filter((broker) => addresses.some(({ port }) => port === broker.port));
-  const isListed = near.some((broker) => addresses.every(({ host }) => host === broker.host));
-  return isListed ? undefined : [...new Set([...near, ...brokers])];
+  const onBootstrapPorts = brokers.filter((broker) => addresses.some(({ port }) => port === broker.port));
+  const isListed = onBootstrapPorts.some((broker) => addresses.every(({ host }) => host === broker.host));
+  return isListed ? undefined : [...new Set([...onBootstrapPorts, ...brokers])];
 }

@@ -1,4 +1,4 @@
-import { type Failure, noError } from '../protocol/errors';
+import type { Failure } from '../protocol/errors';
 import type { EndpointType } from '../protocol/fields';
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { Address, InFlight, NodeConnection } from '../protocol/network';
@@ -13,35 +13,26 @@ import {
 } from './adminSettings';
 import { exponentialBackoffMs } from './backoff';
 import {
-  answers,
   awaitAnswer,
   type ClientIdentity,
+  connectToAny,
+  isAnswering,
   logAs,
-  reach,
   resolveBootstrap,
   warnUnreachable,
 } from './bootstrap';
-import { findBroker, type NotSent, whyNotSent } from './brokerSearch';
-import { unsupported } from './callNames';
-import { controllersAnswer, onlyForBrokers } from './controllerCalls';
+import { findBroker, type NotSentReason, whyNotSent } from './brokerSearch';
+import { BrokerLeft, CallFailed } from './callFailures';
+import { unsupportedApiError } from './callNames';
+import { apisOfControllers, brokerOnlyError } from './controllerCalls';
 import type { ClientEnvironment } from './environment';
 import { exceptionOf, type JavaException, throwableText, timeoutException } from './exceptions';
-import { Patience } from './patience';
+import { RetryDeadline } from './retryDeadline';
 import { type ClientVersion, clientVersions } from './versions';
-
-/** The exception with which a call fails. */
-export class CallFailed extends Error {
-  constructor(readonly thrown: JavaException) {
-    super(thrown.message ?? '');
-  }
-}
-
-/** The call's broker is no longer in the metadata, so the caller must look up its successor. */
-export class BrokerLeft extends Error {}
 
 const metadataManager = 'org.apache.kafka.clients.admin.internals.AdminMetadataManager';
 
-/** How often a client asks a node that is not a broker before it gives up. */
+/** How many times a client asks a node that is not a broker before it gives up. */
 const brokerChecks = 4;
 
 /** The time that a client needs for its first connection, ms. A call with a shorter limit fails. */
@@ -73,15 +64,15 @@ export class AdminClient {
     environment: ClientEnvironment,
     { bootstrapServers, endpointType = 'broker', properties, clientId }: AdminClientSettings,
   ): AdminClient | { readonly thrown: JavaException } {
-    const checked = readAdminSettings(properties, clientVersions[environment.profile.toolVersion].adminClient);
-    if ('thrown' in checked) return checked;
+    const settings = readAdminSettings(properties, clientVersions[environment.profile.toolVersion].adminClient);
+    if ('thrown' in settings) return settings;
     const addresses = resolveBootstrap(environment, bootstrapServers, 'Failed to create new KafkaAdminClient');
     if ('thrown' in addresses) return addresses;
-    for (const { message, logger } of checked.warnings)
+    for (const { message, logger } of settings.warnings)
       environment.log(logLine(environment.clock.nowMs, 'WARN', message, logger));
     const id = clientIdOf(properties, clientId);
     const identity = { environment, addresses, clientId: id, prefix: `[AdminClient clientId=${id}] ` };
-    return new AdminClient(environment, identity, endpointType, checked.apiTimeoutMs, checked);
+    return new AdminClient(environment, identity, endpointType, settings.apiTimeoutMs, settings);
   }
 
   private get versions(): ClientVersion {
@@ -105,33 +96,34 @@ export class AdminClient {
     options: CallOptions = {},
     take: (response: Response<A>) => T = (response) => response as unknown as T,
   ): T {
-    if (this.asksControllers && !controllersAnswer.has(apiKey)) throw new CallFailed(onlyForBrokers);
+    if (this.asksControllers && !apisOfControllers.has(apiKey)) throw new CallFailed(brokerOnlyError);
     const callTimeoutMs = options.timeoutMs ?? this.timeoutMs;
     const limitMs = Math.min(callTimeoutMs, options.getTimeoutMs ?? callTimeoutMs);
-    const gaveUp = (words: 'noNodeTimeout' | 'noSendTimeout' | 'unansweredTimeout'): CallFailed =>
+    const timeoutError = (messageKey: 'noNodeTimeout' | 'noSendTimeout' | 'unansweredTimeout'): CallFailed =>
       new CallFailed(
         limitMs < callTimeoutMs
           ? { exception: 'java.util.concurrent.TimeoutException', message: null }
-          : this.timedOut(this.versions.callName(method, apiKey, options.nodeId), words),
+          : this.timedOut(this.versions.callName(method, apiKey, options.nodeId), messageKey),
       );
-    const patience = new Patience(this.environment.clock, limitMs);
-    if (!this.isConnected && limitMs < firstConnectionMs) throw gaveUp('noNodeTimeout');
+    const deadline = new RetryDeadline(this.environment.clock, limitMs);
+    if (!this.isConnected && limitMs < firstConnectionMs) throw timeoutError('noNodeTimeout');
     for (let retries = 0; ; retries++) {
-      const leftMs = patience.leftMs;
-      const reached = reach(this.identity, leftMs);
-      if (!reached) throw gaveUp('noNodeTimeout');
+      const leftMs = deadline.leftMs;
+      const bootstrapNode = connectToAny(this.identity, leftMs);
+      if (!bootstrapNode) throw timeoutError('noNodeTimeout');
       this.isConnected = true;
-      // Brokers are checked with a request that controllers do not offer. A client of controllers needs no check.
-      if (!this.firstMetadata && !this.asksControllers) this.checkBroker(reached, leftMs);
+      // Brokers are checked with a request that controllers do not offer. Skip this with bootstrap.controllers.
+      if (!this.firstMetadata && !this.asksControllers) this.checkBroker(bootstrapNode, leftMs);
       const brokers = options.nodeId === undefined && brokersFor(this.identity, this.firstMetadata, apiKey);
-      const chosen = brokers ? reach(this.identity, patience.leftMs, brokers) : reached;
-      if (!chosen) throw gaveUp(whyNotSent(this.identity, brokers || []));
-      const found = this.node(chosen, options, patience);
-      if (found && 'failed' in found) throw gaveUp(found.failed);
-      const sent = found && this.send(found.connection, apiKey, request, patience.leftMs, take);
+      const chosenNode = brokers ? connectToAny(this.identity, deadline.leftMs, brokers) : bootstrapNode;
+      if (!chosenNode) throw timeoutError(whyNotSent(this.identity, brokers || []));
+      const found = this.connectForCall(chosenNode, options, deadline);
+      if (found && 'failed' in found) throw timeoutError(found.failed);
+      const sent = found && this.send(found.connection, apiKey, request, deadline.leftMs, take);
       if (sent?.state === 'answered') return sent.value as T;
-      if (sent?.state === 'unsupported') throw new CallFailed(unsupported(apiKey));
-      if (sent?.state === 'waiting' || !patience.pause(this.backoffMs(retries))) throw gaveUp('unansweredTimeout');
+      if (sent?.state === 'unsupported') throw new CallFailed(unsupportedApiError(apiKey));
+      if (sent?.state === 'waiting' || !deadline.pause(this.backoffMs(retries)))
+        throw timeoutError('unansweredTimeout');
     }
   }
 
@@ -142,41 +134,41 @@ export class AdminClient {
   }
 
   /** Whether a broker is in the metadata and answers now. Logs nothing if it does not. @throws CallFailed */
-  serves(nodeId: number): boolean {
+  isBrokerReachable(nodeId: number): boolean {
     const { brokers } = this.call('fetchMetadata', 'Metadata', { topics: [] });
     const broker = brokers.find((each) => each.nodeId === nodeId);
-    return broker !== undefined && this.reaches(broker);
+    return broker !== undefined && this.canReach(broker);
   }
 
   /** Whether a node answers at this address now. */
-  reaches(address: Address): boolean {
+  canReach(address: Address): boolean {
     const connection = this.environment.network.connect(address);
-    return connection !== undefined && answers(this.identity, connection);
+    return connection !== undefined && isAnswering(this.identity, connection);
   }
 
   /** The node for a call: any, the one with `nodeId`, or the controllers' leader. Undefined after a disconnect. */
-  private node(
-    reached: NodeConnection,
+  private connectForCall(
+    bootstrapNode: NodeConnection,
     { nodeId, findsSuccessor = false }: CallOptions,
-    patience: Patience,
-  ): { readonly connection: NodeConnection } | { readonly failed: NotSent } | undefined {
-    if (this.asksControllers) return this.leader(reached, patience.leftMs);
-    if (nodeId === undefined) return { connection: reached };
-    const brokers = () => this.take(reached, 'Metadata', { topics: [] }, patience.leftMs)?.brokers;
-    const waitsForLeft = !(findsSuccessor && this.versions.looksUpLeftBrokers);
-    const found = findBroker(this.identity, nodeId, brokers, patience, this.settings.requestTimeoutMs, waitsForLeft);
+    deadline: RetryDeadline,
+  ): { readonly connection: NodeConnection } | { readonly failed: NotSentReason } | undefined {
+    if (this.asksControllers) return this.leader(bootstrapNode, deadline.leftMs);
+    if (nodeId === undefined) return { connection: bootstrapNode };
+    const brokers = () => this.take(bootstrapNode, 'Metadata', { topics: [] }, deadline.leftMs)?.brokers;
+    const waitsForReturn = !(findsSuccessor && this.versions.looksUpLeftBrokers);
+    const found = findBroker(this.identity, nodeId, brokers, deadline, this.settings.requestTimeoutMs, waitsForReturn);
     if (found === 'left') throw new BrokerLeft();
     if (typeof found === 'string') return { failed: found };
     return found && { connection: found };
   }
 
-  /** A client of controllers sends all requests to their leader. */
+  /** With bootstrap.controllers, the client sends all requests to the quorum's leader. */
   private leader(
-    reached: NodeConnection,
+    bootstrapNode: NodeConnection,
     limitMs: number,
   ): { readonly connection: NodeConnection } | { readonly failed: 'noNodeTimeout' } | undefined {
     const request = { endpointType: 'controller', includeFencedBrokers: false } as const;
-    const described = this.take(reached, 'DescribeCluster', request, limitMs);
+    const described = this.take(bootstrapNode, 'DescribeCluster', request, limitMs);
     if (!described) return undefined;
     if (described.errorCode !== 'NONE') throw this.wrongEndpoint(described);
     const leader = described.brokers.find(({ brokerId }) => brokerId === described.controllerId);
@@ -188,12 +180,12 @@ export class AdminClient {
   }
 
   /** Checks that the node is a broker. Controllers do not offer the Metadata request. */
-  private checkBroker(reached: NodeConnection, limitMs: number): void {
-    const { state, value } = this.send(reached, 'Metadata', { topics: [] }, limitMs, (response) => response);
+  private checkBroker(bootstrapNode: NodeConnection, limitMs: number): void {
+    const { state, value } = this.send(bootstrapNode, 'Metadata', { topics: [] }, limitMs, (response) => response);
     this.firstMetadata = value;
     if (state !== 'unsupported') return;
     const { fatalMetadataUpdate } = this.versions;
-    const thrown = unsupported('Metadata');
+    const thrown = unsupportedApiError('Metadata');
     for (let attempt = 0; attempt < brokerChecks; attempt++) {
       if (fatalMetadataUpdate !== null) this.warn(fatalMetadataUpdate, thrown);
       this.warn('The remote node is not a BROKER that supports the METADATA api.', thrown);
@@ -237,12 +229,10 @@ export class AdminClient {
     return sent.value;
   }
 
-  private timedOut(callName: string, words: 'noNodeTimeout' | 'noSendTimeout' | 'unansweredTimeout'): JavaException {
-    return timeoutException(this.versions[words](callName, this.environment.clock.nowMs));
+  private timedOut(
+    callName: string,
+    messageKey: 'noNodeTimeout' | 'noSendTimeout' | 'unansweredTimeout',
+  ): JavaException {
+    return timeoutException(this.versions[messageKey](callName, this.environment.clock.nowMs));
   }
-}
-
-/** Throws the error of a response, as a call's future does. @throws CallFailed */
-export function throwFailure(failure: Failure = noError): void {
-  if (failure.errorCode !== 'NONE') throw new CallFailed(exceptionOf(failure));
 }

@@ -1,7 +1,7 @@
 import { javaHashMapOrder } from '../jvm/hashOrder';
 import type { EndpointType } from '../protocol/fields';
 import type { AdminClientDefinitions } from './adminDefinitions';
-import { ConfigRefused, checkWord, type Properties, readFlag, readNumber } from './configDef';
+import { ConfigRefused, checkOneOf, type Properties, readFlag, readNumber } from './configDef';
 import type { JavaException } from './exceptions';
 
 /** The bootstrap list and settings of an admin client. */
@@ -23,7 +23,7 @@ export interface CallOptions {
   readonly getTimeoutMs?: number;
   /** The broker that must get the request; default: any. */
   readonly nodeId?: number;
-  /** The caller can find the broker's successor. If the broker has left the cluster, the call throws BrokerLeft. */
+  /** Whether the caller can retry on another broker. If the broker has left the cluster, the call throws BrokerLeft. */
   readonly findsSuccessor?: boolean;
 }
 
@@ -45,11 +45,11 @@ const failedToCreate: JavaException = {
 const securityProtocols = ['SASL_SSL', 'PLAINTEXT', 'SSL', 'SASL_PLAINTEXT'];
 const defaultApiTimeoutMs = 60_000;
 const defaultRequestTimeoutMs = 30_000;
-const noLimit = -Infinity;
+const noMinimum = -Infinity;
 
 /**
  * Checks a properties file in the order of org.apache.kafka.clients.admin.AdminClientConfig, and then like
- * KafkaAdminClient's constructor. Compared with the clients of all three releases.
+ * KafkaAdminClient's constructor. We verified this against the real clients of three releases.
  */
 export function readAdminSettings(
   properties: Properties,
@@ -65,20 +65,20 @@ export function readAdminSettings(
   if (!securityProtocols.includes((properties.get('security.protocol') ?? 'PLAINTEXT').trim().toUpperCase()))
     return { thrown: failedToCreate };
   const requestTimeoutMs = readNumber(properties, 'request.timeout.ms', defaultRequestTimeoutMs);
-  const asked = readNumber(properties, 'default.api.timeout.ms', defaultApiTimeoutMs);
+  const apiTimeoutMs = readNumber(properties, 'default.api.timeout.ms', defaultApiTimeoutMs);
   const backoffMs = readNumber(properties, 'retry.backoff.ms', 100, 'LONG');
-  const longest = readNumber(properties, 'retry.backoff.max.ms', 1000, 'LONG');
-  const isTooShort = asked < requestTimeoutMs;
+  const maxBackoffMs = readNumber(properties, 'retry.backoff.max.ms', 1000, 'LONG');
+  const isTooShort = apiTimeoutMs < requestTimeoutMs;
   if (isTooShort && properties.has('default.api.timeout.ms')) return { thrown: failedToCreate };
-  const unknown = definitions.warnsOfUnknownConfigs
+  const unknownNames = definitions.warnsOfUnknownConfigs
     ? javaHashMapOrder([...properties.keys()].filter((name) => !isUsedIn28(name)))
     : [];
   return {
-    apiTimeoutMs: Math.max(asked, requestTimeoutMs),
+    apiTimeoutMs: Math.max(apiTimeoutMs, requestTimeoutMs),
     requestTimeoutMs,
-    backoffMs: [backoffMs, definitions.knowsControllers ? Math.max(longest, 0) : backoffMs],
+    backoffMs: [backoffMs, definitions.knowsControllers ? Math.max(maxBackoffMs, 0) : backoffMs],
     warnings: [
-      // The 0 is an error in KafkaAdminClient: it prints the field before it sets it.
+      // The 0 is a bug in KafkaAdminClient: it prints the field before it sets it.
       ...(isTooShort
         ? [
             {
@@ -89,7 +89,7 @@ export function readAdminSettings(
             },
           ]
         : []),
-      ...unknown.map((name) => ({
+      ...unknownNames.map((name) => ({
         message: `The configuration '${name}' was supplied but isn't a known config.`,
         logger: 'org.apache.kafka.clients.admin.AdminClientConfig',
       })),
@@ -104,8 +104,8 @@ export function clientIdOf(properties: Properties, fallback = 'adminclient-1'): 
 
 /** Checks the settings in the order of AdminClientConfig's definitions, because the first error is reported. */
 function check(properties: Properties, definitions: AdminClientDefinitions): void {
-  const long = (name: string, least = 0) => readNumber(properties, name, 0, 'LONG', least);
-  const int = (name: string, least = 0) => readNumber(properties, name, 0, 'INT', least);
+  const long = (name: string, min = 0) => readNumber(properties, name, 0, 'LONG', min);
+  const int = (name: string, min = 0) => readNumber(properties, name, 0, 'INT', min);
   long('metadata.max.age.ms');
   int('send.buffer.bytes', -1);
   int('receive.buffer.bytes', -1);
@@ -117,30 +117,30 @@ function check(properties: Properties, definitions: AdminClientDefinitions): voi
     readFlag(properties, 'enable.metrics.push', true);
   }
   int('request.timeout.ms');
-  long('socket.connection.setup.timeout.ms', noLimit);
-  long('socket.connection.setup.timeout.max.ms', noLimit);
-  long('connections.max.idle.ms', noLimit);
+  long('socket.connection.setup.timeout.ms', noMinimum);
+  long('socket.connection.setup.timeout.max.ms', noMinimum);
+  long('connections.max.idle.ms', noMinimum);
   int('retries');
   int('default.api.timeout.ms');
   int('metrics.num.samples', 1);
   long('metrics.sample.window.ms');
   if (definitions.knowsJmxReporter) readFlag(properties, 'auto.include.jmx.reporter', true);
-  checkWord(properties, 'metrics.recording.level', ['INFO', 'DEBUG', 'TRACE']);
-  checkWord(properties, 'client.dns.lookup', definitions.dnsLookups);
+  checkOneOf(properties, 'metrics.recording.level', ['INFO', 'DEBUG', 'TRACE']);
+  checkOneOf(properties, 'client.dns.lookup', definitions.dnsLookups);
   if (!definitions.checksProtocols) return;
-  checkWord(properties, 'security.protocol', securityProtocols, true);
-  checkWord(properties, 'metadata.recovery.strategy', ['REBOOTSTRAP', 'NONE'], true);
+  checkOneOf(properties, 'security.protocol', securityProtocols, true);
+  checkOneOf(properties, 'metadata.recovery.strategy', ['REBOOTSTRAP', 'NONE'], true);
 }
 
 /**
- * Whether a client without encryption reads this setting. AbstractConfig.logUnused reports the others, although ssl.*
- * and most of sasl.* are known.
+ * Whether a 2.8 client without encryption reads this setting. AbstractConfig.logUnused reports the others, although
+ * ssl.* and most of sasl.* are known.
  */
 function isUsedIn28(name: string): boolean {
-  return used28.has(name) || /^(?:metrics|reconnect|send|receive)\./.test(name);
+  return settingsUsedIn28.has(name) || /^(?:metrics|reconnect|send|receive)\./.test(name);
 }
 
-const used28: ReadonlySet<string> = new Set([
+const settingsUsedIn28: ReadonlySet<string> = new Set([
   'bootstrap.servers',
   'client.dns.lookup',
   'client.id',

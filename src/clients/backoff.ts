@@ -1,5 +1,5 @@
 /**
- * The pause before a client's next attempt, ms (ExponentialBackoff, without its random part).
+ * The pause before a client's next attempt, ms (ExponentialBackoff, without jitter).
  * @param firstMs retry.backoff.ms
  * @param longestMs retry.backoff.max.ms
  * @param retries the number of earlier retries

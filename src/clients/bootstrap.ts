@@ -4,7 +4,7 @@ import { logLine } from '../text/logLine';
 import type { ClientEnvironment } from './environment';
 import type { JavaException } from './exceptions';
 import { nodeText } from './nodeText';
-import { Patience } from './patience';
+import { RetryDeadline } from './retryDeadline';
 import { clientVersions } from './versions';
 
 const reconnectBackoffMs = 50;
@@ -16,7 +16,7 @@ export const reconnectPauseMs = (failures: number) =>
   Math.min(reconnectBackoffMs * 2 ** failures, reconnectBackoffMaxMs);
 
 /** The logger for connections. */
-export const networkClient = 'org.apache.kafka.clients.NetworkClient';
+export const networkClientLogger = 'org.apache.kafka.clients.NetworkClient';
 
 /** org.apache.kafka.common.utils.Utils.HOST_PORT_PATTERN. */
 const hostAndPort = /^(?:[0-9a-zA-Z\-%._]*:\/\/)?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)$/;
@@ -44,7 +44,7 @@ function parseBootstrap(
   return { addresses, unresolved };
 }
 
-/** Whether a name leads a client of ZooKeeper to this computer, wherever the client runs. */
+/** Whether a ZooKeeper client reaches this computer at `host`. It does not matter where the client runs. */
 export function isLocal(host: string): boolean {
   return host === '' || host === 'localhost' || host === '::1' || /^\d+\.\d+\.\d+\.\d+$/.test(host);
 }
@@ -56,7 +56,7 @@ function socketText({ host, port }: Address, ip: string): string {
 
 /**
  * Parses a bootstrap list and warns of names that do not resolve. `failure` is the constructor's message if no address
- * is left.
+ * is usable.
  */
 export function resolveBootstrap(
   { clock, log, network }: ClientEnvironment,
@@ -98,31 +98,35 @@ export function bootstrapNodes({ addresses }: ClientIdentity): readonly Metadata
 
 /**
  * Connects to the first address of the list that answers. If none does, the client logs its warnings until the timeout
- * (ms). A node that does not answer is skipped at once.
- * @param nodes nodes of the metadata, in place of the bootstrap list
+ * (ms). A node that does not answer is skipped immediately.
+ * @param nodes nodes from the metadata, to use instead of the bootstrap list
  */
-export function reach(
+export function connectToAny(
   client: ClientIdentity,
   timeoutMs: number,
   nodes = bootstrapNodes(client),
 ): NodeConnection | undefined {
   const { environment } = client;
   const { network, clock } = environment;
-  const patience = new Patience(clock, timeoutMs);
-  let silenceMs = client.setupTimeoutMs ?? Number.POSITIVE_INFINITY;
-  let warnedMs = clock.nowMs;
+  const deadline = new RetryDeadline(clock, timeoutMs);
+  let warnAfterMs = client.setupTimeoutMs ?? Number.POSITIVE_INFINITY;
+  let lastWarningMs = clock.nowMs;
   for (let backoffMs = reconnectBackoffMs; ; backoffMs = Math.min(backoffMs * 2, reconnectBackoffMaxMs)) {
     for (const node of nodes) {
       const connection = network.connect(node);
       if (!connection) warnUnreachable(client, node.nodeId, node);
-      else if (answers(client, connection)) return connection;
-      if (node.nodeId < 0 && clock.nowMs >= warnedMs + silenceMs && (connection || network.lookUp(node).isSilent)) {
+      else if (isAnswering(client, connection)) return connection;
+      if (
+        node.nodeId < 0 &&
+        clock.nowMs >= lastWarningMs + warnAfterMs &&
+        (connection || network.lookUp(node).isSilent)
+      ) {
         const text = nodeText(node, clientVersions[environment.profile.toolVersion]);
-        logAs(client, 'WARN', `Bootstrap broker ${text} disconnected`, networkClient);
-        [warnedMs, silenceMs] = [clock.nowMs, Math.min(2 * silenceMs, setupTimeoutMaxMs)];
+        logAs(client, 'WARN', `Bootstrap broker ${text} disconnected`, networkClientLogger);
+        [lastWarningMs, warnAfterMs] = [clock.nowMs, Math.min(2 * warnAfterMs, setupTimeoutMaxMs)];
       }
     }
-    if (!patience.pause(backoffMs)) return undefined;
+    if (!deadline.pause(backoffMs)) return undefined;
   }
 }
 
@@ -130,14 +134,14 @@ export function reach(
  * Whether the node answers. Every client first asks for the node's API versions, and a frozen node does not answer
  * that.
  */
-export function answers({ clientId }: ClientIdentity, connection: NodeConnection): boolean {
-  const asked = connection.send('ApiVersions', {}, { clientId, correlationId: 0, timeoutMs: 0 }, () => true);
-  return asked.state === 'answered';
+export function isAnswering({ clientId }: ClientIdentity, connection: NodeConnection): boolean {
+  const request = connection.send('ApiVersions', {}, { clientId, correlationId: 0, timeoutMs: 0 }, () => true);
+  return request.state === 'answered';
 }
 
 /** How long Java remembers that a name did not resolve, ms (networkaddress.cache.negative.ttl). */
-const failedLookUpMs = 10_000;
-/** The times (ms) of the failed look-ups of each JVM, by name. */
+const negativeDnsTtlMs = 10_000;
+/** For each JVM and host name: the time (ms) of the last failed DNS lookup. */
 const failedLookUps = new WeakMap<ClientEnvironment, Map<string, number>>();
 
 /**
@@ -159,12 +163,12 @@ export function warnUnreachable(
       ? `Error connecting to node ${nodeText({ ...address, nodeId }, version)}`
       : `Connection to node ${nodeId} (${socketText(address, ip)}) could not be established. ` +
         `${version.nodeNoun} may not be available.`;
-  log(logLine(atMs, 'WARN', prefix + message, networkClient));
+  log(logLine(atMs, 'WARN', prefix + message, networkClientLogger));
   if (ip !== undefined) return;
-  const failed = failedLookUps.get(environment) ?? new Map<string, number>();
-  const isRemembered = atMs < (failed.get(address.host) ?? Number.NEGATIVE_INFINITY) + failedLookUpMs;
-  if (!isRemembered) failedLookUps.set(environment, failed.set(address.host, atMs));
-  const reason = isRemembered ? '' : ': Temporary failure in name resolution';
+  const failureTimes = failedLookUps.get(environment) ?? new Map<string, number>();
+  const isCached = atMs < (failureTimes.get(address.host) ?? Number.NEGATIVE_INFINITY) + negativeDnsTtlMs;
+  if (!isCached) failedLookUps.set(environment, failureTimes.set(address.host, atMs));
+  const reason = isCached ? '' : ': Temporary failure in name resolution';
   log(`java.net.UnknownHostException: ${address.host}${reason}`);
 }
 

@@ -1,13 +1,16 @@
 import type { MetadataResponseBroker } from '../protocol/messages/metadata';
 import type { NodeConnection } from '../protocol/network';
-import { answers, type ClientIdentity, reconnectPauseMs, warnUnreachable } from './bootstrap';
-import type { Patience } from './patience';
+import { type ClientIdentity, isAnswering, reconnectPauseMs, warnUnreachable } from './bootstrap';
+import type { RetryDeadline } from './retryDeadline';
 
-/** Why a call to a certain broker was never sent: the client found no such broker, or the broker does not answer. */
-export type NotSent = 'noNodeTimeout' | 'noSendTimeout';
+/** Why a call to a specific broker was never sent: the client found no such broker, or the broker does not answer. */
+export type NotSentReason = 'noNodeTimeout' | 'noSendTimeout';
 
-/** A call stays assigned to a broker while the connection gets no answer, and loses it after a refusal. */
-export function whyNotSent({ environment }: ClientIdentity, brokers: readonly MetadataResponseBroker[]): NotSent {
+/**
+ * If the connection attempt gets no answer, the call remains assigned to its broker. If the connection is refused, the
+ * call has no broker.
+ */
+export function whyNotSent({ environment }: ClientIdentity, brokers: readonly MetadataResponseBroker[]): NotSentReason {
   return brokers.some((broker) => environment.network.lookUp(broker).isSilent) ? 'noSendTimeout' : 'noNodeTimeout';
 }
 
@@ -23,23 +26,23 @@ export function findBroker(
   client: ClientIdentity,
   nodeId: number,
   brokers: () => readonly MetadataResponseBroker[] | undefined,
-  patience: Patience,
+  deadline: RetryDeadline,
   requestTimeoutMs: number,
-  waitsForLeft: boolean,
-): NodeConnection | NotSent | 'left' | undefined {
+  waitsForReturn: boolean,
+): NodeConnection | NotSentReason | 'left' | undefined {
   for (let failures = 0; ; failures++) {
-    const known = brokers();
-    if (!known) return undefined;
-    const broker = known.find((each) => each.nodeId === nodeId);
+    const knownBrokers = brokers();
+    if (!knownBrokers) return undefined;
+    const broker = knownBrokers.find((each) => each.nodeId === nodeId);
     if (!broker) {
-      if (!waitsForLeft) return 'left';
-      if (!patience.pauseUntilChange()) return 'noNodeTimeout';
+      if (!waitsForReturn) return 'left';
+      if (!deadline.pauseUntilChange()) return 'noNodeTimeout';
       continue;
     }
     const connection = client.environment.network.connect(broker);
     if (!connection) warnUnreachable(client, nodeId, broker);
-    else if (answers(client, connection)) return connection;
+    else if (isAnswering(client, connection)) return connection;
     const pauseMs = connection ? requestTimeoutMs : reconnectPauseMs(failures);
-    if (!patience.pause(pauseMs)) return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
+    if (!deadline.pause(pauseMs)) return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
   }
 }

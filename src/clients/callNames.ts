@@ -6,7 +6,7 @@ import { exceptionOf, type JavaException } from './exceptions';
 export type CallName = (method: string, apiKey: ApiName, nodeId?: number) => string;
 
 /** Requests with their own names (KafkaAdminClient of 2.8). */
-const lookups: Readonly<Record<string, string>> = {
+const specialCallNames: Readonly<Record<string, string>> = {
   'listOffsets Metadata': 'metadata',
   'deleteRecords Metadata': 'topicsMetadata',
   'alterConsumerGroupOffsets OffsetCommit': 'commitOffsets',
@@ -29,14 +29,14 @@ const handlers: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Up to 2.8 most requests have the method's name. */
-export const namedCall: CallName = (method, apiKey, nodeId) => {
+export const legacyCallName: CallName = (method, apiKey, nodeId) => {
   if (apiKey === 'ListOffsets') return `listOffsets on broker ${nodeId}`;
   if (apiKey === 'FindCoordinator') return 'findCoordinator';
-  return lookups[`${method} ${apiKey}`] ?? method;
+  return specialCallNames[`${method} ${apiKey}`] ?? method;
 };
 
 /** Since 3.0 the name comes from AdminApiDriver: "offsetFetch(api=FIND_COORDINATOR)". */
-export const drivenCall: CallName = (method, apiKey) => {
+export const driverCallName: CallName = (method, apiKey) => {
   const handler = handlers.get(method);
   // describeTopics asks for the brokers first.
   if (handler === undefined) return method === 'describeTopics' ? 'listNodes' : method;
@@ -44,7 +44,7 @@ export const drivenCall: CallName = (method, apiKey) => {
 };
 
 /** The exception for a request that the node does not offer. */
-export function unsupported(apiKey: ApiName): JavaException {
+export function unsupportedApiError(apiKey: ApiName): JavaException {
   return exceptionOf(failure('UNSUPPORTED_VERSION', `The node does not support ${apiKeyText(apiKey)}`));
 }
 

@@ -11,7 +11,7 @@ export interface ClientVersion {
   readonly looksUpLeadersAgain: boolean;
   /** The name of the method that lists groups, also in timeout messages. */
   readonly groupListing: 'listConsumerGroups' | 'listGroups';
-  /** If a broker leaves the metadata while a call waits for it, the client looks up its successor (4.3). */
+  /** If a broker leaves the metadata while a call waits for it, the client looks up another broker (4.3). */
   readonly looksUpLeftBrokers: boolean;
   /** Each record of a refused batch gets its own error, not the same one for all (3.x). */
   readonly tellsRecordErrors: boolean;
@@ -22,14 +22,14 @@ export interface ClientVersion {
    * requested (otherwise it drops idempotence with a warning), or always.
    */
   readonly refusesInFlight: 'constructor' | 'asked' | 'always';
-  /** The producer's constructor reports an unknown compression.type, not its configuration. */
+  /** If true, KafkaProducer's constructor reports an unknown compression.type. Otherwise ProducerConfig does. */
   readonly looksUpCompression: boolean;
   /** Sticky assignors: members keep partitions only from the latest generation, or from any (KAFKA-12984). */
   readonly stickyRules: 'latest-generation' | 'each-generation';
   /** Default of partition.assignment.strategy, by the assignors' names. */
   readonly defaultAssignors: readonly string[];
   /**
-   * An assignor that is named twice is used twice, refused, or used once. In the last case empty names are refused
+   * An assignor that is listed twice is used twice, refused, or used once. In the last case empty names are refused
    * (KIP-1161).
    */
   readonly repeatedAssignors: 'used' | 'refused' | 'left-out';
@@ -37,7 +37,7 @@ export interface ClientVersion {
   readonly subscriptionVersion: 1 | 3;
   /** The values of group.protocol. `preview`: settings that a protocol does not allow are not refused yet. */
   readonly groupProtocols: 'classic' | 'preview' | 'both';
-  /** The log lines of a consumer protocol member that was refused for good. */
+  /** The log lines of a consumer protocol member that got a fatal error. */
   readonly heartbeats: {
     readonly request: string;
     /** The class that logs them. */
@@ -51,9 +51,9 @@ export interface ClientVersion {
   readonly memberLogger: 'AbstractCoordinator' | 'ConsumerCoordinator';
   /** Default of a consumer's session.timeout.ms. */
   readonly sessionTimeoutMs: number;
-  /** The message if an admin client of controllers has reached a broker. */
+  /** The message if an address in bootstrap.controllers belongs to a broker. */
   readonly mismatchedEndpoint: string;
-  /** The line before each error of a controller that got a metadata request; null if there is none. */
+  /** The client logs this line before each error if it sent Metadata to a controller. Null if there is no such line. */
   readonly fatalMetadataUpdate: string | null;
   /** NetworkClient's word for a node to which it cannot connect. */
   readonly nodeNoun: 'Broker' | 'Node';
@@ -63,7 +63,7 @@ export interface ClientVersion {
   readonly endsMetadataReason: string;
   /** The error if a transactional producer sends before initTransactions. */
   readonly untimelySend: (partition: string) => string;
-  /** The record still enters a batch, and stays there until it expires. */
+  /** A record that is sent before initTransactions is still added to a batch, and expires there. */
   readonly keepsUntimelyRecords: boolean;
   /** Messages of errors that differ from those of 4.3. */
   readonly errorTexts: Partial<Record<ErrorCode, string>>;
@@ -79,7 +79,7 @@ export interface ClientVersion {
   readonly endsExpiry: string;
   /** Parts of a split batch that are still too large are halved. */
   readonly halvesSplitBatches: boolean;
-  /** A producer's request without an answer in time gets its own error, not that of a closed connection. */
+  /** If a produce request times out, its error is REQUEST_TIMED_OUT instead of NETWORK_EXCEPTION. */
   readonly tellsTimeouts: boolean;
   /** What an admin client says that it failed to alter. */
   readonly alteredOffsets: string;
@@ -91,11 +91,11 @@ export interface ClientVersion {
   readonly transactionTimeout: (ms: number, step: string) => string;
   /** auto.offset.reset may be a duration (KIP-1106, 4.0). */
   readonly resetsByDuration: boolean;
-  /** The error for a value of auto.offset.reset. {} stands for the value. */
+  /** The error for an invalid auto.offset.reset. {} is replaced by the value. */
   readonly offsetResets: string;
   /** After a truncation, the consumer's message has its positions with their epochs, not only the diverging offsets. */
   readonly listsTruncations: boolean;
-  /** A broker's text shows whether it is fenced (since 4.0). */
+  /** Node.toString shows whether a broker is fenced (since 4.0). */
   readonly nodesShowFencing: boolean;
   /** The logger that reports the end of kafka-broker-api-versions' client thread. 4.x logs nothing. */
   readonly legacyAdminLogger: string | undefined;

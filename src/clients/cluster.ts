@@ -1,12 +1,19 @@
 import type { ApiName, Request, Response } from '../protocol/messages';
 import type { MetadataResponseBroker, MetadataResponseTopic } from '../protocol/messages/metadata';
 import type { InFlight, NodeConnection } from '../protocol/network';
-import { answers, awaitAnswer, type ClientIdentity, reach, reconnectPauseMs, warnUnreachable } from './bootstrap';
-import { unsupported } from './callNames';
+import {
+  awaitAnswer,
+  type ClientIdentity,
+  connectToAny,
+  isAnswering,
+  reconnectPauseMs,
+  warnUnreachable,
+} from './bootstrap';
+import { unsupportedApiError } from './callNames';
 import type { JavaException } from './exceptions';
 
-/** After a jump of the clock, the failed attempts of at most this time are logged, ms. */
-const longestWarnedMs = 300_000;
+/** After the clock jumps, only the failed attempts in this last period (ms) are logged. */
+const warningWindowMs = 300_000;
 
 /** A node with its open connection. */
 export interface ConnectedNode {
@@ -23,10 +30,10 @@ export class ClusterMetadata {
   private readonly connections = new Map<number, NodeConnection>();
   /** The number of failed connections to each node, and the time of the next attempt (cluster time, ms). */
   private readonly failedConnects = new Map<number, { readonly count: number; readonly nextMs: number }>();
-  private correlation = 1;
-  /** How often metadata turned out to be stale, because a connection closed or a node had another role. */
+  private lastCorrelationId = 1;
+  /** How many times the metadata was stale, because a connection closed or a node had another role. */
   staleCount = 0;
-  /** Set when the asked node is a controller, which does not serve metadata to clients. */
+  /** Set when the connected node is a controller, which does not serve metadata to clients. */
   refusal: JavaException | undefined;
 
   constructor(readonly identity: ClientIdentity) {}
@@ -38,15 +45,15 @@ export class ClusterMetadata {
 
   /** The correlation id of the last request. */
   get correlationId(): number {
-    return this.correlation;
+    return this.lastCorrelationId;
   }
 
   /**
-   * A connection to any known node or one of the bootstrap list. If no node answers at once, the client logs its
+   * A connection to any known node or one of the bootstrap list. If no node answers immediately, the client logs its
    * warnings and tries until the timeout (ms). Then the result is undefined.
    */
   bootstrap(timeoutMs: number): NodeConnection | undefined {
-    return (this.nodes.length > 0 ? this.anyNode() : undefined) ?? reach(this.identity, timeoutMs);
+    return (this.nodes.length > 0 ? this.anyNode() : undefined) ?? connectToAny(this.identity, timeoutMs);
   }
 
   /** A connection to any node that answers now, known nodes first; undefined if there is none. Logs nothing. */
@@ -54,7 +61,7 @@ export class ClusterMetadata {
     const { network } = this.identity.environment;
     for (const address of [...this.nodes, ...this.identity.addresses]) {
       const connection = network.connect(address);
-      if (connection && answers(this.identity, connection)) return connection;
+      if (connection && isAnswering(this.identity, connection)) return connection;
     }
     return undefined;
   }
@@ -67,9 +74,9 @@ export class ClusterMetadata {
     timeoutMs: number,
     take: (response: Response<A>) => T = (response) => response as unknown as T,
   ): InFlight<T> {
-    const asked = awaitAnswer(this.identity, this.send(connection, apiKey, request, timeoutMs, take), timeoutMs);
-    if (asked.state === 'unsupported' && apiKey === 'Metadata') this.refusal = unsupported(apiKey);
-    return asked;
+    const inFlight = awaitAnswer(this.identity, this.send(connection, apiKey, request, timeoutMs, take), timeoutMs);
+    if (inFlight.state === 'unsupported' && apiKey === 'Metadata') this.refusal = unsupportedApiError(apiKey);
+    return inFlight;
   }
 
   /** Sends a request. Polling the network completes the answer. */
@@ -80,7 +87,7 @@ export class ClusterMetadata {
     timeoutMs: number,
     take: (response: Response<A>) => T,
   ): InFlight<T> {
-    const options = { clientId: this.identity.clientId, correlationId: ++this.correlation, timeoutMs };
+    const options = { clientId: this.identity.clientId, correlationId: ++this.lastCorrelationId, timeoutMs };
     return connection.send(apiKey, request, options, take);
   }
 
@@ -95,26 +102,26 @@ export class ClusterMetadata {
     timeoutMs: number,
   ): readonly MetadataResponseTopic[] {
     const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation };
-    const asked = this.ask(connection, 'Metadata', request, timeoutMs, ({ brokers, topics }) => {
+    const inFlight = this.ask(connection, 'Metadata', request, timeoutMs, ({ brokers, topics }) => {
       this.nodes = brokers;
       return Array.from(topics, (topic) => ({ ...topic, partitions: topic.partitions }));
     });
-    return asked.value ?? [];
+    return inFlight.value ?? [];
   }
 
   /** A node in the last metadata. */
-  described(nodeId: number): MetadataResponseBroker | undefined {
+  findNode(nodeId: number): MetadataResponseBroker | undefined {
     return this.nodes.find((each) => each.nodeId === nodeId);
   }
 
   /** A connection to a node, if metadata has the node and it answers now. Reuses an open connection. */
   node(nodeId: number): ConnectedNode | undefined {
-    const known = this.connections.get(nodeId);
-    if (known) return { nodeId, connection: known };
-    const address = this.described(nodeId);
+    const openConnection = this.connections.get(nodeId);
+    if (openConnection) return { nodeId, connection: openConnection };
+    const address = this.findNode(nodeId);
     const connection = address && this.identity.environment.network.connect(address);
     if (address && !connection) this.warnOfAttempts(address);
-    if (!connection || !answers(this.identity, connection)) return undefined;
+    if (!connection || !isAnswering(this.identity, connection)) return undefined;
     this.failedConnects.delete(nodeId);
     this.connections.set(nodeId, connection);
     return { nodeId, connection };
@@ -129,18 +136,18 @@ export class ClusterMetadata {
   }
 
   /**
-   * Warns that a connection failed, at the pace of a client's attempts. With a wrong address, all attempts since the
-   * last warning have failed too, although the clock has jumped over them.
+   * Logs one warning for each connection attempt that a real client would have made. With a wrong address, all attempts
+   * since the last warning have failed too, although the clock has jumped over them.
    */
   private warnOfAttempts(node: MetadataResponseBroker): void {
     const { clock, network } = this.identity.environment;
     const { nowMs } = clock;
-    const isWrong = (each: MetadataResponseBroker) => network.lookUp(each).isWrong;
-    const fromMs = isWrong(node) ? nowMs - longestWarnedMs : nowMs;
+    const hasWrongAddress = (each: MetadataResponseBroker) => network.lookUp(each).isWrong;
+    const fromMs = hasWrongAddress(node) ? nowMs - warningWindowMs : nowMs;
     // A failure makes the client ask any node for new metadata. If all addresses are wrong, that fails too.
-    const tried = [node, ...(this.nodes.every(isWrong) ? this.nodes : [])];
+    const triedNodes = [node, ...(this.nodes.every(hasWrongAddress) ? this.nodes : [])];
     const attempts: (readonly [number, MetadataResponseBroker])[] = [];
-    for (const each of tried) {
+    for (const each of triedNodes) {
       let { count = 0, nextMs = nowMs } = this.failedConnects.get(each.nodeId) ?? {};
       for (nextMs = Math.max(nextMs, fromMs); nextMs <= nowMs; nextMs += reconnectPauseMs(count++))
         attempts.push([nextMs, each]);
@@ -150,7 +157,9 @@ export class ClusterMetadata {
       warnUnreachable(this.identity, each.nodeId, each, atMs);
   }
 
-  /** Notes that a connection closed or that its node has another role. */
+  /**
+   * Drops the connection and marks the metadata as stale. Call it if the connection closed or the node's role changed.
+   */
   disconnect(nodeId: number): void {
     this.staleCount++;
     this.connections.delete(nodeId);

@@ -15,8 +15,8 @@ export class ConfigRefused extends Error {
   }
 }
 
-function refusedValue(name: string, value: string, why: string): ConfigRefused {
-  return new ConfigRefused(`Invalid value ${value} for configuration ${name}: ${why}`);
+function refusedValue(name: string, value: string, reason: string): ConfigRefused {
+  return new ConfigRefused(`Invalid value ${value} for configuration ${name}: ${reason}`);
 }
 
 /** A number of a client's configuration (ConfigDef.Type INT or LONG, Range.atLeast). @throws ConfigRefused */
@@ -25,7 +25,7 @@ export function readNumber(
   name: string,
   fallback: number,
   type: 'INT' | 'LONG' = 'INT',
-  least = 0,
+  min = 0,
 ): number {
   const text = properties.get(name)?.trim();
   if (text === undefined) return fallback;
@@ -33,7 +33,7 @@ export function readNumber(
   if (!/^[-+]?\d+$/.test(text) || BigInt(text.replace('+', '')) > limit || BigInt(text.replace('+', '')) < -limit - 1n)
     throw refusedValue(name, text, `Not a number of type ${type}`);
   const value = Number(text);
-  if (value < least) throw refusedValue(name, text, `Value must be at least ${least}`);
+  if (value < min) throw refusedValue(name, text, `Value must be at least ${min}`);
   return value;
 }
 
@@ -46,20 +46,25 @@ export function readFlag(properties: Properties, name: string, fallback: boolean
 }
 
 /**
- * Checks that a value is one of some words (ConfigDef.ValidString, or CaseInsensitiveValidString).
+ * Checks that a value is in the allowed list (ConfigDef.ValidString, or CaseInsensitiveValidString).
  * @throws ConfigRefused
  */
-export function checkWord(properties: Properties, name: string, words: readonly string[], ignoringCase = false): void {
+export function checkOneOf(
+  properties: Properties,
+  name: string,
+  allowed: readonly string[],
+  ignoringCase = false,
+): void {
   const text = properties.get(name)?.trim();
-  if (text === undefined || words.includes(ignoringCase ? text.toUpperCase() : text)) return;
+  if (text === undefined || allowed.includes(ignoringCase ? text.toUpperCase() : text)) return;
   throw refusedValue(
     name,
     text,
-    `String must be one of${ignoringCase ? ' (case insensitive)' : ''}: ${words.join(', ')}`,
+    `String must be one of${ignoringCase ? ' (case insensitive)' : ''}: ${allowed.join(', ')}`,
   );
 }
 
-/** The release's classes that a setting may name. Other classes cannot exist here. */
+/** Kafka's own partitioner classes. The simulator cannot load other classes. */
 const partitioners = new Set(
   ['internals.DefaultPartitioner', 'UniformStickyPartitioner', 'RoundRobinPartitioner'].map(
     (name) => `org.apache.kafka.clients.producer.${name}`,
@@ -74,10 +79,10 @@ export function checkPartitioner(properties: Properties): void {
 }
 
 /**
- * Checks settings with a user's classes, such as interceptor.classes (AbstractConfig.getConfiguredInstances). None of
- * these classes can exist here. Returns the constructor's exception.
+ * Checks settings with a user's classes, such as interceptor.classes (AbstractConfig.getConfiguredInstances). The
+ * simulator cannot load such classes. Returns the constructor's exception.
  */
-export function missingInstance(properties: Properties, client: 'producer' | 'consumer'): JavaException | undefined {
+export function missingClassError(properties: Properties, client: 'producer' | 'consumer'): JavaException | undefined {
   for (const setting of ['metric.reporters', 'interceptor.classes']) {
     const [name] = (properties.get(setting) ?? '').split(',').map((each) => each.trim());
     if (name === '' || name === undefined || name === 'org.apache.kafka.common.metrics.JmxReporter') continue;

@@ -1,8 +1,8 @@
 import type { ApiName } from '../protocol/messages';
 import type { JavaException } from './exceptions';
 
-/** Requests that a client of controllers can send (NodeProvider.supportsUseControllers). */
-export const controllersAnswer: ReadonlySet<ApiName> = new Set<ApiName>([
+/** Requests that a client with bootstrap.controllers can send (NodeProvider.supportsUseControllers). */
+export const apisOfControllers: ReadonlySet<ApiName> = new Set<ApiName>([
   'DescribeCluster',
   'DescribeAcls',
   'CreateAcls',
@@ -20,8 +20,8 @@ export const controllersAnswer: ReadonlySet<ApiName> = new Set<ApiName>([
   'UnregisterBroker',
 ]);
 
-/** The error of such a client's other calls, before it sends anything. */
-export const onlyForBrokers: JavaException = {
+/** With bootstrap.controllers, all other calls fail with this error before anything is sent. */
+export const brokerOnlyError: JavaException = {
   exception: 'org.apache.kafka.common.errors.UnsupportedEndpointTypeException',
   message: 'This Admin API is not yet supported when communicating directly with the controller quorum.',
 };

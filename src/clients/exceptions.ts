@@ -1,7 +1,7 @@
 import type { Failure } from '../protocol/errors';
 import { exceptionFacts } from './exceptionFacts';
 
-const common = 'org.apache.kafka.common.errors.';
+const errorsPackage = 'org.apache.kafka.common.errors.';
 
 /** A Java exception as tools print it. */
 export interface JavaException {
@@ -14,12 +14,12 @@ export interface JavaException {
 /** The exception that a client throws for a failure (Errors.exception(message)). */
 export function exceptionOf({ errorCode, errorMessage }: Failure): JavaException {
   const [name, text] = exceptionFacts[errorCode === 'NONE' ? 'UNKNOWN_SERVER_ERROR' : errorCode];
-  return { exception: name.includes('.') ? name : common + name, message: errorMessage ?? text };
+  return { exception: name.includes('.') ? name : errorsPackage + name, message: errorMessage ?? text };
 }
 
 /** org.apache.kafka.common.errors.TimeoutException */
 export function timeoutException(message: string): JavaException {
-  return { exception: `${common}TimeoutException`, message };
+  return { exception: `${errorsPackage}TimeoutException`, message };
 }
 
 /** Throwable.toString(). */

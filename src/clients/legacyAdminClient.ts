@@ -6,18 +6,18 @@ import {
   awaitAnswer,
   bootstrapNodes,
   type ClientIdentity,
-  reach,
+  connectToAny,
   resolveBootstrap,
   warnUnreachable,
 } from './bootstrap';
-import { unsupported } from './callNames';
+import { unsupportedApiError } from './callNames';
 import type { ClientEnvironment } from './environment';
 import { type JavaException, throwableText, timeoutException } from './exceptions';
 import { clientVersions } from './versions';
 
 const requestTimeoutMs = 5000;
-const disconnected = { exception: 'org.apache.kafka.common.errors.DisconnectException', message: null };
-const notSent = timeoutException(`Failed to send request after ${requestTimeoutMs} ms.`);
+const disconnectError = { exception: 'org.apache.kafka.common.errors.DisconnectException', message: null };
+const sendTimeoutError = timeoutException(`Failed to send request after ${requestTimeoutMs} ms.`);
 
 /**
  * The separate client of kafka-broker-api-versions (BrokerApiVersionsCommand.AdminClient). It sends its requests to
@@ -33,8 +33,8 @@ export class LegacyAdminClient {
     environment: ClientEnvironment,
     { bootstrapServers, properties }: AdminClientSettings,
   ): LegacyAdminClient | { readonly thrown: JavaException } {
-    const checked = readAdminSettings(properties, clientVersions[environment.profile.toolVersion].adminClient);
-    if ('thrown' in checked) return checked;
+    const settings = readAdminSettings(properties, clientVersions[environment.profile.toolVersion].adminClient);
+    if ('thrown' in settings) return settings;
     const noAddress = 'No resolvable bootstrap urls given in bootstrap.servers';
     const addresses = resolveBootstrap(environment, bootstrapServers, noAddress);
     if ('thrown' in addresses)
@@ -58,15 +58,15 @@ export class LegacyAdminClient {
    * answers.
    */
   findAllBrokers(): readonly MetadataResponseBroker[] | undefined {
-    const reached = reach(this.identity, 1);
-    if (!reached) return undefined;
-    const asked = reached.send('Metadata', { topics: [] }, this.sendOptions(), ({ brokers }) => brokers);
-    const { state, value } = awaitAnswer(this.identity, asked, requestTimeoutMs);
-    if (state === 'unsupported') this.logExit(unsupported('Metadata'));
+    const connection = connectToAny(this.identity, 1);
+    if (!connection) return undefined;
+    const request = connection.send('Metadata', { topics: [] }, this.sendOptions(), ({ brokers }) => brokers);
+    const { state, value } = awaitAnswer(this.identity, request, requestTimeoutMs);
+    if (state === 'unsupported') this.logExit(unsupportedApiError('Metadata'));
     return value;
   }
 
-  /** The exception ends the client's network thread, which is logged. */
+  /** Logs that the exception has ended the client's network thread. */
   private logExit(thrown: JavaException): void {
     const { clock, log, profile } = this.identity.environment;
     const { legacyAdminLogger: logger } = clientVersions[profile.toolVersion];
@@ -81,13 +81,13 @@ export class LegacyAdminClient {
     const connection = network.connect(broker);
     if (!connection) {
       warnUnreachable(this.identity, broker.nodeId, broker);
-      if (!network.lookUp(broker).isSilent) return disconnected;
+      if (!network.lookUp(broker).isSilent) return disconnectError;
       clock.sleep(requestTimeoutMs);
-      return notSent;
+      return sendTimeoutError;
     }
-    const asked = connection.send('ApiVersions', {}, this.sendOptions(), ({ apiKeys }) => apiKeys);
-    const { state, value } = awaitAnswer(this.identity, asked, requestTimeoutMs);
-    return value ?? (state === 'waiting' ? notSent : disconnected);
+    const request = connection.send('ApiVersions', {}, this.sendOptions(), ({ apiKeys }) => apiKeys);
+    const { state, value } = awaitAnswer(this.identity, request, requestTimeoutMs);
+    return value ?? (state === 'waiting' ? sendTimeoutError : disconnectError);
   }
 
   private sendOptions() {

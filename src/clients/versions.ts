@@ -1,6 +1,6 @@
 import { factsByRelease } from '../profiles/releases';
 import type { AdminClientDefinitions } from './adminDefinitions';
-import { drivenCall, namedCall } from './callNames';
+import { driverCallName, legacyCallName } from './callNames';
 import type { ClientVersion } from './clientVersion';
 import { transactionTimeoutReasons } from './transactionTimeouts';
 
@@ -78,7 +78,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     listsTruncations: true,
     nodesShowFencing: false,
     legacyAdminLogger: 'kafka.admin.BrokerApiVersionsCommand$AdminClient',
-    callName: namedCall,
+    callName: legacyCallName,
     noNodeTimeout: timedOutCall,
     noSendTimeout: timedOutCall,
     unansweredTimeout: timedOutCall,
@@ -112,7 +112,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     logsCommitTimeouts: true,
     transactionTimeout: transactionTimeout39,
     listsTruncations: false,
-    callName: drivenCall,
+    callName: driverCallName,
     noNodeTimeout: (callName) => `Timed out waiting for a node assignment. Call: ${callName}`,
     noSendTimeout: (callName) => `Timed out waiting to send the call. Call: ${callName}`,
   },

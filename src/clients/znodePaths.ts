@@ -1,5 +1,5 @@
 /**
- * Why a path is invalid, in ZooKeeper's words (org.apache.zookeeper.common.PathUtils.validatePath). Undefined for a
+ * ZooKeeper's error message for an invalid path (org.apache.zookeeper.common.PathUtils.validatePath). Undefined for a
  * valid path.
  */
 export function pathProblem(path: string): string | undefined {
@@ -7,11 +7,11 @@ export function pathProblem(path: string): string | undefined {
   if (!path.startsWith('/')) return 'Path must start with / character';
   if (path.length === 1) return undefined;
   if (path.endsWith('/')) return 'Path must not end with / character';
-  const reason = firstFault(path);
+  const reason = firstProblem(path);
   return reason && `Invalid path string "${path}" caused by ${reason}`;
 }
 
-function firstFault(path: string): string | undefined {
+function firstProblem(path: string): string | undefined {
   for (let i = 1; i < path.length; i++) {
     const character = path[i]!;
     const before = path[i - 1];

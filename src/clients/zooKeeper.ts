@@ -8,7 +8,7 @@ import { isLocal } from './bootstrap';
  */
 export class ZooKeeperClient {
   private session: string | undefined;
-  /** The client's identities: its address, and what it has authenticated. */
+  /** The client's identities: its address, and the users that it has authenticated as. */
   private identities: readonly Identity[] = [{ scheme: 'ip', id: '127.0.0.1' }];
 
   constructor(
@@ -20,17 +20,17 @@ export class ZooKeeperClient {
 
   /** getData and getChildren; undefined if the znode does not exist. */
   read(path: string): ZnodeContent | undefined {
-    return this.server.read(this.full(path));
+    return this.server.read(this.withChroot(path));
   }
 
   /** getChildren in the server's order. The shell sorts most of its output. */
   children(path: string): readonly string[] {
-    return this.server.children(this.full(path));
+    return this.server.children(this.withChroot(path));
   }
 
   /** exists */
   stat(path: string): ZnodeStat | undefined {
-    return this.server.stat(this.full(path));
+    return this.server.stat(this.withChroot(path));
   }
 
   /** Creates a znode. Returns its path, to which a sequential znode adds its number. */
@@ -43,8 +43,8 @@ export class ZooKeeperClient {
   }): ZnodeOutcome<string> {
     const { path, data, isSequential, isEphemeral, acl = null } = znode;
     const session = isEphemeral ? { id: this.session, timeoutMs: this.sessionTimeoutMs } : null;
-    const made = { path: this.full(path), data, isSequential, acl, session };
-    const outcome = this.server.create(made, this.identities);
+    const request = { path: this.withChroot(path), data, isSequential, acl, session };
+    const outcome = this.server.create(request, this.identities);
     if ('failed' in outcome) return outcome;
     this.session = outcome.ok.session ?? this.session;
     return { ok: outcome.ok.path.slice(this.chroot.length) };
@@ -52,38 +52,38 @@ export class ZooKeeperClient {
 
   /** setData */
   set(path: string, data: string, version: number | undefined): ZnodeOutcome<undefined> {
-    return this.server.set(this.full(path), data, version, this.identities);
+    return this.server.set(this.withChroot(path), data, version, this.identities);
   }
 
   /** delete */
   delete(path: string, version: number | undefined): ZnodeOutcome<undefined> {
-    return this.server.delete(this.full(path), version, this.identities);
+    return this.server.delete(this.withChroot(path), version, this.identities);
   }
 
   /** Whether the client may read an existing znode (getData and getChildren). */
   mayRead(path: string): boolean {
-    return this.server.mayRead(this.full(path), this.identities);
+    return this.server.mayRead(this.withChroot(path), this.identities);
   }
 
   /** getACL */
   acl(path: string): ZnodeOutcome<readonly ZnodeAcl[]> {
-    return this.server.acl(this.full(path), this.identities);
+    return this.server.acl(this.withChroot(path), this.identities);
   }
 
   /** setACL */
   setAcl(path: string, acl: readonly ZnodeAcl[], version: number | undefined): ZnodeOutcome<undefined> {
-    return this.server.setAcl(this.full(path), acl, version, this.identities);
+    return this.server.setAcl(this.withChroot(path), acl, version, this.identities);
   }
 
   /**
    * addAuthInfo: "digest" with "name:password", or "ip", which changes nothing. The server does not know other schemes
    * and ends the session. Then the result is false.
    */
-  addIdentity(scheme: string, proof: string): boolean {
+  addIdentity(scheme: string, credentials: string): boolean {
     if (scheme === 'ip') return true;
     if (scheme !== 'digest') return false;
-    const digest = process.getBuiltinModule('node:crypto').createHash('sha1').update(proof).digest('base64');
-    const id = `${proof.split(':', 1)[0]}:${digest}`;
+    const digest = process.getBuiltinModule('node:crypto').createHash('sha1').update(credentials).digest('base64');
+    const id = `${credentials.split(':', 1)[0]}:${digest}`;
     if (!this.identities.some((known) => known.scheme === scheme && known.id === id))
       this.identities = [...this.identities, { scheme, id }];
     return true;
@@ -111,7 +111,7 @@ export class ZooKeeperClient {
     this.session = undefined;
   }
 
-  private full(path: string): string {
+  private withChroot(path: string): string {
     return this.chroot === '' ? path : path === '/' ? this.chroot : this.chroot + path;
   }
 }

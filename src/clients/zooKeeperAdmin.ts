@@ -1,32 +1,37 @@
 import { placeShifted, type RackedBroker } from '../cluster/placement/shiftedPlacer';
-import { addedAssignmentProblem, newAssignmentProblem, placeNew, requirePlace } from '../cluster/zookeeper/assignments';
+import {
+  addedAssignmentProblem,
+  newAssignmentProblem,
+  placeNew,
+  requireCountFits,
+} from '../cluster/zookeeper/assignments';
 import { collides, hasCollisionChars, topicNameProblem } from '../model/topicNames';
 import { type Failure, failure, noError } from '../protocol/errors';
 import type { ScramMechanism } from '../protocol/security';
 import { logLine } from '../text/logLine';
 import type { QuotaEntity, TopicInZooKeeper, ZooKeeper } from '../zookeeper/zooKeeper';
-import { type NewPassword, salted } from './admin/scramCredentials';
+import { type NewPassword, saltedCredential } from './admin/scramCredentials';
 import type { NewTopic } from './admin/topics';
 import type { ClientEnvironment } from './environment';
 import type { JavaException } from './exceptions';
 import { clientVersions } from './versions';
 import { connectToZooKeeper, type ZooKeeperEnvironment } from './zooKeeperConnection';
 
-/** Partitions that fit into a tool's heap of 256 MB. Each needs about 150 bytes. */
+/** The number of partitions that fit into a tool's heap of 256 MB. Each needs about 150 bytes. */
 const maxPlacedPartitions = 1_500_000;
-/** The tool's error if there are more. */
-export const fullHeap = 'Java heap space';
+/** The tool's error if the partitions do not fit into its heap. */
+export const outOfMemoryMessage = 'Java heap space';
 
 /**
- * The older access to a cluster: tools write to ZooKeeper directly, with their own checks and messages, instead of
- * asking brokers (kafka.zk.KafkaZkClient, kafka.zk.AdminZkClient).
+ * The old way to administer a cluster: tools write to ZooKeeper directly, with their own checks and messages, instead
+ * of asking brokers (kafka.zk.KafkaZkClient, kafka.zk.AdminZkClient).
  */
 export class ZooKeeperAdmin {
   private constructor(
     private readonly environment: ClientEnvironment,
     private readonly zooKeeper: ZooKeeper,
     /** The connection has a chroot, where no broker has any data. */
-    private readonly isElsewhere: boolean,
+    private readonly hasChroot: boolean,
   ) {}
 
   /**
@@ -41,9 +46,9 @@ export class ZooKeeperAdmin {
     return new ZooKeeperAdmin(context.environment, context.zooKeeper, connected.chroot !== '');
   }
 
-  /** By name. */
+  /** Sorted by name. */
   topicNames(): readonly string[] {
-    return this.isElsewhere ? [] : this.zooKeeper.topics();
+    return this.hasChroot ? [] : this.zooKeeper.topics();
   }
 
   /** Whether the topic's deletion waits for the controller. */
@@ -52,7 +57,7 @@ export class ZooKeeperAdmin {
   }
 
   topic(name: string): TopicInZooKeeper | undefined {
-    return this.isElsewhere ? undefined : this.zooKeeper.topic(name);
+    return this.hasChroot ? undefined : this.zooKeeper.topic(name);
   }
 
   liveBrokers(): readonly number[] {
@@ -60,12 +65,12 @@ export class ZooKeeperAdmin {
   }
 
   private get brokers(): ReturnType<ZooKeeper['liveBrokers']> {
-    return this.isElsewhere ? [] : this.zooKeeper.liveBrokers();
+    return this.hasChroot ? [] : this.zooKeeper.liveBrokers();
   }
 
   /** All partitions, with topics in ZooKeeper's order. */
   partitions(): readonly { readonly topic: string; readonly partition: number }[] {
-    const names = this.isElsewhere ? [] : this.zooKeeper.children('/brokers/topics');
+    const names = this.hasChroot ? [] : this.zooKeeper.children('/brokers/topics');
     return names.flatMap((topic) =>
       (this.topic(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition })),
     );
@@ -73,13 +78,15 @@ export class ZooKeeperAdmin {
 
   /** AdminZkClient.createTopic. Replicas are placed before the name is checked. */
   createTopic({ name, partitions, replicationFactor, assignments, configs }: NewTopic, rackAware: boolean): Failure {
-    const placed = assignments ? { assignments } : this.place(partitions ?? 0, replicationFactor ?? 0, rackAware);
-    if ('errorCode' in placed) return placed;
+    const placement = assignments
+      ? { assignments }
+      : this.placeReplicas(partitions ?? 0, replicationFactor ?? 0, rackAware);
+    if ('errorCode' in placement) return placement;
     const problem = this.nameProblem(name);
     if (problem.errorCode !== 'NONE') return problem;
-    const wrong = newAssignmentProblem(placed.assignments);
-    if (wrong) return wrong;
-    this.zooKeeper.writeTopic(name, placed.assignments, configs);
+    const assignmentError = newAssignmentProblem(placement.assignments);
+    if (assignmentError) return assignmentError;
+    this.zooKeeper.writeTopic(name, placement.assignments, configs);
     return noError;
   }
 
@@ -88,42 +95,42 @@ export class ZooKeeperAdmin {
    */
   addPartitions(name: string, count: number, assignments: readonly (readonly number[])[]): Failure {
     const existing = this.topic(name)?.partitions ?? [];
-    const added = count - existing.length;
-    if (added <= 0) {
+    const addedCount = count - existing.length;
+    if (addedCount <= 0) {
       return failure(
         'INVALID_PARTITIONS',
         `The number of partitions for a topic can only be increased. Topic ${name} currently has ${existing.length} ` +
           `partitions, ${count} would not be an increase.`,
       );
     }
-    const first = (existing[0]?.replicas ?? '').split(',').map(Number);
+    const firstReplicas = (existing[0]?.replicas ?? '').split(',').map(Number);
     const { brokers } = this;
     if (assignments.length > 0) {
       const alive = new Set(brokers.map(({ id }) => id));
-      const problem = addedAssignmentProblem(assignments, existing.length, first.length, alive) ?? noError;
+      const problem = addedAssignmentProblem(assignments, existing.length, firstReplicas.length, alive) ?? noError;
       if (problem.errorCode !== 'NONE') return problem;
     }
     const startIndex = Math.max(
       0,
-      brokers.findIndex(({ id }) => id >= first[0]!),
+      brokers.findIndex(({ id }) => id >= firstReplicas[0]!),
     );
-    const placed =
+    const placement =
       assignments.length > 0
         ? { assignments }
-        : this.place(added, first.length, true, { startIndex, startPartition: existing.length });
-    if ('errorCode' in placed) return placed;
-    this.zooKeeper.writePartitions(name, placed.assignments);
+        : this.placeReplicas(addedCount, firstReplicas.length, true, { startIndex, startPartition: existing.length });
+    if ('errorCode' in placement) return placement;
+    this.zooKeeper.writePartitions(name, placement.assignments);
     return noError;
   }
 
   /** Writes a request for the controller. Returns false if there is one already. */
   markForDeletion(topic: string): boolean {
-    return this.order(`/admin/delete_topics/${topic}`, null);
+    return this.createAdminZnode(`/admin/delete_topics/${topic}`, null);
   }
 
   /** Writes a request for the controller. Returns false if there is one already. */
-  orderPreferredElection(data: string): boolean {
-    return this.order('/admin/preferred_replica_election', data);
+  requestPreferredElection(data: string): boolean {
+    return this.createAdminZnode('/admin/preferred_replica_election', data);
   }
 
   configs(type: 'topic' | 'broker', name: string): ReadonlyMap<string, string> {
@@ -131,7 +138,7 @@ export class ZooKeeperAdmin {
   }
 
   /** Names with a znode below /config/TYPE, in ZooKeeper's order. */
-  configured(path: string): readonly string[] {
+  configuredNames(path: string): readonly string[] {
     return this.zooKeeper.children(`/config/${path}`);
   }
 
@@ -159,7 +166,7 @@ export class ZooKeeperAdmin {
   /** Removes and adds credentials of a user. */
   setCredentials(user: string, deleted: readonly ScramMechanism[], passwords: readonly NewPassword[]): void {
     if (deleted.length + passwords.length === 0) return;
-    const upsertions = passwords.map((password) => salted(user, password, this.environment.chance));
+    const upsertions = passwords.map((password) => saltedCredential(user, password, this.environment.chance));
     this.zooKeeper.writeCredentials(user, deleted, upsertions);
   }
 
@@ -174,20 +181,20 @@ export class ZooKeeperAdmin {
       log(logLine(clock.nowMs, 'WARN', message, 'kafka.zk.KafkaZkClient'));
   }
 
-  private order(path: string, data: string | null): boolean {
+  private createAdminZnode(path: string, data: string | null): boolean {
     return !('failed' in this.zooKeeper.create({ path, data, isSequential: false, acl: null, session: null }, []));
   }
 
   /** AdminZkClient.getBrokerMetadatas and AdminUtils.assignReplicasToBrokers. */
-  private place(
+  private placeReplicas(
     partitions: number,
     replicationFactor: number,
     rackAware: boolean,
     start?: Parameters<typeof placeShifted>[4],
   ): { readonly assignments: readonly (readonly number[])[] } | Failure {
     const brokers: readonly RackedBroker[] = this.brokers;
-    const racked = brokers.filter(({ rack }) => rack !== null).length;
-    if (rackAware && racked > 0 && racked < brokers.length)
+    const countWithRack = brokers.filter(({ rack }) => rack !== null).length;
+    if (rackAware && countWithRack > 0 && countWithRack < brokers.length)
       return failure(
         'UNKNOWN_SERVER_ERROR',
         'Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment ' +
@@ -199,12 +206,12 @@ export class ZooKeeperAdmin {
     const { words } = this.environment.profile;
     if (replicationFactor > brokers.length)
       return failure('INVALID_REPLICATION_FACTOR', words.tooFewBrokers(replicationFactor, brokers.length));
-    if (partitions > maxPlacedPartitions) return failure('UNKNOWN_SERVER_ERROR', fullHeap);
-    const placedOn = rackAware ? brokers : brokers.map(({ id }) => ({ id, rack: null }));
-    const placed = () => placeShifted(placedOn, partitions, replicationFactor, this.environment.chance, start);
-    if (!start) return { assignments: placeNew(partitions, placed) };
-    requirePlace(start.startPartition + partitions);
-    return { assignments: placed() };
+    if (partitions > maxPlacedPartitions) return failure('UNKNOWN_SERVER_ERROR', outOfMemoryMessage);
+    const candidates = rackAware ? brokers : brokers.map(({ id }) => ({ id, rack: null }));
+    const placement = () => placeShifted(candidates, partitions, replicationFactor, this.environment.chance, start);
+    if (!start) return { assignments: placeNew(partitions, placement) };
+    requireCountFits(start.startPartition + partitions);
+    return { assignments: placement() };
   }
 
   /** AdminZkClient.validateTopicCreate */

@@ -11,8 +11,8 @@ import { zooKeeperAnswers } from './zooKeeper';
 const connectionTimeoutMs = 30_000;
 
 /** The interval between connection attempts, ms. */
-const attemptMs = 1101;
-const reconnects = 'Closing socket connection. Attempting reconnect except it is a SessionExpiredException.';
+const retryIntervalMs = 1101;
+const reconnectText = 'Closing socket connection. Attempting reconnect except it is a SessionExpiredException.';
 
 /** Everything that a client of ZooKeeper uses. */
 export interface ZooKeeperEnvironment {
@@ -20,7 +20,10 @@ export interface ZooKeeperEnvironment {
   readonly zooKeeper: ZooKeeper;
 }
 
-/** Parses the connect string and connects. If no server answers, the connection's timeout passes. */
+/**
+ * Parses the connect string and connects. If no server answers, it waits until the connection timeout and returns the
+ * exception.
+ */
 export function connectToZooKeeper(
   { environment, zooKeeper }: ZooKeeperEnvironment,
   connectString: string,
@@ -31,10 +34,10 @@ export function connectToZooKeeper(
   const deadlineMs = clock.nowMs + connectionTimeoutMs;
   const { host, port } = parsed.addresses[0]!;
   while (clientVersions[profile.toolVersion].warnsOfRefusedZooKeeper && isLocal(host) && clock.nowMs < deadlineMs) {
-    const message = `Session 0x0 for server localhost/127.0.0.1:${port}, ${reconnects}`;
+    const message = `Session 0x0 for server localhost/127.0.0.1:${port}, ${reconnectText}`;
     log(logLine(clock.nowMs, 'WARN', message, 'org.apache.zookeeper.ClientCnxn'));
     log('java.net.ConnectException: Connection refused');
-    clock.sleep(Math.min(attemptMs, deadlineMs - clock.nowMs));
+    clock.sleep(Math.min(retryIntervalMs, deadlineMs - clock.nowMs));
   }
   clock.sleep(deadlineMs - clock.nowMs);
   return {

@@ -22,12 +22,12 @@ export function addAcl(turn: Turn, { resourceType, resourceName, patternType, ..
     return failure('INVALID_REQUEST', 'The only valid name for the CLUSTER resource is kafka-cluster');
   const acl: AclBinding = { resourceType, resourceName, patternType, ...entryOf(entry) };
   const names = Object.keys(acl) as (keyof AclBinding)[];
-  const isThere = turn.acls().some((each) => names.every((name) => each[name] === acl[name]));
-  // ZooKeeper's lists have no ids. Here their ids only show which entry came first.
+  const exists = turn.acls().some((each) => names.every((name) => each[name] === acl[name]));
+  // ACLs in ZooKeeper have no ids. The id that we give them only keeps the order of the entries.
   const id = turn.controller.quorum.holdsMetadata
     ? randomUuid(() => turn.chance.bytes(16), turn.profile.idsMayStartWithDash)
     : String(turn.nextOffset()).padStart(12, '0');
-  if (!isThere) turn.emit({ type: 'AccessControlEntryRecord', id, ...acl });
+  if (!exists) turn.emit({ type: 'AccessControlEntryRecord', id, ...acl });
   return noError;
 }
 

@@ -8,6 +8,7 @@ import type { ClusterView, Turn } from '../model/turn';
 
 /** The reasons for which brokers opened new connections to each other during a turn. */
 export class NewConnections {
+  /** Brokers that started. */
   readonly started = new Set<number>();
   /** Brokers that became the leader of a partition. */
   readonly leaders = new Set<number>();
@@ -19,33 +20,35 @@ export class NewConnections {
    * Begins and ends the faults of wrong inter-broker addresses. An address that changes dynamically does no harm until
    * a broker opens a new connection to it.
    */
-  settle(turn: Turn): void {
+  updateAddressFaults(turn: Turn): void {
     const { started, leaders, hasNewController } = this;
     if (started.size + leaders.size === 0 && !hasNewController && !this.isReconfigured) return;
     const addresses = new Addresses(turn);
-    const lasting = turn.cuts().filter(({ misleads }) => misleads);
-    if (lasting.length === 0 && addresses.areUsual) return;
+    const activeFaults = turn.cuts().filter(({ misleads }) => misleads);
+    if (activeFaults.length === 0 && addresses.areDefault) return;
     const brokers = turn.nodes().filter(isBroker);
     const controller = turn.controller.quorum.holdsMetadata ? undefined : turn.node(turn.activeController().id);
-    const wanted = brokers.flatMap((broker) => {
+    const expectedFaults = brokers.flatMap((broker) => {
       const { id } = broker;
-      const had = lasting.filter(({ node }) => node === id).map(({ misleads }) => misleads);
-      const isUsed = had.includes('brokers') || started.size > 0 || leaders.has(id) || hasNewController;
-      // Brokers in containers all find the same addresses, and so do the others.
-      const origins = [true, false].map((isIn) => brokers.find((each) => each.id !== id && !!each.container === isIn));
-      const isWrong = isUsed && origins.some((origin) => origin && !addresses.finds(origin, broker));
-      const before = had.find((misleads) => misleads !== 'brokers');
-      const connecting = started.has(id)
+      const affectedPeers = activeFaults.filter(({ node }) => node === id).map(({ misleads }) => misleads);
+      const isUsed = affectedPeers.includes('brokers') || started.size > 0 || leaders.has(id) || hasNewController;
+      // Test from one broker inside a container and one outside. Brokers of the same kind resolve addresses alike.
+      const origins = [true, false].map((inside) =>
+        brokers.find((each) => each.id !== id && !!each.container === inside),
+      );
+      const isWrong = isUsed && origins.some((origin) => origin && !addresses.reachesPeer(origin, broker));
+      const earlierPeer = affectedPeers.find((misleads) => misleads !== 'brokers');
+      const connectingPeer = started.has(id)
         ? 'controller'
-        : (before ?? (hasNewController && broker.registered ? 'new-controller' : undefined));
-      const unheard = controller && !addresses.finds(controller, broker) ? connecting : undefined;
-      return [...(isWrong ? [fault(id, 'brokers')] : []), ...(unheard ? [fault(id, unheard)] : [])];
+        : (earlierPeer ?? (hasNewController && broker.registered ? 'new-controller' : undefined));
+      const controllerFault = controller && !addresses.reachesPeer(controller, broker) ? connectingPeer : undefined;
+      return [...(isWrong ? [fault(id, 'brokers')] : []), ...(controllerFault ? [fault(id, controllerFault)] : [])];
     });
-    for (const { node, misleads } of lasting)
-      if (!wanted.some((each) => each.broker === node && each.misleads === misleads))
+    for (const { node, misleads } of activeFaults)
+      if (!expectedFaults.some((each) => each.broker === node && each.misleads === misleads))
         turn.emit(faultRecord(fault(node, misleads!), null));
-    for (const each of wanted)
-      if (!lasting.some(({ node, misleads }) => each.broker === node && each.misleads === misleads))
+    for (const each of expectedFaults)
+      if (!activeFaults.some(({ node, misleads }) => each.broker === node && each.misleads === misleads))
         turn.emit(faultRecord(each, turn.nowMs));
   }
 }
@@ -59,7 +62,7 @@ export function addressProblem(view: ClusterView, broker: ClusterNode): string |
   const addresses = new Addresses(view);
   if (!isBroker(broker)) return undefined;
   const { bound, advertised } = addresses.listenersOf(broker);
-  const mayClash = (node: ClusterNode) => isBroker(node) && (node.port === broker.port || !addresses.areUsual);
+  const mayClash = (node: ClusterNode) => isBroker(node) && (node.port === broker.port || !addresses.areDefault);
   const others = view.nodes().filter((node) => node.id !== broker.id && mayClash(node));
   const portsOf = (node: ClusterNode) =>
     node.container ? [node.port] : addresses.listenersOf(node).bound.map(({ port }) => port);
@@ -69,10 +72,11 @@ export function addressProblem(view: ClusterView, broker: ClusterNode): string |
       return `it cannot listen on ${host}, because its own name is ${innerHosts(broker)[0]}`;
   }
   for (const port of portsOf(broker)) {
-    const user =
+    const portOwner =
       view.nodes().find((node) => isController(node) && controllerPort(node) === port) ??
       others.find((node) => hasProcess(node) && portsOf(node).includes(port));
-    if (user || isZooKeeperAt(view, port)) return `port ${port} is taken by ${user ? `node ${user.id}` : 'ZooKeeper'}`;
+    if (portOwner || isZooKeeperAt(view, port))
+      return `port ${port} is taken by ${portOwner ? `node ${portOwner.id}` : 'ZooKeeper'}`;
   }
   // Only brokers with ZooKeeper compare their addresses (KafkaServer.createBrokerInfo).
   if (view.controller.quorum.holdsMetadata) return undefined;

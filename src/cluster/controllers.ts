@@ -6,8 +6,8 @@ import { dualWriteController } from './zookeeper/dualWrite';
 import { zooKeeperController } from './zookeeper/zooKeeperController';
 
 /**
- * The controller for a profile and the phase of its migration. Code that creates a view passes it on
- * (ClusterView.controller).
+ * The controller for a profile and the phase of its migration. Code that creates a view uses it as
+ * ClusterView.controller.
  */
 export function controllerOf({ mode }: Profile, phase: MigrationPhase = 'not-started'): Controller {
   if (mode === 'kraft') return kraftController;

@@ -7,17 +7,17 @@ import type { ClusterView, Turn } from '../model/turn';
 type DirFault = 'failed-dir' | 'full-disk' | 'offline-dir';
 
 /** The directories of a broker that have this fault. */
-export function dirsWith(view: ClusterView, kind: DirFault, broker: ClusterNode): readonly string[] {
+export function dirsWithFault(view: ClusterView, kind: DirFault, broker: ClusterNode): readonly string[] {
   return allDirsOf(broker).filter(
     (dir) => view.faultSinceMs(kind, dirTarget.write({ broker: broker.id, dir })) !== undefined,
   );
 }
 
 /** Ends these faults in one directory of a broker, or in all of them. */
-export function endDirFaults(turn: Turn, kinds: readonly DirFault[], broker: ClusterNode, only?: string): void {
+export function endDirFaults(turn: Turn, kinds: readonly DirFault[], broker: ClusterNode, onlyDir?: string): void {
   for (const kind of kinds)
-    for (const dir of dirsWith(turn, kind, broker))
-      if (only === undefined || dir === only) turn.emit(faultRecord({ kind, broker: broker.id, dir }, null));
+    for (const dir of dirsWithFault(turn, kind, broker))
+      if (onlyDir === undefined || dir === onlyDir) turn.emit(faultRecord({ kind, broker: broker.id, dir }, null));
 }
 
 /** Whether a directory has replicas, copies of them, or the metadata log. */
@@ -30,11 +30,12 @@ export function hasLogs(view: ClusterView, broker: ClusterNode, dir: string): bo
 }
 
 /**
- * Why a full disk keeps a broker from starting, in kafka-lab's words. The broker must rebuild the indexes of logs that
- * it did not close. Its process ends there, even if its other directories have space.
+ * kafka-lab's own error message if a full disk prevents the start of a broker. The broker must rebuild the indexes of
+ * logs that it did not close. That fails on a full disk, and the process exits, even if its other directories have
+ * space.
  */
 export function whyDiskIsTooFull(view: ClusterView, broker: ClusterNode): string | undefined {
   const isUnclosed = (dir: string) => broker.process === 'killed' || view.failedDirs(broker.id).has(dir);
-  const dir = dirsWith(view, 'full-disk', broker).find((each) => isUnclosed(each) && hasLogs(view, broker, each));
+  const dir = dirsWithFault(view, 'full-disk', broker).find((each) => isUnclosed(each) && hasLogs(view, broker, each));
   return dir && `${dir} is full. Free some space: kafka-lab fault clear ${broker.id}`;
 }

@@ -10,7 +10,7 @@ import {
 } from '../model/records';
 import type { ClusterView } from '../model/turn';
 
-/** Conditions that hold in every cluster after every step. */
+/** Conditions that must be true in every cluster after every step. */
 export const invariants = {
   isrOfReplicas: 'The ISR is a part of the replicas',
   isrNotEmpty: 'Without ELR the ISR is never empty once the partition had a leader',
@@ -31,6 +31,7 @@ export interface Violation {
   readonly invariant: InvariantName;
   /** The partition or node, such as "orders-0". */
   readonly where: string;
+  /** A description of the state that violates the invariant. */
   readonly found: string;
 }
 
@@ -47,32 +48,32 @@ export interface InvariantFacts {
 export function partitionViolations(partition: Partition, facts: InvariantFacts): Violation[] {
   const { replicas, isr, elr, leader, leaderEpoch } = partition;
   const violations: Violation[] = [];
-  const demand = (invariant: InvariantName, holds: boolean, found: () => string) => {
-    if (!holds) violations.push({ invariant, where: `${partition.topic}-${partition.partition}`, found: found() });
+  const verify = (invariant: InvariantName, isMet: boolean, found: () => string) => {
+    if (!isMet) violations.push({ invariant, where: `${partition.topic}-${partition.partition}`, found: found() });
   };
-  demand(
+  verify(
     'replicasDiffer',
     (facts.mayLackReplicas || replicas.length > 0) && areDifferent(replicas),
     () => `replicas ${replicas}`,
   );
-  demand(
+  verify(
     'isrOfReplicas',
     isr.every((id) => replicas.includes(id)) && areDifferent(isr),
     () => `ISR ${isr}, replicas ${replicas}`,
   );
-  demand(
+  verify(
     'isrNotEmpty',
     facts.hasElr || isr.length > 0 || (leader === noLeader && leaderEpoch <= 0),
     () => `no ISR in leader epoch ${leaderEpoch}`,
   );
-  demand('leaderInIsr', leader === noLeader || isr.includes(leader), () => `leader ${leader}, ISR ${isr}`);
-  demand(
+  verify('leaderInIsr', leader === noLeader || isr.includes(leader), () => `leader ${leader}, ISR ${isr}`);
+  verify(
     'leaderAlive',
     leader === noLeader || !facts.hasController || facts.alive.has(leader),
     () => `leader ${leader}`,
   );
   // A replica that a reassignment removed may still be in the ELR, because PartitionChangeBuilder does not check that.
-  demand('elrApart', !elr.some((id) => isr.includes(id)), () => `ELR ${elr}, ISR ${isr}`);
+  verify('elrApart', !elr.some((id) => isr.includes(id)), () => `ELR ${elr}, ISR ${isr}`);
   return violations;
 }
 
@@ -113,45 +114,45 @@ interface WatchedTopic {
 }
 
 /** Checks that epochs grow as they must. Pass it all records of a cluster, in order. */
-export class EpochWatch {
+export class EpochChecker {
   private readonly topics = new Map<string, WatchedTopic>();
   private controllerEpoch = 0;
   private controllerId = noLeader;
 
-  /** The violations by a record. */
-  see(record: ClusterRecord): readonly Violation[] {
-    return readRecord(this.readers, record) ?? allWell;
+  /** Applies the next record and returns the violations that it causes. */
+  check(record: ClusterRecord): readonly Violation[] {
+    return readRecord(this.readers, record) ?? noViolations;
   }
 
   private readonly readers: RecordReaders<[], readonly Violation[]> = {
     ...nothing('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord', 'RegisterBrokerRecord'),
     ...nothing('UnregisterBrokerRecord', 'BrokerRegistrationChangeRecord', 'BrokerCatchUpRecord'),
     ...nothing('ThrottledFetchRecord'),
-    ControllerChangeRecord: ({ controllerId, epoch }) => this.seeController(controllerId, epoch),
+    ControllerChangeRecord: ({ controllerId, epoch }) => this.checkController(controllerId, epoch),
     RegisterControllerRecord: 'nothing',
     ClearElrRecord: ({ topicName }) => {
       for (const { name, partitions } of this.topics.values())
         if (topicName === '' || topicName === name) clearElr(partitions);
-      return allWell;
+      return noViolations;
     },
     FeatureLevelRecord: 'nothing',
     LeaderImbalanceRecord: 'nothing',
     TopicRecord: ({ topicId, name }) => {
       this.topics.set(topicId, { name, partitions: [] });
-      return allWell;
+      return noViolations;
     },
     TopicDeletionRecord: 'nothing',
     RemoveTopicRecord: ({ topicId }) => {
       this.topics.delete(topicId);
-      return allWell;
+      return noViolations;
     },
     PartitionRecord: (record) => {
       const { leader, leaderEpoch, partitionEpoch } = record;
       const epochs = { leader, leaderEpoch, partitionEpoch, eligible: 0, lastEligible: 0 };
       this.topicOf(record).partitions[record.partitionId] = epochs;
-      return allWell;
+      return noViolations;
     },
-    PartitionChangeRecord: (record) => this.seeChange(record),
+    PartitionChangeRecord: (record) => this.checkChange(record),
     ...nothing('ConfigRecord', 'AppendRecord', 'AcknowledgeRecord', 'RefusedWriteRecord', 'ConsumerRedirectRecord'),
     ...nothing('ReplicaLogsRecord', 'TransactionStateRecord', 'GroupMetadataRecord', 'GroupHeartbeatRecord'),
     ...nothing('AssignReplicasToDirsRecord', 'FormatDirectoryRecord', 'VotersRecord', 'LogDirsLostRecord'),
@@ -160,15 +161,15 @@ export class EpochWatch {
     ...nothing('RemoveUserScramCredentialRecord', 'AccessControlEntryRecord', 'RemoveAccessControlEntryRecord'),
   };
 
-  private seeController(id: number, epoch: number): readonly Violation[] {
+  private checkController(id: number, epoch: number): readonly Violation[] {
     const isNew = id !== noLeader && id !== this.controllerId;
-    const grew = isNew ? epoch > this.controllerEpoch : epoch >= this.controllerEpoch;
+    const isEpochValid = isNew ? epoch > this.controllerEpoch : epoch >= this.controllerEpoch;
     const found = `epoch ${epoch} after ${this.controllerEpoch}`;
     Object.assign(this, { controllerEpoch: epoch, controllerId: id });
-    return grew ? allWell : [{ invariant: 'controllerEpochGrows', where: `controller ${id}`, found }];
+    return isEpochValid ? noViolations : [{ invariant: 'controllerEpochGrows', where: `controller ${id}`, found }];
   }
 
-  private seeChange(record: PartitionChangeRecord): readonly Violation[] {
+  private checkChange(record: PartitionChangeRecord): readonly Violation[] {
     const { name, partitions } = this.topicOf(record);
     const before = partitions[record.partitionId];
     const after: Epochs = {
@@ -179,7 +180,7 @@ export class EpochWatch {
       lastEligible: record.lastKnownElr?.length ?? before?.lastEligible ?? 0,
     };
     partitions[record.partitionId] = after;
-    if (!before) return allWell;
+    if (!before) return noViolations;
     // With ZooKeeper the assignment is in the topic's znode. A change of only the assignment does not change the
     // partition's znode and its version.
     const changesTopicOnly =
@@ -187,7 +188,7 @@ export class EpochWatch {
       record.leader === undefined &&
       record.isr === undefined &&
       after.partitionEpoch === before.partitionEpoch;
-    if (changesTopicOnly && after.leaderEpoch === before.leaderEpoch) return allWell;
+    if (changesTopicOnly && after.leaderEpoch === before.leaderEpoch) return noViolations;
     return stepViolations(before, after, `${name}-${record.partitionId}`);
   }
 
@@ -198,7 +199,7 @@ export class EpochWatch {
   }
 }
 
-const allWell: readonly Violation[] = [];
+const noViolations: readonly Violation[] = [];
 
 /** ClearElrRecord only changes partitions that have eligible replicas. */
 function clearElr(partitions: Epochs[]): void {
@@ -209,9 +210,9 @@ function clearElr(partitions: Epochs[]): void {
 
 function stepViolations(before: Epochs, after: Epochs, where: string): readonly Violation[] {
   const violations: Violation[] = [];
-  const leaderGrew =
+  const isLeaderEpochValid =
     after.leader === before.leader ? after.leaderEpoch >= before.leaderEpoch : after.leaderEpoch > before.leaderEpoch;
-  if (!leaderGrew)
+  if (!isLeaderEpochValid)
     violations.push({
       invariant: 'leaderEpochGrows',
       where,

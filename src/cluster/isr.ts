@@ -50,7 +50,7 @@ export function nextShrinkMs(view: ClusterView, follower: ClusterNode): number {
   return Math.ceil(earliestMs / periodMs) * periodMs;
 }
 
-/** The order of an ISR that a leader writes: that of its Set, which differs between Scala and Java. */
+/** Sorts an ISR as a leader writes it. The leader uses a Set, whose order differs between Scala and Java. */
 export function orderedIsr(view: ClusterView, isr: readonly number[]): readonly number[] {
   return view.profile.isrOrder === 'java-hash-set' ? javaIntHashSetOrder(isr) : scalaSetOrder(isr, (id) => id);
 }

@@ -3,7 +3,7 @@ import { unlinkedSinceMs } from '../model/linkedNodes';
 import { isController } from '../model/liveness';
 import type { Turn } from '../model/turn';
 
-/** Cuts a link. A link that is cut already keeps its time, which decides what its nodes have missed. */
+/** Cuts a link. If it is already cut, the original time is kept, because it determines what the nodes have missed. */
 export function cutLink(turn: Turn, cut: FaultOf<'cut'>): void {
   const record = faultRecord(cut, turn.nowMs);
   if (turn.faultSinceMs('cut', record.target) !== undefined) return;
@@ -11,7 +11,10 @@ export function cutLink(turn: Turn, cut: FaultOf<'cut'>): void {
   turn.controller.quorum.noteProcess(turn, turn.node(cut.node)!);
 }
 
-/** Repairs a link. The quorum may elect a leader or lose it to a voter that was alone, and sessions go on. */
+/**
+ * Repairs a link. The quorum may then elect a leader, and a voter that was isolated may force a new election. Broker
+ * sessions continue.
+ */
 export function repairLink(turn: Turn, cut: FaultOf<'cut'>): void {
   const { quorum, sessions } = turn.controller;
   const before = turn.nodes();
@@ -26,10 +29,10 @@ export function repairLink(turn: Turn, cut: FaultOf<'cut'>): void {
       sessions.wake(turn, broker);
 }
 
-/** Sets the delay of a link, instead of its earlier one. */
+/** Sets the delay of a link. It replaces an earlier delay. */
 export function delayLink(turn: Turn, delay: FaultOf<'delay'>): void {
-  const ends = ({ node, other }: FaultOf<'delay'>): string => [node, other].sort().join();
-  const earlier = turn.delays().find((each) => ends(each) === ends(delay));
+  const linkKey = ({ node, other }: FaultOf<'delay'>): string => [node, other].sort().join();
+  const earlier = turn.delays().find((each) => linkKey(each) === linkKey(delay));
   if (earlier?.delayMs === delay.delayMs) return;
   if (earlier) turn.emit(faultRecord<'delay'>(earlier, null));
   if (delay.delayMs > 0) turn.emit(faultRecord(delay, turn.nowMs));

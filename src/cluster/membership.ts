@@ -6,7 +6,7 @@ import { brokerIdAfter } from './newNodes';
 import { type Refusal, refused, stopNode } from './nodes';
 
 /** How many partitions the error lists. */
-const namedPartitions = 3;
+const maxListed = 3;
 
 /** The id of the next broker: one more than the highest. */
 export function nextBrokerId(view: ClusterView): number {
@@ -22,18 +22,18 @@ export function nextBrokerId(view: ClusterView): number {
 }
 
 /**
- * Removes a broker for good. It shuts down, KRaft removes its registration, and the machine is gone. Refused while the
- * broker has replicas, because nothing would restore them.
+ * Removes a broker permanently. It shuts down, KRaft removes its registration, and the machine is gone. Refused while
+ * the broker has replicas, because nothing would restore them.
  */
 export function removeBroker(turn: Turn, broker: ClusterNode): Refusal | undefined {
   const { id } = broker;
   if (broker.role === 'combined') return refused(`broker ${id} is a controller too, and the quorum's voters stay`);
   if (turn.nodes().filter(isBroker).length === 1) return refused(`broker ${id} is the only one`);
-  const held = [...turn.partitionsOnBroker(id)].flat().map(({ topic, partition }) => `${topic}-${partition}`);
-  if (held.length > 0) {
-    const more = held.length > namedPartitions ? ` and ${held.length - namedPartitions} more` : '';
-    const named = held.slice(0, namedPartitions).join(', ') + more;
-    return refused(`broker ${id} has replicas of ${named}: move them first with kafka-reassign-partitions`);
+  const replicas = [...turn.partitionsOnBroker(id)].flat().map(({ topic, partition }) => `${topic}-${partition}`);
+  if (replicas.length > 0) {
+    const more = replicas.length > maxListed ? ` and ${replicas.length - maxListed} more` : '';
+    const list = replicas.slice(0, maxListed).join(', ') + more;
+    return refused(`broker ${id} has replicas of ${list}: move them first with kafka-reassign-partitions`);
   }
   const isDown = broker.process === 'stopped' || broker.process === 'killed';
   const refusal = isDown ? undefined : stopNode(turn, broker);

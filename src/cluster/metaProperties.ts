@@ -5,8 +5,8 @@ import type { MetaProperties } from '../model/storage';
 import type { ClusterView, Turn } from '../model/turn';
 
 /**
- * meta.properties of a directory; undefined if there is none. Files that kafka-storage wrote come first. kafka-lab
- * formatted all other directories of nodes.
+ * meta.properties of a directory; undefined if there is none. A file that kafka-storage wrote has priority. All other
+ * directories of nodes count as formatted by kafka-lab.
  * @param reader the node that reads it. In a copy of a real cluster, several brokers may have the same path.
  */
 export function metaPropertiesOf(
@@ -42,7 +42,7 @@ export function ownerProblem(
 
 /** Why a KRaft node cannot start with its directories. */
 export interface StorageProblem {
-  /** In Kafka's words. */
+  /** Kafka's error message. */
   readonly message: string;
   /** Which directories kafka-storage must still format. `none` if one belongs to another node or cluster. */
   readonly unformatted: 'all' | 'some' | 'none';
@@ -50,8 +50,8 @@ export interface StorageProblem {
 
 /**
  * Checks the directories of a KRaft node that starts (KafkaRaftServer.initializeLogDirs); undefined if they are fine.
- * Whether they belong to another cluster, the node only learns from the quorum. Brokers with ZooKeeper format their
- * directories themselves.
+ * The node detects a wrong cluster id only when it contacts the quorum. Brokers with ZooKeeper format their directories
+ * themselves.
  */
 export function storageProblem(view: ClusterView, node: ClusterNode): StorageProblem | undefined {
   if (metadataDirOf(node) === undefined) return undefined;
@@ -91,14 +91,15 @@ export function formatCommand(
   node: ClusterNode,
   { unformatted }: StorageProblem,
 ): string {
-  const others = unformatted === 'some' ? ' --ignore-formatted' : '';
+  const ignoreOption = unformatted === 'some' ? ' --ignore-formatted' : '';
   // Without voters in its file, a controller needs an option to join the quorum instead of starting one.
-  const joins = isController(node) && !node.properties['controller.quorum.voters'] ? ' --no-initial-controllers' : '';
-  return `kafka-storage format -t ${view.clusterId} -c ${file}${others}${joins}`;
+  const joinOption =
+    isController(node) && !node.properties['controller.quorum.voters'] ? ' --no-initial-controllers' : '';
+  return `kafka-storage format -t ${view.clusterId} -c ${file}${ignoreOption}${joinOption}`;
 }
 
-/** A starting node takes the directory id from its metadata log's directory. */
-export function takeDirectoryId(turn: Turn, { id, properties, directoryId }: ClusterNode): void {
+/** A starting node reads its directory id from its metadata log's directory. */
+export function loadDirectoryId(turn: Turn, { id, properties, directoryId }: ClusterNode): void {
   const formatted = turn.formattedDir(metadataDirOf({ properties }) ?? '');
   if (formatted && formatted.directoryId !== directoryId)
     turn.emit({ type: 'NodeConfigRecord', id, properties, directoryId: formatted.directoryId });

@@ -1,4 +1,4 @@
-import { homeOfBroker } from '../model/listeners';
+import { brokerLocation } from '../model/listeners';
 import { isController } from '../model/liveness';
 import { allDirsOf } from '../model/logDirs';
 import { controllerPort, freePort, isZooKeeperAt, listenerAt } from '../model/ports';
@@ -8,12 +8,12 @@ import { checkServerProperties } from './configs/checkServerProperties';
 import { nextBrokerId } from './membership';
 import { formatCommand, storageProblem } from './metaProperties';
 import {
-  filled,
+  fillPlaceholders,
   firstBrokerPort,
   firstControllerId,
-  mostControllers,
+  type IdAndPort,
+  maxControllers,
   newDirectoryId,
-  type Place,
   withoutVoters,
 } from './newNodes';
 import { type Refusal, refused, startNode } from './nodes';
@@ -25,7 +25,7 @@ const lastPort = 65_535;
 const rolesName = 'process.roles';
 const votersName = 'controller.quorum.voters';
 /** Configurations with the address of the quorum or ZooKeeper. */
-const leadingConfigs = [votersName, 'controller.quorum.bootstrap.servers', 'zookeeper.connect'];
+const quorumAddressConfigs = [votersName, 'controller.quorum.bootstrap.servers', 'zookeeper.connect'];
 
 /**
  * Starts a new broker with the next id, on an empty formatted disk. Returns its id or the error.
@@ -33,8 +33,8 @@ const leadingConfigs = [votersName, 'controller.quorum.bootstrap.servers', 'zook
  */
 export function addBroker(turn: Turn, lines: Lines): number | Refusal {
   const id = nextBrokerId(turn);
-  const usual = firstBrokerPort + id - 1;
-  const port = freePort(turn, usual > lastPort ? firstBrokerPort : usual);
+  const defaultPort = firstBrokerPort + id - 1;
+  const port = freePort(turn, defaultPort > lastPort ? firstBrokerPort : defaultPort);
   const { profile } = turn;
   const directoryId = profile.metaProperties === 1 ? newDirectoryId(turn.chance, profile) : undefined;
   register(turn, { id, port }, { ...profile.serverProperties, ...lines }, directoryId);
@@ -48,7 +48,11 @@ export function addBroker(turn: Turn, lines: Lines): number | Refusal {
  * must have formatted its directories. Returns its id or the error, after which the caller must roll the turn back.
  * @param file the name of the file, for the suggested commands
  */
-export function addBrokerOf(turn: Turn, file: string, given: ReadonlyMap<string, string>): number | Refusal {
+export function addBrokerFromProperties(
+  turn: Turn,
+  file: string,
+  fileLines: ReadonlyMap<string, string>,
+): number | Refusal {
   // For these, a missing line means Kafka's own default, because kafka-storage reads the same file.
   const {
     'log.dirs': _dirs,
@@ -56,60 +60,67 @@ export function addBrokerOf(turn: Turn, file: string, given: ReadonlyMap<string,
     'advertised.listeners': _,
     ...release
   } = turn.profile.serverProperties;
-  const lines = { ...release, ...Object.fromEntries(given) };
-  const refusal = whyNotHere(turn, given);
+  const lines = { ...release, ...Object.fromEntries(fileLines) };
+  const refusal = whyCannotJoin(turn, fileLines);
   if (refusal) return refused(`${file}: ${refusal.message}`);
-  const id = idOf(given)!;
+  const id = idOf(fileLines)!;
   register(turn, { id, port: freePort(turn, firstBrokerPort) }, lines, undefined);
   const broker = turn.node(id)!;
   const texts = new Map(Object.entries(broker.properties));
   const invalid = checkServerProperties(configCatalog(turn.profile.id), texts);
   if (invalid) return refused(`${file}: ${invalid.message}`);
-  const wrong = storageProblem(turn, broker);
-  if (!wrong) return startNode(turn, broker) ?? id;
-  const way = wrong.unformatted === 'none' ? 'Name another directory in log.dirs, then' : 'Format it';
-  return refused(`broker ${id} cannot start: ${wrong.message} ${way}: ${formatCommand(turn, file, broker, wrong)}`);
+  const problem = storageProblem(turn, broker);
+  if (!problem) return startNode(turn, broker) ?? id;
+  const advice = problem.unformatted === 'none' ? 'Name another directory in log.dirs, then' : 'Format it';
+  return refused(
+    `broker ${id} cannot start: ${problem.message} ${advice}: ${formatCommand(turn, file, broker, problem)}`,
+  );
 }
 
-function register(turn: Turn, place: Place, lines: Lines, directoryId: string | undefined): void {
-  const voters = turn.nodes().find(({ properties }) => properties[votersName] !== undefined);
-  const named = filled(lines, place, voters?.properties[votersName] ?? '');
-  // In a quorum that began as dynamic, no node's file names the voters.
-  const isDynamic = voters === undefined && named[votersName] !== undefined;
-  const properties = isDynamic ? withoutVoters(named, turn.nodes().filter(isController).map(controllerPort)) : named;
+function register(turn: Turn, place: IdAndPort, lines: Lines, directoryId: string | undefined): void {
+  const nodeWithVoters = turn.nodes().find(({ properties }) => properties[votersName] !== undefined);
+  const filledLines = fillPlaceholders(lines, place, nodeWithVoters?.properties[votersName] ?? '');
+  // In a quorum that began as dynamic, no node's file lists the voters.
+  const isDynamic = nodeWithVoters === undefined && filledLines[votersName] !== undefined;
+  const properties = isDynamic
+    ? withoutVoters(filledLines, turn.nodes().filter(isController).map(controllerPort))
+    : filledLines;
   turn.emit({
     type: 'RegisterNodeRecord',
     ...place,
     role: 'broker',
-    ...homeOfBroker(properties, place.port),
+    ...brokerLocation(properties, place.port),
     rack: properties['broker.rack'] ?? null,
     properties,
     ...(directoryId !== undefined && { directoryId }),
   });
 }
 
-/** Why a broker with this server.properties can't join this cluster, before any check of the single values. */
-function whyNotHere(turn: Turn, given: ReadonlyMap<string, string>): Refusal | undefined {
-  const { [rolesName]: role, 'node.id': hasNodeId } = turn.profile.serverProperties;
-  const roles = given.get(rolesName);
+/** Why a broker with this server.properties can't join this cluster, checked before the individual values. */
+function whyCannotJoin(turn: Turn, fileLines: ReadonlyMap<string, string>): Refusal | undefined {
+  const { [rolesName]: role, 'node.id': nodeIdLine } = turn.profile.serverProperties;
+  const roles = fileLines.get(rolesName);
   if (roles !== undefined && role === undefined)
     return refused(`${rolesName}=${roles} is for KRaft, and this cluster has ZooKeeper`);
   if (roles !== undefined && roles.trim() !== role)
     return refused(`${rolesName}=${roles}, and what joins so is a broker. A controller: kafka-lab controller add`);
-  const idName = hasNodeId === undefined ? 'broker.id' : 'node.id';
-  const id = idOf(given);
-  const free = `${idName}=${nextBrokerId(turn)}`;
-  if (id === undefined) return refused(`it needs an id of its own, such as ${free}`);
-  if (turn.node(id)) return refused(`id ${id} is taken. Free is ${free}`);
-  if (id >= firstControllerId && id < firstControllerId + mostControllers)
-    return refused(`id ${id} is kept for controllers. Free is ${free}`);
-  const elsewhere = leadingConfigs.find((name) => given.has(name) && !leadsHere(turn, given.get(name)!));
-  if (elsewhere !== undefined) return refused(`${elsewhere}=${given.get(elsewhere)} leads to another cluster`);
-  const { port } = homeOfBroker(Object.fromEntries(given), freePort(turn, firstBrokerPort));
+  const idName = nodeIdLine === undefined ? 'broker.id' : 'node.id';
+  const id = idOf(fileLines);
+  const freeIdLine = `${idName}=${nextBrokerId(turn)}`;
+  if (id === undefined) return refused(`it needs an id of its own, such as ${freeIdLine}`);
+  if (turn.node(id)) return refused(`id ${id} is taken. Free is ${freeIdLine}`);
+  if (id >= firstControllerId && id < firstControllerId + maxControllers)
+    return refused(`id ${id} is kept for controllers. Free is ${freeIdLine}`);
+  const foreignConfig = quorumAddressConfigs.find(
+    (name) => fileLines.has(name) && !pointsToCluster(turn, fileLines.get(name)!),
+  );
+  if (foreignConfig !== undefined)
+    return refused(`${foreignConfig}=${fileLines.get(foreignConfig)} leads to another cluster`);
+  const { port } = brokerLocation(Object.fromEntries(fileLines), freePort(turn, firstBrokerPort));
   const listeners = `listeners=PLAINTEXT://localhost:${freePort(turn, firstBrokerPort)}`;
   const listener = listenerAt(turn, port);
   if (listener !== undefined) return refused(`port ${port} is taken by ${listener}. Free is ${listeners}`);
-  const dirs = allDirsOf({ properties: Object.fromEntries(given) });
+  const dirs = allDirsOf({ properties: Object.fromEntries(fileLines) });
   for (const node of turn.nodes())
     for (const dir of allDirsOf(node))
       if (dirs.includes(dir))
@@ -117,12 +128,12 @@ function whyNotHere(turn: Turn, given: ReadonlyMap<string, string>): Refusal | u
   return undefined;
 }
 
-function idOf(given: ReadonlyMap<string, string>): number | undefined {
-  const text = given.get('node.id') ?? given.get('broker.id') ?? '';
+function idOf(fileLines: ReadonlyMap<string, string>): number | undefined {
+  const text = fileLines.get('node.id') ?? fileLines.get('broker.id') ?? '';
   return /^\d{1,9}$/.test(text) ? Number(text) : undefined;
 }
 
-function leadsHere(view: ClusterView, servers: string): boolean {
+function pointsToCluster(view: ClusterView, servers: string): boolean {
   const controllers = view.nodes().filter(isController).map(controllerPort);
   const ports = [...servers.matchAll(/:(\d+)/g)].map(([, port]) => Number(port));
   return ports.some((port) => controllers.includes(port) || isZooKeeperAt(view, port));

@@ -3,7 +3,7 @@ import { bootstrapServer, controllerPort, freePort } from '../model/ports';
 import type { Turn } from '../model/turn';
 import { modeNames } from '../profiles/profiles';
 import { isDynamicQuorum } from './kraft/features';
-import { filled, firstControllerId, firstControllerPort, newDirectoryId, withoutVoters } from './newNodes';
+import { fillPlaceholders, firstControllerId, firstControllerPort, newDirectoryId, withoutVoters } from './newNodes';
 import { type Refusal, refused, startNode } from './nodes';
 
 /**
@@ -11,13 +11,16 @@ import { type Refusal, refused, startNode } from './nodes';
  * (kafka-metadata-quorum add-controller). Returns its id or the error.
  */
 export function addController(turn: Turn): number | Refusal {
-  if (!isDynamicQuorum(turn)) return refused(whyFixed(turn));
-  const present = turn.nodes().filter(isController);
+  if (!isDynamicQuorum(turn)) return refused(staticQuorumMessage(turn));
+  const controllers = turn.nodes().filter(isController);
   const place = {
-    id: Math.max(firstControllerId - 1, ...present.map(({ id }) => id)) + 1,
-    port: freePort(turn, Math.max(firstControllerPort - 1, ...present.map(controllerPort)) + 1),
+    id: Math.max(firstControllerId - 1, ...controllers.map(({ id }) => id)) + 1,
+    port: freePort(turn, Math.max(firstControllerPort - 1, ...controllers.map(controllerPort)) + 1),
   };
-  const properties = withoutVoters(filled(turn.profile.controllerProperties, place, ''), present.map(controllerPort));
+  const properties = withoutVoters(
+    fillPlaceholders(turn.profile.controllerProperties, place, ''),
+    controllers.map(controllerPort),
+  );
   turn.emit({
     type: 'RegisterNodeRecord',
     ...place,
@@ -30,7 +33,7 @@ export function addController(turn: Turn): number | Refusal {
   return startNode(turn, turn.node(place.id)!) ?? place.id;
 }
 
-function whyFixed(turn: Turn): string {
+function staticQuorumMessage(turn: Turn): string {
   const { canMakeQuorumDynamic, kafkaVersion, mode } = turn.profile;
   if (canMakeQuorumDynamic)
     return (
@@ -38,6 +41,6 @@ function whyFixed(turn: Turn): string {
       `kafka-features --bootstrap-server ${bootstrapServer(turn)} upgrade --feature kraft.version=1`
     );
   const hasQuorum = turn.controller.quorum.defaultControllers > 0;
-  const unless = hasQuorum ? ', unless it was made with kafka-lab init --dynamic-quorum' : '';
-  return `Kafka ${kafkaVersion} with ${modeNames[mode]} adds no controllers to a cluster that is there${unless}`;
+  const hint = hasQuorum ? ', unless it was made with kafka-lab init --dynamic-quorum' : '';
+  return `Kafka ${kafkaVersion} with ${modeNames[mode]} adds no controllers to a cluster that is there${hint}`;
 }

@@ -2,7 +2,7 @@ import { randomUuid } from '../jvm/uuid';
 import type { Chance } from '../model/chance';
 import type { ClusterNode } from '../model/cluster';
 import type { ClusterPlan } from '../model/clusterPlan';
-import { addressConfigs, endpointText, homeOfBroker, listenersIn } from '../model/listeners';
+import { addressConfigs, brokerLocation, endpointText, listenersIn } from '../model/listeners';
 import type { PlainRecord } from '../model/records';
 import type { Turn } from '../model/turn';
 import type { Profile } from '../profiles/profile';
@@ -10,7 +10,7 @@ import type { Profile } from '../profiles/profile';
 /** The id of the first separate KRaft controller. A ZooKeeper cluster gets such controllers during its migration. */
 export const firstControllerId = 101;
 /** How many ids are reserved for controllers. */
-export const mostControllers = 99;
+export const maxControllers = 99;
 
 /** Port of the first broker. The other brokers have the next ports. */
 export const firstBrokerPort = 9092;
@@ -18,30 +18,30 @@ export const firstBrokerPort = 9092;
 export const firstControllerPort = 19092;
 
 /** How long a new cluster has already been running, ms. So the controller's first tasks are done. */
-const upForMs = 10_000;
+const initialUptimeMs = 10_000;
 
 /** A node's id and port. */
-export interface Place {
+export interface IdAndPort {
   readonly id: number;
   readonly port: number;
 }
 
 /** Cluster time (ms) at which the nodes of a new cluster started. */
 export function upSinceMs(plan: ClusterPlan): number {
-  return plan.startMs - upForMs;
+  return plan.startMs - initialUptimeMs;
 }
 
 /** The next broker id. Ids start at 1 and skip those of the controllers. */
 export function brokerIdAfter(id: number): number {
-  return id + 1 === firstControllerId ? firstControllerId + mostControllers : id + 1;
+  return id + 1 === firstControllerId ? firstControllerId + maxControllers : id + 1;
 }
 
 /**
  * Ids and ports of the first brokers, which may be controllers too.
- * @param firstPort of the first of them
+ * @param firstPort the port of the first broker
  */
-function brokerPlaces(firstPort: number, count: number): readonly Place[] {
-  const places: Place[] = [];
+function brokerIdsAndPorts(firstPort: number, count: number): readonly IdAndPort[] {
+  const places: IdAndPort[] = [];
   for (let id = 1; places.length < count; id = brokerIdAfter(id)) places.push({ id, port: firstPort + id - 1 });
   return places;
 }
@@ -51,8 +51,8 @@ function brokerPlaces(firstPort: number, count: number): readonly Place[] {
  * the controllers' ports.
  * @param firstPort of the first broker
  */
-export function plannedPlaces({ brokers, plannedBrokers }: ClusterPlan, firstPort: number): readonly Place[] {
-  if (!plannedBrokers) return brokerPlaces(firstPort, brokers);
+export function plannedIdsAndPorts({ brokers, plannedBrokers }: ClusterPlan, firstPort: number): readonly IdAndPort[] {
+  if (!plannedBrokers) return brokerIdsAndPorts(firstPort, brokers);
   const ids = plannedBrokers.map(({ id }) => id);
   const firstId = Math.min(...ids);
   const isSparse = Math.max(...ids) - firstId >= firstControllerPort - firstBrokerPort;
@@ -61,18 +61,18 @@ export function plannedPlaces({ brokers, plannedBrokers }: ClusterPlan, firstPor
 
 /**
  * Ids and ports of separate controllers.
- * @param firstId of the first of them
+ * @param firstId the id of the first controller
  */
-export function controllerPlaces(count: number, firstId = firstControllerId): readonly Place[] {
+export function controllerIdsAndPorts(count: number, firstId = firstControllerId): readonly IdAndPort[] {
   return Array.from({ length: count }, (_, index) => ({ id: firstId + index, port: firstControllerPort + index }));
 }
 
 /**
- * The id of a new cluster's first controller. It is only unusual if planned brokers use ids that are reserved for
- * controllers.
+ * The id of a new cluster's first controller. It differs from `firstControllerId` only if planned brokers use ids that
+ * are reserved for controllers.
  */
 export function plannedControllerId({ plannedBrokers = [] }: ClusterPlan): number {
-  const last = firstControllerId + mostControllers - 1;
+  const last = firstControllerId + maxControllers - 1;
   const isTaken = plannedBrokers.some(({ id }) => id >= firstControllerId && id <= last);
   return isTaken ? Math.max(last, ...plannedBrokers.map(({ id }) => id)) + 1 : firstControllerId;
 }
@@ -81,8 +81,8 @@ export function plannedControllerId({ plannedBrokers = [] }: ClusterPlan): numbe
  * The records of an existing node and its process.
  * @param sinceMs start of the process, ms
  */
-export function* nodeUp(
-  { id, port }: Place,
+export function* runningNodeRecords(
+  { id, port }: IdAndPort,
   role: ClusterNode['role'],
   properties: Readonly<Record<string, string>>,
   sinceMs: number,
@@ -92,7 +92,7 @@ export function* nodeUp(
     type: 'RegisterNodeRecord',
     id,
     role,
-    ...(role === 'controller' ? { host: 'localhost', port } : homeOfBroker(properties, port)),
+    ...(role === 'controller' ? { host: 'localhost', port } : brokerLocation(properties, port)),
     rack: properties['broker.rack'] ?? null,
     properties,
     ...(directoryId !== undefined && { directoryId }),
@@ -109,9 +109,9 @@ export function* initialConfigs({ profile }: Turn, { brokerConfigs }: ClusterPla
 }
 
 /** A server.properties with the node's id, its port and the quorum's voters filled in. */
-export function filled(
+export function fillPlaceholders(
   properties: Readonly<Record<string, string>>,
-  { id, port }: Place,
+  { id, port }: IdAndPort,
   voters: string,
 ): Readonly<Record<string, string>> {
   const fill = (text: string) =>
@@ -130,19 +130,19 @@ export function withoutVoters(
   return { 'controller.quorum.bootstrap.servers': ports.map((port) => `localhost:${port}`).join(), ...properties };
 }
 
-/** The brokers' lines for a separate controller, which has its own listener. */
+/** Removes the address settings from the brokers' properties. A separate controller has its own listener. */
 export function withoutAddresses(lines: ClusterNode['properties']): ClusterNode['properties'] {
   return Object.fromEntries(Object.entries(lines).filter(([name]) => !addressConfigs.includes(name)));
 }
 
-/** The lines of a combined node. Its controller always listens at the port that the other nodes know. */
+/** The properties of a combined node. Its controller always listens at the port that the other nodes know. */
 export function withControllerListener(lines: ClusterNode['properties'], port: number): ClusterNode['properties'] {
-  const ofBroker = listenersIn(lines).bound.map(endpointText);
-  return { ...lines, listeners: [...ofBroker, `CONTROLLER://localhost:${port}`].join() };
+  const brokerListeners = listenersIn(lines).bound.map(endpointText);
+  return { ...lines, listeners: [...brokerListeners, `CONTROLLER://localhost:${port}`].join() };
 }
 
 /** controller.quorum.voters. */
-export function votersText(controllers: readonly Place[]): string {
+export function votersText(controllers: readonly IdAndPort[]): string {
   return controllers.map(({ id, port }) => `${id}@localhost:${port}`).join();
 }
 

@@ -24,7 +24,9 @@ export function answeringBroker(view: ClusterView): ClusterNode | undefined {
   return view.nodes().find((node) => isBroker(node) && isAlive(node));
 }
 
-/** The effective configurations of the controller's node. Here KRaft controllers have the brokers' file. */
+/**
+ * The effective configurations of the controller's node. Here KRaft controllers use the same properties as the brokers.
+ */
 export function controllerTexts(view: ClusterView): ConfigTexts {
   const active = view.node(view.activeController().id);
   return effectiveConfigs(brokerConfigState(view, active && isBroker(active) ? active : answeringBroker(view)));

@@ -4,11 +4,11 @@ import { aliveBrokerIds, hasProcess, isAlive, isBroker, isHeartbeating, noteLagg
 import type { ClusterView, Turn } from '../model/turn';
 import { addressProblem } from './brokerAddresses';
 import { endDirFaults, whyDiskIsTooFull } from './fullDisks';
-import { formatCommand, type StorageProblem, storageProblem, takeDirectoryId } from './metaProperties';
+import { formatCommand, loadDirectoryId, type StorageProblem, storageProblem } from './metaProperties';
 import { setProcess } from './processes';
 import { whyDirsAreTooFew } from './replicaDirs';
 
-/** Why a command on a node is refused, in kafka-lab's words. */
+/** Why a command on a node is refused. The message is kafka-lab's own, not Kafka's. */
 export interface Refusal {
   readonly kind: 'refused';
   readonly message: string;
@@ -20,7 +20,7 @@ export interface Refusal {
 export const refused = (message: string): Refusal => ({ kind: 'refused', message });
 
 const wrongState = (node: ClusterNode, state: NonNullable<Refusal['state']>): Refusal => ({
-  ...refused(`${title(node)} is ${state}`),
+  ...refused(`${nodeName(node)} is ${state}`),
   state,
 });
 
@@ -28,24 +28,25 @@ const wrongState = (node: ClusterNode, state: NonNullable<Refusal['state']>): Re
 export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused') return wrongState(node, 'frozen');
   if (node.process === 'running') return wrongState(node, 'running already');
-  const tooFull = whyDiskIsTooFull(turn, node);
-  if (tooFull !== undefined) return refused(`${title(node)} cannot start: ${tooFull}`);
+  const diskError = whyDiskIsTooFull(turn, node);
+  if (diskError !== undefined) return refused(`${nodeName(node)} cannot start: ${diskError}`);
   endDirFaults(turn, ['offline-dir'], node);
-  const tooFew = whyDirsAreTooFew(turn, node);
-  if (tooFew !== undefined)
-    return refused(`${title(node)} cannot start: ${tooFew}. Another disk: kafka-lab fault lose-disk ${node.id}`);
-  const wrong = storageProblem(turn, node);
-  if (wrong) return refused(`${title(node)} cannot start: ${wrong.message} ${wayToFormat(turn, node, wrong)}`);
+  const dirsError = whyDirsAreTooFew(turn, node);
+  if (dirsError !== undefined)
+    return refused(`${nodeName(node)} cannot start: ${dirsError}. Another disk: kafka-lab fault lose-disk ${node.id}`);
+  const storageError = storageProblem(turn, node);
+  if (storageError)
+    return refused(`${nodeName(node)} cannot start: ${storageError.message} ${formatAdvice(turn, node, storageError)}`);
   const problem = turn.controller.sessions.startProblem(turn, node);
   if (problem !== undefined) return refused(problem);
-  const taken = addressProblem(turn, node);
-  if (taken !== undefined) return refused(`${title(node)} cannot start: ${taken}`);
-  takeDirectoryId(turn, node);
+  const addressError = addressProblem(turn, node);
+  if (addressError !== undefined) return refused(`${nodeName(node)} cannot start: ${addressError}`);
+  loadDirectoryId(turn, node);
   setProcess(turn, node, 'running');
   return undefined;
 }
 
-/** A second process with the id of a running broker is always refused, in the release's words. */
+/** A second process with the id of a running broker is always refused, with the error message of the Kafka release. */
 export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
   if (!isAlive(node))
     return refused(`broker ${node.id} has no session that a second one could meet: kafka-lab broker start ${node.id}`);
@@ -58,7 +59,7 @@ export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
 export function stopNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
     return refused(
-      `${title(node)} is frozen and does not hear SIGTERM: ` +
+      `${nodeName(node)} is frozen and does not hear SIGTERM: ` +
         `kafka-lab fault resume ${node.id}, or kafka-lab broker kill ${node.id}`,
     );
   if (node.process !== 'running') return wrongState(node, 'not running');
@@ -112,7 +113,7 @@ export function registerBroker(turn: Turn, node: ClusterNode): void {
 }
 
 /** The commands that format a node's directories. */
-function wayToFormat(turn: Turn, node: ClusterNode, problem: StorageProblem): string {
+function formatAdvice(turn: Turn, node: ClusterNode, problem: StorageProblem): string {
   const { id, role } = node;
   if (problem.unformatted === 'none') return `An empty disk: kafka-lab fault lose-disk ${id} --unformatted`;
   const file = `server-${id}.properties`;
@@ -120,11 +121,14 @@ function wayToFormat(turn: Turn, node: ClusterNode, problem: StorageProblem): st
   return `Format it: ${config}, then ${formatCommand(turn, file, node, problem)}`;
 }
 
-function title(node: ClusterNode): string {
+function nodeName(node: ClusterNode): string {
   return `${node.role === 'controller' ? 'controller' : 'broker'} ${node.id}`;
 }
 
-/** The followers on a broker that answers again fetch what they missed. So do the followers of its leaders. */
+/**
+ * The followers on a broker that answers again fetch what they missed. So do the followers of the partitions that it
+ * leads.
+ */
 function letFollowersFetch(turn: Turn, brokerId: number): void {
   turn.laggards.add(brokerId);
   const alive = aliveBrokerIds(turn);

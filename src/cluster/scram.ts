@@ -9,13 +9,13 @@ export function credentialOf(upsertion: ScramCredentialUpsertion): ScramCredenti
   // Loaded on use, because loading takes 3 ms.
   const { createHash, createHmac } = process.getBuiltinModule('node:crypto');
   const digest = digests[mechanism];
-  const keyed = (text: string) => createHmac(digest, saltedPassword).update(text).digest();
+  const hmac = (text: string) => createHmac(digest, saltedPassword).update(text).digest();
   return {
     name,
     mechanism,
     salt: Buffer.from(salt).toString('base64'),
-    storedKey: createHash(digest).update(keyed('Client Key')).digest('base64'),
-    serverKey: keyed('Server Key').toString('base64'),
+    storedKey: createHash(digest).update(hmac('Client Key')).digest('base64'),
+    serverKey: hmac('Server Key').toString('base64'),
     iterations,
   };
 }

@@ -1,6 +1,6 @@
 import { commonEndOffset } from '../log/lineage';
 import { batchesOf } from '../log/read';
-import { isServed } from '../log/replication';
+import { hasActiveLeader } from '../log/replication';
 import { slowFetch, writtenAtMs } from '../log/slowLinks';
 import type { Partition } from '../model/cluster';
 import { brokerConfigMs } from '../model/effectiveConfig';
@@ -15,14 +15,14 @@ import { orderedIsr } from './isr';
  * replica.lag.time.max.ms. Null if there is none.
  */
 export function nextLagShrinkMs(view: ClusterView, brokerId: number): number | null {
-  const firstMs = shrinks(view, brokerId).reduce((least, { atMs }) => Math.min(least, atMs), never);
+  const firstMs = shrinkTimes(view, brokerId).reduce((earliest, { atMs }) => Math.min(earliest, atMs), never);
   return firstMs === never ? null : firstMs;
 }
 
 /** Removes the follower from the ISRs in which it has lagged for too long (Partition.maybeShrinkIsr). */
 export function dropSlowFollower(turn: Turn, brokerId: number): void {
   const write = turn.controller.partitions.isrWriter(turn);
-  for (const { partition, atMs } of shrinks(turn, brokerId)) {
+  for (const { partition, atMs } of shrinkTimes(turn, brokerId)) {
     const others = partition.isr.filter((id) => id !== brokerId);
     if (atMs <= turn.nowMs) write(partition, orderedIsr(turn, others));
   }
@@ -31,11 +31,12 @@ export function dropSlowFollower(turn: Turn, brokerId: number): void {
 const never = Number.POSITIVE_INFINITY;
 
 /** When (ms) each leader removes the follower. Leaders check the lag after every half of the allowed time. */
-function shrinks(view: ClusterView, brokerId: number): { readonly partition: Partition; readonly atMs: number }[] {
+function shrinkTimes(view: ClusterView, brokerId: number): { readonly partition: Partition; readonly atMs: number }[] {
   const lagMs = brokerConfigMs(view, view.node(brokerId), 'replica.lag.time.max.ms');
   const periodMs = Math.max(1, Math.floor(lagMs / 2));
   return view.partitionsWithLogsOn(brokerId).flatMap((partition) => {
-    if (partition.leader === brokerId || !partition.isr.includes(brokerId) || !isServed(view, partition)) return [];
+    if (partition.leader === brokerId || !partition.isr.includes(brokerId) || !hasActiveLeader(view, partition))
+      return [];
     // A leader that cannot reach its controller cannot change the ISR.
     if (view.node(partition.leader)?.controllerCutSinceMs !== undefined) return [];
     const overdueMs = Math.min(...overdueTimesMs(view, partition, brokerId, lagMs));
@@ -52,19 +53,20 @@ function* overdueTimesMs(view: ClusterView, partition: Partition, id: number, la
   const leader = logs.get(partition.leader);
   if (!leader) return;
   const follower = logs.get(id) ?? emptyLog(id);
-  const held = commonEndOffset(leader, follower);
-  // A slow follower goes on asking, so it has caught up until the first record that it does not get.
+  const commonEnd = commonEndOffset(leader, follower);
+  // A slow follower still sends fetches. It counts as caught up until the leader writes a record that it does not get.
   const slowMs = view.faultSinceMs('slow-follower', String(id));
   if (slowMs !== undefined) {
-    const [missing] = batchesOf(view, partition, leader, held);
-    if (missing) yield Math.max(slowMs, missing.maxTimestampMs) + lagMs;
+    const [missingBatch] = batchesOf(view, partition, leader, commonEnd);
+    if (missingBatch) yield Math.max(slowMs, missingBatch.maxTimestampMs) + lagMs;
   }
   // A follower that has missed an election does not fetch from the new leader.
-  const unawareMs = knowsEpoch(view, partition, id) ? undefined : view.node(id)?.newsCutSinceMs;
-  const cutMs = unlinkedSinceMs(view, id, partition.leader) ?? stalledSinceMs(view, id, partition.leader) ?? unawareMs;
-  const confirmed = Math.min(held, Math.max(follower.fetchedOffset, leader.highWatermark));
-  if (cutMs !== undefined && confirmed < leader.endOffset)
-    yield Math.max(cutMs + lagMs, writtenAtMs(view, partition, leader, confirmed) + 1);
+  const staleSinceMs = knowsEpoch(view, partition, id) ? undefined : view.node(id)?.newsCutSinceMs;
+  const cutMs =
+    unlinkedSinceMs(view, id, partition.leader) ?? stalledSinceMs(view, id, partition.leader) ?? staleSinceMs;
+  const confirmedOffset = Math.min(commonEnd, Math.max(follower.fetchedOffset, leader.highWatermark));
+  if (cutMs !== undefined && confirmedOffset < leader.endOffset)
+    yield Math.max(cutMs + lagMs, writtenAtMs(view, partition, leader, confirmedOffset) + 1);
   const slow = slowFetch(view, partition, leader, follower);
   if (slow) yield Math.max(slow.caughtUpMs + lagMs, slow.writtenMs) + 1;
 }

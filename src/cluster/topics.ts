@@ -47,7 +47,7 @@ export function createTopic(
     if (problem) return problem;
   }
   let topicId: string;
-  // A copy with the seed of its original draws the ids that it already has.
+  // A copied cluster with the same seed as its original generates ids that are already in use. Skip them.
   do topicId = randomUuid(() => turn.chance.bytes(16), turn.profile.idsMayStartWithDash);
   while (turn.partitionById(topicId, 0));
   turn.emit({ type: 'TopicRecord', topicId, name: topic.name });
@@ -58,15 +58,16 @@ export function createTopic(
 }
 
 /**
- * Adds partitions up to `count`. `byHand` has the new partitions' replicas, if the request names them.
- * @param room how many records the request may still write; beyond that it fails, but the earlier partitions remain
+ * Adds partitions up to `count`. `manual` has the new partitions' replicas, if the request lists them.
+ * @param maxRecords how many records the request may still write; beyond that it fails, but the earlier partitions
+ * remain
  */
 export function createPartitions(
   turn: Turn,
   topic: Topic,
   count: number,
-  byHand: Assignments | undefined,
-  room: number,
+  manual: Assignments | undefined,
+  maxRecords: number,
 ): Failure | undefined {
   const { topics, partitions } = turn.controller;
   const { words } = controllerProfile(turn);
@@ -77,20 +78,20 @@ export function createPartitions(
   if (count < current) return failure('INVALID_PARTITIONS', words.partitionsNotIncreased(topic.name, current, count));
   if (count === current) return failure('INVALID_PARTITIONS', words.partitionsUnchanged(current));
   const added = count - current;
-  const placed = topics.addedReplicas(turn, byHand, existing, byHand ? added : Math.min(added, room));
-  if ('errorCode' in placed) return placed;
-  const fitting = placed.ok.slice(0, room).map((replicas, index) => [current + index, replicas] as const);
-  partitions.start(turn, topic, new Map(fitting));
-  return added > room ? failure('UNKNOWN_SERVER_ERROR') : undefined;
+  const placement = topics.addedReplicas(turn, manual, existing, manual ? added : Math.min(added, maxRecords));
+  if ('errorCode' in placement) return placement;
+  const withinLimit = placement.ok.slice(0, maxRecords).map((replicas, index) => [current + index, replicas] as const);
+  partitions.start(turn, topic, new Map(withinLimit));
+  return added > maxRecords ? failure('UNKNOWN_SERVER_ERROR') : undefined;
 }
 
-/** The error of a name, independent of other topics. */
+/** Checks the syntax of a topic name. */
 function invalidName(view: ClusterView, name: string): Failure | undefined {
   const problem = topicNameProblem(name, controllerProfile(view).words.topicNameInvalid);
   return problem === undefined ? undefined : failure('INVALID_TOPIC_EXCEPTION', problem);
 }
 
-/** Topics whose metrics would get the same name. */
+/** Returns an error if the metrics of another topic would get the same name. */
 function collidingName(view: ClusterView, name: string): Failure | undefined {
   const others = hasCollisionChars(name) ? view.topics().filter((topic) => collides(topic.name, name)) : [];
   return others.length === 0

@@ -8,19 +8,19 @@ export interface Candidate {
 }
 
 /** The completion of a line: words, or file names. */
-export type Offer = readonly Candidate[] | 'files';
+export type Completions = readonly Candidate[] | 'files';
 
 /** Candidates with a common description. */
-export const words = (texts: Iterable<string | number>, about = ''): readonly Candidate[] =>
+export const candidatesOf = (texts: Iterable<string | number>, about = ''): readonly Candidate[] =>
   Array.from(texts, (text) => ({ text: String(text), about }));
 
 /** Completes the last item of a list in one word ("a,b,c"). Items that the list already has are not offered again. */
-export function listed(current: string, candidates: readonly Candidate[]): readonly Candidate[] {
+export function completeList(current: string, candidates: readonly Candidate[]): readonly Candidate[] {
   const comma = current.lastIndexOf(',');
   if (comma < 0) return candidates;
-  const before = current.slice(0, comma + 1);
-  const there = new Set(before.split(','));
+  const prefix = current.slice(0, comma + 1);
+  const usedItems = new Set(prefix.split(','));
   return candidates
-    .filter(({ text }) => !there.has(text))
-    .map((candidate) => ({ ...candidate, text: before + candidate.text }));
+    .filter(({ text }) => !usedItems.has(text))
+    .map((candidate) => ({ ...candidate, text: prefix + candidate.text }));
 }

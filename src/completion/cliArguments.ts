@@ -1,68 +1,68 @@
 import { hasProcess } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
-import { type Candidate, type Offer, words } from './candidates';
+import { type Candidate, type Completions, candidatesOf } from './candidates';
 import { liveValues } from './liveValues';
-import type { Surroundings } from './surroundings';
+import type { CompletionSources } from './sources';
 
-type Source = (around: Surroundings, begun: string) => Offer;
+type Source = (sources: CompletionSources, prefix: string) => Completions;
 
-const live =
-  (read: (view: ClusterView, begun: string) => readonly Candidate[]): Source =>
-  (around, begun) =>
-    around.read((view) => read(view, begun)) ?? [];
+const fromCluster =
+  (read: (view: ClusterView, prefix: string) => readonly Candidate[]): Source =>
+  (sources, prefix) =>
+    sources.read((view) => read(view, prefix)) ?? [];
 
 /** Nodes whose process state fits the command. */
-const inState = (kind: 'brokers' | 'controllers', isMeant: (process: string) => boolean): Source =>
-  live((view) => liveValues[kind](view).filter(({ about }) => isMeant(about)));
-const lives = (process: string) => hasProcess({ process });
+const inState = (kind: 'brokers' | 'controllers', matches: (process: string) => boolean): Source =>
+  fromCluster((view) => liveValues[kind](view).filter(({ about }) => matches(about)));
+const isUp = (process: string) => hasProcess({ process });
 
-const allNodes = live((view) => [...liveValues.brokers(view), ...liveValues.controllers(view)]);
+const allNodes = fromCluster((view) => [...liveValues.brokers(view), ...liveValues.controllers(view)]);
 
 /** Sources of the arguments of kafka-lab's commands. */
 const argumentsOf: Readonly<Record<string, Source>> = {
-  'broker stop': inState('brokers', lives),
-  'broker kill': inState('brokers', lives),
-  'rehearse lose': inState('brokers', lives),
-  'broker start': inState('brokers', (process) => !lives(process)),
+  'broker stop': inState('brokers', isUp),
+  'broker kill': inState('brokers', isUp),
+  'rehearse lose': inState('brokers', isUp),
+  'broker start': inState('brokers', (process) => !isUp(process)),
   'broker remove': inState('brokers', () => true),
   'broker config': inState('brokers', () => true),
-  'controller stop': inState('controllers', lives),
-  'controller kill': inState('controllers', lives),
-  'controller start': inState('controllers', (process) => !lives(process)),
+  'controller stop': inState('controllers', isUp),
+  'controller kill': inState('controllers', isUp),
+  'controller start': inState('controllers', (process) => !isUp(process)),
   'controller config': inState('controllers', () => true),
   'fault pause': allNodes,
-  'fault resume': live((view) =>
+  'fault resume': fromCluster((view) =>
     [...liveValues.brokers(view), ...liveValues.controllers(view)].filter(({ about }) => about === 'paused'),
   ),
-  'fault slow-follower': inState('brokers', lives),
+  'fault slow-follower': inState('brokers', isUp),
   'fault cut': allNodes,
   'fault delay': inState('brokers', () => true),
   'fault lose-disk': inState('brokers', () => true),
   'fault fill-disk': inState('brokers', () => true),
-  'fault lose-ack': live(liveValues.topicPartitions),
+  'fault lose-ack': fromCluster(liveValues.topicPartitions),
   'metadata files': allNodes,
-  explain: live(liveValues.topicPartitions),
-  'replication show': live(liveValues.topicPartitions),
-  produce: live(liveValues.topics),
-  'clock advance': () => words(['1s', '20s', '5m', '1h']),
-  'snapshot restore': ({ snapshots }) => words(snapshots()),
-  'snapshot delete': ({ snapshots }) => words(snapshots()),
+  explain: fromCluster(liveValues.topicPartitions),
+  'replication show': fromCluster(liveValues.topicPartitions),
+  produce: fromCluster(liveValues.topics),
+  'clock advance': () => candidatesOf(['1s', '20s', '5m', '1h']),
+  'snapshot restore': ({ snapshots }) => candidatesOf(snapshots()),
+  'snapshot delete': ({ snapshots }) => candidatesOf(snapshots()),
   'lab start': ({ labs }) => labs(),
   'lab lint': () => 'files',
   'lab run': () => 'files',
   'lab report': () => 'files',
   export: () => 'files',
   import: () => 'files',
-  completion: () => words(['bash', 'zsh', 'fish']),
+  completion: () => candidatesOf(['bash', 'zsh', 'fish']),
 };
 
 /** Offers arguments of a kafka-lab command that are not given yet. Undefined if the command has none to offer. */
 export function cliArgument(
   command: readonly string[],
   { given, current }: { readonly given: readonly string[]; readonly current: string },
-  around: Surroundings,
-): Offer | undefined {
+  sources: CompletionSources,
+): Completions | undefined {
   if (command[0] !== 'kafka-lab') return undefined;
-  const offer = argumentsOf[command.slice(1).join(' ')]?.(around, current);
+  const offer = argumentsOf[command.slice(1).join(' ')]?.(sources, current);
   return offer === undefined || offer === 'files' ? offer : offer.filter(({ text }) => !given.includes(text));
 }

@@ -1,8 +1,8 @@
 import type { ClusterView } from '../model/turn';
-import { type Candidate, listed, type Offer, words } from './candidates';
+import { type Candidate, type Completions, candidatesOf, completeList } from './candidates';
 import { cliArgument } from './cliArguments';
 import { configurations, entities, liveValues } from './liveValues';
-import type { Surroundings } from './surroundings';
+import type { CompletionSources } from './sources';
 import type { HelpOption } from './toolHelp';
 
 /** A partly typed command line. */
@@ -14,66 +14,66 @@ export interface TypedLine {
 }
 
 /** Returns the possible words at the cursor. */
-export async function complete(line: TypedLine, around: Surroundings): Promise<Offer> {
-  const offer = await offered(line, around);
+export async function complete(line: TypedLine, context: CompletionSources): Promise<Completions> {
+  const offer = await allCompletions(line, context);
   return offer === 'files' ? offer : offer.filter(({ text }) => text.startsWith(line.current) && text !== line.current);
 }
 
-async function offered({ before, current }: TypedLine, around: Surroundings): Promise<Offer> {
+async function allCompletions({ before, current }: TypedLine, context: CompletionSources): Promise<Completions> {
   const [first, ...rest] = before;
-  if (first === undefined) return words(around.commands);
+  if (first === undefined) return candidatesOf(context.commands);
   const command = [first.replace(/^.*\//, '').replace(/\.sh$/, '')];
-  let help = await around.help(command);
+  let help = await context.help(command);
   const arguments_: string[] = [];
   for (let index = 0; index < rest.length; index++) {
     const word = rest[index]!;
     const option = help.options.find(({ name }) => name === word);
-    if (option?.takesValue && index === rest.length - 1) return valueOf(option, { before, current }, around);
+    if (option?.takesValue && index === rest.length - 1) return valueOf(option, { before, current }, context);
     if (option?.takesValue) index++;
     if (word.startsWith('-')) continue;
     if (help.commands.some(({ name }) => name === word)) {
       command.push(word);
-      help = await around.help(command);
+      help = await context.help(command);
     } else arguments_.push(word);
   }
   if (current.startsWith('-')) return help.options.map(({ name, description }) => ({ text: name, about: description }));
   if (help.commands.length > 0)
     return help.commands.map(({ name, description }) => ({ text: name, about: description }));
-  const named = cliArgument(command, { given: arguments_, current }, around);
-  return named ?? help.options.map(({ name, description }) => ({ text: name, about: description }));
+  const argumentValues = cliArgument(command, { given: arguments_, current }, context);
+  return argumentValues ?? help.options.map(({ name, description }) => ({ text: name, about: description }));
 }
 
 /** Options whose value is a file name. */
 const fileOption = /file$|^--properties$|^--(?:command|consumer|producer|admin|reader)[.-]config$|^--config$/;
 
-function valueOf(option: HelpOption, line: TypedLine, around: Surroundings): Offer {
+function valueOf(option: HelpOption, line: TypedLine, context: CompletionSources): Completions {
   const { name, choices } = option;
-  if (choices.length > 0) return words(choices);
+  if (choices.length > 0) return candidatesOf(choices);
   const [tool = ''] = line.before;
-  const sources = optionValues[name];
-  const live = sources && around.read((view) => sources(view, line));
-  if (live !== undefined && live.length > 0) return live;
+  const readValues = optionValues[name];
+  const values = readValues && context.read((view) => readValues(view, line));
+  if (values !== undefined && values.length > 0) return values;
   return fileOption.test(name) && !(name === '--config' && tool.includes('topics')) ? 'files' : [];
 }
 
-const after = ({ before }: TypedLine, option: string): string => before[before.lastIndexOf(option) + 1] ?? '';
+const optionValue = ({ before }: TypedLine, option: string): string => before[before.lastIndexOf(option) + 1] ?? '';
 
 /** The entity type of the command: the value of --entity-type, or the type of an option such as --topic. */
 function entityType(line: TypedLine): string {
-  const short = ['topic', 'broker', 'user', 'client', 'ip', 'group', 'client-metrics'].find((type) =>
+  const shortcutType = ['topic', 'broker', 'user', 'client', 'ip', 'group', 'client-metrics'].find((type) =>
     line.before.some((word) => word === `--${type}` || word === `--${type}-defaults`),
   );
   return line.before.includes('--entity-type')
-    ? after(line, '--entity-type')
-    : short
-      ? `${short}s`.replace(/ss$/, 's')
+    ? optionValue(line, '--entity-type')
+    : shortcutType
+      ? `${shortcutType}s`.replace(/ss$/, 's')
       : '';
 }
 
 type Source = (view: ClusterView, line: TypedLine) => readonly Candidate[];
 
 const topics: Source = (view, { current }) => liveValues.topics(view, current);
-const isAddresses = ({ before }: TypedLine) => !/log-dirs|reassign/.test(before[0] ?? '');
+const expectsAddresses = ({ before }: TypedLine) => !/log-dirs|reassign/.test(before[0] ?? '');
 
 /** Sources of option values, by option name. They are the same in all tools. */
 const optionValues: Readonly<Record<string, Source>> = {
@@ -81,17 +81,17 @@ const optionValues: Readonly<Record<string, Source>> = {
   '--bootstrap-controller': (view) => liveValues.bootstrapControllers(view),
   // In some tools --broker-list has addresses, in others ids.
   '--broker-list': (view, line) =>
-    isAddresses(line) ? liveValues.bootstrapServers(view) : listed(line.current, liveValues.brokers(view)),
+    expectsAddresses(line) ? liveValues.bootstrapServers(view) : completeList(line.current, liveValues.brokers(view)),
   '--topic': topics,
   '--include': topics,
   '--whitelist': topics,
   '--group': (view) => liveValues.groups(view),
-  '--partition': (view, line) => liveValues.partitions(view, after(line, '--topic')),
+  '--partition': (view, line) => liveValues.partitions(view, optionValue(line, '--topic')),
   '--broker': (view) => liveValues.brokers(view),
   '--broker-id': (view) => liveValues.brokers(view),
   '--entity-type': () =>
-    words(['topics', 'brokers', 'broker-loggers', 'users', 'clients', 'ips', 'client-metrics', 'groups']),
-  '--entity-name': (view, line) => entities(view, after(line, '--entity-type'), line.current),
+    candidatesOf(['topics', 'brokers', 'broker-loggers', 'users', 'clients', 'ips', 'client-metrics', 'groups']),
+  '--entity-name': (view, line) => entities(view, optionValue(line, '--entity-type'), line.current),
   '--config': (view, line) => (line.before[0]?.includes('topics') ? configurations(view, 'topics', line.current) : []),
   '--add-config': (view, line) => configurations(view, entityType(line), line.current),
   '--delete-config': (view, line) =>
@@ -99,6 +99,6 @@ const optionValues: Readonly<Record<string, Source>> = {
       text: text.replace(/=$/, ''),
       about: '',
     })),
-  '--isolation-level': () => words(['read_uncommitted', 'read_committed']),
-  '--offset': () => words(['earliest', 'latest']),
+  '--isolation-level': () => candidatesOf(['read_uncommitted', 'read_committed']),
+  '--offset': () => candidatesOf(['earliest', 'latest']),
 };

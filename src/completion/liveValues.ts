@@ -5,26 +5,28 @@ import { controllerPort } from '../model/ports';
 import type { ClusterView } from '../model/turn';
 import { configCatalog } from '../profiles/configs/configCatalog';
 import type { ConfigDefinition, ConfigTable } from '../profiles/configs/configDefinition';
-import { type Candidate, listed, words } from './candidates';
+import { type Candidate, candidatesOf, completeList } from './candidates';
 
-/** Words from the cluster's current state. There can be many topics, so only those that start with `begun` are read. */
+/**
+ * Words from the cluster's current state. There can be many topics, so only those that start with `prefix` are read.
+ */
 export const liveValues = {
-  topics: (view: ClusterView, begun: string) =>
+  topics: (view: ClusterView, prefix: string) =>
     view
-      .topics(begun)
+      .topics(prefix)
       .filter(({ deleting }) => !deleting)
       .map(({ name }) => ({ text: name, about: '' })),
   partitions: (view: ClusterView, topic: string) => {
-    const known = view.topic(topic);
-    return known ? words(partitionNumbers(view, known)) : [];
+    const topicState = view.topic(topic);
+    return topicState ? candidatesOf(partitionNumbers(view, topicState)) : [];
   },
-  topicPartitions: (view: ClusterView, begun: string) => {
+  topicPartitions: (view: ClusterView, prefix: string) => {
     // "orders-1" may become a partition of orders or of orders-10.
-    const whole = view.topic(begun.replace(/-\d*$/, ''));
-    const longer = view.topics(begun).filter(({ key }) => key !== whole?.key);
-    return [...(whole ? partitionsOf(view, whole) : []), ...beginningsOf(view, longer)];
+    const exactTopic = view.topic(prefix.replace(/-\d*$/, ''));
+    const otherTopics = view.topics(prefix).filter(({ key }) => key !== exactTopic?.key);
+    return [...(exactTopic ? partitionsOf(view, exactTopic) : []), ...partitionsOrPrefixes(view, otherTopics)];
   },
-  groups: (view: ClusterView) => words(allGroups(view).map(({ group }) => group.id)),
+  groups: (view: ClusterView) => candidatesOf(allGroups(view).map(({ group }) => group.id)),
   brokers: (view: ClusterView) => nodes(view, isBroker),
   controllers: (view: ClusterView) => nodes(view, isController),
   bootstrapServers: (view: ClusterView) => addresses(view, isBroker, ({ port }) => port),
@@ -33,24 +35,24 @@ export const liveValues = {
 
 const partitionNumbers = (view: ClusterView, topic: Topic) => [...Array(view.partitionCount(topic)).keys()];
 const partitionsOf = (view: ClusterView, topic: Topic) =>
-  words(partitionNumbers(view, topic).map((partition) => `${topic.name}-${partition}`));
+  candidatesOf(partitionNumbers(view, topic).map((partition) => `${topic.name}-${partition}`));
 
 /** More partitions than this are not offered one by one. */
 const maxPartitions = 1000;
 
 /** The partitions of topics. Beyond the limit only "topic-" is offered, and the user types the number. */
-function beginningsOf(view: ClusterView, topics: readonly Topic[]): readonly Candidate[] {
-  let left = maxPartitions;
-  for (const topic of topics) if ((left -= view.partitionCount(topic)) < 0) break;
-  return left < 0
+function partitionsOrPrefixes(view: ClusterView, topics: readonly Topic[]): readonly Candidate[] {
+  let budget = maxPartitions;
+  for (const topic of topics) if ((budget -= view.partitionCount(topic)) < 0) break;
+  return budget < 0
     ? topics.map(({ name }) => ({ text: `${name}-`, about: '', goesOn: true }))
     : topics.flatMap((topic) => partitionsOf(view, topic));
 }
 
-function nodes(view: ClusterView, isMeant: (node: ClusterNode) => boolean): readonly Candidate[] {
+function nodes(view: ClusterView, matches: (node: ClusterNode) => boolean): readonly Candidate[] {
   return view
     .nodes()
-    .filter(isMeant)
+    .filter(matches)
     .map(({ id, process }) => ({ text: String(id), about: process }));
 }
 
@@ -60,17 +62,17 @@ function nodes(view: ClusterView, isMeant: (node: ClusterNode) => boolean): read
  */
 function addresses(
   view: ClusterView,
-  isMeant: (node: ClusterNode) => boolean,
+  matches: (node: ClusterNode) => boolean,
   portOf: (node: ClusterNode) => number,
 ): readonly Candidate[] {
-  const living = view.nodes().filter((node) => isMeant(node) && node.process === 'running');
-  const each = living.map((node) => ({ text: `${node.host}:${portOf(node)}`, about: `node ${node.id}` }));
+  const runningNodes = view.nodes().filter((node) => matches(node) && node.process === 'running');
+  const each = runningNodes.map((node) => ({ text: `${node.host}:${portOf(node)}`, about: `node ${node.id}` }));
   return each.length > 1 ? [...each, { text: each.map(({ text }) => text).join(), about: 'all running nodes' }] : each;
 }
 
 /** Names of the entities of an --entity-type that can have configurations. */
-export function entities(view: ClusterView, type: string, begun: string): readonly Candidate[] {
-  if (type === 'topics') return liveValues.topics(view, begun);
+export function entities(view: ClusterView, type: string, prefix: string): readonly Candidate[] {
+  if (type === 'topics') return liveValues.topics(view, prefix);
   if (type === 'brokers' || type === 'broker-loggers') return liveValues.brokers(view);
   return type === 'groups' ? liveValues.groups(view) : [];
 }
@@ -82,13 +84,13 @@ export function configurations(view: ClusterView, type: string, current: string)
   const start = current.lastIndexOf(',') + 1;
   const [name, value] = current.slice(start).split('=');
   if (value === undefined)
-    return listed(
+    return completeList(
       current,
       [...table.keys()].map((each) => ({ text: `${each}=`, about: '', goesOn: true as const })),
     );
   const definition = table.get(name!);
   const values = definition ? allowedValues(definition) : [];
-  return words(values.map((each) => `${current.slice(0, start)}${name}=${each}`));
+  return candidatesOf(values.map((each) => `${current.slice(0, start)}${name}=${each}`));
 }
 
 /** The values of a configuration if they are limited, else its default. */

@@ -6,7 +6,7 @@ export type ShellName = (typeof shells)[number];
  * The completion script of a shell. It runs `kafka-lab complete`, which prints one candidate per line, with a tab
  * before its description. A single "*" means that the shell should offer file names. With --shell, the command also
  * starts the shell's companion (runtime/companion), a process that answers the next completions. The script starts it
- * at once, so that the first Tab is fast too.
+ * immediately, so that the first Tab is fast too.
  */
 export function completionScript(shell: ShellName, commands: readonly string[]): string {
   const names = commands.flatMap((name) => [name, `${name}.sh`]).join(' ');
@@ -20,7 +20,7 @@ export function completionScript(shell: ShellName, commands: readonly string[]):
  * answer to an earlier one may arrive late. A companion deletes the file `answer` before it ends, so that the script
  * does not ask it any more.
  */
-const offer = `_kafka_lab_offer() {
+const offerFunction = `_kafka_lab_offer() {
   local said folder="\${TMPDIR:-/tmp}"
   folder="\${folder%/}/kafka-lab-tab-$1"
   if [ -O "$folder" ] && [ -e "$folder/answer" ] && [ "\${#2}" -lt 4000 ]; then
@@ -35,10 +35,10 @@ const offer = `_kafka_lab_offer() {
 }`;
 
 /** Starts the companion of a shell in the background. */
-const begin = (shell: '$$' | '$0'): string =>
+const startCompanion = (shell: '$$' | '$0'): string =>
   `(kafka-lab complete --line "kafka-topics " --shell "${shell}" </dev/null >/dev/null 2>&1 &)`;
 
-const bashScript = (names: string): string => `${offer}
+const bashScript = (names: string): string => `${offerFunction}
 _kafka_lab_complete() {
   local lines typed="\${COMP_LINE:0:COMP_POINT}"
   mapfile -t lines < <(_kafka_lab_offer "$$" "$typed" "$RANDOM")
@@ -51,9 +51,9 @@ _kafka_lab_complete() {
   case "\${lines[0]-}" in *[=-]) compopt -o nospace ;; esac
 }
 complete -F _kafka_lab_complete ${names}
-${begin('$$')}`;
+${startCompanion('$$')}`;
 
-const zshScript = (names: string): string => `${offer}
+const zshScript = (names: string): string => `${offerFunction}
 _kafka_lab_complete() {
   local -a lines texts abouts ending
   local typed="\${(j: :)words[1,CURRENT]}"
@@ -68,13 +68,13 @@ _kafka_lab_complete() {
 }
 (( $+functions[compdef] )) || { autoload -Uz compinit && compinit; }
 compdef _kafka_lab_complete ${names}
-${begin('$$')}`;
+${startCompanion('$$')}`;
 
 const fishScript = (names: string): string => `function _kafka_lab_complete
   set -l typed (commandline -cp | string collect)
   set -l lines
   if command -q bash
-    set lines (bash -c '${offer.replaceAll("'", "'\\''")}
+    set lines (bash -c '${offerFunction.replaceAll("'", "'\\''")}
       _kafka_lab_offer "$@"' bash $fish_pid "$typed" (random))
   else
     set lines (kafka-lab complete --line "$typed" 2>/dev/null)
@@ -88,4 +88,4 @@ end
 for name in ${names}
   complete -c $name -f -a '(_kafka_lab_complete)'
 end
-sh -c '${begin('$0')}' $fish_pid`;
+sh -c '${startCompanion('$0')}' $fish_pid`;

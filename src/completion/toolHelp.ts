@@ -26,13 +26,13 @@ const otherSections = /^(?:Arguments|Options|Examples?|A first lesson|optional a
 export function readToolHelp(text: string): ToolHelp {
   const options = new Map<string, HelpOption>();
   const commands = new Map<string, string>();
-  let isCommands = false;
-  for (const line of unfolded(text)) {
+  let inCommandList = false;
+  for (const line of unwrapLines(text)) {
     if (/^\S/.test(line) && !line.startsWith('-'))
-      isCommands = line.trimEnd().endsWith(':') && !otherSections.test(line);
+      inCommandList = line.trimEnd().endsWith(':') && !otherSections.test(line);
     const option = /^ {0,4}(?:\* )?(?:-\w, )?(--[a-z][\w.-]+)(.*)$/.exec(line);
     if (option) options.set(option[1]!, readOption(option[1]!, option[2]!));
-    const command = isCommands ? /^ {2,4}([a-z][\w-]*)(?: .*?)?(?: {2,}(.*))?$/.exec(line) : null;
+    const command = inCommandList ? /^ {2,4}([a-z][\w-]*)(?: .*?)?(?: {2,}(.*))?$/.exec(line) : null;
     if (command?.[1] && command[1] !== 'help') commands.set(command[1], command[2] ?? '');
   }
   return {
@@ -42,20 +42,20 @@ export function readToolHelp(text: string): ToolHelp {
 }
 
 /** Joins long descriptions, which continue in the next lines with more indentation, into one line each. */
-function unfolded(text: string): readonly string[] {
+function unwrapLines(text: string): readonly string[] {
   const lines: string[] = [];
   const table = /^Option[^\n]*? {2,}(?=Description)/m.exec(text);
-  if (table) return unfoldedTable(text.slice(table.index).split('\n').slice(2), table[0].length);
+  if (table) return unwrapTable(text.slice(table.index).split('\n').slice(2), table[0].length);
   for (const line of text.split('\n')) {
-    const goesOn = /^ {5,}\S/.test(line) && lines.length > 0 && lines.at(-1) !== '';
-    if (goesOn) lines[lines.length - 1] += ` ${line.trim()}`;
+    const isContinuation = /^ {5,}\S/.test(line) && lines.length > 0 && lines.at(-1) !== '';
+    if (isContinuation) lines[lines.length - 1] += ` ${line.trim()}`;
     else lines.push(line);
   }
   return lines;
 }
 
 /** Joins the wrapped lines of joptsimple's two columns. */
-function unfoldedTable(rows: readonly string[], columnAt: number): readonly string[] {
+function unwrapTable(rows: readonly string[], columnAt: number): readonly string[] {
   const cells: [left: string, right: string][] = [];
   for (const row of rows) {
     const [left, right] = [row.slice(0, columnAt).trimEnd(), row.slice(columnAt).trim()];
@@ -69,8 +69,8 @@ function unfoldedTable(rows: readonly string[], columnAt: number): readonly stri
 function readOption(name: string, rest: string): HelpOption {
   // "<String: topic>", "<[A,B]: type>", "<value>", or "VALUE" before the description.
   const placeholder = /^\s?(<[^>]*>|\[[^\]]*\]|[A-Z][A-Z_]+\b|\{[^}]*\})/.exec(rest)?.[1];
-  const named = /choices: ([^)]*?)(?:, default:[^)]*)?\)/.exec(rest)?.[1];
-  const listed = /[[{]([\w-]+(?:, ?[\w-]+)+)[\]}]/.exec(placeholder ?? '')?.[1];
+  const describedChoices = /choices: ([^)]*?)(?:, default:[^)]*)?\)/.exec(rest)?.[1];
+  const inlineChoices = /[[{]([\w-]+(?:, ?[\w-]+)+)[\]}]/.exec(placeholder ?? '')?.[1];
   return {
     name,
     description: rest
@@ -78,6 +78,8 @@ function readOption(name: string, rest: string): HelpOption {
       .replace(/\s+/g, ' ')
       .trim(),
     takesValue: placeholder !== undefined,
-    choices: (named?.replaceAll('"', '') ?? listed?.toLowerCase() ?? '').split(/, ?/).filter((each) => each !== ''),
+    choices: (describedChoices?.replaceAll('"', '') ?? inlineChoices?.toLowerCase() ?? '')
+      .split(/, ?/)
+      .filter((each) => each !== ''),
   };
 }

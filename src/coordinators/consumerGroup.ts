@@ -14,6 +14,7 @@ export const memberStates = { stable: 0, unrevoked: 1, unreleased: 2 } as const;
 /** A member of a group of the consumer protocol. */
 export interface ConsumerMember {
   readonly memberId: string;
+  /** The member's metadata: its client, subscription and settings. */
   readonly about: ConsumerRecordValues['member'];
   readonly epoch: number;
   readonly previousEpoch: number;
@@ -52,9 +53,9 @@ export function byTopicId<P extends Pick<OwnedPartition, 'topicId' | 'partition'
 ): readonly { readonly topicId: string; readonly partitions: readonly P[] }[] {
   const topics = new Map<string, P[]>();
   for (const each of partitions) topics.set(each.topicId, [...(topics.get(each.topicId) ?? []), each]);
-  return [...topics].map(([topicId, found]) => ({
+  return [...topics].map(([topicId, ofTopic]) => ({
     topicId,
-    partitions: found.sort((a, b) => a.partition - b.partition),
+    partitions: ofTopic.sort((a, b) => a.partition - b.partition),
   }));
 }
 
@@ -62,9 +63,9 @@ export function byTopicId<P extends Pick<OwnedPartition, 'topicId' | 'partition'
 export function numbersByTopicId(
   partitions: readonly OwnedPartition[],
 ): readonly { readonly topicId: string; readonly partitions: readonly number[] }[] {
-  return byTopicId(partitions).map(({ topicId, partitions: found }) => ({
+  return byTopicId(partitions).map(({ topicId, partitions: ofTopic }) => ({
     topicId,
-    partitions: found.map(({ partition }) => partition),
+    partitions: ofTopic.map(({ partition }) => partition),
   }));
 }
 
@@ -113,12 +114,12 @@ export class ConsumerGroup {
         else this.members.set(member.memberId, { ...member, about: value as ConsumerRecordValues['member'] });
         return;
       case 'target':
-        if (record.value) this.targets.set(id ?? '', flat(record.value.topicPartitions));
+        if (record.value) this.targets.set(id ?? '', flattenPartitions(record.value.topicPartitions));
         else this.targets.delete(id ?? '');
         return;
       case 'current':
         if (member && this.members.has(member.memberId))
-          this.members.set(member.memberId, { ...member, ...currentOf(record.value) });
+          this.members.set(member.memberId, { ...member, ...fromCurrentAssignment(record.value) });
         return;
     }
   }
@@ -139,13 +140,15 @@ export class ConsumerGroup {
     return [...this.members.values()].find(({ about }) => about.instanceId === instanceId);
   }
 
-  /** Whether a member has a partition or has not released it yet. */
-  isHeld(partition: Pick<OwnedPartition, 'topicId' | 'partition'>): boolean {
-    const isIt = (each: OwnedPartition) => isSamePartition(each, partition);
-    return [...this.members.values()].some(({ assigned, revoking }) => assigned.some(isIt) || revoking.some(isIt));
+  /** Whether any member owns the partition or is still revoking it. */
+  isOwned(partition: Pick<OwnedPartition, 'topicId' | 'partition'>): boolean {
+    const matches = (each: OwnedPartition) => isSamePartition(each, partition);
+    return [...this.members.values()].some(
+      ({ assigned, revoking }) => assigned.some(matches) || revoking.some(matches),
+    );
   }
 
-  /** The assignor that most members prefer (computePreferredServerAssignor); undefined if no member names one. */
+  /** The assignor that most members prefer (computePreferredServerAssignor); undefined if no member requests one. */
   get preferredAssignor(): string | undefined {
     const votes = new Map<string, number>();
     for (const { about } of this.members.values())
@@ -166,8 +169,8 @@ export class ConsumerGroup {
   }
 }
 
-/** The value of one kind of record for a member's present state. */
-export function currentValue({
+/** The value of a member's current-assignment record. */
+export function currentAssignmentValue({
   epoch,
   previousEpoch,
   state,
@@ -175,10 +178,10 @@ export function currentValue({
   revoking,
 }: ConsumerMember): ConsumerRecordValues['current'] {
   const grouped = (partitions: readonly OwnedPartition[]) =>
-    byTopicId(partitions).map(({ topicId, partitions: found }) => ({
+    byTopicId(partitions).map(({ topicId, partitions: ofTopic }) => ({
       topicId,
-      partitions: found.map(({ partition }) => partition),
-      assignmentEpochs: found.map((each) => each.epoch),
+      partitions: ofTopic.map(({ partition }) => partition),
+      assignmentEpochs: ofTopic.map((each) => each.epoch),
     }));
   return {
     memberEpoch: epoch,
@@ -189,19 +192,19 @@ export function currentValue({
   };
 }
 
-function currentOf(value: ConsumerRecordValues['current'] | null): Partial<ConsumerMember> {
+function fromCurrentAssignment(value: ConsumerRecordValues['current'] | null): Partial<ConsumerMember> {
   // After the tombstone the member only exists until it is removed (LEAVE_GROUP_MEMBER_EPOCH).
   if (!value) return { epoch: -1, previousEpoch: -1, state: memberStates.stable, assigned: [], revoking: [] };
   return {
     epoch: value.memberEpoch,
     previousEpoch: value.previousMemberEpoch,
     state: value.state,
-    assigned: flat(value.assignedPartitions),
-    revoking: flat(value.partitionsPendingRevocation),
+    assigned: flattenPartitions(value.assignedPartitions),
+    revoking: flattenPartitions(value.partitionsPendingRevocation),
   };
 }
 
-function flat(topics: readonly TopicPartitions[]): readonly OwnedPartition[] {
+function flattenPartitions(topics: readonly TopicPartitions[]): readonly OwnedPartition[] {
   return topics.flatMap(({ topicId, partitions, assignmentEpochs }) =>
     partitions.map((partition, index) => ({ topicId, partition, epoch: assignmentEpochs?.[index] ?? 0 })),
   );
@@ -217,21 +220,24 @@ export function consumerTombstones(
   group: string,
   { members, patterns }: ConsumerGroup,
 ): readonly ConsumerGroupRecord[] {
-  const ofAll = (kind: 'current' | 'target' | 'member') =>
+  const forEachMember = (kind: 'current' | 'target' | 'member') =>
     [...members.keys()].map((member) => ({ kind, group, member, value: null }));
-  const ofGroup = (kind: 'targetEpoch' | 'topics' | 'epoch') => ({ kind, group, member: null, value: null });
+  const forGroup = (kind: 'targetEpoch' | 'topics' | 'epoch') => ({ kind, group, member: null, value: null });
   return [
-    ...ofAll('current'),
-    ...ofAll('target'),
-    ofGroup('targetEpoch'),
-    ...ofAll('member'),
+    ...forEachMember('current'),
+    ...forEachMember('target'),
+    forGroup('targetEpoch'),
+    ...forEachMember('member'),
     ...[...patterns.keys()].map((member) => ({ kind: 'regex' as const, group, member, value: null })),
-    ofGroup('topics'),
-    ofGroup('epoch'),
+    forGroup('topics'),
+    forGroup('epoch'),
   ];
 }
 
-/** Changes with the topics' ids and sizes. Kafka's own hash differs, but it depends on random ids anyway. */
+/**
+ * A hash that changes when a topic's id or partition count changes. Kafka's own hash differs, but it depends on random
+ * ids anyway.
+ */
 export function hashOfTopics(topics: ConsumerRecordValues['topics']['topics']): number {
   return topics.length === 0 ? 0 : crc32c([Buffer.from(JSON.stringify(topics))]);
 }

@@ -4,7 +4,7 @@ import { type Failure, noError } from '../protocol/errors';
 import {
   type ConsumerGroup,
   type ConsumerMember,
-  currentValue,
+  currentAssignmentValue,
   hashOfTopics,
   memberTombstones,
   newMember,
@@ -23,6 +23,7 @@ export interface MemberHeartbeat {
   readonly memberId: string;
   /** 0 if the member joins. */
   readonly memberEpoch: number;
+  /** The member's metadata: its client, subscription and settings. */
   readonly about: Partial<ConsumerRecordValues['member']> & { readonly clientId: string; readonly clientHost: string };
   readonly owned: readonly Pick<OwnedPartition, 'topicId' | 'partition'>[] | null;
 }
@@ -46,7 +47,10 @@ export function assignorNames(view: ClusterView, group: string): readonly string
 /** The shortest time between two matches of a group's patterns, ms (REGEX_BATCH_REFRESH_MIN_INTERVAL_MS). */
 const matchIntervalMs = 10_000;
 
-/** A change of one group. Each record takes effect for the next decision. All records are written as one batch. */
+/**
+ * A change of one group. Each record is applied immediately, so the next step sees it. All records are written as one
+ * batch.
+ */
 export class ConsumerGroupChange {
   private readonly records: GroupRecord[] = [];
 
@@ -66,25 +70,26 @@ export class ConsumerGroupChange {
 
   /**
    * Handles the heartbeat of a new or known member (GroupMetadataManager.consumerGroupHeartbeat). If necessary the
-   * group gets a new target assignment. Then the member gets closer to its own target.
+   * group gets a new target assignment. Then the member's assignment is reconciled with its target.
    */
-  beat({ memberId, about, owned }: MemberHeartbeat): ConsumerMember {
+  applyHeartbeat({ memberId, about, owned }: MemberHeartbeat): ConsumerMember {
     const { group, id } = this;
     const before = group.members.get(memberId) ?? newMember(memberId);
-    const next = { ...before.about, ...about };
+    const newMetadata = { ...before.about, ...about };
     const isNew = !group.members.has(memberId);
-    if (isNew || JSON.stringify(next) !== JSON.stringify(before.about))
-      this.add({ kind: 'member', group: id, member: memberId, value: next });
-    const reads = (names: readonly string[]) => [...names].sort().join();
-    const hasOtherTopics = reads(next.subscribedTopicNames) !== reads(before.about.subscribedTopicNames);
-    const pattern = next.subscribedTopicRegex ?? '';
-    const hasOtherPattern = pattern !== (before.about.subscribedTopicRegex ?? '');
+    if (isNew || JSON.stringify(newMetadata) !== JSON.stringify(before.about))
+      this.add({ kind: 'member', group: id, member: memberId, value: newMetadata });
+    const sortedText = (names: readonly string[]) => [...names].sort().join();
+    const topicsChanged =
+      sortedText(newMetadata.subscribedTopicNames) !== sortedText(before.about.subscribedTopicNames);
+    const pattern = newMetadata.subscribedTopicRegex ?? '';
+    const patternChanged = pattern !== (before.about.subscribedTopicRegex ?? '');
     this.dropUnusedPatterns();
-    this.shareOut(hasOtherTopics || (hasOtherPattern && (pattern === '' || group.patterns.has(pattern))));
+    this.updateTargetAssignment(topicsChanged || (patternChanged && (pattern === '' || group.patterns.has(pattern))));
     const member = group.members.get(memberId)!;
-    const topicIds = new Set(topicIdsOf(this.turn, group.topicsOf(next)));
-    const value = currentValue(reconcile(group, member, topicIds, owned));
-    if (JSON.stringify(value) !== JSON.stringify(currentValue(member)))
+    const topicIds = new Set(topicIdsOf(this.turn, group.topicsOf(newMetadata)));
+    const value = currentAssignmentValue(reconcile(group, member, topicIds, owned));
+    if (JSON.stringify(value) !== JSON.stringify(currentAssignmentValue(member)))
       this.add({ kind: 'current', group: id, member: memberId, value });
     this.matchPatterns();
     return group.members.get(memberId)!;
@@ -94,7 +99,7 @@ export class ConsumerGroupChange {
   remove(memberId: string): void {
     this.add(...memberTombstones(this.id, memberId));
     this.dropUnusedPatterns();
-    this.nextEpoch();
+    this.bumpEpoch();
   }
 
   /** Writes all records. */
@@ -107,8 +112,8 @@ export class ConsumerGroupChange {
   }
 
   private dropUnusedPatterns(): void {
-    for (const member of this.group.patterns.keys())
-      if (!this.usedPatterns.has(member)) this.add({ kind: 'regex', group: this.id, member, value: null });
+    for (const regex of this.group.patterns.keys())
+      if (!this.usedPatterns.has(regex)) this.add({ kind: 'regex', group: this.id, member: regex, value: null });
   }
 
   /**
@@ -126,26 +131,27 @@ export class ConsumerGroupChange {
       return { member, topics, before: group.patterns.get(member)?.topics.join() };
     });
     if (matches.every(({ topics, before }) => topics.join() === before)) return;
-    const when = { version: turn.nextOffset() - 1, timestamp: turn.nowMs };
+    const versionAndTime = { version: turn.nextOffset() - 1, timestamp: turn.nowMs };
     for (const { member, topics } of matches)
-      this.add({ kind: 'regex', group: id, member, value: { topics, ...when } });
-    if (matches.some(({ topics, before = '' }) => topics.join() !== before)) this.nextEpoch();
+      this.add({ kind: 'regex', group: id, member, value: { topics, ...versionAndTime } });
+    if (matches.some(({ topics, before = '' }) => topics.join() !== before)) this.bumpEpoch();
   }
 
-  private nextEpoch(): void {
+  private bumpEpoch(): void {
     const { group, id } = this;
     const metadataHash = hashOfTopics(this.topics());
-    const isNews = metadataHash !== group.metadataHash;
+    const hashChanged = metadataHash !== group.metadataHash;
     const hasHash = this.turn.profile.groupRecords === 'later';
-    if (!hasHash && isNews) this.add({ kind: 'topics', group: id, member: null, value: { topics: this.topics() } });
+    if (!hasHash && hashChanged)
+      this.add({ kind: 'topics', group: id, member: null, value: { topics: this.topics() } });
     const value = { epoch: group.epoch + 1, ...(hasHash ? { metadataHash } : {}) };
     this.add({ kind: 'epoch', group: id, member: null, value });
   }
 
   /** Creates a new target assignment if the members or their topics have changed. */
-  private shareOut(hasOtherTopics: boolean): void {
+  private updateTargetAssignment(topicsChanged: boolean): void {
     const { turn, group, id } = this;
-    if (hasOtherTopics || hashOfTopics(this.topics()) !== group.metadataHash) this.nextEpoch();
+    if (topicsChanged || hashOfTopics(this.topics()) !== group.metadataHash) this.bumpEpoch();
     if (group.assignmentEpoch >= group.epoch) return;
     const assign = serverAssignors[group.preferredAssignor ?? assignorNames(turn, id)[0]!] ?? serverAssignors.uniform!;
     const members = [...group.members.values()].map(({ memberId, about }) => ({

@@ -7,7 +7,7 @@ import { decodeMessage, encodeMessage, type MessageDefinition, type MessageField
  * member's id.
  */
 
-/** Versions of the keys. Each stands for one kind of record. */
+/** Versions of the keys. Each version identifies one kind of record. */
 export const consumerKeys = {
   epoch: 3,
   topics: 4,
@@ -80,7 +80,7 @@ export type ConsumerGroupRecord = {
 }[ConsumerRecordKind];
 
 const topicPartitions: MessageDefinition = { topicId: 'uuid', partitions: '[]int32' };
-const sinceEpochs: MessageDefinition = { ...topicPartitions, assignmentEpochs: { tag: 0, type: '[]int32' } };
+const partitionsWithEpochs: MessageDefinition = { ...topicPartitions, assignmentEpochs: { tag: 0, type: '[]int32' } };
 const topic: MessageDefinition = {
   topicId: 'uuid',
   topicName: 'string',
@@ -113,8 +113,8 @@ const definitions: Readonly<Record<ConsumerRecordKind, MessageDefinition>> = {
     memberEpoch: 'int32',
     previousMemberEpoch: 'int32',
     state: 'int8',
-    assignedPartitions: { each: sinceEpochs },
-    partitionsPendingRevocation: { each: sinceEpochs },
+    assignedPartitions: { each: partitionsWithEpochs },
+    partitionsPendingRevocation: { each: partitionsWithEpochs },
   },
 };
 
@@ -132,7 +132,7 @@ export function encodeConsumerRecord({ kind, group, member, value }: ConsumerGro
   return { key: key.done(), value: body };
 }
 
-/** Decodes a record. `reader` is already behind the key's version. Undefined for an unknown version. */
+/** Decodes a record. The caller has already read the version from `key`. Undefined for an unknown version. */
 export function decodeConsumerRecord(
   version: number,
   key: BinaryReader,

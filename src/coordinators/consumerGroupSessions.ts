@@ -3,10 +3,10 @@ import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { type Failure, failure, noError } from '../protocol/errors';
 import { type ConsumerGroup, type ConsumerMember, memberStates } from './consumerGroup';
 import { ConsumerGroupChange, groupConfigMs } from './consumerGroupMembers';
-import { keepHeard } from './groupMemory';
+import { storeSessions } from './groupMemory';
 import { findGroup } from './groups';
-import { writtenHeartbeats } from './heartbeat';
-import { becomeClassic } from './protocolChange';
+import { maxStoredHeartbeats } from './heartbeat';
+import { convertToClassic } from './protocolChange';
 import { prepareRebalance } from './rebalance';
 
 /*
@@ -22,7 +22,12 @@ function sessionTimeoutMs(view: ClusterView, group: string, { about }: ConsumerM
 const hasToRelease = ({ state, about }: ConsumerMember) =>
   state === memberStates.unrevoked && !about.classicMemberMetadata;
 
-function heardMember(view: ClusterView, group: string, member: ConsumerMember, releaseUntilMs?: number): JoiningMember {
+function memberSession(
+  view: ClusterView,
+  group: string,
+  member: ConsumerMember,
+  releaseUntilMs?: number,
+): JoiningMember {
   const { memberId, about } = member;
   return {
     memberId,
@@ -39,32 +44,32 @@ function heardMember(view: ClusterView, group: string, member: ConsumerMember, r
 }
 
 /**
- * Notes a member's heartbeat. It is stored only from time to time, and when the member's time to release partitions
- * begins or ends.
+ * Handles a member's heartbeat. It is stored only a few times per session timeout, and when the member's time to
+ * release partitions begins or ends.
  * @param isChanged whether the heartbeat changed the member's partitions (maybeReconcile)
  */
-export function noteHeard(turn: Turn, group: string, member: ConsumerMember, isChanged: boolean): void {
-  const known = turn.groupMetadata(group);
-  const before = known?.members.find(({ memberId }) => memberId === member.memberId);
+export function renewMemberSession(turn: Turn, group: string, member: ConsumerMember, isChanged: boolean): void {
+  const stored = turn.groupMetadata(group);
+  const before = stored?.members.find(({ memberId }) => memberId === member.memberId);
   const untilMs =
     isChanged || before?.releaseUntilMs === undefined
       ? turn.nowMs + member.about.rebalanceTimeoutMs
       : before.releaseUntilMs;
-  const heard = heardMember(turn, group, member, hasToRelease(member) ? untilMs : undefined);
-  const isNews =
-    before?.sessionTimeoutMs !== heard.sessionTimeoutMs ||
-    before.releaseUntilMs !== heard.releaseUntilMs ||
-    turn.nowMs - before.heardMs >= heard.sessionTimeoutMs / writtenHeartbeats;
-  if (!isNews) return;
-  const others = known?.members.filter(({ memberId }) => memberId !== member.memberId) ?? [];
-  keepHeard(turn, group, [...others, heard]);
+  const session = memberSession(turn, group, member, hasToRelease(member) ? untilMs : undefined);
+  const mustStore =
+    before?.sessionTimeoutMs !== session.sessionTimeoutMs ||
+    before.releaseUntilMs !== session.releaseUntilMs ||
+    turn.nowMs - before.heardMs >= session.sessionTimeoutMs / maxStoredHeartbeats;
+  if (!mustStore) return;
+  const others = stored?.members.filter(({ memberId }) => memberId !== member.memberId) ?? [];
+  storeSessions(turn, group, [...others, session]);
 }
 
-/** A classic member in such a group must join again, within its rebalance timeout. */
-export function noteMustJoin(turn: Turn, group: string, memberId: string): void {
+/** A classic member in a group of the consumer protocol must join again, within its rebalance timeout. */
+export function startRejoinTimeout(turn: Turn, group: string, memberId: string): void {
   const members = turn.groupMetadata(group)?.members ?? [];
   const untilMs = (member: JoiningMember) => member.releaseUntilMs ?? turn.nowMs + member.rebalanceTimeoutMs;
-  keepHeard(
+  storeSessions(
     turn,
     group,
     members.map((each) =>
@@ -73,14 +78,14 @@ export function noteMustJoin(turn: Turn, group: string, memberId: string): void 
   );
 }
 
-/** A new coordinator gives each member a full session and a full rebalance timeout (onLoaded). */
+/** A new coordinator restarts the session timeout and the rebalance timeout of each member (onLoaded). */
 export function loadConsumerGroup(turn: Turn, id: string, group: ConsumerGroup): void {
   const releaseUntilMs = (member: ConsumerMember) =>
     hasToRelease(member) ? turn.nowMs + member.about.rebalanceTimeoutMs : undefined;
-  keepHeard(
+  storeSessions(
     turn,
     id,
-    [...group.members.values()].map((member) => heardMember(turn, id, member, releaseUntilMs(member))),
+    [...group.members.values()].map((member) => memberSession(turn, id, member, releaseUntilMs(member))),
   );
 }
 
@@ -104,19 +109,19 @@ export function nextReleaseEvent(view: ClusterView, group: string, { members }: 
  */
 export function removeConsumerMember(turn: Turn, id: string, memberId: string): Failure {
   const group = findGroup(turn, id)?.consumer;
-  const heard = turn.groupMetadata(id)?.members ?? [];
-  const others = heard.filter((each) => each.memberId !== memberId);
+  const sessions = turn.groupMetadata(id)?.members ?? [];
+  const others = sessions.filter((each) => each.memberId !== memberId);
   if (!group?.members.has(memberId)) {
-    if (others.length < heard.length) keepHeard(turn, id, others);
+    if (others.length < sessions.length) storeSessions(turn, id, others);
     return failure('UNKNOWN_MEMBER_ID');
   }
-  const classic = becomeClassic(turn, id, group, memberId);
+  const classic = convertToClassic(turn, id, group, memberId);
   if (classic && 'errorCode' in classic) return classic;
   if (classic) {
     prepareRebalance(turn, id, classic);
     return noError;
   }
-  keepHeard(turn, id, others);
+  storeSessions(turn, id, others);
   const change = new ConsumerGroupChange(turn, id, group);
   change.remove(memberId);
   return change.write();

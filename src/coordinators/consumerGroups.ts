@@ -7,43 +7,50 @@ import type { HeartbeatRequest, SyncGroupRequest } from '../protocol/messages/gr
 import {
   type ConsumerGroup,
   type ConsumerMember,
-  currentValue,
+  currentAssignmentValue,
   isSamePartition,
   memberStates,
   memberTombstones,
 } from './consumerGroup';
 import { ConsumerGroupChange, type MemberHeartbeat } from './consumerGroupMembers';
-import { noteHeard, removeConsumerMember } from './consumerGroupSessions';
+import { removeConsumerMember, renewMemberSession } from './consumerGroupSessions';
 import { findGroup } from './groups';
 import { leavingEpochs } from './heartbeatFields';
 import { coordinatorConfig } from './internalTopics';
 import type { Joiner } from './joining';
 import type { Group } from './loadedGroups';
-import { aboutClassic, classicAssignment, groupToJoin, hasSubscription, keepsProtocolsApart } from './protocolChange';
+import {
+  classicAssignment,
+  groupToJoin,
+  hasSubscription,
+  isMigrationDisabled,
+  metadataOfClassic,
+} from './protocolChange';
 
 /** The result of a heartbeat: the member's new state, and whether its partitions have changed. */
-export interface HeardMember {
+export interface HeartbeatResult {
   readonly member: ConsumerMember;
   readonly hasOtherPartitions: boolean;
 }
 
 /** Handles the heartbeat of a new or known consumer protocol member (GroupMetadataManager.consumerGroupHeartbeat). */
-export function heartbeat(turn: Turn, id: string, beat: MemberHeartbeat): HeardMember | Failure {
-  const { memberId, memberEpoch, about, owned } = beat;
-  if (memberEpoch === 0) return joinGroup(turn, id, beat);
+export function heartbeat(turn: Turn, id: string, request: MemberHeartbeat): HeartbeatResult | Failure {
+  const { memberId, memberEpoch, about, owned } = request;
+  if (memberEpoch === 0) return joinGroup(turn, id, request);
   const found = findGroup(turn, id);
-  if (!found?.consumer) return failure('GROUP_ID_NOT_FOUND', missingGroup(id, found));
+  if (!found?.consumer) return failure('GROUP_ID_NOT_FOUND', missingGroupText(id, found));
   const member = knownMember(id, found.consumer, memberId, about.instanceId ?? null);
   if ('errorCode' in member) return member;
-  // The member may not have received the response with its present epoch.
-  const ownsNoMore = owned?.every((each) => member.assigned.some((has) => isSamePartition(has, each))) === true;
-  const isLate = memberEpoch === member.previousEpoch && ownsNoMore;
-  if (memberEpoch !== member.epoch && !isLate)
+  // The member may not have received the response with its current epoch.
+  const ownsOnlyAssigned =
+    owned?.every((each) => member.assigned.some((other) => isSamePartition(other, each))) === true;
+  const missedResponse = memberEpoch === member.previousEpoch && ownsOnlyAssigned;
+  if (memberEpoch !== member.epoch && !missedResponse)
     return failure('FENCED_MEMBER_EPOCH', epochText(memberEpoch, member.epoch));
-  return carryOn(turn, id, new ConsumerGroupChange(turn, id, found.consumer), beat);
+  return processHeartbeat(turn, id, new ConsumerGroupChange(turn, id, found.consumer), request);
 }
 
-/** The member that a heartbeat names. A static member is found by its group.instance.id. */
+/** The member that sent a heartbeat. A static member is found by its group.instance.id. */
 function knownMember(
   id: string,
   group: ConsumerGroup,
@@ -60,84 +67,90 @@ function knownMember(
   );
 }
 
-const missingGroup = (id: string, found: Group | undefined) =>
+const missingGroupText = (id: string, found: Group | undefined) =>
   found ? `Group ${id} is not a consumer group.` : `Consumer group ${id} not found.`;
 
 const epochText = (received: number, known: number) =>
   `The consumer group member has a ${received > known ? 'greater' : 'smaller'} member epoch (${received}) than the ` +
   `one known by the group coordinator (${known}). The member must abandon all its partitions and rejoin.`;
 
-function joinGroup(turn: Turn, id: string, beat: MemberHeartbeat): HeardMember | Failure {
+function joinGroup(turn: Turn, id: string, request: MemberHeartbeat): HeartbeatResult | Failure {
   const change = groupToJoin(turn, id);
   if ('errorCode' in change) return change;
-  const refused = roomProblem(turn, id, change.group, beat.memberId) ?? takePlace(change, id, beat);
-  return refused.errorCode === 'NONE' ? carryOn(turn, id, change, beat) : refused;
+  const result = capacityProblem(turn, id, change.group, request.memberId) ?? replaceStatic(change, id, request);
+  return result.errorCode === 'NONE' ? processHeartbeat(turn, id, change, request) : result;
 }
 
 /** Why a group accepts no more members (group.consumer.max.size). */
-function roomProblem(view: ClusterView, id: string, group: ConsumerGroup, memberId: string): Failure | undefined {
-  const most = Number(coordinatorConfig(view, id, 'group.consumer.max.size'));
-  if (group.members.size < most || group.members.has(memberId)) return undefined;
-  const why = `The consumer group has reached its maximum capacity of ${most} members.`;
-  return failure('GROUP_MAX_SIZE_REACHED', why);
+function capacityProblem(view: ClusterView, id: string, group: ConsumerGroup, memberId: string): Failure | undefined {
+  const maxSize = Number(coordinatorConfig(view, id, 'group.consumer.max.size'));
+  if (group.members.size < maxSize || group.members.has(memberId)) return undefined;
+  const message = `The consumer group has reached its maximum capacity of ${maxSize} members.`;
+  return failure('GROUP_MAX_SIZE_REACHED', message);
 }
 
-/** A static member that left for a while rejoins with a new id and keeps its place. */
-function takePlace(change: ConsumerGroupChange, id: string, { memberId, about }: MemberHeartbeat): Failure {
-  const before = change.group.staticMember(about.instanceId ?? null);
-  if (!before || before.memberId === memberId) return noError;
-  if (before.epoch !== leavingEpochs.forAWhile && !before.about.classicMemberMetadata)
+/** A static member that left temporarily rejoins with a new id and keeps its assignment. */
+function replaceStatic(change: ConsumerGroupChange, id: string, { memberId, about }: MemberHeartbeat): Failure {
+  const oldMember = change.group.staticMember(about.instanceId ?? null);
+  if (!oldMember || oldMember.memberId === memberId) return noError;
+  if (oldMember.epoch !== leavingEpochs.forAWhile && !oldMember.about.classicMemberMetadata)
     return failure(
       'UNRELEASED_INSTANCE_ID',
       `Static member ${memberId} with instance id ${about.instanceId} cannot join the group because the instance id ` +
-        `is owned by ${before.memberId} member.`,
+        `is owned by ${oldMember.memberId} member.`,
     );
-  const topicPartitions = currentValue({
-    ...before,
-    assigned: change.group.targets.get(before.memberId) ?? [],
+  const topicPartitions = currentAssignmentValue({
+    ...oldMember,
+    assigned: change.group.targets.get(oldMember.memberId) ?? [],
   }).assignedPartitions.map(({ topicId, partitions }) => ({ topicId, partitions }));
-  const place = { group: id, member: memberId };
+  const recordKey = { group: id, member: memberId };
   change.add(
-    ...memberTombstones(id, before.memberId),
-    { kind: 'member', ...place, value: before.about },
-    { kind: 'target', ...place, value: { topicPartitions } },
-    { kind: 'current', ...place, value: currentValue({ ...before, epoch: 0, previousEpoch: 0 }) },
+    ...memberTombstones(id, oldMember.memberId),
+    { kind: 'member', ...recordKey, value: oldMember.about },
+    { kind: 'target', ...recordKey, value: { topicPartitions } },
+    { kind: 'current', ...recordKey, value: currentAssignmentValue({ ...oldMember, epoch: 0, previousEpoch: 0 }) },
   );
   return noError;
 }
 
-function carryOn(turn: Turn, id: string, change: ConsumerGroupChange, beat: MemberHeartbeat): HeardMember | Failure {
-  const regex = beat.about.subscribedTopicRegex;
+function processHeartbeat(
+  turn: Turn,
+  id: string,
+  change: ConsumerGroupChange,
+  request: MemberHeartbeat,
+): HeartbeatResult | Failure {
+  const regex = request.about.subscribedTopicRegex;
   const pattern = regex ? compileRe2(regex) : undefined;
   if (pattern?.kind === 'error')
     return failure(
       'INVALID_REGULAR_EXPRESSION',
       `SubscribedTopicRegex \`${regex}\` is not a valid regular expression: ${pattern.description}.`,
     );
-  const known = change.group.members.get(beat.memberId);
+  const known = change.group.members.get(request.memberId);
   const before = known?.assigned ?? [];
-  const member = change.beat(beat);
-  const isChanged = JSON.stringify(known && currentValue(known)) !== JSON.stringify(currentValue(member));
-  const failed = change.write();
-  if (failed.errorCode !== 'NONE') return failed;
-  noteHeard(turn, id, member, isChanged);
+  const member = change.applyHeartbeat(request);
+  const isChanged =
+    JSON.stringify(known && currentAssignmentValue(known)) !== JSON.stringify(currentAssignmentValue(member));
+  const writeResult = change.write();
+  if (writeResult.errorCode !== 'NONE') return writeResult;
+  renewMemberSession(turn, id, member, isChanged);
   const isSame =
     before.length === member.assigned.length &&
-    before.every((had) => member.assigned.some((has) => isSamePartition(had, has)));
+    before.every((old) => member.assigned.some((other) => isSamePartition(old, other)));
   return { member, hasOtherPartitions: !isSame };
 }
 
-/** A member leaves for good. A static member may also leave for a while and keep its partitions. */
+/** A member leaves permanently. A static member may also leave temporarily and keep its partitions. */
 export function leaveConsumerGroup(turn: Turn, id: string, request: ConsumerGroupHeartbeatRequest): Failure {
   const { memberId, memberEpoch, instanceId = null } = request;
   const found = findGroup(turn, id);
-  if (!found?.consumer) return failure('GROUP_ID_NOT_FOUND', missingGroup(id, found));
+  if (!found?.consumer) return failure('GROUP_ID_NOT_FOUND', missingGroupText(id, found));
   const member = knownMember(id, found.consumer, memberId, instanceId);
   if ('errorCode' in member) return member;
   if (memberEpoch !== leavingEpochs.forAWhile) return removeConsumerMember(turn, id, memberId);
   const change = new ConsumerGroupChange(turn, id, found.consumer);
   const assigned = member.assigned.map((each) => ({ ...each, epoch: 0 }));
-  const value = currentValue({ ...member, epoch: leavingEpochs.forAWhile, assigned, revoking: [] });
+  const value = currentAssignmentValue({ ...member, epoch: leavingEpochs.forAWhile, assigned, revoking: [] });
   change.add({ kind: 'current', group: id, member: memberId, value });
   return change.write();
 }
@@ -146,30 +159,31 @@ export function leaveConsumerGroup(turn: Turn, id: string, request: ConsumerGrou
 export function supportsClassic(view: ClusterView, id: string, protocolType: string, { protocols }: Joiner): boolean {
   const members = [...(findGroup(view, id)?.consumer?.members.values() ?? [])];
   const others = members.flatMap(({ about }) => about.classicMemberMetadata ?? []);
-  const isCommon = (name: string) => others.every((each) => each.supportedProtocols.some((has) => has.name === name));
+  const isCommon = (name: string) =>
+    others.every((each) => each.supportedProtocols.some((other) => other.name === name));
   return protocolType === 'consumer' && protocols.some(({ name }) => isCommon(name));
 }
 
 /** A classic member joins a group of the consumer protocol. The answer waits for no other member. */
-export function joinAsClassic(turn: Turn, id: string, joiner: Joiner): HeardMember | Failure {
+export function joinAsClassic(turn: Turn, id: string, joiner: Joiner): HeartbeatResult | Failure {
   const group = findGroup(turn, id)?.consumer;
   if (!group) return failure('GROUP_ID_NOT_FOUND');
-  if (keepsProtocolsApart(turn, id))
+  if (isMigrationDisabled(turn, id))
     return failure(
       'INCONSISTENT_GROUP_PROTOCOL',
       `Cannot join the consumer group ${id} with the classic protocol because the group migration is disabled.`,
     );
   if (!hasSubscription(joiner)) return failure('UNKNOWN_SERVER_ERROR');
-  const about = aboutClassic(joiner);
-  const said = decodeSubscription(Buffer.from(joiner.protocols[0]?.metadata ?? '', 'base64'));
-  const owned = said.ownedPartitions.flatMap(({ topic, partition }) => {
+  const about = metadataOfClassic(joiner);
+  const subscription = decodeSubscription(Buffer.from(joiner.protocols[0]?.metadata ?? '', 'base64'));
+  const owned = subscription.ownedPartitions.flatMap(({ topic, partition }) => {
     const topicId = turn.topic(topic)?.topicId;
     return topicId === undefined ? [] : [{ topicId, partition }];
   });
   const change = new ConsumerGroupChange(turn, id, group);
-  const beat = { memberId: joiner.memberId, memberEpoch: 0, about, owned };
-  const refused = roomProblem(turn, id, group, joiner.memberId) ?? takePlace(change, id, beat);
-  return refused.errorCode === 'NONE' ? carryOn(turn, id, change, beat) : refused;
+  const request = { memberId: joiner.memberId, memberEpoch: 0, about, owned };
+  const result = capacityProblem(turn, id, group, joiner.memberId) ?? replaceStatic(change, id, request);
+  return result.errorCode === 'NONE' ? processHeartbeat(turn, id, change, request) : result;
 }
 
 /**
@@ -181,8 +195,10 @@ export function classicMemberProblem(view: ClusterView, request: HeartbeatReques
   if ('errorCode' in found) return found;
   const { group, member } = found;
   const target = group.targets.get(member.memberId) ?? [];
-  const waits = target.some((each) => !member.assigned.some((has) => isSamePartition(has, each)) && group.isHeld(each));
-  const canGetMore = member.state === memberStates.unreleased && !waits;
+  const waitsForOthers = target.some(
+    (each) => !member.assigned.some((other) => isSamePartition(other, each)) && group.isOwned(each),
+  );
+  const canGetMore = member.state === memberStates.unreleased && !waitsForOthers;
   const mustJoin = member.epoch < group.assignmentEpoch || member.state === memberStates.unrevoked || canGetMore;
   return mustJoin ? failure('REBALANCE_IN_PROGRESS') : noError;
 }
@@ -192,12 +208,15 @@ export function syncAsClassic(view: ClusterView, request: SyncGroupRequest) {
   const found = classicMember(view, request);
   if ('errorCode' in found) return found;
   const { group, member } = found;
-  const said = member.about.classicMemberMetadata?.supportedProtocols[0];
-  if ((request.protocolType ?? 'consumer') !== 'consumer' || (request.protocolName ?? said?.name) !== said?.name)
+  const protocol = member.about.classicMemberMetadata?.supportedProtocols[0];
+  if (
+    (request.protocolType ?? 'consumer') !== 'consumer' ||
+    (request.protocolName ?? protocol?.name) !== protocol?.name
+  )
     return failure('INCONSISTENT_GROUP_PROTOCOL');
   if (group.assignmentEpoch > member.epoch && member.state !== memberStates.unrevoked)
     return failure('REBALANCE_IN_PROGRESS');
-  const subscription = said && Buffer.from(said.metadata).toString('base64');
+  const subscription = protocol && Buffer.from(protocol.metadata).toString('base64');
   return { member, assignment: classicAssignment(view, subscription, member.assigned) };
 }
 

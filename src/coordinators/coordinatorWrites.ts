@@ -1,4 +1,4 @@
-import { confirmationOf, type WrittenPlace } from '../log/confirmation';
+import { confirmationOf, type WritePosition } from '../log/confirmation';
 import { batchesOf, leaderLog } from '../log/read';
 import type { Partition } from '../model/cluster';
 import { brokerConfig, brokerConfigMs, controllerConfig } from '../model/effectiveConfig';
@@ -8,13 +8,13 @@ import type { Acks } from '../protocol/fields';
 import { coordinatorOf } from './internalTopics';
 
 /*
- * When a group coordinator's record becomes valid. Up to 3.9 the coordinator writes like a producer, with
- * offsets.commit.required.acks (GroupMetadataManager.appendForGroup). The later coordinator waits until the high
- * watermark has passed the record (CoordinatorRuntime). 3.9 has both, and uses the later one if it offers the consumer
- * protocol.
+ * This file decides when a group coordinator's record takes effect. The old coordinator (up to 3.9) writes like a
+ * producer, with offsets.commit.required.acks (GroupMetadataManager.appendForGroup). The new coordinator implementation
+ * waits until the high watermark has passed the record (CoordinatorRuntime). 3.9 has both, and uses the new one if it
+ * offers the consumer protocol.
  */
 
-/** Whether the cluster's brokers run the later coordinator, with its CoordinatorRuntime. */
+/** Whether the cluster's brokers run the new coordinator implementation, with its CoordinatorRuntime. */
 export function hasCoordinatorRuntime(view: ClusterView): boolean {
   const { offersConsumerProtocol } = view.profile;
   if (offersConsumerProtocol !== 'by-config') return offersConsumerProtocol === 'always';
@@ -29,7 +29,7 @@ export function coordinatorAcks(view: ClusterView, partition: Partition): Acks {
 
 /** Records that must be replicated before their coordinator answers. */
 export interface CoordinatorWrite {
-  readonly place: WrittenPlace;
+  readonly place: WritePosition;
   /** Cluster time (ms) at which the coordinator gives up (offsets.commit.timeout.ms). */
   readonly untilMs: number;
 }
@@ -55,29 +55,29 @@ export function outcomeOf(view: ClusterView, { place, untilMs }: CoordinatorWrit
   const outcome = confirmationOf(view, place);
   if (outcome === 'waiting') return view.nowMs >= untilMs ? failure('REQUEST_TIMED_OUT') : outcome;
   if (outcome === 'confirmed') return noError;
-  // The later coordinator does not check the size of the ISR, only the high watermark.
+  // CoordinatorRuntime does not check the size of the ISR, only the high watermark.
   const isReplicated = outcome.errorCode === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' && hasCoordinatorRuntime(view);
   return isReplicated ? noError : outcome;
 }
 
 /**
- * The end of the records that a coordinator uses for its answers. The later coordinator only uses replicated records.
- * The earlier one also uses everything that was in the log when it became coordinator, and records whose acks need no
- * replicas.
+ * The end of the records that a coordinator uses for its answers. CoordinatorRuntime only uses replicated records. The
+ * old implementation also uses everything that was in the log when it became coordinator, and records whose acks need
+ * no replicas.
  */
 export function readableEndOf(view: ClusterView, partition: Partition): number {
   const { highWatermark, lineage, endOffset } = leaderLog(view, partition);
   if (hasCoordinatorRuntime(view)) return highWatermark;
   if (coordinatorAcks(view, partition) !== -1) return endOffset;
-  const own = lineage.find(({ epoch }) => epoch === partition.leaderEpoch);
-  return Math.max(highWatermark, own?.startOffset ?? endOffset);
+  const currentEpoch = lineage.find(({ epoch }) => epoch === partition.leaderEpoch);
+  return Math.max(highWatermark, currentEpoch?.startOffset ?? endOffset);
 }
 
 /**
  * The error for members whose assignments could not be written (GroupMetadataManager.storeGroup,
  * appendGroupMetadataErrorToResponseError).
  */
-export function storeError(view: ClusterView, errorCode: ErrorCode): ErrorCode {
+export function errorForFailedWrite(view: ClusterView, errorCode: ErrorCode): ErrorCode {
   switch (errorCode) {
     case 'REQUEST_TIMED_OUT':
       return hasCoordinatorRuntime(view) ? 'COORDINATOR_NOT_AVAILABLE' : 'REBALANCE_IN_PROGRESS';

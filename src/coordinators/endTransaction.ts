@@ -3,14 +3,14 @@ import type { Turn } from '../model/turn';
 import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import { prepareEnd } from './producerRequests';
-import { type Answer, isChanging, knownTransaction, ledCoordinator, memoryOf } from './transactionStates';
+import { type Answer, isChanging, knownTransaction, localCoordinator, memoryOf } from './transactionStates';
 
 type Outcome = 'commit' | 'abort';
 
 /**
  * A producer ends its transaction (TransactionCoordinator.endTransaction). The response has the producer's new
  * identity.
- * @param nodeId the asked node
+ * @param nodeId the node that received the request
  * @param version the client's transaction version; with version 2 each end raises the epoch (KIP-890)
  */
 export function endTransaction(
@@ -22,46 +22,46 @@ export function endTransaction(
   version: number,
 ): Answer<ProducerIdentity> {
   if (transactionalId === '') return failure('INVALID_REQUEST');
-  const coordinator = ledCoordinator(turn, nodeId, transactionalId);
+  const coordinator = localCoordinator(turn, nodeId, transactionalId);
   if ('errorCode' in coordinator) return coordinator;
-  const known = knownTransaction(turn, coordinator, transactionalId);
-  if (!known) return failure('INVALID_PRODUCER_ID_MAPPING');
-  const decided = version >= 2 ? decideLater(known, producer, outcome) : decideEarlier(known, producer, outcome);
-  if (decided === 'done') return { producerId: known.producerId, producerEpoch: known.producerEpoch };
-  return decided === 'ends' ? prepareEnd(turn, coordinator, known, outcome, version) : decided;
+  const stored = knownTransaction(turn, coordinator, transactionalId);
+  if (!stored) return failure('INVALID_PRODUCER_ID_MAPPING');
+  const decision = version >= 2 ? decideV2(stored, producer, outcome) : decideBeforeV2(stored, producer, outcome);
+  if (decision === 'done') return { producerId: stored.producerId, producerEpoch: stored.producerEpoch };
+  return decision === 'ends' ? prepareEnd(turn, coordinator, stored, outcome, version) : decision;
 }
 
 /** Before transaction version 2, a retry has the same epoch, and an empty transaction cannot end. */
-function decideEarlier(
-  known: TransactionMetadata,
+function decideBeforeV2(
+  stored: TransactionMetadata,
   producer: ProducerIdentity,
   outcome: Outcome,
 ): 'ends' | 'done' | Failure {
-  if (known.producerId !== producer.producerId) return failure('INVALID_PRODUCER_ID_MAPPING');
-  if (known.producerEpoch !== producer.producerEpoch) return failure('PRODUCER_FENCED');
-  if (isChanging(known)) return failure('CONCURRENT_TRANSACTIONS');
-  if (known.state === 'Ongoing') return 'ends';
-  return known.state === completed[outcome] ? 'done' : failure('INVALID_TXN_STATE');
+  if (stored.producerId !== producer.producerId) return failure('INVALID_PRODUCER_ID_MAPPING');
+  if (stored.producerEpoch !== producer.producerEpoch) return failure('PRODUCER_FENCED');
+  if (isChanging(stored)) return failure('CONCURRENT_TRANSACTIONS');
+  if (stored.state === 'Ongoing') return 'ends';
+  return stored.state === completedStates[outcome] ? 'done' : failure('INVALID_TXN_STATE');
 }
 
 /** In transaction version 2, a retry has the previous epoch. A transaction that has ended can still be aborted. */
-function decideLater(
-  known: TransactionMetadata,
+function decideV2(
+  stored: TransactionMetadata,
   producer: ProducerIdentity,
   outcome: Outcome,
 ): 'ends' | 'done' | Failure {
-  if (isChanging(known)) return failure('CONCURRENT_TRANSACTIONS');
+  if (isChanging(stored)) return failure('CONCURRENT_TRANSACTIONS');
   const hasNewId =
-    memoryOf(known).previousProducerId === producer.producerId &&
+    memoryOf(stored).previousProducerId === producer.producerId &&
     producer.producerEpoch === 32766 &&
-    known.producerEpoch === 0;
-  if (known.producerId !== producer.producerId && !hasNewId) return failure('INVALID_PRODUCER_ID_MAPPING');
-  const isRepeated = known.producerEpoch === producer.producerEpoch + 1;
-  const isSame = known.producerEpoch === producer.producerEpoch;
-  if (known.state.startsWith('Complete') && (isRepeated || hasNewId))
-    return known.state === completed[outcome] ? 'done' : failure('INVALID_TXN_STATE');
-  if (!isSame) return failure('PRODUCER_FENCED');
-  return known.state === 'Ongoing' || outcome === 'abort' ? 'ends' : failure('INVALID_TXN_STATE');
+    stored.producerEpoch === 0;
+  if (stored.producerId !== producer.producerId && !hasNewId) return failure('INVALID_PRODUCER_ID_MAPPING');
+  const isRetry = stored.producerEpoch === producer.producerEpoch + 1;
+  const isSameEpoch = stored.producerEpoch === producer.producerEpoch;
+  if (stored.state.startsWith('Complete') && (isRetry || hasNewId))
+    return stored.state === completedStates[outcome] ? 'done' : failure('INVALID_TXN_STATE');
+  if (!isSameEpoch) return failure('PRODUCER_FENCED');
+  return stored.state === 'Ongoing' || outcome === 'abort' ? 'ends' : failure('INVALID_TXN_STATE');
 }
 
-const completed = { commit: 'CompleteCommit', abort: 'CompleteAbort' } as const;
+const completedStates = { commit: 'CompleteCommit', abort: 'CompleteAbort' } as const;

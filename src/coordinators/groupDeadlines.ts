@@ -1,8 +1,8 @@
 import type { GroupMetadata, JoiningMember } from '../model/groups';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { loadConsumerGroup, nextReleaseEvent, removeConsumerMember } from './consumerGroupSessions';
-import { outcomeOf, storeError } from './coordinatorWrites';
-import { classicGroup, isFromOther, loadedGroup, remember, withPresentPhase } from './groupMemory';
+import { errorForFailedWrite, outcomeOf } from './coordinatorWrites';
+import { classicGroup, isFromOldCoordinator, loadedGroup, storeGroupState, withCurrentPhase } from './groupMemory';
 import { findGroup } from './groups';
 import { coordinatorConfig, coordinatorOf } from './internalTopics';
 import { completeJoin, prepareRebalance, removeMembers } from './rebalance';
@@ -13,13 +13,13 @@ const newMemberJoinTimeoutMs = 300_000;
 /**
  * The next due events of a group: a new coordinator loads it, members are missing or silent, or a write takes too long.
  */
-export function* groupEvents(view: ClusterView, group: string, kept: GroupMetadata): Iterable<DueEvent> {
+export function* groupEvents(view: ClusterView, group: string, stored: GroupMetadata): Iterable<DueEvent> {
   if (!coordinatorOf(view, 'group', group)) return;
-  if (isFromOther(view, group, kept)) {
+  if (isFromOldCoordinator(view, group, stored)) {
     yield { atMs: view.nowMs, cause: { kind: 'due', rule: 'group-loaded', group }, run: (turn) => load(turn, group) };
     return;
   }
-  const state = withPresentPhase(view, kept);
+  const state = withCurrentPhase(view, stored);
   const deadline = state.phase === 'Heard' ? nextReleaseEvent(view, group, state) : nextDeadline(view, group, state);
   if (deadline) yield deadline;
   const expiry = nextExpiry(view, group, state);
@@ -28,14 +28,14 @@ export function* groupEvents(view: ClusterView, group: string, kept: GroupMetada
 
 /**
  * A new coordinator loads the group from its log (GroupCoordinator.onGroupLoaded). An unfinished rebalance is lost.
- * Each member gets a full session.
+ * Each member's session timeout starts again.
  */
 function load(turn: Turn, group: string): void {
   const found = findGroup(turn, group);
   if (found?.consumer) return loadConsumerGroup(turn, group, found.consumer);
-  if (!found?.metadata) return remember(turn, group, null);
+  if (!found?.metadata) return storeGroupState(turn, group, null);
   const loaded = loadedGroup(found.metadata, turn.nowMs);
-  remember(turn, group, loaded);
+  storeGroupState(turn, group, loaded);
   const isOverCapacity = loaded.members.length > Number(coordinatorConfig(turn, group, 'group.max.size'));
   if (isOverCapacity) prepareRebalance(turn, group, loaded);
 }
@@ -56,17 +56,17 @@ function nextDeadline(view: ClusterView, group: string, state: GroupMetadata): D
       atMs: outcome === 'waiting' ? written.untilMs : view.nowMs,
       cause: { kind: 'due', rule: 'assignments-unreplicated', group },
       run: (turn) => {
-        const failed = outcomeOf(turn, written);
-        if (failed !== 'waiting') prepareRebalance(turn, group, state, storeError(turn, failed.errorCode));
+        const result = outcomeOf(turn, written);
+        if (result !== 'waiting') prepareRebalance(turn, group, state, errorForFailedWrite(turn, result.errorCode));
       },
     };
   }
-  const late = members.filter(({ hasSynced }) => hasSynced === false).map(({ memberId }) => memberId);
-  if (late.length === 0) return undefined;
+  const unsyncedIds = members.filter(({ hasSynced }) => hasSynced === false).map(({ memberId }) => memberId);
+  if (unsyncedIds.length === 0) return undefined;
   return {
     atMs,
     cause: { kind: 'due', rule: 'assignments-missing', group },
-    run: (turn) => removeMembers(turn, group, new Set(late)),
+    run: (turn) => removeMembers(turn, group, new Set(unsyncedIds)),
   };
 }
 

@@ -10,36 +10,36 @@ import { coordinatorOf } from './internalTopics';
  * generation becomes stable once its assignments are replicated.
  */
 export function classicGroup(view: ClusterView, group: string): GroupMetadata | undefined {
-  const kept = view.groupMetadata(group);
-  if (!kept || kept.phase === 'Heard') return undefined;
-  return withPresentPhase(view, kept);
+  const stored = view.groupMetadata(group);
+  if (!stored || stored.phase === 'Heard') return undefined;
+  return withCurrentPhase(view, stored);
 }
 
-/** Updates the phase of a group that was read already. */
-export function withPresentPhase(view: ClusterView, kept: GroupMetadata): GroupMetadata {
-  const { written, ...rest } = kept;
-  if (!written || kept.phase !== 'CompletingRebalance') return kept;
+/** Returns the group with the phase Stable if its assignments have been replicated by now. */
+export function withCurrentPhase(view: ClusterView, stored: GroupMetadata): GroupMetadata {
+  const { written, ...rest } = stored;
+  if (!written || stored.phase !== 'CompletingRebalance') return stored;
   const outcome = outcomeOf(view, written);
-  return outcome !== 'waiting' && outcome.errorCode === 'NONE' ? { ...rest, phase: 'Stable' } : kept;
+  return outcome !== 'waiting' && outcome.errorCode === 'NONE' ? { ...rest, phase: 'Stable' } : stored;
 }
 
 /** The broker that coordinates a group now; undefined if there is none. */
-function presentCoordinator(view: ClusterView, group: string): GroupCoordinator | undefined {
+function currentCoordinator(view: ClusterView, group: string): GroupCoordinator | undefined {
   const partition: Partition | undefined = coordinatorOf(view, 'group', group);
   const broker: ClusterNode | undefined = partition && view.node(partition.leader);
   return broker && { brokerId: broker.id, brokerEpoch: broker.brokerEpoch };
 }
 
-/** Whether the stored memory belongs to an earlier coordinator, or to the same broker before its restart. */
-export function isFromOther(view: ClusterView, group: string, { coordinator }: GroupMetadata): boolean {
-  const now = presentCoordinator(view, group);
-  if (!coordinator || !now) return false;
-  return coordinator.brokerId !== now.brokerId || coordinator.brokerEpoch !== now.brokerEpoch;
+/** Whether the stored state belongs to an earlier coordinator, or to the same broker before its restart. */
+export function isFromOldCoordinator(view: ClusterView, group: string, { coordinator }: GroupMetadata): boolean {
+  const current = currentCoordinator(view, group);
+  if (!coordinator || !current) return false;
+  return coordinator.brokerId !== current.brokerId || coordinator.brokerEpoch !== current.brokerEpoch;
 }
 
 /** Stores a group in its coordinator's memory. Null removes it. */
-export function remember(turn: Turn, group: string, metadata: GroupMetadata | null): void {
-  const coordinator = metadata && presentCoordinator(turn, group);
+export function storeGroupState(turn: Turn, group: string, metadata: GroupMetadata | null): void {
+  const coordinator = metadata && currentCoordinator(turn, group);
   turn.emit({
     type: 'GroupMetadataRecord',
     group,
@@ -48,17 +48,17 @@ export function remember(turn: Turn, group: string, metadata: GroupMetadata | nu
 }
 
 /** Stores the sessions of consumer protocol members. Without members there is nothing to store. */
-export function keepHeard(turn: Turn, group: string, members: readonly JoiningMember[]): void {
-  const heard = { phase: 'Heard', generation: 0, isInitial: false, leader: null, protocol: null, untilMs: 0 } as const;
-  remember(turn, group, members.length === 0 ? null : { ...heard, members });
+export function storeSessions(turn: Turn, group: string, members: readonly JoiningMember[]): void {
+  const fields = { phase: 'Heard', generation: 0, isInitial: false, leader: null, protocol: null, untilMs: 0 } as const;
+  storeGroupState(turn, group, members.length === 0 ? null : { ...fields, members });
 }
 
-/** A group without members since its coordinator loaded it. */
-export function emptyGroup(settled: GroupMetadataValue | undefined): GroupMetadata {
+/** The state of a group that has had no members since its coordinator loaded it. */
+export function emptyGroup(record: GroupMetadataValue | undefined): GroupMetadata {
   return {
     phase: 'Empty',
-    protocolType: settled?.protocolType ?? '',
-    generation: settled?.generation ?? 0,
+    protocolType: record?.protocolType ?? '',
+    generation: record?.generation ?? 0,
     isInitial: false,
     leader: null,
     protocol: null,
@@ -68,12 +68,12 @@ export function emptyGroup(settled: GroupMetadataValue | undefined): GroupMetada
 }
 
 /**
- * A group after its coordinator has loaded it from the log (GroupCoordinator.onGroupLoaded). Each member gets a full
- * session.
+ * A group after its coordinator has loaded it from the log (GroupCoordinator.onGroupLoaded). Each member's session
+ * timeout starts again.
  */
-export function loadedGroup(settled: GroupMetadataValue, nowMs: number): GroupMetadata {
-  if (settled.members.length === 0) return emptyGroup(settled);
-  const { protocolType, generation, leader, protocol, members } = settled;
+export function loadedGroup(record: GroupMetadataValue, nowMs: number): GroupMetadata {
+  if (record.members.length === 0) return emptyGroup(record);
+  const { protocolType, generation, leader, protocol, members } = record;
   return {
     phase: 'Stable',
     protocolType,
@@ -90,7 +90,7 @@ export function loadedGroup(settled: GroupMetadataValue, nowMs: number): GroupMe
  * The record of a generation (GroupMetadataManager.groupMetadataValue).
  * @param assignments by member id
  */
-export function settledGeneration(
+export function generationRecord(
   { protocolType = 'consumer', generation, protocol, leader, members }: GroupMetadata,
   assignments: ReadonlyMap<string, Uint8Array>,
   nowMs: number,

@@ -34,7 +34,7 @@ export interface GroupMember {
   readonly assignment: Uint8Array;
 }
 
-/** A group as in its coordinator's log. */
+/** A group as it is stored in its coordinator's log. */
 export interface GroupMetadataValue {
   readonly protocolType: string;
   readonly generation: number;
@@ -65,7 +65,7 @@ const valueVersion = 3;
 /** From this version on, offsets have tagged fields. The first one is the topic's id. */
 const taggedVersion = 4;
 
-/** The version of a record's key, which stands for the kind of record. */
+/** The version of a record's key, which identifies the kind of record. */
 export function keyVersionOf({ kind }: GroupRecord): number {
   if (kind === 'offset') return offsetKeyVersion;
   return kind === 'group' ? groupKeyVersion : consumerKeys[kind];
@@ -141,14 +141,14 @@ function encodeGroup(group: GroupMetadataValue): Uint8Array {
  */
 export function decodeGroupRecord(key: Uint8Array, value: Uint8Array | null): GroupRecord | undefined {
   try {
-    return decodeKnown(key, value);
+    return decodeOrThrow(key, value);
   } catch (error) {
     if (error instanceof BufferUnderflow) return undefined;
     throw error;
   }
 }
 
-function decodeKnown(key: Uint8Array, value: Uint8Array | null): GroupRecord | undefined {
+function decodeOrThrow(key: Uint8Array, value: Uint8Array | null): GroupRecord | undefined {
   const reader = new BinaryReader(key);
   const version = reader.int16();
   if (version > groupKeyVersion) return decodeConsumerRecord(version, reader, value);
@@ -192,7 +192,7 @@ function decodeGroup(value: Uint8Array): GroupMetadataValue {
   };
 }
 
-/** A reader that starts after the value's version, which is always the one written here. */
+/** A reader that starts after the value's version, which must be `valueVersion`. */
 function valueReader(value: Uint8Array): BinaryReader {
   const reader = new BinaryReader(value);
   if (reader.int16() !== valueVersion) throw new BufferUnderflow();

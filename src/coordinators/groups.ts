@@ -1,4 +1,4 @@
-import { isServed } from '../log/replication';
+import { hasActiveLeader } from '../log/replication';
 import type { GroupMetadata } from '../model/groups';
 import { offsetsTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
@@ -9,7 +9,7 @@ import type { ProducerIdentity } from '../protocol/fields';
 import { partitionText, type TopicPartition } from '../protocol/topicPartition';
 import { consumerTombstones } from './consumerGroup';
 import { coordinatorAcks, hasCoordinatorRuntime } from './coordinatorWrites';
-import { classicGroup, remember, subscriptionOf } from './groupMemory';
+import { classicGroup, storeGroupState, subscriptionOf } from './groupMemory';
 import { type CommittedOffset, encodeGroupRecord, type GroupMetadataValue, type GroupRecord } from './groupRecords';
 import { appendToCoordinator, coordinatorOf } from './internalTopics';
 import { type Group, groupsIn, newGroup, readableGroupsIn } from './loadedGroups';
@@ -24,7 +24,7 @@ export function allGroups(view: ClusterView): { readonly group: Group; readonly 
   return view
     .partitions(topic)
     .flatMap((partition) =>
-      isServed(view, partition)
+      hasActiveLeader(view, partition)
         ? [...groupsIn(view, partition).values()].map((group) => ({ group, coordinator: partition.leader }))
         : [],
     );
@@ -37,14 +37,16 @@ export function allGroups(view: ClusterView): { readonly group: Group; readonly 
 export function groupsOf(view: ClusterView, brokerId: number): readonly Pick<Group, 'id' | 'metadata' | 'consumer'>[] {
   const topic = view.topic(offsetsTopic);
   if (!topic) return [];
-  const led = view.partitions(topic).filter((each) => each.leader === brokerId && isServed(view, each));
-  const written = led.flatMap((partition) => [...readableGroupsIn(view, partition).values()]);
-  const known = new Set(written.map(({ id }) => id));
-  const unwritten = view
+  const ownPartitions = view
+    .partitions(topic)
+    .filter((each) => each.leader === brokerId && hasActiveLeader(view, each));
+  const groupsInLog = ownPartitions.flatMap((partition) => [...readableGroupsIn(view, partition).values()]);
+  const idsInLog = new Set(groupsInLog.map(({ id }) => id));
+  const memoryOnlyGroups = view
     .groupsInMemory()
-    .filter(({ group }) => !known.has(group) && coordinatorOf(view, 'group', group)?.leader === brokerId)
+    .filter(({ group }) => !idsInLog.has(group) && coordinatorOf(view, 'group', group)?.leader === brokerId)
     .map(({ group }) => ({ id: group, metadata: undefined, consumer: undefined }));
-  return [...written, ...unwritten];
+  return [...groupsInLog, ...memoryOnlyGroups];
 }
 
 /** A group by its id; undefined if its coordinator does not know it or does not run. */
@@ -93,11 +95,11 @@ export function writeGroup(turn: Turn, group: string, metadata: GroupMetadataVal
   return writeRecords(turn, group, [{ kind: 'group', group, value: metadata }]);
 }
 
-/** The later coordinator writes a record for each new group. */
-export function noteNewGroup(turn: Turn, group: string): void {
+/** The new coordinator implementation writes a record for each new group. */
+export function writeGroupIfNew(turn: Turn, group: string): void {
   if (turn.profile.groupRecords !== 'later' || findGroup(turn, group) || turn.groupMetadata(group)) return;
-  const nobody = { protocolType: '', generation: 0, protocol: null, leader: null, members: [] };
-  writeGroup(turn, group, { ...nobody, stateTimestampMs: turn.nowMs });
+  const emptyValue = { protocolType: '', generation: 0, protocol: null, leader: null, members: [] };
+  writeGroup(turn, group, { ...emptyValue, stateTimestampMs: turn.nowMs });
 }
 
 /**
@@ -124,7 +126,7 @@ export function commitOffsets(
   );
 }
 
-/** The topic id that the release writes with an offset. Null for older topics and missing ones. */
+/** The topic id that the release writes with an offset. Null in older releases, and if the topic does not exist. */
 function topicIdOf(view: ClusterView, topic: string): string | null {
   return view.profile.groupRecords === 'later' ? (view.topic(topic)?.topicId ?? null) : null;
 }
@@ -135,7 +137,7 @@ export function deleteGroup(turn: Turn, id: string): Failure {
   const phase = group ? stateOf(turn, group) : classicGroup(turn, id)?.phase;
   if (phase === undefined) return failure('GROUP_ID_NOT_FOUND');
   if (phase !== 'Empty') return failure('NON_EMPTY_GROUP');
-  if (turn.groupMetadata(id)) remember(turn, id, null);
+  if (turn.groupMetadata(id)) storeGroupState(turn, id, null);
   if (!group) return noError;
   return writeRecords(turn, id, [
     ...offsetTombstones(group, [...group.offsets.values()]),
@@ -168,35 +170,37 @@ export function deleteOffsets(
     (each, index) =>
       errors[index] === 'NONE' && (group.offsets.has(partitionText(each)) || group.pending.has(partitionText(each))),
   );
-  const failed = takeOffsets(turn, group, deleted);
-  return failed.errorCode === 'NONE' ? errors : failed;
+  const writeResult = dropOffsets(turn, group, deleted);
+  return writeResult.errorCode === 'NONE' ? errors : writeResult;
 }
 
 /** Removes the offsets of a deleted topic from groups that have a coordinator (handleDeletedPartitions). */
-export function forgetTopic(turn: Turn, topic: string): void {
+export function removeTopicOffsets(turn: Turn, topic: string): void {
   for (const { group } of allGroups(turn)) {
-    const lost = [...group.offsets.values()].filter((committed) => committed.topic === topic);
-    takeOffsets(turn, group, lost);
+    const topicOffsets = [...group.offsets.values()].filter((committed) => committed.topic === topic);
+    dropOffsets(turn, group, topicOffsets);
   }
 }
 
-/** Removes expired offsets. A group without members is removed with its last ones. */
+/** Removes expired offsets. A group without members is removed together with its last offsets. */
 export function expireOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[]): void {
   removeOffsets(turn, group, partitions, partitions.length === group.offsets.size);
 }
 
-/** Removes offsets. In earlier releases an empty group is removed with its last ones (cleanupGroupMetadata). */
-function takeOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[]): Failure {
+/**
+ * Removes offsets. In earlier releases an empty group is removed together with its last offsets (cleanupGroupMetadata).
+ */
+function dropOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[]): Failure {
   const isLast = turn.profile.emptyGroups === 'go' && partitions.length >= group.offsets.size + group.pending.size;
   return removeOffsets(turn, group, partitions, isLast);
 }
 
 function removeOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[], isLast: boolean): Failure {
-  const goes = isLast && stateOf(turn, group) === 'Empty';
-  if (goes && turn.groupMetadata(group.id)) remember(turn, group.id, null);
+  const removesGroup = isLast && stateOf(turn, group) === 'Empty';
+  if (removesGroup && turn.groupMetadata(group.id)) storeGroupState(turn, group.id, null);
   return writeRecords(turn, group.id, [
     ...offsetTombstones(group, partitions),
-    ...(goes ? groupTombstone(turn, group) : []),
+    ...(removesGroup ? groupTombstone(turn, group) : []),
   ]);
 }
 
@@ -207,11 +211,11 @@ export function isAbandoned(view: ClusterView, group: Group): boolean {
   return groupTombstone(view, group).length > 0;
 }
 
-/** The tombstone of a group. Earlier coordinators write none for a group that only had offsets. */
+/** The tombstone of a group. Older releases write none for a group that only had offsets. */
 function groupTombstone(view: ClusterView, { id, metadata, consumer }: Group): readonly GroupRecord[] {
   if (consumer) return consumerTombstones(id, consumer);
-  const isKnown = view.profile.groupRecords === 'later' || (metadata?.generation ?? 0) > 0;
-  return isKnown ? [{ kind: 'group', group: id, value: null }] : [];
+  const needsTombstone = view.profile.groupRecords === 'later' || (metadata?.generation ?? 0) > 0;
+  return needsTombstone ? [{ kind: 'group', group: id, value: null }] : [];
 }
 
 /** Topics that a group's members read. Undefined if a classic member's subscription cannot be parsed. */

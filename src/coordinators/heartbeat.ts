@@ -15,17 +15,19 @@ export function heartbeatAnswer(view: ClusterView, request: HeartbeatRequest): E
   return state.phase === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : 'NONE';
 }
 
-/** At most this many heartbeats are stored during a session. With the defaults a member sends about as many. */
-export const writtenHeartbeats = 15;
+/**
+ * At most this many heartbeats are stored during one session timeout. With the defaults a member sends about as many.
+ */
+export const maxStoredHeartbeats = 15;
 
 /** Whether a heartbeat should be stored, because the last stored one is old enough. */
-export function isHeartbeatNews(view: ClusterView, group: string, memberId: string): boolean {
+export function shouldStoreHeartbeat(view: ClusterView, group: string, memberId: string): boolean {
   const member = view.groupMetadata(group)?.members.find((each) => each.memberId === memberId);
-  return member !== undefined && view.nowMs - member.heardMs >= member.sessionTimeoutMs / writtenHeartbeats;
+  return member !== undefined && view.nowMs - member.heardMs >= member.sessionTimeoutMs / maxStoredHeartbeats;
 }
 
 /** Starts the member's session again. */
-export function noteHeartbeat(turn: Turn, group: string, memberId: string): void {
-  if (isHeartbeatNews(turn, group, memberId))
+export function renewSession(turn: Turn, group: string, memberId: string): void {
+  if (shouldStoreHeartbeat(turn, group, memberId))
     turn.emit({ type: 'GroupHeartbeatRecord', group, memberId, heardMs: turn.nowMs });
 }

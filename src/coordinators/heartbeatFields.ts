@@ -1,7 +1,10 @@
 import { type Failure, failure, noError } from '../protocol/errors';
 import type { ConsumerGroupHeartbeatRequest } from '../protocol/messages/consumerGroups';
 
-/** The epochs in a leaving member's heartbeat: it leaves for good, or will return under the same name. */
+/**
+ * The epochs in a leaving member's heartbeat: `forGood` if it leaves permanently, `forAWhile` if it will return with
+ * the same group.instance.id.
+ */
 export const leavingEpochs = { forGood: -1, forAWhile: -2 } as const;
 
 /** From this version on, a member creates its own id. Before, the coordinator may do it. */
@@ -17,7 +20,7 @@ export function fieldProblem(
   const needsMemberId =
     apiVersion >= firstVersionWithOwnIds || memberEpoch > 0 || memberEpoch === leavingEpochs.forGood;
   const isBlank = (text: string | null | undefined) => text?.trim() === '';
-  const wrong =
+  const message =
     (needsMemberId && isBlank(request.memberId) && "MemberId can't be empty.") ||
     (isBlank(request.groupId) && "GroupId can't be empty.") ||
     (isBlank(request.instanceId) && "InstanceId can't be empty.") ||
@@ -25,7 +28,7 @@ export function fieldProblem(
     (memberEpoch === 0 && joinProblem(request)) ||
     (memberEpoch === leavingEpochs.forAWhile && request.instanceId == null && "InstanceId can't be null.") ||
     (memberEpoch < leavingEpochs.forAWhile && 'MemberEpoch is invalid.');
-  if (wrong) return failure('INVALID_REQUEST', wrong);
+  if (message) return failure('INVALID_REQUEST', message);
   if (serverAssignor == null || assignors.includes(serverAssignor)) return noError;
   return failure(
     'UNSUPPORTED_ASSIGNOR',

@@ -1,8 +1,8 @@
 import { createTopic } from '../cluster/topics';
 import { coordinatorPartition } from '../jvm/murmur2';
 import { appendBatch, type ProducedBatch } from '../log/append';
-import { acknowledge, confirmationOf, type WrittenPlace } from '../log/confirmation';
-import { isServed } from '../log/replication';
+import { acknowledge, confirmationOf, type WritePosition } from '../log/confirmation';
+import { hasActiveLeader } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import { brokerConfig } from '../model/effectiveConfig';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../model/topicNames';
@@ -12,8 +12,8 @@ import type { Acks, ProducerIdentity } from '../protocol/fields';
 import { BatchBuilder } from '../protocol/records';
 
 /**
- * Creates a missing topic that a client needs (AutoTopicCreationManager). The asked broker's configuration decides
- * whether this is allowed, and how many partitions and replicas the topic gets.
+ * Creates a missing topic that a client needs (AutoTopicCreationManager). The configuration of the broker that received
+ * the request decides whether this is allowed, and how many partitions and replicas the topic gets.
  * @returns the error for this request; the client asks again
  */
 export function createTopicOnDemand(turn: Turn, name: string, brokerId: number): Failure {
@@ -67,7 +67,7 @@ export function coordinatorOf(view: ClusterView, keyType: 'group' | 'transaction
   const topic = view.topic(keyType === 'group' ? offsetsTopic : transactionsTopic);
   if (!topic) return undefined;
   const partition = view.partition(topic, coordinatorPartition(key, view.partitionCount(topic)));
-  return partition && isServed(view, partition) ? partition : undefined;
+  return partition && hasActiveLeader(view, partition) ? partition : undefined;
 }
 
 /** A configuration of the broker that coordinates a group. */
@@ -95,7 +95,7 @@ export function appendToCoordinator(
   partition: Partition,
   acks: Acks,
   { records, producer, baseSequence = -1, isConfirmedLater = false }: CoordinatorRecords,
-): WrittenPlace | Failure {
+): WritePosition | Failure {
   const builder = new BatchBuilder(Number.MAX_SAFE_INTEGER);
   for (const record of records) builder.add(turn.nowMs, record.key, record.value);
   const { recordCount, baseTimestampMs, maxTimestampMs } = builder;

@@ -1,6 +1,6 @@
 import type { GroupMetadata, JoiningMember } from '../model/groups';
 import type { ClusterView, Turn } from '../model/turn';
-import { classicGroup, emptyGroup, remember } from './groupMemory';
+import { classicGroup, emptyGroup, storeGroupState } from './groupMemory';
 import { findGroup } from './groups';
 import { coordinatorConfig } from './internalTopics';
 import type { AcceptedJoin, Joiner, JoinRefusal } from './joining';
@@ -9,7 +9,7 @@ import { memberProblem } from './requestChecks';
 import { replaceStaticMember } from './staticMembers';
 
 /** A client's JoinGroup request. */
-export interface Join {
+export interface JoinInput {
   /** Its memberId is '' if the client has none yet. */
   readonly joiner: Joiner;
   readonly protocolType: string;
@@ -20,14 +20,14 @@ export interface Join {
 }
 
 /** A client joins a classic group, or joins again (GroupCoordinator.handleJoinGroup). */
-export function joinGroup(turn: Turn, group: string, join: Join): JoinRefusal | AcceptedJoin {
+export function joinGroup(turn: Turn, group: string, join: JoinInput): JoinRefusal | AcceptedJoin {
   const { joiner, protocolType } = join;
   const { memberId } = joiner;
   const isNew = memberId === '';
-  const state = classicGroup(turn, group) ?? settledGroup(turn, group, isNew);
+  const state = classicGroup(turn, group) ?? emptyGroupFromLog(turn, group, isNew);
   if (!state) return { errorCode: 'UNKNOWN_MEMBER_ID', memberId };
   if (!hasRoom(turn, group, state, memberId)) {
-    // The others need not wait for a member that has lost its place.
+    // Remove the refused member, so that the other members do not wait for it.
     if (!isNew) removeMembers(turn, group, new Set([memberId]));
     return { errorCode: 'GROUP_MAX_SIZE_REACHED', memberId: '' };
   }
@@ -36,43 +36,45 @@ export function joinGroup(turn: Turn, group: string, join: Join): JoinRefusal | 
 }
 
 /** A group without members, from its log. A missing group is created for its first member. */
-function settledGroup(view: ClusterView, group: string, isNew: boolean): GroupMetadata | undefined {
+function emptyGroupFromLog(view: ClusterView, group: string, isNew: boolean): GroupMetadata | undefined {
   const found = findGroup(view, group);
   return found || isNew ? emptyGroup(found?.metadata) : undefined;
 }
 
 /** Whether the group can accept the member (acceptJoiningMember, group.max.size). */
 function hasRoom(view: ClusterView, group: string, { phase, members }: GroupMetadata, memberId: string): boolean {
-  const most = Number(coordinatorConfig(view, group, 'group.max.size'));
-  const known = members.find((member) => member.memberId === memberId);
+  const maxSize = Number(coordinatorConfig(view, group, 'group.max.size'));
+  const existing = members.find((member) => member.memberId === memberId);
   if (phase === 'Empty') return true;
-  if (phase !== 'PreparingRebalance') return known !== undefined || members.length < most;
-  return known?.hasJoined === true || members.filter(({ hasJoined }) => hasJoined).length < most;
+  if (phase !== 'PreparingRebalance') return existing !== undefined || members.length < maxSize;
+  return existing?.hasJoined === true || members.filter(({ hasJoined }) => hasJoined).length < maxSize;
 }
 
 /** Whether the member has the group's type and offers an assignor that all members support (supportsProtocols). */
 function supportsProtocols(state: GroupMetadata, protocolType: string, { protocols }: Joiner): boolean {
   if (state.phase === 'Empty') return protocolType !== '' && protocols.length > 0;
   if (protocolType !== (state.protocolType ?? 'consumer')) return false;
-  const knows = (member: JoiningMember, name: string) => member.protocols.some((other) => other.name === name);
-  return protocols.some(({ name }) => state.members.every((member) => knows(member, name)));
+  const supports = (member: JoiningMember, name: string) => member.protocols.some((other) => other.name === name);
+  return protocols.some(({ name }) => state.members.every((member) => supports(member, name)));
 }
 
 /** A client without a member id (doNewMemberJoinGroup). */
-function joinAsNew(turn: Turn, group: string, state: GroupMetadata, join: Join): JoinRefusal | AcceptedJoin {
+function joinAsNew(turn: Turn, group: string, state: GroupMetadata, join: JoinInput): JoinRefusal | AcceptedJoin {
   const { joiner, newMemberId, requiresMemberId } = join;
   const { groupInstanceId, sessionTimeoutMs } = joiner;
-  const named = { ...joiner, memberId: newMemberId };
-  const before = state.members.find((member) => groupInstanceId !== null && member.groupInstanceId === groupInstanceId);
-  if (before) return replaceStaticMember(turn, group, state, before, named);
-  if (groupInstanceId !== null || !requiresMemberId) return addMember(turn, group, state, join, named);
+  const joinerWithId = { ...joiner, memberId: newMemberId };
+  const oldMember = state.members.find(
+    (member) => groupInstanceId !== null && member.groupInstanceId === groupInstanceId,
+  );
+  if (oldMember) return replaceStaticMember(turn, group, state, oldMember, joinerWithId);
+  if (groupInstanceId !== null || !requiresMemberId) return addMember(turn, group, state, join, joinerWithId);
   const pending = { memberId: newMemberId, sessionTimeoutMs, heardMs: turn.nowMs };
-  remember(turn, group, { ...state, pendingMembers: [...(state.pendingMembers ?? []), pending] });
+  storeGroupState(turn, group, { ...state, pendingMembers: [...(state.pendingMembers ?? []), pending] });
   return { errorCode: 'MEMBER_ID_REQUIRED', memberId: newMemberId };
 }
 
 /** A client with a member id (doCurrentMemberJoinGroup). */
-function joinAgain(turn: Turn, group: string, state: GroupMetadata, join: Join): JoinRefusal | AcceptedJoin {
+function joinAgain(turn: Turn, group: string, state: GroupMetadata, join: JoinInput): JoinRefusal | AcceptedJoin {
   const { joiner } = join;
   const { memberId, groupInstanceId } = joiner;
   if (state.pendingMembers?.some((pending) => pending.memberId === memberId))
@@ -84,9 +86,9 @@ function joinAgain(turn: Turn, group: string, state: GroupMetadata, join: Join):
   const member = state.members.find((each) => each.memberId === memberId)!;
   const { phase, leader, generation } = state;
   // The member has missed an earlier response, or only wants its partitions again.
-  const isAsBefore = JSON.stringify(member.protocols) === JSON.stringify(joiner.protocols);
+  const hasSameProtocols = JSON.stringify(member.protocols) === JSON.stringify(joiner.protocols);
   const keepsGeneration = phase === 'CompletingRebalance' || (phase === 'Stable' && leader !== memberId);
-  if (isAsBefore && keepsGeneration) return { memberId, generation };
+  if (hasSameProtocols && keepsGeneration) return { memberId, generation };
   const timeouts = turn.profile.rejoiningUpdatesTimeouts ? joiner : member;
   const { sessionTimeoutMs, rebalanceTimeoutMs } = timeouts;
   const { protocols } = joiner;
@@ -94,27 +96,27 @@ function joinAgain(turn: Turn, group: string, state: GroupMetadata, join: Join):
   return rebalanceWith(turn, group, state, rejoined);
 }
 
-function addMember(turn: Turn, group: string, state: GroupMetadata, join: Join, joiner: Joiner): AcceptedJoin {
+function addMember(turn: Turn, group: string, state: GroupMetadata, join: JoinInput, joiner: Joiner): AcceptedJoin {
   const { memberId } = joiner;
   const { delay, members, pendingMembers = [] } = state;
-  const known: GroupMetadata = {
+  const updatedGroup: GroupMetadata = {
     ...state,
     ...(members.length === 0 && { protocolType: join.protocolType }),
     ...(delay && { delay: { ...delay, hasNewMember: true } }),
     leader: state.leader ?? memberId,
     pendingMembers: pendingMembers.filter((pending) => pending.memberId !== memberId),
   };
-  return rebalanceWith(turn, group, known, { ...joiner, hasJoined: true, isNew: true, heardMs: turn.nowMs });
+  return rebalanceWith(turn, group, updatedGroup, { ...joiner, hasJoined: true, isNew: true, heardMs: turn.nowMs });
 }
 
 /** The group prepares its next generation with this member. */
 function rebalanceWith(turn: Turn, group: string, state: GroupMetadata, member: JoiningMember): AcceptedJoin {
   const { memberId } = member;
   const others = state.members.filter((each) => each.memberId !== memberId);
-  const joined = { ...state, members: [...others, member] };
+  const updatedGroup = { ...state, members: [...others, member] };
   if (state.phase === 'PreparingRebalance') {
-    remember(turn, group, joined);
+    storeGroupState(turn, group, updatedGroup);
     completeIfJoined(turn, group);
-  } else prepareRebalance(turn, group, joined);
+  } else prepareRebalance(turn, group, updatedGroup);
   return { memberId, generation: state.generation + 1 };
 }

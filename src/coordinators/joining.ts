@@ -14,6 +14,6 @@ export interface JoinRefusal {
 export interface AcceptedJoin {
   readonly memberId: string;
   readonly generation: number;
-  /** Set if a static member rejoined without a rebalance: the previous id of the group's leader. */
+  /** The previous id of the group's leader. It is set only if a static member rejoined without a rebalance. */
   readonly replacedLeader?: string | null;
 }

@@ -23,9 +23,11 @@ export function leaveGroup(turn: Turn, group: string, members: readonly MemberId
 function leaveClassicGroup(turn: Turn, group: string, { memberId, groupInstanceId }: MemberIdentity): ErrorCode {
   const state = classicGroup(turn, group);
   if (!state) return 'UNKNOWN_MEMBER_ID';
-  const holder = state.members.find((each) => groupInstanceId != null && each.groupInstanceId === groupInstanceId);
+  const staticMember = state.members.find(
+    (each) => groupInstanceId != null && each.groupInstanceId === groupInstanceId,
+  );
   const isPending = state.pendingMembers?.some((each) => each.memberId === memberId) === true;
-  const id = memberId === '' ? holder?.memberId : memberId;
+  const id = memberId === '' ? staticMember?.memberId : memberId;
   if (id === undefined) return 'UNKNOWN_MEMBER_ID';
   const problem = isPending ? 'NONE' : memberProblem(turn, state, id, groupInstanceId ?? null);
   if (problem === 'NONE') removeMembers(turn, group, new Set([id]));
@@ -35,8 +37,8 @@ function leaveClassicGroup(turn: Turn, group: string, { memberId, groupInstanceI
 /** A classic member leaves a group of the consumer protocol (classicGroupLeaveToConsumerGroup). */
 function leaveConsumerGroup(turn: Turn, group: string, consumer: ConsumerGroup, leaving: MemberIdentity): ErrorCode {
   const { memberId, groupInstanceId = null } = leaving;
-  const holder = consumer.staticMember(groupInstanceId);
-  if (groupInstanceId !== null && !holder) return 'UNKNOWN_MEMBER_ID';
-  if (holder && memberId !== '' && holder.memberId !== memberId) return 'FENCED_INSTANCE_ID';
-  return removeConsumerMember(turn, group, holder?.memberId ?? memberId).errorCode;
+  const staticMember = consumer.staticMember(groupInstanceId);
+  if (groupInstanceId !== null && !staticMember) return 'UNKNOWN_MEMBER_ID';
+  if (staticMember && memberId !== '' && staticMember.memberId !== memberId) return 'FENCED_INSTANCE_ID';
+  return removeConsumerMember(turn, group, staticMember?.memberId ?? memberId).errorCode;
 }

@@ -28,26 +28,26 @@ interface LoadedGroup extends Group {
 
 /**
  * The groups in a partition of __consumer_offsets, in the order of their first records. Offsets in a transaction appear
- * once its commit marker is there.
+ * once the log has its commit marker.
  * @param endOffset where to stop reading; default: the log's end
  * @param log the replica's log to read; default: the leader's
- * @param skipped the base offsets of batches to leave out
- * @param only the one group that must be complete. Batches without its name are not decoded.
+ * @param skippedOffsets the base offsets of batches to leave out
+ * @param onlyGroup the one group that must be complete. Batches without its name are not decoded.
  */
 export function groupsIn(
   view: ClusterView,
   partition: Partition,
   endOffset?: number,
   log = leaderLog(view, partition),
-  skipped?: ReadonlySet<number>,
-  only?: string,
+  skippedOffsets?: ReadonlySet<number>,
+  onlyGroup?: string,
 ): ReadonlyMap<string, Group> {
   const groups = new Map<string, LoadedGroup>();
   const positions = new Map<string, number>();
-  const open = new Map<number, { readonly record: GroupRecord; readonly at: number }[]>();
+  const openTransactions = new Map<number, { readonly record: GroupRecord; readonly at: number }[]>();
   const apply = (record: GroupRecord, at: number) => {
-    // The later record in the log wins, also over a transaction that is committed afterwards.
-    if (record.kind === 'offset' && open.size > 0) {
+    // The later record in the log wins, even over a transaction that is committed afterwards.
+    if (record.kind === 'offset' && openTransactions.size > 0) {
       const key = `${partitionText(record)} ${record.group}`;
       if ((positions.get(key) ?? -1) > at) return;
       positions.set(key, at);
@@ -56,21 +56,22 @@ export function groupsIn(
   };
   for (const batch of batchesOf(view, partition, log, log.startOffset, endOffset ?? log.endOffset)) {
     const { producerId, control, isTransactional, baseOffset } = batch;
-    if (skipped?.has(baseOffset)) continue;
+    if (skippedOffsets?.has(baseOffset)) continue;
     if (control !== 'none') {
-      for (const { record, at } of control === 'commit' ? (open.get(producerId) ?? []) : []) apply(record, at);
-      open.delete(producerId);
+      for (const { record, at } of control === 'commit' ? (openTransactions.get(producerId) ?? []) : [])
+        apply(record, at);
+      openTransactions.delete(producerId);
       continue;
     }
-    if (only !== undefined && batch.compression === 0 && !Buffer.from(batch.records).includes(only)) continue;
+    if (onlyGroup !== undefined && batch.compression === 0 && !Buffer.from(batch.records).includes(onlyGroup)) continue;
     for (const { key, value } of intactRecords(batch)) {
       const record = key && decodeGroupRecord(key, value);
       if (!record) continue;
       if (!isTransactional) apply(record, baseOffset);
-      else open.set(producerId, [...(open.get(producerId) ?? []), { record, at: baseOffset }]);
+      else openTransactions.set(producerId, [...(openTransactions.get(producerId) ?? []), { record, at: baseOffset }]);
     }
   }
-  for (const { record } of [...open.values()].flat())
+  for (const { record } of [...openTransactions.values()].flat())
     if (record.kind === 'offset') groupOf(groups, record.group).pending.add(partitionText(record));
   return groups;
 }
@@ -79,21 +80,25 @@ export function groupsIn(
  * Like `groupsIn`, but as the coordinator's responses show the groups (OffsetFetch, DescribeGroups, ListGroups):
  * without unreplicated records. Offsets that are written but not replicated are pending.
  */
-export function readableGroupsIn(view: ClusterView, partition: Partition, only?: string): ReadonlyMap<string, Group> {
+export function readableGroupsIn(
+  view: ClusterView,
+  partition: Partition,
+  onlyGroup?: string,
+): ReadonlyMap<string, Group> {
   const log = leaderLog(view, partition);
   const endOffset = readableEndOf(view, partition);
-  const failed = new Set(
+  const failedOffsets = new Set(
     view
       .groupsInMemory()
       .flatMap(({ group, metadata: { failedCommits } }) =>
         failedCommits && coordinatorOf(view, 'group', group)?.partition === partition.partition ? failedCommits : [],
       ),
   );
-  const groups = new Map(groupsIn(view, partition, endOffset, log, failed, only));
-  // The later coordinator never shows unreplicated records.
+  const groups = new Map(groupsIn(view, partition, endOffset, log, failedOffsets, onlyGroup));
+  // CoordinatorRuntime never shows unreplicated records.
   if (endOffset >= log.endOffset || hasCoordinatorRuntime(view)) return groups;
   for (const batch of batchesOf(view, partition, log, endOffset))
-    for (const { key, value } of batch.control === 'none' && !failed.has(batch.baseOffset)
+    for (const { key, value } of batch.control === 'none' && !failedOffsets.has(batch.baseOffset)
       ? intactRecords(batch)
       : []) {
       const record = key && decodeGroupRecord(key, value);
@@ -126,6 +131,6 @@ function load(view: ClusterView, groups: Map<string, LoadedGroup>, record: Group
     else group.offsets.delete(partitionText(record));
   } else if (record.kind === 'epoch' && !record.value) group.consumer = undefined;
   else if (group.consumer || record.value) (group.consumer ??= new ConsumerGroup()).apply(record);
-  const isGone = view.profile.emptyGroups === 'go' || record.kind !== 'offset';
-  if (isGone && !group.metadata && !group.consumer && group.offsets.size === 0) groups.delete(record.group);
+  const removesIfEmpty = view.profile.emptyGroups === 'go' || record.kind !== 'offset';
+  if (removesIfEmpty && !group.metadata && !group.consumer && group.offsets.size === 0) groups.delete(record.group);
 }

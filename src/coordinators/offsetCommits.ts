@@ -1,10 +1,10 @@
-import type { WrittenPlace } from '../log/confirmation';
+import type { WritePosition } from '../log/confirmation';
 import type { ClusterView, Turn } from '../model/turn';
 import type { ErrorCode } from '../protocol/errors';
 import type { TopicPartition } from '../protocol/topicPartition';
 import type { ConsumerGroup, ConsumerMember } from './consumerGroup';
-import { hasCoordinatorRuntime, storeError } from './coordinatorWrites';
-import { classicGroup, emptyGroup, remember } from './groupMemory';
+import { errorForFailedWrite, hasCoordinatorRuntime } from './coordinatorWrites';
+import { classicGroup, emptyGroup, storeGroupState } from './groupMemory';
 import { findGroup } from './groups';
 import { coordinatorConfig, coordinatorOf } from './internalTopics';
 import { memberProblem } from './requestChecks';
@@ -40,18 +40,18 @@ export function commitProblem(
       ? 'GROUP_ID_NOT_FOUND'
       : 'ILLEGAL_GENERATION';
   const { phase, members } = state ?? { phase: 'Empty', members: [] };
-  const identity = identityProblem(view, committer, { phase, members, generation: state?.generation ?? 0 });
-  if (identity !== 'NONE') return identity;
+  const identityError = identityProblem(view, committer, { phase, members, generation: state?.generation ?? 0 });
+  if (identityError !== 'NONE') return identityError;
   // The member has joined, but does not know its new partitions yet.
   return phase === 'CompletingRebalance' && !isTransactional ? 'REBALANCE_IN_PROGRESS' : 'NONE';
 }
 
 type State = Pick<NonNullable<ReturnType<typeof classicGroup>>, 'phase' | 'members' | 'generation'>;
 
-/** If a group has members, only they may commit. Old producers commit for a group without naming the member. */
+/** If a group has members, only they may commit. Old producers commit for a group without a member id. */
 function identityProblem(view: ClusterView, committer: Committer, state: State): ErrorCode {
   const { memberId, groupInstanceId, generation, isTransactional } = committer;
-  const isNobody = generation < 0 && memberId === '' && groupInstanceId === null;
+  const isAnonymous = generation < 0 && memberId === '' && groupInstanceId === null;
   if (!view.profile.checksMembersAsWhole) {
     const isFenced = memberProblem(view, state, memberId, groupInstanceId) === 'FENCED_INSTANCE_ID';
     if (isFenced) return 'FENCED_INSTANCE_ID';
@@ -62,7 +62,7 @@ function identityProblem(view: ClusterView, committer: Committer, state: State):
     }
   }
   if (generation < 0 && state.phase === 'Empty') return 'NONE';
-  if (isNobody) return isTransactional ? 'NONE' : 'UNKNOWN_MEMBER_ID';
+  if (isAnonymous) return isTransactional ? 'NONE' : 'UNKNOWN_MEMBER_ID';
   const problem = memberProblem(view, state, memberId, groupInstanceId);
   if (problem !== 'NONE') return problem;
   return generation === state.generation ? 'NONE' : 'ILLEGAL_GENERATION';
@@ -81,13 +81,14 @@ function consumerCommitProblem(
   if (!member) return 'UNKNOWN_MEMBER_ID';
   const isClassic = Boolean(member.about.classicMemberMetadata);
   if (!isTransactional && !isClassic && apiVersion < firstVersionWithEpochs) return 'UNSUPPORTED_VERSION';
-  const isOld = generation < member.epoch && partitions.every((each) => gotBefore(view, member, each, generation));
-  if (generation === member.epoch || (isOld && view.profile.acceptsLateCommits)) return 'NONE';
+  const isLateCommit =
+    generation < member.epoch && partitions.every((each) => wasOwnedInEpoch(view, member, each, generation));
+  if (generation === member.epoch || (isLateCommit && view.profile.acceptsLateCommits)) return 'NONE';
   return isClassic || isTransactional ? 'ILLEGAL_GENERATION' : 'STALE_MEMBER_EPOCH';
 }
 
 /** Whether the member already had a partition in an earlier epoch, so that a late commit is still valid. */
-function gotBefore(
+function wasOwnedInEpoch(
   view: ClusterView,
   { assigned, revoking }: ConsumerMember,
   { topic, partition }: TopicPartition,
@@ -105,15 +106,18 @@ export function isMetadataTooLarge(view: ClusterView, group: string, metadata: s
 
 /** The error for a client whose offsets could not be written (GroupMetadataManager.maybeConvertOffsetCommitError). */
 export function commitError(view: ClusterView, errorCode: ErrorCode): ErrorCode {
-  if (hasCoordinatorRuntime(view)) return storeError(view, errorCode);
+  if (hasCoordinatorRuntime(view)) return errorForFailedWrite(view, errorCode);
   if (errorCode === 'REQUEST_TIMED_OUT') return errorCode;
   const isTooLarge = errorCode === 'MESSAGE_TOO_LARGE' || errorCode === 'RECORD_LIST_TOO_LARGE';
-  return isTooLarge ? 'INVALID_COMMIT_OFFSET_SIZE' : storeError(view, errorCode);
+  return isTooLarge ? 'INVALID_COMMIT_OFFSET_SIZE' : errorForFailedWrite(view, errorCode);
 }
 
-/** The earlier coordinator does not use a commit that failed, although its log has it (failPendingOffsetWrite). */
-export function forgetCommit(turn: Turn, group: string, { leader, baseOffset }: WrittenPlace): void {
+/**
+ * The old coordinator implementation does not use a commit that failed, although its log has it
+ * (failPendingOffsetWrite).
+ */
+export function markCommitFailed(turn: Turn, group: string, { leader, baseOffset }: WritePosition): void {
   if (hasCoordinatorRuntime(turn) || coordinatorOf(turn, 'group', group)?.leader !== leader) return;
   const state = classicGroup(turn, group) ?? emptyGroup(findGroup(turn, group)?.metadata);
-  remember(turn, group, { ...state, failedCommits: [...(state.failedCommits ?? []), baseOffset] });
+  storeGroupState(turn, group, { ...state, failedCommits: [...(state.failedCommits ?? []), baseOffset] });
 }

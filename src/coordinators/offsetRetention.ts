@@ -1,4 +1,4 @@
-import { isServed } from '../log/replication';
+import { hasActiveLeader } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import type { ClusterView, Turn } from '../model/turn';
 import { partitionText, type TopicPartition } from '../protocol/topicPartition';
@@ -8,7 +8,8 @@ import { coordinatorConfig } from './internalTopics';
 import { type Group, groupsIn } from './loadedGroups';
 
 /**
- * The time (ms) at which the first offset in a partition of __consumer_offsets expires. 0 if a group is already empty.
+ * The earliest expiry time (ms) of the committed offsets that this partition of __consumer_offsets stores. Returns 0 if
+ * a group has neither members nor offsets.
  */
 export function firstExpiryMs(view: ClusterView, partition: Partition): number {
   let first = Number.POSITIVE_INFINITY;
@@ -21,10 +22,10 @@ export function firstExpiryMs(view: ClusterView, partition: Partition): number {
 
 /** Removes expired offsets, and groups without members and offsets (cleanupGroupMetadata). */
 export function expireOffsetsIn(turn: Turn, partition: Partition): void {
-  if (!isServed(turn, partition)) return;
+  if (!hasActiveLeader(turn, partition)) return;
   for (const group of groupsIn(turn, partition).values()) {
-    const due = expiries(turn, group).filter(({ atMs }) => atMs <= turn.nowMs);
-    if (due.length > 0 || isAbandoned(turn, group)) expireOffsets(turn, group, due);
+    const expired = expiries(turn, group).filter(({ atMs }) => atMs <= turn.nowMs);
+    if (expired.length > 0 || isAbandoned(turn, group)) expireOffsets(turn, group, expired);
   }
 }
 
@@ -35,15 +36,15 @@ export function expireOffsetsIn(turn: Turn, partition: Partition): void {
  */
 function expiries(view: ClusterView, group: Group): readonly (TopicPartition & { readonly atMs: number })[] {
   const state = stateOf(view, group);
-  const isKept = state !== 'Empty' && (state !== 'Stable' || group.metadata?.protocolType !== 'consumer');
-  const read = subscribedTopics(view, group);
-  if (!read || (isKept && !group.consumer)) return [];
+  const keepsAllOffsets = state !== 'Empty' && (state !== 'Stable' || group.metadata?.protocolType !== 'consumer');
+  const subscribed = subscribedTopics(view, group);
+  if (!subscribed || (keepsAllOffsets && !group.consumer)) return [];
   const retentionMs = Number(coordinatorConfig(view, group.id, 'offsets.retention.minutes')) * 60_000;
-  const wasJoined = state === 'Empty' && group.metadata !== undefined && group.metadata.protocolType !== '';
+  const hadMembers = state === 'Empty' && group.metadata !== undefined && group.metadata.protocolType !== '';
   const sinceMs = ({ commitTimestampMs }: CommittedOffset) =>
-    wasJoined ? group.metadata!.stateTimestampMs : commitTimestampMs;
+    hadMembers ? group.metadata!.stateTimestampMs : commitTimestampMs;
   return [...group.offsets.values()]
-    .filter((each) => !read.has(each.topic) && !group.pending.has(partitionText(each)))
+    .filter((each) => !subscribed.has(each.topic) && !group.pending.has(partitionText(each)))
     .map((each) => ({
       topic: each.topic,
       partition: each.partition,

@@ -2,10 +2,10 @@ import { claimedBlocks, producerIdBlockSize } from '../cluster/producerIdBlocks'
 import type { Turn } from '../model/turn';
 
 /**
- * The next id of the asked broker's block (ProducerIdManager). A broker takes a new block when it starts and when its
- * block is used up. Undefined if no controller can give it one.
+ * The next id of this broker's block (ProducerIdManager). A broker takes a new block when it starts and when its block
+ * is used up. Undefined if no controller can give it one.
  */
-export function takeProducerId(turn: Turn, brokerId: number): number | undefined {
+export function allocateProducerId(turn: Turn, brokerId: number): number | undefined {
   const last = turn.lastProducerId(brokerId) ?? -1;
   const producerId = (last + 1) % producerIdBlockSize === 0 ? firstOfNewBlock(turn, brokerId, last < 0) : last + 1;
   if (producerId !== undefined) turn.emit({ type: 'ProducerIdRecord', brokerId, producerId });
@@ -13,16 +13,16 @@ export function takeProducerId(turn: Turn, brokerId: number): number | undefined
 }
 
 function firstOfNewBlock(turn: Turn, brokerId: number, hasJustStarted: boolean): number | undefined {
-  const isClaimed = turn.profile.znodes.producerIdBlocks === 'at-start';
-  if (isClaimed && hasJustStarted) return claimedBlocks(turn).lastIndexOf(brokerId) * producerIdBlockSize;
+  const claimsAtStart = turn.profile.znodes.producerIdBlocks === 'at-start';
+  if (claimsAtStart && hasJustStarted) return claimedBlocks(turn).lastIndexOf(brokerId) * producerIdBlockSize;
   if (!turn.controller.isAvailable(turn)) return undefined;
-  const first = isClaimed ? claimedBlocks(turn).length * producerIdBlockSize : nextBlock(turn);
+  const first = claimsAtStart ? claimedBlocks(turn).length * producerIdBlockSize : nextBlock(turn);
   const brokerEpoch = turn.node(brokerId)?.brokerEpoch ?? -1;
   turn.emit({ type: 'ProducerIdsRecord', brokerId, brokerEpoch, nextProducerId: first + producerIdBlockSize });
   return first;
 }
 
-/** Earlier files gave out single ids. The block of the last one counts as used. */
+/** Older cluster files stored single ids instead of blocks. The block that contains the last id counts as used. */
 function nextBlock(turn: Turn): number {
   return Math.ceil(turn.nextProducerId() / producerIdBlockSize) * producerIdBlockSize;
 }

@@ -6,22 +6,22 @@ import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import type { TopicPartition } from '../protocol/topicPartition';
 import { coordinatorOf } from './internalTopics';
-import { takeProducerId } from './producerIds';
+import { allocateProducerId } from './producerIds';
 import { transactionVersion } from './transactionLog';
 import { sendMarkers } from './transactionMarkers';
 import {
   type Answer,
   changeState,
-  followed,
   isChanging,
-  keep,
   knownTransaction,
-  ledCoordinator,
+  localCoordinator,
+  mapAnswer,
   memoryOf,
+  storeTransaction,
 } from './transactionStates';
 
 /** The highest epoch that a client gets. The coordinator needs a higher one to fence the client. */
-const lastEpoch = 32766;
+const maxClientEpoch = 32766;
 /** A distributed transaction (KIP-939) has no timeout. */
 export const noTimeoutMs = 2147483647;
 
@@ -29,7 +29,7 @@ export const noTimeoutMs = 2147483647;
 export interface ProducerStart {
   readonly transactionalId: string;
   readonly timeoutMs: number;
-  /** The producer's present identity; undefined for a new one (KIP-360). */
+  /** The producer's current identity; undefined for a new one (KIP-360). */
   readonly expected: ProducerIdentity | undefined;
   readonly enable2Pc?: boolean | undefined;
   readonly keepPreparedTxn?: boolean | undefined;
@@ -38,20 +38,20 @@ export interface ProducerStart {
 /**
  * A producer with a transactional id starts (TransactionCoordinator.handleInitProducerId). The previous producer with
  * this id is fenced. If its transaction is still open, it is aborted, and the new producer must ask again.
- * @param nodeId the asked node
+ * @param nodeId the node that received the request
  */
 export function initProducer(turn: Turn, nodeId: number, start: ProducerStart): Answer<ProducerIdentity> {
   const { transactionalId, expected } = start;
   const timeoutMs = allowedTimeout(turn, nodeId, start);
   if (typeof timeoutMs !== 'number') return timeoutMs;
-  const coordinator = ledCoordinator(turn, nodeId, transactionalId);
+  const coordinator = localCoordinator(turn, nodeId, transactionalId);
   if ('errorCode' in coordinator) return coordinator;
-  const known = knownTransaction(turn, coordinator, transactionalId) ?? begin(turn, coordinator, start);
+  const known = knownTransaction(turn, coordinator, transactionalId) ?? newTransactionState(turn, coordinator, start);
   if (!known) return failure('COORDINATOR_LOAD_IN_PROGRESS');
   if (isChanging(known)) return failure('CONCURRENT_TRANSACTIONS');
-  if (expected && !isSuccessor(known, expected)) return failure('PRODUCER_FENCED');
+  if (expected && !isValidProducerId(known, expected)) return failure('PRODUCER_FENCED');
   if (known.state === 'Ongoing')
-    return followed<ProducerIdentity, ProducerIdentity>(fence(turn, coordinator, known), () =>
+    return mapAnswer<ProducerIdentity, ProducerIdentity>(fence(turn, coordinator, known), () =>
       failure('CONCURRENT_TRANSACTIONS'),
     );
   const identity = nextIdentity(turn, coordinator, known, expected);
@@ -77,22 +77,22 @@ function allowedTimeout(
 }
 
 /** The first use of a transactional id. Undefined if there is no producer id available. */
-function begin(
+function newTransactionState(
   turn: Turn,
   { leader }: Partition,
   { transactionalId, timeoutMs }: ProducerStart,
 ): TransactionMetadata | undefined {
-  const producerId = takeProducerId(turn, leader);
+  const producerId = allocateProducerId(turn, leader);
   if (producerId === undefined) return undefined;
   return { transactionalId, producerId, producerEpoch: -1, timeoutMs, state: 'Empty', startMs: -1, partitions: [] };
 }
 
-/** Whether the id of a continuing producer is the last one that was given out (isValidProducerId). */
-function isSuccessor(known: TransactionMetadata, { producerId, producerEpoch }: ProducerIdentity): boolean {
+/** Whether the id of a continuing producer is the last one that was assigned (isValidProducerId). */
+function isValidProducerId(known: TransactionMetadata, { producerId, producerEpoch }: ProducerIdentity): boolean {
   return (
     known.producerEpoch === -1 ||
     producerId === known.producerId ||
-    (producerId === memoryOf(known).previousProducerId && producerEpoch >= lastEpoch)
+    (producerId === memoryOf(known).previousProducerId && producerEpoch >= maxClientEpoch)
   );
 }
 
@@ -105,15 +105,15 @@ function nextIdentity(
 ): (ProducerIdentity & { readonly lastProducerEpoch: number }) | Failure {
   const { producerId, producerEpoch } = known;
   const { lastProducerEpoch } = memoryOf(known);
-  const goesOn = expected !== undefined && (producerEpoch === -1 || expected.producerEpoch === producerEpoch);
-  if (producerEpoch >= lastEpoch) {
-    if (expected && !goesOn) return failure('UNKNOWN_SERVER_ERROR');
-    const nextId = takeProducerId(turn, leader);
+  const hasCurrentEpoch = expected !== undefined && (producerEpoch === -1 || expected.producerEpoch === producerEpoch);
+  if (producerEpoch >= maxClientEpoch) {
+    if (expected && !hasCurrentEpoch) return failure('UNKNOWN_SERVER_ERROR');
+    const nextId = allocateProducerId(turn, leader);
     if (nextId === undefined) return failure('COORDINATOR_LOAD_IN_PROGRESS');
     return { producerId: nextId, producerEpoch: 0, lastProducerEpoch: expected ? producerEpoch : -1 };
   }
-  if (!expected || goesOn)
-    return { producerId, producerEpoch: producerEpoch + 1, lastProducerEpoch: goesOn ? producerEpoch : -1 };
+  if (!expected || hasCurrentEpoch)
+    return { producerId, producerEpoch: producerEpoch + 1, lastProducerEpoch: hasCurrentEpoch ? producerEpoch : -1 };
   // This is a retry, because the response was lost.
   if (expected.producerEpoch === lastProducerEpoch) return { producerId, producerEpoch, lastProducerEpoch };
   return failure('PRODUCER_FENCED');
@@ -128,12 +128,12 @@ export function addPartitions(
   partitions: readonly TopicPartition[],
   version: number,
 ): Answer<'added'> {
-  const led = ledCoordinator(turn, nodeId, transactionalId);
-  const kept = 'errorCode' in led ? undefined : knownTransaction(turn, led, transactionalId);
+  const partition = localCoordinator(turn, nodeId, transactionalId);
+  const stored = 'errorCode' in partition ? undefined : knownTransaction(turn, partition, transactionalId);
   // Since KIP-890 the state is checked first, because the producer may already have the id of the next state.
-  if (kept && isChanging(kept) && turn.profile.features['transaction.version'])
+  if (stored && isChanging(stored) && turn.profile.features['transaction.version'])
     return failure('CONCURRENT_TRANSACTIONS');
-  const found = findOwn(turn, nodeId, transactionalId, producer);
+  const found = findForProducer(turn, nodeId, transactionalId, producer);
   if ('errorCode' in found) return found;
   const { coordinator, known } = found;
   if (isChanging(known)) return failure('CONCURRENT_TRANSACTIONS');
@@ -157,7 +157,7 @@ export function verifyPartitions(
   producer: ProducerIdentity,
   partitions: readonly TopicPartition[],
 ): readonly (Failure | undefined)[] {
-  const found = findOwn(view, nodeId, transactionalId, producer);
+  const found = findForProducer(view, nodeId, transactionalId, producer);
   const isEnding = 'known' in found && found.known.state.startsWith('Prepare');
   const problem = isEnding ? failure('CONCURRENT_TRANSACTIONS') : found;
   return partitions.map((place) => {
@@ -166,14 +166,14 @@ export function verifyPartitions(
   });
 }
 
-function findOwn(
+function findForProducer(
   view: ClusterView,
   nodeId: number,
   transactionalId: string,
   producer: ProducerIdentity,
 ): { readonly coordinator: Partition; readonly known: TransactionMetadata } | Failure {
   if (transactionalId === '') return failure('INVALID_REQUEST');
-  const coordinator = ledCoordinator(view, nodeId, transactionalId);
+  const coordinator = localCoordinator(view, nodeId, transactionalId);
   if ('errorCode' in coordinator) return coordinator;
   const known = knownTransaction(view, coordinator, transactionalId);
   if (known?.producerId !== producer.producerId) return failure('INVALID_PRODUCER_ID_MAPPING');
@@ -192,8 +192,8 @@ export function prepareEnd(
   version: number,
 ): Answer<ProducerIdentity> {
   const { producerId, producerEpoch, state } = known;
-  const isExhausted = version >= 2 && producerEpoch >= lastEpoch;
-  const nextProducerId = isExhausted ? takeProducerId(turn, coordinator.leader) : -1;
+  const isExhausted = version >= 2 && producerEpoch >= maxClientEpoch;
+  const nextProducerId = isExhausted ? allocateProducerId(turn, coordinator.leader) : -1;
   if (nextProducerId === undefined) return failure('COORDINATOR_LOAD_IN_PROGRESS');
   const epochs = version >= 2 ? { producerEpoch: producerEpoch + 1, lastProducerEpoch: producerEpoch } : {};
   const change = {
@@ -201,8 +201,8 @@ export function prepareEnd(
     state: outcome === 'commit' ? 'PrepareCommit' : 'PrepareAbort',
     startMs: state === 'Ongoing' ? known.startMs : turn.nowMs,
   } as const;
-  return changeState(turn, coordinator, known, change, (later, next) => {
-    sendMarkers(later, known.transactionalId);
+  return changeState(turn, coordinator, known, change, (laterTurn, next) => {
+    sendMarkers(laterTurn, known.transactionalId);
     return isExhausted
       ? { producerId: nextProducerId, producerEpoch: 0 }
       : { producerId, producerEpoch: next.producerEpoch };
@@ -218,7 +218,7 @@ function fence(turn: Turn, coordinator: Partition, known: TransactionMetadata): 
   const fenced = { ...known, producerEpoch, memory: { ...memory, lastProducerEpoch: -1 } };
   const outcome = prepareEnd(turn, coordinator, fenced, 'abort', 0);
   if ('errorCode' in outcome)
-    keep(turn, {
+    storeTransaction(turn, {
       ...fenced,
       memory: { ...fenced.memory, coordinatorEpoch: coordinator.leaderEpoch, hasFailedFence: true },
     });
@@ -226,7 +226,7 @@ function fence(turn: Turn, coordinator: Partition, known: TransactionMetadata): 
 }
 
 /** Aborts a transaction that has been open for longer than its producer's transaction.timeout.ms. */
-export function abortOverdue(turn: Turn, transactionalId: string): void {
+export function abortTimedOut(turn: Turn, transactionalId: string): void {
   const coordinator = coordinatorOf(turn, 'transaction', transactionalId);
   const known = coordinator && knownTransaction(turn, coordinator, transactionalId);
   if (coordinator && known?.state === 'Ongoing' && !known.memory?.pending) fence(turn, coordinator, known);

@@ -7,11 +7,11 @@ import {
   ConsumerGroup,
   type ConsumerMember,
   consumerTombstones,
-  currentValue,
+  currentAssignmentValue,
   memberStates,
 } from './consumerGroup';
 import { ConsumerGroupChange } from './consumerGroupMembers';
-import { keepHeard } from './groupMemory';
+import { storeSessions } from './groupMemory';
 import { findGroup, stateOf, topicsOf, writeRecords } from './groups';
 import { coordinatorConfig } from './internalTopics';
 import type { Group } from './loadedGroups';
@@ -31,7 +31,7 @@ function allows(view: ClusterView, id: string, change: 'upgrade' | 'downgrade'):
 }
 
 /** Whether classic members may not join a group of the consumer protocol. */
-export function keepsProtocolsApart(view: ClusterView, id: string): boolean {
+export function isMigrationDisabled(view: ClusterView, id: string): boolean {
   return !['bidirectional', 'upgrade', 'downgrade'].includes(policyOf(view, id));
 }
 
@@ -48,10 +48,11 @@ export function groupToJoin(turn: Turn, id: string): ConsumerGroupChange | Failu
   );
   if (found?.consumer || (!found && !turn.groupMetadata(id))) return change;
   const isEmpty = found && stateOf(turn, found) === 'Empty';
-  const why = !isEmpty && upgradeProblem(turn, id);
-  if (why) return failure('GROUP_ID_NOT_FOUND', `Cannot upgrade classic group ${id} to consumer group because ${why}.`);
+  const reason = !isEmpty && upgradeProblem(turn, id);
+  if (reason)
+    return failure('GROUP_ID_NOT_FOUND', `Cannot upgrade classic group ${id} to consumer group because ${reason}.`);
   change.add({ kind: 'group', group: id, value: null });
-  if (!isEmpty) takeMembersAlong(turn, id, found, change);
+  if (!isEmpty) convertMembers(turn, id, found, change);
   return change;
 }
 
@@ -70,18 +71,18 @@ export function hasSubscription({ protocols: [first] }: Pick<JoiningMember, 'pro
   return topicsOf(Buffer.from(first?.metadata ?? '', 'base64')) !== undefined;
 }
 
-function takeMembersAlong(turn: Turn, id: string, found: Group | undefined, change: ConsumerGroupChange): void {
+function convertMembers(turn: Turn, id: string, found: Group | undefined, change: ConsumerGroupChange): void {
   const state = turn.groupMetadata(id);
   const epoch = state?.generation ?? found?.metadata?.generation ?? 0;
   const members = (state?.members ?? []).map((member): ConsumerMember => {
-    const settled = found?.metadata?.members.find(({ memberId }) => memberId === member.memberId);
-    const assigned = decodeAssignment(settled?.assignment ?? new Uint8Array()).flatMap(({ topic, partition }) => {
+    const storedMember = found?.metadata?.members.find(({ memberId }) => memberId === member.memberId);
+    const assigned = decodeAssignment(storedMember?.assignment ?? new Uint8Array()).flatMap(({ topic, partition }) => {
       const topicId = turn.topic(topic)?.topicId;
       return topicId === undefined ? [] : [{ topicId, partition, epoch }];
     });
     return {
       memberId: member.memberId,
-      about: aboutClassic(member),
+      about: metadataOfClassic(member),
       epoch,
       previousEpoch: epoch,
       state: memberStates.stable,
@@ -89,44 +90,45 @@ function takeMembersAlong(turn: Turn, id: string, found: Group | undefined, chan
       revoking: [],
     };
   });
-  const ofMember = ({ memberId }: ConsumerMember) => ({ group: id, member: memberId });
-  for (const member of members) change.add({ kind: 'member', ...ofMember(member), value: member.about });
+  const keyOf = ({ memberId }: ConsumerMember) => ({ group: id, member: memberId });
+  for (const member of members) change.add({ kind: 'member', ...keyOf(member), value: member.about });
   change.add({ kind: 'epoch', group: id, member: null, value: { epoch } });
   for (const member of members) {
     const topicPartitions = byTopicId(member.assigned).map(({ topicId, partitions }) => ({
       topicId,
       partitions: partitions.map(({ partition }) => partition),
     }));
-    change.add({ kind: 'target', ...ofMember(member), value: { topicPartitions } });
+    change.add({ kind: 'target', ...keyOf(member), value: { topicPartitions } });
   }
   change.add({ kind: 'targetEpoch', group: id, member: null, value: { assignmentEpoch: epoch } });
-  for (const member of members) change.add({ kind: 'current', ...ofMember(member), value: currentValue(member) });
-  keepHeard(turn, id, state?.members ?? []);
+  for (const member of members)
+    change.add({ kind: 'current', ...keyOf(member), value: currentAssignmentValue(member) });
+  storeSessions(turn, id, state?.members ?? []);
 }
 
 /**
  * Replaces an empty group of the consumer protocol by a classic one, for a classic member that joins
  * (GroupMetadataManager.maybeDeleteEmptyConsumerGroup). Its offsets remain.
  */
-export function makeRoomForClassic(turn: Turn, id: string): Failure {
+export function deleteEmptyConsumerGroup(turn: Turn, id: string): Failure {
   const group = findGroup(turn, id)?.consumer;
   if (!group || group.members.size > 0) return noError;
   return writeRecords(turn, id, consumerTombstones(id, group));
 }
 
 /** A classic member's fields, as stored in a group of the consumer protocol. */
-export function aboutClassic(member: Omit<JoiningMember, 'hasJoined' | 'heardMs'>): ConsumerMember['about'] {
+export function metadataOfClassic(member: Omit<JoiningMember, 'hasJoined' | 'heardMs'>): ConsumerMember['about'] {
   const supportedProtocols = member.protocols.map(({ name, metadata }) => ({
     name,
     metadata: Buffer.from(metadata, 'base64'),
   }));
-  const said = supportedProtocols[0] && decodeSubscription(supportedProtocols[0].metadata);
+  const subscription = supportedProtocols[0] && decodeSubscription(supportedProtocols[0].metadata);
   return {
     instanceId: member.groupInstanceId,
     rackId: null,
     clientId: member.clientId,
     clientHost: member.clientHost,
-    subscribedTopicNames: [...(said?.topics ?? [])].sort(),
+    subscribedTopicNames: [...(subscription?.topics ?? [])].sort(),
     subscribedTopicRegex: '',
     rebalanceTimeoutMs: member.rebalanceTimeoutMs,
     serverAssignor: null,
@@ -137,19 +139,23 @@ export function aboutClassic(member: Omit<JoiningMember, 'hasJoined' | 'heardMs'
 /**
  * After its last consumer protocol member has left, a group becomes classic again, and the other members must join
  * again (convertToClassicGroup).
- * @param without the member that leaves
+ * @param leavingId the member that leaves
  * @returns the classic group, whose rebalance the caller must prepare; undefined if the group stays as it is
  */
-export function becomeClassic(
+export function convertToClassic(
   turn: Turn,
   id: string,
   group: ConsumerGroup,
-  without: string,
+  leavingId: string,
 ): GroupMetadata | Failure | undefined {
-  const left = [...group.members.values()].filter(({ memberId }) => memberId !== without);
-  if (left.length === 0 || !left.every(({ about }) => about.classicMemberMetadata) || !allows(turn, id, 'downgrade'))
+  const remaining = [...group.members.values()].filter(({ memberId }) => memberId !== leavingId);
+  if (
+    remaining.length === 0 ||
+    !remaining.every(({ about }) => about.classicMemberMetadata) ||
+    !allows(turn, id, 'downgrade')
+  )
     return undefined;
-  const members = left.map((member): JoiningMember => {
+  const members = remaining.map((member): JoiningMember => {
     const { sessionTimeoutMs = 0, supportedProtocols = [] } = member.about.classicMemberMetadata ?? {};
     return {
       memberId: member.memberId,
@@ -180,8 +186,8 @@ export function becomeClassic(
     })),
   };
   const records = [...consumerTombstones(id, group), { kind: 'group', group: id, value } as const];
-  const failed = writeRecords(turn, id, records);
-  if (failed.errorCode !== 'NONE') return failed;
+  const writeResult = writeRecords(turn, id, records);
+  if (writeResult.errorCode !== 'NONE') return writeResult;
   return { phase: 'Stable', isInitial: false, generation: group.epoch, leader: null, protocol, untilMs: 0, members };
 }
 
@@ -194,9 +200,9 @@ export function classicAssignment(
   subscription: string | undefined,
   partitions: ConsumerMember['assigned'],
 ): Uint8Array {
-  const named = partitions.flatMap(({ topicId, partition }) => {
+  const topicPartitions = partitions.flatMap(({ topicId, partition }) => {
     const found = view.partitionById(topicId, partition);
     return found ? [{ topic: found.topic, partition }] : [];
   });
-  return encodeAssignment(named, Buffer.from(subscription ?? 'AAM=', 'base64').readInt16BE(0));
+  return encodeAssignment(topicPartitions, Buffer.from(subscription ?? 'AAM=', 'base64').readInt16BE(0));
 }

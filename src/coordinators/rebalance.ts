@@ -1,7 +1,7 @@
 import type { GroupMetadata, JoiningMember } from '../model/groups';
 import type { ClusterView, Turn } from '../model/turn';
 import type { ErrorCode } from '../protocol/errors';
-import { classicGroup, remember } from './groupMemory';
+import { classicGroup, storeGroupState } from './groupMemory';
 import { writeGroup } from './groups';
 import { coordinatorConfig } from './internalTopics';
 
@@ -19,12 +19,12 @@ const initialDelayMs = (view: ClusterView, group: string) =>
  * @param syncError the error for members that wait for their partitions; default: REBALANCE_IN_PROGRESS
  */
 export function prepareRebalance(turn: Turn, group: string, state: GroupMetadata, syncError?: ErrorCode): void {
-  const { written: _written, syncError: _before, delay: _delay, ...kept } = state;
+  const { written: _written, syncError: _before, delay: _delay, ...rest } = state;
   const isInitial = state.phase === 'Empty';
   const timeoutMs = rebalanceTimeoutMs(state.members);
   const delayMs = isInitial ? initialDelayMs(turn, group) : timeoutMs;
-  remember(turn, group, {
-    ...kept,
+  storeGroupState(turn, group, {
+    ...rest,
     phase: 'PreparingRebalance',
     isInitial,
     untilMs: turn.nowMs + delayMs,
@@ -58,9 +58,9 @@ export function completeJoin(turn: Turn, group: string): void {
   if (members.length === 0) return becomeEmpty(turn, group, state);
   const joined = members.filter(({ hasJoined }) => hasJoined);
   const untilMs = turn.nowMs + rebalanceTimeoutMs(members);
-  if (joined.length === 0) return remember(turn, group, { ...state, members, untilMs });
+  if (joined.length === 0) return storeGroupState(turn, group, { ...state, members, untilMs });
   const leader = joined.find(({ memberId }) => memberId === state.leader) ?? joined[0]!;
-  remember(turn, group, {
+  storeGroupState(turn, group, {
     ...preparing,
     phase: 'CompletingRebalance',
     isInitial: false,
@@ -80,7 +80,7 @@ export function completeJoin(turn: Turn, group: string): void {
 /** More members joined during the initial delay, so the group waits again (InitialDelayedJoin). */
 function extendInitialDelay(turn: Turn, group: string, state: GroupMetadata, leftMs: number): void {
   const delayMs = initialDelayMs(turn, group);
-  remember(turn, group, {
+  storeGroupState(turn, group, {
     ...state,
     untilMs: turn.nowMs + Math.min(delayMs, leftMs),
     delay: { hasNewMember: false, leftMs: Math.max(leftMs - delayMs, 0) },
@@ -92,7 +92,7 @@ function becomeEmpty(turn: Turn, group: string, state: GroupMetadata): void {
   const { protocolType = 'consumer', pendingMembers = [], failedCommits } = state;
   const empty = { protocolType, generation: state.generation + 1, protocol: null, leader: null, members: [] };
   writeGroup(turn, group, { ...empty, stateTimestampMs: turn.nowMs });
-  remember(turn, group, {
+  storeGroupState(turn, group, {
     ...empty,
     phase: 'Empty',
     isInitial: false,
@@ -109,11 +109,11 @@ export function removeMembers(turn: Turn, group: string, ids: ReadonlySet<string
   const members = state.members.filter(({ memberId }) => !ids.has(memberId));
   const pendingMembers = state.pendingMembers?.filter(({ memberId }) => !ids.has(memberId)) ?? [];
   const leader = state.leader !== null && ids.has(state.leader) ? (members[0]?.memberId ?? null) : state.leader;
-  const left = { ...state, members, pendingMembers, leader };
-  const isMember = members.length < state.members.length;
-  if (isMember && (state.phase === 'Stable' || state.phase === 'CompletingRebalance'))
-    return prepareRebalance(turn, group, left);
-  remember(turn, group, left);
+  const updatedGroup = { ...state, members, pendingMembers, leader };
+  const hasLostMember = members.length < state.members.length;
+  if (hasLostMember && (state.phase === 'Stable' || state.phase === 'CompletingRebalance'))
+    return prepareRebalance(turn, group, updatedGroup);
+  storeGroupState(turn, group, updatedGroup);
   completeIfJoined(turn, group);
 }
 

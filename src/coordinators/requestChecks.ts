@@ -4,9 +4,9 @@ import type { ErrorCode } from '../protocol/errors';
 import { coordinatorOf } from './internalTopics';
 
 /**
- * The error if a client is not the member that it names (GroupCoordinator.validateCurrentMember). Another client may
- * have replaced the static member, or the group does not know the member.
- * @param request `join` and `leave` always need a known group.instance.id
+ * The error if a client is not the member that it claims to be (GroupCoordinator.validateCurrentMember). Another client
+ * may have replaced the static member, or the group does not know the member.
+ * @param request for `join`, every release refuses an unknown group.instance.id
  */
 export function memberProblem(
   view: ClusterView,
@@ -15,11 +15,11 @@ export function memberProblem(
   groupInstanceId: string | null,
   request: 'join' | 'other' = 'other',
 ): ErrorCode {
-  const holder =
+  const staticMember =
     groupInstanceId === null ? undefined : members.find((each) => each.groupInstanceId === groupInstanceId);
-  if (holder && holder.memberId !== memberId) return 'FENCED_INSTANCE_ID';
-  const needsHolder = request === 'join' || view.profile.checksMembersAsWhole;
-  if (groupInstanceId !== null && !holder && needsHolder) return 'UNKNOWN_MEMBER_ID';
+  if (staticMember && staticMember.memberId !== memberId) return 'FENCED_INSTANCE_ID';
+  const needsKnownInstance = request === 'join' || view.profile.checksMembersAsWhole;
+  if (groupInstanceId !== null && !staticMember && needsKnownInstance) return 'UNKNOWN_MEMBER_ID';
   return members.some((each) => each.memberId === memberId) ? 'NONE' : 'UNKNOWN_MEMBER_ID';
 }
 

@@ -29,17 +29,17 @@ export const serverAssignors: Readonly<Record<string, ServerAssignor>> = { unifo
  */
 function assignRange(members: readonly SubscribedMember[], counts: ReadonlyMap<string, number>): TargetAssignment {
   const sorted = [...members].sort(byName);
-  const given = new Map<string, OwnedPartition[]>(sorted.map(({ memberId }) => [memberId, []]));
+  const assignment = new Map<string, OwnedPartition[]>(sorted.map(({ memberId }) => [memberId, []]));
   for (const [topicId, count] of counts) {
     const readers = sorted.filter(({ topicIds }) => topicIds.includes(topicId));
     const quota = Math.floor(count / readers.length);
     let next = 0;
     readers.forEach(({ memberId }, index) => {
       const end = next + quota + (index < count % readers.length ? 1 : 0);
-      for (; next < end; next++) given.get(memberId)?.push({ topicId, partition: next, epoch: 0 });
+      for (; next < end; next++) assignment.get(memberId)?.push({ topicId, partition: next, epoch: 0 });
     });
   }
-  return given;
+  return assignment;
 }
 
 function byName(a: SubscribedMember, b: SubscribedMember): number {
@@ -61,43 +61,46 @@ function assignUniform(members: readonly SubscribedMember[], counts: ReadonlyMap
   const all = [...counts].flatMap(([topicId, count]) =>
     Array.from({ length: count }, (_, partition) => ({ topicId, partition, epoch: 0 })),
   );
-  const isAlike = sorted.every(
+  const haveSameTopics = sorted.every(
     ({ topicIds }) => topicIds.length === sorted[0]!.topicIds.length && counts.size <= topicIds.length,
   );
-  return isAlike ? shareEqually(sorted, all) : shareByReaders(sorted, all);
+  return haveSameTopics ? assignHomogeneous(sorted, all) : assignHeterogeneous(sorted, all);
 }
 
 /** UniformHomogeneousAssignmentBuilder */
-function shareEqually(members: readonly SubscribedMember[], all: readonly OwnedPartition[]): TargetAssignment {
+function assignHomogeneous(members: readonly SubscribedMember[], all: readonly OwnedPartition[]): TargetAssignment {
   const quota = Math.floor(all.length / members.length);
   let extras = all.length % members.length;
-  const given = new Map<string, OwnedPartition[]>();
-  const free = all.filter((each) => !members.some(({ target }) => target.some((had) => isSamePartition(had, each))));
+  const assignment = new Map<string, OwnedPartition[]>();
+  const free = all.filter(
+    (each) => !members.some(({ target }) => target.some((previous) => isSamePartition(previous, each))),
+  );
   const unfilled: { readonly memberId: string; readonly left: number }[] = [];
   members.forEach(({ memberId, target }, index) => {
-    const had = target.filter((each) => all.some((one) => isSamePartition(one, each)));
+    const previous = target.filter((each) => all.some((one) => isSamePartition(one, each)));
     let takesExtra = extras > 0;
-    const most = quota + (takesExtra ? 1 : 0);
-    const kept = had.slice(0, most);
-    free.push(...had.slice(most));
-    let left = most - kept.length;
-    // A later member may need the extra partition to keep what it has. The last members must accept theirs.
+    const maxCount = quota + (takesExtra ? 1 : 0);
+    const keptPartitions = previous.slice(0, maxCount);
+    free.push(...previous.slice(maxCount));
+    let left = maxCount - keptPartitions.length;
+    // A later member may need the extra partition to keep what it has. This member gets an extra partition only if too
+    // few members remain for the extras.
     if (left > 0 && takesExtra && members.length - index > extras) {
       left--;
       takesExtra = false;
     }
     if (left > 0) unfilled.push({ memberId, left });
     if (takesExtra) extras--;
-    given.set(memberId, kept);
+    assignment.set(memberId, keptPartitions);
   });
-  for (const { memberId, left } of unfilled) given.get(memberId)?.push(...free.splice(0, left));
-  return given;
+  for (const { memberId, left } of unfilled) assignment.get(memberId)?.push(...free.splice(0, left));
+  return assignment;
 }
 
 /** Reaches the same goal as UniformHeterogeneousAssignmentBuilder with a simpler algorithm. */
-function shareByReaders(members: readonly SubscribedMember[], all: readonly OwnedPartition[]): TargetAssignment {
-  const given = new Map<string, OwnedPartition[]>(members.map(({ memberId }) => [memberId, []]));
-  const countOf = ({ memberId }: SubscribedMember) => given.get(memberId)!.length;
+function assignHeterogeneous(members: readonly SubscribedMember[], all: readonly OwnedPartition[]): TargetAssignment {
+  const assignment = new Map<string, OwnedPartition[]>(members.map(({ memberId }) => [memberId, []]));
+  const countOf = ({ memberId }: SubscribedMember) => assignment.get(memberId)!.length;
   const readersOf = ({ topicId }: OwnedPartition) => members.filter(({ topicIds }) => topicIds.includes(topicId));
   // Partitions with few readers are assigned first.
   const inOrder = [...all].sort((a, b) => readersOf(a).length - readersOf(b).length);
@@ -105,9 +108,11 @@ function shareByReaders(members: readonly SubscribedMember[], all: readonly Owne
     const readers = readersOf(partition);
     const fewest = Math.min(...readers.map(countOf));
     const candidates = readers.filter((member) => countOf(member) === fewest);
-    const before = candidates.find(({ target }) => target.some((had) => isSamePartition(had, partition)));
-    const to = before ?? candidates[0];
-    if (to) given.get(to.memberId)!.push(partition);
+    const previousOwner = candidates.find(({ target }) =>
+      target.some((previous) => isSamePartition(previous, partition)),
+    );
+    const owner = previousOwner ?? candidates[0];
+    if (owner) assignment.get(owner.memberId)!.push(partition);
   }
-  return given;
+  return assignment;
 }

@@ -2,10 +2,10 @@ import type { GroupMetadata } from '../model/groups';
 import type { ClusterView, Turn } from '../model/turn';
 import type { ErrorCode } from '../protocol/errors';
 import type { SyncGroupRequest } from '../protocol/messages/groups';
-import { storeError, unreplicatedWrite } from './coordinatorWrites';
-import { classicGroup, remember, settledGeneration } from './groupMemory';
+import { errorForFailedWrite, unreplicatedWrite } from './coordinatorWrites';
+import { classicGroup, generationRecord, storeGroupState } from './groupMemory';
 import { findGroup, writeGroup } from './groups';
-import { noteHeartbeat } from './heartbeat';
+import { renewSession } from './heartbeat';
 import { prepareRebalance } from './rebalance';
 import { memberProblem } from './requestChecks';
 
@@ -21,7 +21,7 @@ export type SyncAnswer =
 
 /**
  * A member asks for its partitions, and the leader sends those of all members (GroupCoordinator.doSyncGroup). The
- * answer is `waiting` until the assignments are there and replicated.
+ * answer is `waiting` until the assignments have arrived and are replicated.
  */
 export function syncGroup(turn: Turn, request: SyncGroupRequest): SyncAnswer | 'waiting' {
   const { groupId, memberId } = request;
@@ -31,11 +31,11 @@ export function syncGroup(turn: Turn, request: SyncGroupRequest): SyncAnswer | '
   const members = state.members.map((each) =>
     each.memberId === memberId ? { ...each, hasSynced: true, heardMs: turn.nowMs } : each,
   );
-  const isFirst = state.members.some((each) => each.memberId === memberId && each.hasSynced === false);
-  if (isFirst) remember(turn, groupId, { ...state, members });
+  const isFirstSync = state.members.some((each) => each.memberId === memberId && each.hasSynced === false);
+  if (isFirstSync) storeGroupState(turn, groupId, { ...state, members });
   const bringsAssignments = state.phase === 'CompletingRebalance' && state.leader === memberId && !state.written;
   if (bringsAssignments) storeAssignments(turn, { ...state, members }, request);
-  return presentAnswer(turn, request);
+  return currentSyncAnswer(turn, request);
 }
 
 /** Why a member gets no partitions now (validateSyncGroup). */
@@ -52,15 +52,15 @@ function syncProblem(view: ClusterView, state: GroupMetadata | undefined, reques
 
 /** Writes the generation, which becomes stable once its record is replicated. */
 function storeAssignments(turn: Turn, state: GroupMetadata, { groupId, assignments }: SyncGroupRequest): void {
-  const given = new Map(assignments.map((each) => [each.memberId, each.assignment]));
-  const { errorCode } = writeGroup(turn, groupId, settledGeneration(state, given, turn.nowMs));
-  if (errorCode !== 'NONE') return prepareRebalance(turn, groupId, state, storeError(turn, errorCode));
+  const byMember = new Map(assignments.map((each) => [each.memberId, each.assignment]));
+  const { errorCode } = writeGroup(turn, groupId, generationRecord(state, byMember, turn.nowMs));
+  if (errorCode !== 'NONE') return prepareRebalance(turn, groupId, state, errorForFailedWrite(turn, errorCode));
   const written = unreplicatedWrite(turn, groupId);
-  remember(turn, groupId, written ? { ...state, written } : { ...state, phase: 'Stable' });
+  storeGroupState(turn, groupId, written ? { ...state, written } : { ...state, phase: 'Stable' });
 }
 
-/** The present answer for a member that waits for its partitions. */
-export function presentAnswer(turn: Turn, request: SyncGroupRequest): SyncAnswer | 'waiting' {
+/** The current answer for a member that waits for its partitions. */
+export function currentSyncAnswer(turn: Turn, request: SyncGroupRequest): SyncAnswer | 'waiting' {
   const { groupId, memberId, groupInstanceId = null, generationId } = request;
   const state = classicGroup(turn, groupId);
   if (!state) return { errorCode: 'UNKNOWN_MEMBER_ID' };
@@ -69,9 +69,9 @@ export function presentAnswer(turn: Turn, request: SyncGroupRequest): SyncAnswer
   if (state.generation !== generationId || state.phase === 'PreparingRebalance')
     return { errorCode: (state.syncError ?? 'REBALANCE_IN_PROGRESS') as Exclude<ErrorCode, 'NONE'> };
   if (state.phase !== 'Stable') return 'waiting';
-  noteHeartbeat(turn, groupId, memberId);
-  const settled = findGroup(turn, groupId)?.metadata;
-  const member = settled?.members.find((each) => each.memberId === memberId);
+  renewSession(turn, groupId, memberId);
+  const record = findGroup(turn, groupId)?.metadata;
+  const member = record?.members.find((each) => each.memberId === memberId);
   return {
     errorCode: 'NONE',
     protocolType: state.protocolType ?? 'consumer',

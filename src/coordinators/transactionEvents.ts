@@ -4,16 +4,16 @@ import { transactionsTopic } from '../model/topicNames';
 import type { TransactionMetadata } from '../model/transactions';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { coordinatorOf } from './internalTopics';
-import { abortOverdue, noTimeoutMs } from './producerRequests';
+import { abortTimedOut, noTimeoutMs } from './producerRequests';
 import { nextMarkerMs, sendMarkers } from './transactionMarkers';
 import {
+  acceptsAcksAll,
   append,
   isCurrent,
-  keep,
   knownTransaction,
   replicationOf,
   settlePending,
-  takesAcksOfAll,
+  storeTransaction,
 } from './transactionStates';
 
 const expirationConfig = 'transactional.id.expiration.ms';
@@ -24,13 +24,13 @@ const expirySettings = (view: ClusterView, broker: ClusterNode | undefined): str
 
 /** The next due events of transactions. */
 export function* transactionEvents(view: ClusterView): Iterable<DueEvent> {
-  for (const kept of view.unfinishedTransactions()) {
-    const coordinator = coordinatorOf(view, 'transaction', kept.transactionalId);
-    const event = coordinator && nextEvent(view, kept, coordinator);
+  for (const stored of view.unfinishedTransactions()) {
+    const coordinator = coordinatorOf(view, 'transaction', stored.transactionalId);
+    const event = coordinator && nextEvent(view, stored, coordinator);
     if (event) yield event;
   }
   if (!view.topic(transactionsTopic)) return;
-  // Brokers with the same settings check together.
+  // Brokers with the same expiry settings share one event.
   for (const broker of new Map(view.nodes().map((node) => [expirySettings(view, node), node])).values()) {
     const expiry = nextExpiry(view, broker);
     if (expiry) yield expiry;
@@ -41,15 +41,15 @@ export function* transactionEvents(view: ClusterView): Iterable<DueEvent> {
  * The next due event of one transaction: its replicas answer, its markers can be sent, or it has been open for too
  * long.
  */
-function nextEvent(view: ClusterView, kept: TransactionMetadata, coordinator: Partition): DueEvent | undefined {
-  const { transactionalId } = kept;
-  if (!isCurrent(kept, coordinator))
+function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: Partition): DueEvent | undefined {
+  const { transactionalId } = stored;
+  if (!isCurrent(stored, coordinator))
     return {
       atMs: view.nowMs,
       cause: { kind: 'due', rule: 'transaction-loaded', transactionalId },
-      run: (turn) => load(turn, kept),
+      run: (turn) => load(turn, stored),
     };
-  const pending = kept.memory?.pending;
+  const pending = stored.memory?.pending;
   if (pending) {
     const isWaiting = replicationOf(view, transactionalId, pending.place) === 'waiting';
     return {
@@ -59,21 +59,21 @@ function nextEvent(view: ClusterView, kept: TransactionMetadata, coordinator: Pa
         rule: isWaiting ? 'transaction-not-replicated' : 'transaction-replicated',
         transactionalId,
       },
-      run: (turn) => settlePending(turn, turn.transaction(transactionalId) ?? kept),
+      run: (turn) => settlePending(turn, turn.transaction(transactionalId) ?? stored),
     };
   }
-  if (kept.state === 'Ongoing') {
-    const hasTimeout = kept.timeoutMs !== noTimeoutMs && takesAcksOfAll(view, coordinator);
-    return hasTimeout ? overdue(view, kept, coordinator) : undefined;
+  if (stored.state === 'Ongoing') {
+    const hasTimeout = stored.timeoutMs !== noTimeoutMs && acceptsAcksAll(view, coordinator);
+    return hasTimeout ? timeoutEvent(view, stored, coordinator) : undefined;
   }
-  const atMs = nextMarkerMs(view, kept, coordinator);
+  const atMs = nextMarkerMs(view, stored, coordinator);
   return atMs === undefined
     ? undefined
     : {
         atMs: Math.max(atMs, view.nowMs),
         cause: {
           kind: 'due',
-          rule: kept.partitions.length === 0 ? 'transaction-ended' : 'transaction-markers',
+          rule: stored.partitions.length === 0 ? 'transaction-ended' : 'transaction-markers',
           transactionalId,
         },
         run: (turn) => sendMarkers(turn, transactionalId),
@@ -81,13 +81,14 @@ function nextEvent(view: ClusterView, kept: TransactionMetadata, coordinator: Pa
 }
 
 /** A new coordinator loads its own state of the transaction. */
-function load(turn: Turn, kept: TransactionMetadata): void {
-  const coordinator = coordinatorOf(turn, 'transaction', kept.transactionalId);
-  if (coordinator) keep(turn, knownTransaction(turn, coordinator, kept.transactionalId) ?? { ...kept, state: 'Dead' });
+function load(turn: Turn, stored: TransactionMetadata): void {
+  const coordinator = coordinatorOf(turn, 'transaction', stored.transactionalId);
+  if (coordinator)
+    storeTransaction(turn, knownTransaction(turn, coordinator, stored.transactionalId) ?? { ...stored, state: 'Dead' });
 }
 
 /** TransactionCoordinator.abortTimedOutTransactions */
-function overdue(
+function timeoutEvent(
   view: ClusterView,
   { transactionalId, startMs, timeoutMs }: TransactionMetadata,
   coordinator: Partition,
@@ -102,20 +103,20 @@ function overdue(
       transactionalId,
       config: { name: 'transaction.timeout.ms', value: String(timeoutMs) },
     },
-    run: (turn) => abortOverdue(turn, transactionalId),
+    run: (turn) => abortTimedOut(turn, transactionalId),
   };
 }
 
 /** Removes transactional ids that have not been used for too long (removeExpiredTransactionalIds). */
 function nextExpiry(view: ClusterView, broker: ClusterNode): DueEvent | undefined {
   const value = brokerConfig(view, broker, expirationConfig);
-  const isOver = view
+  const hasExpiredIds = view
     .transactionsUntouchedSince(view.nowMs - Number(value))
     .some((each) => canExpire(view, each, broker));
   const nextMs = view.transactionUpdateAfter(view.nowMs - Number(value));
-  if (!isOver && nextMs === undefined) return undefined;
+  if (!hasExpiredIds && nextMs === undefined) return undefined;
   const checkMs = brokerConfigMs(view, broker, checkConfig);
-  const atMs = isOver ? view.nowMs + 1 : nextMs! + Number(value);
+  const atMs = hasExpiredIds ? view.nowMs + 1 : nextMs! + Number(value);
   return {
     atMs: Math.ceil(atMs / checkMs) * checkMs,
     cause: { kind: 'due', rule: 'transaction-id-expired', config: { name: expirationConfig, value } },
@@ -135,13 +136,13 @@ function canExpire(
   const coordinator = coordinatorOf(view, 'transaction', transactionalId);
   if (!coordinator || expirySettings(view, view.node(coordinator.leader)) !== expirySettings(view, broker))
     return false;
-  const isAtRest = state === 'Empty' || state.startsWith('Complete');
-  return isAtRest && !memory?.pending && takesAcksOfAll(view, coordinator);
+  const isIdle = state === 'Empty' || state.startsWith('Complete');
+  return isIdle && !memory?.pending && acceptsAcksAll(view, coordinator);
 }
 
 function expire(turn: Turn, transaction: TransactionMetadata, broker: ClusterNode): void {
   const coordinator = coordinatorOf(turn, 'transaction', transaction.transactionalId);
   if (!coordinator || !canExpire(turn, transaction, broker)) return;
   const dead = { ...transaction, state: 'Dead' } as const;
-  if (!('errorCode' in append(turn, coordinator, dead))) keep(turn, dead);
+  if (!('errorCode' in append(turn, coordinator, dead))) storeTransaction(turn, dead);
 }

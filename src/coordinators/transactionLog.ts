@@ -75,18 +75,18 @@ function writeTags(writer: BinaryWriter, { memory }: TransactionMetadata): Binar
 
 /**
  * The transactions that a new coordinator loads from its log, by transactional id
- * (TransactionStateManager.loadTransactionMetadata). The log does not have the last epoch.
+ * (TransactionStateManager.loadTransactionMetadata). The log does not store `lastProducerEpoch`.
  */
 export function loadTransactions(
   view: ClusterView,
   coordinator: Partition,
-  only?: string,
+  onlyId?: string,
 ): ReadonlyMap<string, TransactionMetadata> {
   const loaded = new Map<string, TransactionMetadata>();
   for (const batch of batchesOf(view, coordinator, leaderLog(view, coordinator)))
     for (const { key, value } of intactRecords(batch)) {
       const transactionalId = key && readKey(key);
-      if (!transactionalId || (only !== undefined && transactionalId !== only)) continue;
+      if (!transactionalId || (onlyId !== undefined && transactionalId !== onlyId)) continue;
       const transaction = value && readValue(transactionalId, value, coordinator.leaderEpoch);
       if (transaction) loaded.set(transactionalId, transaction);
       else loaded.delete(transactionalId);

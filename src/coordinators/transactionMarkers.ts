@@ -1,7 +1,7 @@
 import { appendBatch, type ProducedBatch } from '../log/append';
-import { confirmationOf, type WrittenPlace } from '../log/confirmation';
+import { confirmationOf, type WritePosition } from '../log/confirmation';
 import { rememberedProducer } from '../log/producerChecks';
-import { isServed } from '../log/replication';
+import { hasActiveLeader } from '../log/replication';
 import { noLeader, type Partition } from '../model/cluster';
 import { brokerConfigMs } from '../model/effectiveConfig';
 import { findPartition } from '../model/findPartition';
@@ -14,10 +14,10 @@ import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import type { TopicPartition } from '../protocol/topicPartition';
 import { coordinatorOf } from './internalTopics';
-import { changeState, keep, knownTransaction, memoryOf, takesAcksOfAll } from './transactionStates';
+import { acceptsAcksAll, changeState, knownTransaction, memoryOf, storeTransaction } from './transactionStates';
 
 /** Errors after which a coordinator sends a marker again (TransactionMarkerRequestCompletionHandler). */
-const retriable: ReadonlySet<string> = new Set([
+const retriableErrors: ReadonlySet<string> = new Set([
   'UNKNOWN_TOPIC_OR_PARTITION',
   'NOT_LEADER_OR_FOLLOWER',
   'NOT_ENOUGH_REPLICAS',
@@ -28,40 +28,41 @@ const retriable: ReadonlySet<string> = new Set([
 
 /**
  * Sends a transaction's end markers, and sends lost ones again (TransactionMarkerChannelManager). Once all partitions
- * have replicated theirs, it notes the end of the transaction. Does nothing if no marker is needed.
+ * have replicated theirs, it writes the end of the transaction. Does nothing if no marker is needed.
  */
 export function sendMarkers(turn: Turn, transactionalId: string): void {
   const coordinator = coordinatorOf(turn, 'transaction', transactionalId);
-  const known = coordinator && knownTransaction(turn, coordinator, transactionalId);
-  if (!coordinator || !known?.state.startsWith('Prepare') || known.memory?.pending) return;
-  const { markers: before = [], ...memory } = memoryOf(known);
+  const stored = coordinator && knownTransaction(turn, coordinator, transactionalId);
+  if (!coordinator || !stored?.state.startsWith('Prepare') || stored.memory?.pending) return;
+  const { markers: sentMarkers = [], ...memory } = memoryOf(stored);
   const markers: SentMarker[] = [];
-  const left = known.partitions.filter((place) => {
-    const sent = before.find((each) => isSame(each, place));
-    const marker = sent && fateOf(turn, sent) !== 'lost' ? sent : send(turn, known, coordinator, place);
+  const remaining = stored.partitions.filter((place) => {
+    const sent = sentMarkers.find((each) => isSame(each, place));
+    const marker = sent && markerState(turn, sent) !== 'lost' ? sent : send(turn, stored, coordinator, place);
     if (marker === 'refused') return true;
-    if (marker === 'unwanted' || fateOf(turn, marker) === 'confirmed') return false;
+    if (marker === 'unwanted' || markerState(turn, marker) === 'confirmed') return false;
     markers.push(marker);
     return true;
   });
-  const now = {
-    ...known,
-    partitions: left,
+  const updated = {
+    ...stored,
+    partitions: remaining,
     memory: { ...memory, coordinatorEpoch: coordinator.leaderEpoch, ...(markers.length > 0 && { markers }) },
   };
-  const ended = left.length === 0 ? complete(turn, coordinator, now) : undefined;
-  if ((!ended || 'errorCode' in ended) && JSON.stringify(now) !== JSON.stringify(known)) keep(turn, now);
+  const ended = remaining.length === 0 ? complete(turn, coordinator, updated) : undefined;
+  if ((!ended || 'errorCode' in ended) && JSON.stringify(updated) !== JSON.stringify(stored))
+    storeTransaction(turn, updated);
 }
 
-/** Notes that a transaction has ended. If the producer's epochs are used up, it continues with a new id. */
-function complete(turn: Turn, coordinator: Partition, known: TransactionMetadata) {
-  const { nextProducerId, version } = memoryOf(known);
-  const successor = version >= 2 && nextProducerId >= 0 ? { producerId: nextProducerId, producerEpoch: 0 } : {};
-  const state = known.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
-  return changeState(turn, coordinator, known, { state, nextProducerId: -1, ...successor }, () => ({}));
+/** Writes the final state of a transaction. If the producer's epochs are used up, it continues with a new id. */
+function complete(turn: Turn, coordinator: Partition, stored: TransactionMetadata) {
+  const { nextProducerId, version } = memoryOf(stored);
+  const newIdentity = version >= 2 && nextProducerId >= 0 ? { producerId: nextProducerId, producerEpoch: 0 } : {};
+  const state = stored.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
+  return changeState(turn, coordinator, stored, { state, nextProducerId: -1, ...newIdentity }, () => ({}));
 }
 
-/** `unwanted`: the topic was deleted, or the leader refused the marker for good. The marker is not sent again. */
+/** `unwanted`: the topic was deleted, or the leader refused the marker permanently. The marker is not sent again. */
 function send(
   turn: Turn,
   transaction: TransactionMetadata,
@@ -69,18 +70,18 @@ function send(
   place: TopicPartition,
 ): SentMarker | 'refused' | 'unwanted' {
   const partition = findPartition(turn, place);
-  if (!partition || isForgotten(turn, partition)) return 'unwanted';
-  if (!isServed(turn, partition) || !reachesBroker(turn, coordinator.leader, partition.leader)) return 'refused';
+  if (!partition || skipsMarker(turn, partition)) return 'unwanted';
+  if (!hasActiveLeader(turn, partition) || !reachesBroker(turn, coordinator.leader, partition.leader)) return 'refused';
   const control = transaction.state === 'PrepareCommit' ? 'commit' : 'abort';
   const version = hasApiVersion(turn, 'WriteTxnMarkers', 2) ? memoryOf(transaction).version : 0;
   const appended = writeMarker(turn, partition, transaction, control, coordinator.leaderEpoch, version);
-  if ('errorCode' in appended) return retriable.has(appended.errorCode) ? 'refused' : 'unwanted';
+  if ('errorCode' in appended) return retriableErrors.has(appended.errorCode) ? 'refused' : 'unwanted';
   const timeoutMs = brokerConfigMs(turn, turn.node(partition.leader), 'request.timeout.ms');
   return { ...place, place: appended, untilMs: turn.nowMs + timeoutMs };
 }
 
 /** The state of a written marker. `lost`: the leader has changed or did not answer in time. */
-function fateOf(view: ClusterView, { place, untilMs }: SentMarker): 'confirmed' | 'waiting' | 'lost' {
+function markerState(view: ClusterView, { place, untilMs }: SentMarker): 'confirmed' | 'waiting' | 'lost' {
   const outcome = confirmationOf(view, place);
   if (outcome === 'waiting') return view.nowMs < untilMs ? 'waiting' : 'lost';
   return outcome === 'confirmed' ? 'confirmed' : 'lost';
@@ -92,14 +93,14 @@ export function nextMarkerMs(
   { partitions, memory }: TransactionMetadata,
   coordinator: Partition,
 ): number | undefined {
-  if (partitions.length === 0) return takesAcksOfAll(view, coordinator) ? view.nowMs : undefined;
+  if (partitions.length === 0) return acceptsAcksAll(view, coordinator) ? view.nowMs : undefined;
   const times = partitions.flatMap((place) => {
     const partition = findPartition(view, place);
     const sent = memory?.markers?.find((each) => isSame(each, place));
-    const fate = sent ? fateOf(view, sent) : 'lost';
-    if (!partition || fate === 'confirmed' || isForgotten(view, partition)) return [view.nowMs];
-    if (!takesAcksOfAll(view, partition) || !reachesBroker(view, coordinator.leader, partition.leader)) return [];
-    return [fate === 'lost' ? view.nowMs : sent!.untilMs];
+    const state = sent ? markerState(view, sent) : 'lost';
+    if (!partition || state === 'confirmed' || skipsMarker(view, partition)) return [view.nowMs];
+    if (!acceptsAcksAll(view, partition) || !reachesBroker(view, coordinator.leader, partition.leader)) return [];
+    return [state === 'lost' ? view.nowMs : sent!.untilMs];
   });
   return times.length === 0 ? undefined : Math.min(...times);
 }
@@ -115,16 +116,16 @@ export function writeMarker(
   control: 'commit' | 'abort',
   coordinatorEpoch: number,
   version: number,
-): WrittenPlace | Failure {
-  const known = version >= 2 ? rememberedProducer(turn, partition, producer.producerId) : undefined;
+): WritePosition | Failure {
+  const stored = version >= 2 ? rememberedProducer(turn, partition, producer.producerId) : undefined;
   // This is a late marker of the previous transaction (ProducerAppendInfo.checkProducerEpoch).
-  if (known?.isInTransaction && known.producerEpoch === producer.producerEpoch && known.producerEpoch < 32767)
+  if (stored?.isInTransaction && stored.producerEpoch === producer.producerEpoch && stored.producerEpoch < 32767)
     return failure('INVALID_PRODUCER_EPOCH');
   const outcome = appendBatch(turn, partition, -1, marker(turn, producer, control, coordinatorEpoch));
   return 'errorCode' in outcome ? outcome : outcome.place;
 }
 
-const isForgotten = (view: ClusterView, { leader }: Partition) =>
+const skipsMarker = (view: ClusterView, { leader }: Partition) =>
   leader === noLeader && view.profile.forgetsLeaderlessMarkers;
 
 const isSame = (a: TopicPartition, b: TopicPartition) => a.topic === b.topic && a.partition === b.partition;

@@ -1,5 +1,5 @@
-import { confirmationOf, type WrittenPlace } from '../log/confirmation';
-import { effectiveMinIsr, isServed } from '../log/replication';
+import { confirmationOf, type WritePosition } from '../log/confirmation';
+import { effectiveMinIsr, hasActiveLeader } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import type { TransactionMemory, TransactionMetadata } from '../model/transactions';
 import type { ClusterView, Turn } from '../model/turn';
@@ -26,7 +26,7 @@ export function isFailure(outcome: unknown): outcome is Failure {
 }
 
 /** Applies `then` to an answer, now or later. An error stays unchanged. */
-export function followed<T, U>(answer: Answer<T>, then: (value: T) => U | Failure): Answer<U> {
+export function mapAnswer<T, U>(answer: Answer<T>, then: (value: T) => U | Failure): Answer<U> {
   if (isFailure(answer)) return answer;
   if (!(answer instanceof AfterReplication)) return then(answer);
   return new AfterReplication(answer.isReady, answer.untilMs, (turn) => {
@@ -35,12 +35,12 @@ export function followed<T, U>(answer: Answer<T>, then: (value: T) => U | Failur
   });
 }
 
-/** The fields of the next state that differ from the present one. */
+/** The fields of the next state that differ from the current one. */
 export type StateChange = Partial<Omit<TransactionMetadata, 'memory' | 'transactionalId'>> &
   Partial<Pick<TransactionMemory, 'lastProducerEpoch' | 'nextProducerId' | 'version'>>;
 
 /** The partition of a transactional id, if this node coordinates it. */
-export function ledCoordinator(view: ClusterView, nodeId: number, transactionalId: string): Partition | Failure {
+export function localCoordinator(view: ClusterView, nodeId: number, transactionalId: string): Partition | Failure {
   const coordinator = coordinatorOf(view, 'transaction', transactionalId);
   return coordinator?.leader === nodeId ? coordinator : failure('NOT_COORDINATOR');
 }
@@ -51,13 +51,13 @@ export function knownTransaction(
   coordinator: Partition,
   transactionalId: string,
 ): TransactionMetadata | undefined {
-  const kept = view.transaction(transactionalId);
-  if (!kept || isCurrent(kept, coordinator)) return kept;
+  const stored = view.transaction(transactionalId);
+  if (!stored || isCurrent(stored, coordinator)) return stored;
   return loadTransactions(view, coordinator, transactionalId).get(transactionalId);
 }
 
 /**
- * Whether the present coordinator has written or loaded this state. A write goes on waiting if only the leader epoch
+ * Whether the current coordinator has written or loaded this state. A write continues to wait if only the leader epoch
  * changes, as it does with ZooKeeper when a follower dies.
  */
 export function isCurrent({ memory }: TransactionMetadata, { leader, leaderEpoch }: Partition): boolean {
@@ -69,14 +69,14 @@ export function isChanging({ state, memory }: TransactionMetadata): boolean {
   return memory?.pending !== undefined || state.startsWith('Prepare');
 }
 
-/** The coordinator's further state, with defaults if a file of layout 5 has none. */
+/** The coordinator's additional fields of a transaction. Cluster files of layout 5 lack them and get defaults. */
 export function memoryOf({ memory, startMs }: TransactionMetadata): TransactionMemory {
-  const unknown = { lastProducerEpoch: -1, previousProducerId: -1, nextProducerId: -1, version: 0 };
-  return memory ?? { ...unknown, coordinatorEpoch: -1, updatedMs: startMs };
+  const defaults = { lastProducerEpoch: -1, previousProducerId: -1, nextProducerId: -1, version: 0 };
+  return memory ?? { ...defaults, coordinatorEpoch: -1, updatedMs: startMs };
 }
 
-/** Stores the coordinator's present state. */
-export function keep(turn: Turn, transaction: TransactionMetadata): void {
+/** Stores the coordinator's current state. */
+export function storeTransaction(turn: Turn, transaction: TransactionMetadata): void {
   turn.emit({ type: 'TransactionStateRecord', ...transaction });
 }
 
@@ -88,30 +88,30 @@ export function keep(turn: Turn, transaction: TransactionMetadata): void {
 export function changeState<T>(
   turn: Turn,
   coordinator: Partition,
-  known: TransactionMetadata,
+  current: TransactionMetadata,
   change: StateChange,
   then: (turn: Turn, next: TransactionMetadata) => T,
 ): Answer<T> {
-  const { transactionalId } = known;
-  const next = nextState(turn, coordinator, known, change);
+  const { transactionalId } = current;
+  const next = nextState(turn, coordinator, current, change);
   const place = append(turn, coordinator, next);
   if ('errorCode' in place) return failure(appendError(place.errorCode));
   if (confirmationOf(turn, place) === 'confirmed') {
-    keep(turn, next);
+    storeTransaction(turn, next);
     return then(turn, next);
   }
   const untilMs = turn.nowMs + next.timeoutMs;
-  const memory = { ...memoryOf(known), coordinatorEpoch: coordinator.leaderEpoch, pending: { next, place, untilMs } };
-  keep(turn, { ...known, memory });
+  const memory = { ...memoryOf(current), coordinatorEpoch: coordinator.leaderEpoch, pending: { next, place, untilMs } };
+  storeTransaction(turn, { ...current, memory });
   const outcome = (view: ClusterView) => replicationOf(view, transactionalId, place);
   return new AfterReplication(
     (view) => outcome(view) !== 'waiting',
     untilMs,
-    (later) => {
-      const found = outcome(later);
-      const kept = later.transaction(transactionalId);
-      if (kept) settlePending(later, kept);
-      if (found === 'confirmed') return then(later, next);
+    (laterTurn) => {
+      const found = outcome(laterTurn);
+      const stored = laterTurn.transaction(transactionalId);
+      if (stored) settlePending(laterTurn, stored);
+      if (found === 'confirmed') return then(laterTurn, next);
       return failure(found === 'lost' ? 'NOT_COORDINATOR' : 'COORDINATOR_NOT_AVAILABLE');
     },
   );
@@ -120,18 +120,18 @@ export function changeState<T>(
 function nextState(
   turn: Turn,
   coordinator: Partition,
-  known: TransactionMetadata,
+  current: TransactionMetadata,
   { lastProducerEpoch, nextProducerId, version, ...change }: StateChange,
 ): TransactionMetadata {
-  const before = memoryOf(known);
+  const before = memoryOf(current);
   return {
-    ...known,
+    ...current,
     ...change,
     memory: {
       coordinatorEpoch: coordinator.leaderEpoch,
       updatedMs: turn.nowMs,
       lastProducerEpoch: lastProducerEpoch ?? before.lastProducerEpoch,
-      previousProducerId: known.producerId,
+      previousProducerId: current.producerId,
       nextProducerId: nextProducerId ?? before.nextProducerId,
       version: version ?? before.version,
     },
@@ -139,20 +139,20 @@ function nextState(
 }
 
 /** Applies a pending state once it is replicated, or drops it after an error. It remains in the log either way. */
-export function settlePending(turn: Turn, known: TransactionMetadata): void {
-  const { pending, ...memory } = memoryOf(known);
+export function settlePending(turn: Turn, current: TransactionMetadata): void {
+  const { pending, ...memory } = memoryOf(current);
   if (!pending) return;
-  const outcome = replicationOf(turn, known.transactionalId, pending.place);
+  const outcome = replicationOf(turn, current.transactionalId, pending.place);
   // A new coordinator loads the state from its own log.
   if (outcome === 'lost' || (outcome === 'waiting' && turn.nowMs < pending.untilMs)) return;
-  keep(turn, outcome === 'confirmed' ? pending.next : { ...known, memory });
+  storeTransaction(turn, outcome === 'confirmed' ? pending.next : { ...current, memory });
 }
 
 /** The replication state of a coordinator's record. `lost`: there is another coordinator now, or none. */
 export function replicationOf(
   view: ClusterView,
   transactionalId: string,
-  place: WrittenPlace,
+  place: WritePosition,
 ): 'confirmed' | 'waiting' | 'refused' | 'lost' {
   const coordinator = coordinatorOf(view, 'transaction', transactionalId);
   if (coordinator?.leader !== place.leader) return 'lost';
@@ -161,12 +161,12 @@ export function replicationOf(
 }
 
 /** Whether a leader answers and has enough in-sync replicas for acks=all. */
-export function takesAcksOfAll(view: ClusterView, partition: Partition): boolean {
-  return isServed(view, partition) && partition.isr.length >= effectiveMinIsr(view, partition);
+export function acceptsAcksAll(view: ClusterView, partition: Partition): boolean {
+  return hasActiveLeader(view, partition) && partition.isr.length >= effectiveMinIsr(view, partition);
 }
 
 /** Writes a state to the coordinator's log, or a tombstone for a Dead one. Returns its position, or the log's error. */
-export function append(turn: Turn, coordinator: Partition, transaction: TransactionMetadata): WrittenPlace | Failure {
+export function append(turn: Turn, coordinator: Partition, transaction: TransactionMetadata): WritePosition | Failure {
   const value = transaction.state === 'Dead' ? null : transactionValue(transaction, transactionVersion(turn) > 0);
   const records = [{ key: transactionKey(transaction.transactionalId), value }];
   return appendToCoordinator(turn, coordinator, -1, { records });

@@ -10,7 +10,7 @@ import { controllerProfile } from '../model/controllerProfile';
 import { controllerConfig } from '../model/effectiveConfig';
 import { isAlive, isBroker, isHeartbeating } from '../model/liveness';
 import type { ClusterView, DueEvent } from '../model/turn';
-import { byConfig, ofBroker } from './eventCauses';
+import { causeBroker, causeConfig } from './eventCauses';
 import { faultEvents } from './faultEvents';
 import { firstFetches } from './firstFetches';
 import { nextTickMs } from './ticks';
@@ -47,9 +47,9 @@ function quorumElections(view: ClusterView): readonly DueEvent[] {
 /** Ephemeral znodes of a user's shell disappear when the shell has been silent for its session timeout. */
 function* shellSessions(view: ClusterView): Iterable<DueEvent> {
   if (!view.controller.znodes.isUp(view)) return;
-  const ends = view.userZnodes().flatMap(({ expiresMs }) => (expiresMs === null ? [] : [expiresMs]));
-  if (ends.length === 0) return;
-  const atMs = Math.max(Math.min(...ends), view.nowMs);
+  const expiryTimes = view.userZnodes().flatMap(({ expiresMs }) => (expiresMs === null ? [] : [expiresMs]));
+  if (expiryTimes.length === 0) return;
+  const atMs = Math.max(Math.min(...expiryTimes), view.nowMs);
   yield {
     atMs,
     cause: { kind: 'due', rule: 'shell-session-expired' },
@@ -70,8 +70,8 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         cause: {
           kind: 'due',
           rule: 'session-expired',
-          ...ofBroker(node.id),
-          ...byConfig(view, controller.sessions.timeoutConfig, node),
+          ...causeBroker(node.id),
+          ...causeConfig(view, controller.sessions.timeoutConfig, node),
         },
         run: (turn) => controller.sessions.end(turn, turn.node(node.id)!),
       };
@@ -83,8 +83,8 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
           cause: {
             kind: 'due',
             rule: 'stopped-fetching',
-            ...ofBroker(node.id),
-            ...byConfig(view, 'replica.lag.time.max.ms', node),
+            ...causeBroker(node.id),
+            ...causeConfig(view, 'replica.lag.time.max.ms', node),
           },
           run: (turn) => leaveIsrs(turn, node.id),
         };
@@ -96,7 +96,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         cause: {
           kind: 'due',
           rule: 'came-up',
-          ...ofBroker(node.id),
+          ...causeBroker(node.id),
           ...(node.incarnationRegistered && { wasRunning: true }),
         },
         run: (turn) => registerBroker(turn, turn.node(node.id)!),
@@ -105,7 +105,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
       const atMs = Math.max(node.catchUpSinceMs, view.nowMs);
       yield {
         atMs,
-        cause: { kind: 'due', rule: 'caught-up', throttled: false, ...ofBroker(node.id) },
+        cause: { kind: 'due', rule: 'caught-up', throttled: false, ...causeBroker(node.id) },
         run: (turn) => {
           turn.emit({ type: 'BrokerCatchUpRecord', brokerId: node.id, sinceMs: null });
           joinIsrs(turn, node.id);
@@ -117,7 +117,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
     if (node.throttledSinceMs !== null && isAlive(node) && isHeartbeating(node) && canChangeIsrs) {
       yield {
         atMs: Math.max(node.throttledSinceMs + (throttledFetchMs(view, node.id) ?? 0), view.nowMs),
-        cause: { kind: 'due', rule: 'caught-up', throttled: true, ...ofBroker(node.id) },
+        cause: { kind: 'due', rule: 'caught-up', throttled: true, ...causeBroker(node.id) },
         run: (turn) => {
           turn.emit({ type: 'ThrottledFetchRecord', brokerId: node.id, sinceMs: null });
           for (const partition of turn.partitionsWithLogsOn(node.id))
@@ -136,7 +136,7 @@ function* dirMoves(view: ClusterView): Iterable<DueEvent> {
     if (atMs !== undefined)
       yield {
         atMs: Math.max(atMs, view.nowMs),
-        cause: { kind: 'due', rule: 'moved-directories', ...ofBroker(id) },
+        cause: { kind: 'due', rule: 'moved-directories', ...causeBroker(id) },
         run: (turn) => copyReplicas(turn, turn.node(id)!),
       };
   }
@@ -159,7 +159,7 @@ function* leaderBalance(view: ClusterView): Iterable<DueEvent> {
     cause: {
       kind: 'due',
       rule: 'leader-imbalance-check',
-      ...byControllerConfig(view, 'leader.imbalance.check.interval.seconds'),
+      ...controllerCauseConfig(view, 'leader.imbalance.check.interval.seconds'),
     },
     periodic: 'elects',
     run: controller.partitions.balance,
@@ -176,13 +176,13 @@ function* uncleanElections(view: ClusterView): Iterable<DueEvent> {
     cause: {
       kind: 'due',
       rule: 'unclean-election-check',
-      ...byControllerConfig(view, 'unclean.leader.election.interval.ms'),
+      ...controllerCauseConfig(view, 'unclean.leader.election.interval.ms'),
     },
     periodic: 'elects',
     run: (turn) => controller.partitions.electUnclean(turn),
   };
 }
 
-function byControllerConfig(view: ClusterView, name: string) {
+function controllerCauseConfig(view: ClusterView, name: string) {
   return { config: { name, value: controllerConfig(view, name) } };
 }

@@ -4,26 +4,26 @@ import { isAlive } from '../model/liveness';
 import { logDirsOf, metadataDirOf } from '../model/logDirs';
 import { type BrokerDir, dirTarget } from '../model/replicaDirs';
 import type { ClusterView, DueEvent } from '../model/turn';
-import { ofBroker } from './eventCauses';
+import { causeBroker } from './eventCauses';
 import { nextTickMs } from './ticks';
 
-/** LogManager writes checkpoints into every directory, also into an empty one. */
+/** LogManager writes checkpoints into every directory, even into an empty one. */
 const firstCheckpointMs = 30_000;
 const checkpointIntervalMs = 60_000;
 
 /** A running broker's next write to a full disk fails. The broker then takes the directory offline. */
-export function failedWrite(full: BrokerDir, view: ClusterView): readonly DueEvent[] {
-  const { broker: id, dir } = full;
+export function fullDiskEvents(fullDir: BrokerDir, view: ClusterView): readonly DueEvent[] {
+  const { broker: id, dir } = fullDir;
   const broker = view.node(id);
   if (broker?.process !== 'running' || view.failedDirs(id).has(dir)) return [];
-  // The controller hears of an offline directory only once, so a broker that may go on waits for one.
+  // A broker reports an offline directory only once. So if it can keep running, the event waits for a controller.
   if (logDirsOf(broker).length > 1 && dir !== metadataDirOf(broker) && !view.controller.isAvailable(view)) return [];
-  const fullMs = view.faultSinceMs('full-disk', dirTarget.write(full))!;
-  const checkpointMs = nextTickMs(broker.processSinceMs + firstCheckpointMs, checkpointIntervalMs, fullMs);
+  const fullSinceMs = view.faultSinceMs('full-disk', dirTarget.write(fullDir))!;
+  const checkpointMs = nextTickMs(broker.processSinceMs + firstCheckpointMs, checkpointIntervalMs, fullSinceMs);
   return [
     {
       atMs: isAlive(broker) && hasLogs(view, broker, dir) ? view.nowMs : Math.max(checkpointMs, view.nowMs),
-      cause: { kind: 'due', rule: 'disk-full', ...ofBroker(id), dir },
+      cause: { kind: 'due', rule: 'disk-full', ...causeBroker(id), dir },
       run: (turn) => failDir(turn, turn.node(id)!, dir, 'offline-dir'),
     },
   ];

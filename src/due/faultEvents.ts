@@ -1,5 +1,5 @@
 import { dropSlowFollower, nextLagShrinkMs } from '../cluster/slowFollowers';
-import { isFetchingFrom, isServed, isStepwise, replicate } from '../log/replication';
+import { hasActiveLeader, isFetchingFrom, isStepwise, replicate } from '../log/replication';
 import { fetchRate } from '../log/replicationThrottle';
 import { slowFetch } from '../log/slowLinks';
 import { nextStep, stepOnce } from '../log/steps';
@@ -11,16 +11,16 @@ import { isCutBy } from '../model/links';
 import { isBroker } from '../model/liveness';
 import { emptyLog } from '../model/log';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
-import { byConfig, ofBroker } from './eventCauses';
-import { failedWrite } from './failedWrite';
+import { causeBroker, causeConfig } from './eventCauses';
+import { fullDiskEvents } from './failedWrite';
 
-/** The due events of the present faults. */
+/** The due events of the active faults. */
 export function faultEvents(view: ClusterView): readonly DueEvent[] {
   return view.faults().flatMap((fault) => [...(readFault(events, fault, view) ?? [])]);
 }
 
 const events: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
-  // The first wrong address brings the events of all followers.
+  // Only the first wrong-address fault returns events. They cover all followers, so none is listed twice.
   'wrong-address': ({ broker }, view) =>
     view.cuts().find(({ misleads }) => misleads)?.node === broker
       ? view.nodes().flatMap(({ id }) => lagEvent(view, id))
@@ -29,7 +29,7 @@ const events: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   'lose-ack': 'nothing',
   stepwise: (_, view) => stepEvent(view),
   'failed-dir': 'nothing',
-  'full-disk': failedWrite,
+  'full-disk': fullDiskEvents,
   'offline-dir': 'nothing',
   cut: (fault, view) =>
     brokers(view)
@@ -52,22 +52,22 @@ function slowFetchEvent(view: ClusterView, id: number): readonly DueEvent[] {
     const logs = view.replicaLogs(partition);
     const leader = logs.get(partition.leader);
     const next = leader && slowFetch(view, partition, leader, logs.get(id) ?? emptyLog(id));
-    if (!next || !isServed(view, partition)) return [];
+    if (!next || !hasActiveLeader(view, partition)) return [];
     const hasOwnEvent = isStepwise(view, partition) || fetchRate(view, partition, id) !== undefined;
     return hasOwnEvent ? [] : [{ partition, atMs: Math.max(next.atMs, view.nowMs) }];
   });
   if (fetches.length === 0) return [];
-  const atMs = fetches.reduce((least, each) => Math.min(least, each.atMs), Number.POSITIVE_INFINITY);
+  const atMs = fetches.reduce((earliest, each) => Math.min(earliest, each.atMs), Number.POSITIVE_INFINITY);
   const run = (turn: Turn): void => {
     for (const { partition } of fetches.filter((each) => each.atMs === atMs)) {
       replicate(turn, partition);
       for (const replica of partition.replicas) if (!partition.isr.includes(replica)) turn.laggards.add(replica);
     }
   };
-  return [{ atMs, cause: { kind: 'due', rule: 'fetched-slowly', ...ofBroker(id) }, run }];
+  return [{ atMs, cause: { kind: 'due', rule: 'fetched-slowly', ...causeBroker(id) }, run }];
 }
 
-/** Leaders remove a follower that does not fetch from the ISR. */
+/** If a follower does not fetch, its leaders remove it from the ISR. */
 function lagEvent(view: ClusterView, broker: number): readonly DueEvent[] {
   const atMs = view.controller.isAvailable(view) ? nextLagShrinkMs(view, broker) : null;
   if (atMs === null) return [];
@@ -77,8 +77,8 @@ function lagEvent(view: ClusterView, broker: number): readonly DueEvent[] {
       cause: {
         kind: 'due',
         rule: 'fell-behind',
-        ...ofBroker(broker),
-        ...byConfig(view, 'replica.lag.time.max.ms', view.node(broker)),
+        ...causeBroker(broker),
+        ...causeConfig(view, 'replica.lag.time.max.ms', view.node(broker)),
       },
       run: (turn) => dropSlowFollower(turn, broker),
     },
@@ -97,7 +97,7 @@ function stepEvent(view: ClusterView): readonly DueEvent[] {
       cause: {
         kind: 'due',
         rule: 'fetched',
-        ...ofBroker(before.broker),
+        ...causeBroker(before.broker),
         partition: `${partition.topic}-${partition.partition}`,
         fromOffset: after.fetchedOffset,
       },

@@ -1,4 +1,4 @@
-import { isFetchingFrom, isServed, isStepwise, replicate } from '../log/replication';
+import { hasActiveLeader, isFetchingFrom, isStepwise, replicate } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import { brokerConfigMs } from '../model/effectiveConfig';
 import type { ClusterView, DueEvent } from '../model/turn';
@@ -25,11 +25,11 @@ export function* firstFetches(view: ClusterView): Iterable<DueEvent> {
   }
 }
 
-/** Followers outside the ISR fetch at once or at their throttle's rate, so this event is not for them. */
+/** Followers outside the ISR fetch immediately or at their throttle's rate, so this event is not for them. */
 function canFetch(view: ClusterView, partition: Partition, broker: number): boolean {
   return (
     partition.isr.includes(broker) &&
-    isServed(view, partition) &&
+    hasActiveLeader(view, partition) &&
     !isStepwise(view, partition) &&
     isFetchingFrom(view, partition, broker)
   );

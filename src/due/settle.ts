@@ -1,7 +1,7 @@
 import { NewConnections } from '../cluster/brokerAddresses';
-import { brokersWithDirs, makeReplicas } from '../cluster/replicaDirs';
-import { forgetTopic } from '../coordinators/groups';
-import { forgetFollowers, replicate } from '../log/replication';
+import { brokersWithDirs, createReplicas } from '../cluster/replicaDirs';
+import { removeTopicOffsets } from '../coordinators/groups';
+import { replicate, resetFollowerOffsets } from '../log/replication';
 import { noLeader, type Partition } from '../model/cluster';
 import { type FaultReaders, readFault } from '../model/faults';
 import { isBroker } from '../model/liveness';
@@ -23,25 +23,28 @@ interface ChangedLog {
 /** Collects, during a turn, the partitions whose followers may have to fetch or truncate at its end. */
 export class Unsettled {
   /**
-   * Changed partitions by topic id, number and kind of change. Keeping a hundred thousand records would need too much
-   * memory.
+   * Changed partitions by topic id, number and kind of change. These are three parallel arrays, because a hundred
+   * thousand record objects would need too much memory.
    */
   private readonly changedTopics: string[] = [];
   private readonly changedPartitions: number[] = [];
   private readonly changes: Change[] = [];
   private readonly brokers = new Set<number>();
   /** Brokers whose followers fetch again, so that they can return to the ISR. */
-  private readonly recovered = new Set<number>();
-  private readonly removed = new Set<string>();
+  private readonly recoveredBrokers = new Set<number>();
+  private readonly removedTopics = new Set<string>();
   /** Topics with replicas that brokers have to create. */
-  private readonly placed = new Set<string>();
-  private all = false;
+  private readonly topicsToCreate = new Set<string>();
+  private replicatesAll = false;
   private readonly connections = new NewConnections();
-  /** Any follower may have waited: for its leader, or for a leader that could not change the ISR. */
+  /**
+   * After a link is repaired, all followers are checked. Any of them may have waited for its leader, or for an ISR
+   * change that its leader could not make.
+   */
   private isLinkRepaired = false;
 
   /**
-   * Notes which followers must fetch because of a record.
+   * Collects the followers that must fetch because of a record.
    * @param before the changed partition before the record
    */
   note(record: ClusterRecord, before?: Partition): void {
@@ -50,65 +53,65 @@ export class Unsettled {
 
   private static readonly readers: RecordReaders<[Unsettled, Partition | undefined], void> = {
     RegisterNodeRecord: 'nothing',
-    UnregisterNodeRecord: (_, noted) => {
-      noted.connections.isReconfigured = true;
+    UnregisterNodeRecord: (_, pending) => {
+      pending.connections.isReconfigured = true;
     },
-    NodeProcessRecord: ({ id, process }, noted) => {
-      if (process === 'running') noted.brokers.add(id);
+    NodeProcessRecord: ({ id, process }, pending) => {
+      if (process === 'running') pending.brokers.add(id);
     },
-    RegisterBrokerRecord: ({ brokerId }, noted) => {
-      noted.connections.started.add(brokerId);
-      noted.brokers.add(brokerId);
+    RegisterBrokerRecord: ({ brokerId }, pending) => {
+      pending.connections.started.add(brokerId);
+      pending.brokers.add(brokerId);
     },
     UnregisterBrokerRecord: 'nothing',
-    BrokerRegistrationChangeRecord: ({ brokerId }, noted) => {
-      noted.brokers.add(brokerId);
+    BrokerRegistrationChangeRecord: ({ brokerId }, pending) => {
+      pending.brokers.add(brokerId);
     },
     ...nothing('BrokerCatchUpRecord', 'ThrottledFetchRecord', 'RegisterControllerRecord'),
-    ControllerChangeRecord: (_, noted) => {
-      noted.connections.hasNewController = true;
+    ControllerChangeRecord: (_, pending) => {
+      pending.connections.hasNewController = true;
     },
     ...nothing('ClearElrRecord', 'FeatureLevelRecord', 'LeaderImbalanceRecord', 'TopicRecord', 'TopicDeletionRecord'),
-    RemoveTopicRecord: ({ name }, noted) => {
-      noted.removed.add(name);
+    RemoveTopicRecord: ({ name }, pending) => {
+      pending.removedTopics.add(name);
     },
-    PartitionRecord: ({ topicId, leader }, noted) => {
-      noted.connections.leaders.add(leader);
-      noted.placed.add(topicId);
+    PartitionRecord: ({ topicId, leader }, pending) => {
+      pending.connections.leaders.add(leader);
+      pending.topicsToCreate.add(topicId);
     },
-    PartitionChangeRecord: ({ topicId, partitionId, replicas, leader, leaderEpoch }, noted, before) => {
+    PartitionChangeRecord: ({ topicId, partitionId, replicas, leader, leaderEpoch }, pending, before) => {
       const isByLeader = !replicas && leader === undefined && before?.leaderEpoch === leaderEpoch;
-      noted.changes.push(leader !== undefined && leader !== noLeader ? 'leader' : isByLeader ? 'isr' : 'other');
-      if (leader !== undefined) noted.connections.leaders.add(leader);
-      noted.changedTopics.push(topicId);
-      noted.changedPartitions.push(partitionId);
-      if (replicas) noted.placed.add(topicId);
+      pending.changes.push(leader !== undefined && leader !== noLeader ? 'leader' : isByLeader ? 'isr' : 'other');
+      if (leader !== undefined) pending.connections.leaders.add(leader);
+      pending.changedTopics.push(topicId);
+      pending.changedPartitions.push(partitionId);
+      if (replicas) pending.topicsToCreate.add(topicId);
     },
-    ConfigRecord: ({ resourceType }, noted) => {
-      noted.connections.isReconfigured ||= resourceType === 'broker';
+    ConfigRecord: ({ resourceType }, pending) => {
+      pending.connections.isReconfigured ||= resourceType === 'broker';
     },
     ...nothing('AppendRecord', 'AcknowledgeRecord', 'RefusedWriteRecord', 'ConsumerRedirectRecord'),
     ...nothing('ReplicaLogsRecord', 'TransactionStateRecord', 'GroupMetadataRecord', 'GroupHeartbeatRecord'),
     ...nothing('AssignReplicasToDirsRecord', 'FormatDirectoryRecord', 'VotersRecord', 'LogDirsLostRecord'),
-    FaultRecord: (record, noted) => {
-      if (record.sinceMs === null) readFault(noted.endsOfFaults, record);
+    FaultRecord: (record, pending) => {
+      if (record.sinceMs === null) readFault(pending.onFaultEnd, record);
     },
     ...nothing('ProducerIdsRecord', 'ProducerIdRecord', 'ZnodeRecord', 'NodeConfigRecord', 'MigrationRecord'),
     ...nothing('ControllerFencedRecord', 'ClientQuotaRecord', 'UserScramCredentialRecord'),
     ...nothing('RemoveUserScramCredentialRecord', 'AccessControlEntryRecord', 'RemoveAccessControlEntryRecord'),
   };
 
-  /** Notes which followers fetch again after the end of a fault. */
-  private readonly endsOfFaults: FaultReaders<[], void> = {
+  /** Collects the followers that fetch again after the end of a fault. */
+  private readonly onFaultEnd: FaultReaders<[], void> = {
     'wrong-address': () => {
       this.isLinkRepaired = true;
     },
     'slow-follower': ({ broker }) => {
-      this.recovered.add(broker);
+      this.recoveredBrokers.add(broker);
     },
     'lose-ack': 'nothing',
     stepwise: () => {
-      this.all = true;
+      this.replicatesAll = true;
     },
     'failed-dir': 'nothing',
     'full-disk': 'nothing',
@@ -123,27 +126,30 @@ export class Unsettled {
 
   /** Lets the followers fetch. Afterwards every live follower has all records of its leader. */
   settle(turn: Turn): void {
-    this.connections.settle(turn);
-    if (this.isLinkRepaired) for (const { id } of turn.nodes().filter(isBroker)) this.recovered.add(id);
-    for (const broker of this.recovered) turn.laggards.add(broker);
-    for (const topic of this.removed) forgetTopic(turn, topic);
-    if (this.placed.size > 0 || this.brokers.size > 0)
+    this.connections.updateAddressFaults(turn);
+    if (this.isLinkRepaired) for (const { id } of turn.nodes().filter(isBroker)) this.recoveredBrokers.add(id);
+    for (const broker of this.recoveredBrokers) turn.laggards.add(broker);
+    for (const topic of this.removedTopics) removeTopicOffsets(turn, topic);
+    if (this.topicsToCreate.size > 0 || this.brokers.size > 0)
       for (const broker of brokersWithDirs(turn))
-        makeReplicas(turn, broker, this.brokers.has(broker.id) ? undefined : this.placed);
+        createReplicas(turn, broker, this.brokers.has(broker.id) ? undefined : this.topicsToCreate);
     if (
-      (this.changedTopics.length === 0 && this.brokers.size === 0 && this.recovered.size === 0 && !this.all) ||
+      (this.changedTopics.length === 0 &&
+        this.brokers.size === 0 &&
+        this.recoveredBrokers.size === 0 &&
+        !this.replicatesAll) ||
       turn.hasNoLogs()
     )
       return;
     for (const { topicId, partitionId, changes } of this.changedLogs(turn)) {
       const partition = turn.partitionById(topicId, partitionId);
       if (!partition) continue;
-      if (changes.has('leader')) forgetFollowers(turn, partition);
+      if (changes.has('leader')) resetFollowerOffsets(turn, partition);
       const isOnlyIsr = changes.size === 1 && changes.has('isr');
       if (!isOnlyIsr || turn.profile.raisesHighWatermarkOnShrink) replicate(turn, partition);
     }
-    if (this.all) for (const partition of turn.partitionsHoldingRecords()) replicate(turn, partition);
-    for (const broker of [...this.brokers, ...this.recovered])
+    if (this.replicatesAll) for (const partition of turn.partitionsHoldingRecords()) replicate(turn, partition);
+    for (const broker of [...this.brokers, ...this.recoveredBrokers])
       for (const partition of turn.partitionsWithLogsOn(broker)) replicate(turn, partition);
   }
 
@@ -156,9 +162,9 @@ export class Unsettled {
       const partitionId = this.changedPartitions[index]!;
       const name = `${topicId}-${partitionId}`;
       if (withLogs && !withLogs.has(name)) return;
-      const known = found.get(name) ?? { topicId, partitionId, changes: new Set() };
-      known.changes.add(this.changes[index]!);
-      found.set(name, known);
+      const entry = found.get(name) ?? { topicId, partitionId, changes: new Set() };
+      entry.changes.add(this.changes[index]!);
+      found.set(name, entry);
     });
     return found.values();
   }

@@ -13,16 +13,16 @@ const tickRules: ReadonlySet<DueCause['rule']> = new Set([
 ]);
 
 /**
- * The time of such an event is always the next interval's end after now. So all events of the same instant must run
- * before due events are computed again. Otherwise an event would be skipped.
+ * Whether the event runs at fixed intervals. Its next time is always later than now. So all events of the same instant
+ * must run before due events are computed again. Otherwise an event would be skipped.
  */
 export function isTick({ rule }: DueCause): boolean {
   return tickRules.has(rule);
 }
 
 /**
- * The first of start, start + interval, ... after now. The interval is at least 1 ms, because 2.8 also accepts 0 and
- * less.
+ * The first time after `nowMs` in the series start, start + interval, and so on. The interval is at least 1 ms, because
+ * 2.8 also accepts 0 and less.
  */
 export function nextTickMs(startMs: number, configuredMs: number, nowMs: number): number {
   const intervalMs = Math.max(1, configuredMs);

@@ -1,6 +1,6 @@
 import { expireOffsetsIn, firstExpiryMs } from '../coordinators/offsetRetention';
 import { clean, cleanableMs } from '../log/compaction';
-import { isServed } from '../log/replication';
+import { hasActiveLeader } from '../log/replication';
 import { deleteOldSegments, mayBeTooLarge, oldestExpiresMs } from '../log/retention';
 import type { Partition } from '../model/cluster';
 import { brokerConfig, brokerConfigMs } from '../model/effectiveConfig';
@@ -10,10 +10,10 @@ import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { nextTickMs } from './ticks';
 
 /** A broker's periodic tasks for the logs that it leads. */
-type Chore = 'retention' | 'size-limit' | 'compaction' | 'offset-retention';
+type LogTask = 'retention' | 'size-limit' | 'compaction' | 'offset-retention';
 
 /** The time (ms) from which each task has work in a log. */
-interface Upkeep extends Readonly<Record<Chore, number>> {
+interface TaskTimes extends Readonly<Record<LogTask, number>> {
   /**
    * The cleaner handles compacted logs, including the deletion of their old segments. The log manager handles the
    * others.
@@ -21,7 +21,7 @@ interface Upkeep extends Readonly<Record<Chore, number>> {
   readonly isCompacted: boolean;
 }
 
-const works: Readonly<Record<Chore, (turn: Turn, partition: Partition) => void>> = {
+const taskRunners: Readonly<Record<LogTask, (turn: Turn, partition: Partition) => void>> = {
   retention: deleteOldSegments,
   'size-limit': deleteOldSegments,
   compaction: clean,
@@ -37,35 +37,35 @@ const initialDelayMs = '30000';
  */
 export function* upkeepEvents(view: ClusterView): Iterable<DueEvent> {
   if (view.hasNoLogs()) return;
-  const next = new Map<string, Omit<Next, 'atMs'> & { atMs: number }>();
-  for (const [partition, upkeep] of view.ofEachLog((each) => upkeepOf(view, each))) {
-    for (const chore of Object.keys(works) as Chore[]) {
-      if (upkeep[chore] === never) continue;
+  const next = new Map<string, Omit<NextTask, 'atMs'> & { atMs: number }>();
+  for (const [partition, taskTimes] of view.ofEachLog((each) => taskTimesOf(view, each))) {
+    for (const chore of Object.keys(taskRunners) as LogTask[]) {
+      if (taskTimes[chore] === never) continue;
       const { leader } = partition;
-      const name = `${leader} ${chore} ${upkeep.isCompacted}`;
+      const name = `${leader} ${chore} ${taskTimes.isCompacted}`;
       const known = next.get(name);
-      if (known) known.atMs = Math.min(known.atMs, upkeep[chore]);
-      else if (isServed(view, partition))
-        next.set(name, { leader, chore, byCleaner: upkeep.isCompacted, atMs: upkeep[chore] });
+      if (known) known.atMs = Math.min(known.atMs, taskTimes[chore]);
+      else if (hasActiveLeader(view, partition))
+        next.set(name, { leader, chore, byCleaner: taskTimes.isCompacted, atMs: taskTimes[chore] });
     }
   }
   for (const each of next.values()) yield upkeepEvent(view, each);
 }
 
-interface Next {
+interface NextTask {
   readonly leader: number;
-  readonly chore: Chore;
+  readonly chore: LogTask;
   readonly byCleaner: boolean;
   readonly atMs: number;
 }
 
-function upkeepEvent(view: ClusterView, { leader, chore, byCleaner, atMs }: Next): DueEvent {
+function upkeepEvent(view: ClusterView, { leader, chore, byCleaner, atMs }: NextTask): DueEvent {
   const broker = view.node(leader)!;
-  const isOfGroups = chore === 'offset-retention';
-  const byLog = byCleaner ? 'log.cleaner.backoff.ms' : 'log.retention.check.interval.ms';
-  const name = isOfGroups ? 'offsets.retention.check.interval.ms' : byLog;
+  const isOffsetRetention = chore === 'offset-retention';
+  const logIntervalConfig = byCleaner ? 'log.cleaner.backoff.ms' : 'log.retention.check.interval.ms';
+  const name = isOffsetRetention ? 'offsets.retention.check.interval.ms' : logIntervalConfig;
   const delayMs =
-    byCleaner || isOfGroups ? 0 : Number(broker.properties['log.initial.task.delay.ms'] ?? initialDelayMs);
+    byCleaner || isOffsetRetention ? 0 : Number(broker.properties['log.initial.task.delay.ms'] ?? initialDelayMs);
   const intervalMs = brokerConfigMs(view, broker, name);
   return {
     // Work that was possible earlier is done at the next check.
@@ -78,17 +78,17 @@ function upkeepEvent(view: ClusterView, { leader, chore, byCleaner, atMs }: Next
     },
     periodic: true,
     run: (turn) => {
-      const due: Partition[] = [];
-      for (const [partition, upkeep] of turn.ofEachLog((each) => upkeepOf(turn, each)))
-        if (partition.leader === leader && upkeep.isCompacted === byCleaner && upkeep[chore] <= turn.nowMs)
-          due.push(partition);
-      for (const partition of due) works[chore](turn, partition);
+      const duePartitions: Partition[] = [];
+      for (const [partition, taskTimes] of turn.ofEachLog((each) => taskTimesOf(turn, each)))
+        if (partition.leader === leader && taskTimes.isCompacted === byCleaner && taskTimes[chore] <= turn.nowMs)
+          duePartitions.push(partition);
+      for (const partition of duePartitions) taskRunners[chore](turn, partition);
     },
   };
 }
 
 const never = Number.POSITIVE_INFINITY;
-const nothing: Upkeep = {
+const noTasks: TaskTimes = {
   isCompacted: false,
   retention: never,
   'size-limit': never,
@@ -96,21 +96,21 @@ const nothing: Upkeep = {
   'offset-retention': never,
 };
 
-function upkeepOf(view: ClusterView, partition: Partition): Upkeep {
+function taskTimesOf(view: ClusterView, partition: Partition): TaskTimes {
   const log = view.replicaLogs(partition).get(partition.leader);
-  if (!log || log.endOffset === log.firstSegment) return nothing;
+  if (!log || log.endOffset === log.firstSegment) return noTasks;
   const config = new LogConfig(view, partition.topic, partition.leader);
   const { isCompacted } = config;
-  const groupOffsets = partition.topic === offsetsTopic ? firstExpiryMs(view, partition) : never;
+  const offsetExpiryMs = partition.topic === offsetsTopic ? firstExpiryMs(view, partition) : never;
   // Without the cleaner, compacted logs do not even lose their old segments (LogManager.cleanupLogs).
   if (isCompacted && brokerConfig(view, view.node(partition.leader), 'log.cleaner.enable') === 'false')
-    return { ...nothing, isCompacted, 'offset-retention': groupOffsets };
+    return { ...noTasks, isCompacted, 'offset-retention': offsetExpiryMs };
   const oldest = view.oldestSegment(partition, log);
   return {
     isCompacted,
     retention: oldestExpiresMs(log, oldest, config),
     'size-limit': mayBeTooLarge(oldest, config) ? 0 : never,
     compaction: isCompacted ? cleanableMs(view, partition, log, config) : never,
-    'offset-retention': groupOffsets,
+    'offset-retention': offsetExpiryMs,
   };
 }

@@ -6,10 +6,10 @@ interface Entry<T> {
 }
 
 /**
- * The iteration order of `java.util.concurrent.ConcurrentHashMap` (JDK 17) for different items in their order of
- * insertion. Unlike HashMap, it doubles a table of 16 places at the 12th item, and reverses parts of a bucket while it
- * moves them. Buckets of more than 8 items become trees, which are not reproduced here. Only thousands of similar names
- * fill a bucket like that.
+ * The iteration order of `java.util.concurrent.ConcurrentHashMap` (JDK 17) for distinct items. Pass the items in their
+ * order of insertion. Unlike HashMap, it doubles a table of 16 buckets at the 12th item, and reverses parts of a bucket
+ * while it moves them. Buckets of more than 8 items become trees, which are not reproduced here. Only thousands of
+ * similar names fill a bucket like that.
  * @param hash the item's `hashCode()`, signed 32-bit
  * @param initialCapacity the argument of `new ConcurrentHashMap<>(n)`, undefined for the constructor without arguments
  */
@@ -25,7 +25,7 @@ export function javaConcurrentHashOrder<T>(
     const entry = { item, hash: (h ^ (h >>> 16)) & 0x7fffffff };
     (table[entry.hash & (capacity - 1)] ??= []).push(entry);
     if (i + 1 < capacity - (capacity >>> 2)) continue;
-    table = doubled(table, capacity);
+    table = doubleTable(table, capacity);
     capacity *= 2;
   }
   return table.flatMap((bucket) => bucket?.map(({ item }) => item) ?? []);
@@ -43,15 +43,15 @@ export function javaPropertiesOrder(keys: readonly string[]): string[] {
  * Splits each bucket into two. The last run of entries with the same target moves unchanged. The entries before it are
  * inserted at the front, one by one.
  */
-function doubled<T>(table: readonly (Entry<T>[] | undefined)[], capacity: number): (Entry<T>[] | undefined)[] {
-  const twice: (Entry<T>[] | undefined)[] = new Array(capacity * 2);
+function doubleTable<T>(table: readonly (Entry<T>[] | undefined)[], capacity: number): (Entry<T>[] | undefined)[] {
+  const newTable: (Entry<T>[] | undefined)[] = new Array(capacity * 2);
   for (const [index, bucket] of table.entries()) {
     if (bucket === undefined) continue;
     let lastRun = bucket.length - 1;
     while (lastRun > 0 && (bucket[lastRun - 1]!.hash & capacity) === (bucket[lastRun]!.hash & capacity)) lastRun--;
-    const place = (entry: Entry<T>): number => index + (entry.hash & capacity);
-    twice[place(bucket[lastRun]!)] = bucket.slice(lastRun);
-    for (const entry of bucket.slice(0, lastRun)) (twice[place(entry)] ??= []).unshift(entry);
+    const newIndex = (entry: Entry<T>): number => index + (entry.hash & capacity);
+    newTable[newIndex(bucket[lastRun]!)] = bucket.slice(lastRun);
+    for (const entry of bucket.slice(0, lastRun)) (newTable[newIndex(entry)] ??= []).unshift(entry);
   }
-  return twice;
+  return newTable;
 }

@@ -7,8 +7,8 @@ export function zoneName(time: Date): string {
 }
 
 /**
- * "Korean Standard Time". Date gives the name in the language of the locale. Only then is the formatter loaded, because
- * that takes longer.
+ * Returns a name such as "Korean Standard Time". Date uses the language of the locale. The slower Intl formatter is
+ * loaded only if that name is not English.
  */
 function englishZoneName(time: Date): string {
   const name = /\((.*)\)/.exec(time.toString())?.[1] ?? '';
@@ -54,13 +54,14 @@ export function parseKafkaDateTime(text: string): ParsedDateTime {
   if (parts.length < 2) {
     return { kind: 'error', message: "Error parsing timestamp. It does not contain a 'T' according to ISO8601 format" };
   }
-  const zoned = /[+\-Z]/.test(parts[1]!) ? text : `${text}Z`;
-  const unparseable: ParsedDateTime = { kind: 'error', message: `Unparseable date: "${zoned}"` };
-  const read = /^\s*(\d+)-\s*(\d+)-\s*(\d+)T\s*(\d+):\s*(\d+):\s*(\d+)\.\s*(\d+)\s*(?:Z|([+-])(\d\d)(?::(\d\d))?)/.exec(
-    zoned,
-  );
-  if (read === null) return unparseable;
-  const [year, month, day, hour, minute, second, millis] = read.slice(1, 8).map(Number) as [
+  const textWithZone = /[+\-Z]/.test(parts[1]!) ? text : `${text}Z`;
+  const unparseable: ParsedDateTime = { kind: 'error', message: `Unparseable date: "${textWithZone}"` };
+  const match =
+    /^\s*(\d+)-\s*(\d+)-\s*(\d+)T\s*(\d+):\s*(\d+):\s*(\d+)\.\s*(\d+)\s*(?:Z|([+-])(\d\d)(?::(\d\d))?)/.exec(
+      textWithZone,
+    );
+  if (match === null) return unparseable;
+  const [year, month, day, hour, minute, second, millis] = match.slice(1, 8).map(Number) as [
     number,
     number,
     number,
@@ -69,23 +70,23 @@ export function parseKafkaDateTime(text: string): ParsedDateTime {
     number,
     number,
   ];
-  const zoneSign = read[8] === '-' ? -1 : 1;
-  const zoneHours = zoneSign * Number(read[9] ?? 0);
-  const zoneMinutes = Number(read[10] ?? 0);
+  const zoneSign = match[8] === '-' ? -1 : 1;
+  const zoneHours = zoneSign * Number(match[9] ?? 0);
+  const zoneMinutes = Number(match[10] ?? 0);
   const utcDate = new Date(0);
   utcDate.setUTCFullYear(year, month - 1, day);
-  const isReal = year > 0 && utcDate.getUTCMonth() === month - 1 && utcDate.getUTCDate() === day;
-  if (!isReal || hour > 23 || minute > 59 || second > 59 || millis > 999 || !isOffset(zoneHours * 60))
+  const isValidDate = year > 0 && utcDate.getUTCMonth() === month - 1 && utcDate.getUTCDate() === day;
+  if (!isValidDate || hour > 23 || minute > 59 || second > 59 || millis > 999 || !isValidOffset(zoneHours * 60))
     return unparseable;
   utcDate.setUTCHours(hour, minute, second, millis);
   // Kafka tries "+01:30" first, and "+01" if that fails. So it ignores invalid minutes.
-  const full = zoneHours * 60 + zoneSign * zoneMinutes;
-  const offset = zoneMinutes <= 59 && isOffset(full) ? full : zoneHours * 60;
+  const fullOffset = zoneHours * 60 + zoneSign * zoneMinutes;
+  const offset = zoneMinutes <= 59 && isValidOffset(fullOffset) ? fullOffset : zoneHours * 60;
   return { kind: 'time', timeMs: utcDate.getTime() - offset * 60_000 };
 }
 
 /** Java's calendar accepts offsets from -13 to +14 hours. */
-function isOffset(minutes: number): boolean {
+function isValidOffset(minutes: number): boolean {
   return minutes >= -13 * 60 && minutes <= 14 * 60;
 }
 
@@ -96,14 +97,14 @@ export type ParsedDuration =
 
 /** `java.time.Duration.parse(text).toMillis()`: "P1DT2H3M4.005S". Weeks, months and years are refused. */
 export function parseJavaDuration(text: string): ParsedDuration {
-  const refused: ParsedDuration = { kind: 'error', message: 'Text cannot be parsed to a Duration' };
+  const parseError: ParsedDuration = { kind: 'error', message: 'Text cannot be parsed to a Duration' };
   const number = '([-+]?\\d+)';
-  const form = `^([-+]?)P(?:${number}D)?(T(?:${number}H)?(?:${number}M)?(?:${number}(?:[.,](\\d{0,9}))?S)?)?$`;
-  const read = new RegExp(form, 'i').exec(text);
-  if (read === null) return refused;
-  const [, sign, days, time, hours, minutes, seconds, fraction] = read;
+  const pattern = `^([-+]?)P(?:${number}D)?(T(?:${number}H)?(?:${number}M)?(?:${number}(?:[.,](\\d{0,9}))?S)?)?$`;
+  const match = new RegExp(pattern, 'i').exec(text);
+  if (match === null) return parseError;
+  const [, sign, days, time, hours, minutes, seconds, fraction] = match;
   const hasTime = hours !== undefined || minutes !== undefined || seconds !== undefined;
-  if ((time !== undefined && !hasTime) || (days === undefined && !hasTime)) return refused;
+  if ((time !== undefined && !hasTime) || (days === undefined && !hasTime)) return parseError;
   const micros = Number((fraction ?? '').padEnd(6, '0').slice(0, 6));
   const fractionMs = (seconds?.startsWith('-') ? -1 : 1) * (micros / 1000);
   const totalMs =

@@ -38,8 +38,8 @@ export function javaMapCopyCapacity(size: number): number {
 }
 
 /**
- * The iteration order of `java.util.HashMap` and `HashSet` (JDK 8 to 25) for different items in their order of
- * insertion.
+ * The iteration order of `java.util.HashMap` and `HashSet` (JDK 8 to 25) for distinct items. Pass the items in their
+ * order of insertion.
  *
  * Resizing splits a bucket without changing the order inside it, so the order is a stable sort by bucket of the last
  * table. A bucket of more than 8 items in a table of 64 or more becomes a tree. Its order is not reproduced, because
@@ -68,9 +68,12 @@ export function javaHashOrder<T>(
   return ordered;
 }
 
-/** A table below 64 also doubles when a bucket gets more than 8 items, so the growth has to be simulated. */
-function finalCapacity(spread: Int32Array, first: number): number {
-  let capacity = first;
+/**
+ * A table with fewer than 64 buckets also doubles when a bucket gets more than 8 items, so the growth has to be
+ * simulated.
+ */
+function finalCapacity(spread: Int32Array, firstCapacity: number): number {
+  let capacity = firstCapacity;
   let chains = new Int32Array(Math.min(capacity, minTreeCapacity));
   let inserted = 0;
   const grow = (): void => {
@@ -80,9 +83,9 @@ function finalCapacity(spread: Int32Array, first: number): number {
     for (let i = 0; i < inserted; i++) chains[spread[i]! & (capacity - 1)]!++;
   };
   while (capacity < minTreeCapacity && inserted < spread.length) {
-    const before = chains[spread[inserted]! & (capacity - 1)]!++;
+    const chainLength = chains[spread[inserted]! & (capacity - 1)]!++;
     inserted++;
-    if (before >= maxChain) grow();
+    if (chainLength >= maxChain) grow();
     if (inserted > Math.floor(capacity * 0.75)) grow();
   }
   while (spread.length > capacity * 0.75) capacity *= 2;
@@ -113,9 +116,9 @@ export function javaTopicPartitionOrder<T extends { readonly topic: string; read
 ): T[] {
   const hashes = new Map<string, number>();
   const hash = ({ topic, partition }: T): number => {
-    let ofTopic = hashes.get(topic);
-    if (ofTopic === undefined) hashes.set(topic, (ofTopic = javaStringHash(topic)));
-    return (Math.imul(31, (31 + partition) | 0) + ofTopic) | 0;
+    let topicHash = hashes.get(topic);
+    if (topicHash === undefined) hashes.set(topic, (topicHash = javaStringHash(topic)));
+    return (Math.imul(31, (31 + partition) | 0) + topicHash) | 0;
   };
   return javaHashOrder(items, hash, initialCapacity);
 }

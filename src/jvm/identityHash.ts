@@ -10,13 +10,13 @@ let state: readonly [number, number, number, number] = seeds;
  * these numbers from a random sequence that is the same in every run (Marsaglia's xorshift, -XX:hashCode=5). So the
  * order in which a tool lists such objects is reproducible. It depends only on the number of earlier calls.
  */
-export function identityHash(place: number): number {
-  while (hashes.length <= place) {
+export function identityHash(index: number): number {
+  while (hashes.length <= index) {
     const [x, y, z, w] = state;
     const t = x ^ (x << 11);
     const next = w ^ (w >>> 19) ^ (t ^ (t >>> 8));
     state = [y, z, w, next];
     hashes.push(next & 0x7fffffff || 0xbad);
   }
-  return hashes[place]!;
+  return hashes[index]!;
 }

@@ -10,8 +10,8 @@ export type ParsedJson =
   | { readonly kind: 'value'; readonly value: JsonNode }
   | { readonly kind: 'error'; readonly exception: JacksonException; readonly message: string; readonly text: string };
 
-const deepest = 1000;
-const values = "(JSON String, Number, Array, Object or token 'null', 'true' or 'false')";
+const maxDepth = 1000;
+const validValuesText = "(JSON String, Number, Array, Object or token 'null', 'true' or 'false')";
 // Functions, so that the patterns are compiled only when needed. Compiling them takes half a millisecond.
 const startsIdentifier = (character: string) => /^[\p{L}\p{Nl}\p{Sc}\p{Pc}]$/u.test(character);
 const isInIdentifier = (character: string) =>
@@ -27,16 +27,16 @@ export function parseJson(text: string, release: JacksonRelease): ParsedJson {
   try {
     if (text === '') {
       const message = "The input string shouldn't be empty";
-      const place = release.quotesSource ? 'line: -1, column: -1' : 'byte offset: #UNKNOWN';
+      const location = release.quotesSource ? 'line: -1, column: -1' : 'byte offset: #UNKNOWN';
       throw new JacksonError(
         'com.fasterxml.jackson.core.JsonParseException',
         message,
-        `${message}\n at [Source: UNKNOWN; ${place}]`,
+        `${message}\n at [Source: UNKNOWN; ${location}]`,
       );
     }
     if (reader.skipBlanks() === '') return { kind: 'value', value: { kind: 'missing' } };
     const value = readValue(reader, 0);
-    if (value.kind === 'number' && !reader.isAtEnd && !' \t\r\n'.includes(reader.look())) {
+    if (value.kind === 'number' && !reader.isAtEnd && !' \t\r\n'.includes(reader.peek())) {
       throw reader.unexpected('Expected space separating root-level values');
     }
     return { kind: 'value', value };
@@ -50,7 +50,7 @@ export function parseJson(text: string, release: JacksonRelease): ParsedJson {
 
 /** Reads the value at the reader's position. */
 function readValue(reader: JacksonReader, depth: number): JsonNode {
-  const character = reader.look();
+  const character = reader.peek();
   switch (character) {
     case '{':
       return readObject(reader, depth + 1);
@@ -71,54 +71,54 @@ function readValue(reader: JacksonReader, depth: number): JsonNode {
     case ']':
     case '}':
       if (depth > 0) break;
-      throw strayClose(reader, character);
+      throw unmatchedCloseError(reader, character);
   }
   if (/^[-+0-9]$/.test(character)) return readNumber(reader);
-  if (startsIdentifier(character)) throw unrecognized(reader, reader.at);
-  throw reader.unexpected(`expected a valid value ${values}`);
+  if (startsIdentifier(character)) throw unknownTokenError(reader, reader.at);
+  throw reader.unexpected(`expected a valid value ${validValuesText}`);
 }
 
 function readToken(reader: JacksonReader, token: string, value: JsonNode | undefined): JsonNode {
   const from = reader.at;
   for (const character of token) {
-    if (reader.look() !== character) throw unrecognized(reader, from);
+    if (reader.peek() !== character) throw unknownTokenError(reader, from);
     reader.at++;
   }
-  const next = reader.look();
-  if (next >= '0' && next !== ']' && next !== '}' && isInIdentifier(next)) throw unrecognized(reader, from);
+  const next = reader.peek();
+  if (next >= '0' && next !== ']' && next !== '}' && isInIdentifier(next)) throw unknownTokenError(reader, from);
   if (value === undefined)
     throw reader.parseError(`Non-standard token '${token}': enable ${reader.release.nonNumericFeature} to allow`);
   return value;
 }
 
-function unrecognized(reader: JacksonReader, from: number): JacksonError {
-  while (reader.at - from < 256 && (reader.at === from || isInIdentifier(reader.look()))) reader.at++;
+function unknownTokenError(reader: JacksonReader, from: number): JacksonError {
+  while (reader.at - from < 256 && (reader.at === from || isInIdentifier(reader.peek()))) reader.at++;
   const token = reader.text.slice(from, reader.at) + (reader.at - from < 256 ? '' : '...');
   if (reader.release.pointsAtToken) reader.at = from;
-  return reader.parseError(`Unrecognized token '${token}': was expecting ${values}`);
+  return reader.parseError(`Unrecognized token '${token}': was expecting ${validValuesText}`);
 }
 
-function strayClose(reader: JacksonReader, character: string): JacksonError {
+function unmatchedCloseError(reader: JacksonReader, character: string): JacksonError {
   reader.at++;
-  const what = character === ']' ? 'Array' : 'Object';
-  const place = reader.release.quotesSource ? 'line: 1, column: 0' : 'line: 1';
+  const container = character === ']' ? 'Array' : 'Object';
+  const location = reader.release.quotesSource ? 'line: 1, column: 0' : 'line: 1';
   const expectation = reader.release.namesStrayClose
-    ? `no open ${what} to close`
-    : `expected '${character === ']' ? '}' : ']'}' (for root starting at [Source: ${reader.source()}; ${place}])`;
+    ? `no open ${container} to close`
+    : `expected '${character === ']' ? '}' : ']'}' (for root starting at [Source: ${reader.source()}; ${location}])`;
   return reader.parseError(`Unexpected close marker '${character}': ${expectation}`, true);
 }
 
 /** Reads the comma before a member, or the end of an object or array. There is no comma before the first member. */
 function readSeparator(
   reader: JacksonReader,
-  what: 'Object' | 'Array',
+  container: 'Object' | 'Array',
   start: number,
   isFirst: boolean,
 ): 'member' | 'end' {
   const character = reader.skipBlanks();
-  const close = what === 'Object' ? '}' : ']';
+  const close = container === 'Object' ? '}' : ']';
   if (character === '')
-    throw reader.endError(`: expected close marker for ${what} (start marker at ${reader.place(start)})`);
+    throw reader.endError(`: expected close marker for ${container} (start marker at ${reader.location(start)})`);
   if (character === close) {
     reader.at++;
     return 'end';
@@ -126,29 +126,31 @@ function readSeparator(
   if (character === ']' || character === '}') {
     reader.at++;
     throw reader.parseError(
-      `Unexpected close marker '${character}': expected '${close}' (for ${what} starting at ${reader.place(start)})`,
+      `Unexpected close marker '${character}': expected '${close}' (for ${container} starting at ` +
+        `${reader.location(start)})`,
       true,
     );
   }
   if (isFirst) return 'member';
-  if (character !== ',') throw reader.unexpected(`was expecting comma to separate ${what} entries`);
+  if (character !== ',') throw reader.unexpected(`was expecting comma to separate ${container} entries`);
   reader.at++;
-  if (reader.skipBlanks() === '') throw reader.parseError(`Unexpected end-of-input within/between ${what} entries`);
+  if (reader.skipBlanks() === '')
+    throw reader.parseError(`Unexpected end-of-input within/between ${container} entries`);
   return 'member';
 }
 
 function readArray(reader: JacksonReader, depth: number): JsonNode {
-  const start = open(reader, depth);
+  const start = enterContainer(reader, depth);
   const items: JsonNode[] = [];
   while (readSeparator(reader, 'Array', start, items.length === 0) === 'member') items.push(readValue(reader, depth));
   return { kind: 'array', items };
 }
 
 function readObject(reader: JacksonReader, depth: number): JsonNode {
-  const start = open(reader, depth);
+  const start = enterContainer(reader, depth);
   const fields = new Map<string, JsonNode>();
   for (let isFirst = true; readSeparator(reader, 'Object', start, isFirst) === 'member'; isFirst = false) {
-    if (reader.look() !== '"') throw reader.unexpected('was expecting double-quote to start field name');
+    if (reader.peek() !== '"') throw reader.unexpected('was expecting double-quote to start field name');
     const name = readString(reader, 'name');
     const colon = reader.skipBlanks();
     if (colon === '') throw reader.endError(' within/between Object entries');
@@ -160,11 +162,11 @@ function readObject(reader: JacksonReader, depth: number): JsonNode {
   return { kind: 'object', fields };
 }
 
-function open(reader: JacksonReader, depth: number): number {
+function enterContainer(reader: JacksonReader, depth: number): number {
   // Jackson 2.10 has no limit except the size of the stack.
-  if (depth > deepest) {
+  if (depth > maxDepth) {
     const message =
-      `Document nesting depth (${depth}) exceeds the maximum allowed (${deepest}, from ` +
+      `Document nesting depth (${depth}) exceeds the maximum allowed (${maxDepth}, from ` +
       '`StreamReadConstraints.getMaxNestingDepth()`)';
     throw new JacksonError('com.fasterxml.jackson.core.exc.StreamConstraintsException', message, message);
   }

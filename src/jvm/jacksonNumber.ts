@@ -4,53 +4,53 @@ import { javaDoubleText, javaIntMax, javaLongMax, javaLongMin } from './numbers'
 
 const isDigit = (character: string): boolean => character >= '0' && character <= '9';
 
-/** Reads a number. The reader is at its sign or first digit, and afterwards behind its last character. */
+/** Reads a number. The reader starts at the sign or first digit, and stops after the last character. */
 export function readNumber(reader: JacksonReader): JsonNumber {
   const from = reader.at;
-  const sign = reader.look();
+  const sign = reader.peek();
   if (!isDigit(sign)) {
     reader.at++;
-    if (!isDigit(reader.look()) || sign === '+') throw badStart(reader, sign);
+    if (!isDigit(reader.peek()) || sign === '+') throw signError(reader, sign);
   }
-  const startsWithZero = reader.look() === '0';
+  const startsWithZero = reader.peek() === '0';
   reader.at++;
-  if (startsWithZero && isDigit(reader.look()))
+  if (startsWithZero && isDigit(reader.peek()))
     throw reader.parseError('Invalid numeric value: Leading zeroes not allowed');
   skipDigits(reader);
-  const whole = reader.text.slice(from, reader.at);
-  let isWhole = true;
+  const integerText = reader.text.slice(from, reader.at);
+  let isInteger = true;
   // Jackson reports an error in the fraction or the exponent at their first character. If the number starts with zero,
   // Jackson reads it again from the beginning, and reports the exact position.
-  let reported: number | undefined;
+  let errorPosition: number | undefined;
   const fail = (expectation: string, character: string): JacksonError => {
-    reader.at = startsWithZero ? reader.at + 1 : reported!;
+    reader.at = startsWithZero ? reader.at + 1 : errorPosition!;
     return reader.unexpectedInNumber(expectation, character);
   };
-  if (reader.look() === '.') {
-    isWhole = false;
-    reported = ++reader.at;
+  if (reader.peek() === '.') {
+    isInteger = false;
+    errorPosition = ++reader.at;
     if (reader.isAtEnd) throw reader.unexpectedInNumber('Decimal point not followed by a digit', '.');
-    if (!isDigit(reader.look())) throw fail('Decimal point not followed by a digit', reader.look());
+    if (!isDigit(reader.peek())) throw fail('Decimal point not followed by a digit', reader.peek());
     skipDigits(reader);
   }
-  if (reader.look() === 'e' || reader.look() === 'E') {
-    isWhole = false;
+  if (reader.peek() === 'e' || reader.peek() === 'E') {
+    isInteger = false;
     reader.at++;
-    reported ??= reader.at;
-    if (reader.look() === '+' || reader.look() === '-') reader.at++;
+    errorPosition ??= reader.at;
+    if (reader.peek() === '+' || reader.peek() === '-') reader.at++;
     if (reader.isAtEnd) throw reader.endError('expected a digit for number exponent');
-    if (!isDigit(reader.look())) throw fail('Exponent indicator not followed by a digit', reader.look());
+    if (!isDigit(reader.peek())) throw fail('Exponent indicator not followed by a digit', reader.peek());
     skipDigits(reader);
   }
-  return isWhole ? wholeNumber(whole) : doubleNumber(Number(reader.text.slice(from, reader.at)));
+  return isInteger ? integerNumber(integerText) : doubleNumber(Number(reader.text.slice(from, reader.at)));
 }
 
 function skipDigits(reader: JacksonReader): void {
-  while (isDigit(reader.look())) reader.at++;
+  while (isDigit(reader.peek())) reader.at++;
 }
 
-/** The error for a sign without a number. The reader is behind the sign. */
-function badStart(reader: JacksonReader, sign: string): JacksonError {
+/** The error for a sign without a number. The reader is after the sign. */
+function signError(reader: JacksonReader, sign: string): JacksonError {
   const { release } = reader;
   const infinity = /^(?:INF|Infinity)/.exec(reader.text.slice(reader.at))?.[0];
   if (infinity !== undefined) {
@@ -59,7 +59,7 @@ function badStart(reader: JacksonReader, sign: string): JacksonError {
   }
   if (reader.isAtEnd)
     return reader.endError(sign === '+' ? ' in a Number value' : `No digit following ${release.signWord}`);
-  const character = reader.look();
+  const character = reader.peek();
   reader.at++;
   if (release.namesNumberStarts && sign === '+') {
     return reader.unexpectedInNumber(
@@ -77,7 +77,7 @@ function badStart(reader: JacksonReader, sign: string): JacksonError {
   return reader.unexpectedInNumber('expected digit (0-9) to follow minus sign, for valid numeric value', character);
 }
 
-function wholeNumber(text: string): JsonNumber {
+function integerNumber(text: string): JsonNumber {
   if (text.length < 10) return { kind: 'number', type: 'int', text: String(Number(text) + 0) };
   const value = BigInt(text);
   const isInt = value <= BigInt(javaIntMax) && value >= -BigInt(javaIntMax) - 1n;

@@ -33,14 +33,14 @@ export class JacksonReader {
     return this.at >= this.text.length;
   }
 
-  look(): string {
+  peek(): string {
     return this.text[this.at] ?? '';
   }
 
   /** Moves to the next character that is not white space, and returns it. Returns '' at the end. */
   skipBlanks(): string {
     for (; !this.isAtEnd; this.at++) {
-      const character = this.look();
+      const character = this.peek();
       if (character > ' ') {
         if (character === '/') {
           throw this.unexpected(
@@ -53,8 +53,8 @@ export class JacksonReader {
       if (!' \t\r\n'.includes(character)) {
         this.at++;
         throw this.parseError(
-          `Illegal character (${described(character)}): only regular white space (\\r, \\n, \\t) is allowed between ` +
-            'tokens',
+          `Illegal character (${describeChar(character)}): only regular white space (\\r, \\n, \\t) is ` +
+            `allowed between tokens`,
           true,
           false,
         );
@@ -64,7 +64,7 @@ export class JacksonReader {
   }
 
   /** Formats a position: "[Source: ...; line: 1, column: 5]". */
-  place(at: number, columnOffset = 1): string {
+  location(at: number, columnOffset = 1): string {
     const lines = this.text.slice(0, at).split(/\r\n|\r|\n/);
     return `[Source: ${this.source()}; line: ${lines.length}, column: ${lines.at(-1)!.length + columnOffset}]`;
   }
@@ -75,37 +75,37 @@ export class JacksonReader {
     return `(String)"${this.text.slice(0, snippetLength)}"${rest > 0 ? `[truncated ${rest} chars]` : ''}`;
   }
 
-  /** Creates an error about the current character, and moves behind it. */
-  unexpected(expectation: string, character = this.look()): JacksonError {
+  /** Creates an error about the current character, and skips that character. */
+  unexpected(expectation: string, character = this.peek()): JacksonError {
     this.at++;
-    return this.parseError(`Unexpected character (${described(character)}): ${expectation}`, true);
+    return this.parseError(`Unexpected character (${describeChar(character)}): ${expectation}`, true);
   }
 
-  unexpectedInNumber(expectation: string, character = this.look()): JacksonError {
-    return this.parseError(`Unexpected character (${described(character)}) in numeric value: ${expectation}`, true);
+  unexpectedInNumber(expectation: string, character = this.peek()): JacksonError {
+    return this.parseError(`Unexpected character (${describeChar(character)}) in numeric value: ${expectation}`, true);
   }
 
   /**
    * @param isAboutCharacter the error is about the last character read, which counts for the column but not as a new
    * line
    */
-  parseError(message: string, isAboutCharacter = false, pointsAtIt = this.release.pointsAtCharacter): JacksonError {
-    const place = isAboutCharacter ? this.place(this.at - 1, pointsAtIt ? 1 : 2) : this.place(this.at);
-    return new JacksonError('com.fasterxml.jackson.core.JsonParseException', message, `${message}\n at ${place}`);
+  parseError(message: string, isAboutCharacter = false, pointsAtChar = this.release.pointsAtCharacter): JacksonError {
+    const location = isAboutCharacter ? this.location(this.at - 1, pointsAtChar ? 1 : 2) : this.location(this.at);
+    return new JacksonError('com.fasterxml.jackson.core.JsonParseException', message, `${message}\n at ${location}`);
   }
 
-  endError(what: string): JacksonError {
-    const message = `Unexpected end-of-input${what}`;
+  endError(detail: string): JacksonError {
+    const message = `Unexpected end-of-input${detail}`;
     return new JacksonError(
       'com.fasterxml.jackson.core.io.JsonEOFException',
       message,
-      `${message}\n at ${this.place(this.at)}`,
+      `${message}\n at ${this.location(this.at)}`,
     );
   }
 }
 
 /** Describes a character as Jackson does: "'x' (code 120)". */
-export function described(character: string): string {
+export function describeChar(character: string): string {
   const code = character.charCodeAt(0);
   if (code < 32 || (code >= 127 && code < 160)) return `(CTRL-CHAR, code ${code})`;
   return `'${character}' (code ${code}${code > 255 ? ` / 0x${code.toString(16)}` : ''})`;

@@ -1,13 +1,16 @@
 /** Differences between Jackson's releases in messages about malformed JSON. */
 export interface JacksonRelease {
-  /** The position of an error quotes the input. */
+  /** The location in an error message includes the input text. */
   readonly quotesSource: boolean;
   /** "+1" and "-.5" have messages of their own. */
   readonly namesNumberStarts: boolean;
+  /** The name of the parser feature that the message about NaN or Infinity recommends. */
   readonly nonNumericFeature: string;
   /** The word for the sign in the message about "-" without a digit. */
   readonly signWord: string;
-  /** The message about a stray ']' says that no array is open. Older releases say that they expect another bracket. */
+  /**
+   * The message about an unmatched ']' says that no array is open. Older releases say that they expect another bracket.
+   */
   readonly namesStrayClose: boolean;
   /** The column of an unexpected character is its own column, not the next one. */
   readonly pointsAtCharacter: boolean;

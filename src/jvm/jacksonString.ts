@@ -1,5 +1,5 @@
 import type { JacksonReader } from './jacksonReader';
-import { described } from './jacksonReader';
+import { describeChar } from './jacksonReader';
 
 const escapes: Readonly<Record<string, string>> = {
   '"': '"',
@@ -12,24 +12,24 @@ const escapes: Readonly<Record<string, string>> = {
   t: '\t',
 };
 
-/** Reads a string or a field name, from its opening quote to behind its closing quote. */
-export function readString(reader: JacksonReader, what: 'string value' | 'name'): string {
+/** Reads a string or a field name, including both quotes. */
+export function readString(reader: JacksonReader, kind: 'string value' | 'name'): string {
   reader.at++;
   let value = '';
-  const plain = /[^"\\\0-\x1f]*/y;
+  const plainText = /[^"\\\0-\x1f]*/y;
   for (;;) {
-    plain.lastIndex = reader.at;
-    value += plain.exec(reader.text)![0];
-    reader.at = plain.lastIndex;
+    plainText.lastIndex = reader.at;
+    value += plainText.exec(reader.text)![0];
+    reader.at = plainText.lastIndex;
     if (reader.isAtEnd)
-      throw reader.endError(what === 'name' ? ' in field name' : ': was expecting closing quote for a string value');
-    const character = reader.look();
+      throw reader.endError(kind === 'name' ? ' in field name' : ': was expecting closing quote for a string value');
+    const character = reader.peek();
     reader.at++;
     if (character === '"') return value;
     if (character !== '\\') {
       throw reader.parseError(
-        `Illegal unquoted character (${described(character)}): has to be escaped using backslash to be included in ` +
-          `${what}`,
+        `Illegal unquoted character (${describeChar(character)}): has to be escaped using backslash to be ` +
+          `included in ${kind}`,
         true,
       );
     }
@@ -39,11 +39,11 @@ export function readString(reader: JacksonReader, what: 'string value' | 'name')
 
 function readEscape(reader: JacksonReader): string {
   if (reader.isAtEnd) throw reader.endError(' in character escape sequence');
-  const character = reader.look();
+  const character = reader.peek();
   reader.at++;
   if (character === 'u') return readUnicode(reader);
   const escaped = escapes[character];
-  if (escaped === undefined) throw reader.parseError(`Unrecognized character escape ${described(character)}`, true);
+  if (escaped === undefined) throw reader.parseError(`Unrecognized character escape ${describeChar(character)}`, true);
   return escaped;
 }
 
@@ -51,7 +51,7 @@ function readUnicode(reader: JacksonReader): string {
   let code = 0;
   for (let i = 0; i < 4; i++) {
     if (reader.isAtEnd) throw reader.endError(' in character escape sequence');
-    const digit = parseInt(reader.look(), 16);
+    const digit = parseInt(reader.peek(), 16);
     if (Number.isNaN(digit)) throw reader.unexpected('expected a hex-digit for character escape sequence');
     reader.at++;
     code = code * 16 + digit;

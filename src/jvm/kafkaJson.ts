@@ -9,7 +9,7 @@ export class JsonMappingError extends Error {}
  * Type names in Kafka's messages. The older Scala classes (kafka.utils.json) say Int, the Java classes Integer. The
  * Java classes also put quotes around array types.
  */
-export type JsonWords = 'scala' | 'java';
+export type JsonMessageStyle = 'scala' | 'java';
 
 /** JsonValue.asJsonObject */
 export function jsonFields(node: JsonNode): ReadonlyMap<string, JsonNode> {
@@ -37,20 +37,20 @@ export function jsonString(node: JsonNode): string {
 }
 
 /** DecodeJson.DecodeInteger */
-export function jsonInt(node: JsonNode, words: JsonWords): number {
+export function jsonInt(node: JsonNode, style: JsonMessageStyle): number {
   const parsed = node.kind === 'number' && node.type === 'int' ? parseJavaInt(node.text) : undefined;
   if (parsed?.kind !== 'number')
     throw new JsonMappingError(
-      `Expected \`${words === 'scala' ? 'Int' : 'Integer'}\` value, received ${jsonNodeText(node)}`,
+      `Expected \`${style === 'scala' ? 'Int' : 'Integer'}\` value, received ${jsonNodeText(node)}`,
     );
   return parsed.value;
 }
 
 /** DecodeJson.decodeList */
-export function jsonList<T>(node: JsonNode, words: JsonWords, decode: (item: JsonNode) => T): readonly T[] {
+export function jsonList<T>(node: JsonNode, style: JsonMessageStyle, decode: (item: JsonNode) => T): readonly T[] {
   if (node.kind !== 'array')
     throw new JsonMappingError(
-      `Expected ${words === 'scala' ? 'JSON array,' : '`JSON array` value,'} received ${jsonNodeText(node)}`,
+      `Expected ${style === 'scala' ? 'JSON array,' : '`JSON array` value,'} received ${jsonNodeText(node)}`,
     );
   return node.items.map(decode);
 }

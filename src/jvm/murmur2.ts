@@ -3,16 +3,16 @@ import { javaStringHash } from './hashOrder';
 /** `org.apache.kafka.common.utils.Utils.murmur2`: a signed 32-bit hash of bytes, the same in all profiles. */
 export function murmur2(bytes: Uint8Array): number {
   const m = 0x5bd1e995;
-  const wholeWords = bytes.length & ~3;
+  const alignedLength = bytes.length & ~3;
   let hash = 0x9747b28c ^ bytes.length;
-  for (let i = 0; i < wholeWords; i += 4) {
+  for (let i = 0; i < alignedLength; i += 4) {
     let word = bytes[i]! | (bytes[i + 1]! << 8) | (bytes[i + 2]! << 16) | (bytes[i + 3]! << 24);
     word = Math.imul(word, m);
     word = Math.imul(word ^ (word >>> 24), m);
     hash = Math.imul(hash, m) ^ word;
   }
-  if (wholeWords < bytes.length) {
-    for (let i = bytes.length - 1; i >= wholeWords; i--) hash ^= bytes[i]! << (8 * (i - wholeWords));
+  if (alignedLength < bytes.length) {
+    for (let i = bytes.length - 1; i >= alignedLength; i--) hash ^= bytes[i]! << (8 * (i - alignedLength));
     hash = Math.imul(hash, m);
   }
   hash = Math.imul(hash ^ (hash >>> 13), m);

@@ -14,7 +14,7 @@ export const javaLongMin = -9223372036854775808n;
 
 /** `Integer.parseInt` of JDK 17, also Scala's `toInt`. Accepts only ASCII digits. */
 export function parseJavaInt(text: string, radix = 10): ParsedNumber<number> {
-  const parsed = parseWhole(text, 32, radix);
+  const parsed = parseInteger(text, 32, radix);
   return parsed.kind === 'error' ? parsed : { kind: 'number', value: Number(parsed.value) };
 }
 
@@ -27,10 +27,10 @@ export function parseJavaShort(text: string, radix = 10): ParsedNumber<number> {
 
 /** `Long.parseLong` of JDK 17. Returns a bigint, because a number is not exact up to the limits of a long. */
 export function parseJavaLong(text: string, radix = 10): ParsedNumber<bigint> {
-  return parseWhole(text, 64, radix);
+  return parseInteger(text, 64, radix);
 }
 
-function parseWhole(text: string, bits: number, radix: number): ParsedNumber<bigint> {
+function parseInteger(text: string, bits: number, radix: number): ParsedNumber<bigint> {
   const limit = 1n << BigInt(bits - 1);
   const isNegative = text.startsWith('-');
   const digits = /^[+-]/.test(text) ? text.slice(1) : text;
@@ -66,8 +66,9 @@ export function parseJavaDouble(text: string): ParsedNumber<number> {
 export function javaDoubleText(value: number): string {
   if (!Number.isFinite(value)) return String(value);
   const sign = value < 0 || Object.is(value, -0) ? '-' : '';
-  const size = Math.abs(value);
-  if (size === 0 || (size >= 1e-3 && size < 1e7)) return sign + size + (Number.isInteger(size) ? '.0' : '');
-  const [mantissa, exponent] = size.toExponential().split('e');
+  const magnitude = Math.abs(value);
+  if (magnitude === 0 || (magnitude >= 1e-3 && magnitude < 1e7))
+    return sign + magnitude + (Number.isInteger(magnitude) ? '.0' : '');
+  const [mantissa, exponent] = magnitude.toExponential().split('e');
   return `${sign}${mantissa}${mantissa!.includes('.') ? '' : '.0'}E${Number(exponent)}`;
 }

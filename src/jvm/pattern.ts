@@ -1,7 +1,7 @@
 import { readClass } from './patternClass';
 import { literal, readEscape, readGroupName, readProperty } from './patternEscape';
 import { matcherOf } from './patternMatch';
-import { alternatives, type Counts, nothing, type PatternNode, sequence, set } from './patternNode';
+import { alternatives, type Counts, neverMatches, type PatternNode, sequence, set } from './patternNode';
 import type { PatternFlag } from './patternReader';
 import { PatternReader, PatternSyntaxError } from './patternReader';
 
@@ -21,7 +21,7 @@ export function compileJavaPattern(pattern: string): CompiledPattern {
   try {
     const root = readAlternatives(reader, groups);
     if (!reader.isAtEnd) throw reader.error("Unmatched closing ')'");
-    // Java reads a final backslash together with the character behind the end.
+    // Java reads a final backslash together with the character after the end.
     if (reader.at > reader.characters.length) throw reader.error('Unexpected internal error');
     return { kind: 'pattern', matches: matcherOf(root) };
   } catch (error) {
@@ -39,7 +39,7 @@ interface Groups {
 function readAlternatives(reader: PatternReader, groups: Groups): PatternNode {
   const parts = [readSequence(reader, groups)];
   while (reader.peek() === '|') {
-    reader.next();
+    reader.advanceAndPeek();
     parts.push(readSequence(reader, groups));
   }
   return alternatives(parts);
@@ -51,12 +51,12 @@ function readSequence(reader: PatternReader, groups: Groups): PatternNode {
     const character = reader.peek();
     if (character === '|' || character === ')' || (character === '' && reader.isAtEnd)) return sequence(parts);
     if ('?*+'.includes(character)) {
-      reader.next();
+      reader.advanceAndPeek();
       throw reader.error(`Dangling meta character '${character}'`);
     }
     const atom =
       character === '(' ? reader.nested(() => readGroup(reader, groups)) : readAtom(reader, groups, character);
-    // A group that only sets flags cannot be repeated, so a quantifier behind it is an error.
+    // A group that only sets flags cannot be repeated, so a quantifier after it is an error.
     if (atom !== undefined) parts.push(readQuantifier(reader, atom));
   }
 }
@@ -64,13 +64,13 @@ function readSequence(reader: PatternReader, groups: Groups): PatternNode {
 function readAtom(reader: PatternReader, groups: Groups, character: string): PatternNode {
   if (character === '[') return set(readClass(reader));
   if (character === '\\') {
-    const kind = reader.look(1);
+    const kind = reader.peekRaw(1);
     if (kind === 'p' || kind === 'P') return set(readProperty(reader));
     return readEscaped(reader, groups);
   }
-  // Java reads a '{' here as a quantifier without a subject.
+  // Java reads a '{' here as a quantifier with nothing to repeat.
   if (character === '{') return sequence([]);
-  reader.next();
+  reader.advanceAndPeek();
   if (character === '^' || character === '$') return { kind: 'assertion', at: character === '^' ? 'start' : 'end' };
   if (character === '.') {
     return set(reader.flags.has('s') ? '[^]' : reader.flags.has('d') ? '[^\\n]' : '[^\\n\\r\\x85\\u2028\\u2029]');
@@ -93,7 +93,7 @@ function readEscaped(reader: PatternReader, groups: Groups): PatternNode {
       while (/^\d$/.test(reader.peek()) && number * 10 + Number(reader.peek()) <= groups.count) {
         number = number * 10 + Number(reader.read());
       }
-      return number > groups.count ? nothing : { kind: 'reference', number };
+      return number > groups.count ? neverMatches : { kind: 'reference', number };
     }
     case 'name': {
       const number = groups.names.get(escape.name);
@@ -105,22 +105,22 @@ function readEscaped(reader: PatternReader, groups: Groups): PatternNode {
 
 function readGroup(reader: PatternReader, groups: Groups): PatternNode | undefined {
   const outerFlags = reader.flags;
-  let close = (part: PatternNode): PatternNode => part;
+  let wrap = (part: PatternNode): PatternNode => part;
   const capture = () => {
     const number = ++groups.count;
-    close = (part) => ({ kind: 'capture', number, part });
+    wrap = (part) => ({ kind: 'capture', number, part });
   };
-  const look = (isBehind: boolean, sign: string) => {
-    close = (part) => ({ kind: 'look', isBehind, isNegative: sign === '!', part });
+  const lookAround = (isBehind: boolean, sign: string) => {
+    wrap = (part) => ({ kind: 'look', isBehind, isNegative: sign === '!', part });
   };
-  if (reader.next() === '?') {
-    const kind = reader.look(1);
+  if (reader.advanceAndPeek() === '?') {
+    const kind = reader.peekRaw(1);
     reader.at += 2;
-    if (kind === '=' || kind === '!') look(false, kind);
-    else if (kind === '>') close = (part) => ({ kind: 'atomic', part });
+    if (kind === '=' || kind === '!') lookAround(false, kind);
+    else if (kind === '>') wrap = (part) => ({ kind: 'atomic', part });
     else if (kind === '<') {
       const character = reader.read();
-      if (character === '=' || character === '!') look(true, character);
+      if (character === '=' || character === '!') lookAround(true, character);
       else {
         const name = readGroupName(reader, character);
         if (groups.names.has(name)) throw reader.error(`Named capturing group <${name}> is already defined`);
@@ -139,14 +139,14 @@ function readGroup(reader: PatternReader, groups: Groups): PatternNode | undefin
   const inner = readAlternatives(reader, groups);
   if (reader.read() !== ')') throw reader.error('Unclosed group');
   reader.flags = outerFlags;
-  return close(inner);
+  return wrap(inner);
 }
 
 function readFlags(reader: PatternReader): void {
   const flags = new Set(reader.flags);
   reader.flags = flags;
   let isOn = true;
-  for (let flag = reader.peek(); ; flag = reader.next()) {
+  for (let flag = reader.peek(); ; flag = reader.advanceAndPeek()) {
     if (flag === '-' && isOn) isOn = false;
     else if (!/^[imsducxU]$/.test(flag)) return;
     else if (isOn) flags.add(flag as PatternFlag);
@@ -157,15 +157,15 @@ function readFlags(reader: PatternReader): void {
 function readQuantifier(reader: PatternReader, part: PatternNode): PatternNode {
   const counts = readCounts(reader);
   if (!counts) return part;
-  const mode = reader.next();
-  if (mode === '?' || mode === '+') reader.next();
+  const mode = reader.advanceAndPeek();
+  if (mode === '?' || mode === '+') reader.advanceAndPeek();
   if (mode !== '+') return { kind: 'repeat', part, counts, isLazy: mode === '?' };
-  // Java never goes back into an iteration of a possessive loop, not even to start the next one.
-  const round: PatternNode = { kind: 'atomic', part };
-  return { kind: 'atomic', part: { kind: 'repeat', part: round, counts, isLazy: false } };
+  // Java never backtracks into an iteration of a possessive loop, not even to start the next one.
+  const iteration: PatternNode = { kind: 'atomic', part };
+  return { kind: 'atomic', part: { kind: 'repeat', part: iteration, counts, isLazy: false } };
 }
 
-const signs: Readonly<Record<string, Counts>> = {
+const quantifiers: Readonly<Record<string, Counts>> = {
   '?': { min: 0, max: 1 },
   '*': { min: 0, max: Number.POSITIVE_INFINITY },
   '+': { min: 1, max: Number.POSITIVE_INFINITY },
@@ -173,7 +173,7 @@ const signs: Readonly<Record<string, Counts>> = {
 
 /** Reads ?, *, +, {n}, {n,} or {n,m}, if there is one. Afterwards the reader is at its last character. */
 function readCounts(reader: PatternReader): Counts | undefined {
-  if (reader.peek() !== '{') return signs[reader.peek()];
+  if (reader.peek() !== '{') return quantifiers[reader.peek()];
   reader.at++;
   let character = reader.read();
   if (!/^\d$/.test(character)) throw reader.error('Illegal repetition');

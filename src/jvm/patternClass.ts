@@ -2,15 +2,16 @@ import { literal, readEscape, readProperty } from './patternEscape';
 import type { PatternReader } from './patternReader';
 
 /**
- * Converts a Java character class, with its unions and intersections, to a JavaScript class for the `v` flag. The
- * reader is at '[', or one character before the right side of '&&'. The right side ends before its ']'.
+ * Converts a Java character class, with its unions and intersections, to a JavaScript character class for the `v` flag.
+ * The reader is at '[', or one character before the right side of '&&'. The right side ends before its ']'.
  */
 export function readClass(reader: PatternReader, isBracketed = true): string {
   return reader.nested(() => readMembers(reader, isBracketed));
 }
 
 function readMembers(reader: PatternReader, isBracketed: boolean): string {
-  // Java collects single characters separately. They join the class where a later single character does.
+  // Java collects single characters separately. After '&&', a new single character adds all collected characters to the
+  // class again.
   const singles: string[] = [];
   let hasNewSingles = false;
   let parts: string[] = [];
@@ -19,9 +20,9 @@ function readMembers(reader: PatternReader, isBracketed: boolean): string {
     if (hasNewSingles) parts.push(`[${singles.join('')}]`);
     hasNewSingles = false;
   };
-  let character = reader.next();
-  const isNegated = character === '^' && reader.look(-1) === '[';
-  if (isNegated) character = reader.next();
+  let character = reader.advanceAndPeek();
+  const isNegated = character === '^' && reader.peekRaw(-1) === '[';
+  if (isNegated) character = reader.advanceAndPeek();
   for (;;) {
     if (character === '[') {
       last = readClass(reader);
@@ -30,7 +31,7 @@ function readMembers(reader: PatternReader, isBracketed: boolean): string {
       continue;
     }
     if (character === '&') {
-      if (reader.next() === '&') {
+      if (reader.advanceAndPeek() === '&') {
         const right = readRightSide(reader);
         const hadOnlySingles = parts.length === 0 && hasNewSingles;
         joinSingles();
@@ -50,7 +51,7 @@ function readMembers(reader: PatternReader, isBracketed: boolean): string {
     } else if (character === '' && reader.isAtEnd) {
       throw reader.error('Unclosed character class');
     } else if (character === ']' && (parts.length > 0 || hasNewSingles)) {
-      if (isBracketed) reader.next();
+      if (isBracketed) reader.advanceAndPeek();
       joinSingles();
       return isNegated ? `[^${union(parts)}]` : union(parts);
     }
@@ -76,7 +77,7 @@ function union(parts: readonly string[]): string {
 
 function readRightSide(reader: PatternReader): string | undefined {
   const parts: string[] = [];
-  for (let character = reader.next(); character !== ']' && character !== '&'; character = reader.peek()) {
+  for (let character = reader.advanceAndPeek(); character !== ']' && character !== '&'; character = reader.peek()) {
     const isNested = character === '[';
     if (!isNested) reader.at--;
     parts.push(readClass(reader, isNested));
@@ -93,17 +94,17 @@ function readMember(reader: PatternReader): Member {
   const ignoresCase = reader.flags.has('i');
   let code: number;
   if (reader.peek() === '\\') {
-    const kind = reader.look(1);
+    const kind = reader.peekRaw(1);
     if (kind === 'p' || kind === 'P') return { source: readProperty(reader), isSingle: false };
-    const escape = readEscape(reader, true, reader.look(2) === '-');
+    const escape = readEscape(reader, true, reader.peekRaw(2) === '-');
     if (escape.kind === 'set') return { source: escape.source, isSingle: false };
     if (escape.kind !== 'character') throw reader.error('Illegal/unsupported escape sequence');
     code = escape.code;
   } else {
-    code = reader.look().codePointAt(0)!;
-    reader.next();
+    code = reader.peekRaw().codePointAt(0)!;
+    reader.advanceAndPeek();
   }
-  if (reader.peek() !== '-' || reader.look(1) === '[' || reader.look(1) === ']') {
+  if (reader.peek() !== '-' || reader.peekRaw(1) === '[' || reader.peekRaw(1) === ']') {
     // Java collects only Latin-1 characters separately.
     return { source: literal(code, ignoresCase), isSingle: code < 256 };
   }
@@ -115,12 +116,12 @@ function readMember(reader: PatternReader): Member {
 
 /** Reads the last character of a range. A set or the end of the pattern counts as smaller than every character. */
 function readRangeEnd(reader: PatternReader): number {
-  if (reader.next() === '\\') {
+  if (reader.advanceAndPeek() === '\\') {
     const escape = readEscape(reader, true, true);
     return escape.kind === 'character' ? escape.code : -1;
   }
-  const code = reader.look().codePointAt(0) ?? 0;
-  reader.next();
+  const code = reader.peekRaw().codePointAt(0) ?? 0;
+  reader.advanceAndPeek();
   return code;
 }
 

@@ -2,8 +2,8 @@ import { alternatives, type PatternNode, sequence, set } from './patternNode';
 import type { PatternReader } from './patternReader';
 
 /**
- * The meaning of an escape in a Java pattern. The source of a set is a JavaScript class, which can be nested in another
- * class.
+ * The meaning of an escape in a Java pattern. A set's `source` is a regex character class such as [0-9]. It can be
+ * nested in another character class.
  */
 export type Escape =
   | { readonly kind: 'character'; readonly code: number }
@@ -63,8 +63,8 @@ const properties: Readonly<Record<string, string>> = {
 };
 
 /**
- * The JavaScript source for one code point, valid inside and outside a class. Under (?i) it has both cases of an ASCII
- * letter.
+ * The JavaScript source for one code point, valid inside and outside a character class. With (?i) it has both cases of
+ * an ASCII letter.
  */
 export function literal(code: number, ignoresCase: boolean): string {
   const character = String.fromCodePoint(code);
@@ -74,7 +74,7 @@ export function literal(code: number, ignoresCase: boolean): string {
 
 /** Reads an escape. The reader is at its backslash. */
 export function readEscape(reader: PatternReader, isInClass: boolean, isInRange = false): Escape {
-  const character = reader.look(1);
+  const character = reader.peekRaw(1);
   reader.at += 2;
   if (character === '0') return { kind: 'character', code: readOctal(reader) };
   if (character === 'x') return { kind: 'character', code: readHex(reader) };
@@ -110,7 +110,7 @@ export function readGroupName(reader: PatternReader, first: string): string {
 }
 
 function readOctal(reader: PatternReader): number {
-  const digits = /^(?:[0-3][0-7]{2}|[0-7]{1,2})/.exec(reader.look() + reader.look(1) + reader.look(2))?.[0];
+  const digits = /^(?:[0-3][0-7]{2}|[0-7]{1,2})/.exec(reader.peekRaw() + reader.peekRaw(1) + reader.peekRaw(2))?.[0];
   reader.at += digits?.length ?? 1;
   if (digits === undefined) throw reader.error('Illegal octal escape sequence');
   return parseInt(digits, 8);
@@ -157,21 +157,21 @@ function readCharacterName(reader: PatternReader): Error {
   return reader.error(`Unknown character name [${name}]`);
 }
 
-/** Converts \p{Name}, \PL and similar escapes to a class. The reader is at the backslash. */
+/** Converts \p{Name}, \PL and similar escapes to a character class. The reader is at the backslash. */
 export function readProperty(reader: PatternReader): string {
   reader.at++;
-  const negation = reader.look() === 'P' ? '^' : '';
+  const negation = reader.peekRaw() === 'P' ? '^' : '';
   let name: string;
-  if (reader.next() === '{') {
+  if (reader.advanceAndPeek() === '{') {
     reader.at++;
     const from = reader.at;
-    while (!reader.isAtEnd && reader.look() !== '}') reader.at++;
+    while (!reader.isAtEnd && reader.peekRaw() !== '}') reader.at++;
     name = reader.characters.slice(from, reader.at).join('');
     reader.at++;
     if (reader.at > reader.characters.length) throw reader.error('Unclosed character family');
     if (name === '') throw reader.error('Empty character family');
   } else {
-    name = reader.look() || '\0';
+    name = reader.peekRaw() || '\0';
     reader.at++;
   }
   const source = reader.flags.has('i') ? property(name.replace(/^(?:Lower|Upper)$/, 'Alpha')) : property(name);

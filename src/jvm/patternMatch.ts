@@ -2,8 +2,8 @@ import { LimitReached } from './limit';
 import type { PatternNode } from './patternNode';
 import { compileRe2, type Re2Pattern } from './re2';
 
-/** JavaScript's engine tries this many ways through a pattern in some milliseconds. */
-const harmlessWays = 1_000_000;
+/** JavaScript's engine needs only a few milliseconds to try this number of backtracking paths. */
+const maxSafePaths = 1_000_000;
 const timeLimitMs = 2000;
 const asciiCodes = Array.from({ length: 128 }, (_, code) => code);
 
@@ -18,14 +18,14 @@ export function matcherOf(root: PatternNode): (text: string) => boolean {
   // Node creates one context for this object and uses it again.
   const globals = {};
   return (text) => {
-    const isHarmless = waysThrough(root, text.length) <= harmlessWays;
-    if (!isHarmless && /^[\0-\x7f]*$/.test(text)) {
+    const isSafe = countPaths(root, text.length) <= maxSafePaths;
+    if (!isSafe && /^[\0-\x7f]*$/.test(text)) {
       linear ??= compileRe2(sourceOf(root, asciiClass));
       if (linear.kind === 'pattern') return linear.matches(text);
     }
     try {
       native ??= new RegExp(`^${sourceOf(root, (set) => set)}$`, 'v');
-      if (isHarmless) return native.test(text);
+      if (isSafe) return native.test(text);
       const { runInNewContext } = process.getBuiltinModule('node:vm');
       return runInNewContext('native.test(text)', Object.assign(globals, { native, text }), {
         timeout: timeLimitMs,
@@ -37,18 +37,18 @@ export function matcherOf(root: PatternNode): (text: string) => boolean {
 }
 
 /** An upper limit for the number of ways in which a node can match the start of a text. */
-function waysThrough(node: PatternNode, length: number): number {
+function countPaths(node: PatternNode, length: number): number {
   if ('parts' in node) {
-    const ways = node.parts.map((part) => waysThrough(part, length));
-    return node.kind === 'sequence' ? ways.reduce((a, b) => a * b, 1) : ways.reduce((a, b) => a + b, 1);
+    const paths = node.parts.map((part) => countPaths(part, length));
+    return node.kind === 'sequence' ? paths.reduce((a, b) => a * b, 1) : paths.reduce((a, b) => a + b, 1);
   }
-  const inner = 'part' in node ? waysThrough(node.part, length) : 1;
+  const inner = 'part' in node ? countPaths(node.part, length) : 1;
   if (node.kind !== 'repeat') return inner;
-  const rounds = Math.min(node.counts.max, node.counts.min + length);
-  return (rounds + 1) * inner ** rounds;
+  const iterations = Math.min(node.counts.max, node.counts.min + length);
+  return (iterations + 1) * inner ** iterations;
 }
 
-/** Lists the ASCII characters of a set, because RE2 knows no nested classes. */
+/** Lists the ASCII characters of a set, because RE2 does not support nested character classes. */
 function asciiClass(set: string): string {
   const member = new RegExp(set, 'v');
   const codes = asciiCodes.filter((code) => member.test(String.fromCharCode(code)));
@@ -61,30 +61,33 @@ const assertions = { start: '^', end: '$', boundary: '\\b', inside: '\\B' } as c
 /** Writes a pattern in the syntax that JavaScript and RE2 share, as far as RE2 can express it. */
 function sourceOf(root: PatternNode, classOf: (set: string) => string): string {
   let atomicGroups = 0;
-  const write = (node: PatternNode, isBehind: boolean): string => {
+  const write = (node: PatternNode, inLookBehind: boolean): string => {
     switch (node.kind) {
       case 'set':
         return classOf(node.source);
       case 'assertion':
         return assertions[node.at];
       case 'sequence':
-        return node.parts.map((part) => write(part, isBehind)).join('');
+        return node.parts.map((part) => write(part, inLookBehind)).join('');
       case 'alternatives':
-        return node.parts.length === 0 ? '(?!)' : `(?:${node.parts.map((part) => write(part, isBehind)).join('|')})`;
+        return node.parts.length === 0
+          ? '(?!)'
+          : `(?:${node.parts.map((part) => write(part, inLookBehind)).join('|')})`;
       case 'repeat': {
         const { min, max } = node.counts;
-        return `(?:${write(node.part, isBehind)}){${min},${Number.isFinite(max) ? max : ''}}${node.isLazy ? '?' : ''}`;
+        const counts = `{${min},${Number.isFinite(max) ? max : ''}}`;
+        return `(?:${write(node.part, inLookBehind)})${counts}${node.isLazy ? '?' : ''}`;
       }
       case 'capture':
-        return `(?<g${node.number}>${write(node.part, isBehind)})`;
+        return `(?<g${node.number}>${write(node.part, inLookBehind)})`;
       case 'reference':
         return `\\k<g${node.number}>`;
       case 'look':
         return `(?${node.isBehind ? '<' : ''}${node.isNegative ? '!' : '='}${write(node.part, node.isBehind)})`;
       case 'atomic': {
-        // JavaScript has no atomic groups, but it never goes back into a look-ahead. That works only forwards.
+        // JavaScript has no atomic groups, but it never backtracks into a look-ahead. That works only forwards.
         const name = `a${atomicGroups++}`;
-        return isBehind ? write(node.part, true) : `(?=(?<${name}>${write(node.part, false)}))\\k<${name}>`;
+        return inLookBehind ? write(node.part, true) : `(?=(?<${name}>${write(node.part, false)}))\\k<${name}>`;
       }
     }
   };

@@ -11,7 +11,10 @@ export type PatternNode =
   | { readonly kind: 'atomic'; readonly part: PatternNode }
   | { readonly kind: 'look'; readonly isBehind: boolean; readonly isNegative: boolean; readonly part: PatternNode };
 
-/** A condition between two characters: the start or the end of the text, the edge of a word, or no edge (`inside`). */
+/**
+ * A condition between two characters: the start or the end of the text, a word boundary, or no word boundary
+ * (`inside`).
+ */
 export type Assertion = 'start' | 'end' | 'boundary' | 'inside';
 
 /** The number of repetitions. `max` is Infinity without a limit. */
@@ -20,7 +23,7 @@ export interface Counts {
   readonly max: number;
 }
 
-/** A JavaScript class, or a single character, for the `v` flag. */
+/** A regex character class, or a single character, for the `v` flag. */
 export const set = (source: string): PatternNode => ({ kind: 'set', source });
 /** Parts in sequence. */
 export const sequence = (parts: readonly PatternNode[]): PatternNode =>
@@ -29,4 +32,4 @@ export const sequence = (parts: readonly PatternNode[]): PatternNode =>
 export const alternatives = (parts: readonly PatternNode[]): PatternNode =>
   parts.length === 1 ? parts[0]! : { kind: 'alternatives', parts };
 /** Never matches. */
-export const nothing: PatternNode = { kind: 'alternatives', parts: [] };
+export const neverMatches: PatternNode = { kind: 'alternatives', parts: [] };

@@ -5,9 +5,9 @@ export class PatternSyntaxError extends Error {
    * pattern.
    */
   constructor(description: string, pattern: string, index: number) {
-    const place = index >= 0 ? ` near index ${index}` : '';
+    const location = index >= 0 ? ` near index ${index}` : '';
     const caret = index >= 0 && index < pattern.length ? `\n${pattern.slice(0, index).replace(/[^\t]/g, ' ')}^` : '';
-    super(`${description}${place}\n${pattern}${caret}`);
+    super(`${description}${location}\n${pattern}${caret}`);
   }
 }
 
@@ -20,7 +20,7 @@ export type PatternFlag = 'i' | 'm' | 's' | 'd' | 'u' | 'c' | 'x' | 'U';
  */
 const maxDepth = 1200;
 
-/** Reads a Java pattern by code points. Behind its end it returns empty strings. */
+/** Reads a Java pattern by code points. After the end of the pattern it returns empty strings. */
 export class PatternReader {
   at = 0;
   private depth = 0;
@@ -36,13 +36,13 @@ export class PatternReader {
   }
 
   /** Returns the character at an offset from the current position, without moving. */
-  look(offset = 0): string {
+  peekRaw(offset = 0): string {
     return this.characters[this.at + offset] ?? '';
   }
 
   peek(): string {
     this.skipBlanks();
-    return this.look();
+    return this.peekRaw();
   }
 
   read(): string {
@@ -51,7 +51,7 @@ export class PatternReader {
     return character;
   }
 
-  next(): string {
+  advanceAndPeek(): string {
     this.at++;
     return this.peek();
   }
@@ -72,8 +72,8 @@ export class PatternReader {
   /** Skips white space and comments, which have no meaning under (?x). */
   private skipBlanks(): void {
     if (!this.flags.has('x')) return;
-    while (/^[\t-\r ]$/.test(this.look()) || this.look() === '#') {
-      if (this.look() === '#') while (!this.isAtEnd && !/^[\n\r]$/.test(this.look())) this.at++;
+    while (/^[\t-\r ]$/.test(this.peekRaw()) || this.peekRaw() === '#') {
+      if (this.peekRaw() === '#') while (!this.isAtEnd && !/^[\n\r]$/.test(this.peekRaw())) this.at++;
       else this.at++;
     }
   }

@@ -42,8 +42,8 @@ function logicalLines(text: string): string[] {
   const lines: string[] = [];
   let joined = '';
   let isContinued = false;
-  for (const natural of text.replace(/(?:\r\n|\n|\r)$/, '').split(/\r\n|\n|\r/)) {
-    const line = natural.replace(/^[ \t\f]+/, '');
+  for (const rawLine of text.replace(/(?:\r\n|\n|\r)$/, '').split(/\r\n|\n|\r/)) {
+    const line = rawLine.replace(/^[ \t\f]+/, '');
     // Skip comments and blank lines, except those that continue an earlier line.
     if (joined === '' && (/^[#!]/.test(line) || (line === '' && !isContinued))) {
       isContinued = false;

@@ -8,14 +8,14 @@ export type Re2Pattern =
  * references, so a match takes linear time. `matches` tests the whole text.
  */
 export function compileRe2(pattern: string): Re2Pattern {
-  // The library is outside the bundles, because few commands need it.
+  // The library is not bundled, because few commands need it.
   const { RE2JS, RE2JSSyntaxException } = require('re2js') as typeof import('re2js');
   try {
     const compiled = RE2JS.compile(pattern);
     return { kind: 'pattern', matches: (text) => compiled.matches(text) };
   } catch (error) {
     if (!(error instanceof RE2JSSyntaxException)) throw error;
-    // RE2/J has no message of its own for a surplus parenthesis.
+    // RE2/J has no message of its own for an unmatched closing parenthesis.
     return {
       kind: 'error',
       description: error.getDescription().replace('unexpected )', 'regexp/syntax: internal error'),

@@ -5,9 +5,9 @@
 export type ScalaHash<T> = (item: T) => number;
 
 /**
- * The iteration order of an immutable Scala 2.13 `Set`, or of the keys of a `Map`, for different items in their order
- * of insertion. This includes `.toSet`, `.toMap` and `Set.newBuilder`. Up to 4 items keep their order. More items form
- * a hash trie.
+ * The iteration order of an immutable Scala 2.13 `Set`, or of the keys of a `Map`, including the results of `.toSet`,
+ * `.toMap` and `Set.newBuilder`. Pass distinct items in their order of insertion. Up to 4 items keep their order. More
+ * items form a hash trie.
  *
  * A trie stays a trie when it shrinks. For a `Set` that once had 5 members, and for `groupBy`, use `scalaTrieOrder`.
  */
@@ -51,8 +51,8 @@ function improve(hash: number): number {
  *
  * Adding a key that already exists can also enlarge the table, for example with 11 keys in a table of 16. In that case
  * pass the larger capacity.
- * @param capacity the constructor's argument, 16 for an empty collection; after `from` or `addAll` of n items (n + 1) /
- * 0.75
+ * @param capacity the constructor's argument, 16 for an empty collection; use (n + 1) / 0.75 after `from` or `addAll`
+ * of n items
  */
 export function scalaMutableOrder<T>(items: readonly T[], hash: ScalaHash<T>, capacity = 16): T[] {
   let table = 2 * 2 ** (31 - Math.clz32(Math.max(capacity - 1, 4)));

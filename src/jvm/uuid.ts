@@ -63,7 +63,7 @@ function uuidError(message: string): UuidError {
 
 /** `Base64.getUrlDecoder().decode(String)` of JDK 17. */
 function decodeBase64Url(text: string): Uint8Array | UuidError {
-  // Java first encodes the string as ISO-8859-1. Each character outside it, also a surrogate pair, becomes one '?'.
+  // Java first encodes the string as ISO-8859-1. Each other character, even a surrogate pair, becomes one '?'.
   const source = Array.from(text, (character) => (character.codePointAt(0)! > 0xff ? '?' : character));
   if (source.length === 1) return uuidError('Input byte[] should at least have 2 bytes for base64 bytes');
   const digits: number[] = [];
@@ -98,11 +98,11 @@ function decodeBase64Url(text: string): Uint8Array | UuidError {
 
 /**
  * java.util.UUID.randomUUID().toString().
- * @param draw returns a random integer from 0 to bound - 1
+ * @param randomInt returns a random integer from 0 to bound - 1
  */
-export function javaUuidText(draw: (bound: number) => number): string {
+export function javaUuidText(randomInt: (bound: number) => number): string {
   const digits = Array.from({ length: 4 }, () =>
-    draw(2 ** 31)
+    randomInt(2 ** 31)
       .toString(16)
       .padStart(8, '0'),
   ).join('');

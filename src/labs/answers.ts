@@ -1,35 +1,37 @@
 import type { StoredCluster } from '../model/storedCluster';
-import { answerTo, isAnswer, missedShape } from './checks/check';
+import { answerFormatError, answerTo, isAnswer } from './checks/check';
 import { type Question, questionsOf, type Step } from './lab';
-import { LabStop } from './preparation';
+import { LabError } from './preparation';
 import type { GivenAnswer } from './progress';
 
 /** A question, the learner's answer, and the right answer. The cluster shows the right answer when the step is done. */
 export interface Outcome {
   readonly question: Question;
+  /** The learner's answer. */
   readonly said: string;
   readonly isRight: boolean;
+  /** The right answer. */
   readonly value: string;
 }
 
 /**
  * Reads an answer to a question: the number or text of a choice, or a value.
  * @returns the full answer
- * @throws LabStop if no question is open, or if the text cannot be an answer
+ * @throws LabError if no question is open, or if the text cannot be an answer
  */
-export function answerIn(question: Question | undefined, text: string): string {
-  if (!question) throw new LabStop(['There is no question to answer now']);
+export function parseAnswer(question: Question | undefined, text: string): string {
+  if (!question) throw new LabError(['There is no question to answer now']);
   const { choices } = question;
   // Learners add a word to a number: "broker 2", "브로커 2", "2번", "1개".
   const number = /^(?:broker|\ube0c\ub85c\ucee4)?\s*(\d+)\s*(?:\ubc88|\uac1c|records?|\.)?$/i.exec(text.trim())?.[1];
   // In a list of choices, "broker 2" does not mean the second choice.
-  const said =
+  const input =
     number !== undefined && (choices.length === 0 || /^\d+(?:\ubc88|\.)$/.test(text.trim())) ? number : text.trim();
-  const choice = choices[Number(said) - 1] ?? choices.find((each) => each.text === said);
-  if (choices.length > 0 && !choice) throw new LabStop(['Answer with a number from 1 to {0}', choices.length]);
-  const missed = question.value && missedShape(question.value, said);
-  if (missed) throw new LabStop(missed);
-  return choice?.text ?? said;
+  const choice = choices[Number(input) - 1] ?? choices.find((each) => each.text === input);
+  if (choices.length > 0 && !choice) throw new LabError(['Answer with a number from 1 to {0}', choices.length]);
+  const formatError = question.value && answerFormatError(question.value, input);
+  if (formatError) throw new LabError(formatError);
+  return choice?.text ?? input;
 }
 
 /** Whether a choice is right. Undefined if only the cluster can answer the question. */
@@ -41,8 +43,8 @@ export function isRightChoice({ choices }: Question, answer: string): boolean | 
 export function outcomesOf(view: StoredCluster, step: Step, answers: readonly GivenAnswer[]): readonly Outcome[] {
   return questionsOf(step).map((question, index): Outcome => {
     const said = answers[index]!.text;
-    const right = question.choices.filter((choice) => choice.isRight).map((choice) => choice.text);
-    if (!question.value) return { question, said, isRight: right.includes(said), value: right.join(' / ') };
+    const rightTexts = question.choices.filter((choice) => choice.isRight).map((choice) => choice.text);
+    if (!question.value) return { question, said, isRight: rightTexts.includes(said), value: rightTexts.join(' / ') };
     const value = answerTo(view, question.value) ?? '';
     return { question, said, isRight: isAnswer(view, question.value, said), value };
   });

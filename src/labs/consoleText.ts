@@ -31,14 +31,14 @@ function typedLines(command: string): string {
 /** Whether a shell would wait for more lines. */
 export function isIncomplete(command: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(command)) return true;
-  const here = /<<-?\s*(['"]?)(\w+)\1/.exec(command);
-  if (here) return !command.split('\n').slice(1).includes(here[2]!);
+  const hereDocument = /<<-?\s*(['"]?)(\w+)\1/.exec(command);
+  if (hereDocument) return !command.split('\n').slice(1).includes(hereDocument[2]!);
   let quote = '';
   for (let at = 0; at < command.length; at++) {
-    const sign = command[at]!;
-    if (sign === '\\' && quote !== "'") at++;
-    else if (quote === '' && (sign === "'" || sign === '"')) quote = sign;
-    else if (sign === quote) quote = '';
+    const char = command[at]!;
+    if (char === '\\' && quote !== "'") at++;
+    else if (quote === '' && (char === "'" || char === '"')) quote = char;
+    else if (char === quote) quote = '';
   }
   return quote !== '';
 }

@@ -1,4 +1,4 @@
-/** A problem of a lab, with the lines of a difference if there is one. */
+/** A problem of a lab, with the lines of a diff if there is one. */
 export interface Finding {
   readonly line: number;
   readonly message: string;

@@ -1,7 +1,7 @@
 import { parseDocument } from 'yaml';
 import type { ProfileId } from '../profiles/profile';
 import { profiles } from '../profiles/profiles';
-import { isLabId } from '../runtime/clusterPlace';
+import { isLabId } from '../runtime/clusterPaths';
 import type { FrontMatter, Problem } from './lab';
 
 /** A file's front matter, and the beginning of the rest. */
@@ -20,8 +20,10 @@ export function splitFrontMatter(text: string): Split {
 
 /** How a field is read, and its default value. 'required' means that the field must be there. */
 interface Field<T> {
+  /** The valid values, as text for the error message. */
   readonly takes: string;
   readonly read: (value: unknown) => T | undefined;
+  /** The default value. */
   readonly otherwise: T | 'required';
 }
 
@@ -31,8 +33,8 @@ const field = <T>(takes: string, read: (value: unknown) => T | undefined, otherw
   otherwise,
 });
 
-const wholeNumber = (least: number, most: number) => (value: unknown) =>
-  Number.isInteger(value) && (value as number) >= least && (value as number) <= most ? (value as number) : undefined;
+const wholeNumber = (min: number, max: number) => (value: unknown) =>
+  Number.isInteger(value) && (value as number) >= min && (value as number) <= max ? (value as number) : undefined;
 const line = (value: unknown) => (typeof value === 'string' && value.trim() !== '' ? value.trim() : undefined);
 const lines = (value: unknown) =>
   Array.isArray(value) && value.every((each) => line(each) !== undefined)
@@ -69,7 +71,7 @@ const fields: { readonly [Name in keyof FrontMatter]: Field<FrontMatter[Name]> }
 };
 
 /** `setup` is the short form of a lab with one variant. */
-const otherNames: Readonly<Record<string, keyof FrontMatter>> = { setup: 'variants' };
+const aliases: Readonly<Record<string, keyof FrontMatter>> = { setup: 'variants' };
 
 /**
  * Reads front matter.
@@ -83,13 +85,13 @@ export function readFrontMatter(yaml: string): {
   const lineOf = (offset: number) => yaml.slice(0, offset).split('\n').length + 1;
   const problems: Problem[] = document.errors.map(({ message, pos }) => ({ line: lineOf(pos[0]), message }));
   if (problems.length > 0) return { front: undefined, problems };
-  let given: unknown;
+  let data: unknown;
   try {
-    given = document.toJS({ maxAliasCount: 0 });
+    data = document.toJS({ maxAliasCount: 0 });
   } catch {
     return { front: undefined, problems: [{ line: 1, message: 'front matter has no aliases (*name)' }] };
   }
-  if (typeof given !== 'object' || given === null || Array.isArray(given))
+  if (typeof data !== 'object' || data === null || Array.isArray(data))
     return { front: undefined, problems: [{ line: 1, message: 'the front matter is a map of names and values' }] };
   const values: Record<string, unknown> = {};
   const lineOfName = (name: string) =>
@@ -97,13 +99,14 @@ export function readFrontMatter(yaml: string): {
       0,
       yaml.split('\n').findIndex((each) => each.startsWith(name)),
     ) + 2;
-  for (const [name, value] of Object.entries(given)) {
-    const known = otherNames[name] ?? name;
-    const how = (fields as Readonly<Record<string, Field<unknown>>>)[known];
-    const read = how?.read(value);
-    if (!how) problems.push({ line: lineOfName(name), message: `there is no ${name} in front matter` });
-    else if (read === undefined) problems.push({ line: lineOfName(name), message: `${name} takes ${how.takes}` });
-    else values[known] = read;
+  for (const [name, value] of Object.entries(data)) {
+    const fieldName = aliases[name] ?? name;
+    const definition = (fields as Readonly<Record<string, Field<unknown>>>)[fieldName];
+    const parsed = definition?.read(value);
+    if (!definition) problems.push({ line: lineOfName(name), message: `there is no ${name} in front matter` });
+    else if (parsed === undefined)
+      problems.push({ line: lineOfName(name), message: `${name} takes ${definition.takes}` });
+    else values[fieldName] = parsed;
   }
   for (const [name, { otherwise, takes }] of Object.entries(fields)) {
     if (name in values || problems.some(({ message }) => message.startsWith(`${name} `))) continue;

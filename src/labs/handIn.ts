@@ -1,6 +1,6 @@
 import type { StoredCluster } from '../model/storedCluster';
 import { shellText } from '../text/shell';
-import { type Progress, progressIn } from './progress';
+import { type Progress, parseProgress } from './progress';
 
 /** The results that a learner hands in. */
 export interface HandIn {
@@ -14,7 +14,7 @@ export interface HandIn {
 export const handInKind = 'lab-hand-in';
 
 /** The commands that caused the records of a cluster, each one once. */
-export function commandsBehind(view: StoredCluster): HandIn['commands'] {
+export function commandHistory(view: StoredCluster): HandIn['commands'] {
   const commands = new Map<number, HandIn['commands'][number]>();
   for (const { cause, timeMs } of view.past.records())
     if (cause.kind === 'command' && !commands.has(cause.id))
@@ -22,8 +22,8 @@ export function commandsBehind(view: StoredCluster): HandIn['commands'] {
   return [...commands.values()];
 }
 
-/** Reads a hand-in; undefined if the text is none. Nothing in it is run. */
-export function handInIn(text: string): HandIn | undefined {
+/** Reads a hand-in; undefined if the text is not a hand-in. Nothing in it is run. */
+export function parseHandIn(text: string): HandIn | undefined {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -34,12 +34,12 @@ export function handInIn(text: string): HandIn | undefined {
     kind?: unknown;
     data?: { name?: unknown; progress?: unknown; commands?: unknown };
   };
-  const progress = kind === handInKind ? progressIn(data?.progress) : undefined;
+  const progress = kind === handInKind ? parseProgress(data?.progress) : undefined;
   if (!progress || typeof data?.name !== 'string' || !Array.isArray(data.commands)) return undefined;
   return { name: data.name, progress, commands: data.commands as HandIn['commands'] };
 }
 
-/** A row in the table of a class. */
+/** A row in the trainer's table of results. */
 export interface Result {
   readonly name: string;
   readonly lab: string;

@@ -1,9 +1,9 @@
 import type { StoredCluster } from '../model/storedCluster';
-import { judge } from './checks/check';
+import { evaluateCheck } from './checks/check';
 import type { Hint, Step } from './lab';
 
 function applies(view: StoredCluster, { condition }: Hint): boolean {
-  return condition === undefined || judge(view, condition).holds;
+  return condition === undefined || evaluateCheck(view, condition).holds;
 }
 
 /**

@@ -17,7 +17,7 @@ export interface FrontMatter {
   readonly config: Readonly<Record<string, string>>;
   /** Commands that prepare the cluster before the first step, one list for each variant of the lab; at least one. */
   readonly variants: readonly (readonly string[])[];
-  /** Id of the lab that stands before this one in the list. If it is undefined, the file's name decides. */
+  /** Id of the lab that comes before this one in the list. If it is undefined, the file's name decides. */
   readonly follows: string | undefined;
   /** Ids of labs whose terms this lab may use. */
   readonly requires: readonly string[];
@@ -29,15 +29,15 @@ export interface FrontMatter {
 export interface ConsoleEntry {
   /** The text after `$`, without the `>` of its further lines. */
   readonly command: string;
-  /** Lines of the file, including their line ends. */
+  /** The expected output, as lines of the file with their line ends. */
   readonly answer: string;
 }
 
 /** A fenced block of commands and answers, with its position in the file. */
 export interface ConsoleBlock {
   /**
-   * Profiles and variants (`variant-2`) of the block. Without labels, it is for all that no other block of its group
-   * names.
+   * Profiles and variants (`variant-2`) of the block. Without labels, it applies if no other block of its group
+   * matches.
    */
   readonly labels: readonly string[];
   readonly entries: readonly ConsoleEntry[];
@@ -76,7 +76,7 @@ export interface Question {
 export type Part = Prose | ConsoleGroup | Question;
 
 export interface Hint {
-  /** The hint is shown only while this holds. */
+  /** The hint is shown only while this check passes. */
   readonly condition: Check | undefined;
   readonly parts: readonly Part[];
   /** Commands that make the condition true, starting from the step's beginning. They are needed to check the lab. */
@@ -125,8 +125,8 @@ export function questionsOf({ parts }: Pick<Step, 'parts'>): readonly Question[]
   return parts.filter((part): part is Question => part.kind === 'question');
 }
 
-/** The profile and the variant in which a lab is taken or played. */
-export interface Setting {
+/** The profile and the variant in which a lab runs. */
+export interface Scenario {
   /** Empty for a file that is not a lab. */
   readonly profile: string;
   /** From 0. */
@@ -141,22 +141,22 @@ export function variantOf(label: string): number | undefined {
   return match ? Number(match[1]) : undefined;
 }
 
-/** The block of a group that is used in a setting. If several match, it is the most specific one. */
-export function blockFor(group: ConsoleGroup, { profile, variant }: Setting): ConsoleBlock | undefined {
-  const fitting = group.blocks.filter(({ labels }) => {
+/** The block of a group that is used in a scenario. If several match, it is the most specific one. */
+export function blockFor(group: ConsoleGroup, { profile, variant }: Scenario): ConsoleBlock | undefined {
+  const matchingBlocks = group.blocks.filter(({ labels }) => {
     const variants = labels.flatMap((label) => variantOf(label) ?? []);
     const profiles = labels.filter((label) => variantOf(label) === undefined);
     return (
       (variants.length === 0 || variants.includes(variant + 1)) && (profiles.length === 0 || profiles.includes(profile))
     );
   });
-  const kinds = ({ labels }: ConsoleBlock) => new Set(labels.map((label) => variantOf(label) === undefined)).size;
-  return fitting.sort((one, other) => kinds(other) - kinds(one))[0];
+  const specificity = ({ labels }: ConsoleBlock) => new Set(labels.map((label) => variantOf(label) === undefined)).size;
+  return matchingBlocks.sort((one, other) => specificity(other) - specificity(one))[0];
 }
 
-/** The blocks of these parts that are used in a setting, in their order. */
-export function blocksIn(parts: readonly Part[], setting: Setting): readonly ConsoleBlock[] {
-  return consolesOf(parts).flatMap((group) => blockFor(group, setting) ?? []);
+/** The blocks of these parts that are used in a scenario, in their order. */
+export function blocksIn(parts: readonly Part[], scenario: Scenario): readonly ConsoleBlock[] {
+  return consolesOf(parts).flatMap((group) => blockFor(group, scenario) ?? []);
 }
 
 /** All commands of a lab that may run: set-ups, blocks, solutions, and those for the conditions of hints. */

@@ -8,7 +8,7 @@ import type { FrontMatter } from './lab';
 /**
  * Makes the cluster of a lab, without its set-up. It has a seed, and its clock moves only on command.
  * @param path of its file
- * @param replaces whether it replaces a cluster that is there
+ * @param replaces whether it replaces an existing cluster
  * @throws ClusterFileError if it cannot be made
  */
 export function makeLabCluster(

@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { clusterIn, labFolder } from '../runtime/clusterPlace';
+import { clusterIn, labFolder } from '../runtime/clusterPaths';
 import { makeFolder } from '../runtime/createCluster';
-import { bringBack, keepCluster } from '../runtime/keptClusters';
 import { requireTrusted } from '../runtime/ownership';
-import { beginning, isClusters, isThere } from '../store/clusterFile';
-import { ClusterFileError, onDisk } from '../store/fileErrors';
+import { restoreCluster, saveCluster } from '../runtime/savedClusters';
+import { firstBytes, isClusterFile, pathExists } from '../store/clusterFile';
+import { ClusterFileError, withFileErrors } from '../store/fileErrors';
 import type { Lab } from './lab';
-import { inLanguage } from './labShelf';
+import { inLanguage } from './labCatalog';
 import { type Progress, progressName, readProgress, writeProgress } from './progress';
 import { readLab } from './readLab';
 import { savedText } from './savedText';
@@ -16,14 +16,14 @@ import { languageOf, translationOf, translationsOf } from './translation';
 const textName = 'lab.md';
 
 /** The step number under which the present cluster is exported. No step has this number. */
-const present = 0;
+const currentState = 0;
 
-/** Files of an earlier start of the lab: its text, and the beginnings of its steps. */
-const isOfTaking = (name: string) => /^(?:lab(?:\.[a-z]{2})?\.md|step-\d+\.db)$/.test(name);
+/** Files of an earlier start of the lab: its text, and the saved cluster of each step. */
+const isAttemptFile = (name: string) => /^(?:lab(?:\.[a-z]{2})?\.md|step-\d+\.db)$/.test(name);
 
 /**
  * The folder of a lab that a learner has started, beside the learner's own cluster. It contains the lab's cluster, the
- * lab's text as it was at the start, the beginnings of the steps, and the learner's progress.
+ * lab's text as it was at the start, a copy of the cluster from the start of each step, and the learner's progress.
  */
 export class LabFolder {
   readonly path: string;
@@ -65,30 +65,31 @@ export class LabFolder {
    * @throws ClusterFileError if one has
    */
   requireFree(): void {
-    if (!isThere(this.path)) return;
-    onDisk(this.path, 'read', () => {
+    if (!pathExists(this.path)) return;
+    withFileErrors(this.path, 'read', () => {
       for (const name of readdirSync(this.path)) {
         const path = join(this.path, name);
-        if ((isOfTaking(name) || name === progressName) && !isOurs(path))
+        if ((isAttemptFile(name) || name === progressName) && !isLabFile(path))
           throw new ClusterFileError(`${path} is none of kafka-lab's files. Move it away, then try again`);
       }
     });
   }
 
   private replaceFiles(files: readonly { readonly name: string; readonly text: string | Buffer }[]): void {
-    onDisk(this.path, 'written', () => {
-      for (const name of readdirSync(this.path)) if (isOfTaking(name)) rmSync(join(this.path, name), { force: true });
+    withFileErrors(this.path, 'written', () => {
+      for (const name of readdirSync(this.path))
+        if (isAttemptFile(name)) rmSync(join(this.path, name), { force: true });
       for (const { name, text } of files) writeFileSync(join(this.path, name), text, { mode: 0o644 });
     });
   }
 
   /** All files of the lab by name, including a copy of the present cluster. @throws ClusterFileError */
   contents(): Readonly<Record<string, Buffer>> {
-    this.keepBeginning(present);
-    return onDisk(this.path, 'read', () => {
-      const names = readdirSync(this.path).filter((name) => isOfTaking(name) || name === progressName);
+    this.saveStepStart(currentState);
+    return withFileErrors(this.path, 'read', () => {
+      const names = readdirSync(this.path).filter((name) => isAttemptFile(name) || name === progressName);
       const contents = names.map((name) => [name, readFileSync(join(this.path, name))] as const);
-      rmSync(this.beginningOf(present));
+      rmSync(this.stepStartPath(currentState));
       return Object.fromEntries(contents);
     });
   }
@@ -98,23 +99,28 @@ export class LabFolder {
    * @returns false if they are not a lab in progress: then nothing has changed
    * @throws ClusterFileError if the cluster is damaged, or if nothing can be written
    */
-  fill(files: Readonly<Record<string, Buffer>>): boolean {
-    const taken = Object.entries(files).flatMap(([name, text]) => (isOfTaking(name) ? [{ name, text }] : []));
+  importFiles(files: Readonly<Record<string, Buffer>>): boolean {
+    const attemptFiles = Object.entries(files).flatMap(([name, text]) => (isAttemptFile(name) ? [{ name, text }] : []));
     const progress = readProgress(() => files[progressName]?.toString());
     const { lab } = readLab(savedText(files[textName] ?? Buffer.of()));
-    const cluster = files[nameOfBeginning(present)];
+    const cluster = files[stepStartName(currentState)];
     if (!progress || !cluster || lab?.front.id !== progress.id || this.path !== labFolder(this.home, progress.id))
       return false;
     this.requireFree();
     makeFolder(this.path);
-    onDisk(this.path, 'written', () => writeFileSync(this.beginningOf(present), cluster, { mode: 0o644 }));
-    bringBack(this.beginningOf(present), this.cluster);
-    this.replaceFiles(taken.filter(({ name }) => name !== nameOfBeginning(present)));
+    withFileErrors(this.path, 'written', () =>
+      writeFileSync(this.stepStartPath(currentState), cluster, { mode: 0o644 }),
+    );
+    restoreCluster(this.stepStartPath(currentState), this.cluster);
+    this.replaceFiles(attemptFiles.filter(({ name }) => name !== stepStartName(currentState)));
     this.writeProgress(progress);
     return true;
   }
 
-  /** The lab as it was at the start, in a language as far as it was translated. Undefined if there is none. */
+  /**
+   * The lab as it was at the start, in the given language. Untranslated parts come from the original. Undefined if
+   * there is none.
+   */
   lab(language: string): Lab | undefined {
     const path = this.text;
     if (!existsSync(path)) return undefined;
@@ -137,32 +143,34 @@ export class LabFolder {
   }
 
   /** Saves the cluster as the beginning of a step. @throws ClusterFileError */
-  keepBeginning(step: number): void {
-    keepCluster(this.cluster, this.beginningOf(step));
+  saveStepStart(step: number): void {
+    saveCluster(this.cluster, this.stepStartPath(step));
   }
 
   /** Whether the learner has reached the step. */
-  hasBeginning(step: number): boolean {
-    return existsSync(this.beginningOf(step));
+  hasStepStart(step: number): boolean {
+    return existsSync(this.stepStartPath(step));
   }
 
   /** Restores the cluster as it was at the beginning of a step. @throws ClusterFileError */
-  bringBack(step: number): void {
-    bringBack(this.beginningOf(step), this.cluster);
+  restoreStep(step: number): void {
+    restoreCluster(this.stepStartPath(step), this.cluster);
   }
 
-  /** The file with the beginning of a step. It does not exist before the learner reaches the step. */
-  beginningOf(step: number): string {
-    return join(this.path, nameOfBeginning(step));
+  /**
+   * The file with the cluster as it was at the start of a step. It does not exist before the learner reaches the step.
+   */
+  stepStartPath(step: number): string {
+    return join(this.path, stepStartName(step));
   }
 }
 
 /** Checks the first bytes. An empty file is ours too: the disk was full while we wrote it. */
-function isOurs(path: string): boolean {
+function isLabFile(path: string): boolean {
   if (statSync(path).size === 0) return true;
-  return path.endsWith('.db') ? isClusters(path) : /^(?:---\s|\{)/.test(beginning(path, 4).toString());
+  return path.endsWith('.db') ? isClusterFile(path) : /^(?:---\s|\{)/.test(firstBytes(path, 4).toString());
 }
 
-function nameOfBeginning(step: number): string {
+function stepStartName(step: number): string {
   return `step-${step}.db`;
 }

@@ -34,11 +34,11 @@ export function piecesOf(text: string, from: number): readonly Piece[] {
 }
 
 /** The line of an index in the text, from 1. */
-function lineAt(text: string, place: number): number {
-  return text.slice(0, place).split('\n').length;
+function lineAt(text: string, index: number): number {
+  return text.slice(0, index).split('\n').length;
 }
 
-/** Reads a block as a fenced block; undefined if it is none. */
+/** Reads a block as a fenced block; undefined if it is another kind of block. */
 export function fenceOf({ token, start }: Piece): Fence | undefined {
   if (token.type !== 'code') return undefined;
   const opening = /^[ ]{0,3}(?:`{3,}|~{3,})[^\n]*\n/.exec(token.raw);

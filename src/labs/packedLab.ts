@@ -2,8 +2,8 @@ import { linkSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } f
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { draftName } from '../runtime/drafts';
-import { beginning, isThere } from '../store/clusterFile';
-import { ClusterFileError, onDisk } from '../store/fileErrors';
+import { firstBytes, pathExists } from '../store/clusterFile';
+import { ClusterFileError, withFileErrors } from '../store/fileErrors';
 import { LabFolder } from './labFolder';
 
 /** A lab in progress as one file: the files of its folder by name, in base64. */
@@ -17,69 +17,70 @@ interface PackedLab {
 /** The first bytes of a compressed file (RFC 1952). A cluster's file never begins like this. */
 const gzipMagic = Buffer.of(0x1f, 0x8b);
 /** Largest unpacked size, bytes. No real lab is larger, and without a limit a file could fill the memory. */
-const mostBytes = 500e6;
+const maxBytes = 500e6;
 
 /** Whether a file may be a lab in progress, by its first bytes. @throws ClusterFileError if it can't be read */
 export function mayBePackedLab(path: string): boolean {
-  return onDisk(path, 'read', () => {
+  return withFileErrors(path, 'read', () => {
     const isFile = statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-    return isFile && beginning(path, gzipMagic.length).equals(gzipMagic);
+    return isFile && firstBytes(path, gzipMagic.length).equals(gzipMagic);
   });
 }
 
 /**
- * Writes a lab in progress to one file: its cluster, its text, the learner's progress and the beginnings of its steps.
- * @param force the same command with --force, for the error message; undefined if the user gave --force
+ * Writes a lab in progress to one file: its cluster, its text, the learner's progress and the saved cluster of each
+ * step.
+ * @param forceHint the same command with --force, for the error message; undefined if the user gave --force
  * @throws ClusterFileError if there is a file already, or if it can't be written
  */
-export function packLab(home: string, id: string, path: string, force: string | undefined): void {
-  if (isThere(path)) {
-    if (force !== undefined)
+export function packLab(home: string, id: string, path: string, forceHint: string | undefined): void {
+  if (pathExists(path)) {
+    if (forceHint !== undefined)
       throw new ClusterFileError(
-        `There is a file already: ${path}. If it is an exported lab, replace it with: ${force}`,
+        `There is a file already: ${path}. If it is an exported lab, replace it with: ${forceHint}`,
       );
-    unpacked(path);
+    readPackedLab(path);
   }
   const files = Object.entries(new LabFolder(home, id).contents()).map(([name, bytes]) => [
     name,
     bytes.toString('base64'),
   ]);
   const packed: PackedLab = { kind: 'kafka-lab lab', version: 1, id, files: Object.fromEntries(files) };
-  const draft = join(dirname(path), draftName());
-  onDisk(path, 'written', () => {
+  const tempFile = join(dirname(path), draftName());
+  withFileErrors(path, 'written', () => {
     try {
-      writeFileSync(draft, gzipSync(JSON.stringify(packed)), { mode: 0o644, flag: 'wx' });
-      if (force === undefined) renameSync(draft, path);
-      else linkSync(draft, path);
+      writeFileSync(tempFile, gzipSync(JSON.stringify(packed)), { mode: 0o644, flag: 'wx' });
+      if (forceHint === undefined) renameSync(tempFile, path);
+      else linkSync(tempFile, path);
     } finally {
-      rmSync(draft, { force: true });
+      rmSync(tempFile, { force: true });
     }
   });
 }
 
 /**
  * Unpacks a lab beside the user's cluster, with the learner's progress. Nothing in it is run.
- * @param force the same command with --force, for the error message; undefined if the user gave --force
+ * @param forceHint the same command with --force, for the error message; undefined if the user gave --force
  * @returns the lab's id
  * @throws ClusterFileError if the file is damaged, or if the same lab was started here
  */
-export function unpackLab(path: string, home: string, force: string | undefined): string {
-  const { id, files } = unpacked(path);
+export function unpackLab(path: string, home: string, forceHint: string | undefined): string {
+  const { id, files } = readPackedLab(path);
   const folder = new LabFolder(home, id);
-  if (force !== undefined && folder.progress)
-    throw new ClusterFileError(`The lab ${id} was begun here already. Replace that with: ${force}`);
+  if (forceHint !== undefined && folder.progress)
+    throw new ClusterFileError(`The lab ${id} was begun here already. Replace that with: ${forceHint}`);
   const bytes = Object.entries(files).map(([name, text]) => [name, Buffer.from(text, 'base64')] as const);
-  if (!folder.fill(Object.fromEntries(bytes))) throw damagedLab(path);
+  if (!folder.importFiles(Object.fromEntries(bytes))) throw damagedLab(path);
   return id;
 }
 
 /** @throws ClusterFileError */
-function unpacked(path: string): PackedLab {
+function readPackedLab(path: string): PackedLab {
   if (!mayBePackedLab(path)) throw damagedLab(path);
-  const bytes = onDisk(path, 'read', () => readFileSync(path));
+  const bytes = withFileErrors(path, 'read', () => readFileSync(path));
   let packed: Partial<PackedLab> | null;
   try {
-    packed = JSON.parse(gunzipSync(bytes, { maxOutputLength: mostBytes }).toString()) as Partial<PackedLab> | null;
+    packed = JSON.parse(gunzipSync(bytes, { maxOutputLength: maxBytes }).toString()) as Partial<PackedLab> | null;
   } catch {
     throw damagedLab(path);
   }

@@ -19,7 +19,7 @@ export function plainCall(command: string): PlainCall | undefined {
   const words = tokens.map(({ text }) => text);
   const at = tokens.findIndex((token) => !isWord(token));
   if (at < 0) return callOf(words, '');
-  const text = printed(words.slice(0, at));
+  const text = echoOutput(words.slice(0, at));
   if (text === undefined || !tokens.slice(at + 1).every(isWord)) return undefined;
   const rest = words.slice(at + 1);
   if (words[at] === '|') return callOf(rest, text);
@@ -30,10 +30,10 @@ function callOf([name = '', ...argv]: readonly string[], input: string): PlainCa
   return /^(?:kafka|zookeeper)-/.test(name) ? { name: name.replace(/\.sh$/, ''), argv, input } : undefined;
 }
 
-/** The output of `echo` or `printf`; undefined if only a shell can tell it. */
-function printed([name, ...words]: readonly string[]): string | undefined {
+/** The output of `echo` or `printf`; undefined if only a shell can compute it. */
+function echoOutput([name, ...words]: readonly string[]): string | undefined {
   if (name === 'echo' && !words[0]?.startsWith('-')) return `${words.join(' ')}\n`;
   const [format = ''] = words;
   if (name !== 'printf' || words.length !== 1 || /%|\\[^nt\\]/.test(format)) return undefined;
-  return format.replace(/\\(.)/g, (_, sign: string) => escapes[sign]!);
+  return format.replace(/\\(.)/g, (_, char: string) => escapes[char]!);
 }

@@ -1,21 +1,21 @@
 import { english, type Phrase } from '../text/phrase';
 import { quoted } from '../text/shell';
-import { type Host, Stage } from './stage';
+import { type Host, Sandbox } from './sandbox';
 import { objectionTo } from './vetting';
 
 /** The lab cannot go on. The message tells the learner what to do. */
-export class LabStop extends Error {
+export class LabError extends Error {
   constructor(readonly says: Phrase) {
     super(english(says));
   }
 }
 
-/** @throws LabStop if a command runs more than Kafka Lab's own tools */
+/** @throws LabError if a command runs more than Kafka Lab's own tools */
 export function requireOwnTools(commands: readonly string[]): void {
   for (const command of commands) {
     const objection = objectionTo(command);
     if (objection !== undefined)
-      throw new LabStop([
+      throw new LabError([
         "The set-up runs more than Kafka Lab's tools: it {0}. If you trust it, add --shell",
         objection,
       ]);
@@ -26,24 +26,24 @@ export function requireOwnTools(commands: readonly string[]): void {
  * Runs the set-up of a lab or of a step. The whole folder may come from an unknown author, and so may the consent that
  * is stored in it. So the commands are checked again.
  * @param home the folder of the lab's cluster
- * @param mayShell whether commands may run more than Kafka Lab's own tools
+ * @param allowShell whether commands may run more than Kafka Lab's own tools
  * @param mayFail whether a command may fail, because the learner may have done the same already
- * @throws LabStop if a command is not allowed to run, or not allowed to fail
+ * @throws LabError if a command is not allowed to run, or if it fails and `mayFail` is false
  */
 export async function prepare(
   host: Host,
   home: string,
   commands: readonly string[],
-  mayShell: boolean,
+  allowShell: boolean,
   mayFail = false,
 ): Promise<void> {
   if (commands.length === 0) return;
-  if (!mayShell) requireOwnTools(commands);
-  await Stage.use(host, async (stage) => {
+  if (!allowShell) requireOwnTools(commands);
+  await Sandbox.use(host, async (sandbox) => {
     for (const command of [`export KAFKA_LAB_HOME=${quoted(home)}`, ...commands]) {
-      const { answer, exitCode } = await stage.run(command);
+      const { answer, exitCode } = await sandbox.run(command);
       if (exitCode !== 0 && !mayFail)
-        throw new LabStop(['The lab cannot be prepared: {0}', `${command}: ${answer.trim()}`]);
+        throw new LabError(['The lab cannot be prepared: {0}', `${command}: ${answer.trim()}`]);
     }
   });
 }

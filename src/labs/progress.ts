@@ -1,7 +1,7 @@
 import type { ProfileId } from '../profiles/profile';
 import { profiles } from '../profiles/profiles';
 import { replaceText } from '../runtime/wholeText';
-import { onDisk } from '../store/fileErrors';
+import { withFileErrors } from '../store/fileErrors';
 
 /** A learner's answer to a question. */
 export interface GivenAnswer {
@@ -16,6 +16,7 @@ export interface StepProgress {
   readonly doneMs: number | null;
   /** Indices of the hints that were shown. */
   readonly hints: readonly number[];
+  /** The learner has seen the solution. */
   readonly hasSolution: boolean;
   readonly resets: number;
   /** The learner skipped the step. */
@@ -68,36 +69,37 @@ export function newStep(nowMs: number): StepProgress {
 /** The name of the progress file in a lab's folder. */
 export const progressName = 'progress.json';
 
-/** Replaces the progress file as a whole. @throws ClusterFileError */
+/** Replaces the progress file atomically. @throws ClusterFileError */
 export function writeProgress(path: string, progress: Progress): void {
-  onDisk(path, 'written', () => replaceText(path, `${JSON.stringify(progress, null, 2)}\n`));
+  withFileErrors(path, 'written', () => replaceText(path, `${JSON.stringify(progress, null, 2)}\n`));
 }
 
 /** Reads the stored progress from the text that `read` returns. Undefined if there is none, or if it is damaged. */
 export function readProgress(read: () => string | undefined): Progress | undefined {
   try {
-    return progressIn(JSON.parse(read() ?? ''));
+    return parseProgress(JSON.parse(read() ?? ''));
   } catch {
     return undefined;
   }
 }
 
 /** Reads a progress from JSON, which may come from anywhere. Undefined if it is not a valid progress. */
-export function progressIn(value: unknown): Progress | undefined {
-  const is = (each: unknown, fields: Readonly<Record<string, (field: unknown) => boolean>>): boolean =>
+export function parseProgress(value: unknown): Progress | undefined {
+  const hasFields = (each: unknown, fields: Readonly<Record<string, (field: unknown) => boolean>>): boolean =>
     typeof each === 'object' &&
     each !== null &&
-    Object.entries(fields).every(([name, fits]) => fits((each as Record<string, unknown>)[name]));
+    Object.entries(fields).every(([name, isValid]) => isValid((each as Record<string, unknown>)[name]));
   const isNumber = (each: unknown) => typeof each === 'number' && Number.isFinite(each);
   const isText = (each: unknown) => typeof each === 'string';
   const isTime = (each: unknown) => each === null || isNumber(each);
-  const isList = (fits: (element: unknown) => boolean) => (each: unknown) => Array.isArray(each) && each.every(fits);
+  const isList = (isValid: (element: unknown) => boolean) => (each: unknown) =>
+    Array.isArray(each) && each.every(isValid);
   const isAnswer = (each: unknown) =>
-    is(each, { text: isText, isRight: (right) => right === null || typeof right === 'boolean' });
+    hasFields(each, { text: isText, isRight: (right) => right === null || typeof right === 'boolean' });
   const isCheck = (each: unknown) =>
-    is(each, { check: isText, holds: (holds) => typeof holds === 'boolean', says: isText });
+    hasFields(each, { check: isText, holds: (holds) => typeof holds === 'boolean', says: isText });
   const isStep = (each: unknown) =>
-    is(each, {
+    hasFields(each, {
       startedMs: isNumber,
       doneMs: isTime,
       hints: isList(isNumber),
@@ -106,9 +108,9 @@ export function progressIn(value: unknown): Progress | undefined {
       failedChecks: isNumber,
       checks: isList(isCheck),
       answers: isList(isAnswer),
-      isSkipped: (is) => is === undefined || typeof is === 'boolean',
+      isSkipped: (flag) => flag === undefined || typeof flag === 'boolean',
     });
-  const isProgress = is(value, {
+  const isProgress = hasFields(value, {
     version: (version) => version === 1,
     id: isText,
     title: isText,

@@ -16,7 +16,7 @@ import {
 import { type Fence, fenceOf, nestedConsoleBlocks, type Piece, piecesOf } from './markdown';
 
 /** The readable part of a lab's file, and its errors. */
-export interface ReadLab {
+export interface ParsedLab {
   /** Undefined if the front matter cannot be read. */
   readonly lab: Lab | undefined;
   readonly problems: readonly Problem[];
@@ -34,7 +34,7 @@ interface Section {
  * (or `### Hint if` and a check), `### Solution`, `### Question` and `### After` begin its sections. A fenced block
  * `check` contains its checks, and `setup` the commands that run when it begins.
  */
-export function readLab(text: string): ReadLab {
+export function readLab(text: string): ParsedLab {
   const { yaml, bodyAt } = splitFrontMatter(text);
   if (yaml === undefined)
     return {
@@ -45,8 +45,8 @@ export function readLab(text: string): ReadLab {
   const reader = new Reader();
   const pieces = piecesOf(text, bodyAt);
   for (const line of nestedConsoleBlocks(pieces))
-    reader.note(line, 'a console block stands at the left, not in a list or a quote');
-  const { before, sections } = cut(pieces, 2);
+    reader.report(line, 'a console block stands at the left, not in a list or a quote');
+  const { before, sections } = splitSections(pieces, 2);
   const intro = reader.parts(before.filter(({ token }) => !isHeading(token, 1)));
   const steps: Step[] = [];
   let after: readonly Part[] = [];
@@ -54,11 +54,11 @@ export function readLab(text: string): ReadLab {
     const numbered = /^(\d+)\.\s+(.+)$/.exec(section.heading);
     if (numbered) steps.push(reader.step(section, Number(numbered[1]), numbered[2]!));
     else if (section.heading === 'After') after = reader.parts(section.pieces);
-    else reader.note(section.line, `"## ${section.heading}" is neither a step, "## 1. Title", nor "## After"`);
+    else reader.report(section.line, `"## ${section.heading}" is neither a step, "## 1. Title", nor "## After"`);
   }
   for (const [index, { number, line }] of steps.entries())
-    if (index > 0 && number <= steps[index - 1]!.number) reader.note(line, `step ${number} comes too late`);
-  if (steps.length === 0) reader.note(1, 'it has no step: "## 1. Title"');
+    if (index > 0 && number <= steps[index - 1]!.number) reader.report(line, `step ${number} comes too late`);
+  if (steps.length === 0) reader.report(1, 'it has no step: "## 1. Title"');
   return { lab: front && { front, intro, steps, after }, problems: [...problems, ...reader.problems] };
 }
 
@@ -71,44 +71,45 @@ export function readConsoleGroups(text: string): readonly ConsoleGroup[] {
 class Reader {
   readonly problems: Problem[] = [];
 
-  note(line: number, message: string): void {
+  report(line: number, message: string): void {
     this.problems.push({ line, message });
   }
 
   step({ line, pieces }: Section, number: number, title: string): Step {
-    const { before, sections } = cut(pieces, 3);
-    const asked = sections.filter((section) => section.heading === 'Question');
+    const { before, sections } = splitSections(pieces, 3);
+    const questions = sections.filter((section) => section.heading === 'Question');
     const hints: Hint[] = [];
     let solution: readonly Part[] | undefined;
     let after: readonly Part[] = [];
-    for (const section of sections.filter((each) => !asked.includes(each))) {
+    for (const section of sections.filter((each) => !questions.includes(each))) {
       const hint = /^Hint(?: if (.+))?$/.exec(section.heading);
       if (hint) hints.push(this.hint(section, hint[1]));
       else if (section.heading === 'Solution') solution = this.parts(section.pieces);
       else if (section.heading === 'After') after = this.parts(section.pieces);
-      else this.note(section.line, `"### ${section.heading}" is none of Hint, Hint if ..., Question, Solution, After`);
+      else
+        this.report(section.line, `"### ${section.heading}" is none of Hint, Hint if ..., Question, Solution, After`);
     }
-    const body = [...before, ...asked.flatMap((section) => section.pieces)];
+    const body = [...before, ...questions.flatMap((section) => section.pieces)];
     const checks = fencesOf(body, 'check').flatMap(({ fence, line: at }) => this.checks(fence, at));
     const setup = fencesOf(body, 'setup').flatMap(({ fence }) => commands(fence));
-    const parts = [...this.body(before), ...asked.flatMap((section) => this.asked(section))];
+    const parts = [...this.body(before), ...questions.flatMap((section) => this.questionParts(section))];
     return { number, title, line, parts, checks, hints, solution, setup, after };
   }
 
   /** Prose and console blocks, in their order. Blocks without text between them form one group. */
   parts(pieces: readonly Piece[]): readonly Part[] {
     const parts: Part[] = [];
-    let isApart = true;
+    let followsProse = true;
     for (const piece of pieces) {
       const last = parts.at(-1);
       const block = this.consoleBlock(piece);
-      if (block && last?.kind === 'console' && !isApart && block.labels.length > 0)
+      if (block && last?.kind === 'console' && !followsProse && block.labels.length > 0)
         parts[parts.length - 1] = { kind: 'console', blocks: [...last.blocks, block] };
       else if (block) parts.push({ kind: 'console', blocks: [block] });
       else if (last?.kind === 'prose')
         parts[parts.length - 1] = { kind: 'prose', markdown: last.markdown + piece.token.raw };
       else if (piece.token.type !== 'space') parts.push({ kind: 'prose', markdown: piece.token.raw });
-      if (piece.token.type !== 'space') isApart = !block;
+      if (piece.token.type !== 'space') followsProse = !block;
     }
     return parts;
   }
@@ -129,7 +130,7 @@ class Reader {
 
   private check(text: string, line: number): Check | undefined {
     const parsed = parseCheck(text);
-    if ('problem' in parsed) this.note(line, parsed.problem);
+    if ('problem' in parsed) this.report(line, parsed.problem);
     return 'problem' in parsed ? undefined : parsed;
   }
 
@@ -147,11 +148,11 @@ class Reader {
   }
 
   /** A question, and the text that the learner reads after the answer. */
-  private asked({ line, pieces }: Section): readonly Part[] {
+  private questionParts({ line, pieces }: Section): readonly Part[] {
     const at = pieces.findIndex((piece) => isTaskList(piece) || isFenceOf(piece, 'answer'));
     const piece = pieces[at];
     if (!piece) {
-      this.note(line, 'a question has choices ("- [ ] text", right ones "- [x] text") or a block "answer"');
+      this.report(line, 'a question has choices ("- [ ] text", right ones "- [x] text") or a block "answer"');
       return this.body(pieces);
     }
     const markdown = pieces
@@ -168,7 +169,7 @@ class Reader {
       text: text.replace(/^\[[ xX]\]\s+/, '').replace(/\s+/g, ' '),
       isRight: checked === true,
     }));
-    if (!choices.some(({ isRight }) => isRight)) this.note(piece.line, 'no choice is the right one: "- [x]"');
+    if (!choices.some(({ isRight }) => isRight)) this.report(piece.line, 'no choice is the right one: "- [x]"');
     return choices;
   }
 
@@ -177,12 +178,15 @@ class Reader {
     if (!fence) return undefined;
     const value = parseValue(fence.text.trim());
     if (!('problem' in value)) return value;
-    this.note(piece.line + 1, value.problem);
+    this.report(piece.line + 1, value.problem);
     return undefined;
   }
 }
 
-function cut(pieces: readonly Piece[], depth: number): { before: readonly Piece[]; sections: readonly Section[] } {
+function splitSections(
+  pieces: readonly Piece[],
+  depth: number,
+): { before: readonly Piece[]; sections: readonly Section[] } {
   const starts = pieces.flatMap(({ token }, index) => (isHeading(token, depth) ? [index] : []));
   return {
     before: pieces.slice(0, starts[0] ?? pieces.length),

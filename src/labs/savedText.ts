@@ -12,7 +12,7 @@ export function savedText(bytes: Uint8Array): string {
   return decodedText(bytes).replaceAll('\u00a0', ' ');
 }
 
-/** The same, but no-break blanks stay, because they may be data. */
+/** Like `savedText`, but it keeps no-break spaces, because they may be data. */
 export function decodedText(bytes: Uint8Array): string {
   const mark = Buffer.from(bytes.subarray(0, 2)).toString('latin1');
   const encoding = utf16.find(([each]) => each === mark)?.[1] ?? 'utf-8';
@@ -21,9 +21,9 @@ export function decodedText(bytes: Uint8Array): string {
   return text.includes('\n') ? text.replaceAll('\r\n', '\n') : text.replaceAll('\r', '\n');
 }
 
-/** Encodes a text like the bytes that were saved before it: with the same byte order mark and line ends. */
-export function savedLike(before: Buffer, text: string): Buffer {
-  const start = before.subarray(0, 3).toString('latin1');
-  const lines = before.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;
+/** Encodes a text like the original file: with the same byte order mark and line ends. */
+export function encodeLike(original: Buffer, text: string): Buffer {
+  const start = original.subarray(0, 3).toString('latin1');
+  const lines = original.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;
   return Buffer.from(start === '\u00ef\u00bb\u00bf' ? `\ufeff${lines}` : lines);
 }

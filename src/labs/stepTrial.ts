@@ -1,12 +1,21 @@
 import type { StoredCluster } from '../model/storedCluster';
 import { shellText } from '../text/shell';
-import type { Setting, Step } from './lab';
-import { reversals, waiting } from './repairs';
-import type { Stage } from './stage';
-import { act, actAndSift, deadEndIn, failedCheck, solutionOf, traceOf, wayThrough, writesFileFor } from './wayOn';
+import type { Scenario, Step } from './lab';
+import { reversals, waitCommand } from './repairs';
+import type { Sandbox } from './sandbox';
+import {
+  deadEndIn,
+  failedCheck,
+  runAll,
+  runAndListChanges,
+  solutionOf,
+  stepCommands,
+  traceOf,
+  writesFileFor,
+} from './solutions';
 
-/** Limit of the repairs and of the undone commands that are tried, because each try plays the solution. */
-const mostTries = 8;
+/** Limit of the repairs and of the undone commands that are tried, because each try runs the solution. */
+const maxTries = 8;
 
 /** How a learner gets from a mistake to the end of the step. */
 export interface Correction {
@@ -21,47 +30,57 @@ export interface Correction {
 /** Tries the solution of one step, and those of the later steps, on a copy of a learner's cluster. */
 export class StepTrial {
   private constructor(
-    private readonly stage: Stage,
+    private readonly sandbox: Sandbox,
     private readonly steps: readonly Step[],
-    private readonly setting: Setting,
+    private readonly scenario: Scenario,
     /** The commands of the solution that change something. */
     private readonly solution: readonly string[],
     private readonly beginning: { readonly trace: string; readonly reversals: readonly string[] },
   ) {}
 
   /**
-   * @param stage with the cluster at the beginning of the step. The solution is played on it
+   * @param sandbox with the cluster at the beginning of the step. The solution runs in it
    * @param steps the step and all later ones
    */
-  static async prepare(stage: Stage, steps: readonly Step[], setting: Setting): Promise<StepTrial> {
-    const beginning = { trace: traceOf(stage), reversals: stage.read(reversals) };
-    return new StepTrial(stage, steps, setting, await actAndSift(stage, solutionOf(steps[0]!, setting)), beginning);
+  static async prepare(sandbox: Sandbox, steps: readonly Step[], scenario: Scenario): Promise<StepTrial> {
+    const beginning = { trace: traceOf(sandbox), reversals: sandbox.read(reversals) };
+    return new StepTrial(
+      sandbox,
+      steps,
+      scenario,
+      await runAndListChanges(sandbox, solutionOf(steps[0]!, scenario)),
+      beginning,
+    );
   }
 
   /**
-   * The shortest end of the solution with which the lab can be finished; undefined if there is none. The learner may
-   * have run the first commands already. The stage's cluster stays as it is.
+   * The fewest final commands of the solution that let the learner finish the lab; undefined if none work. The learner
+   * may have run the first commands already. The sandbox's cluster does not change.
    */
   async remaining(): Promise<readonly string[] | undefined> {
-    const { stage, solution, setting } = this;
+    const { sandbox, solution, scenario } = this;
     const [step, ...later] = this.steps;
-    if (traceOf(stage) === this.beginning.trace) return solutionOf(step!, setting);
-    const toNow = stage.keep('now');
+    if (traceOf(sandbox) === this.beginning.trace) return solutionOf(step!, scenario);
+    const restore = sandbox.checkpoint('now');
     for (let from = solution.length; from >= 0; from--) {
-      await act(stage, solution.slice(from));
-      const failure = failedCheck(stage, step!) ?? (await deadEndIn(stage, later, (each) => wayThrough(each, setting)));
-      toNow();
-      if (!failure) return this.shownFrom(from);
+      await runAll(sandbox, solution.slice(from));
+      const failure =
+        failedCheck(sandbox, step!) ?? (await deadEndIn(sandbox, later, (each) => stepCommands(each, scenario)));
+      restore();
+      if (!failure) return this.commandsFrom(from);
     }
     return undefined;
   }
 
-  /** The step's commands from one of its changes on. Those that only read are included: they show the lesson. */
-  private shownFrom(change: number): readonly string[] {
+  /**
+   * The step's commands from `solution[change]` to the end. Read-only commands are included, because the learner should
+   * see their output.
+   */
+  private commandsFrom(change: number): readonly string[] {
     if (change === this.solution.length) return [];
-    const all = solutionOf(this.steps[0]!, this.setting);
+    const all = solutionOf(this.steps[0]!, this.scenario);
     const from = this.solution.slice(0, change + 1).reduce((at, command) => all.indexOf(command, at + 1), -1);
-    // The stage has the files of the solution, but the learner may not have written them yet.
+    // The sandbox has the files of the solution, but the learner may not have written them yet.
     return all.filter((command, at) => at >= from || writesFileFor(command, all.slice(from)));
   }
 
@@ -70,29 +89,29 @@ export class StepTrial {
    * from before the mistake, or the learner would not see what the lab describes. Otherwise the repair is `undo`.
    */
   async correction(): Promise<Correction | undefined> {
-    const { stage } = this;
-    const toMistake = stage.keep('mistake');
-    const repairs = stage.read(reversals).filter((command) => !this.beginning.reversals.includes(command));
+    const { sandbox } = this;
+    const restoreMistake = sandbox.checkpoint('mistake');
+    const repairs = sandbox.read(reversals).filter((command) => !this.beginning.reversals.includes(command));
     const byUndo = await this.byUndo();
-    const before = stage.read(partitionStates);
-    for (const repair of [waiting, ...repairs.slice(0, mostTries)]) {
-      toMistake();
-      await act(stage, [repair]);
-      if (byUndo && repair !== waiting && stage.read(partitionStates).join() !== before.join()) continue;
+    const before = sandbox.read(partitionStates);
+    for (const repair of [waitCommand, ...repairs.slice(0, maxTries)]) {
+      restoreMistake();
+      await runAll(sandbox, [repair]);
+      if (byUndo && repair !== waitCommand && sandbox.read(partitionStates).join() !== before.join()) continue;
       const remaining = await this.remaining();
       // If waiting is enough, the learner has only taken a slower way.
-      if (remaining) return { ...(repair !== waiting && byUndo), repair, remaining };
+      if (remaining) return { ...(repair !== waitCommand && byUndo), repair, remaining };
     }
     return byUndo;
   }
 
   private async byUndo(): Promise<Correction | undefined> {
-    const { stage } = this;
+    const { sandbox } = this;
     const recordsOf = (trace: string) => trace.slice(trace.indexOf('\n'));
-    for (let count = 1; count <= mostTries; count++) {
-      const words = stage.undo();
-      // Commands of earlier steps stay.
-      if (!words || !recordsOf(traceOf(stage)).startsWith(recordsOf(this.beginning.trace))) return undefined;
+    for (let count = 1; count <= maxTries; count++) {
+      const words = sandbox.undo();
+      // Do not undo commands of earlier steps.
+      if (!words || !recordsOf(traceOf(sandbox)).startsWith(recordsOf(this.beginning.trace))) return undefined;
       const remaining = await this.remaining();
       if (remaining)
         return { mistake: shellText(words), repair: `kafka-lab undo${count > 1 ? ` ${count}` : ''}`, remaining };

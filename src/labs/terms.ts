@@ -2,16 +2,16 @@ import { commandsOf, type Lab, type Part } from './lab';
 import { toolsIn } from './vetting';
 
 /** The facts about a lab that decide which terms it may use. */
-export type Teaching = Pick<Lab['front'], 'id' | 'title' | 'requires' | 'teaches'>;
+export type LabTerms = Pick<Lab['front'], 'id' | 'title' | 'requires' | 'teaches'>;
 
 /**
  * Terms and tools that a lab uses, but that neither the lab nor one that it requires has taught. Only terms that
- * another lab teaches are considered, and all tools.
+ * another lab teaches are checked. Tools are always checked.
  * @param others all labs; the lab itself may be among them
  */
-export function untaught(lab: Lab, others: readonly Teaching[]): readonly string[] {
-  const known = new Set(
-    teachers(lab.front, others)
+export function untaughtTerms(lab: Lab, others: readonly LabTerms[]): readonly string[] {
+  const taughtTerms = new Set(
+    withPrerequisites(lab.front, others)
       .flatMap(({ teaches }) => teaches.flat())
       .map(lower),
   );
@@ -20,11 +20,11 @@ export function untaught(lab: Lab, others: readonly Teaching[]): readonly string
     .filter(({ id }) => id !== lab.front.id)
     .flatMap(({ title, teaches }) => teaches.map((spellings) => ({ title, spellings })));
   const found = terms.flatMap(({ title, spellings }) => {
-    if (spellings.some((each) => known.has(lower(each)))) return [];
-    const used = spellings.find((each) => isIn(each, text));
+    if (spellings.some((each) => taughtTerms.has(lower(each)))) return [];
+    const used = spellings.find((each) => occursIn(each, text));
     return used === undefined ? [] : [`"${used}" is used before it was taught: by "${title}"`];
   });
-  const tools = toolsIn(commandsOf(lab).join('\n')).filter((name) => !known.has(name));
+  const tools = toolsIn(commandsOf(lab).join('\n')).filter((name) => !taughtTerms.has(name));
   return [
     ...new Set(found),
     ...tools.map((name) => `${name} is used before it was taught: "teaches" of no lab before has it`),
@@ -32,15 +32,19 @@ export function untaught(lab: Lab, others: readonly Teaching[]): readonly string
 }
 
 /** Required labs that do not exist. */
-export function unknownLabs(lab: Lab, others: readonly Teaching[]): readonly string[] {
+export function unknownLabs(lab: Lab, others: readonly LabTerms[]): readonly string[] {
   return lab.front.requires.filter((id) => !others.some((other) => other.id === id));
 }
 
 /** A lab, and all labs that it requires directly or indirectly. */
-function teachers(lab: Teaching, others: readonly Teaching[], seen: readonly string[] = []): readonly Teaching[] {
+function withPrerequisites(
+  lab: LabTerms,
+  others: readonly LabTerms[],
+  seen: readonly string[] = [],
+): readonly LabTerms[] {
   if (seen.includes(lab.id)) return [];
-  const before = lab.requires.flatMap((id) => others.filter((other) => other.id === id));
-  return [lab, ...before.flatMap((each) => teachers(each, others, [...seen, lab.id]))];
+  const prerequisites = lab.requires.flatMap((id) => others.filter((other) => other.id === id));
+  return [lab, ...prerequisites.flatMap((each) => withPrerequisites(each, others, [...seen, lab.id]))];
 }
 
 function proseOf(lab: Lab): string {
@@ -62,7 +66,7 @@ function proseOf(lab: Lab): string {
   ].join('\n');
 }
 
-function isIn(term: string, text: string): boolean {
+function occursIn(term: string, text: string): boolean {
   const escaped = term.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/\s+/g, '\\s+');
   return new RegExp(`(?<![\\w-])${escaped}s?(?![\\w-])`, 'i').test(text);
 }

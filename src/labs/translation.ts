@@ -23,9 +23,9 @@ export function translationOf(path: string, language: string): string {
 
 /** The translations in the folder of an original. */
 export function translationsOf(path: string): readonly string[] {
-  const begin = `${basename(path, '.md')}.`;
+  const prefix = `${basename(path, '.md')}.`;
   return readdirSync(dirname(path))
-    .filter((name) => name.startsWith(begin) && originalOf(name) === basename(path))
+    .filter((name) => name.startsWith(prefix) && originalOf(name) === basename(path))
     .filter((name) => languageOf(name) !== undefined)
     .map((name) => join(dirname(path), name));
 }
@@ -33,29 +33,29 @@ export function translationsOf(path: string): readonly string[] {
 /**
  * A lab in another language. Commands and checks come from the original. So do steps that the translation lacks.
  */
-export function translated(original: Lab, other: Lab): Lab {
+export function translated(original: Lab, translation: Lab): Lab {
   return {
-    front: { ...original.front, title: other.front.title },
-    intro: other.intro.length > 0 ? withBlocks(other.intro, original.intro) : original.intro,
+    front: { ...original.front, title: translation.front.title },
+    intro: translation.intro.length > 0 ? withBlocks(translation.intro, original.intro) : original.intro,
     steps: original.steps.map((step) => {
-      const found = other.steps.find(({ number }) => number === step.number);
-      return found ? translatedStep(step, found) : step;
+      const match = translation.steps.find(({ number }) => number === step.number);
+      return match ? translatedStep(step, match) : step;
     }),
-    after: other.after.length > 0 ? withBlocks(other.after, original.after) : original.after,
+    after: translation.after.length > 0 ? withBlocks(translation.after, original.after) : original.after,
   };
 }
 
-function translatedStep(step: Step, other: Step): Step {
+function translatedStep(step: Step, translation: Step): Step {
   return {
     ...step,
-    title: other.title,
-    parts: withBlocks(other.parts, step.parts),
+    title: translation.title,
+    parts: withBlocks(translation.parts, step.parts),
     hints: step.hints.map((hint, index) => {
-      const found = other.hints[index];
-      return found ? { ...hint, parts: withBlocks(found.parts, hint.parts) } : hint;
+      const match = translation.hints[index];
+      return match ? { ...hint, parts: withBlocks(match.parts, hint.parts) } : hint;
     }),
-    solution: step.solution && (other.solution ? withBlocks(other.solution, step.solution) : step.solution),
-    after: withBlocks(other.after, step.after),
+    solution: step.solution && (translation.solution ? withBlocks(translation.solution, step.solution) : step.solution),
+    after: withBlocks(translation.after, step.after),
   };
 }
 
@@ -70,45 +70,45 @@ function withBlocks(prose: readonly Part[], original: readonly Part[]): readonly
       // The translation has the output in its own language. It fits only if the commands are the original's.
       return group ? [isDeepStrictEqual(blocks([group]), blocks([part])) ? part : group] : [];
     }
-    const asked = questions[nextQuestion++];
-    if (!asked) return [];
-    const choices = asked.choices.map((choice, at) => ({ ...choice, text: part.choices[at]?.text ?? choice.text }));
-    return [{ ...asked, markdown: part.markdown, choices }];
+    const question = questions[nextQuestion++];
+    if (!question) return [];
+    const choices = question.choices.map((choice, at) => ({ ...choice, text: part.choices[at]?.text ?? choice.text }));
+    return [{ ...question, markdown: part.markdown, choices }];
   });
 }
 
 /** Differences between a translation and its original: in steps, commands, checks or choices. */
-export function drift(original: Lab, other: Lab): readonly Problem[] {
+export function translationProblems(original: Lab, translation: Lab): readonly Problem[] {
   const problems: Problem[] = [];
-  const note = (line: number, message: string) => problems.push({ line, message });
+  const report = (line: number, message: string) => problems.push({ line, message });
   const compare = (line: number, what: string, one: unknown, two: unknown) => {
-    if (JSON.stringify(one) !== JSON.stringify(two)) note(line, `${what} not those of the original`);
+    if (JSON.stringify(one) !== JSON.stringify(two)) report(line, `${what} not those of the original`);
   };
-  if (other.front.id !== original.front.id) note(1, `its id is not the original's, ${original.front.id}`);
-  compare(1, 'blocks before the first step are', blocks(original.intro), blocks(other.intro));
-  compare(1, 'blocks after the last step are', blocks(original.after), blocks(other.after));
+  if (translation.front.id !== original.front.id) report(1, `its id is not the original's, ${original.front.id}`);
+  compare(1, 'blocks before the first step are', blocks(original.intro), blocks(translation.intro));
+  compare(1, 'blocks after the last step are', blocks(original.after), blocks(translation.after));
   for (const step of original.steps) {
-    const found = other.steps.find(({ number }) => number === step.number);
-    if (!found) {
-      note(1, `step ${step.number} is missing: "${step.title}"`);
+    const match = translation.steps.find(({ number }) => number === step.number);
+    if (!match) {
+      report(1, `step ${step.number} is missing: "${step.title}"`);
       continue;
     }
-    const { line } = found;
-    compare(line, 'console blocks are', blocks(step.parts), blocks(found.parts));
-    compare(line, 'checks are', texts(step.checks), texts(found.checks));
-    compare(line, 'commands of its setup are', step.setup, found.setup);
+    const { line } = match;
+    compare(line, 'console blocks are', blocks(step.parts), blocks(match.parts));
+    compare(line, 'checks are', texts(step.checks), texts(match.checks));
+    compare(line, 'commands of its setup are', step.setup, match.setup);
     compare(
       line,
       'blocks of the solution are',
       step.solution && blocks(step.solution),
-      found.solution && blocks(found.solution),
+      match.solution && blocks(match.solution),
     );
-    compare(line, 'blocks of its section After are', blocks(step.after), blocks(found.after));
-    compare(line, 'hints are', step.hints.map(hintShape), found.hints.map(hintShape));
-    compare(line, 'questions are', questionsOf(step).map(questionShape), questionsOf(found).map(questionShape));
+    compare(line, 'blocks of its section After are', blocks(step.after), blocks(match.after));
+    compare(line, 'hints are', step.hints.map(hintKey), match.hints.map(hintKey));
+    compare(line, 'questions are', questionsOf(step).map(questionKey), questionsOf(match).map(questionKey));
   }
-  for (const { number, line } of other.steps)
-    if (!original.steps.some((step) => step.number === number)) note(line, `the original has no step ${number}`);
+  for (const { number, line } of translation.steps)
+    if (!original.steps.some((step) => step.number === number)) report(line, `the original has no step ${number}`);
   return problems;
 }
 
@@ -118,11 +118,11 @@ function blocks(parts: readonly Part[]): unknown {
   );
 }
 
-function hintShape({ condition, parts, when }: Step['hints'][number]): unknown {
+function hintKey({ condition, parts, when }: Step['hints'][number]): unknown {
   return [condition?.text, blocks(parts), when];
 }
 
-function questionShape({ choices, value }: Question): unknown {
+function questionKey({ choices, value }: Question): unknown {
   return [choices.map(({ isRight }) => isRight), value?.text];
 }
 

@@ -1,37 +1,40 @@
 import { consoleText } from './consoleText';
-import { blockFor, type ConsoleBlock, type ConsoleGroup, type Setting } from './lab';
-import { isComparedIn, type PlayedBlock, trimmed } from './play';
+import { blockFor, type ConsoleBlock, type ConsoleGroup, type Scenario } from './lab';
 import { readConsoleGroups } from './readLab';
+import { type BlockOutput, isComparedIn, trimmed } from './runBlocks';
 
-/** The output of a play in one setting, block by block. */
-export interface PlayedSetting extends Setting {
-  readonly blocks: readonly PlayedBlock[];
+/** The output of a run in one scenario, block by block. */
+export interface ScenarioOutput extends Scenario {
+  readonly blocks: readonly BlockOutput[];
 }
 
 /**
  * A file's text with the printed answers. If profiles print different answers, a block for the other profiles follows
  * the first one.
  */
-export function updatedText(text: string, groups: readonly ConsoleGroup[], played: readonly PlayedSetting[]): string {
+export function updatedText(text: string, groups: readonly ConsoleGroup[], results: readonly ScenarioOutput[]): string {
   let updated = text;
-  for (const group of [...groups].reverse()) updated = withGroup(updated, group, played);
+  for (const group of [...groups].reverse()) updated = withGroup(updated, group, results);
   return updated;
 }
 
-function withGroup(text: string, group: ConsoleGroup, played: readonly PlayedSetting[]): string {
+function withGroup(text: string, group: ConsoleGroup, results: readonly ScenarioOutput[]): string {
   const contents = new Map<ConsoleBlock, { readonly content: string; readonly profiles: string[] }[]>();
-  for (const { profile, variant, blocks } of played) {
+  for (const { profile, variant, blocks } of results) {
     const block = blockFor(group, { profile, variant });
     const found = block && blocks.find((each) => each.block.start === block.start);
     if (!found || !isComparedIn({ profile, variant }, block)) continue;
     const content = consoleText(
-      block.entries.map(({ command, answer }, index) => ({ command, answer: kept(answer, found.answers[index]!) })),
+      block.entries.map(({ command, answer }, index) => ({
+        command,
+        answer: updatedAnswer(answer, found.answers[index]!),
+      })),
     );
-    const known = contents.get(block) ?? [];
-    contents.set(block, known);
-    const same = known.find((each) => each.content === content);
+    const outputs = contents.get(block) ?? [];
+    contents.set(block, outputs);
+    const same = outputs.find((each) => each.content === content);
     if (same) same.profiles.push(profile);
-    else known.push({ content, profiles: [profile] });
+    else outputs.push({ content, profiles: [profile] });
   }
   let updated = text;
   for (const [block, versions] of [...contents].sort(([one], [other]) => other.start - one.start)) {
@@ -45,7 +48,7 @@ function withGroup(text: string, group: ConsoleGroup, played: readonly PlayedSet
 }
 
 /** An answer stays as it is if it differs only in blanks at the ends of lines. */
-function kept(answer: string, printed: string): string {
+function updatedAnswer(answer: string, printed: string): string {
   return trimmed(answer) === trimmed(printed) ? answer : trimmed(printed);
 }
 

@@ -1,9 +1,9 @@
 import { tools } from '../tools/registry';
 
 /** Commands that can feed a tool's standard input, and that start no other program. */
-const feeders: ReadonlySet<string> = new Set(['echo', 'printf', 'cat', 'true', 'false']);
+const inputCommands: ReadonlySet<string> = new Set(['echo', 'printf', 'cat', 'true', 'false']);
 /** Characters without a meaning for a shell. All others must be quoted. */
-const plainSign = /[\w@%+=:,./-]/;
+const plainChar = /[\w@%+=:,./-]/;
 const plainName = /^\w[\w.-]*$/;
 /** The slashes in NAME://host:port are not part of a path. */
 const listenerScheme = /(?<=^(?:advertised\.)?listeners=.*\w):\/\//g;
@@ -50,7 +50,7 @@ function objectionToCall([name = '', ...args]: readonly string[]): Objection | u
   // printf -v could set PATH, and bash runs commands in the index of a variable's name. %n sets a variable, too.
   if (name === 'printf' && (args[0]?.startsWith('-v') || args.some((each) => /%[-+ #'\d.*hjlLtz]*n/.test(each))))
     return 'sets a variable of the shell';
-  if (feeders.has(name)) {
+  if (inputCommands.has(name)) {
     const file = name === 'cat' ? args.find((each) => !plainName.test(each)) : undefined;
     return file === undefined ? undefined : `reads ${file}, which is not a file beside it`;
   }
@@ -68,7 +68,7 @@ export function toolsIn(command: string): readonly string[] {
   return [...new Set(names.filter((name) => Object.hasOwn(tools, name)))];
 }
 
-/** The words, separators and redirections of a command. Returns the reason if only a shell can find them. */
+/** The words, separators and redirections of a command. Returns the reason if only a shell can parse the command. */
 export function tokensOf(command: string): readonly Token[] | Objection {
   const tokens: Token[] = [];
   let word: string | undefined;
@@ -98,8 +98,8 @@ export function tokensOf(command: string): readonly Token[] | Objection {
       end();
       tokens.push({ kind: 'separator', text: separator });
       at += separator.length;
-    } else if (plainSign.test(text[at]!)) {
-      // NAME=value before a command would change the command's environment. A lab may only say where it runs.
+    } else if (plainChar.test(text[at]!)) {
+      // NAME=value before a command would change the command's environment. A lab may set only KAFKA_LAB_FROM.
       if (text[at] === '=' && word !== undefined && word !== 'KAFKA_LAB_FROM' && isFirst(tokens))
         return `sets ${word} for what it calls`;
       word = (word ?? '') + text[at]!;

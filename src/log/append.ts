@@ -7,10 +7,10 @@ import { codecNumber, compress, decompress } from '../protocol/compression';
 import { type Failure, failure } from '../protocol/errors';
 import type { Acks } from '../protocol/fields';
 import { batchSize } from '../protocol/recordBatch';
-import { acknowledge, confirmationOf, type WrittenPlace } from './confirmation';
+import { acknowledge, confirmationOf, type WritePosition } from './confirmation';
 import { checkProducer } from './producerChecks';
 import { effectiveMinIsr, replicate } from './replication';
-import { placeOfNext } from './segments';
+import { nextBatchPosition } from './segments';
 import { checksumOf } from './storedBatch';
 import { type InvalidRecords, validateRecords } from './validate';
 
@@ -32,17 +32,17 @@ export interface ProducedBatch {
 }
 
 /** The position of an appended batch. */
-export interface Appended {
-  readonly place: WrittenPlace;
+export interface AppendResult {
+  readonly place: WritePosition;
   /** The time at which the leader wrote the batch, ms, if the records got that time. */
   readonly logAppendTimeMs?: number;
-  /** `waiting`: with its acks, more replicas must fetch the batch first. */
+  /** `waiting`: the write has acks=all, and more replicas must fetch the batch first. */
   readonly status: 'written' | 'waiting';
 }
 
 /**
  * A leader appends a batch (ReplicaManager.appendRecords, Partition.appendRecordsToLeader), and the followers fetch it
- * at once. The caller must check that the leader is alive. An error leaves the log unchanged, except for
+ * immediately. The caller must check that the leader is alive. An error leaves the log unchanged, except for
  * NOT_ENOUGH_REPLICAS_AFTER_APPEND.
  */
 export function appendBatch(
@@ -51,7 +51,7 @@ export function appendBatch(
   acks: Acks,
   batch: ProducedBatch,
   acknowledgementIsLost = false,
-): Appended | Failure | InvalidRecords {
+): AppendResult | Failure | InvalidRecords {
   if (acks === -1 && partition.isr.length < effectiveMinIsr(turn, partition)) return failure('NOT_ENOUGH_REPLICAS');
   if (batchSize(batch) > maxMessageBytes(turn, partition)) return failure('MESSAGE_TOO_LARGE');
   // UnifiedLog.append: a batch must fit into one segment.
@@ -59,16 +59,16 @@ export function appendBatch(
     return failure('RECORD_LIST_TOO_LARGE');
   const invalid = batch.control === 'none' ? validateRecords(turn, partition, batch) : undefined;
   if (invalid) return invalid;
-  const known = checkProducer(turn, partition, batch);
-  if (known && 'errorCode' in known) return known;
+  const duplicate = checkProducer(turn, partition, batch);
+  if (duplicate && 'errorCode' in duplicate) return duplicate;
   // Even a batch that the log already has can raise the high watermark.
-  if (known) replicate(turn, partition);
-  const stored = known ?? append(turn, partition, acks, batch, acks === 1 && !acknowledgementIsLost);
+  if (duplicate) replicate(turn, partition);
+  const stored = duplicate ?? append(turn, partition, acks, batch, acks === 1 && !acknowledgementIsLost);
   const { leaderEpoch, baseOffset, lastOffset } = stored;
   const { topicId, partition: number, leader } = partition;
   const place = { topicId, partition: number, leader, leaderEpoch, baseOffset, endOffset: lastOffset + 1 };
   // For a duplicate Kafka reports the timestamp of the first copy, whatever its type.
-  const time = known || stored.hasAppendTime ? { logAppendTimeMs: stored.maxTimestampMs } : {};
+  const time = duplicate || stored.hasAppendTime ? { logAppendTimeMs: stored.maxTimestampMs } : {};
   const written = { place, ...time, status: 'written' } as const;
   if (acks !== -1) return written;
   const outcome = confirmationOf(turn, place);
@@ -82,19 +82,19 @@ export function appendBatch(
  * message.max.bytes.
  */
 function maxMessageBytes(view: ClusterView, { topic, leader }: Partition): number {
-  const ofTopic = view.configs('topic', topic).get('max.message.bytes');
-  return Number(ofTopic ?? brokerConfig(view, view.node(leader), 'message.max.bytes'));
+  const topicLimit = view.configs('topic', topic).get('max.message.bytes');
+  return Number(topicLimit ?? brokerConfig(view, view.node(leader), 'message.max.bytes'));
 }
 
 /** The leader compresses the batch again if the topic's compression.type differs from the producer's codec. */
 function recompressed(config: LogConfig, batch: ProducedBatch): ProducedBatch {
-  const wanted = config.text('compression.type');
-  const { compression: given = 0, checksum, records, ...header } = batch;
-  const type = wanted === 'uncompressed' ? 'none' : wanted;
-  if (wanted === 'producer') return batch;
+  const topicCodec = config.text('compression.type');
+  const { compression: producerCodec = 0, checksum, records, ...header } = batch;
+  const type = topicCodec === 'uncompressed' ? 'none' : topicCodec;
+  if (topicCodec === 'producer') return batch;
   const compression = codecNumber(type);
-  if (compression === given || batch.control !== 'none') return batch;
-  return { ...header, compression, records: compress(compression, decompress(given, records)) };
+  if (compression === producerCodec || batch.control !== 'none') return batch;
+  return { ...header, compression, records: compress(compression, decompress(producerCodec, records)) };
 }
 
 function append(
@@ -110,7 +110,7 @@ function append(
   const { recordCount, records } = header;
   const hasAppendTime = config.text('message.timestamp.type') === 'LogAppendTime';
   const maxTimestampMs = hasAppendTime ? turn.nowMs : header.maxTimestampMs;
-  const placed = {
+  const withOffsets = {
     ...header,
     maxTimestampMs,
     hasAppendTime,
@@ -120,12 +120,12 @@ function append(
     baseOffset: log.endOffset,
     lastOffset: log.endOffset + recordCount - 1,
   };
-  const place = placeOfNext(turn, partition, log, { bytes: batchSize({ records }), maxTimestampMs });
+  const place = nextBatchPosition(turn, partition, log, { bytes: batchSize({ records }), maxTimestampMs });
   const stored: StoredBatch = {
-    ...placed,
+    ...withOffsets,
     ...place,
     acks,
-    checksum: (!hasAppendTime && checksum) || checksumOf(placed),
+    checksum: (!hasAppendTime && checksum) || checksumOf(withOffsets),
   };
   turn.keepBatch(partition, stored);
   turn.emit({

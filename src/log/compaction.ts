@@ -3,20 +3,20 @@ import { type CleanedBatch, emptyLog, type ReplicaLog } from '../model/log';
 import { LogConfig } from '../model/logConfig';
 import type { ClusterView, Turn } from '../model/turn';
 import { intactRecords } from '../protocol/intactRecords';
-import { batchesOf, EndMarkers, readableEnd, transactional } from './read';
+import { batchesOf, EndMarkers, readableEnd, transactionalBatches } from './read';
 import { RecordFilter } from './recordFilter';
 import { replicateFrom } from './replication';
 import { activeSegment, type Segment, segmentsOf } from './segments';
 
 /** The segments of a log from the cleaner's view (LogCleanerManager.cleanableOffsets, LogToClean). */
-interface Dirt {
+interface CleanableRange {
   readonly firstDirtyOffset: number;
   readonly cleanBytes: number;
-  /** Closed segments after that offset that consumers can read completely. */
+  /** Closed segments after `firstDirtyOffset` that consumers can read completely. */
   readonly dirty: readonly Segment[];
 }
 
-function dirtOf(view: ClusterView, partition: Partition, log: ReplicaLog): Dirt {
+function cleanableRange(view: ClusterView, partition: Partition, log: ReplicaLog): CleanableRange {
   const firstDirtyOffset = firstDirty(log);
   const stableEnd = readableEnd(view, partition, 'read_committed');
   let cleanBytes = 0;
@@ -44,23 +44,23 @@ export function cleanableMs(view: ClusterView, partition: Partition, log: Replic
   if (activeSegment(view, partition, log).baseOffset <= firstDirty(log)) return Number.POSITIVE_INFINITY;
   const minLagMs = config.number('min.compaction.lag.ms');
   const minRatio = config.number('min.cleanable.dirty.ratio');
-  const { cleanBytes, dirty } = dirtOf(view, partition, log);
+  const { cleanBytes, dirty } = cleanableRange(view, partition, log);
   let readyMs = 0;
   let dirtyBytes = 0;
-  let enoughMs = Number.POSITIVE_INFINITY;
+  let ratioReachedMs = Number.POSITIVE_INFINITY;
   for (const { bytes, maxTimestampMs } of dirty) {
     // A later segment can become old enough only after the ones before it.
     if (minLagMs > 0) readyMs = Math.max(readyMs, maxTimestampMs + minLagMs);
     dirtyBytes += bytes;
     if (dirtyBytes / (cleanBytes + dirtyBytes) <= minRatio) continue;
-    enoughMs = readyMs;
+    ratioReachedMs = readyMs;
     break;
   }
   const [first] = dirty;
-  if (!first) return enoughMs;
+  if (!first) return ratioReachedMs;
   const oldestMs = Math.min(...dirty.map(({ firstTimestampMs }) => firstTimestampMs).filter((ms) => ms > 0));
-  const tooLongMs = oldestMs + config.number('max.compaction.lag.ms') + 1;
-  return Math.min(enoughMs, Math.max(tooLongMs, minLagMs > 0 ? first.maxTimestampMs + minLagMs : 0));
+  const maxLagReachedMs = oldestMs + config.number('max.compaction.lag.ms') + 1;
+  return Math.min(ratioReachedMs, Math.max(maxLagReachedMs, minLagMs > 0 ? first.maxTimestampMs + minLagMs : 0));
 }
 
 /**
@@ -71,28 +71,28 @@ export function clean(turn: Turn, partition: Partition): void {
   const before = turn.replicaLogs(partition);
   const log = before.get(partition.leader) ?? emptyLog(partition.leader);
   const config = new LogConfig(turn, partition.topic, partition.leader);
-  const { firstDirtyOffset, dirty } = dirtOf(turn, partition, log);
+  const { firstDirtyOffset, dirty } = cleanableRange(turn, partition, log);
   const minLagMs = config.number('min.compaction.lag.ms');
-  const young = minLagMs > 0 ? dirty.findIndex((each) => each.maxTimestampMs > turn.nowMs - minLagMs) : -1;
-  const endOffset = (young === -1 ? dirty : dirty.slice(0, young)).at(-1)?.endOffset;
+  const firstTooNew = minLagMs > 0 ? dirty.findIndex((each) => each.maxTimestampMs > turn.nowMs - minLagMs) : -1;
+  const endOffset = (firstTooNew === -1 ? dirty : dirty.slice(0, firstTooNew)).at(-1)?.endOffset;
   if (endOffset === undefined) return;
-  const markers = new EndMarkers(transactional(turn, partition, log));
+  const markers = new EndMarkers(transactionalBatches(turn, partition, log));
   const filter = new RecordFilter(turn, partition, log, {
     lastOffsets: lastOffsets(turn, partition, log, firstDirtyOffset, endOffset, markers),
     endOffset,
     deleteRetentionMs: config.number('delete.retention.ms'),
-    tombstonesUntilMs: tombstonesUntil(turn, partition, log, firstDirtyOffset, config),
+    tombstonesUntilMs: tombstoneCutoffMs(turn, partition, log, firstDirtyOffset, config),
     isAborted: (batch) => markers.isAborted(batch),
   });
   // This log has diverged from a cleaned one, so it may still have records that the cleaning removed.
-  const isFork = turn.lastCleaning(partition) > (log.cleaned?.cleaning ?? -1);
+  const hasDiverged = turn.lastCleaning(partition) > (log.cleaned?.cleaning ?? -1);
   let records = 0;
   const changes: CleanedBatch[] = [];
   for (const batch of batchesOf(turn, partition, log, log.firstSegment)) {
-    if (batch.baseOffset >= endOffset && !isFork) break;
-    const left = batch.baseOffset < endOffset ? filter.filter(batch) : undefined;
-    if (left) records += batch.recordCount - Math.max(0, left.recordCount);
-    if (left ?? isFork) changes.push(left ?? batch);
+    if (batch.baseOffset >= endOffset && !hasDiverged) break;
+    const cleanedBatch = batch.baseOffset < endOffset ? filter.filter(batch) : undefined;
+    if (cleanedBatch) records += batch.recordCount - Math.max(0, cleanedBatch.recordCount);
+    if (cleanedBatch ?? hasDiverged) changes.push(cleanedBatch ?? batch);
   }
   for (const change of changes) turn.keepCleanedBatch(partition, change);
   const segments = groupedSegments(turn, partition, log, endOffset, config.number('segment.bytes'));
@@ -124,8 +124,8 @@ function lastOffsets(
   return last;
 }
 
-/** Before KIP-534, segments younger than this (ms) keep their tombstones. */
-function tombstonesUntil(
+/** Before KIP-534, segments newer than this timestamp (ms) keep their tombstones. */
+function tombstoneCutoffMs(
   view: ClusterView,
   partition: Partition,
   log: ReplicaLog,
@@ -146,13 +146,13 @@ function groupedSegments(
   partition: Partition,
   log: ReplicaLog,
   endOffset: number,
-  mostBytes: number,
+  maxBytes: number,
 ): readonly number[] {
   const bases: number[] = [];
   let bytes = 0;
   for (const segment of segmentsOf(view, partition, log)) {
     if (segment.baseOffset >= endOffset) break;
-    if (bases.length === 0 || bytes + segment.bytes > mostBytes) {
+    if (bases.length === 0 || bytes + segment.bytes > maxBytes) {
       bases.push(segment.baseOffset);
       bytes = 0;
     }

@@ -5,8 +5,8 @@ import type { ClusterView, Turn } from '../model/turn';
 import { replicateFrom } from './replication';
 
 /**
- * A leader deletes its records below an offset (Partition.deleteRecordsOnLeader). -1 stands for the high watermark,
- * which is also the limit. Followers delete them when they fetch.
+ * A leader deletes its records below an offset (Partition.deleteRecordsOnLeader). -1 means the high watermark, which is
+ * also the limit. Followers delete them when they fetch.
  * @returns the offset below which the records are deleted; undefined if it is out of range
  */
 export function raiseLogStart(turn: Turn, partition: Partition, beforeOffset: number): number | undefined {

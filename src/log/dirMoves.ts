@@ -4,8 +4,8 @@ import { isHeartbeating } from '../model/liveness';
 import { emptyLog } from '../model/log';
 import type { AssignReplicasToDirsRecord, FutureReplica } from '../model/replicaDirs';
 import type { ClusterView, Turn } from '../model/turn';
-import { bytesAtOnce, pauseMs } from './replicationThrottle';
-import { bytesOfLog, placesOf } from './segments';
+import { allowedBurst, pauseMs } from './replicationThrottle';
+import { batchPositions, bytesOfLog } from './segments';
 
 /** A broker's unfinished copies of its replicas in other directories, by topic and partition. */
 export function copiesOn(view: ClusterView, brokerId: number): readonly FutureReplica[] {
@@ -20,8 +20,9 @@ export function stateOfCopy(view: ClusterView, copy: FutureReplica): { readonly 
 }
 
 /**
- * Cluster time (ms) at which a broker continues its copies. Its quota decides, which the broker checks before a fetch
- * and not during it. Undefined if it has no copies or does not run. In KRaft a controller must be available too.
+ * Cluster time (ms) at which a broker continues its copies. The time depends on the quota. The broker checks the quota
+ * before a fetch, not during it. Undefined if it has no copies or does not run. In KRaft a controller must be available
+ * too.
  */
 export function nextCopyMs(view: ClusterView, broker: ClusterNode): number | undefined {
   const copies = copiesOn(view, broker.id);
@@ -33,32 +34,32 @@ export function nextCopyMs(view: ClusterView, broker: ClusterNode): number | und
 
 /**
  * A broker copies replicas into other directories, one after the other, until its quota stops it
- * (kafka.server.ReplicaAlterLogDirsThread). A complete copy replaces the replica. With ZooKeeper this happens at once.
- * In KRaft it happens with the next fetch, because the broker informs the controller first.
+ * (kafka.server.ReplicaAlterLogDirsThread). A complete copy replaces the replica. With ZooKeeper this happens
+ * immediately. In KRaft it happens with the next fetch, because the broker informs the controller first.
  */
 export function copyReplicas(turn: Turn, broker: ClusterNode): void {
   const copies = copiesOn(turn, broker.id);
   const fetchMaxBytes = Number(brokerConfig(turn, broker, 'replica.fetch.max.bytes'));
-  const atOnce = bytesAtOnce(copyRate(turn, broker));
+  const burstBytes = allowedBurst(copyRate(turn, broker));
   // Copies that have begun come first.
-  const line = [true, false].flatMap((begun) => copies.filter(({ endOffset }) => endOffset > 0 === begun));
+  const queue = [true, false].flatMap((begun) => copies.filter(({ endOffset }) => endOffset > 0 === begun));
   let copiedBytes = 0;
-  for (const [index, copy] of line.entries()) {
-    const { endOffset, bytes, isWhole } = fetch(turn, copy, Math.max(fetchMaxBytes, atOnce - copiedBytes));
+  for (const [index, copy] of queue.entries()) {
+    const { endOffset, bytes, isWhole } = fetch(turn, copy, Math.max(fetchMaxBytes, burstBytes - copiedBytes));
     copiedBytes += bytes;
-    const isStopped = !isWhole || copiedBytes > atOnce;
-    const isDone = isWhole && !(isStopped && turn.controller.partitions.knowsDirs);
-    if (isDone) takePlace(turn, copy);
-    if (!isStopped) continue;
+    const isThrottled = !isWhole || copiedBytes > burstBytes;
+    const isDone = isWhole && !(isThrottled && turn.controller.partitions.knowsDirs);
+    if (isDone) replaceWithCopy(turn, copy);
+    if (!isThrottled) continue;
     // The quota is for the whole broker, so the next copy waits for the bytes of this one.
-    const next = isDone ? line[index + 1] : { ...copy, endOffset };
+    const next = isDone ? queue[index + 1] : { ...copy, endOffset };
     if (next) assign(turn, next, { future: { endOffset: next.endOffset, copiedMs: turn.nowMs, copiedBytes } });
     return;
   }
 }
 
 /** Replaces the replica with its complete copy. */
-function takePlace(turn: Turn, copy: FutureReplica): void {
+function replaceWithCopy(turn: Turn, copy: FutureReplica): void {
   const { partition, log } = sourceOf(turn, copy);
   const before = turn.replicaLogs(partition).get(copy.brokerId);
   assign(turn, copy, { moved: true });
@@ -69,17 +70,18 @@ function takePlace(turn: Turn, copy: FutureReplica): void {
 function assign(
   turn: Turn,
   { brokerId, topicId, dir, partition }: FutureReplica,
-  how: Pick<AssignReplicasToDirsRecord, 'moved' | 'future'>,
+  fields: Pick<AssignReplicasToDirsRecord, 'moved' | 'future'>,
 ): void {
-  turn.emit({ type: 'AssignReplicasToDirsRecord', brokerId, topicId, dir, partitions: [partition], ...how });
+  turn.emit({ type: 'AssignReplicasToDirsRecord', brokerId, topicId, dir, partitions: [partition], ...fields });
 }
 
-/** Fetches the rest of a log, or as many batches as fit into `most` bytes, but at least one. */
-function fetch(view: ClusterView, copy: FutureReplica, most: number) {
+/** Fetches the rest of a log, or as many batches as fit into `maxBytes` bytes, but at least one. */
+function fetch(view: ClusterView, copy: FutureReplica, maxBytes: number) {
   const { partition, log } = sourceOf(view, copy);
   let bytes = 0;
-  for (const batch of placesOf(view, partition, log, Math.max(copy.endOffset, log.firstSegment))) {
-    if (bytes > 0 && bytes + batch.bytes > most) return { endOffset: batch.baseOffset, bytes: most, isWhole: false };
+  for (const batch of batchPositions(view, partition, log, Math.max(copy.endOffset, log.firstSegment))) {
+    if (bytes > 0 && bytes + batch.bytes > maxBytes)
+      return { endOffset: batch.baseOffset, bytes: maxBytes, isWhole: false };
     bytes += batch.bytes;
   }
   return { endOffset: log.endOffset, bytes, isWhole: true };

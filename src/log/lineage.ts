@@ -22,7 +22,10 @@ export function epochRanges(
     .filter((range) => range.startOffset < range.endOffset);
 }
 
-/** The lineage after records of `epoch` were appended at `offset`. */
+/**
+ * A lineage lists a log's leader epochs with their start offsets. Returns the lineage after records of `epoch` were
+ * appended at `offset`.
+ */
 export function extend(lineage: readonly EpochStart[], epoch: number, offset: number): readonly EpochStart[] {
   const last = lineage.at(-1);
   return last !== undefined && last.epoch >= epoch ? lineage : [...lineage, { epoch, startOffset: offset }];
@@ -41,20 +44,20 @@ export function truncate(lineage: readonly EpochStart[], endOffset: number): rea
 export function commonEndOffset(leader: ReplicaLog, follower: ReplicaLog): number {
   const shortest = Math.min(leader.endOffset, follower.endOffset);
   for (let index = 0; ; index++) {
-    const [theirs, mine] = [leader.lineage[index], follower.lineage[index]];
+    const [leaderEntry, followerEntry] = [leader.lineage[index], follower.lineage[index]];
     if (
-      theirs !== undefined &&
-      mine !== undefined &&
-      theirs.epoch === mine.epoch &&
-      theirs.startOffset === mine.startOffset
+      leaderEntry !== undefined &&
+      followerEntry !== undefined &&
+      leaderEntry.epoch === followerEntry.epoch &&
+      leaderEntry.startOffset === followerEntry.startOffset
     )
       continue;
-    return Math.min(shortest, theirs?.startOffset ?? shortest, mine?.startOffset ?? shortest);
+    return Math.min(shortest, leaderEntry?.startOffset ?? shortest, followerEntry?.startOffset ?? shortest);
   }
 }
 
 /** Whether a log has the entry with this epoch and offset. */
-export function holds(log: ReplicaLog, epoch: number, offset: number): boolean {
+export function hasEntry(log: ReplicaLog, epoch: number, offset: number): boolean {
   return offset >= log.startOffset && epochAt(log, offset) === epoch;
 }
 
@@ -72,9 +75,9 @@ export function knownEpochs(
   { lineage, startOffset, endOffset }: ReplicaLog,
   leaderEpoch: number,
 ): readonly [EpochStart, ...EpochStart[]] {
-  const own = { epoch: leaderEpoch, startOffset: endOffset };
-  const all = (lineage.at(-1)?.epoch ?? -1) < leaderEpoch ? [...lineage, own] : lineage;
-  const [first = own, ...later] = all.slice(
+  const currentEpoch = { epoch: leaderEpoch, startOffset: endOffset };
+  const all = (lineage.at(-1)?.epoch ?? -1) < leaderEpoch ? [...lineage, currentEpoch] : lineage;
+  const [first = currentEpoch, ...later] = all.slice(
     Math.max(
       0,
       all.findLastIndex((each) => each.startOffset <= startOffset),

@@ -6,7 +6,7 @@ import type { ClusterView } from '../model/turn';
 import { endMarkerEpoch } from '../protocol/endMarker';
 import { type Failure, failure } from '../protocol/errors';
 import { decodeRecords } from '../protocol/records';
-import { holds } from './lineage';
+import { hasEntry } from './lineage';
 import { leaderLog } from './read';
 import { markerEpoch } from './storedBatch';
 
@@ -15,12 +15,12 @@ import { markerEpoch } from './storedBatch';
  */
 const rememberedBatches = 5;
 /** How many batches are read first. More are read only if the leader's log has too few of these. */
-const latestBatches = 2 * rememberedBatches;
+const firstReadLimit = 2 * rememberedBatches;
 const int32Range = 2 ** 31;
 
 /** The fields that are checked before a batch gets its position in the log. */
-type NewBatch = Omit<StoredBatch, 'baseOffset' | 'lastOffset' | 'leaderEpoch' | 'acks' | UnknownYet>;
-type UnknownYet = 'compression' | 'hasAppendTime' | 'deleteHorizonMs' | 'segment' | 'position' | 'checksum';
+type NewBatch = Omit<StoredBatch, 'baseOffset' | 'lastOffset' | 'leaderEpoch' | 'acks' | FieldsSetOnAppend>;
+type FieldsSetOnAppend = 'compression' | 'hasAppendTime' | 'deleteHorizonMs' | 'segment' | 'position' | 'checksum';
 
 /** A leader's state of a producer when a new batch arrives (ProducerStateEntry). */
 export interface RememberedProducer {
@@ -33,13 +33,21 @@ export interface RememberedProducer {
 }
 
 /**
- * Whether a replica has forgotten the producer of its last batch (ProducerStateManager.removeExpiredProducers). It
- * checks only at intervals, so it detects a duplicate of a batch with old timestamps.
+ * Whether a replica has removed the state of a producer whose newest batch is `last`
+ * (ProducerStateManager.removeExpiredProducers). The replica checks only at intervals. Until the next check it still
+ * detects duplicates, even with old timestamps.
  */
-export function isForgotten(view: ClusterView, partition: Partition, brokerId: number, last: StoredBatch): boolean {
+export function isProducerExpired(
+  view: ClusterView,
+  partition: Partition,
+  brokerId: number,
+  last: StoredBatch,
+): boolean {
   const configMs = (name: string) => brokerConfigMs(view, view.node(brokerId), name);
-  const own = 'producer.id.expiration.ms';
-  const endMs = last.maxTimestampMs + configMs(own in view.profile.defaults ? own : 'transactional.id.expiration.ms');
+  const expiryConfig = 'producer.id.expiration.ms';
+  const endMs =
+    last.maxTimestampMs +
+    configMs(expiryConfig in view.profile.defaults ? expiryConfig : 'transactional.id.expiration.ms');
   if (view.nowMs < endMs) return false;
   const runningMs = view.nowMs - (view.node(brokerId)?.processSinceMs ?? 0);
   const checkMs = view.nowMs - (runningMs % configMs('producer.id.expiration.check.interval.ms'));
@@ -58,15 +66,15 @@ export function rememberedProducer(
   const log = { ...leaderLog(view, partition), startOffset: 0 };
   const find = (limit: number) => {
     const found = view.producerBatches(partition, producerId, limit);
-    const held = found.filter((batch) => holds(log, batch.leaderEpoch, batch.baseOffset));
+    const held = found.filter((batch) => hasEntry(log, batch.leaderEpoch, batch.baseOffset));
     return { held, isComplete: found.length < limit || held.length >= rememberedBatches };
   };
-  const latest = find(latestBatches);
+  const latest = find(firstReadLimit);
   const { held } = latest.isComplete ? latest : find(Number.MAX_SAFE_INTEGER);
   const [last] = held;
   if (!last) return undefined;
   const isInTransaction = last.control === 'none' && last.isTransactional;
-  if (!isInTransaction && isForgotten(view, partition, partition.leader, last)) return undefined;
+  if (!isInTransaction && isProducerExpired(view, partition, partition.leader, last)) return undefined;
   const { producerEpoch } = last;
   const batches = held.filter((batch) => batch.control === 'none' && batch.producerEpoch === producerEpoch);
   const lastMarker = held.find(({ control }) => control !== 'none');
@@ -83,20 +91,20 @@ export function checkProducer(
   batch: NewBatch,
 ): StoredBatch | Failure | undefined {
   if (batch.producerId < 0) return undefined;
-  const known = rememberedProducer(view, partition, batch.producerId);
-  if (!known) return undefined;
-  if (batch.control !== 'none') return checkMarker(known, batch);
+  const producer = rememberedProducer(view, partition, batch.producerId);
+  if (!producer) return undefined;
+  if (batch.control !== 'none') return checkMarker(producer, batch);
   // A coordinator's own records in a producer's transaction need no check.
-  const isOfClient = !isInternalTopic(partition.topic);
-  const repeated = isOfClient ? known.batches.find((each) => isRepeated(each, batch)) : undefined;
-  if (repeated) return repeated;
-  if (batch.producerEpoch < known.producerEpoch) return failure('INVALID_PRODUCER_EPOCH');
-  if (isOfClient && batch.baseSequence !== expectedSequence(known, batch))
+  const isClientWrite = !isInternalTopic(partition.topic);
+  const duplicate = isClientWrite ? producer.batches.find((each) => isDuplicate(each, batch)) : undefined;
+  if (duplicate) return duplicate;
+  if (batch.producerEpoch < producer.producerEpoch) return failure('INVALID_PRODUCER_EPOCH');
+  if (isClientWrite && batch.baseSequence !== expectedSequence(producer, batch))
     return failure('OUT_OF_ORDER_SEQUENCE_NUMBER');
-  return known.isInTransaction && !batch.isTransactional ? failure('INVALID_TXN_STATE') : undefined;
+  return producer.isInTransaction && !batch.isTransactional ? failure('INVALID_TXN_STATE') : undefined;
 }
 
-function isRepeated(written: StoredBatch, batch: NewBatch): boolean {
+function isDuplicate(written: StoredBatch, batch: NewBatch): boolean {
   return (
     written.producerEpoch === batch.producerEpoch &&
     written.baseSequence === batch.baseSequence &&
@@ -114,6 +122,6 @@ function expectedSequence({ producerEpoch, batches: [last] }: RememberedProducer
 function checkMarker({ producerEpoch, lastMarker }: RememberedProducer, marker: NewBatch): Failure | undefined {
   if (marker.producerEpoch < producerEpoch) return failure('INVALID_PRODUCER_EPOCH');
   const [record] = decodeRecords({ ...marker, baseOffset: 0, lastOffset: 0 });
-  const isLate = lastMarker !== undefined && markerEpoch(lastMarker) > endMarkerEpoch(record!.value);
-  return isLate ? failure('TRANSACTION_COORDINATOR_FENCED') : undefined;
+  const isFromOldCoordinator = lastMarker !== undefined && markerEpoch(lastMarker) > endMarkerEpoch(record!.value);
+  return isFromOldCoordinator ? failure('TRANSACTION_COORDINATOR_FENCED') : undefined;
 }

@@ -2,9 +2,9 @@ import { javaHashOrder, javaLongHash } from '../jvm/hashOrder';
 import type { Partition } from '../model/cluster';
 import { type BatchHeader, emptyLog, type ReplicaLog } from '../model/log';
 import type { ClusterView } from '../model/turn';
-import { holds } from './lineage';
-import { isForgotten } from './producerChecks';
-import { openTransactions, transactional } from './read';
+import { hasEntry } from './lineage';
+import { isProducerExpired } from './producerChecks';
+import { openTransactions, transactionalBatches } from './read';
 import { markerEpoch } from './storedBatch';
 
 /** A replica's state of one producer (ProducerStateEntry). */
@@ -13,7 +13,7 @@ export interface ProducerState {
   readonly producerEpoch: number;
   /** -1 before the first marker. */
   readonly coordinatorEpoch: number;
-  /** -1 if the producer has written no data in its present epoch. */
+  /** -1 if the producer has written no data in its current epoch. */
   readonly lastSequence: number;
   readonly lastTimestampMs: number;
   /** Its last batch with data of this epoch. */
@@ -32,20 +32,20 @@ export function producersOn(view: ClusterView, partition: Partition, brokerId: n
 export function producersAt(
   view: ClusterView,
   partition: Partition,
-  whole: ReplicaLog,
+  fullLog: ReplicaLog,
   endOffset: number,
 ): readonly ProducerState[] {
   // A replica remembers producers even if their segments are deleted.
-  const log = { ...whole, endOffset, startOffset: 0 };
-  const open = openTransactions(transactional(view, partition, log));
+  const log = { ...fullLog, endOffset, startOffset: 0 };
+  const open = openTransactions(transactionalBatches(view, partition, log));
   const states = view.producerIds(partition).flatMap((producerId): ProducerState[] => {
-    const held = view
-      .producerBatches(partition, producerId, endOffset < whole.endOffset ? Number.MAX_SAFE_INTEGER : 10)
-      .filter((batch) => holds(log, batch.leaderEpoch, batch.baseOffset));
-    const [last] = held;
-    if (!last || (!open.has(producerId) && isForgotten(view, partition, whole.broker, last))) return [];
-    const data = held.find(({ control }) => control === 'none');
-    const marker = held.find(({ control }) => control !== 'none');
+    const batchesInLog = view
+      .producerBatches(partition, producerId, endOffset < fullLog.endOffset ? Number.MAX_SAFE_INTEGER : 10)
+      .filter((batch) => hasEntry(log, batch.leaderEpoch, batch.baseOffset));
+    const [last] = batchesInLog;
+    if (!last || (!open.has(producerId) && isProducerExpired(view, partition, fullLog.broker, last))) return [];
+    const data = batchesInLog.find(({ control }) => control === 'none');
+    const marker = batchesInLog.find(({ control }) => control !== 'none');
     return [
       {
         producerId,

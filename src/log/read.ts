@@ -14,7 +14,10 @@ export function leaderLog(view: ClusterView, partition: Partition): ReplicaLog {
   );
 }
 
-/** The batches of a log between two offsets, in order. Batches at the edges are complete. */
+/**
+ * The batches of a log between two offsets, in order. The first and the last batch are returned whole, even if they
+ * exceed the range.
+ */
 export function* batchesOf(
   view: ClusterView,
   { topicKey, partition: number }: Pick<Partition, 'topicKey' | 'partition'>,
@@ -26,8 +29,11 @@ export function* batchesOf(
     yield* view.batches({ topicKey, partition: number, cleaning: log.cleaned?.cleaning, ...range });
 }
 
-/** Transactional batches and end markers of a log, by offset. Deleted ones count: their transaction goes on. */
-export function transactional(view: ClusterView, partition: Partition, log: ReplicaLog): readonly BatchHeader[] {
+/**
+ * Transactional batches and end markers of a log, by offset. Deleted batches are included, because their transaction
+ * may still be open.
+ */
+export function transactionalBatches(view: ClusterView, partition: Partition, log: ReplicaLog): readonly BatchHeader[] {
   return view.transactionalBatches(partition).filter((batch) => epochAt(log, batch.baseOffset) === batch.leaderEpoch);
 }
 
@@ -51,7 +57,7 @@ export function readableEnd(
   isolation: Isolation,
   log = leaderLog(view, partition),
 ): number {
-  return stableEnd(log, isolation === 'read_committed' ? transactional(view, partition, log) : []);
+  return stableEnd(log, isolation === 'read_committed' ? transactionalBatches(view, partition, log) : []);
 }
 
 /**
@@ -114,7 +120,7 @@ export function abortedTransactions(
 ): readonly AbortedTransaction[] {
   const open = new Map<number, number>();
   const aborted: AbortedTransaction[] = [];
-  for (const { producerId, baseOffset, control } of transactional(view, partition, log)) {
+  for (const { producerId, baseOffset, control } of transactionalBatches(view, partition, log)) {
     if (control === 'none') {
       if (!open.has(producerId)) open.set(producerId, baseOffset);
       continue;

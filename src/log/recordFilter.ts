@@ -14,7 +14,7 @@ interface Rules {
   /** The first offset that the cleaning leaves unchanged. */
   readonly endOffset: number;
   readonly deleteRetentionMs: number;
-  /** Before KIP-534, batches younger than this (ms) keep their tombstones. */
+  /** Before KIP-534, batches newer than this timestamp (ms) keep their tombstones. */
   readonly tombstonesUntilMs: number;
   readonly isAborted: (batch: StoredBatch) => boolean;
 }
@@ -39,28 +39,28 @@ export class RecordFilter {
 
   /** The cleaned form of a batch; undefined if it stays unchanged. */
   filter(batch: StoredBatch): CleanedBatch | undefined {
-    const isEnded = this.isOfNoUse(batch);
+    const isObsolete = this.canDiscard(batch);
     const isMarker = batch.control !== 'none';
-    const isDiscarded = isEnded && (!isMarker || this.isPastHorizon(batch));
-    const kept: LogRecord[] = [];
-    let hasTombstone = isMarker && isEnded;
+    const isDiscarded = isObsolete && (!isMarker || this.isPastHorizon(batch));
+    const keptRecords: LogRecord[] = [];
+    let hasTombstone = isMarker && isObsolete;
     try {
       for (const record of decodeRecords(batch)) {
         if (isDiscarded || !(isMarker || this.isKept(batch, record))) continue;
-        kept.push(record);
+        keptRecords.push(record);
         hasTombstone ||= record.value === null;
       }
     } catch (error) {
       if (error instanceof CorruptBatchError) return undefined;
       throw error;
     }
-    if (kept.length === 0) return this.emptied(batch);
+    if (keptRecords.length === 0) return this.withoutRecords(batch);
     const { hasDeleteHorizon } = this.view.profile;
     const getsHorizon = hasDeleteHorizon && hasTombstone && batch.deleteHorizonMs === null;
-    if (kept.length === batch.recordCount && !getsHorizon) return undefined;
+    if (keptRecords.length === batch.recordCount && !getsHorizon) return undefined;
     const deleteHorizonMs = getsHorizon ? this.view.nowMs + this.rules.deleteRetentionMs : batch.deleteHorizonMs;
     const builder = new BatchBuilder(Number.MAX_SAFE_INTEGER, deleteHorizonMs ?? undefined);
-    for (const { timestampMs, key, value, headers, offset } of kept)
+    for (const { timestampMs, key, value, headers, offset } of keptRecords)
       builder.add(timestampMs, key, value, headers, offset - batch.baseOffset);
     const { recordCount, baseTimestampMs, maxTimestampMs } = builder;
     return withChecksum(batch, {
@@ -73,7 +73,7 @@ export class RecordFilter {
   }
 
   /** A batch without records keeps its header if it is its producer's last one, or the last one of the cleaned part. */
-  private emptied(batch: StoredBatch): CleanedBatch | undefined {
+  private withoutRecords(batch: StoredBatch): CleanedBatch | undefined {
     const producer = this.producers.get(batch.producerId);
     const isLastOfProducer =
       producer !== undefined &&
@@ -81,11 +81,11 @@ export class RecordFilter {
         ? producer.lastBatch.lastOffset === batch.lastOffset
         : batch.control !== 'none' && producer.producerEpoch === batch.producerEpoch);
     const isLast = this.view.profile.hasDeleteHorizon && batch.lastOffset + 1 === this.rules.endOffset;
-    const staysAsHeader = isLastOfProducer || isLast;
-    if (staysAsHeader && batch.recordCount === 0) return undefined;
+    const keepsHeader = isLastOfProducer || isLast;
+    if (keepsHeader && batch.recordCount === 0) return undefined;
     const { maxTimestampMs } = batch;
     return withChecksum(batch, {
-      recordCount: staysAsHeader ? 0 : -1,
+      recordCount: keepsHeader ? 0 : -1,
       baseTimestampMs: -1,
       maxTimestampMs,
       deleteHorizonMs: null,
@@ -97,7 +97,7 @@ export class RecordFilter {
    * CleanedTransactionMetadata: whether the batch has aborted records, or is the marker of a transaction without
    * remaining records.
    */
-  private isOfNoUse(batch: StoredBatch): boolean {
+  private canDiscard(batch: StoredBatch): boolean {
     if (batch.control !== 'none') return !this.inTransaction.delete(batch.producerId);
     if (!batch.isTransactional) return false;
     if (this.rules.isAborted(batch)) return true;
@@ -121,8 +121,8 @@ export class RecordFilter {
 
 function withChecksum(
   batch: StoredBatch,
-  left: Omit<CleanedBatch, 'leaderEpoch' | 'baseOffset' | 'checksum'>,
+  cleaned: Omit<CleanedBatch, 'leaderEpoch' | 'baseOffset' | 'checksum'>,
 ): CleanedBatch {
   const { leaderEpoch, baseOffset } = batch;
-  return { leaderEpoch, baseOffset, ...left, checksum: checksumOf({ ...batch, ...left }) };
+  return { leaderEpoch, baseOffset, ...cleaned, checksum: checksumOf({ ...batch, ...cleaned }) };
 }

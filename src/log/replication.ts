@@ -2,14 +2,15 @@ import { noLeader, type Partition } from '../model/cluster';
 import { brokerConfigMs, neededIsr } from '../model/effectiveConfig';
 import { knowsEpoch } from '../model/linkedNodes';
 import { isAlive, isSameIncarnation } from '../model/liveness';
-import { emptyLog, type ReplicaLog, type Truncation } from '../model/log';
-import type { RecordOf } from '../model/records';
+import { emptyLog, type ReplicaLog } from '../model/log';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
 import { reachesBroker } from '../model/wrongAddresses';
 import { commonEndOffset, startOfLeaderEpoch, truncate } from './lineage';
+import type { LogChangeReason } from './logChanges';
+import { sameLog, writeLogs } from './logChanges';
 import { fetchRate } from './replicationThrottle';
-import { firstFileOf } from './segments';
+import { firstSegmentBase } from './segments';
 import { slowFetch } from './slowLinks';
 
 /**
@@ -29,7 +30,7 @@ export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedTo = 
     highWatermark: Math.min(endOffset, leader.highWatermark),
     fetchedOffset: from,
     lineage: truncate(leader.lineage, endOffset),
-    // A new log has its first segment there. Otherwise the follower deletes the same segments as the leader.
+    // A new log starts its first segment at `from`. Otherwise the follower deletes the same segments as the leader.
     firstSegment: Math.max(from > follower.endOffset ? from : follower.firstSegment, deletedTo),
     cleaned: leader.cleaned,
     ...(original && { original }),
@@ -38,10 +39,14 @@ export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedTo = 
 
 /**
  * The leader's high watermark (Partition.maybeIncrementLeaderHW): the lowest end of the in-sync logs that the leader
- * knows. It never goes back. Since KIP-966 it does not move while the ISR is too small.
+ * knows. It never decreases. Since KIP-966 it does not move while the ISR is too small.
  */
-export function nextHighWatermark(leader: ReplicaLog, inSyncFollowers: readonly ReplicaLog[], isHeld: boolean): number {
-  if (isHeld) return leader.highWatermark;
+export function nextHighWatermark(
+  leader: ReplicaLog,
+  inSyncFollowers: readonly ReplicaLog[],
+  isStuck: boolean,
+): number {
+  if (isStuck) return leader.highWatermark;
   return Math.max(
     leader.highWatermark,
     Math.min(leader.endOffset, ...inSyncFollowers.map(({ fetchedOffset }) => fetchedOffset)),
@@ -53,14 +58,14 @@ export function effectiveMinIsr(view: ClusterView, partition: Partition): number
   return neededIsr(view, partition.topic, partition.leader, partition.replicas.length);
 }
 
-/** The leader answers: it is alive to the cluster, its process runs, and it has heard that it leads. */
-export function isServed(view: ClusterView, partition: Partition): boolean {
+/** Whether the leader can answer: the cluster considers it alive, its process runs, and it knows that it leads. */
+export function hasActiveLeader(view: ClusterView, partition: Partition): boolean {
   const { leader } = partition;
   if (leader === noLeader || !isFetching(view, leader) || view.isOffline(partition, leader)) return false;
   return knowsEpoch(view, partition, leader);
 }
 
-/** Whether a broker fetches now. A broker that a cut link separates from the controller still fetches. */
+/** Whether a broker fetches now. It still fetches if only its link to the controller is cut. */
 export function isFetching(view: ClusterView, brokerId: number): boolean {
   const node = view.node(brokerId);
   return node !== undefined && isSameIncarnation(node) && (isAlive(node) || node.newsCutSinceMs !== undefined);
@@ -70,7 +75,7 @@ export function isFetching(view: ClusterView, brokerId: number): boolean {
  * A new leader does not know the end of its followers' logs until they fetch from it (Replica.resetReplicaState). This
  * matters if it has records above its high watermark.
  */
-export function forgetFollowers(turn: Turn, partition: Partition): void {
+export function resetFollowerOffsets(turn: Turn, partition: Partition): void {
   const logs = turn.replicaLogs(partition);
   const leader = logs.get(partition.leader);
   if (!leader) return;
@@ -102,7 +107,7 @@ export function isStepwise(view: ClusterView, partition: Pick<Partition, 'topic'
   return view.faultSinceMs('stepwise', '') !== undefined && !isInternalTopic(partition.topic);
 }
 
-function isHighWatermarkHeld(view: ClusterView, partition: Partition): boolean {
+function isWatermarkBlocked(view: ClusterView, partition: Partition): boolean {
   // A leader may not know that it was replaced. Then it waits for followers that already fetch from the new leader.
   if (partition.isr.some((id) => !knowsEpoch(view, partition, id))) return true;
   return view.profile.strictMinIsr && partition.isr.length < effectiveMinIsr(view, partition);
@@ -116,7 +121,7 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
   const inSync = partition.isr.filter((id) => id !== partition.leader).map((id) => logs.get(id) ?? emptyLog(id));
   logs.set(leader.broker, {
     ...leader,
-    highWatermark: nextHighWatermark(leader, inSync, isHighWatermarkHeld(turn, partition)),
+    highWatermark: nextHighWatermark(leader, inSync, isWatermarkBlocked(turn, partition)),
   });
   writeLogs(turn, partition, before, logs);
 }
@@ -124,8 +129,8 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
 /**
  * Whether a follower may join the ISR: it has everything below the leader's high watermark and from before the leader's
  * epoch (Partition.isFollowerInSync). The leader checks this when the follower fetches. A slow follower gets no new
- * records, so it must have the whole log. Otherwise it would leave the ISR again at once if the high watermark does not
- * move.
+ * records, so it needs the whole log. The high watermark may be stuck below the log end, and a slow follower that
+ * joined there would leave the ISR again.
  */
 export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: number): boolean {
   if (!reachesBroker(view, brokerId, partition.leader) || !knowsEpoch(view, partition, brokerId)) return false;
@@ -133,118 +138,71 @@ export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: nu
   const leader = logs.get(partition.leader);
   if (!leader) return true;
   const follower = logs.get(brokerId) ?? emptyLog(brokerId);
-  const demanded = isFetchingFrom(view, partition, brokerId)
+  const requiredEnd = isFetchingFrom(view, partition, brokerId)
     ? Math.max(leader.highWatermark, startOfLeaderEpoch(leader, partition.leaderEpoch))
     : leader.endOffset;
   const slow = slowFetch(view, partition, leader, follower);
   const lagMs = (): number => brokerConfigMs(view, view.node(brokerId), 'replica.lag.time.max.ms');
-  if (slow && (follower.fetchedOffset < demanded || slow.caughtUpMs + lagMs() <= view.nowMs)) return false;
-  return follower.endOffset >= demanded && commonEndOffset(leader, follower) === follower.endOffset;
+  if (slow && (follower.fetchedOffset < requiredEnd || slow.caughtUpMs + lagMs() <= view.nowMs)) return false;
+  return follower.endOffset >= requiredEnd && commonEndOffset(leader, follower) === follower.endOffset;
 }
 
 /**
  * Lets the followers of a partition fetch until they have the whole log, and raises the high watermark. Emits one
  * record with the changed logs.
- * @param served a broker that fetches now although it had to wait, for a throttle or for its first fetch from a new
+ * @param releasedId a broker that fetches now although it had to wait, for a throttle or for its first fetch from a new
  * leader
  */
-export function replicate(turn: Turn, partition: Partition, served?: number): void {
-  if (!isServed(turn, partition)) return;
+export function replicate(turn: Turn, partition: Partition, releasedId?: number): void {
+  if (!hasActiveLeader(turn, partition)) return;
   const before = turn.replicaLogs(partition);
   if (before.size === 0) return;
-  replicateFrom(turn, partition, before, before.get(partition.leader) ?? emptyLog(partition.leader), {}, served);
+  replicateFrom(turn, partition, before, before.get(partition.leader) ?? emptyLog(partition.leader), {}, releasedId);
 }
 
 /**
  * Like `replicate`, after a change of the leader's own log.
  * @param before the replicas' logs before that change
- * @param told further fields of the record
+ * @param reason the deletion or compaction that caused the change
  */
 export function replicateFrom(
   turn: Turn,
   partition: Partition,
   before: ReadonlyMap<number, ReplicaLog>,
-  leaderNow: ReplicaLog,
-  told: LogsTold = {},
-  served?: number,
+  newLeaderLog: ReplicaLog,
+  reason: LogChangeReason = {},
+  releasedId?: number,
 ): void {
   const logs = new Map(before);
-  const held = isHighWatermarkHeld(turn, partition);
-  const isHeldBack = (id: number) =>
-    id !== served && (isUnheard(partition, logs.get(id)) || fetchRate(turn, partition, id) !== undefined);
+  const isBlocked = isWatermarkBlocked(turn, partition);
+  const mustWait = (id: number) =>
+    id !== releasedId && (awaitsFirstFetch(partition, logs.get(id)) || fetchRate(turn, partition, id) !== undefined);
   const followers = isStepwise(turn, partition)
     ? []
-    : partition.replicas.filter((id) => isFetchingFrom(turn, partition, id) && !isHeldBack(id));
+    : partition.replicas.filter((id) => isFetchingFrom(turn, partition, id) && !mustWait(id));
   const first = before.get(partition.leader)?.firstSegment;
-  const beginApart = followers.some((id) => (logs.get(id)?.firstSegment ?? first) !== first);
-  const deletedTo = beginApart ? firstFileOf(turn, partition, leaderNow) : leaderNow.firstSegment;
-  let leader = leaderNow;
+  const firstSegmentsDiffer = followers.some((id) => (logs.get(id)?.firstSegment ?? first) !== first);
+  const deletedTo = firstSegmentsDiffer ? firstSegmentBase(turn, partition, newLeaderLog) : newLeaderLog.firstSegment;
+  let leader = newLeaderLog;
   for (let moved = true; moved; ) {
     moved = false;
     for (const id of followers) {
       const follower = logs.get(id) ?? emptyLog(id);
-      if (id !== served && (slowFetch(turn, partition, leader, follower)?.atMs ?? 0) > turn.nowMs) continue;
+      if (id !== releasedId && (slowFetch(turn, partition, leader, follower)?.atMs ?? 0) > turn.nowMs) continue;
       const fetched = fetchOnce(leader, follower, deletedTo);
       if (!sameLog(fetched, follower)) moved = true;
       logs.set(id, fetched);
     }
     const inSync = partition.isr.filter((id) => id !== partition.leader).map((id) => logs.get(id) ?? emptyLog(id));
-    const highWatermark = nextHighWatermark(leader, inSync, held);
+    const highWatermark = nextHighWatermark(leader, inSync, isBlocked);
     if (highWatermark !== leader.highWatermark) moved = true;
     leader = { ...leader, highWatermark };
   }
   logs.set(partition.leader, leader);
-  writeLogs(turn, partition, before, logs, told);
+  writeLogs(turn, partition, before, logs, reason);
 }
 
 /** Whether an in-sync follower has not fetched from its new leader yet. A due event lets it fetch. */
-function isUnheard({ isr }: Partition, log: ReplicaLog | undefined): boolean {
+function awaitsFirstFetch({ isr }: Partition, log: ReplicaLog | undefined): boolean {
   return log !== undefined && log.fetchedOffset < 0 && isr.includes(log.broker);
-}
-
-/** The fields of a ReplicaLogsRecord that explain a change. */
-type LogsTold = Pick<RecordOf<'ReplicaLogsRecord'>, 'deletion' | 'compaction'>;
-
-/** Emits the changed logs, with the truncated records. */
-function writeLogs(
-  turn: Turn,
-  partition: Partition,
-  before: ReadonlyMap<number, ReplicaLog>,
-  after: ReadonlyMap<number, ReplicaLog>,
-  told: LogsTold = {},
-): void {
-  const changed = [...after.values()].filter((log) => !sameLog(log, before.get(log.broker) ?? emptyLog(log.broker)));
-  if (changed.length === 0) return;
-  const truncations = changed.flatMap((log) => truncationOf(before.get(log.broker), log));
-  turn.emit({
-    type: 'ReplicaLogsRecord',
-    topicId: partition.topicId,
-    partitionId: partition.partition,
-    logs: changed,
-    ...(truncations.length > 0 && { truncations }),
-    ...told,
-  });
-}
-
-function truncationOf(before: ReplicaLog | undefined, after: ReplicaLog): Truncation[] {
-  if (!before) return [];
-  const kept = commonEndOffset(after, before);
-  return kept < before.endOffset ? [{ broker: after.broker, fromOffset: kept, endOffset: before.endOffset }] : [];
-}
-
-/** Whether two states of a replica's log are equal. */
-export function sameLog(a: ReplicaLog, b: ReplicaLog): boolean {
-  return (
-    a.endOffset === b.endOffset &&
-    a.highWatermark === b.highWatermark &&
-    a.fetchedOffset === b.fetchedOffset &&
-    a.startOffset === b.startOffset &&
-    a.firstSegment === b.firstSegment &&
-    a.cleaned?.cleaning === b.cleaned?.cleaning &&
-    a.lineage.length === b.lineage.length &&
-    a.lineage.every(
-      ({ epoch, startOffset }, index) =>
-        epoch === b.lineage[index]!.epoch && startOffset === b.lineage[index]!.startOffset,
-    )
-  );
 }

@@ -5,18 +5,19 @@ import type { ClusterView } from '../model/turn';
 import { commonEndOffset, epochRanges } from './lineage';
 
 /**
- * Both in ms. A replication quota averages over the time since the first fetch, but at least over `measuredMs`
- * (SimpleRate). It forgets fetches after `rememberedMs` (replication.quota.window.size.seconds, .num).
+ * A replication quota averages over the time since the first fetch, but at least over `minWindowMs` (SimpleRate). It
+ * ignores fetches that are older than `maxWindowMs` (replication.quota.window.size.seconds, .num).
  */
-const measuredMs = 1000;
-const rememberedMs = 11_000;
+const minWindowMs = 1000;
+const maxWindowMs = 11_000;
 const defaultResponseMaxBytes = 10_485_760;
 
 /**
- * How long a throttled broker needs to fetch its missing records, ms; null if it misses none or has no throttle. Kafka
- * checks the quota before a fetch, not during it (kafka.server.ReplicationQuotaManager.isQuotaExceeded). So the first
- * fetch of each partition is complete, and the first second's bytes are free. The rest arrives at the throttle's rate,
- * or at one fetch per `rememberedMs` if that is faster.
+ * How long a throttled broker needs to fetch its missing records, ms; null if no records are missing or there is no
+ * throttle. Kafka checks the quota before a fetch, not during it
+ * (kafka.server.ReplicationQuotaManager.isQuotaExceeded). So the first fetch of each partition is complete, and the
+ * first second's bytes are not throttled. The rest arrives at the throttle's rate, or at one fetch per `maxWindowMs`
+ * if that is faster.
  */
 export function throttledFetchMs(view: ClusterView, brokerId: number): number | null {
   if (view.hasNoLogs()) return null;
@@ -37,24 +38,24 @@ export function throttledFetchMs(view: ClusterView, brokerId: number): number | 
   }
   if (missing.length === 0) return null;
   const total = missing.reduce((sum, bytes) => sum + bytes);
-  const asked = missing.reduce((sum, bytes) => sum + Math.min(bytes, fetchMaxBytes), 0);
-  const firstFetch = Math.min(asked, leaders.size * responseMaxBytes);
-  const atOnce = Math.max(firstFetch, bytesAtOnce(rate));
-  const lastingRate = Math.max(rate, (firstFetch / rememberedMs) * 1000);
-  return Math.round((Math.max(0, total - atOnce) / lastingRate) * 1000);
+  const requestedBytes = missing.reduce((sum, bytes) => sum + Math.min(bytes, fetchMaxBytes), 0);
+  const firstFetch = Math.min(requestedBytes, leaders.size * responseMaxBytes);
+  const initialBytes = Math.max(firstFetch, allowedBurst(rate));
+  const sustainedRate = Math.max(rate, (firstFetch / maxWindowMs) * 1000);
+  return Math.round((Math.max(0, total - initialBytes) / sustainedRate) * 1000);
 }
 
 /** How many bytes a quota (bytes/s) allows before it stops a broker. */
-export function bytesAtOnce(rate: number): number {
-  return (rate * measuredMs) / 1000;
+export function allowedBurst(rate: number): number {
+  return (rate * minWindowMs) / 1000;
 }
 
 /**
  * How long a quota (bytes/s) stops a broker after a fetch of this size, ms. It is the time that the bytes would take at
- * that rate, up to `rememberedMs`.
+ * that rate, up to `maxWindowMs`.
  */
 export function pauseMs(bytes: number, rate: number): number {
-  return bytes < bytesAtOnce(rate) ? 0 : Math.min(Math.round((bytes / Math.max(rate, 1)) * 1000), rememberedMs);
+  return bytes < allowedBurst(rate) ? 0 : Math.min(Math.round((bytes / Math.max(rate, 1)) * 1000), maxWindowMs);
 }
 
 /**
@@ -90,9 +91,10 @@ export function missingBytes(view: ClusterView, partition: Partition, follower: 
   const logs = view.replicaLogs(partition);
   const leader = logs.get(partition.leader);
   if (!leader) return 0;
-  const own = logs.get(follower) ?? emptyLog(follower);
-  const from = commonEndOffset(leader, own);
-  let bytes = from < (leader.original?.endOffset ?? 0) ? Math.max(0, originalBytes(leader) - originalBytes(own)) : 0;
+  const followerLog = logs.get(follower) ?? emptyLog(follower);
+  const from = commonEndOffset(leader, followerLog);
+  let bytes =
+    from < (leader.original?.endOffset ?? 0) ? Math.max(0, originalBytes(leader) - originalBytes(followerLog)) : 0;
   for (const range of epochRanges(leader, from))
     bytes += view.bytesOf({ topicKey: partition.topicKey, partition: partition.partition, ...range });
   return bytes;

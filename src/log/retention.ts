@@ -51,18 +51,18 @@ function oldSegments(
     config.isDeleted && config.number(name) >= 0 ? config.number(name) : Number.POSITIVE_INFINITY;
   const retentionMs = limitOf('retention.ms');
   const retentionBytes = limitOf('retention.bytes');
-  let tooMuch =
+  let excessBytes =
     retentionBytes === Number.POSITIVE_INFINITY
       ? Number.NEGATIVE_INFINITY
       : bytesOfLog(view, partition, log) - originalBytes(log) - retentionBytes;
   let found: ReturnType<typeof oldSegments>;
   for (const { endOffset, bytes, maxTimestampMs, isActive } of segmentsOf(view, partition, log)) {
     const isBelowStart = !isActive && endOffset <= log.startOffset;
-    const isTooMuch = tooMuch - bytes >= 0;
+    const isOverSize = excessBytes - bytes >= 0;
     const isTooOld = view.nowMs - maxTimestampMs > retentionMs;
-    if (log.highWatermark < endOffset || (isActive && bytes === 0) || !(isBelowStart || isTooMuch || isTooOld)) break;
-    tooMuch -= bytes;
-    const name = isTooMuch ? 'retention.bytes' : 'retention.ms';
+    if (log.highWatermark < endOffset || (isActive && bytes === 0) || !(isBelowStart || isOverSize || isTooOld)) break;
+    excessBytes -= bytes;
+    const name = isOverSize ? 'retention.bytes' : 'retention.ms';
     found = { endOffset, ...(!isBelowStart && { config: { name, value: config.text(name) } }) };
   }
   return found;

@@ -1,4 +1,4 @@
-import type { BatchPlace } from '../model/logView';
+import type { BatchPosition } from '../model/logView';
 
 /** An entry of an offset index: the last offset of a batch, and the bytes before it in its segment. */
 export interface OffsetEntry {
@@ -24,7 +24,7 @@ export interface Indexes {
  * @param intervalBytes index.interval.bytes
  */
 export function indexesOf(
-  batches: Iterable<Pick<BatchPlace, 'lastOffset' | 'maxTimestampMs' | 'bytes'>>,
+  batches: Iterable<Pick<BatchPosition, 'lastOffset' | 'maxTimestampMs' | 'bytes'>>,
   intervalBytes: number,
   isClosed: boolean,
 ): Indexes {
@@ -32,20 +32,20 @@ export function indexesOf(
   const times: TimeEntry[] = [];
   let greatest: TimeEntry = { timestampMs: -1, offset: -1 };
   let position = 0;
-  let sinceLast = 0;
-  const noteTime = () => {
+  let bytesSinceEntry = 0;
+  const addTimeEntry = () => {
     if (greatest.timestampMs > (times.at(-1)?.timestampMs ?? -1)) times.push(greatest);
   };
   for (const { lastOffset, maxTimestampMs, bytes } of batches) {
     if (maxTimestampMs > greatest.timestampMs) greatest = { timestampMs: maxTimestampMs, offset: lastOffset };
-    if (sinceLast > intervalBytes) {
+    if (bytesSinceEntry > intervalBytes) {
       offsets.push({ offset: lastOffset, position });
-      noteTime();
-      sinceLast = 0;
+      addTimeEntry();
+      bytesSinceEntry = 0;
     }
     position += bytes;
-    sinceLast += bytes;
+    bytesSinceEntry += bytes;
   }
-  if (isClosed) noteTime();
+  if (isClosed) addTimeEntry();
   return { offsets, times };
 }

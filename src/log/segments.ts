@@ -2,11 +2,11 @@ import { murmur2 } from '../jvm/murmur2';
 import type { Partition } from '../model/cluster';
 import { originalBytes, type ReplicaLog } from '../model/log';
 import { LogConfig } from '../model/logConfig';
-import type { BatchPlace } from '../model/logView';
+import type { BatchPosition } from '../model/logView';
 import type { ClusterView } from '../model/turn';
 import { epochRanges } from './lineage';
 
-type Place = Pick<Partition, 'topicKey' | 'partition'>;
+type PartitionKey = Pick<Partition, 'topicKey' | 'partition'>;
 
 /** One segment of a log (org.apache.kafka.storage.internals.log.LogSegment). */
 export interface Segment {
@@ -23,7 +23,7 @@ export interface Segment {
 }
 
 /** Base offset of a batch's segment in this log. */
-function segmentOf(log: ReplicaLog, { baseOffset, segment }: BatchPlace): number {
+function segmentOf(log: ReplicaLog, { baseOffset, segment }: BatchPosition): number {
   const cleaned = log.cleaned;
   const base =
     cleaned && baseOffset < cleaned.endOffset
@@ -34,19 +34,25 @@ function segmentOf(log: ReplicaLog, { baseOffset, segment }: BatchPlace): number
 }
 
 /** The positions of the batches in a log's files, in order. */
-export function* placesOf(view: ClusterView, place: Place, log: ReplicaLog, fromOffset: number): Iterable<BatchPlace> {
-  const { topicKey, partition } = place;
+export function* batchPositions(
+  view: ClusterView,
+  key: PartitionKey,
+  log: ReplicaLog,
+  fromOffset: number,
+): Iterable<BatchPosition> {
+  const { topicKey, partition } = key;
   for (const range of epochRanges(log, fromOffset))
     yield* view.batchPlaces({ topicKey, partition, cleaning: log.cleaned?.cleaning, ...range });
 }
 
 /**
- * The base offset that the first segment of a complete log would have. A replica that was created after deletions began
- * in the middle of a segment.
+ * The base offset that the first segment of a complete log would have. If records were deleted before a replica was
+ * created, its log can start in the middle of a segment.
  */
-export function firstFileOf(view: ClusterView, place: Place, log: ReplicaLog): number {
+export function firstSegmentBase(view: ClusterView, key: PartitionKey, log: ReplicaLog): number {
   if (log.firstSegment === 0) return 0;
-  for (const { segment } of placesOf(view, place, log, log.firstSegment)) return Math.min(segment, log.firstSegment);
+  for (const { segment } of batchPositions(view, key, log, log.firstSegment))
+    return Math.min(segment, log.firstSegment);
   return log.firstSegment;
 }
 
@@ -57,22 +63,22 @@ export function firstFileOf(view: ClusterView, place: Place, log: ReplicaLog): n
  */
 export function* segmentsOf(
   view: ClusterView,
-  place: Place,
+  key: PartitionKey,
   log: ReplicaLog,
   fromSegment = log.firstSegment,
 ): Iterable<Segment> {
-  let open = emptySegment(fromSegment);
-  for (const batch of placesOf(view, place, log, fromSegment)) {
+  let current = emptySegment(fromSegment);
+  for (const batch of batchPositions(view, key, log, fromSegment)) {
     const base = segmentOf(log, batch);
-    if (base > open.baseOffset) {
-      yield { ...open, endOffset: base, isActive: false };
-      open = emptySegment(base);
+    if (base > current.baseOffset) {
+      yield { ...current, endOffset: base, isActive: false };
+      current = emptySegment(base);
     }
-    open.bytes += batch.bytes;
-    if (open.firstTimestampMs === -1) open.firstTimestampMs = batch.maxTimestampMs;
-    open.maxTimestampMs = Math.max(open.maxTimestampMs, batch.maxTimestampMs);
+    current.bytes += batch.bytes;
+    if (current.firstTimestampMs === -1) current.firstTimestampMs = batch.maxTimestampMs;
+    current.maxTimestampMs = Math.max(current.maxTimestampMs, batch.maxTimestampMs);
   }
-  yield { ...open, endOffset: log.endOffset, isActive: true };
+  yield { ...current, endOffset: log.endOffset, isActive: true };
 }
 
 function emptySegment(baseOffset: number) {
@@ -82,10 +88,10 @@ function emptySegment(baseOffset: number) {
 /** The active segment: its base offset, bytes, and the timestamp of its first batch, ms. */
 export function activeSegment(
   view: ClusterView,
-  place: Place,
+  key: PartitionKey,
   log: ReplicaLog,
 ): Pick<Segment, 'baseOffset' | 'bytes' | 'firstTimestampMs'> {
-  const { topicKey, partition } = place;
+  const { topicKey, partition } = key;
   const batchAt = (edge: 'first' | 'last', fromOffset: number) => {
     const ranges = epochRanges(log, fromOffset);
     const range = ranges.at(edge === 'first' ? 0 : -1);
@@ -99,7 +105,7 @@ export function activeSegment(
 }
 
 /** The size of a log's segments, bytes. */
-export function bytesOfLog(view: ClusterView, { topicKey, partition }: Place, log: ReplicaLog): number {
+export function bytesOfLog(view: ClusterView, { topicKey, partition }: PartitionKey, log: ReplicaLog): number {
   let bytes = originalBytes(log);
   for (const range of epochRanges(log, log.firstSegment))
     bytes += view.bytesOf({ topicKey, partition, cleaning: log.cleaned?.cleaning, ...range });
@@ -111,18 +117,18 @@ export function bytesOfLog(view: ClusterView, { topicKey, partition }: Place, lo
  * (LogSegment.shouldRoll). Full indexes are not simulated, because a segment reaches its other limits first.
  * @param bytes size of the batch with its header
  */
-export function placeOfNext(
+export function nextBatchPosition(
   view: ClusterView,
-  place: Partition,
+  key: Partition,
   log: ReplicaLog,
   { bytes, maxTimestampMs }: { readonly bytes: number; readonly maxTimestampMs: number },
-): Pick<BatchPlace, 'segment' | 'position'> {
-  const config = new LogConfig(view, place.topic, place.leader);
-  const active = activeSegment(view, place, log);
+): Pick<BatchPosition, 'segment' | 'position'> {
+  const config = new LogConfig(view, key.topic, key.leader);
+  const active = activeSegment(view, key, log);
   const isFull = active.bytes > config.number('segment.bytes') - bytes;
   const isOld =
     active.bytes > 0 &&
-    maxTimestampMs - active.firstTimestampMs > longestSegmentMs(config) - jitterMs(config, place, active);
+    maxTimestampMs - active.firstTimestampMs > longestSegmentMs(config) - jitterMs(config, key, active);
   return isFull || isOld
     ? { segment: log.endOffset, position: 0 }
     : { segment: active.baseOffset, position: active.bytes };
@@ -130,15 +136,17 @@ export function placeOfNext(
 
 /**
  * How much earlier than others a segment ends, ms (LogConfig.randomSegmentJitter). Kafka draws a random number for each
- * segment. Here it follows from the topic's random id, so it need not be stored.
+ * segment. Here it is computed from the topic's random id, so it need not be stored.
  */
 function jitterMs(
   config: LogConfig,
   { topicId, partition }: Partition,
   { baseOffset }: Pick<Segment, 'baseOffset'>,
 ): number {
-  const most = Math.min(config.number('segment.jitter.ms'), config.number('segment.ms'));
-  return most === 0 ? 0 : (murmur2(Buffer.from(`${topicId}-${partition}-${baseOffset}`)) & 0x7fffffff) % most;
+  const maxJitterMs = Math.min(config.number('segment.jitter.ms'), config.number('segment.ms'));
+  return maxJitterMs === 0
+    ? 0
+    : (murmur2(Buffer.from(`${topicId}-${partition}-${baseOffset}`)) & 0x7fffffff) % maxJitterMs;
 }
 
 /** LogConfig.maxSegmentMs: a compacted log starts a new segment in time for max.compaction.lag.ms. */

@@ -2,7 +2,8 @@ import type { Partition } from '../model/cluster';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
-import { fetchOnce, isFetchingFrom, isServed, recordFetch, sameLog } from './replication';
+import { sameLog } from './logChanges';
+import { fetchOnce, hasActiveLeader, isFetchingFrom, recordFetch } from './replication';
 
 /** The next fetch of a follower, and its result. */
 export interface FetchStep {
@@ -17,7 +18,7 @@ export interface FetchStep {
  */
 export function nextStep(view: ClusterView): FetchStep | undefined {
   for (const partition of view.partitionsHoldingRecords()) {
-    if (isInternalTopic(partition.topic) || !isServed(view, partition)) continue;
+    if (isInternalTopic(partition.topic) || !hasActiveLeader(view, partition)) continue;
     const logs = view.replicaLogs(partition);
     const leader = logs.get(partition.leader) ?? emptyLog(partition.leader);
     const steps = partition.replicas

@@ -18,7 +18,7 @@ export interface InvalidRecords extends Failure {
 }
 
 /** How many record errors the message lists. */
-const namedErrors = 3;
+const maxListedErrors = 3;
 
 /** LogValidator.validateKey: a compacted log accepts no record without a key. */
 export function validateRecords(
@@ -29,16 +29,16 @@ export function validateRecords(
   if (isInternalTopic(topic) || !new LogConfig(view, topic, leader).isCompacted) return undefined;
   const words = view.profile.words;
   const recordErrors: RecordError[] = [];
-  const placed = { ...batch, baseOffset: 0, lastOffset: batch.recordCount - 1 };
-  for (const { key, offset } of decodeRecords(placed))
+  const batchWithOffsets = { ...batch, baseOffset: 0, lastOffset: batch.recordCount - 1 };
+  for (const { key, offset } of decodeRecords(batchWithOffsets))
     if (key === null)
       recordErrors.push({ batchIndex: offset, batchIndexErrorMessage: words.keylessRecord(`${topic}-${partition}`) });
   if (recordErrors.length === 0) return undefined;
-  const named = recordErrors
-    .slice(0, namedErrors)
+  const listedErrors = recordErrors
+    .slice(0, maxListedErrors)
     .map(
       ({ batchIndex, batchIndexErrorMessage }) =>
         `RecordError(batchIndex=${batchIndex}, message='${batchIndexErrorMessage}')`,
     );
-  return { ...failure('INVALID_RECORD', words.rejectedRecords(recordErrors.length, named)), recordErrors };
+  return { ...failure('INVALID_RECORD', words.rejectedRecords(recordErrors.length, listedErrors)), recordErrors };
 }

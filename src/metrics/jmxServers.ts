@@ -9,12 +9,12 @@ import { nodeBeans } from './nodeBeans';
 export class JmxServers {
   constructor(private readonly host: { read<T>(action: (view: StoredCluster) => T): T }) {}
 
-  /** Whether a node listens there. An empty host is this machine. */
+  /** Whether a node listens at this address. An empty host is this machine. */
   isListening(host: string, port: number): boolean {
     return this.host.read((view) => nodeAt(view, host, port) !== undefined);
   }
 
-  /** Reads the JMX objects of the node that listens there, all at one moment. Without a node there are none. */
+  /** Reads the JMX objects of the node at this address, all at one moment. Without a node there are none. */
   read<T>(host: string, port: number, action: (beans: Iterable<MetricBean>) => T): T {
     return this.host.read((view) => {
       const node = nodeAt(view, host, port);
@@ -24,6 +24,6 @@ export class JmxServers {
 }
 
 function nodeAt(view: StoredCluster, host: string, port: number): ClusterNode | undefined {
-  const isHere = (node: ClusterNode) => ['', 'localhost', '127.0.0.1', node.host].includes(host);
-  return view.nodes().find((node) => node.process === 'running' && jmxPort(node) === port && isHere(node));
+  const matchesHost = (node: ClusterNode) => ['', 'localhost', '127.0.0.1', node.host].includes(host);
+  return view.nodes().find((node) => node.process === 'running' && jmxPort(node) === port && matchesHost(node));
 }

@@ -1,7 +1,7 @@
 import { describeQuorum, type QuorumDescription } from '../cluster/kraft/describeQuorum';
-import { checkQuorumTimeoutMs } from '../cluster/kraft/quorum';
-import { heldEpoch } from '../cluster/zookeeper/sessions';
-import { isServed } from '../log/replication';
+import { checkQuorumTimeoutMs } from '../cluster/kraft/quorumTimeouts';
+import { lastControllerEpoch } from '../cluster/zookeeper/sessions';
+import { hasActiveLeader } from '../log/replication';
 import type { ClusterNode } from '../model/cluster';
 import { isAlive, isBroker, isController } from '../model/liveness';
 import { emptyLog } from '../model/log';
@@ -11,8 +11,8 @@ import { NodeHistory, type NodeMarks } from './nodeMarks';
 import { PartitionCounts } from './partitionCounts';
 
 /**
- * What the metrics are computed from, at one moment of the cluster. Each part is read when a metric first needs it, and
- * serves all nodes.
+ * The data from which metrics are computed, at one moment of the cluster. Each part is read when a metric first needs
+ * it, and is shared by all nodes.
  */
 export class Measurements {
   private countedPartitions: PartitionCounts | undefined;
@@ -29,30 +29,30 @@ export class Measurements {
     return (this.describedQuorum ??= describeQuorum(this.view));
   }
 
-  /** The node is the active controller: of the quorum, or the broker that ZooKeeper's brokers elected. */
+  /** The node is the active controller: the quorum's leader, or the broker that was elected through ZooKeeper. */
   isActiveController(node: ClusterNode): boolean {
     const { view } = this;
     const { id, lostSinceMs } = isController(node) ? view.controller.quorum.leader(view) : view.activeController();
     // A KRaft leader without a majority resigns, even if no successor can be elected.
     if (isController(node) && lostSinceMs !== null && view.nowMs >= lostSinceMs + checkQuorumTimeoutMs(view))
       return false;
-    // A controller without ZooKeeper does not learn that its session has expired.
+    // A controller that cannot reach ZooKeeper does not learn that its session has expired.
     const isCutOff = node.sessionCutSinceMs !== undefined && node.incarnationRegistered && !isController(node);
-    return id === node.id || (isCutOff && heldEpoch(view, node) !== undefined);
+    return id === node.id || (isCutOff && lastControllerEpoch(view, node) !== undefined);
   }
 
   /** Whether the node reports counts of the whole cluster. With ZooKeeper only the active controller does. */
-  countsCluster(node: ClusterNode): boolean {
+  reportsTotals(node: ClusterNode): boolean {
     return isController(node) || this.isActiveController(node);
   }
 
   /** The counts of all partitions, if the node reports them. */
-  countedBy(node: ClusterNode): PartitionCounts | undefined {
-    return this.countsCluster(node) ? this.partitions : undefined;
+  totalsOf(node: ClusterNode): PartitionCounts | undefined {
+    return this.reportsTotals(node) ? this.partitions : undefined;
   }
 
-  /** Brokers that the controller knows and that are fenced, or not. */
-  brokersThatAre(state: 'active' | 'fenced'): number {
+  /** The number of registered brokers in this state. */
+  brokerCount(state: 'active' | 'fenced'): number {
     const brokers = this.view.nodes().filter((node) => isBroker(node) && node.registered);
     return brokers.filter((node) => isAlive(node) === (state === 'active')).length;
   }
@@ -64,7 +64,7 @@ export class Measurements {
   }
 
   /** Partitions that the broker leads while they are reassigned. */
-  reassigning({ id }: ClusterNode): number {
+  reassigningCount({ id }: ClusterNode): number {
     let count = 0;
     for (const page of this.view.reassigningPartitions()) count += page.filter(({ leader }) => leader === id).length;
     return count;
@@ -80,16 +80,18 @@ export class Measurements {
     return count;
   }
 
-  /** Records up to its leader's high watermark that the broker lacks, in the partition where it lacks most. */
+  /**
+   * The broker's largest lag in any partition: the number of records from its log end to the leader's high watermark.
+   */
   maxLag({ id }: ClusterNode): number {
     const { view } = this;
-    let most = 0;
+    let largestLag = 0;
     for (const partition of view.hasNoLogs() ? [] : view.partitionsWithLogsOn(id)) {
-      if (partition.leader === id || !isServed(view, partition)) continue;
+      if (partition.leader === id || !hasActiveLeader(view, partition)) continue;
       const logs = view.replicaLogs(partition);
       const { highWatermark } = logs.get(partition.leader) ?? emptyLog(partition.leader);
-      most = Math.max(most, highWatermark - (logs.get(id) ?? emptyLog(id)).endOffset);
+      largestLag = Math.max(largestLag, highWatermark - (logs.get(id) ?? emptyLog(id)).endOffset);
     }
-    return most;
+    return largestLag;
   }
 }

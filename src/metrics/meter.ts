@@ -1,11 +1,11 @@
-/** Something that a node counted at one moment. */
+/** A number of events that a node counted at one moment. */
 export interface Mark {
   /** Cluster time, ms. */
   readonly timeMs: number;
   readonly count: number;
 }
 
-/** How often a moving average takes in what was counted since, ms. */
+/** The interval at which a moving average is updated, ms. */
 const tickMs = 5000;
 
 /** Counts events and derives their rates, as com.yammer.metrics.core.Meter does. */
@@ -26,13 +26,13 @@ export class Meter {
     return this.marks.reduce((sum, { count }) => sum + count, 0);
   }
 
-  /** Events for each second since the process started. */
+  /** Events per second since the process started. */
   get meanRate(): number {
     const { count } = this;
     return count === 0 ? 0 : (count * 1000) / Math.max(1, this.nowMs - this.sinceMs);
   }
 
-  /** The exponentially weighted moving average of events for each second. */
+  /** The exponentially weighted moving average of events per second. */
   movingRate(minutes: number): number {
     const ticks = Math.floor((this.nowMs - this.sinceMs) / tickMs);
     const weight = 1 - Math.exp(-tickMs / 60_000 / minutes);

@@ -30,19 +30,19 @@ export interface MetricBean extends JmxName {
 /** The nodes that have a metric. Brokers of a ZooKeeper cluster are controllers, too. */
 export type MetricOwner = 'broker' | 'controller' | 'quorum-member';
 
-/** A metric that a node has once. */
+/** A metric with one value per node. */
 export interface Metric {
   readonly domain: string;
   readonly type: string;
   readonly name: string;
   /** Further properties of its JMX name. */
   readonly tags?: readonly (readonly [key: string, value: string])[];
-  /** What it counts, in words for people. */
+  /** What it counts, as a sentence for users. */
   readonly counts: Sentence;
   readonly on: MetricOwner;
   /** The profiles whose release has it (profiles/metricReleases). */
   readonly in: ReadonlySet<ProfileId>;
-  /** A value above this is a problem. Metrics without it are never one. */
+  /** A value above this is a problem. If it is undefined, every value is healthy. */
   readonly healthyUpTo?: number;
   /** Its value at a node whose process runs. */
   readonly read: (cluster: Measurements, node: ClusterNode) => number | string | Meter;

@@ -4,7 +4,7 @@ import type { ClusterView } from '../model/turn';
 import { type JmxName, jmxName, type Metric, type MetricOwner } from './metric';
 import { metrics } from './table';
 
-/** The metrics of the table that a node has, whatever its process does. */
+/** The metrics of the table that a node has, even if it is not running. */
 export function metricsOf(view: ClusterView, node: ClusterNode): readonly Metric[] {
   const isOwner: Readonly<Record<MetricOwner, boolean>> = {
     broker: isBroker(node),
@@ -20,7 +20,7 @@ export function metricName(metric: Metric): string {
   return jmxName(jmxNameOf(metric));
 }
 
-/** The same in parts. */
+/** The JMX name of a metric, as its domain and properties. */
 export function jmxNameOf({ domain, type, name, tags = [] }: Metric): JmxName {
   return { domain, keys: [['type', type], ['name', name], ...tags] };
 }

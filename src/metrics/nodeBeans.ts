@@ -13,7 +13,7 @@ export function* nodeBeans(cluster: Measurements, node: ClusterNode): Iterable<M
   for (const metric of metricsOf(view, node))
     yield { ...jmxNameOf(metric), attributes: () => attributesOf(cluster, node, metric) };
   if (isBroker(node)) {
-    // RUNNING: a broker that still starts or already stops is not simulated.
+    // RUNNING: a broker that is starting or stopping is not simulated.
     yield serverBean('KafkaServer', 'BrokerState', 3);
     yield serverBean('KafkaServer', 'ClusterId', view.clusterId);
   }
@@ -57,12 +57,12 @@ function raftAttributes({ quorum, view }: Measurements, { id }: ClusterNode): Me
   const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
   const isVoter = voters.some(({ replicaId }) => replicaId === id);
   const { logEndOffset } = [...voters, ...observers].find(({ replicaId }) => replicaId === id) ?? { logEndOffset: 0 };
-  const following = leaderId === noLeader ? 'unattached' : 'follower';
+  const voterState = leaderId === noLeader ? 'unattached' : 'follower';
   const number = (value: number): MetricValue => (hasWholeRaftNumbers.has(view.profile.id) ? value : { double: value });
   return [
     ['current-epoch', number(leaderEpoch)],
     ['current-leader', number(leaderId)],
-    ['current-state', leaderId === id ? 'leader' : isVoter ? following : 'observer'],
+    ['current-state', leaderId === id ? 'leader' : isVoter ? voterState : 'observer'],
     ['high-watermark', number(highWatermark)],
     ['log-end-epoch', number(leaderEpoch)],
     ['log-end-offset', number(logEndOffset)],

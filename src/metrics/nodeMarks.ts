@@ -14,9 +14,9 @@ export interface NodeMarks {
   readonly messages: readonly Mark[];
 }
 
-type Counted = Exclude<keyof NodeMarks, 'sinceMs'>;
+type CounterName = Exclude<keyof NodeMarks, 'sinceMs'>;
 
-const readTypes: readonly RecordType[] = [
+const handledTypes: readonly RecordType[] = [
   'RegisterNodeRecord',
   'NodeProcessRecord',
   'PartitionRecord',
@@ -25,22 +25,22 @@ const readTypes: readonly RecordType[] = [
   'ControllerChangeRecord',
 ];
 
-/** The processes that a node can have had, from the history: its counters start at 0 with each of them. */
+/** Computes the counters of each node from the history. They start at 0 each time the node starts. */
 export class NodeHistory {
-  private readonly marks = new Map<number, { sinceMs: number } & { [Name in Counted]: Mark[] }>();
+  private readonly marks = new Map<number, { sinceMs: number } & { [Name in CounterName]: Mark[] }>();
   private readonly processes = new Map<number, string>();
   /** Leader and size of the ISR, by topic id and partition. */
   private readonly partitions = new Map<string, { leader: number; isr: number }>();
-  /** The controller shrinks ISRs, too, but only leaders count it, and only they do it by these rules. */
+  /** The ids of the causes for which a leader shrank an ISR. Shrinks by the controller are not counted. */
   private readonly shrinksByLeaders: ReadonlySet<number>;
 
-  private readonly isReadByAll: boolean;
+  private readonly hasMetadataLog: boolean;
   private activeController = noLeader;
 
   constructor(view: StoredCluster) {
-    this.isReadByAll = view.controller.quorum.holdsMetadata;
+    this.hasMetadataLog = view.controller.quorum.holdsMetadata;
     this.shrinksByLeaders = view.past.causesOfRules(['stopped-fetching', 'fell-behind']);
-    for (const { record, timeMs, cause } of view.history(readTypes)) this.read(record, timeMs, cause);
+    for (const { record, timeMs, cause } of view.history(handledTypes)) this.read(record, timeMs, cause);
   }
 
   of(nodeId: number): NodeMarks {
@@ -53,7 +53,7 @@ export class NodeHistory {
         this.start(record.id, timeMs);
         break;
       case 'NodeProcessRecord':
-        // A process that was frozen goes on with its counters.
+        // A process that was frozen keeps its counters.
         if (record.process === 'running' && this.processes.get(record.id) !== 'paused')
           this.start(record.id, record.sinceMs);
         this.processes.set(record.id, record.process);
@@ -69,7 +69,7 @@ export class NodeHistory {
         if (!partition) break;
         if (record.unclean) this.countUnclean(timeMs);
         const isr = record.isr?.length ?? partition.isr;
-        // The ISR grows only when a leader takes a follower in. An election makes it new.
+        // Count an expansion only if a leader adds a follower. A new ISR after an election does not count.
         if (record.leader === undefined && isr > partition.isr) this.count(partition.leader, 'isrExpands', timeMs, 1);
         if (isr < partition.isr && this.shrinksByLeaders.has(cause))
           this.count(partition.leader, 'isrShrinks', timeMs, 1);
@@ -86,9 +86,12 @@ export class NodeHistory {
     }
   }
 
-  /** All controllers of KRaft read it in the metadata log. With ZooKeeper only the one that elects counts it. */
+  /**
+   * All KRaft controllers count an unclean election, because they read the metadata log. With ZooKeeper only the active
+   * controller counts it.
+   */
   private countUnclean(timeMs: number): void {
-    const ids = this.isReadByAll ? this.marks.keys() : [this.activeController];
+    const ids = this.hasMetadataLog ? this.marks.keys() : [this.activeController];
     for (const id of ids) this.count(id, 'uncleanElections', timeMs, 1);
   }
 
@@ -101,8 +104,8 @@ export class NodeHistory {
     return this.marks.get(nodeId)!;
   }
 
-  private count(nodeId: number, what: Counted, timeMs: number, count: number): void {
-    add(this.marksOf(nodeId)[what], timeMs, count);
+  private count(nodeId: number, counter: CounterName, timeMs: number, count: number): void {
+    add(this.marksOf(nodeId)[counter], timeMs, count);
   }
 }
 

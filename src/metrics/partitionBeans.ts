@@ -1,5 +1,5 @@
 import { readableEnd } from '../log/read';
-import { isServed } from '../log/replication';
+import { hasActiveLeader } from '../log/replication';
 import { bytesOfLog, segmentsOf } from '../log/segments';
 import type { ClusterNode, Partition } from '../model/cluster';
 import { neededIsr } from '../model/effectiveConfig';
@@ -16,7 +16,7 @@ interface PartitionMetric {
 }
 
 /** A metric that only the leader knows. Followers report 0. */
-function ofLeader(
+function leaderMetric(
   name: string,
   read: (view: ClusterView, partition: Partition, log: () => ReplicaLog) => number,
 ): PartitionMetric {
@@ -28,7 +28,7 @@ function ofLeader(
   };
 }
 
-function ofLog(
+function logMetric(
   name: string,
   read: (log: ReplicaLog, view: ClusterView, partition: Partition) => number,
 ): PartitionMetric {
@@ -42,35 +42,35 @@ function ofLog(
 
 const originalReplicas = ({ replicas, addingReplicas }: Partition) => replicas.length - addingReplicas.length;
 
-const needed = (view: ClusterView, { topic, leader, replicas }: Partition) =>
+const minIsrOf = (view: ClusterView, { topic, leader, replicas }: Partition) =>
   neededIsr(view, topic, leader, replicas.length);
 
 const partitionMetrics: readonly PartitionMetric[] = [
-  ofLeader('UnderReplicated', (_view, partition) => (partition.isr.length < originalReplicas(partition) ? 1 : 0)),
-  ofLeader('UnderMinIsr', (view, partition) => (partition.isr.length < needed(view, partition) ? 1 : 0)),
-  ofLeader('AtMinIsr', (view, partition) => (partition.isr.length === needed(view, partition) ? 1 : 0)),
-  ofLeader('InSyncReplicasCount', (_view, { isr }) => isr.length),
-  ofLeader('ReplicasCount', (_view, partition) => originalReplicas(partition)),
-  ofLeader('LastStableOffsetLag', (view, partition, log) =>
-    log().endOffset > 0 && isServed(view, partition)
+  leaderMetric('UnderReplicated', (_view, partition) => (partition.isr.length < originalReplicas(partition) ? 1 : 0)),
+  leaderMetric('UnderMinIsr', (view, partition) => (partition.isr.length < minIsrOf(view, partition) ? 1 : 0)),
+  leaderMetric('AtMinIsr', (view, partition) => (partition.isr.length === minIsrOf(view, partition) ? 1 : 0)),
+  leaderMetric('InSyncReplicasCount', (_view, { isr }) => isr.length),
+  leaderMetric('ReplicasCount', (_view, partition) => originalReplicas(partition)),
+  leaderMetric('LastStableOffsetLag', (view, partition, log) =>
+    log().endOffset > 0 && hasActiveLeader(view, partition)
       ? readableEnd(view, partition, 'read_uncommitted') - readableEnd(view, partition, 'read_committed')
       : 0,
   ),
-  ofLog('LogStartOffset', ({ startOffset }) => startOffset),
-  ofLog('LogEndOffset', ({ endOffset }) => endOffset),
-  ofLog('NumLogSegments', (log, view, partition) => [...segmentsOf(view, partition, log)].length),
-  ofLog('Size', (log, view, partition) => (log.endOffset === 0 ? 0 : bytesOfLog(view, partition, log))),
+  logMetric('LogStartOffset', ({ startOffset }) => startOffset),
+  logMetric('LogEndOffset', ({ endOffset }) => endOffset),
+  logMetric('NumLogSegments', (log, view, partition) => [...segmentsOf(view, partition, log)].length),
+  logMetric('Size', (log, view, partition) => (log.endOffset === 0 ? 0 : bytesOfLog(view, partition, log))),
 ];
 
-/** The JMX objects of a broker's replicas, in pages of the state. */
+/** The JMX objects of a broker's replicas. The partitions are read page by page. */
 export function* partitionBeans(view: ClusterView, { id }: ClusterNode): Iterable<MetricBean> {
   const hasNoLogs = view.hasNoLogs();
   for (const page of view.partitionsOnBroker(id))
-    for (const present of page) {
-      const partition = view.partitionKnownTo(id, present);
+    for (const current of page) {
+      const partition = view.partitionKnownTo(id, current);
       if (!partition) continue;
-      let known: ReplicaLog | undefined = hasNoLogs ? emptyLog(id) : undefined;
-      const log = () => (known ??= view.replicaLogs(partition).get(id) ?? emptyLog(id));
+      let cachedLog: ReplicaLog | undefined = hasNoLogs ? emptyLog(id) : undefined;
+      const log = () => (cachedLog ??= view.replicaLogs(partition).get(id) ?? emptyLog(id));
       for (const { domain, type, name, read } of partitionMetrics)
         yield {
           domain,

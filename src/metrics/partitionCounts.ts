@@ -1,7 +1,7 @@
 import { noLeader, type Topic } from '../model/cluster';
 import type { PartitionTexts } from '../model/clusterState';
 import { neededIsr } from '../model/effectiveConfig';
-import { isUninformed, partitionsKnownTo } from '../model/linkedNodes';
+import { hasStaleMetadata, partitionsKnownTo } from '../model/linkedNodes';
 import type { ClusterView } from '../model/turn';
 
 /** What a broker knows of its partitions (kafka.server.ReplicaManager). */
@@ -32,19 +32,19 @@ export class PartitionCounts {
   /** @param observer counts the partitions as this broker knows them */
   constructor(view: ClusterView, observer?: number, topics: readonly Topic[] = view.topics()) {
     for (const { id } of observer === undefined ? view.nodes() : [])
-      if (isUninformed(view, id)) this.outdated.set(id, new PartitionCounts(view, id, topics).of(id));
+      if (hasStaleMetadata(view, id)) this.outdated.set(id, new PartitionCounts(view, id, topics).of(id));
     for (const topic of topics) {
       this.topics++;
-      // Few partitions of a topic differ in both.
-      const known = new Map<string, number>();
-      const neededOf = (leader: number, replicas: number): number => {
+      // Cache the minimum ISR size, because many partitions have the same leader and replica count.
+      const cache = new Map<string, number>();
+      const minIsrOf = (leader: number, replicas: number): number => {
         const key = `${leader} ${replicas}`;
-        const needed = known.get(key) ?? neededIsr(view, topic.name, leader, replicas);
-        known.set(key, needed);
-        return needed;
+        const minIsr = cache.get(key) ?? neededIsr(view, topic.name, leader, replicas);
+        cache.set(key, minIsr);
+        return minIsr;
       };
       const partitions = observer === undefined ? view.partitionTexts(topic) : partitionsKnownTo(view, observer, topic);
-      for (const partition of partitions) this.add(topic, partition, neededOf);
+      for (const partition of partitions) this.add(topic, partition, minIsrOf);
     }
   }
 
@@ -52,7 +52,7 @@ export class PartitionCounts {
     return this.outdated.get(brokerId) ?? this.byBroker.get(brokerId) ?? noPartitions;
   }
 
-  private add(topic: Topic, texts: PartitionTexts, neededOf: (leader: number, replicas: number) => number): void {
+  private add(topic: Topic, texts: PartitionTexts, minIsrOf: (leader: number, replicas: number) => number): void {
     const { leader } = texts;
     const [replicas, isr, adding] = [texts.replicas, texts.isr, texts.adding].map((text) => this.idsOf(text)) as [
       readonly number[],
@@ -67,12 +67,12 @@ export class PartitionCounts {
     for (const id of replicas) this.countsOf(id).replicas++;
     if (leader === noLeader) return;
     const counts = this.countsOf(leader);
-    const needed = neededOf(leader, replicas.length);
+    const minIsr = minIsrOf(leader, replicas.length);
     counts.leaders++;
     // Replicas that a reassignment adds do not count before it is complete.
     if (isr.length < replicas.length - adding.length) counts.underReplicated++;
-    if (isr.length < needed) counts.underMinIsr++;
-    if (isr.length === needed) counts.atMinIsr++;
+    if (isr.length < minIsr) counts.underMinIsr++;
+    if (isr.length === minIsr) counts.atMinIsr++;
   }
 
   private countsOf(brokerId: number) {

@@ -16,16 +16,16 @@ interface Family {
 export class PrometheusText {
   private readonly families = new Map<string, Family>();
 
-  /** Adds the numbers of a JMX object. These rules leave out rates and texts. */
+  /** Adds the numbers of a JMX object. The JMX exporter's rules skip rates and string values. */
   addBean(bean: MetricBean, labels: Labels): void {
     const [, ...tags] = bean.keys.filter(([key]) => key !== 'name');
-    const all = { ...labels, ...Object.fromEntries(tags) };
+    const allLabels = { ...labels, ...Object.fromEntries(tags) };
     for (const [attribute, value] of bean.attributes()) {
       if (attribute === 'current-state')
-        this.add('kafka_server_raft_metrics_current_state_info', 'gauge', 1, { ...all, state: String(value) });
+        this.add('kafka_server_raft_metrics_current_state_info', 'gauge', 1, { ...allLabels, state: String(value) });
       const number = numberOf(value);
       const name = number === undefined ? undefined : sampleName(bean, attribute);
-      if (name !== undefined) this.add(name, name.endsWith('_total') ? 'counter' : 'gauge', number!, all);
+      if (name !== undefined) this.add(name, name.endsWith('_total') ? 'counter' : 'gauge', number!, allLabels);
     }
   }
 
@@ -54,16 +54,16 @@ function numberOf(value: MetricValue): number | undefined {
 
 /** The name of an attribute's sample; undefined if no rule matches it. */
 function sampleName({ domain, keys }: JmxName, attribute: string): string | undefined {
-  const [type, name] = ['type', 'name'].map((wanted) => keys.find(([key]) => key === wanted)?.[1]);
-  const parts = (last: string) => [domain, type, last].join('_').replaceAll(/\W/g, '_').toLowerCase();
-  if (name === undefined) return parts(attribute);
-  if (attribute === 'Value') return parts(name);
+  const [type, name] = ['type', 'name'].map((keyName) => keys.find(([key]) => key === keyName)?.[1]);
+  const fullName = (last: string) => [domain, type, last].join('_').replaceAll(/\W/g, '_').toLowerCase();
+  if (name === undefined) return fullName(attribute);
+  if (attribute === 'Value') return fullName(name);
   return attribute === 'Count' && name.endsWith('PerSec')
-    ? `${parts(name.slice(0, -'PerSec'.length))}_total`
+    ? `${fullName(name.slice(0, -'PerSec'.length))}_total`
     : undefined;
 }
 
-/** Group ids may hold any character. The parser of Prometheus ends a text at NUL. */
+/** Group ids may contain any character. The parser of Prometheus ends a text at NUL. */
 function escaped(text: string): string {
   return text.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n').replaceAll('\0', '\\\\0');
 }

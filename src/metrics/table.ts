@@ -6,8 +6,9 @@ const replicaManager = { domain: 'kafka.server', type: 'ReplicaManager', on: 'br
 const controller = { domain: 'kafka.controller', type: 'KafkaController', on: 'controller', in: all } as const;
 
 /**
- * The metrics that a node has once, the most urgent first. Names, nodes and rules are those of Kafka's ReplicaManager,
- * AbstractFetcherManager, LogManager, KafkaController, ControllerMetadataMetrics and QuorumControllerMetrics.
+ * The metrics with one value per node, the most urgent first. Names, nodes and rules are those of Kafka's
+ * ReplicaManager, AbstractFetcherManager, LogManager, KafkaController, ControllerMetadataMetrics and
+ * QuorumControllerMetrics.
  */
 export const metrics: readonly Metric[] = [
   {
@@ -15,7 +16,7 @@ export const metrics: readonly Metric[] = [
     name: 'OfflinePartitionsCount',
     counts: 'partitions without a leader: nobody can read or write them',
     healthyUpTo: 0,
-    read: (cluster, node) => cluster.countedBy(node)?.offline ?? 0,
+    read: (cluster, node) => cluster.totalsOf(node)?.offline ?? 0,
   },
   {
     ...replicaManager,
@@ -64,21 +65,21 @@ export const metrics: readonly Metric[] = [
     counts: 'registered brokers that the controller has fenced',
     in: later,
     healthyUpTo: 0,
-    read: (cluster, node) => (cluster.countsCluster(node) ? cluster.brokersThatAre('fenced') : 0),
+    read: (cluster, node) => (cluster.reportsTotals(node) ? cluster.brokerCount('fenced') : 0),
   },
   {
     ...controller,
     name: 'ActiveBrokerCount',
     counts: 'registered brokers that are not fenced',
     in: later,
-    read: (cluster, node) => (cluster.countsCluster(node) ? cluster.brokersThatAre('active') : 0),
+    read: (cluster, node) => (cluster.reportsTotals(node) ? cluster.brokerCount('active') : 0),
   },
   {
     ...controller,
     name: 'PreferredReplicaImbalanceCount',
     counts: 'partitions that their preferred replica does not lead',
     healthyUpTo: 0,
-    read: (cluster, node) => cluster.countedBy(node)?.notPreferred ?? 0,
+    read: (cluster, node) => cluster.totalsOf(node)?.notPreferred ?? 0,
   },
   {
     domain: 'kafka.server',
@@ -107,7 +108,7 @@ export const metrics: readonly Metric[] = [
     ...replicaManager,
     name: 'ReassigningPartitions',
     counts: 'partitions that are being reassigned',
-    read: (cluster, node) => cluster.reassigning(node),
+    read: (cluster, node) => cluster.reassigningCount(node),
   },
   {
     ...replicaManager,
@@ -146,12 +147,12 @@ export const metrics: readonly Metric[] = [
     ...controller,
     name: 'GlobalTopicCount',
     counts: 'topics of the cluster',
-    read: (cluster, node) => cluster.countedBy(node)?.topics ?? 0,
+    read: (cluster, node) => cluster.totalsOf(node)?.topics ?? 0,
   },
   {
     ...controller,
     name: 'GlobalPartitionCount',
     counts: 'partitions of the cluster',
-    read: (cluster, node) => cluster.countedBy(node)?.partitions ?? 0,
+    read: (cluster, node) => cluster.totalsOf(node)?.partitions ?? 0,
   },
 ];

@@ -12,7 +12,7 @@ export type ClientPlace = (typeof clientPlaces)[number];
 /** The client or broker that opens a connection. */
 export type Origin = ClientPlace | ClusterNode;
 
-/** The name of this computer in every place. */
+/** The host name of this computer. It resolves from every ClientPlace. */
 const computerName = 'kafka-lab.example';
 const computerIp = '192.0.2.1';
 
@@ -22,55 +22,63 @@ export interface Destination {
   readonly name?: string;
 }
 
-/** Where an address leads. */
+/** The result of connecting to an address. */
 export interface Route {
   /** Undefined if the name does not resolve. */
   readonly ip: string | undefined;
-  /** `own-localhost`: it leads to the origin's own computer or container. `other-network`: packets get no answer. */
+  /**
+   * `own-localhost`: the address points to the origin's own computer or container. `other-network`: packets get no
+   * answer.
+   */
   readonly end: Destination | 'unknown-host' | 'other-network' | 'own-localhost' | 'closed-port';
 }
 
-const parsed = new WeakMap<ClusterNode['properties'], Listeners>();
-const usualNodes = new WeakMap<object, boolean>();
+const listenersCache = new WeakMap<ClusterNode['properties'], Listeners>();
+const areDefaultCache = new WeakMap<object, boolean>();
 
-/** The simulated name service and network: who gets where with which address. docs/addresses.md has the rules. */
+/**
+ * The simulated name service and network: which node a client or a broker reaches at an address. docs/addresses.md has
+ * the rules.
+ */
 export class Addresses {
   private readonly nodes: readonly ClusterNode[];
-  private readonly configured: readonly string[];
+  private readonly reconfiguredIds: readonly string[];
 
   constructor(private readonly view: ClusterView) {
     this.nodes = view.nodes();
-    this.configured = view.configuredResources('broker').filter((id) => id !== '');
+    this.reconfiguredIds = view.configuredResources('broker').filter((id) => id !== '');
   }
 
   /** A broker's server.properties with its dynamic changes. */
   linesOf({ id, properties }: ClusterNode): ClusterNode['properties'] {
-    if (!this.configured.includes(String(id))) return properties;
+    if (!this.reconfiguredIds.includes(String(id))) return properties;
     return { ...properties, ...Object.fromEntries(this.view.configs('broker', String(id))) };
   }
 
   listenersOf(broker: ClusterNode): Listeners {
     const lines = this.linesOf(broker);
-    if (!parsed.has(lines)) parsed.set(lines, listenersIn(lines, broker.container));
-    return parsed.get(lines)!;
+    if (!listenersCache.has(lines)) listenersCache.set(lines, listenersIn(lines, broker.container));
+    return listenersCache.get(lines)!;
   }
 
   /** Whether all brokers run on this computer and advertise their only listener, so that no address can be wrong. */
-  get areUsual(): boolean {
-    const known = this.configured.length === 0 ? this.nodes : this;
-    if (!usualNodes.has(known))
-      usualNodes.set(
-        known,
-        this.nodes.every((node) => !isBroker(node) || this.isUsual(node)),
+  get areDefault(): boolean {
+    const cacheKey = this.reconfiguredIds.length === 0 ? this.nodes : this;
+    if (!areDefaultCache.has(cacheKey))
+      areDefaultCache.set(
+        cacheKey,
+        this.nodes.every((node) => !isBroker(node) || this.isDefault(node)),
       );
-    return usualNodes.get(known)!;
+    return areDefaultCache.get(cacheKey)!;
   }
 
-  private isUsual(broker: ClusterNode): boolean {
-    const usual = `PLAINTEXT://localhost:${broker.port}`;
+  private isDefault(broker: ClusterNode): boolean {
+    const defaultListener = `PLAINTEXT://localhost:${broker.port}`;
     const { listeners = '', 'advertised.listeners': advertised = listeners } = this.linesOf(broker);
     return (
-      !broker.container && advertised === usual && (listeners === usual || listeners.startsWith(`${usual},CONTROLLER:`))
+      !broker.container &&
+      advertised === defaultListener &&
+      (listeners === defaultListener || listeners.startsWith(`${defaultListener},CONTROLLER:`))
     );
   }
 
@@ -79,21 +87,21 @@ export class Addresses {
     return this.listenersOf(broker).advertised.find((each) => name === undefined || each.name === name);
   }
 
-  /** Whether the address that a broker advertises for a listener leads to this broker. */
+  /** Whether the address that a broker advertises for a listener connects to this broker. */
   reaches(origin: Origin, broker: ClusterNode, name: string): boolean {
     const address = this.advertised(broker, name);
     const end = address && this.route(origin, address).end;
     return typeof end === 'object' && end.node.id === broker.id && end.name !== undefined;
   }
 
-  /** Whether one broker finds another one through the inter-broker listener. */
-  finds(from: ClusterNode, to: ClusterNode): boolean {
+  /** Whether one broker reaches another one through the inter-broker listener. */
+  reachesPeer(from: ClusterNode, to: ClusterNode): boolean {
     return this.reaches(from, to, this.listenersOf(from).interBroker);
   }
 
   /** The best address of a broker for the bootstrap list of a client in this place. */
   bootstrap(place: ClientPlace, broker: ClusterNode): Address {
-    if (place === 'here' && this.areUsual) return broker;
+    if (place === 'here' && this.areDefault) return broker;
     const working = this.listenersOf(broker).advertised.filter(({ name }) => this.reaches(place, broker, name));
     const host = place === 'here' ? 'localhost' : computerName;
     return (
@@ -102,31 +110,34 @@ export class Addresses {
     );
   }
 
-  route(origin: Origin, { host: typed, port }: Address): Route {
-    const host = typed.toLowerCase();
+  route(origin: Origin, { host: rawHost, port }: Address): Route {
+    const host = rawHost.toLowerCase();
     const kind = hostKind(host);
     const literal = /^\d+(?:\.\d+){3}$/.test(host) ? host : undefined;
-    const isBrokers = typeof origin === 'object';
+    const isFromBroker = typeof origin === 'object';
     if (kind === 'loopback' || kind === 'any') {
       const ip = literal ?? '127.0.0.1';
-      if (isBrokers ? !origin.container : origin === 'here')
+      if (isFromBroker ? !origin.container : origin === 'here')
         return { ip, end: this.onComputer(port, 'loopback') ?? 'closed-port' };
-      return { ip, end: (isBrokers && this.listenerAt([origin], port, 'loopback')) || 'own-localhost' };
+      return { ip, end: (isFromBroker && this.listenerAt([origin], port, 'loopback')) || 'own-localhost' };
     }
-    const isInside = isBrokers || origin === 'inside';
-    const named = isInside ? this.nodes.filter((node) => innerHosts(node).includes(host)) : [];
-    if (named[0])
-      return { ip: literal ?? innerIp(named[0]), end: this.listenerAt(named, port, 'network') ?? 'closed-port' };
+    const isInside = isFromBroker || origin === 'inside';
+    const nodesOfHost = isInside ? this.nodes.filter((node) => innerHosts(node).includes(host)) : [];
+    if (nodesOfHost[0])
+      return {
+        ip: literal ?? innerIp(nodesOfHost[0]),
+        end: this.listenerAt(nodesOfHost, port, 'network') ?? 'closed-port',
+      };
     if (kind === 'gateway' ? isInside : kind === 'public' && this.isComputer(host))
       return { ip: literal ?? computerIp, end: this.onComputer(port, 'network') ?? 'closed-port' };
     return { ip: literal, end: literal ? 'other-network' : 'unknown-host' };
   }
 
-  /** The listener behind a port of this computer. Without `via` it may be bound to any address. */
+  /** The listener at a port of this computer. Without `via` it may be bound to any address. */
   onComputer(port: number, via?: Via): Destination | undefined {
     const controller = this.nodes.find((node) => isController(node) && controllerPort(node) === port);
     if (controller) return { node: controller };
-    if (via !== 'network' && this.areUsual) {
+    if (via !== 'network' && this.areDefault) {
       const node = this.nodes.find((each) => each.port === port && hasProcess(each));
       if (node) return { node, name: 'PLAINTEXT' };
     }
@@ -135,25 +146,25 @@ export class Addresses {
     return (
       this.listenerAt(owners.filter(isDirect).filter(hasProcess), port, via) ??
       this.listenerAt(this.nodes.filter(isDirect), port, via) ??
-      this.published(
+      this.publishedListener(
         port,
         owners.find(({ container }) => container),
       )
     );
   }
 
-  /** The ports of this computer that lead to a node. */
+  /** The ports of this computer at which a node listens. */
   portsOf(node: ClusterNode): readonly number[] {
-    if (this.areUsual) return [...new Set([node.port, controllerPort(node)])];
+    if (this.areDefault) return [...new Set([node.port, controllerPort(node)])];
     const bound = isBroker(node) ? this.listenersOf(node).bound.map(({ port }) => port) : [];
     const ports = new Set([node.port, ...bound, controllerPort(node)]);
     return [...ports].filter((port) => this.onComputer(port)?.node.id === node.id);
   }
 
   /** A container publishes each port that no other one uses, and its external listener at the broker's own port. */
-  private published(port: number, owner: ClusterNode | undefined): Destination | undefined {
-    const users = this.nodes.flatMap((node) => (node.container && this.listenerAt([node], port, 'network')) || []);
-    if (users.length === 1 && (!owner || owner === users[0]!.node)) return users[0];
+  private publishedListener(port: number, owner: ClusterNode | undefined): Destination | undefined {
+    const candidates = this.nodes.flatMap((node) => (node.container && this.listenerAt([node], port, 'network')) || []);
+    if (candidates.length === 1 && (!owner || owner === candidates[0]!.node)) return candidates[0];
     const external = owner && externalListener(this.listenersOf(owner));
     return external && this.listenerAt([owner], external.port, 'network');
   }

@@ -1,61 +1,61 @@
 /** The node that an event happened to. */
-interface OfNode {
+interface WithNode {
   readonly node: { readonly role: 'broker' | 'controller'; readonly id: number };
 }
 
 /** The configuration that set the deadline, and its value at that time. */
-interface ByConfig {
+interface WithConfig {
   readonly config: { readonly name: string; readonly value: string };
 }
 
-interface OfTransaction {
+interface WithTransaction {
   readonly transactionalId: string;
 }
 
-interface OfGroup {
+interface WithGroup {
   readonly group: string;
 }
 
 /** A due event as a cause: its rule, its node, and the configuration that set the deadline. */
 export type DueCause = { readonly kind: 'due' } & (
-  | ({ readonly rule: 'session-expired' } & OfNode & ByConfig)
+  | ({ readonly rule: 'session-expired' } & WithNode & WithConfig)
   /** A follower has not fetched for longer than the configured time. */
-  | ({ readonly rule: 'stopped-fetching' } & OfNode & ByConfig)
+  | ({ readonly rule: 'stopped-fetching' } & WithNode & WithConfig)
   /** A follower fetches, but has lacked some of its leaders' records for longer than the configured time. */
-  | ({ readonly rule: 'fell-behind' } & OfNode & ByConfig)
-  | ({ readonly rule: 'came-up'; readonly wasRunning?: true } & OfNode)
-  | ({ readonly rule: 'caught-up'; readonly throttled: boolean } & OfNode)
-  | ({ readonly rule: 'disk-full'; readonly dir: string } & OfNode)
+  | ({ readonly rule: 'fell-behind' } & WithNode & WithConfig)
+  | ({ readonly rule: 'came-up'; readonly wasRunning?: true } & WithNode)
+  | ({ readonly rule: 'caught-up'; readonly throttled: boolean } & WithNode)
+  | ({ readonly rule: 'disk-full'; readonly dir: string } & WithNode)
   /** The broker has copied replicas into other directories. */
-  | ({ readonly rule: 'moved-directories' } & OfNode)
-  | ({ readonly rule: 'fetched'; readonly partition: string; readonly fromOffset: number } & OfNode)
-  | ({ readonly rule: 'fetched-slowly' } & OfNode)
-  | ({ readonly rule: 'controller-lost' } & ByConfig)
-  | ({ readonly rule: 'leader-imbalance-check' } & ByConfig)
-  | ({ readonly rule: 'unclean-election-check' } & ByConfig)
-  /** A broker's upkeep of the logs that it leads. */
-  | ({ readonly rule: 'retention' } & OfNode & ByConfig)
-  | ({ readonly rule: 'size-limit' } & OfNode & ByConfig)
-  | ({ readonly rule: 'compaction' } & OfNode & ByConfig)
-  | ({ readonly rule: 'offset-retention' } & OfNode & ByConfig)
+  | ({ readonly rule: 'moved-directories' } & WithNode)
+  | ({ readonly rule: 'fetched'; readonly partition: string; readonly fromOffset: number } & WithNode)
+  | ({ readonly rule: 'fetched-slowly' } & WithNode)
+  | ({ readonly rule: 'controller-lost' } & WithConfig)
+  | ({ readonly rule: 'leader-imbalance-check' } & WithConfig)
+  | ({ readonly rule: 'unclean-election-check' } & WithConfig)
+  /** A broker's periodic cleanup of the logs that it leads. */
+  | ({ readonly rule: 'retention' } & WithNode & WithConfig)
+  | ({ readonly rule: 'size-limit' } & WithNode & WithConfig)
+  | ({ readonly rule: 'compaction' } & WithNode & WithConfig)
+  | ({ readonly rule: 'offset-retention' } & WithNode & WithConfig)
   | { readonly rule: 'shell-session-expired' }
-  | ({ readonly rule: 'transaction-overdue' } & OfTransaction & ByConfig)
-  | ({ readonly rule: 'transaction-markers' } & OfTransaction)
-  | ({ readonly rule: 'transaction-ended' } & OfTransaction)
+  | ({ readonly rule: 'transaction-overdue' } & WithTransaction & WithConfig)
+  | ({ readonly rule: 'transaction-markers' } & WithTransaction)
+  | ({ readonly rule: 'transaction-ended' } & WithTransaction)
   /** The followers of the coordinator's log have fetched the new state, or did not fetch it in time. */
-  | ({ readonly rule: 'transaction-replicated' } & OfTransaction)
-  | ({ readonly rule: 'transaction-not-replicated' } & OfTransaction)
+  | ({ readonly rule: 'transaction-replicated' } & WithTransaction)
+  | ({ readonly rule: 'transaction-not-replicated' } & WithTransaction)
   /** A new coordinator reads its log. */
-  | ({ readonly rule: 'transaction-loaded' } & OfTransaction)
-  | ({ readonly rule: 'transaction-id-expired' } & ByConfig)
-  | ({ readonly rule: 'members-missing' } & OfGroup)
-  | ({ readonly rule: 'assignments-missing' } & OfGroup)
+  | ({ readonly rule: 'transaction-loaded' } & WithTransaction)
+  | ({ readonly rule: 'transaction-id-expired' } & WithConfig)
+  | ({ readonly rule: 'members-missing' } & WithGroup)
+  | ({ readonly rule: 'assignments-missing' } & WithGroup)
   /** The record with a group's assignments was not replicated in time. */
-  | ({ readonly rule: 'assignments-unreplicated' } & OfGroup)
+  | ({ readonly rule: 'assignments-unreplicated' } & WithGroup)
   /** Another broker coordinates a group, or the same one after a restart. */
-  | ({ readonly rule: 'group-loaded' } & OfGroup)
-  | ({ readonly rule: 'partitions-unreleased' } & OfGroup)
-  | ({ readonly rule: 'members-silent'; readonly sessionTimeoutMs: number } & OfGroup)
+  | ({ readonly rule: 'group-loaded' } & WithGroup)
+  | ({ readonly rule: 'partitions-unreleased' } & WithGroup)
+  | ({ readonly rule: 'members-silent'; readonly sessionTimeoutMs: number } & WithGroup)
   /** The cluster's clock was moved to the present, and events were due. */
   | { readonly rule: 'time-passed' }
 );
@@ -67,13 +67,13 @@ export interface CommandCause {
 }
 
 /**
- * A cause in a file of layout 1, which stored only a sentence. The migration added the node that the sentence names.
+ * A cause in a file of layout 1, which stored only a sentence. The migration added the node that the sentence mentions.
  */
-interface ToldCause extends Partial<OfNode> {
+interface LegacyCause extends Partial<WithNode> {
   readonly kind: 'told';
   readonly by: 'command' | 'due';
   readonly text: string;
 }
 
 /** The command or the due event that caused records. */
-export type Cause = CommandCause | DueCause | ToldCause;
+export type Cause = CommandCause | DueCause | LegacyCause;

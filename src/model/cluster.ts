@@ -47,9 +47,9 @@ export interface ClusterNode {
    * session.
    */
   readonly sessionCutSinceMs?: number;
-  /** Cluster time (ms) since which cut links have kept this broker's requests from the active controller. */
+  /** Cluster time (ms) since which cut links have blocked this broker's requests to the active controller. */
   readonly controllerCutSinceMs?: number;
-  /** Cluster time (ms) since which cut links have kept the controller's decisions from this broker. */
+  /** Cluster time (ms) since which this broker has received no metadata updates, because of cut links. */
   readonly newsCutSinceMs?: number;
   /** Its server.properties. */
   readonly properties: Readonly<Record<string, string>>;

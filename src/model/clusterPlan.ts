@@ -1,13 +1,13 @@
 import type { Chance } from './chance';
 
-/** A broker that a new cluster gets with an id and a server.properties of its own. */
+/** A broker of a new cluster, with its own id and server.properties. */
 export interface PlannedBroker {
   readonly id: number;
-  /** All lines of its server.properties; `{id}`, `{port}` and `{voters}` stand for its own values. */
+  /** All lines of its server.properties; `{id}`, `{port}` and `{voters}` are placeholders for its own values. */
   readonly properties: Readonly<Record<string, string>>;
 }
 
-/** What a copy takes over from the controllers of a real cluster, as far as it is known. */
+/** The controller settings that are copied from a real cluster. Unknown values are missing. */
 export interface PlannedControl {
   readonly clusterId?: string | undefined;
   /** KRaft: ids of the quorum's voters. Those that are also brokers have both roles. */
@@ -23,7 +23,7 @@ export interface PlannedControl {
 
 /** The settings of a new cluster. */
 export interface ClusterPlan {
-  /** Brokers get the ids 1..brokers, unless `plannedBrokers` names them. */
+  /** Brokers get the ids 1..brokers, unless `plannedBrokers` lists their ids. */
   readonly brokers: number;
   /** The brokers by id, if each has its own properties. `brokers` is their number. */
   readonly plannedBrokers?: readonly PlannedBroker[] | undefined;
@@ -36,8 +36,8 @@ export interface ClusterPlan {
   readonly dynamicQuorum?: boolean | undefined;
   /** Cluster time, ms. */
   readonly startMs: number;
-  /** Lines added to every broker's server.properties; `{id}` stands for the broker's id. */
+  /** Lines added to every broker's server.properties; `{id}` is replaced by the broker's id. */
   readonly brokerConfigs: Readonly<Record<string, string>>;
-  /** A separate generator for directory ids, so that drawing them does not change later random choices. */
+  /** A separate generator for directory ids, so that generating them does not change later random choices. */
   readonly directoryChance: Chance;
 }

@@ -5,7 +5,7 @@ import type { ActiveController, ClusterNode, Partition, Topic } from './cluster'
 import type { Cut, Delay } from './faults';
 import type { LogView } from './logView';
 import type { LoggedRecord, MigrationPhase, RecordType } from './records';
-import type { FutureReplica, ReplicaPlace } from './replicaDirs';
+import type { FutureReplica, ReplicaLocation } from './replicaDirs';
 import type { FormattedDir, QuorumVoter } from './storage';
 import type { ZnodeAcl } from './znodeRecord';
 
@@ -27,7 +27,7 @@ export interface PartitionTexts {
   readonly adding: string;
 }
 
-/** A znode that a user made. Ephemeral ones have a session and its end, `expiresMs` (cluster time). */
+/** A znode that a user made. Ephemeral ones have a session, which expires at `expiresMs` (cluster time). */
 export interface UserZnode {
   readonly path: string;
   readonly data: string | null;
@@ -60,13 +60,13 @@ export interface ClusterState extends LogView {
   /** The number of records of these types in the history up to this time (ms). */
   countRecords(types: ReadonlySet<string>, untilMs: number): number;
   topic(name: string): Topic | undefined;
-  /** By name, including topics that wait for deletion. `beginning` selects the names that start with it. */
-  topics(beginning?: string): readonly Topic[];
+  /** By name, including topics that wait for deletion. `prefix` selects the names that start with it. */
+  topics(prefix?: string): readonly Topic[];
   partition(topic: Topic, partition: number): Partition | undefined;
   partitionById(topicId: string, partition: number): Partition | undefined;
   /**
-   * A partition as this broker knows it: cut links may keep later decisions of the controller from it. Undefined if the
-   * broker has not heard of the partition.
+   * A partition as this broker knows it: with cut links, it may have missed later changes. Undefined if the broker does
+   * not know the partition.
    */
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined;
   /** Links that are cut now. */
@@ -96,7 +96,7 @@ export interface ClusterState extends LogView {
   /** The number of replicas in each directory of a broker with several directories. */
   replicasByDir(brokerId: number): ReadonlyMap<string, number>;
   /** All replicas of a broker with several directories, by topic and partition. `topicId` selects one topic. */
-  replicaPlaces(brokerId: number, topicId?: string): readonly ReplicaPlace[];
+  replicaPlaces(brokerId: number, topicId?: string): readonly ReplicaLocation[];
   /** Replicas that brokers copy into another of their directories, by broker, topic and partition. */
   futureReplicas(): readonly FutureReplica[];
   /** Partitions whose leader is not their first replica, including partitions without a leader. */

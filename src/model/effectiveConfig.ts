@@ -53,7 +53,7 @@ export function neededIsr(view: ClusterView, topic: string, leader: number, repl
   return view.profile.strictMinIsr ? Math.min(configured, replicaCount) : configured;
 }
 
-/** A topic's value on one broker. The topic's own value comes before the broker's. */
+/** A topic's value on one broker. The topic's own value overrides the broker's. */
 function topicConfigAt(view: ClusterView, topic: string, broker: ClusterNode, name: string): string {
   return view.configs('topic', topic).get(name) ?? brokerConfig(view, broker, name);
 }

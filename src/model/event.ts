@@ -28,14 +28,16 @@ export interface ClusterEvent {
   readonly kind: EventKind;
   /** The id of the event's broker or controller. */
   readonly node?: number | undefined;
+  /** The thing that the event is about, such as a partition or a broker. */
   readonly subject: string;
+  /** The text that says what happened to the subject. */
   readonly what: string;
   readonly isr?: readonly number[] | undefined;
 }
 
 /**
- * Events of one cause that only differ in their subject. Most groups have one event. More than a few are shown as a
- * group.
+ * Events of one cause that only differ in their subject. Most groups have one event. Only a larger group is shown as
+ * one entry.
  */
 export interface EventGroup {
   readonly first: ClusterEvent;
@@ -43,8 +45,8 @@ export interface EventGroup {
 }
 
 /**
- * The history in words, oldest first. `topics` selects the events of these topics and their partitions. `tell`
- * translates the texts.
+ * The history as readable events, oldest first. `topics` selects the events of these topics and their partitions.
+ * `tell` translates the texts.
  */
 export interface Events {
   each(topics?: readonly string[], tell?: Tell): Iterable<ClusterEvent>;

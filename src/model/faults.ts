@@ -4,8 +4,9 @@ import { type BrokerDir, dirTarget } from './replicaDirs';
 /** The fields of each kind of fault. A fault is a failure that the user causes in a running cluster. */
 interface FaultFields {
   /**
-   * This broker's inter-broker address does not lead to it. The fault follows from its settings. With ZooKeeper it also
-   * misleads the controller: since the broker started, or since a new controller was elected.
+   * This broker's inter-broker address does not point to it. The fault is derived from its settings. `misleads` says
+   * who cannot reach it: other `brokers`, the ZooKeeper-mode `controller` since this broker started, or a
+   * `new-controller` since its election.
    */
   readonly 'wrong-address': { readonly broker: number; readonly misleads: 'brokers' | 'controller' | 'new-controller' };
   /** The replicas of this broker fetch nothing. */
@@ -27,11 +28,11 @@ interface FaultFields {
     /** Only the connections that the node opens fail. */
     readonly isOutgoing: boolean;
   };
-  /** Bytes need this time (ms) in each direction between this broker and another one, the clients, or all of them. */
+  /** The network delay (ms) in each direction between this broker and another one, the clients, or all of them. */
   readonly delay: { readonly node: number; readonly other: number | 'clients' | 'all'; readonly delayMs: number };
 }
 
-/** The groups that a node's links can be cut to. */
+/** The groups from which a node can be disconnected. */
 export type LinkGroup = 'controllers' | 'zookeeper' | 'clients';
 
 /** The names of all faults. */
@@ -54,28 +55,28 @@ export type Delay = FaultOf<'delay'> & { readonly sinceMs: number };
 export type Fault = { readonly [Kind in FaultKind]: FaultOf<Kind> }[FaultKind];
 
 /** A fault as the cluster's file and `kafka-lab status` show it, with its fields as one text. */
-export interface WrittenFault {
+export interface StoredFault {
   readonly kind: FaultKind;
   readonly target: string;
 }
 
-/** A fault that lasts. */
-export interface LastingFault extends WrittenFault {
+/** A fault that has not ended. */
+export interface ActiveFault extends StoredFault {
   /** Cluster time, ms. */
   readonly sinceMs: number;
 }
 
 /** A fault begins or ends. */
-export interface FaultRecord extends WrittenFault {
+export interface FaultRecord extends StoredFault {
   readonly type: 'FaultRecord';
   /** Cluster time (ms) at which it began; null if it is over. */
   readonly sinceMs: number | null;
-  /** The fault happened once and ended because of that. */
+  /** The fault was a one-time fault, and ended because it was triggered. */
   readonly struck?: true;
 }
 
 /** Writes the fields of each kind as one text, and parses that text. */
-const targets: {
+const targetFormats: {
   readonly [Kind in FaultKind]: {
     readonly write: (fault: FaultOf<Kind>) => string;
     readonly read: (target: string) => FaultFields[Kind];
@@ -128,7 +129,7 @@ const targets: {
 
 /** The record that begins a fault (cluster time in ms), or ends it (null). */
 export function faultRecord<Kind extends FaultKind>(fault: FaultOf<Kind>, sinceMs: number | null): FaultRecord {
-  return { type: 'FaultRecord', kind: fault.kind, target: targets[fault.kind as Kind].write(fault), sinceMs };
+  return { type: 'FaultRecord', kind: fault.kind, target: targetFormats[fault.kind as Kind].write(fault), sinceMs };
 }
 
 /**
@@ -140,16 +141,16 @@ export type FaultReaders<Rest extends readonly unknown[], Result> = {
 };
 
 /** A fault with its own fields. */
-export function typedFault({ kind, target }: WrittenFault): Fault {
-  return { kind, ...(targets[kind].read(target) as object) } as Fault;
+export function typedFault({ kind, target }: StoredFault): Fault {
+  return { kind, ...(targetFormats[kind].read(target) as object) } as Fault;
 }
 
 /** Calls the table's function for this fault. Returns undefined if the table ignores the kind. */
 export function readFault<Rest extends readonly unknown[], Result>(
   readers: FaultReaders<Rest, Result>,
-  written: WrittenFault,
+  stored: StoredFault,
   ...rest: Rest
 ): Result | undefined {
-  const read = readers[written.kind] as ((fault: Fault, ...rest: Rest) => Result) | 'nothing';
-  return read === 'nothing' ? undefined : read(typedFault(written), ...rest);
+  const read = readers[stored.kind] as ((fault: Fault, ...rest: Rest) => Result) | 'nothing';
+  return read === 'nothing' ? undefined : read(typedFault(stored), ...rest);
 }

@@ -9,6 +9,6 @@ export function findPartition(state: ClusterState, { topic: name, partition }: T
 }
 
 /** Like `findPartition`, but undefined if the topic waits for deletion. */
-export function findKeptPartition(state: ClusterState, name: TopicPartition): Partition | undefined {
+export function findUndeletedPartition(state: ClusterState, name: TopicPartition): Partition | undefined {
   return state.topic(name.topic)?.deleting ? undefined : findPartition(state, name);
 }

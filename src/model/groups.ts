@@ -34,7 +34,7 @@ export interface JoiningMember {
   readonly releaseUntilMs?: number;
 }
 
-/** The place of a record that a coordinator wrote (WrittenPlace of log/confirmation). */
+/** The position in the log of a record that a coordinator wrote (see log/confirmation). */
 export interface GroupRecordPlace {
   readonly topicId: string;
   readonly partition: number;
@@ -61,8 +61,8 @@ export interface GroupMetadata {
    */
   readonly phase: 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Heard';
   /**
-   * The members' type, such as "consumer" or "connect"; '' if no member has joined. Files without it have only
-   * consumers.
+   * The members' type, such as "consumer" or "connect"; '' if no member has joined. Missing in older files, which have
+   * only consumer groups.
    */
   readonly protocolType?: string;
   /** Base offsets of commits that were not replicated in time. Up to 3.9 only the next coordinator uses them. */
@@ -82,7 +82,8 @@ export interface GroupMetadata {
   /** Clients that got a member id and must join again with it (KIP-394). */
   readonly pendingMembers?: readonly Pick<JoiningMember, 'memberId' | 'sessionTimeoutMs' | 'heardMs'>[];
   /**
-   * The record with the assignments. Members get them once the replicas have the record, or at `untilMs` (ms) an error.
+   * The record with the assignments. Members get them once the record is replicated. If that has not happened by
+   * `untilMs` (ms), they get an error.
    */
   readonly written?: { readonly place: GroupRecordPlace; readonly untilMs: number };
   /**

@@ -16,7 +16,9 @@ export interface HistoryEntry {
 export interface HistoryPart {
   readonly firstOffset?: number;
   readonly lastOffset?: number;
-  /** Records of partitions with this number. Records of topics and of all partitions are included. */
+  /**
+   * Records of partitions with this number. Records that concern a whole topic or every partition are also included.
+   */
   readonly partition?: number | undefined;
   /** Records with this topic id. Records of lost disks are included, because they concern every topic. */
   readonly topicId?: string;
@@ -50,7 +52,7 @@ export interface LastCommand {
 /** The records that led to the present state, oldest first. */
 export interface History {
   records(part?: HistoryPart): Iterable<HistoryEntry>;
-  /** The records behind the events of the topics with this name, or of one partition. */
+  /** The records that caused the events of the topics with this name, or of one partition. */
   recordsOfTopic(topic: string, partition?: number): Iterable<HistoryEntry>;
   /** The offset of the last record; -1 if there is none. */
   lastOffset(): number;

@@ -14,6 +14,7 @@ export type Fate = 'committed' | 'waiting' | 'never acknowledged' | 'lost' | 'de
  */
 export interface LedgerBatch extends StoredBatch {
   readonly partition: number;
+  /** The history offset of the batch's AppendRecord. */
   readonly record: number;
   readonly isAcknowledged: boolean;
 }
@@ -29,14 +30,16 @@ export interface LossEvent {
 }
 
 /** A record with its fate. */
-export interface Judged {
+export interface RecordWithFate {
   readonly partition: Partition;
   readonly batch: LedgerBatch;
   readonly record: LogRecord;
+  /** Ids of the brokers that have the record. */
   readonly heldBy: readonly number[];
   readonly fate: Fate;
+  /** The event that caused the loss, if the record is lost. */
   readonly lostBy: LossEvent | undefined;
-  /** The deletion or compaction that removed it, as a configuration or a client asked. */
+  /** The deletion or compaction that removed the record on purpose, because of a configuration or a request. */
   readonly takenBy: LossEvent | undefined;
 }
 
@@ -69,14 +72,14 @@ export interface Acknowledgement {
   readonly isr: readonly number[];
   /** Brokers that fetched the batch while the acknowledgement waited. */
   readonly fetched: readonly number[];
-  /** Brokers that held up the acknowledgement until they left the ISR. */
+  /** Brokers that delayed the acknowledgement until they left the ISR. */
   readonly left: readonly number[];
 }
 
-/** What became of the records that producers sent. Do not write while you read from it. */
+/** What happened to the records that producers sent. Do not write while you read from it. */
 export interface Ledger {
   /** Every record that was ever written, by partition and in the order of writing. @throws DamagedRecords */
-  fates(topic: Topic): Iterable<Judged>;
+  fates(topic: Topic): Iterable<RecordWithFate>;
   refusedWrites(topic: Topic): Iterable<RefusedWrite>;
   /** The number of acknowledged records that are lost, by "<topic key>-<partition>". */
   lostCounts(): ReadonlyMap<string, number>;

@@ -39,28 +39,28 @@ export function isOpenToClients(view: ClusterView, nodeId: number): boolean {
  */
 export function knowsEpoch(view: ClusterView, partition: Partition, brokerId: number): boolean {
   if (view.cuts().length === 0) return true;
-  const present = view.partitionById(partition.topicId, partition.partition);
-  return present !== undefined && view.partitionKnownTo(brokerId, present)?.leaderEpoch === partition.leaderEpoch;
+  const current = view.partitionById(partition.topicId, partition.partition);
+  return current !== undefined && view.partitionKnownTo(brokerId, current)?.leaderEpoch === partition.leaderEpoch;
 }
 
-/** A cut link keeps the controller's decisions from this node. */
-export function isUninformed(view: ClusterView, nodeId: number): boolean {
+/** Whether this node gets no metadata updates because of a cut link. */
+export function hasStaleMetadata(view: ClusterView, nodeId: number): boolean {
   return view.cuts().length > 0 && view.node(nodeId)?.newsCutSinceMs !== undefined;
 }
 
 /** The partitions of a topic as a node knows them. It may have missed the latest elections. */
 export function partitionsKnownTo(view: ClusterView, nodeId: number, topic: Topic): readonly PartitionTexts[] {
   const texts = view.partitionTexts(topic);
-  if (!isUninformed(view, nodeId)) return texts;
-  return view.partitions(topic).flatMap((present, index) => {
-    const known = view.partitionKnownTo(nodeId, present);
+  if (!hasStaleMetadata(view, nodeId)) return texts;
+  return view.partitions(topic).flatMap((current, index) => {
+    const known = view.partitionKnownTo(nodeId, current);
     if (!known) return [];
     const { leader, leaderEpoch, replicas, isr } = known;
     return [{ ...texts[index]!, leader, leaderEpoch, replicas: replicas.join(), isr: isr.join() }];
   });
 }
 
-/** Whether a node has heard of a topic. */
+/** Whether a node knows that a topic exists. */
 export function knowsTopic(view: ClusterView, nodeId: number, topic: Topic): boolean {
-  return !isUninformed(view, nodeId) || partitionsKnownTo(view, nodeId, topic).length > 0;
+  return !hasStaleMetadata(view, nodeId) || partitionsKnownTo(view, nodeId, topic).length > 0;
 }

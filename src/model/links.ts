@@ -6,7 +6,7 @@ import { isBroker, isController, isSameIncarnation } from './liveness';
 export type LinkEnd = Pick<ClusterNode, 'id' | 'role'> | 'clients' | 'zookeeper';
 
 /** The state that decides which nodes a broker can reach. */
-interface Surroundings {
+interface LinkState {
   readonly cuts: readonly Cut[];
   /** The active controller; undefined if there is none. */
   readonly controller: ClusterNode | undefined;
@@ -29,7 +29,7 @@ export function cutSinceMs(cuts: readonly Cut[], from: LinkEnd, to: LinkEnd): nu
   return sinceMs;
 }
 
-/** Whether this fault alone keeps `from` from connecting to `to`. */
+/** Whether this fault alone blocks connections that `from` opens to `to`. */
 export function isCutBy(fault: FaultOf<'cut'>, from: LinkEnd, to: LinkEnd): boolean {
   return cutSinceMs([{ ...fault, sinceMs: 0 }], from, to) !== undefined;
 }
@@ -38,11 +38,11 @@ export function isCutBy(fault: FaultOf<'cut'>, from: LinkEnd, to: LinkEnd): bool
  * Adds the effects of cut links to a broker: since when it cannot reach the KRaft controller or ZooKeeper that keeps
  * its session, and since when it gets no decisions from the active controller.
  */
-export function withLinks(node: ClusterNode, surroundings: Surroundings): ClusterNode {
+export function withCutLinks(node: ClusterNode, linkState: LinkState): ClusterNode {
   if (!isBroker(node)) return node;
-  const { controller, controllerSinceMs, isKRaft } = surroundings;
+  const { controller, controllerSinceMs, isKRaft } = linkState;
   // If only the link to one node is cut, the broker still knows the decisions of earlier controllers.
-  const cuts = surroundings.cuts.map((cut) =>
+  const cuts = linkState.cuts.map((cut) =>
     typeof cut.other === 'number' ? { ...cut, sinceMs: Math.max(cut.sinceMs, controllerSinceMs) } : cut,
   );
   const toController = controller && cutSinceMs(cuts, node, controller);
@@ -56,7 +56,10 @@ export function withLinks(node: ClusterNode, surroundings: Surroundings): Cluste
     ...node,
     ...(controllerCutSinceMs !== undefined && { controllerCutSinceMs }),
     ...(newsCutSinceMs !== undefined && { newsCutSinceMs }),
-    ...(sessionCutSinceMs !== undefined && { sessionCutSinceMs, lastContactMs: heardMs(node, sessionCutSinceMs) }),
+    ...(sessionCutSinceMs !== undefined && {
+      sessionCutSinceMs,
+      lastContactMs: lastHeartbeatMs(node, sessionCutSinceMs),
+    }),
   };
 }
 
@@ -64,7 +67,7 @@ export function withLinks(node: ClusterNode, surroundings: Surroundings): Cluste
  * Cluster time (ms) of the last heartbeat from a broker's registered incarnation, if the session's link was cut at
  * `cutMs`.
  */
-function heardMs(node: ClusterNode, cutMs: number): number {
+function lastHeartbeatMs(node: ClusterNode, cutMs: number): number {
   return isSameIncarnation(node) ? cutMs : Math.min(node.lastContactMs, cutMs);
 }
 

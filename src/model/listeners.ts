@@ -27,13 +27,13 @@ export const addressConfigs: readonly string[] = [
   'inter.broker.listener.name',
 ];
 
-/** The listeners in a broker's settings, which were checked before. */
+/** The listeners in a broker's settings. The settings must be valid. */
 export function listenersIn(lines: Lines, hostName = 'localhost'): Listeners {
-  const ofControllers = (lines['controller.listener.names'] ?? '').toUpperCase().split(/\s*,\s*/);
+  const controllerNames = (lines['controller.listener.names'] ?? '').toUpperCase().split(/\s*,\s*/);
   const parse = (text: string) =>
     [...text.matchAll(/([^,\s]+):\/\/\[?([^,\]]*)\]?:(\d+)/g)]
       .map(([, name, host, port]) => ({ name: name!.toUpperCase(), host: host!, port: Number(port) }))
-      .filter(({ name }) => !ofControllers.includes(name));
+      .filter(({ name }) => !controllerNames.includes(name));
   const { listeners = 'PLAINTEXT://:9092', 'advertised.listeners': advertised = listeners } = lines;
   const interBroker = lines['inter.broker.listener.name'] ?? lines['security.inter.broker.protocol'] ?? 'PLAINTEXT';
   return {
@@ -63,8 +63,8 @@ export function exposedHosts({ bound, advertised }: Listeners): readonly string[
 }
 
 /**
- * What the form of a host says. `any`: all addresses of a computer. `inner`: it exists only in a network of containers
- * or pods. `gateway`: a container's name for the computer around it. `invalid`: it exists nowhere (RFC 2606).
+ * Classifies a host name or IP address. `any`: all addresses of a computer. `inner`: it exists only in a network of
+ * containers or pods. `gateway`: a container's name for its host computer. `invalid`: it exists nowhere (RFC 2606).
  */
 export function hostKind(host: string): 'loopback' | 'any' | 'gateway' | 'invalid' | 'inner' | 'public' {
   if (host === 'localhost' || /^(?:localhost|::1|127\.[\d.]+)$/i.test(host)) return 'loopback';
@@ -77,17 +77,18 @@ export function hostKind(host: string): 'loopback' | 'any' | 'gateway' | 'invali
 }
 
 /**
- * Where a new broker runs, and its port on this computer. It gets a container if its settings give it an inner name.
- * @param usualPort the port that follows from its id
+ * Where a new broker runs, and its port on this computer. It gets a container if its settings give it a host of the
+ * kind `inner`.
+ * @param defaultPort the port that is derived from its id
  */
-export function homeOfBroker(lines: Lines, usualPort: number): Address {
+export function brokerLocation(lines: Lines, defaultPort: number): Address {
   const listeners = listenersIn(lines);
   const container = exposedHosts(listeners).find((host) => hostKind(host) === 'inner');
   const external = externalListener(listeners);
-  if (container === undefined) return { host: 'localhost', port: external?.port ?? usualPort };
+  if (container === undefined) return { host: 'localhost', port: external?.port ?? defaultPort };
   // Like `ports: 29092:9092` in a docker-compose file, which a broker knows only as its advertised port.
   const mapped = listeners.advertised.find(({ name, host }) => name === external?.name && hostKind(host) !== 'inner');
-  return { host: container, port: mapped?.port ?? usualPort };
+  return { host: container, port: mapped?.port ?? defaultPort };
 }
 
 /** host:port */

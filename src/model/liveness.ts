@@ -1,7 +1,7 @@
 import { type ClusterNode, noLeader } from './cluster';
 import type { ClusterView, Turn } from './turn';
 
-/** Its process exists. It may be frozen. */
+/** Whether the node's process exists. It may be frozen. */
 export function hasProcess({ process }: { readonly process: string }): boolean {
   return process === 'running' || process === 'paused';
 }
@@ -19,7 +19,7 @@ export function isHeartbeating(node: ClusterNode): boolean {
   return isSameIncarnation(node) && node.sessionCutSinceMs === undefined;
 }
 
-/** The cluster takes the broker for alive, so it may lead and serve. */
+/** The cluster considers the broker alive, so it may lead and serve. */
 export function isAlive(node: ClusterNode): boolean {
   return node.registered && !node.fenced;
 }
@@ -67,7 +67,8 @@ export function servingBrokerIds(view: ClusterView): Set<number> {
 }
 
 /**
- * Notes live replicas outside the ISR of a partition with a leader, so that they start to catch up (see Turn.laggards).
+ * Collects the live replicas outside the ISR of a partition with a leader, so that they start to catch up (see
+ * Turn.laggards).
  */
 export function noteLaggards(
   turn: Turn,

@@ -24,18 +24,18 @@ export interface ReplicaLog {
    * The LEO of this follower as the leader knows it, from its last fetch; -1 if it has not fetched from this leader.
    */
   readonly fetchedOffset: number;
-  /** Ascending in epoch and offset. Epochs without entries are left out. */
+  /** The start offset of each leader epoch in this log, in ascending order. Epochs without entries are left out. */
   readonly lineage: readonly EpochStart[];
   /** Base offset of its oldest segment. Older segment files are deleted. */
   readonly firstSegment: number;
   /** The result of the log's last cleaning; null before the first one. */
-  readonly cleaned: Cleaned | null;
+  readonly cleaned: CleanedLog | null;
   /** Only in a copy of a real cluster: the original's log up to this offset. It has a size, but no records. */
   readonly original?: { readonly endOffset: number; readonly bytes: number };
 }
 
 /** A compacted log. Batches that a cleaning removed or shortened are read in their new form. */
-export interface Cleaned {
+export interface CleanedLog {
   /** Number of the last cleaning: the offset of its record in the history. */
   readonly cleaning: number;
   /** First dirty offset, as in cleaner-offset-checkpoint. */
@@ -145,7 +145,7 @@ export function emptyLog(broker: number): ReplicaLog {
   };
 }
 
-/** The bytes that a log has taken over from a real cluster. They are deleted with its first segment. */
+/** The size (bytes) that a copied log had in the real cluster. It becomes 0 when the first segment is deleted. */
 export function originalBytes({ original, firstSegment, endOffset }: ReplicaLog): number {
   return original && firstSegment < original.endOffset && original.endOffset <= endOffset ? original.bytes : 0;
 }

@@ -1,6 +1,6 @@
 import type { ClusterView } from './turn';
 
-/** Long.MAX_VALUE, which stands for no limit. */
+/** Long.MAX_VALUE, which means no limit. */
 const longMax = 2n ** 63n - 1n;
 const ms = { hours: 3_600_000, minutes: 60_000, ms: 1 } as const;
 
@@ -12,7 +12,7 @@ interface Definition {
 
 const plain = (name: string, fallback: string): Definition => ({ broker: [[name, 1]], fallback });
 
-/** The configurations that decide about segments. The defaults are the same in all releases. */
+/** The configurations that control log segments. The defaults are the same in all releases. */
 const definitions = {
   'cleanup.policy': plain('log.cleanup.policy', 'delete'),
   'compression.type': plain('compression.type', 'producer'),
@@ -51,12 +51,12 @@ const definitions = {
   'delete.retention.ms': plain('log.cleaner.delete.retention.ms', '86400000'),
 } satisfies Readonly<Record<string, Definition>>;
 
-/** A configuration that decides about a log's segments. */
+/** A configuration that controls a log's segments. */
 export type LogConfigName = keyof typeof definitions;
 
 /**
  * The configurations of a topic's logs on one broker (org.apache.kafka.storage.internals.log.LogConfig). The topic's
- * own value comes before the broker's. Times in ms, sizes in bytes.
+ * own value overrides the broker's. Times in ms, sizes in bytes.
  */
 export class LogConfig {
   private readonly topicConfigs: ReadonlyMap<string, string>;
@@ -73,8 +73,8 @@ export class LogConfig {
 
   /** The value as text. */
   text(name: LogConfigName): string {
-    const given = this.topicConfigs.get(name);
-    if (given !== undefined) return given;
+    const topicValue = this.topicConfigs.get(name);
+    if (topicValue !== undefined) return topicValue;
     const { broker, fallback }: Definition = definitions[name];
     for (const layer of (this.layers ??= this.readLayers()))
       for (const [brokerName, factor] of broker) {
@@ -85,18 +85,23 @@ export class LogConfig {
   }
 
   private readLayers(): readonly ((name: string) => string | undefined)[] {
-    const own = this.view.configs('broker', String(this.brokerId));
-    const all = this.view.configs('broker', '');
+    const brokerConfigs = this.view.configs('broker', String(this.brokerId));
+    const clusterDefaults = this.view.configs('broker', '');
     const file = this.view.node(this.brokerId)?.properties ?? {};
     const { defaults } = this.view.profile;
-    return [(name) => own.get(name), (name) => all.get(name), (name) => file[name], (name) => defaults[name]];
+    return [
+      (name) => brokerConfigs.get(name),
+      (name) => clusterDefaults.get(name),
+      (name) => file[name],
+      (name) => defaults[name],
+    ];
   }
 
   number(name: LogConfigName): number {
     return Number(this.text(name));
   }
 
-  /** Old segments are deleted. */
+  /** Whether cleanup.policy includes `delete`, so that old segments are deleted. */
   get isDeleted(): boolean {
     return this.policy.includes('delete');
   }

@@ -1,5 +1,5 @@
 import type { Partition } from './cluster';
-import type { FaultKind, LastingFault } from './faults';
+import type { ActiveFault, FaultKind } from './faults';
 import type { GroupMetadata } from './groups';
 import type { BatchHeader, CleanedBatch, ReplicaLog, StoredBatch } from './log';
 import type { TransactionMetadata } from './transactions';
@@ -11,12 +11,12 @@ export interface EntryRange {
   readonly epoch: number;
   readonly startOffset: number;
   readonly endOffset: number;
-  /** Read the entries as this cleaning left them. Without it: as they were written. */
+  /** Read the entries as they were after this cleaning. Without it: as they were written. */
   readonly cleaning?: number | undefined;
 }
 
 /** The position of a batch, without its records. */
-export interface BatchPlace {
+export interface BatchPosition {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly maxTimestampMs: number;
@@ -36,7 +36,7 @@ export interface OldestSegment {
 }
 
 /** Stores the batches of a turn. The history has only their offsets, not the records themselves. */
-export interface BatchKeeper {
+export interface BatchStorage {
   /** Stores a batch's records under the offset of the next history record, which must be the batch's AppendRecord. */
   keepBatch(partition: Pick<Partition, 'topic' | 'topicKey' | 'partition'>, batch: StoredBatch): void;
   /**
@@ -53,16 +53,16 @@ export interface LogView {
   hasNoLogs(): boolean;
   /** Partitions with records, as "<topic id>-<partition>". */
   partitionsWithLogs(): ReadonlySet<string>;
-  /** Partitions with records of which the broker has a replica. */
+  /** Partitions that have records and a replica on this broker. */
   partitionsWithLogsOn(brokerId: number): readonly Partition[];
   /** Followers that have not fetched from the new leader yet: the partition and the follower's broker id. */
   unheardFollowers(): readonly (readonly [Partition, number])[];
   /** Batches that overlap the range, by offset. They are read one by one during the iteration. */
   batches(range: EntryRange): Iterable<StoredBatch>;
   /** Batches that start in the range, without their records. They are read during the iteration. */
-  batchPlaces(range: EntryRange): Iterable<BatchPlace>;
+  batchPlaces(range: EntryRange): Iterable<BatchPosition>;
   /** The first or last batch written in the range. */
-  batchPlaceAt(edge: 'first' | 'last', range: EntryRange): BatchPlace | undefined;
+  batchPlaceAt(edge: 'first' | 'last', range: EntryRange): BatchPosition | undefined;
   /**
    * The oldest segment of a log. It comes from an index, not from reading the log. If replicas have diverged, the
    * segment may seem younger or shorter than it is.
@@ -71,8 +71,8 @@ export interface LogView {
   /** Number of the last cleaning that changed a batch of the partition, on any replica; -1 without one. */
   lastCleaning(partition: Pick<Partition, 'topicKey' | 'partition'>): number;
   /**
-   * The result of `derive` for each partition with records. It is stored until the partition's logs, its leader or a
-   * configuration change. There is only one store, so only the search for due log upkeep may use this.
+   * The result of `derive` for each partition with records. It is cached until the partition's logs, its leader or a
+   * configuration change. There is only one cache, so only the code that schedules log cleanup may use this.
    */
   ofEachLog<T>(derive: (partition: Partition) => T): Iterable<readonly [Partition, T]>;
   /** Bytes on disk of the batches that start in the range. */
@@ -108,9 +108,9 @@ export interface LogView {
   transactionsUntouchedSince(timeMs: number): readonly TransactionMetadata[];
   /** The earliest time (ms) after this one at which some transaction's state last changed. */
   transactionUpdateAfter(timeMs: number): number | undefined;
-  /** The cluster time (ms) since which a fault with this target text lasts; undefined if there is none. */
+  /** The cluster time (ms) since which a fault with this target text has been active; undefined if there is none. */
   faultSinceMs(kind: FaultKind, target: string): number | undefined;
-  faults(): readonly LastingFault[];
+  faults(): readonly ActiveFault[];
   /** Partitions whose logs have records now, by topic key and partition. */
   partitionsHoldingRecords(): readonly Partition[];
   /** The first id of the next block of producer ids. */

@@ -1,6 +1,6 @@
 import type { RecordType } from './records';
 
-/** Table rows for the records that a reader ignores. The table must name every record type. */
+/** Marks record types as ignored in a RecordReaders object, which must list every record type. */
 export function nothing<const Types extends readonly RecordType[]>(
   ...types: Types
 ): Readonly<Record<Types[number], 'nothing'>> {

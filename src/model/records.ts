@@ -14,8 +14,8 @@ import type { TransactionMetadata } from './transactions';
 import type { ZnodeRecord } from './znodeRecord';
 
 /**
- * Every change of a cluster, as data. Types have the names of KRaft's metadata records if there is one, also in
- * ZooKeeper clusters. A record has the decision itself (chosen replicas, ids, epochs), so replaying it draws no random
+ * Every change of a cluster, as data. Types have the names of KRaft's metadata records if such a record exists, even in
+ * ZooKeeper clusters. A record has the decision itself (chosen replicas, ids, epochs), so replaying it needs no random
  * numbers.
  */
 export type ClusterRecord =
@@ -145,7 +145,7 @@ export interface AppendRecord {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly acks: Acks;
-  /** The producer got its acknowledgement at once (acks=1). With acks=all an AcknowledgeRecord follows. */
+  /** The producer got its acknowledgement immediately (acks=1). With acks=all an AcknowledgeRecord follows. */
   readonly acknowledged: boolean;
   /** Only for idempotent producers. */
   readonly producerId?: number;
@@ -220,7 +220,7 @@ export function readRecord<Rest extends readonly unknown[], Result>(
 }
 
 /** The types that the table does not ignore. */
-export function readTypes(readers: RecordReaders<never, unknown>): readonly RecordType[] {
+export function handledTypes(readers: RecordReaders<never, unknown>): readonly RecordType[] {
   return (Object.keys(readers) as RecordType[]).filter((type) => readers[type] !== 'nothing');
 }
 

@@ -11,10 +11,10 @@ export interface AssignReplicasToDirsRecord {
   /** The replicas were in another directory before. */
   readonly moved?: true;
   /**
-   * The broker is still copying the replicas to this directory, up to this point. Until it is done, they stay in the
-   * old one.
+   * The broker is still copying the replicas to this directory. This is its progress. Until it is done, they stay in
+   * the old one.
    */
-  readonly future?: CopiedLog;
+  readonly future?: CopyProgress;
   /** The copying starts with this record. */
   readonly begins?: true;
   /** The move to another directory was cancelled, so the replicas stay here. */
@@ -22,7 +22,7 @@ export interface AssignReplicasToDirsRecord {
 }
 
 /** How much of a log a broker has copied to another of its directories. */
-export interface CopiedLog {
+export interface CopyProgress {
   /** The copy has the records before this offset. */
   readonly endOffset: number;
   /** The state of the broker's quota: cluster time (ms) of the last copying, and the bytes copied then. */
@@ -31,7 +31,7 @@ export interface CopiedLog {
 }
 
 /** A replica's copy in another directory of its broker. Once complete, it replaces the replica (KIP-113). */
-export interface FutureReplica extends CopiedLog {
+export interface FutureReplica extends CopyProgress {
   readonly brokerId: number;
   readonly topicId: string;
   readonly topic: string;
@@ -40,7 +40,7 @@ export interface FutureReplica extends CopiedLog {
 }
 
 /** A replica's directory on a broker with several of them. */
-export interface ReplicaPlace {
+export interface ReplicaLocation {
   readonly topicId: string;
   readonly topic: string;
   readonly partition: number;

@@ -1,6 +1,6 @@
 import type { Cause } from './causes';
 import type { Partition } from './cluster';
-import type { BatchKeeper } from './logView';
+import type { BatchStorage } from './logView';
 import type { ClusterRecord } from './records';
 import type { StoredCluster } from './storedCluster';
 
@@ -26,15 +26,15 @@ export interface ClusterStore {
   /** The values of `view.meta` whose names begin with a prefix. */
   metaValues(prefix: string): readonly string[];
   /** Undoes the latest commands in the open write transaction. Roll back if there are too few. */
-  undo(count: number): Taken;
-  redo(count: number): Taken;
+  undo(count: number): UndoRedoResult;
+  redo(count: number): UndoRedoResult;
   /** Frees unused space, including the data for undo and redo. Call it outside a transaction. */
   compact(): void;
   close(): void;
 }
 
 /** Adds the records of one write transaction to the history and applies them to the state. */
-export interface Appender extends BatchKeeper {
+export interface Appender extends BatchStorage {
   readonly nextOffset: number;
   /** @param before the partition that a PartitionChangeRecord changes */
   append(cause: Cause, record: ClusterRecord, before?: Partition): void;
@@ -43,9 +43,9 @@ export interface Appender extends BatchKeeper {
   /** Runs an action and rolls back the records that it appended. */
   trial<T>(action: () => T): T;
   /**
-   * Marks the place to which undo returns. Earlier records of the transaction belong to the command before.
+   * Marks the point to which undo returns. Earlier records of the transaction belong to the command before.
    * @param words the command as typed; undefined if no command asked for the change
-   * @param meta the values of `view.meta` at this place that are not written yet
+   * @param meta the values of `view.meta` at this point that are not written yet
    */
   beginCommand(words: readonly string[] | undefined, meta: Readonly<Record<string, string>>): void;
   /** Stores what undo needs. Call it last. */
@@ -63,7 +63,7 @@ export interface CommandEffect {
 }
 
 /** A command that was undone or redone. */
-export interface TakenCommand {
+export interface UndoRedoCommand {
   /** The arguments as the user typed them. */
   readonly words: readonly string[];
   /** Cluster time at which it began, ms. */
@@ -71,6 +71,6 @@ export interface TakenCommand {
 }
 
 /** The undone or redone commands, in that order, or the number of available commands if there are too few. */
-export type Taken =
-  | { readonly kind: 'taken'; readonly commands: readonly TakenCommand[] }
+export type UndoRedoResult =
+  | { readonly kind: 'taken'; readonly commands: readonly UndoRedoCommand[] }
   | { readonly kind: 'too-few'; readonly available: number };

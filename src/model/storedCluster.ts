@@ -26,9 +26,9 @@ export interface PastCluster {
   isPastOf(source: StoredCluster): boolean;
   /**
    * Replays the next records, one cause at a time. Read `view` before you ask for the next moment.
-   * @param see receives each record
+   * @param onRecord receives each record
    */
-  moments(source: StoredCluster, see: (entry: HistoryEntry) => void): Iterable<PastMoment>;
+  moments(source: StoredCluster, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment>;
   close(): void;
 }
 
@@ -41,11 +41,11 @@ export interface BatchDamage {
 
 /** Checks for damage of the stored data. */
 export interface Audit {
-  /** The problems that the storage finds in itself. */
+  /** The problems that the integrity check of the storage finds. */
   fileProblems(): readonly string[];
   batchDamage(): Iterable<BatchDamage>;
-  /** Replays all records, passes each one to `see`, and returns the names of the tables that differ afterwards. */
-  tablesOtherThanReplayed(see?: (entry: HistoryEntry) => void): readonly string[];
+  /** Replays all records, passes each one to `onRecord`, and returns the names of the tables that differ afterwards. */
+  tablesOtherThanReplayed(onRecord?: (entry: HistoryEntry) => void): readonly string[];
   /** Whether the storage has a problem, or a replay fails or gives another state. */
   isDamaged(): boolean;
 }

@@ -1,4 +1,4 @@
-import type { Words } from '../profiles/profile';
+import type { ProfileMessages } from '../profiles/profile';
 
 /** The topic with the groups' state (Topic.GROUP_METADATA_TOPIC_NAME). */
 export const offsetsTopic = '__consumer_offsets';
@@ -8,10 +8,10 @@ export const transactionsTopic = '__transaction_state';
 const maxLength = 249;
 
 /**
- * Why a topic cannot have this name, in the release's words (org.apache.kafka.common.internals.Topic.validate).
- * Undefined if it can.
+ * The release's error message for an invalid topic name (org.apache.kafka.common.internals.Topic.validate). Undefined
+ * if the name is valid.
  */
-export function topicNameProblem(name: string, style: Words['topicNameInvalid']): string | undefined {
+export function topicNameProblem(name: string, style: ProfileMessages['topicNameInvalid']): string | undefined {
   const quoted = style === 'quoted';
   if (name === '')
     return quoted
@@ -37,7 +37,7 @@ export function topicNameProblem(name: string, style: Words['topicNameInvalid'])
  * Metric names have underscores instead of periods, so names that differ only in these collide (Topic.hasCollision).
  */
 export function collides(a: string, b: string): boolean {
-  return a !== b && unified(a) === unified(b);
+  return a !== b && metricName(a) === metricName(b);
 }
 
 /** Whether a name can collide with others: it has a period or an underscore (Topic.hasCollisionChars). */
@@ -45,7 +45,7 @@ export function hasCollisionChars(name: string): boolean {
   return /[._]/.test(name);
 }
 
-function unified(name: string): string {
+function metricName(name: string): string {
   return name.replaceAll('.', '_');
 }
 

@@ -39,7 +39,9 @@ export interface TransactionMemory {
   readonly lastProducerEpoch: number;
   /** The producer id before the last change of the state; -1 if there was none. */
   readonly previousProducerId: number;
-  /** The producer id after the transaction's end, if the current id has no epochs left; -1 if the id stays. */
+  /**
+   * The producer id after the transaction's end, if the current id has no epochs left; -1 if the id does not change.
+   */
   readonly nextProducerId: number;
   /** The client's transaction version (KIP-890): 0 or 2. */
   readonly version: number;
@@ -51,23 +53,23 @@ export interface TransactionMemory {
   readonly markers?: readonly SentMarker[];
 }
 
-/** A state that is in the coordinator's log but not in force yet. */
+/** A state that is in the coordinator's log but not applied yet. */
 export interface PendingTransaction {
   readonly next: TransactionMetadata;
-  readonly place: PlaceInLog;
+  readonly place: PositionInLog;
   /** Time at which the coordinator stops waiting, ms. */
   readonly untilMs: number;
 }
 
 /** An end marker in a partition's log. */
 export interface SentMarker extends TopicPartition {
-  readonly place: PlaceInLog;
+  readonly place: PositionInLog;
   /** Time at which the coordinator sends the marker again, ms. */
   readonly untilMs: number;
 }
 
-/** The place of a record that a leader wrote. log/confirmation says whether it has been replicated. */
-export interface PlaceInLog {
+/** The position of a record that a leader wrote. log/confirmation says whether it has been replicated. */
+export interface PositionInLog {
   readonly topicId: string;
   readonly partition: number;
   readonly leader: number;

@@ -7,7 +7,7 @@ import type { ActiveController, ClusterNode, Partition, Topic } from './cluster'
 import type { ClusterPlan } from './clusterPlan';
 import type { ClusterState } from './clusterState';
 import type { FeatureUpdate } from './features';
-import type { BatchKeeper } from './logView';
+import type { BatchStorage } from './logView';
 import type { PartitionChangeRecord, PlainRecord } from './records';
 import type { UserControl } from './users';
 
@@ -17,10 +17,10 @@ export interface ClusterView extends ClusterState {
 }
 
 /**
- * One request or due event. A decision reads the view and emits records. Each record takes effect at once, for later
- * reads of the same turn. All records of a turn are committed together, or none.
+ * One request or due event. A decision reads the view and emits records. Each record takes effect immediately, for
+ * later reads of the same turn. All records of a turn are committed together, or none.
  */
-export interface Turn extends ClusterView, BatchKeeper {
+export interface Turn extends ClusterView, BatchStorage {
   readonly chance: Chance;
   /** Live followers outside the ISR of a partition with a leader. They start to catch up when the turn ends. */
   readonly laggards: Set<number>;
@@ -62,8 +62,8 @@ export interface Controller {
    */
   readonly sendsRequests: boolean;
   /**
-   * Without a controller, brokers keep requests that change metadata until the client's timeout. Otherwise they answer
-   * with a timeout error.
+   * What brokers do with a metadata change while there is no controller. True: they wait until the client times out.
+   * False: they answer with a timeout error.
    */
   readonly isWaitedFor: boolean;
   readonly partitions: PartitionControl;
@@ -85,7 +85,7 @@ export interface PartitionControl {
   readonly knowsDirs: boolean;
   /** Sets the first state of new partitions, by number. A partition without a live replica has no leader. */
   start(turn: Turn, topic: Pick<Topic, 'topicId' | 'name'>, assignments: ReadonlyMap<number, readonly number[]>): void;
-  /** Holds an election that a command asked for. Returns why it failed. */
+  /** Runs an election that a command asked for. Returns why it failed. */
   elect(turn: Turn, partition: Partition, type: ElectionType): Failure | undefined;
   /** Gives leadership back to preferred replicas, as the periodic check does. */
   balance(turn: Turn): void;
@@ -126,32 +126,32 @@ export interface TopicControl {
   /** What is wrong with the replicas of a new topic. `configs` is the number of its configurations. */
   assignmentProblem(assignments: Assignments, configs: number): Failure | undefined;
   /**
-   * The most records that one request may create. If added partitions exceed it, those that fit are created, although
-   * the request fails.
+   * The maximum number of records that one request may create. If added partitions exceed it, those that fit are
+   * created, although the request fails.
    */
   readonly recordsPerRequest: number;
   /**
-   * Placing this many partitions at once exhausts the controller's memory. The whole request fails, and the controller
-   * resigns.
+   * Whether placing this many partitions in one request exhausts the controller's memory. If so, the whole request
+   * fails, and the controller resigns.
    */
   isOverloaded(turn: Turn, partitions: number): boolean;
   /**
    * A request that creates partitions is answered once each of them has a leader (ZooKeeper's DelayedCreatePartitions).
    */
   readonly creationWaitsForLeaders: boolean;
-  /** The replicas of a new topic: the given ones, if they are valid, or placed ones. */
+  /** The replicas of a new topic. Validates `manual` if it is set, otherwise assigns replicas automatically. */
   newReplicas(
     turn: Turn,
-    byHand: Assignments | undefined,
+    manual: Assignments | undefined,
     partitions: number,
     replicationFactor: number,
   ): { readonly ok: Assignments } | Failure;
   /** Why the topic cannot get more partitions now, whatever the request says. */
   growthProblem(topic: Topic, existing: readonly Partition[]): Failure | undefined;
-  /** The replicas of `added` partitions of an existing topic: the given ones, if they are valid, or placed ones. */
+  /** Like `newReplicas`, for `added` new partitions of an existing topic. */
   addedReplicas(
     turn: Turn,
-    byHand: Assignments | undefined,
+    manual: Assignments | undefined,
     existing: readonly Partition[],
     added: number,
   ): { readonly ok: Assignments } | Failure;
@@ -173,7 +173,7 @@ export interface SessionControl {
   endMs(view: ClusterView, broker: ClusterNode): number;
   /** Time (ms) at which a running broker without a session gets one. Null if it must restart first. */
   openMs(view: ClusterView, broker: ClusterNode): number | null;
-  /** Why a broker cannot start now, in kafka-lab's words. */
+  /** kafka-lab's own error message if a broker cannot start now. */
   startProblem(view: ClusterView, broker: ClusterNode): string | undefined;
   /** Opens a running broker's session. Partitions without a leader may get one. */
   open(turn: Turn, broker: ClusterNode): void;
@@ -188,7 +188,7 @@ export interface SessionControl {
   shutdownEndMs(view: ClusterView): number;
   /** SIGCONT: a frozen node's process continues. */
   wake(turn: Turn, node: ClusterNode): void;
-  /** Removes a stopped broker for good. Returns why it cannot, in kafka-lab's words. */
+  /** Removes a stopped broker permanently. Returns kafka-lab's own error message if that fails. */
   forget(turn: Turn, broker: ClusterNode): string | undefined;
   /** UnregisterBroker. */
   unregister(turn: Turn, brokerId: number): Failure | undefined;
@@ -196,7 +196,7 @@ export interface SessionControl {
 
 /** The KRaft quorum. A ZooKeeper cluster has one only during its migration. */
 export interface QuorumControl {
-  /** The metadata is in the quorum's log, which brokers follow. False with ZooKeeper, also during a migration. */
+  /** The metadata is in the quorum's log, which brokers follow. False with ZooKeeper, even during a migration. */
   readonly holdsMetadata: boolean;
   /** The default number of separate controllers in a new cluster. */
   readonly defaultControllers: number;
@@ -228,6 +228,6 @@ export interface ZnodeControl {
   isUp(view: ClusterView): boolean;
   /** Each live broker has an ephemeral znode. */
   readonly haveSessions: boolean;
-  /** The controller reacts when an ephemeral znode disappears, and follows the requests under /admin. */
+  /** The controller reacts when an ephemeral znode disappears, and processes the requests under /admin. */
   readonly areFollowed: boolean;
 }

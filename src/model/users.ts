@@ -5,7 +5,7 @@ import type { ClusterState } from './clusterState';
 export type QuotaEntity = Readonly<Record<string, string | null>>;
 
 /** Quotas in a broker's response, with entities and values in the broker's order. */
-export type ToldQuotas = readonly {
+export type DescribedQuotas = readonly {
   readonly entity: QuotaEntity;
   readonly values: readonly (readonly [key: string, value: number])[];
 }[];
@@ -16,8 +16,8 @@ export interface UserControl {
   readonly altersUsersOnce: boolean;
   /** The order of mechanisms in responses. */
   readonly mechanisms: readonly ScramMechanism[];
-  /** The order of users in responses. `areAll`: the request asked for all users, not for certain names. */
-  userOrder(names: readonly string[], areAll: boolean): readonly string[];
+  /** The order of users in responses. `isAllUsers`: the request asked for all users, not for certain names. */
+  userOrder(names: readonly string[], isAllUsers: boolean): readonly string[];
   /** The quotas of the entities that the request selects. */
-  quotas(state: ClusterState, isAsked: (entity: QuotaEntity) => boolean): ToldQuotas;
+  quotas(state: ClusterState, matches: (entity: QuotaEntity) => boolean): DescribedQuotas;
 }

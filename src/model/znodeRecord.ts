@@ -6,7 +6,10 @@ export interface ZnodeAcl {
   readonly permissions: string;
 }
 
-/** A znode that a user made by hand, or whose access list was changed. All other znodes are views of the state. */
+/**
+ * A znode that a user created, or whose access list was changed. All other znodes are computed from the cluster's
+ * state.
+ */
 export type ZnodeRecord =
   | {
       readonly type: 'ZnodeRecord';

@@ -1,4 +1,4 @@
-import { incarnationOf } from '../cluster/kraft/wholeRecords';
+import { incarnationOf } from '../cluster/kraft/toMetadataRecord';
 import { noLeader } from '../model/cluster';
 import type { ClusterRecord, PartitionChangeRecord, RecordOf } from '../model/records';
 import { applyMetadata } from './kraftBroker';

@@ -5,17 +5,20 @@ import { tell } from './start';
 import { clockText } from './story';
 
 /** Runs the action of a button. Undefined on a page without a server and on a read-only server. */
-export type Act = ((action: PageAction) => void) | undefined;
+export type ActionHandler = ((action: PageAction) => void) | undefined;
 
 interface BarProps {
   readonly scene: Scene;
   readonly isLive: boolean;
-  readonly isHeard: boolean;
-  readonly act: Act;
+  /** The page is connected to the server. */
+  readonly isConnected: boolean;
+  readonly act: ActionHandler;
 }
 
-/** The head of the page: the cluster's name, its clock and problems, and the buttons that concern the whole cluster. */
-export function Bar({ scene, isLive, isHeard, act }: BarProps) {
+/**
+ * The header of the page: the cluster's name, its clock and problems, and the buttons that concern the whole cluster.
+ */
+export function Bar({ scene, isLive, isConnected, act }: BarProps) {
   const { kafkaVersion, mode, clockMode } = scene;
   return (
     <header class="bar">
@@ -23,8 +26,8 @@ export function Bar({ scene, isLive, isHeard, act }: BarProps) {
         Kafka {kafkaVersion} <small>{{ kraft: 'KRaft', zookeeper: 'ZooKeeper' }[mode]}</small>
       </h1>
       <Clock scene={scene} isRunning={isLive && clockMode === 'live'} />
-      <Verdict scene={scene} />
-      {!isHeard && <span class="chip bad">{tell(['kafka-lab web has ended'])}</span>}
+      <HealthSummary scene={scene} />
+      {!isConnected && <span class="chip bad">{tell(['kafka-lab web has ended'])}</span>}
       <span class="room" />
       {act && (
         <span class="buttons">
@@ -80,13 +83,13 @@ function Clock({ scene, isRunning }: { readonly scene: Scene; readonly isRunning
     const timer = setInterval(() => setPassed(performance.now() - since), 250);
     return () => clearInterval(timer);
   }, [scene, isRunning]);
-  const says = tell([
+  const description = tell([
     scene.clockMode === 'live'
       ? 'The time of the cluster. It follows the wall clock.'
       : 'The time of the cluster. It stands still until a command or a button moves it.',
   ]);
   return (
-    <time data-says={says}>
+    <time data-says={description}>
       {clockText(scene.nowMs + passedMs)}
       {scene.clockMode === 'manual' && <small> {tell(['stands still'])}</small>}
     </time>
@@ -94,16 +97,19 @@ function Clock({ scene, isRunning }: { readonly scene: Scene; readonly isRunning
 }
 
 /** A short summary of the partitions' problems, in large text. */
-function Verdict({ scene }: { readonly scene: Scene }) {
+function HealthSummary({ scene }: { readonly scene: Scene }) {
   const { problems, lostRecords, brokers, controller, staleLeaders = [] } = scene;
   const { offline, underMinIsr, underReplicated } = problems;
-  const ledTwice = [...new Set(staleLeaders.map(({ topic, partition }) => `${topic}-${partition}`))];
-  const away = brokers.filter(({ state }) => state !== 'alive').map(({ id }) => id);
+  const withTwoLeaders = [...new Set(staleLeaders.map(({ topic, partition }) => `${topic}-${partition}`))];
+  const unavailableIds = brokers.filter(({ state }) => state !== 'alive').map(({ id }) => id);
   const chips = [
-    away.length > 0 && { kind: 'poor', text: tell(['broker {0} unavailable', away.join(', ')]) },
+    unavailableIds.length > 0 && { kind: 'poor', text: tell(['broker {0} unavailable', unavailableIds.join(', ')]) },
     !controller.available && { kind: 'bad', text: tell(['no controller']) },
     offline > 0 && { kind: 'bad', text: tell(['{0} offline', offline]) },
-    ledTwice.length > 0 && { kind: 'bad', text: tell(['two leaders of {0}', ledTwice.slice(0, 3).join(', ')]) },
+    withTwoLeaders.length > 0 && {
+      kind: 'bad',
+      text: tell(['two leaders of {0}', withTwoLeaders.slice(0, 3).join(', ')]),
+    },
     lostRecords > 0 && { kind: 'bad', text: tell(['{0} lost', lostRecords]) },
     underMinIsr > offline && { kind: 'bad', text: tell(['{0} under min ISR', underMinIsr - offline]) },
     underReplicated > 0 && { kind: 'poor', text: tell(['{0} under-replicated', underReplicated]) },
@@ -124,7 +130,7 @@ const themes = ['auto', 'light', 'dark'] as const;
 
 /** The button for a light, dark or automatic theme. The browser stores the choice. */
 function Theme() {
-  const [theme, setTheme] = useState(() => remembered() ?? 'auto');
+  const [theme, setTheme] = useState(() => storedTheme() ?? 'auto');
   useEffect(() => {
     document.documentElement.dataset.theme = theme;
     try {
@@ -146,7 +152,7 @@ function Theme() {
   );
 }
 
-function remembered(): (typeof themes)[number] | undefined {
+function storedTheme(): (typeof themes)[number] | undefined {
   try {
     return themes.find((theme) => theme === localStorage.getItem('theme'));
   } catch {

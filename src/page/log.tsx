@@ -1,11 +1,11 @@
 import type { Scene, ScenePartition } from '../cli/picture/scene';
+import { describeRecord } from './descriptions';
 import { tell } from './start';
-import { recordWords } from './words';
 
 /** Up to this many offsets of a log are drawn one by one. */
-const maxPlaces = 14;
+const maxSlots = 14;
 /** A log with few records is drawn with the width of this many offsets. */
-const minPlaces = 6;
+const minSlots = 6;
 
 interface LogProps {
   readonly partition: ScenePartition;
@@ -22,33 +22,36 @@ export function Log({ partition, broker, groups }: LogProps) {
   if (!log) return <div class="log" />;
   const first = Math.min(...logs.map(({ startOffset }) => startOffset));
   const end = Math.max(...logs.map(({ endOffset }) => endOffset));
-  const isDrawnWhole = end - first <= maxPlaces && records.length > 0;
-  const places = isDrawnWhole ? Math.max(minPlaces, end - first) : Math.max(1, end - first);
-  const at = (offset: number) => `${((offset - first) / places) * 100}%`;
-  const width = (from: number, to: number) => `${(Math.max(0, to - from) / places) * 100}%`;
-  const letters = `${Math.max(0.5, Math.min(0.8, 4.8 / places))}em`;
+  const drawsRecords = end - first <= maxSlots && records.length > 0;
+  const slots = drawsRecords ? Math.max(minSlots, end - first) : Math.max(1, end - first);
+  const leftOf = (offset: number) => `${((offset - first) / slots) * 100}%`;
+  const width = (from: number, to: number) => `${(Math.max(0, to - from) / slots) * 100}%`;
+  const textSize = `${Math.max(0.5, Math.min(0.8, 4.8 / slots))}em`;
   const { startOffset, endOffset, highWatermark } = log;
-  const shown = records.filter(({ offset, heldBy }) => heldBy.includes(broker) && offset >= startOffset);
+  const ownRecords = records.filter(({ offset, heldBy }) => heldBy.includes(broker) && offset >= startOffset);
   return (
     <div class="log">
-      {isDrawnWhole ? (
-        shown.map((record) => (
+      {drawsRecords ? (
+        ownRecords.map((record) => (
           <i
             key={`${record.epoch}-${record.offset}`}
             class={`record ${record.fate.replaceAll(' ', '-')} ${record.acknowledged ? '' : 'untold'}`}
-            style={{ left: at(record.offset), width: width(0, 1) }}
-            data-says={recordWords(record)}
+            style={{ left: leftOf(record.offset), width: width(0, 1) }}
+            data-says={describeRecord(record)}
           >
-            <span style={{ fontSize: letters }}>{record.value ?? ''}</span>
+            <span style={{ fontSize: textSize }}>{record.value ?? ''}</span>
           </i>
         ))
       ) : (
         <>
-          <i class="stretch committed" style={{ left: at(startOffset), width: width(startOffset, highWatermark) }} />
-          <i class="stretch waiting" style={{ left: at(highWatermark), width: width(highWatermark, endOffset) }} />
+          <i
+            class="stretch committed"
+            style={{ left: leftOf(startOffset), width: width(startOffset, highWatermark) }}
+          />
+          <i class="stretch waiting" style={{ left: leftOf(highWatermark), width: width(highWatermark, endOffset) }} />
         </>
       )}
-      {endOffset > first && <i class="watermark" style={{ left: at(highWatermark) }} />}
+      {endOffset > first && <i class="watermark" style={{ left: leftOf(highWatermark) }} />}
       {groups.flatMap(({ group, offsets }) =>
         offsets
           .filter((each) => each.topic === topic && each.partition === partition.partition && each.offset >= first)
@@ -56,7 +59,7 @@ export function Log({ partition, broker, groups }: LogProps) {
             <b
               key={group}
               class="place"
-              style={{ left: at(offset) }}
+              style={{ left: leftOf(offset) }}
               data-says={tell([
                 'Group {0} continues here, at offset {1}. It has {2} records to read.',
                 group,
@@ -68,7 +71,7 @@ export function Log({ partition, broker, groups }: LogProps) {
             </b>
           )),
       )}
-      {!isDrawnWhole && <small>{endOffset}</small>}
+      {!drawsRecords && <small>{endOffset}</small>}
     </div>
   );
 }

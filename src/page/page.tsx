@@ -4,50 +4,50 @@ import type { ActionAnswer, PageAction } from '../cli/picture/actions';
 import type { FilmPart } from '../cli/picture/film';
 import type { Scene } from '../cli/picture/scene';
 import { Bar } from './bar';
-import { Beside } from './beside';
-import { Houses } from './houses';
+import { BrokerGrid } from './brokerGrid';
 import { Monitor } from './monitor';
+import { Sidebar } from './sidebar';
 import './page.css';
-import { usePlaying } from './playing';
+import { usePlayback } from './playback';
 import { start, tell } from './start';
 import { noStory, type Story, sceneAt, withNextPart } from './story';
 import { Timeline } from './timeline';
 
 /** The URL of a request to the server. It contains the token from the page's own address. */
-const asking = (path: string) => `${path}${location.search}`;
+const requestUrl = (path: string) => `${path}${location.search}`;
 
 /** The cluster as the server sends it. A page without a server has the whole story from the start. */
-function useCluster(): { scene: Scene | null | undefined; story: Story; isHeard: boolean } {
+function useCluster(): { scene: Scene | null | undefined; story: Story; isConnected: boolean } {
   // Undefined before the first answer, null without a cluster.
   const [scene, setScene] = useState<Scene | null>();
   const [story, setStory] = useState(() =>
     start.kind === 'film' ? start.parts.reduce(withNextPart, noStory) : noStory,
   );
-  const [isHeard, setHeard] = useState(true);
+  const [isConnected, setConnected] = useState(true);
   useEffect(() => {
     if (start.kind === 'film') return undefined;
-    const events = new EventSource(asking('/events'));
+    const events = new EventSource(requestUrl('/events'));
     events.addEventListener('present', ({ data }) => {
-      setHeard(true);
+      setConnected(true);
       setScene(JSON.parse(data) as Scene | null);
     });
     events.addEventListener('past', ({ data }) => {
       const part = JSON.parse(data) as FilmPart;
       setStory((before) => withNextPart(before, part));
     });
-    events.onerror = () => setHeard(false);
+    events.onerror = () => setConnected(false);
     return () => events.close();
   }, []);
   return {
     scene: start.kind === 'film' ? sceneAt(story, story.frames.length - 1) : scene,
     story,
-    isHeard,
+    isConnected,
   };
 }
 
 function Page() {
-  const { scene: present, story, isHeard } = useCluster();
-  const { at, go, isPlaying, play } = usePlaying(story.frames.length);
+  const { scene: present, story, isConnected } = useCluster();
+  const { at, go, isPlaying, play } = usePlayback(story.frames.length);
   const [answer, setAnswer] = useState<ActionAnswer>();
   const [said, setSaid] = useState('');
   const isBusy = useRef(false);
@@ -59,24 +59,24 @@ function Page() {
     if (isBusy.current) return;
     isBusy.current = true;
     try {
-      const response = await fetch(asking('/act'), { method: 'POST', body: JSON.stringify(action) });
+      const response = await fetch(requestUrl('/act'), { method: 'POST', body: JSON.stringify(action) });
       if (response.ok) setAnswer((await response.json()) as ActionAnswer);
     } finally {
       isBusy.current = false;
     }
   };
 
-  // The element under the pointer or with the focus is described at the foot of the page.
+  // The element under the pointer or with the focus is described in the footer of the page.
   useEffect(() => {
-    const say = ({ target }: Event) => {
+    const showHint = ({ target }: Event) => {
       const found = target instanceof Element ? target.closest<HTMLElement>('[data-says]') : null;
       setSaid(found?.dataset.says ?? '');
     };
-    document.addEventListener('pointerover', say);
-    document.addEventListener('focusin', say);
+    document.addEventListener('pointerover', showHint);
+    document.addEventListener('focusin', showHint);
     return () => {
-      document.removeEventListener('pointerover', say);
-      document.removeEventListener('focusin', say);
+      document.removeEventListener('pointerover', showHint);
+      document.removeEventListener('focusin', showHint);
     };
   }, []);
 
@@ -96,11 +96,11 @@ function Page() {
       <Bar
         scene={scene}
         isLive={at === undefined && start.kind === 'live'}
-        isHeard={isHeard}
+        isConnected={isConnected}
         act={canAct ? act : undefined}
       />
-      <Houses scene={scene} story={story} moment={moment} act={canAct ? act : undefined} />
-      <Beside scene={scene} story={story} moment={moment} act={canAct ? act : undefined} />
+      <BrokerGrid scene={scene} story={story} moment={moment} act={canAct ? act : undefined} />
+      <Sidebar scene={scene} story={story} moment={moment} act={canAct ? act : undefined} />
       <Monitor scene={scene} story={story} moment={moment} />
       <Timeline
         story={story}

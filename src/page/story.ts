@@ -30,9 +30,13 @@ export function sceneAt({ partitions, frames }: Story, at: number): Scene | unde
 }
 
 /** The latest matching event up to a moment, with its cause, or ''. */
-export function lastOf({ frames }: Story, at: number, isMeant: (event: Frame['events'][number]) => boolean): string {
+export function lastEventText(
+  { frames }: Story,
+  at: number,
+  matches: (event: Frame['events'][number]) => boolean,
+): string {
   for (let index = Math.min(at, frames.length - 1); index >= 0; index--) {
-    const event = frames[index]!.events.findLast(isMeant);
+    const event = frames[index]!.events.findLast(matches);
     if (event) return tell(['Last: {0}, {1}.', event.what, event.why]);
   }
   return '';

@@ -1,9 +1,9 @@
 import type { ActionAnswer } from '../cli/picture/actions';
-import type { Playing } from './playing';
+import type { Playback } from './playback';
 import { tell } from './start';
 import { clockText, type Story } from './story';
 
-interface TimelineProps extends Playing {
+interface TimelineProps extends Playback {
   readonly story: Story;
   readonly isLive: boolean;
   /** The description of the element under the pointer. */
@@ -12,15 +12,15 @@ interface TimelineProps extends Playing {
 }
 
 /**
- * The foot of the page: the description of the element under the pointer, and the timeline, which users can drag and
+ * The footer of the page: the description of the element under the pointer, and the timeline, which users can drag and
  * play.
  */
 export function Timeline({ story, at, go, isPlaying, play, isLive, said, answer }: TimelineProps) {
   const { frames } = story;
   const last = frames.length - 1;
-  const here = at ?? last;
-  const frame = frames[here];
-  const happened = frame?.events
+  const current = at ?? last;
+  const frame = frames[current];
+  const eventText = frame?.events
     .map(({ subject, what }) => `${subject}: ${what}`)
     .slice(0, 2)
     .join('; ');
@@ -32,7 +32,7 @@ export function Timeline({ story, at, go, isPlaying, play, isLive, said, answer 
             ? answer
               ? `$ ${answer.command}  ${answer.text.slice(0, 300)}`
               : tell(['Point at anything to read what it is and why. Drag the line below to go back in time.'])
-            : `${happened || tell(['Nothing visible happened'])}, ${frame?.why}.`)}
+            : `${eventText || tell(['Nothing visible happened'])}, ${frame?.why}.`)}
       </output>
       <div class="timeline">
         <button type="button" class="play" onClick={play} aria-label={tell([isPlaying ? 'Pause' : 'Play'])}>
@@ -48,7 +48,7 @@ export function Timeline({ story, at, go, isPlaying, play, isLive, said, answer 
             type="range"
             min={0}
             max={Math.max(0, last)}
-            value={here}
+            value={current}
             aria-label={tell(['Moment'])}
             aria-valuetext={frame ? clockText(frame.timeMs) : ''}
             onInput={({ currentTarget }) => go(Number(currentTarget.value))}

@@ -26,7 +26,7 @@ export type ArgparseResult =
   | { readonly kind: 'version' }
   | ArgparseError;
 
-class Stopped extends Error {
+class ParseStopped extends Error {
   constructor(readonly result: Exclude<ArgparseResult, { kind: 'parsed' }>) {
     super(result.kind);
   }
@@ -37,7 +37,7 @@ const looksLikeFlag = (word: string): boolean => word === '--' || (/^-+[^-]/.tes
 const textualName = ({ flags }: ArgparseArgument): string => flags.join('/');
 
 /** One run over the words of a command line (ArgumentParserImpl.parseArgs). */
-class Parsing {
+class ParseRun {
   private index = 0;
   private isAfterSeparator = false;
   /** The first missing argument. It is reported at the end, because other errors come first. */
@@ -67,10 +67,10 @@ class Parsing {
       } else if (this.isFlag()) {
         this.parseFlag(path, used);
       } else if (parser.commands !== undefined && !this.isAfterSeparator) {
-        this.defer(path, used);
+        this.checkRequired(path, used);
         this.parseCommand(path, word);
         return;
-      } else if (parser.positional && this.takePositional(path, parser.positional, word)) {
+      } else if (parser.positional && this.addPositional(path, parser.positional, word)) {
         this.index++;
       } else {
         this.stop(argparseError(path, `unrecognized arguments: '${this.words.slice(this.index).join(' ')}'`));
@@ -79,16 +79,16 @@ class Parsing {
     const { positional } = parser;
     const lacksWords = positional && !this.values.has(positional.name) && /one|some/.test(positional.takes);
     if (parser.commands !== undefined || lacksWords) this.stop(argparseError(path, 'too few arguments'));
-    this.defer(path, used);
+    this.checkRequired(path, used);
   }
 
   /** Stores a word that belongs to no option. Returns false if there are too many of them. */
-  private takePositional(path: ParserPath, { name, takes, type }: ArgparsePositional, word: string): boolean {
-    const given = (this.values.get(name) as readonly string[] | undefined) ?? [];
-    if (given.length === 1 && /one|optional/.test(takes)) return false;
+  private addPositional(path: ParserPath, { name, takes, type }: ArgparsePositional, word: string): boolean {
+    const texts = (this.values.get(name) as readonly string[] | undefined) ?? [];
+    if (texts.length === 1 && /one|optional/.test(takes)) return false;
     const converted = convertWord(word, type);
     if ('problem' in converted) this.stop(argparseError(path, `argument ${name}: ${converted.problem}`));
-    this.values.set(name, [...given, word]);
+    this.values.set(name, [...texts, word]);
     return true;
   }
 
@@ -97,7 +97,7 @@ class Parsing {
   }
 
   private stop(result: Exclude<ArgparseResult, { kind: 'parsed' }>): never {
-    throw new Stopped(result);
+    throw new ParseStopped(result);
   }
 
   private parseCommand(path: ParserPath, word: string): void {
@@ -107,17 +107,17 @@ class Parsing {
       exact !== undefined ? [exact] : word === '' ? [] : commands.filter(({ name }) => name.startsWith(word));
     const names = commands.map(({ name }) => name);
     if (matches.length > 1) {
-      const could = matches
+      const candidates = matches
         .map(({ name }) => name)
         .sort()
         .join(', ');
-      this.stop(argparseError(path, `ambiguous command: ${word} could match ${could}`));
+      this.stop(argparseError(path, `ambiguous command: ${word} could match ${candidates}`));
     }
     const [parser] = matches;
     if (parser === undefined) {
       const choices = names.map((name) => `'${name}'`).join(', ');
-      const meant = suggestions(word, names, (name) => name);
-      return this.stop(argparseError(path, `invalid choice: '${word}' (choose from ${choices})`, meant));
+      const hints = suggestions(word, names, (name) => name);
+      return this.stop(argparseError(path, `invalid choice: '${word}' (choose from ${choices})`, hints));
     }
     this.index++;
     this.command = parser.name;
@@ -131,9 +131,9 @@ class Parsing {
     const argument = this.findFlag(path, flag);
     if (argument !== undefined) {
       this.index++;
-      this.take(path, used, argument, equals === -1 ? undefined : word.slice(equals + 1));
+      this.useOption(path, used, argument, equals === -1 ? undefined : word.slice(equals + 1));
     } else {
-      this.parseCluster(path, used, word);
+      this.parseShortFlags(path, used, word);
     }
   }
 
@@ -149,25 +149,25 @@ class Parsing {
   }
 
   /** Reads short flags in one word ("-abc"). The first one that has a value gets the rest of the word. */
-  private parseCluster(path: ParserPath, used: Set<ArgparseArgument>, word: string): void {
+  private parseShortFlags(path: ParserPath, used: Set<ArgparseArgument>, word: string): void {
     const letters = word.startsWith('--') ? [] : [...word.slice(1)];
     for (const [i, letter] of letters.entries()) {
       const argument = argumentsOf(path.parser).find(({ flags }) => flags.includes(`-${letter}`));
       if (argument === undefined) break;
       const rest = letters.slice(i + 1).join('');
       if (takesValue(argument) || rest === '') this.index++;
-      this.take(path, used, argument, takesValue(argument) && rest !== '' ? rest : undefined);
+      this.useOption(path, used, argument, takesValue(argument) && rest !== '' ? rest : undefined);
       if (takesValue(argument) || rest === '') return;
     }
     const body = word.replace(/^-+/, '');
     const flags = argumentsOf(path.parser).flatMap((argument) =>
       argument.flags.filter((flag) => flag.replace(/^-+/, '').length > 1),
     );
-    const meant = body.length < 2 ? [] : suggestions(body, flags, (flag) => flag.replace(/^-+/, ''));
-    this.stop(argparseError(path, `unrecognized arguments: '${word}'`, meant));
+    const hints = body.length < 2 ? [] : suggestions(body, flags, (flag) => flag.replace(/^-+/, ''));
+    this.stop(argparseError(path, `unrecognized arguments: '${word}'`, hints));
   }
 
-  private take(
+  private useOption(
     path: ParserPath,
     used: Set<ArgparseArgument>,
     argument: ArgparseArgument,
@@ -175,9 +175,9 @@ class Parsing {
   ): void {
     const refuse = (message: string): never =>
       this.stop(argparseError(path, `argument ${textualName(argument)}: ${message}`));
-    const rivals = exclusiveGroupOf(path.parser, argument)?.arguments ?? [];
-    const rival = rivals.find((each) => each !== argument && used.has(each));
-    if (rival !== undefined) refuse(`not allowed with argument ${textualName(rival)}`);
+    const group = exclusiveGroupOf(path.parser, argument)?.arguments ?? [];
+    const conflict = group.find((each) => each !== argument && used.has(each));
+    if (conflict !== undefined) refuse(`not allowed with argument ${textualName(conflict)}`);
     used.add(argument);
     if (!takesValue(argument)) {
       if (inline !== undefined) refuse(`ignore implicit argument '${inline}'`);
@@ -186,51 +186,51 @@ class Parsing {
       this.values.set(argumentName(argument), true);
       return;
     }
-    const given: string[] = inline === undefined ? [] : [inline];
+    const texts: string[] = inline === undefined ? [] : [inline];
     while (
       inline === undefined &&
-      (argument.many || given.length === 0) &&
+      (argument.many || texts.length === 0) &&
       this.index < this.words.length &&
       !this.isFlag()
     ) {
-      given.push(this.words[this.index++]!);
+      texts.push(this.words[this.index++]!);
     }
-    if (given.length === 0) refuse(argument.many ? 'expected 1 argument(s)' : 'expected one argument');
-    this.store(argument, given, refuse);
+    if (texts.length === 0) refuse(argument.many ? 'expected 1 argument(s)' : 'expected one argument');
+    this.store(argument, texts, refuse);
   }
 
-  private store(argument: ArgparseArgument, given: readonly string[], refuse: (message: string) => never): void {
+  private store(argument: ArgparseArgument, texts: readonly string[], refuse: (message: string) => never): void {
     const name = argumentName(argument);
     const { type, choices } = argument;
-    const [value] = given.map((text) => {
+    const [value] = texts.map((text) => {
       const converted = convertWord(text, type);
       return 'value' in converted ? converted.value : refuse(converted.problem);
     });
     if (choices?.includes(value!) === false) refuse(`invalid choice: '${value}' (choose from {${choices.join()}})`);
-    if (argument.many) this.values.set(name, given);
+    if (argument.many) this.values.set(name, texts);
     else if (argument.action === 'append')
       this.values.set(name, [...((this.values.get(name) as readonly string[] | undefined) ?? []), String(value)]);
     else this.values.set(name, value!);
   }
 
   /**
-   * Stores the error for a missing argument (checkRequiredArgument, checkRequiredMutex). argparse4j names the last
+   * Stores the error for a missing argument (checkRequiredArgument, checkRequiredMutex). argparse4j reports the last
    * missing one.
    */
-  private defer(path: ParserPath, used: ReadonlySet<ArgparseArgument>): void {
+  private checkRequired(path: ParserPath, used: ReadonlySet<ArgparseArgument>): void {
     const missing = argumentsOf(path.parser)
       .filter((argument) => argument.required && !used.has(argument))
       .at(-1);
     if (missing !== undefined) this.deferred ??= argparseError(path, `argument ${textualName(missing)} is required`);
-    const isOpen = (group: ArgparseGroup): boolean =>
+    const isUnmet = (group: ArgparseGroup): boolean =>
       group.required === true && !group.arguments.some((argument) => used.has(argument));
-    const open = groupsOf(path.parser)
-      .filter((group) => group.exclusive && isOpen(group))
+    const unmet = groupsOf(path.parser)
+      .filter((group) => group.exclusive && isUnmet(group))
       .at(-1);
-    if (open !== undefined) {
+    if (unmet !== undefined) {
       this.deferred ??= argparseError(
         path,
-        `one of the arguments ${open.arguments.map((each) => `${textualName(each)} `).join('')}is required`,
+        `one of the arguments ${unmet.arguments.map((each) => `${textualName(each)} `).join('')}is required`,
       );
     }
   }
@@ -241,9 +241,9 @@ class Parsing {
  */
 export function parseArgparse(prog: string, parser: ArgparseParser, args: readonly string[]): ArgparseResult {
   try {
-    return new Parsing(args).run({ prog, above: [], parser });
+    return new ParseRun(args).run({ prog, above: [], parser });
   } catch (stopped) {
-    if (stopped instanceof Stopped) return stopped.result;
+    if (stopped instanceof ParseStopped) return stopped.result;
     throw stopped;
   }
 }

@@ -45,9 +45,9 @@ function positionalSyntax({ name, takes }: ArgparsePositional): string {
   return syntaxes[takes];
 }
 
-/** The parts of a usage line: first the required arguments of the parsers above, then all arguments of this parser. */
+/** The parts of a usage line: first the required arguments of the parent parsers, then all arguments of this parser. */
 function usageParts({ above, parser }: ParserPath): readonly string[] {
-  const demanded = above.flatMap((each) => [
+  const parentParts = above.flatMap((each) => [
     ...nameOf(each),
     ...argumentsOf(each)
       .filter((argument) => argument.required)
@@ -56,11 +56,11 @@ function usageParts({ above, parser }: ParserPath): readonly string[] {
       .filter((group) => group.required)
       .flatMap(groupSyntax),
   ]);
-  const own = argumentsOf(parser).filter((argument) => exclusiveGroupOf(parser, argument) === undefined);
+  const ownArguments = argumentsOf(parser).filter((argument) => exclusiveGroupOf(parser, argument) === undefined);
   return [
-    ...demanded,
+    ...parentParts,
     ...nameOf(parser),
-    ...own.map(bracketed),
+    ...ownArguments.map(bracketed),
     ...exclusiveGroups(parser).flatMap(groupSyntax),
     ...(parser.commands === undefined ? [] : [commandSyntax(parser), '...']),
     ...(parser.positional === undefined ? [] : [positionalSyntax(parser.positional)]),
@@ -91,8 +91,8 @@ export function argparseUsage(path: ParserPath): readonly string[] {
 function argumentRow(parser: ArgparseParser, argument: ArgparseArgument): readonly string[] {
   const title = argument.flags.map((flag) => flag + metavar(argument)).join(', ');
   const fallback = argument.action === 'store-true' ? false : argument.defaultValue;
-  const shown = parser.defaultHelp && fallback !== undefined ? `(default: ${fallback})` : '';
-  return helpRow(title, [argument.help, shown].filter((text) => text !== '').join(' '));
+  const defaultText = parser.defaultHelp && fallback !== undefined ? `(default: ${fallback})` : '';
+  return helpRow(title, [argument.help, defaultText].filter((text) => text !== '').join(' '));
 }
 
 function commandRows(parser: ArgparseParser): readonly string[] {

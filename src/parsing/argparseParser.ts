@@ -63,7 +63,7 @@ export interface ArgparseCommand extends ArgparseParser {
   readonly help: string;
 }
 
-/** A parser, or the parser of a command with the parsers above it. */
+/** A parser, or the parser of a command with its parent parsers (`above`). */
 export interface ParserPath {
   readonly prog: string;
   readonly above: readonly (ArgparseParser | ArgparseCommand)[];
@@ -83,7 +83,7 @@ export function groupsOf(parser: ArgparseParser): readonly ArgparseGroup[] {
   return parser.arguments.filter(isGroup);
 }
 
-/** All arguments of a parser, also those in groups. Help comes first. */
+/** All arguments of a parser, including those in groups. Help comes first. */
 export function argumentsOf(parser: ArgparseParser): readonly ArgparseArgument[] {
   return [
     ...(parser.withoutHelp ? [] : [helpArgument]),

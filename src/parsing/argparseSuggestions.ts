@@ -25,12 +25,12 @@ function distance(from: string, to: string): number {
  */
 export function suggestions(
   word: string,
-  known: readonly string[],
-  bodyOf: (subject: string) => string,
+  knownWords: readonly string[],
+  withoutPrefix: (subject: string) => string,
 ): readonly string[] {
-  const ranked = known.map((subject) => ({
+  const ranked = knownWords.map((subject) => ({
     subject,
-    cost: bodyOf(subject).startsWith(word) ? 0 : distance(word, bodyOf(subject)),
+    cost: withoutPrefix(subject).startsWith(word) ? 0 : distance(word, withoutPrefix(subject)),
   }));
   const best = Math.min(...ranked.map(({ cost }) => cost));
   return best >= 7

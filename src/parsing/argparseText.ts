@@ -6,11 +6,11 @@ export const formatWidth = 75;
 /**
  * Justifies a line. If the spaces cannot be shared evenly, the gaps in the middle are wider (TextHelper.adjustSpace).
  */
-function justify(line: string, room: number): string {
+function justify(line: string, width: number): string {
   const words = line.trim().split(/( +)/);
   const gaps = (words.length - 1) / 2;
   if (gaps === 0) return words.join('');
-  const missing = room - line.trim().length;
+  const missing = width - line.trim().length;
   const rest = missing % gaps;
   const restStart = Math.trunc((gaps - rest + 1) / 2);
   return words
@@ -31,21 +31,21 @@ function justify(line: string, room: number): string {
 export function fillText(text: string, offset = 0, indent = ''): readonly string[] {
   const lines: string[] = [];
   let line = '';
-  let used = offset;
+  let column = offset;
   const start = (): string => (lines.length === 0 ? '' : indent);
   for (const word of lineBreakPieces(text)) {
-    if (used + word.length > formatWidth) {
-      const taken = lines.length === 0 ? offset : indent.length;
-      lines.push(start() + justify(line, formatWidth - taken));
+    if (column + word.length > formatWidth) {
+      const prefixWidth = lines.length === 0 ? offset : indent.length;
+      lines.push(start() + justify(line, formatWidth - prefixWidth));
       line = '';
-      used = indent.length;
+      column = indent.length;
     }
     line += word;
-    used += word.length;
+    column += word.length;
     if (word.endsWith('\n')) {
       lines.push(start() + line.slice(0, -1));
       line = '';
-      used = indent.length;
+      column = indent.length;
     }
   }
   return [...lines, start() + line];

@@ -3,8 +3,8 @@ import { type ArgparseError, argparseError } from './argparseError';
 import { argparseHelp } from './argparseHelp';
 import type { ArgparseParser } from './argparseParser';
 import type { ArgparseValue } from './argparseValues';
+import { OptionsReader, readOptions } from './optionsReader';
 import type { OutputLine, ParseOutcome } from './parseOutcome';
-import { readToEnd, ToolEnd } from './toolEnd';
 
 /** A tool that uses argparse4j: its parser, and the function that reads the values. */
 export interface ArgparseTool<O> {
@@ -23,7 +23,7 @@ const toLines = (texts: readonly string[], stream: OutputLine['stream']): readon
   texts.map((text) => ({ stream, text }));
 
 /** The parsed arguments of a tool, by the names of their long flags. */
-export class ArgparseLine<O> extends ToolEnd {
+export class ArgparseLine<O> extends OptionsReader {
   constructor(
     private readonly tool: ArgparseTool<O>,
     readonly command: string | undefined,
@@ -62,7 +62,7 @@ export class ArgparseLine<O> extends ToolEnd {
   }
 
   /** Ends the tool with an ArgumentParserException that the tool itself throws. argparse4j prints it. */
-  wrong(message: string): never {
+  usageError(message: string): never {
     this.lines.push(...showError(this.tool, message));
     return this.exit(1);
   }
@@ -89,6 +89,6 @@ export function parseArgparseTool<O>(argv: readonly string[], tool: ArgparseTool
     case 'error':
       return { kind: 'usage', lines: tool.showError?.(result) ?? toLines(result.lines, 'stderr'), exitCode: 1 };
     case 'parsed':
-      return readToEnd(new ArgparseLine(tool, result.command, result.values), tool.read);
+      return readOptions(new ArgparseLine(tool, result.command, result.values), tool.read);
   }
 }

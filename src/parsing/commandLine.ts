@@ -1,8 +1,8 @@
 import { joptHelp } from './joptHelp';
 import type { JoptOption } from './joptOption';
 import { type JoptError, type JoptValue, type OptionSet, parseJopt } from './joptSimple';
+import { OptionsReader, readOptions } from './optionsReader';
 import type { OutputLine, ParseOutcome } from './parseOutcome';
-import { readToEnd, ToolEnd } from './toolEnd';
 import { combinationTexts, type ToolProfile, type ToolVersion, versionLines } from './toolVersion';
 
 /** What printUsageAndExit prints (printUsageAndDie in 2.8): a message, then the usage text. */
@@ -11,11 +11,11 @@ export function usageLines(message: string, options: readonly JoptOption[]): rea
 }
 
 /** A parsed command line with the checks of Kafka's tools (CommandDefaultOptions and CommandLineUtils). */
-export class CommandLine<N extends string> extends ToolEnd {
+export class CommandLine<N extends string> extends OptionsReader {
   constructor(
     readonly argv: readonly string[],
     private readonly options: readonly JoptOption<N>[],
-    private readonly found: OptionSet,
+    private readonly optionSet: OptionSet,
     private readonly profile: ToolProfile,
     private exceptionsShowUsage: boolean,
   ) {
@@ -27,7 +27,7 @@ export class CommandLine<N extends string> extends ToolEnd {
   }
 
   has(name: N): boolean {
-    return this.found.has(name);
+    return this.optionSet.has(name);
   }
 
   /** The number of these options that were given. */
@@ -37,25 +37,25 @@ export class CommandLine<N extends string> extends ToolEnd {
 
   /** Names of the given options in their order on the command line, with repetitions. */
   detectedNames(): readonly string[] {
-    return this.found.detectedNames();
+    return this.optionSet.detectedNames();
   }
 
   /**
    * The only value of an option, or its default. Throws if there are two values, or if the value cannot be converted.
    */
   text(name: N): string | undefined {
-    const value = this.read(this.found.valueOf(name));
+    const value = this.read(this.optionSet.valueOf(name));
     return value === undefined ? undefined : String(value);
   }
 
   /** All values of an option. */
   texts(name: N): readonly string[] {
-    return this.read(this.found.valuesOf(name)).map(String);
+    return this.read(this.optionSet.valuesOf(name)).map(String);
   }
 
   /** The only value of an option, as a number. */
   number(name: N): number | undefined {
-    const value = this.read(this.found.valueOf(name));
+    const value = this.read(this.optionSet.valueOf(name));
     return value === undefined ? undefined : Number(value);
   }
 
@@ -80,7 +80,8 @@ export class CommandLine<N extends string> extends ToolEnd {
   }
 
   /**
-   * maybePrintHelpOrVersion: prints the usage text without arguments or for `--help`, and the version for `--version`.
+   * maybePrintHelpOrVersion: prints the usage text for `--help` or an empty command line. Prints the version for
+   * `--version`.
    */
   helpOrVersion(this: CommandLine<N | 'help' | 'version'>, message: string): void {
     if (this.argv.length === 0 || this.has('help')) this.usage(message);
@@ -150,15 +151,15 @@ export function parseCommandLine<N extends string, O>(
   command: Command<N, O>,
 ): ParseOutcome<O> {
   const banner = command.banner === undefined ? [] : [command.banner];
-  const found = parseJopt(command.options, argv);
-  if (isJoptError(found)) {
+  const optionSet = parseJopt(command.options, argv);
+  if (isJoptError(optionSet)) {
     if (command.onParserException === 'usage') {
-      return { kind: 'usage', lines: [...banner, ...usageLines(found.message, command.options)], exitCode: 1 };
+      return { kind: 'usage', lines: [...banner, ...usageLines(optionSet.message, command.options)], exitCode: 1 };
     }
-    const exception = command.onParserException?.exception ?? found.exception;
-    return { kind: 'error', lines: banner, exception, message: found.message, thrownIn: 'options' };
+    const exception = command.onParserException?.exception ?? optionSet.exception;
+    return { kind: 'error', lines: banner, exception, message: optionSet.message, thrownIn: 'options' };
   }
-  const line = new CommandLine(argv, command.options, found, profile, command.exceptionsShowUsage ?? false);
+  const line = new CommandLine(argv, command.options, optionSet, profile, command.exceptionsShowUsage ?? false);
   line.lines.push(...banner);
-  return readToEnd(line, command.read);
+  return readOptions(line, command.read);
 }

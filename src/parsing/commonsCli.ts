@@ -1,4 +1,4 @@
-/** Options by their letter. The value tells whether the option has an argument. */
+/** Options by their letter. The value is true if the option has an argument. */
 export type CommonsOptions = Readonly<Record<string, boolean>>;
 
 /** The given options by letter, with their argument or '', and the other words. Or the parser's exception. */
@@ -9,23 +9,24 @@ export type CommonsOutcome =
 /**
  * Reads short options as org.apache.commons.cli does. DefaultParser and PosixParser agree for the options used here.
  */
-export function parseCommonsCli(known: CommonsOptions, argv: readonly string[]): CommonsOutcome {
+export function parseCommonsCli(knownOptions: CommonsOptions, argv: readonly string[]): CommonsOutcome {
   const options = new Map<string, string>();
   const args: string[] = [];
-  let waiting: string | undefined;
-  const missing = (option: string): CommonsOutcome => ({
+  let pendingOption: string | undefined;
+  const missingArgument = (option: string): CommonsOutcome => ({
     kind: 'error',
     exception: 'org.apache.commons.cli.MissingArgumentException',
     message: `Missing argument for option: ${option}`,
   });
-  const isOption = (token: string) => token.length > 1 && token.startsWith('-') && Object.hasOwn(known, token[1]!);
+  const isOption = (token: string) =>
+    token.length > 1 && token.startsWith('-') && Object.hasOwn(knownOptions, token[1]!);
   for (const [index, token] of argv.entries()) {
-    if (waiting !== undefined && !isOption(token)) {
-      options.set(waiting, token);
-      waiting = undefined;
+    if (pendingOption !== undefined && !isOption(token)) {
+      options.set(pendingOption, token);
+      pendingOption = undefined;
       continue;
     }
-    if (waiting !== undefined) return missing(waiting);
+    if (pendingOption !== undefined) return missingArgument(pendingOption);
     if (token === '--') {
       args.push(...argv.slice(index + 1));
       break;
@@ -36,23 +37,23 @@ export function parseCommonsCli(known: CommonsOptions, argv: readonly string[]):
     }
     for (let at = 1; at < token.length; at++) {
       const letter = token[at]!;
-      if (!Object.hasOwn(known, letter))
+      if (!Object.hasOwn(knownOptions, letter))
         return {
           kind: 'error',
           exception: 'org.apache.commons.cli.UnrecognizedOptionException',
           message: `Unrecognized option: ${token}`,
         };
-      if (!known[letter]) {
+      if (!knownOptions[letter]) {
         options.set(letter, '');
       } else if (at + 1 < token.length) {
         options.set(letter, token.slice(at + 1).replace(/^=/, ''));
         break;
       } else {
-        waiting = letter;
+        pendingOption = letter;
       }
     }
   }
-  return waiting === undefined ? { kind: 'ok', options, args } : missing(waiting);
+  return pendingOption === undefined ? { kind: 'ok', options, args } : missingArgument(pendingOption);
 }
 
 /** Options that exclude each other, with their descriptions (org.apache.commons.cli.OptionGroup). */
@@ -62,8 +63,8 @@ export interface OptionGroup {
 }
 
 /** The parser's exception if the given options break the rules of their group, else undefined. */
-export function optionGroupProblem(group: OptionGroup, given: ReadonlyMap<string, string>): string | undefined {
-  const [first, second] = [...given.keys()];
+export function optionGroupProblem(group: OptionGroup, givenOptions: ReadonlyMap<string, string>): string | undefined {
+  const [first, second] = [...givenOptions.keys()];
   if (second !== undefined)
     return (
       `org.apache.commons.cli.AlreadySelectedException: The option '${second}' was specified but an option from this ` +

@@ -25,19 +25,19 @@ const widest = (texts: readonly string[]): number => Math.max(...texts.map((text
  */
 export function joptHelp(options: readonly JoptOption[]): readonly string[] {
   const sorted = [...options].sort((a, b) => (a.name < b.name ? -1 : 1));
-  const marked = ({ conditions }: JoptOption) => (conditions?.isRequired ? '* ' : '');
-  const title = options.some(marked) ? 'Option (* = required)' : 'Option';
+  const requiredMark = ({ conditions }: JoptOption) => (conditions?.isRequired ? '* ' : '');
+  const title = options.some(requiredMark) ? 'Option (* = required)' : 'Option';
   const rows = [
     [title, 'Description'],
     ['-'.repeat(title.length), '-----------'],
-    ...sorted.map((option) => [`${marked(option)}--${option.name}${placeholder(option)}`, describe(option)]),
+    ...sorted.map((option) => [`${requiredMark(option)}--${option.name}${placeholder(option)}`, describe(option)]),
   ] as [string, string][];
   const optionLimit = Math.min((overallWidth - separatorWidth) / 2, widest(rows.map(([left]) => left)));
   const descriptionLimit = Math.min(
     overallWidth - separatorWidth - optionLimit,
     widest(rows.map(([, right]) => right)),
   );
-  const fitted = rows.flatMap(([left, right]) => {
+  const wrappedRows = rows.flatMap(([left, right]) => {
     const lefts = wrapColumn(left, optionLimit);
     const rights = wrapColumn(right, descriptionLimit);
     return Array.from(
@@ -46,10 +46,10 @@ export function joptHelp(options: readonly JoptOption[]): readonly string[] {
     );
   });
   // After wrapping, each column shrinks to its widest line. The second one may be narrower than its limit.
-  const optionWidth = Math.min(optionLimit, widest(fitted.map(([left]) => left)));
+  const optionWidth = Math.min(optionLimit, widest(wrappedRows.map(([left]) => left)));
   const descriptionWidth = Math.min(
     overallWidth - separatorWidth - optionWidth,
-    widest(fitted.map(([, right]) => right)),
+    widest(wrappedRows.map(([, right]) => right)),
   );
-  return fitted.map(([left, right]) => left.padEnd(optionWidth + separatorWidth) + right.padEnd(descriptionWidth));
+  return wrappedRows.map(([left, right]) => left.padEnd(optionWidth + separatorWidth) + right.padEnd(descriptionWidth));
 }

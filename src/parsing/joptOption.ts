@@ -50,8 +50,8 @@ export function flag<const N extends string>(name: N, description: string): Jopt
   return { name, description };
 }
 
-/** The same option under conditions. */
-export function on<N extends string>(conditions: JoptConditions, option: JoptOption<N>): JoptOption<N> {
+/** Returns a copy of the option with these conditions. */
+export function withConditions<N extends string>(conditions: JoptConditions, option: JoptOption<N>): JoptOption<N> {
   return { ...option, conditions };
 }
 

@@ -14,7 +14,7 @@ function joptError(name: string, message: string): JoptError {
   return { kind: 'jopt-error', exception: `joptsimple.${name}`, message };
 }
 
-/** One occurrence of an option on the command line. Arguments with a separator give one for each part. */
+/** One occurrence of an option on the command line. If the argument is a list, each item counts as one occurrence. */
 interface Detection {
   readonly name: string;
   readonly argument?: string;
@@ -107,10 +107,10 @@ function looksLikeAnOption(text: string): boolean {
 }
 
 /**
- * Whether an option with an optional argument takes the next word. It takes no word that looks like an option, except
- * for a number if it expects one.
+ * Whether an option with an optional argument uses the next word as that argument. A word that looks like an option is
+ * accepted only if it is a number and the option expects a number.
  */
-function takes(argument: JoptArgument, word: string): boolean {
+function acceptsWord(argument: JoptArgument, word: string): boolean {
   const convertible = tokens(argument, word).every((token) => convert(argument, token) !== undefined);
   const expectsNumber = argument.type !== 'String' && argument.type !== 'Boolean' && argument.oneOf === undefined;
   return convertible && (expectsNumber || !looksLikeAnOption(word));
@@ -125,14 +125,14 @@ function takes(argument: JoptArgument, word: string): boolean {
  * UnavailableOptionException as a value.
  */
 export function parseJopt(options: readonly JoptOption[], args: readonly string[]): OptionSet | JoptError {
-  const known = new Map(options.map((option) => [option.name, option]));
+  const optionsByName = new Map(options.map((option) => [option.name, option]));
   const detections: Detection[] = [];
   for (let i = 0; i < args.length; i++) {
     const word = args[i]!;
     if (word === '--') break;
     if (!looksLikeAnOption(word)) continue;
     const [, body, inline] = /^--?([^=]*)(?:=(.*))?$/s.exec(word) as unknown as [string, string, string | undefined];
-    const option = known.get(body);
+    const option = optionsByName.get(body);
     if (option === undefined) {
       // One hyphen starts a group of one-letter options. Kafka's tools have none, so the first letter is unknown.
       const unknown = word.startsWith('--') ? body : word.charAt(1);
@@ -149,7 +149,7 @@ export function parseJopt(options: readonly JoptOption[], args: readonly string[
       if (argument.required && next === undefined) {
         return joptError('OptionMissingRequiredArgumentException', `Option ${name} requires an argument`);
       }
-      if (next !== undefined && (argument.required || takes(argument, next))) {
+      if (next !== undefined && (argument.required || acceptsWord(argument, next))) {
         value = next;
         i++;
       }
@@ -157,14 +157,16 @@ export function parseJopt(options: readonly JoptOption[], args: readonly string[
     if (value === undefined) detections.push({ name });
     else detections.push(...tokens(argument, value).map((token) => ({ name, argument: token })));
   }
-  const found = new OptionSet(known, detections);
-  return found.has('help') || found.has('version') ? found : (unmetCondition(options, found) ?? found);
+  const optionSet = new OptionSet(optionsByName, detections);
+  return optionSet.has('help') || optionSet.has('version')
+    ? optionSet
+    : (unmetCondition(options, optionSet) ?? optionSet);
 }
 
-function unmetCondition(options: readonly JoptOption[], found: OptionSet): JoptError | undefined {
+function unmetCondition(options: readonly JoptOption[], optionSet: OptionSet): JoptError | undefined {
   const missing = options.filter(({ name, conditions }) => {
     const { isRequired, requiredUnless } = conditions ?? {};
-    return !found.has(name) && (isRequired || (requiredUnless !== undefined && !found.has(requiredUnless)));
+    return !optionSet.has(name) && (isRequired || (requiredUnless !== undefined && !optionSet.has(requiredUnless)));
   });
   if (missing.length > 0) {
     return joptError(
@@ -176,7 +178,7 @@ function unmetCondition(options: readonly JoptOption[], found: OptionSet): JoptE
     options.flatMap(({ name, conditions }) => (conditions?.availableIf ? [[name, conditions.availableIf]] : [])),
   );
   const refused = javaOptionOrder([...conditional.keys()]).filter((name) => {
-    return found.has(name) && !conditional.get(name)!.some((condition) => found.has(condition));
+    return optionSet.has(name) && !conditional.get(name)!.some((condition) => optionSet.has(condition));
   });
   if (refused.length === 0) return undefined;
   return joptError(

@@ -1,7 +1,7 @@
 /**
- * A piece of text up to the next possible line break. It follows the answers of
+ * A piece of text up to the next possible line break. It matches the results of
  * `java.text.BreakIterator.getLineInstance()` for English text. An opening bracket stays with the next word. A piece
- * ends after hyphens or closing marks and the spaces behind them. It also ends after a number with a sign, dots or
+ * ends after hyphens or closing marks and the spaces after them. It also ends after a number with a sign, dots or
  * commas.
  */
 const piece = /[([{]*(?:-\d+(?:[.,]\d+)*|\d+(?:[.,]\d+)+|[^\s\-([{)\]}.,:;!?]+)?(?:-+|[)\]}.,:;!?][)\]}.,:;!?"]*)?\s*/g;

@@ -10,7 +10,7 @@ export interface OutputLine {
  * The result of reading a tool's arguments. In every case `lines` are printed first, in order.
  *
  * - ok: the command runs.
- * - usage: the tool ends with a usage text, a version, or one line that names the mistake.
+ * - usage: the tool ends with a usage text, a version, or a one-line error message.
  * - error: the real tool throws, and each tool shows exceptions in its own way. `thrownIn` is 'options' if the
  *   exception comes from reading and checking the arguments. It is 'command' if the command reads a value later. Tools
  *   catch these two in different places.

@@ -14,13 +14,13 @@ export interface ToolProfile {
 }
 
 /** A release with its commit (`VersionInfo.getVersionString` in 2.8, ToolsUtils). */
-export function builtVersion({ kafkaVersion, commit }: ToolProfile): string {
+export function versionWithCommit({ kafkaVersion, commit }: ToolProfile): string {
   return `${kafkaVersion} (Commit:${commit})`;
 }
 
 /** The output of `--version` of tools that use joptsimple. */
 export const versionLines = byRelease<(profile: ToolProfile) => string>({
-  '2.8': builtVersion,
+  '2.8': versionWithCommit,
   '3.9': ({ kafkaVersion }) => kafkaVersion,
 });
 

@@ -1,6 +1,6 @@
 import { factsByProfile, type ProfileId } from './releases';
 
-/** A request type, with its versions that a broker offers. */
+/** A request type, with the versions that a broker offers. */
 export interface ApiVersion {
   readonly name: string;
   readonly key: number;
@@ -27,7 +27,7 @@ function apis(text: string): Apis {
 }
 
 /** Brokers' responses to ApiVersions. */
-const ofBrokers = factsByProfile<Apis>({
+const brokerApis = factsByProfile<Apis>({
   '2.8-zk': apis(`
     Produce 0 0-9, Fetch 1 0-12, ListOffsets 2 0-6, Metadata 3 0-11, LeaderAndIsr 4 0-5, StopReplica 5 0-3,
     UpdateMetadata 6 0-7, ControlledShutdown 7 0-3, OffsetCommit 8 0-8, OffsetFetch 9 0-7, FindCoordinator 10 0-3,
@@ -80,7 +80,7 @@ const ofBrokers = factsByProfile<Apis>({
 });
 
 /** KRaft controllers' responses to ApiVersions. */
-const ofControllers = factsByProfile<Apis>({
+const controllerApis = factsByProfile<Apis>({
   '2.8-zk': {},
   '3.9-zk': apis(`
     Fetch 1 0-17, ControlledShutdown 7 0-3, SaslHandshake 17 0-1, ApiVersions 18 0-4, CreateTopics 19 0-7,
@@ -105,6 +105,6 @@ const ofControllers = factsByProfile<Apis>({
 
 /** The requests that a broker of this profile offers, or a controller on its own listener. */
 export function apiVersions(profile: ProfileId, listener: 'broker' | 'controller' = 'broker'): readonly ApiVersion[] {
-  const known = Object.values((listener === 'broker' ? ofBrokers : ofControllers)[profile]);
-  return known.filter((api) => api !== undefined);
+  const entries = Object.values((listener === 'broker' ? brokerApis : controllerApis)[profile]);
+  return entries.filter((api) => api !== undefined);
 }

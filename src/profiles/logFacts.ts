@@ -10,7 +10,7 @@ interface LogFacts {
   readonly ignoresKnownStops: boolean;
 }
 
-/** By release. */
+/** The logging behaviour of each release. */
 export const logFacts = factsByRelease<LogFacts>({
   '2.8': { fetchBackoffs: 2, repeatsMetadata: true, ignoresKnownStops: true },
   '3.9': { fetchBackoffs: 1, repeatsMetadata: false, ignoresKnownStops: false },

@@ -15,7 +15,7 @@ const firstLevels =
   '3.0-IV1* 3.1-IV0 3.2-IV0* 3.3-IV0 3.3-IV1* 3.3-IV2* 3.3-IV3* 3.4-IV0* 3.5-IV0 3.5-IV1 3.5-IV2* 3.6-IV0 3.6-IV1* ' +
   '3.6-IV2* 3.7-IV0* 3.7-IV1 3.7-IV2* 3.7-IV3 3.7-IV4 3.8-IV0 3.9-IV0';
 const levelsOf41 = '4.0-IV0 4.0-IV1* 4.0-IV2 4.0-IV3 4.1-IV0 4.1-IV1 4.2-IV0 4.2-IV1';
-/** The levels after 3.9. A release also has levels that were begun for the next one. */
+/** The levels after 3.9. A release also has unfinished levels of the next release. */
 const laterLevels = byRelease<string>({
   '2.8': '4.0-IV0* 4.0-IV1',
   '4.1': levelsOf41,
@@ -51,8 +51,8 @@ const levelsBeforeKraft =
   '2.3-IV1 2.4-IV1 2.5-IV0 2.6-IV0 2.7-IV2 2.8-IV1 3.0-IV0';
 
 /**
- * The name of such a level for a name or release: "2.8-IV1" for "2.8.1". Undefined if there is none, or if the release
- * no longer knows it.
+ * The name of a level before KRaft, for a name or release: "2.8-IV1" for "2.8.1". Undefined if there is none, or if the
+ * release no longer knows it.
  */
 export function versionBeforeKraft(profile: Profile, name: string): string | undefined {
   const [oldest] = metadataVersions(profile);

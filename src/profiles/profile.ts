@@ -27,8 +27,8 @@ export interface Profile {
    */
   readonly strictMinIsr: boolean;
   /**
-   * When a leader removes a follower from the ISR, it raises the high watermark at once. Otherwise this happens with
-   * the next write (KAFKA-13091).
+   * When a leader removes a follower from the ISR, it raises the high watermark immediately. Otherwise this happens
+   * with the next write (KAFKA-13091).
    */
   readonly raisesHighWatermarkOnShrink: boolean;
   /**
@@ -37,8 +37,8 @@ export interface Profile {
    */
   readonly forgetsLeaderlessMarkers: boolean;
   /**
-   * KIP-534: a cleaning writes into each batch how long its tombstones stay. Before, the age of segments decided. The
-   * last batch of a cleaning also stays, at least as a header.
+   * KIP-534: compaction writes into each batch how long its tombstones are kept. Earlier releases use the age of
+   * segments. Compaction also keeps the last batch, at least its header.
    */
   readonly hasDeleteHorizon: boolean;
   /** The order of an ISR that a leader changes: Scala's Set (insertion order up to four) or java.util.HashSet. */
@@ -131,11 +131,14 @@ export interface Profile {
     /** The order of the fields in access control entries: fixed, or that of a Java HashMap. */
     readonly aclFields: 'as-put' | 'hashed';
   };
-  /** When an empty group without offsets is deleted: together with its last offsets, or at the next check. */
+  /**
+   * When an empty group without offsets is deleted: together with its last offsets ('go'), or at the next check
+   * ('stay').
+   */
   readonly emptyGroups: 'go' | 'stay';
   /**
-   * The coordinator's records. The later coordinator also writes a record for each new group, and topic ids with
-   * offsets (KIP-848).
+   * The coordinator's records. The newer coordinator ('later') also writes a record for each new group, and topic ids
+   * with offsets (KIP-848).
    */
   readonly groupRecords: 'classic' | 'later';
   /** KIP-1263: a group of the consumer protocol starts with epoch 1, and its assignments have a timestamp. */
@@ -160,7 +163,7 @@ export interface Profile {
   readonly rejoiningUpdatesTimeouts: boolean;
   /** The column of wire/requestChecks for its brokers. */
   readonly requestRules: RequestRules;
-  readonly words: Words;
+  readonly words: ProfileMessages;
 }
 
 /** Levels of a feature. A level of metadata.version is an index into metadataVersions. */
@@ -171,9 +174,10 @@ export interface FeatureRange {
 }
 
 /** Messages of controllers and brokers that differ between releases. */
-export interface Words {
+export interface ProfileMessages {
   /** The error for changing access control lists without an authorizer. */
   readonly noAuthorizer: string;
+  /** Selects the wording of the error for an invalid topic name. */
   readonly topicNameInvalid: 'quoted' | 'reasoned';
   /** The error for a record without a key in a compacted topic. */
   readonly keylessRecord: (topicPartition: string) => string;

@@ -32,6 +32,6 @@ export function nearestProfile(
   const number = (version: string) =>
     version.split('.').reduce((sum, part, at) => sum + Number.parseInt(part, 10) / 1000 ** at, 0);
   const distance = (id: ProfileId) => Math.abs(number(profiles[id].kafkaVersion) - number(kafkaVersion));
-  const alike = ids.filter((id) => profiles[id].mode === mode);
-  return (alike.length > 0 ? alike : ids).toSorted((one, other) => distance(one) - distance(other))[0];
+  const sameModeIds = ids.filter((id) => profiles[id].mode === mode);
+  return (sameModeIds.length > 0 ? sameModeIds : ids).toSorted((one, other) => distance(one) - distance(other))[0];
 }

@@ -27,13 +27,13 @@ type ReleaseOf<Id extends ProfileId> = Id extends `${infer Name}-${string}` ? Na
 /** A simulated release without its mode. */
 export type Release = ReleaseOf<ProfileId>;
 
-/** Values by the release that brought them. Each one holds until a later release has its own. */
+/** Values, keyed by the release that introduced them. Each one applies until a later release has its own. */
 type ReleaseValues<Value> = Readonly<{ '2.8': Value } & Partial<Record<KafkaRelease, Value>>>;
-/** Facts by the release that brought them. A later release names only those that it changed. */
+/** Facts, keyed by the release that introduced them. A later release lists only those that it changed. */
 type ReleaseFacts<Facts> = Readonly<{ '2.8': Facts } & Partial<Record<KafkaRelease, Partial<Facts>>>>;
-/** Values by release and mode. Each one holds until a later profile has its own. */
+/** Values by release and mode. Each one applies until a later profile has its own. */
 type ProfileValues<Value> = Readonly<{ '2.8-zk': Value } & Partial<Record<`${KafkaRelease}-${'zk' | 'kraft'}`, Value>>>;
-/** Facts by release and mode. KRaft names only what it changed in the release's ZooKeeper mode. */
+/** Facts by release and mode. A KRaft entry lists only its differences from the ZooKeeper entry of the same release. */
 type ProfileFacts<Facts> = Readonly<
   { '2.8-zk': Facts } & Partial<Record<`${KafkaRelease}-${'zk' | 'kraft'}`, Partial<Facts>>>
 >;
@@ -41,28 +41,28 @@ type ProfileFacts<Facts> = Readonly<
 const releases = profileIds.map((id) => id.slice(0, id.indexOf('-')) as Release);
 const kafkaProfiles = kafkaReleases.flatMap((release) => [`${release}-zk`, `${release}-kraft`]);
 
-/** The value for each simulated release. The table names only releases that brought a new one. */
+/** The value for each simulated release. The table lists only the releases that changed the value. */
 export function byRelease<const Table extends ReleaseValues<unknown>>(
   table: Table,
 ): Readonly<Record<Release, Table[keyof Table]>>;
 export function byRelease<Value>(table: ReleaseValues<Value>): Readonly<Record<Release, Value>>;
 export function byRelease<Value>(table: ReleaseValues<Value>): Readonly<Record<Release, Value>> {
-  return forEach(releases, (release) => rowsUpTo(release, kafkaReleases, table).at(-1)!);
+  return objectFromKeys(releases, (release) => rowsUpTo(release, kafkaReleases, table).at(-1)!);
 }
 
-/** The facts of each simulated release. In the table, a release names only the facts that it changed. */
+/** The facts of each simulated release. In the table, a release lists only the facts that it changed. */
 export function factsByRelease<Facts extends object>(table: ReleaseFacts<Facts>): Readonly<Record<Release, Facts>> {
-  return forEach(releases, (release) => Object.assign({}, ...rowsUpTo(release, kafkaReleases, table)) as Facts);
+  return objectFromKeys(releases, (release) => Object.assign({}, ...rowsUpTo(release, kafkaReleases, table)) as Facts);
 }
 
-/** The value for each profile. The table names only profiles that brought a new one. */
+/** The value for each profile. The table lists only the profiles that changed the value. */
 export function byProfile<Value>(table: ProfileValues<Value>): Readonly<Record<ProfileId, Value>> {
-  return forEach(profileIds, (id) => rowsUpTo(id, kafkaProfiles, table).at(-1)!);
+  return objectFromKeys(profileIds, (id) => rowsUpTo(id, kafkaProfiles, table).at(-1)!);
 }
 
-/** The facts of each profile. In the table, a release and mode names only the facts that it changed. */
+/** The facts of each profile. In the table, each entry lists only the facts that it changed. */
 export function factsByProfile<Facts extends object>(table: ProfileFacts<Facts>): Readonly<Record<ProfileId, Facts>> {
-  return forEach(profileIds, (id) => Object.assign({}, ...rowsUpTo(id, kafkaProfiles, table)) as Facts);
+  return objectFromKeys(profileIds, (id) => Object.assign({}, ...rowsUpTo(id, kafkaProfiles, table)) as Facts);
 }
 
 /** Whether a release is `first` or a later one. For tables in data files. */
@@ -83,7 +83,7 @@ export function profilesSince(first: ProfileId): ReadonlySet<ProfileId> {
   return new Set(profileIds.slice(profileIds.indexOf(first)));
 }
 
-function forEach<Key extends string, Value>(
+function objectFromKeys<Key extends string, Value>(
   keys: readonly Key[],
   read: (key: Key) => Value,
 ): Readonly<Record<Key, Value>> {
@@ -96,6 +96,6 @@ function rowsUpTo<Row>(
   keys: readonly string[],
   table: Readonly<Partial<Record<string, Row>>>,
 ): readonly Row[] {
-  const known = keys.slice(0, keys.indexOf(last) + 1).filter((key) => Object.hasOwn(table, key));
-  return known.map((key) => table[key]!);
+  const tableKeys = keys.slice(0, keys.indexOf(last) + 1).filter((key) => Object.hasOwn(table, key));
+  return tableKeys.map((key) => table[key]!);
 }

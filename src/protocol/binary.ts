@@ -1,11 +1,11 @@
-/** The number of values of 32 bits. */
+/** How many different values fit into 32 bits. */
 const int32Range = 2 ** 32;
 const int64Limit = 2 ** 63;
 
 /** Writes the fields of Kafka's generated message classes into a buffer that grows. */
 export class BinaryWriter {
   private buffer: Buffer;
-  private at = 0;
+  private position = 0;
 
   /** @param sizeHint first size of the buffer, bytes */
   constructor(sizeHint = 256) {
@@ -14,25 +14,25 @@ export class BinaryWriter {
 
   /** Number of bytes written so far. */
   get length(): number {
-    return this.at;
+    return this.position;
   }
 
   int8(value: number): this {
     this.reserve(1);
-    this.buffer[this.at++] = value;
+    this.buffer[this.position++] = value;
     return this;
   }
 
   int16(value: number): this {
     this.reserve(2);
-    this.buffer[this.at++] = value >> 8;
-    this.buffer[this.at++] = value;
+    this.buffer[this.position++] = value >> 8;
+    this.buffer[this.position++] = value;
     return this;
   }
 
   int32(value: number): this {
     this.reserve(4);
-    this.at = this.buffer.writeInt32BE(value | 0, this.at);
+    this.position = this.buffer.writeInt32BE(value | 0, this.position);
     return this;
   }
 
@@ -40,14 +40,14 @@ export class BinaryWriter {
     if (value >= int64Limit) return this.int32(0x7fffffff).int32(-1);
     this.reserve(8);
     const high = Math.floor(value / int32Range);
-    this.at = this.buffer.writeInt32BE(high, this.at);
-    this.at = this.buffer.writeUInt32BE(value - high * int32Range, this.at);
+    this.position = this.buffer.writeInt32BE(high, this.position);
+    this.position = this.buffer.writeUInt32BE(value - high * int32Range, this.position);
     return this;
   }
 
   float64(value: number): this {
     this.reserve(8);
-    this.at = this.buffer.writeDoubleBE(value, this.at);
+    this.position = this.buffer.writeDoubleBE(value, this.position);
     return this;
   }
 
@@ -55,25 +55,25 @@ export class BinaryWriter {
   unsignedVarint(value: number): this {
     this.reserve(5);
     let rest = value;
-    for (; rest > 127; rest >>>= 7) this.buffer[this.at++] = (rest & 127) | 128;
-    this.buffer[this.at++] = rest;
+    for (; rest > 127; rest >>>= 7) this.buffer[this.position++] = (rest & 127) | 128;
+    this.buffer[this.position++] = rest;
     return this;
   }
 
   /** Writes a string with its length before it, or null. */
   text(value: string | null): this {
-    return value === null ? this.int16(-1) : this.int16(Buffer.byteLength(value)).letters(value);
+    return value === null ? this.int16(-1) : this.int16(Buffer.byteLength(value)).rawText(value);
   }
 
   /** Writes a string as flexible versions do. */
   compactText(value: string): this {
-    return this.unsignedVarint(Buffer.byteLength(value) + 1).letters(value);
+    return this.unsignedVarint(Buffer.byteLength(value) + 1).rawText(value);
   }
 
   /** Writes a string without its length. */
-  letters(value: string): this {
+  rawText(value: string): this {
     this.reserve(value.length * 3);
-    this.at += this.buffer.write(value, this.at);
+    this.position += this.buffer.write(value, this.position);
     return this;
   }
 
@@ -85,26 +85,26 @@ export class BinaryWriter {
   /** Writes bytes without their length. */
   raw(value: Uint8Array): this {
     this.reserve(value.length);
-    this.buffer.set(value, this.at);
-    this.at += value.length;
+    this.buffer.set(value, this.position);
+    this.position += value.length;
     return this;
   }
 
   /** Overwrites a 32-bit number that was written before. */
-  patchInt32(at: number, value: number): void {
-    this.buffer.writeInt32BE(value, at);
+  patchInt32(position: number, value: number): void {
+    this.buffer.writeInt32BE(value, position);
   }
 
   /** The written bytes. */
   done(): Buffer {
-    return this.buffer.subarray(0, this.at);
+    return this.buffer.subarray(0, this.position);
   }
 
   private reserve(count: number): void {
-    if (this.at + count <= this.buffer.length) return;
-    // Leave room behind a large field, so that the next byte does not copy it again.
+    if (this.position + count <= this.buffer.length) return;
+    // Leave free space after a large field, so that the next write does not have to copy the buffer again.
     const larger = Buffer.allocUnsafe(this.buffer.length * 2 + count);
-    this.buffer.copy(larger, 0, 0, this.at);
+    this.buffer.copy(larger, 0, 0, this.position);
     this.buffer = larger;
   }
 }
@@ -115,7 +115,7 @@ export class BufferUnderflow extends Error {}
 /** Reads the output of BinaryWriter from the start. @throws BufferUnderflow */
 export class BinaryReader {
   private readonly buffer: Buffer;
-  private at = 0;
+  private position = 0;
 
   constructor(bytes: Uint8Array) {
     this.buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -123,7 +123,7 @@ export class BinaryReader {
 
   /** Number of bytes that are not read yet. */
   get left(): number {
-    return this.buffer.length - this.at;
+    return this.buffer.length - this.position;
   }
 
   get isAtEnd(): boolean {
@@ -168,16 +168,16 @@ export class BinaryReader {
 
   text(): string | null {
     const length = this.int16();
-    return length < 0 ? null : this.letters(length);
+    return length < 0 ? null : this.rawText(length);
   }
 
   /** Reads a string of a flexible version. */
   compactText(): string {
-    return this.letters(this.unsignedVarint() - 1);
+    return this.rawText(this.unsignedVarint() - 1);
   }
 
   /** Reads a string of `length` bytes. */
-  letters(length: number): string {
+  rawText(length: number): string {
     const start = this.advance(length);
     return this.buffer.toString('utf8', start, start + length);
   }
@@ -205,15 +205,15 @@ export class BinaryReader {
   }
 
   /** The error for malformed bytes. */
-  protected malformed(why: string): Error {
-    return new BufferUnderflow(why);
+  protected malformed(reason: string): Error {
+    return new BufferUnderflow(reason);
   }
 
   /** Moves forward by `count` bytes, and returns the previous position. */
   private advance(count: number): number {
-    const start = this.at;
+    const start = this.position;
     if (count < 0 || count > this.left) throw this.malformed(`${count} bytes where ${this.left} are left`);
-    this.at += count;
+    this.position += count;
     return start;
   }
 }

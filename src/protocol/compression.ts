@@ -70,13 +70,13 @@ function snappy(): Codec {
         }),
       ]),
     decompress(bytes) {
-      const whole = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+      const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
       // Clients in other languages than Java send one block without a header.
-      if (!whole.subarray(0, 8).equals(snappyHeader.subarray(0, 8))) return library.uncompress(whole);
+      if (!buffer.subarray(0, 8).equals(snappyHeader.subarray(0, 8))) return library.uncompress(buffer);
       const blocks: Uint8Array[] = [];
-      for (let at = snappyHeader.length; at < whole.length; ) {
-        const end = at + 4 + whole.readInt32BE(at);
-        blocks.push(library.uncompress(whole.subarray(at + 4, end)));
+      for (let at = snappyHeader.length; at < buffer.length; ) {
+        const end = at + 4 + buffer.readInt32BE(at);
+        blocks.push(library.uncompress(buffer.subarray(at + 4, end)));
         at = end;
       }
       return Buffer.concat(blocks);
@@ -100,12 +100,12 @@ function lz4(): Codec {
     compress(bytes) {
       const parts: Uint8Array[] = [lz4Header];
       for (const block of blocksOf(bytes, lz4BlockBytes)) {
-        const room = new Uint8Array(block.length * 2 + 64);
-        const length = library.compressBlock(block, room, 0, block.length, new Uint32Array(1 << 16));
+        const output = new Uint8Array(block.length * 2 + 64);
+        const length = library.compressBlock(block, output, 0, block.length, new Uint32Array(1 << 16));
         const isSmaller = length > 0 && length < block.length;
         const head = Buffer.alloc(4);
         head.writeUInt32LE(isSmaller ? length : lz4Uncompressed + block.length);
-        parts.push(head, isSmaller ? room.subarray(0, length) : block);
+        parts.push(head, isSmaller ? output.subarray(0, length) : block);
       }
       return Buffer.concat([...parts, Buffer.alloc(4)]);
     },
@@ -137,23 +137,23 @@ function zstd(): Codec {
   const { Module } = load(join(dirname(main), 'zstd.js')) as {
     Module: {
       init(code: Uint8Array): void;
-      instantiateWasm?: (imports: object, take: (made: unknown) => void) => unknown;
+      instantiateWasm?: (imports: object, onInstance: (instance: unknown) => void) => unknown;
     };
   };
   const code = readFileSync(join(dirname(main), 'zstd.wasm'));
-  Module.instantiateWasm = (imports, take) => {
-    const made = new WebAssembly.Instance(new WebAssembly.Module(code), imports);
-    take(made);
-    return made.exports;
+  Module.instantiateWasm = (imports, onInstance) => {
+    const instance = new WebAssembly.Instance(new WebAssembly.Module(code), imports);
+    onInstance(instance);
+    return instance.exports;
   };
   Module.init(code);
-  const { compress: make, decompress: read } = load(main) as {
+  const { compress: zstdCompress, decompress: zstdDecompress } = load(main) as {
     compress(bytes: Uint8Array, level: number): Uint8Array;
     decompress(bytes: Uint8Array, options: { readonly defaultHeapSize: number }): Uint8Array;
   };
   return {
-    compress: (bytes) => asStream(make(bytes, zstdLevel)),
-    decompress: (bytes) => read(bytes, { defaultHeapSize: unknownSizeBytes }),
+    compress: (bytes) => asStream(zstdCompress(bytes, zstdLevel)),
+    decompress: (bytes) => zstdDecompress(bytes, { defaultHeapSize: unknownSizeBytes }),
   };
 }
 

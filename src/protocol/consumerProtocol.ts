@@ -10,7 +10,7 @@ export interface ConsumerSubscription {
   /** The partitions that the member owns and keeps while it joins. */
   readonly ownedPartitions: readonly TopicPartition[];
   /**
-   * The generation in which the member got its partitions. Null if the version has no such field or the member no
+   * The generation in which the member got its partitions. Null if the version has no such field or the member has no
    * generation.
    */
   readonly generation: number | null;

@@ -1,32 +1,32 @@
 /** Number of bytes in one step. Each of them has its own table (slicing-by-8). */
-const bytesAtOnce = 8;
+const bytesPerStep = 8;
 
 let tables: Uint32Array | undefined;
 
 /** The tables in one array. Table n has the effect of a byte on the checksum if n more bytes follow. */
 function makeTables(): Uint32Array {
-  const made = new Uint32Array(256 * bytesAtOnce);
+  const table = new Uint32Array(256 * bytesPerStep);
   for (let byte = 0; byte < 256; byte++) {
     let value = byte;
     for (let bit = 0; bit < 8; bit++) value = value & 1 ? (value >>> 1) ^ 0x82f63b78 : value >>> 1;
-    made[byte] = value;
+    table[byte] = value;
   }
-  for (let at = 256; at < made.length; at++) made[at] = (made[at - 256]! >>> 8) ^ made[made[at - 256]! & 255]!;
-  return made;
+  for (let at = 256; at < table.length; at++) table[at] = (table[at - 256]! >>> 8) ^ table[table[at - 256]! & 255]!;
+  return table;
 }
 
 /** CRC-32C (Castagnoli) as an unsigned number, the checksum of batches in message format v2. */
 export function crc32c(parts: readonly Uint8Array[]): number {
   tables ??= makeTables();
   let crc = -1;
-  for (const part of parts) crc = extended(crc, part, tables);
+  for (const part of parts) crc = updateCrc(crc, part, tables);
   return ~crc >>> 0;
 }
 
-function extended(before: number, part: Uint8Array, table: Uint32Array): number {
-  let crc = before;
+function updateCrc(initialCrc: number, part: Uint8Array, table: Uint32Array): number {
+  let crc = initialCrc;
   let index = 0;
-  for (const end = part.length - bytesAtOnce; index <= end; index += bytesAtOnce) {
+  for (const end = part.length - bytesPerStep; index <= end; index += bytesPerStep) {
     crc ^= part[index]! | (part[index + 1]! << 8) | (part[index + 2]! << 16) | (part[index + 3]! << 24);
     crc =
       table[1792 + (crc & 255)]! ^

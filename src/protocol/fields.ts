@@ -10,8 +10,8 @@ export type Uuid = string;
 export const zeroUuid: Uuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 
 /**
- * A list of broker ids as tools print it: "1,2,3". It stays text from the cluster's file to the terminal. So describing
- * 100,000 partitions only copies it.
+ * A list of broker ids as tools print it: "1,2,3". The cluster's file stores the same text, so describing 100,000
+ * partitions needs no formatting.
  */
 export type BrokerIds = string;
 
@@ -80,7 +80,7 @@ export const offsetTimestamps = {
   'latest-tiered': -5,
   'earliest-pending-upload': -6,
 } as const;
-export type OffsetPlace = keyof typeof offsetTimestamps;
+export type SpecialOffset = keyof typeof offsetTimestamps;
 
 /** The id and the epoch of an idempotent producer (InitProducerId). */
 export interface ProducerIdentity {

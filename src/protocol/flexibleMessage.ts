@@ -26,16 +26,16 @@ interface Field {
   readonly writesZero?: true;
 }
 
-const known = new WeakMap<MessageDefinition, readonly Field[]>();
+const fieldCache = new WeakMap<MessageDefinition, readonly Field[]>();
 
 /** The fields of a definition as a list, in order. */
 export function fieldsOf(definition: MessageDefinition): readonly Field[] {
-  let fields = known.get(definition);
+  let fields = fieldCache.get(definition);
   if (!fields) {
     fields = Object.entries(definition).map(([name, field]) =>
       typeof field === 'object' && 'tag' in field ? { name, ...field } : { name, type: field, tag: undefined },
     );
-    known.set(definition, fields);
+    fieldCache.set(definition, fields);
   }
   return fields;
 }
@@ -87,7 +87,7 @@ function readFields(reader: BinaryReader, definition: MessageDefinition): Messag
   const fields = fieldsOf(definition);
   for (const { name, type, tag } of fields) if (tag === undefined) value[name] = readField(reader, type);
   for (const { name, type, tag } of fields) if (tag !== undefined && typeof type === 'object') value[name] = null;
-  for (let left = reader.unsignedVarint(); left > 0; left--) {
+  for (let remaining = reader.unsignedVarint(); remaining > 0; remaining--) {
     const tag = reader.unsignedVarint();
     const bytes = reader.take(reader.unsignedVarint());
     const field = fields.find((each) => each.tag === tag);
@@ -106,8 +106,8 @@ function readArray(reader: BinaryReader, read: (reader: BinaryReader) => Message
   const length = reader.unsignedVarint();
   if (length === 0) return null;
   const items: MessageValue[] = [];
-  // If the length is damaged, the loop ends with the bytes.
-  for (let left = length - 1; left > 0; left--) items.push(read(reader));
+  // If the length is damaged, the reader throws when no bytes remain.
+  for (let remaining = length - 1; remaining > 0; remaining--) items.push(read(reader));
   return items;
 }
 
@@ -120,7 +120,7 @@ const text: ValueCodec = {
   write: (to, value) => (value === null ? to.unsignedVarint(0) : to.compactText(value as string)),
   read: (from) => {
     const length = from.unsignedVarint();
-    return length === 0 ? null : from.letters(length - 1);
+    return length === 0 ? null : from.rawText(length - 1);
   },
 };
 

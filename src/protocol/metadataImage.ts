@@ -52,7 +52,8 @@ export class MetadataImage {
   }
 
   private readonly readers: Readonly<Record<string, (fields: MessageFields) => void>> = {
-    FeatureLevelRecord: ({ name, featureLevel }) => keep(this.features, String(name), Number(featureLevel) || null),
+    FeatureLevelRecord: ({ name, featureLevel }) =>
+      setOrDelete(this.features, String(name), Number(featureLevel) || null),
     RegisterBrokerRecord: (fields) => this.brokers.set(Number(fields.brokerId), fields),
     UnregisterBrokerRecord: ({ brokerId }) => this.brokers.delete(Number(brokerId)),
     BrokerRegistrationChangeRecord: ({ brokerId, fenced, inControlledShutdown }) => {
@@ -83,16 +84,16 @@ export class MetadataImage {
             partitions.set(id, { ...partition, eligibleLeaderReplicas: [], lastKnownElr: [] });
     },
     ConfigRecord: ({ resourceType, resourceName, name, value }) =>
-      keepIn(this.configs, `${resourceType}/${resourceName}`, String(name), value === null ? null : String(value)),
+      setNested(this.configs, `${resourceType}/${resourceName}`, String(name), value === null ? null : String(value)),
     ClientQuotaRecord: ({ entity, key, value, remove }) =>
-      keepIn(this.quotas, JSON.stringify(entity), String(key), remove ? null : Number(value)),
+      setNested(this.quotas, JSON.stringify(entity), String(key), remove ? null : Number(value)),
     ProducerIdsRecord: ({ nextProducerId }) => (this.nextProducerId = Number(nextProducerId)),
     AccessControlEntryRecord: (fields) => this.acls.set(String(fields.id), fields),
     RemoveAccessControlEntryRecord: ({ id }) => this.acls.delete(String(id)),
     UserScramCredentialRecord: (fields) =>
-      keepIn(this.credentials, Number(fields.mechanism), String(fields.name), fields),
+      setNested(this.credentials, Number(fields.mechanism), String(fields.name), fields),
     RemoveUserScramCredentialRecord: ({ mechanism, name }) =>
-      keepIn(this.credentials, Number(mechanism), String(name), null),
+      setNested(this.credentials, Number(mechanism), String(name), null),
   };
 
   /** PartitionRegistration.merge */
@@ -100,25 +101,25 @@ export class MetadataImage {
     const partitions = this.topics.get(String(topicId))?.partitions;
     const partition = partitions?.get(Number(partitionId));
     if (!partitions || !partition) return;
-    const given = Object.entries(changes).filter(([, value]) => value !== undefined && value !== null);
+    const changedFields = Object.entries(changes).filter(([, value]) => value !== undefined && value !== null);
     partitions.set(Number(partitionId), {
       ...partition,
-      ...Object.fromEntries(given),
-      leaderEpoch: Number(partition.leaderEpoch) + ('leader' in Object.fromEntries(given) ? 1 : 0),
+      ...Object.fromEntries(changedFields),
+      leaderEpoch: Number(partition.leaderEpoch) + ('leader' in Object.fromEntries(changedFields) ? 1 : 0),
       partitionEpoch: Number(partition.partitionEpoch) + 1,
     });
   }
 }
 
 /** Sets a value. Null deletes it. */
-function keep<K, V>(map: Map<K, V>, key: K, value: V | null): void {
+function setOrDelete<K, V>(map: Map<K, V>, key: K, value: V | null): void {
   if (value === null) map.delete(key);
   else map.set(key, value);
 }
 
 /** Sets a value in a map of maps. Null deletes it, and an inner map without values is removed. */
-function keepIn<O, K, V>(maps: Map<O, Map<K, V>>, owner: O, key: K, value: V | null): void {
+function setNested<O, K, V>(maps: Map<O, Map<K, V>>, owner: O, key: K, value: V | null): void {
   const map = maps.get(owner) ?? new Map<K, V>();
-  keep(map, key, value);
-  keep(maps, owner, map.size === 0 ? null : map);
+  setOrDelete(map, key, value);
+  setOrDelete(maps, owner, map.size === 0 ? null : map);
 }

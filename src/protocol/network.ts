@@ -7,13 +7,13 @@ export interface Address {
   readonly port: number;
 }
 
-/** What an address means in the place where a client runs. */
-export interface LookedUp {
+/** The result of resolving an address from the network in which a client runs. */
+export interface LookupResult {
   /** Undefined if the name does not resolve. */
   readonly ip: string | undefined;
   /** Connections get no answer, not even a refusal. */
   readonly isSilent: boolean;
-  /** No node has this address, so connections fail also while all nodes run. */
+  /** No node has this address, so connections fail even while all nodes run. */
   readonly isWrong: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface RequestHeader<A extends ApiName = ApiName> {
  */
 export interface InFlight<T> {
   readonly state: 'waiting' | 'answered' | 'unsupported' | 'disconnected';
-  /** The part of the response that the client took. Defined once the request is answered. */
+  /** The part of the response that `take` copied. Defined once the request is answered. */
   readonly value: T | undefined;
 }
 
@@ -72,7 +72,7 @@ export interface Network {
    */
   connect(address: Address): NodeConnection | undefined;
   /** Resolves an address as the client's computer does. */
-  lookUp(address: Address): LookedUp;
+  lookUp(address: Address): LookupResult;
   /** Waits until one of the requests has an outcome, at most limitMs (ms). */
   poll(requests: readonly InFlight<unknown>[], limitMs: number): void;
 }

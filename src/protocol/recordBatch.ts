@@ -18,7 +18,7 @@ export interface RecordBatch {
   readonly maxTimestampMs: number;
   /** All records have the greatest timestamp, which the leader set (TimestampType.LOG_APPEND_TIME). */
   readonly hasAppendTime?: boolean;
-  /** -1 without idempotence, also in the next two fields. */
+  /** Without idempotence, this field and the next two are -1. */
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly baseSequence: number;
@@ -32,7 +32,7 @@ export interface RecordBatch {
 }
 
 /** The fields that the checksum covers. */
-export type CheckedBatch = Omit<RecordBatch, 'leaderEpoch' | 'checksum'>;
+export type ChecksumFields = Omit<RecordBatch, 'leaderEpoch' | 'checksum'>;
 
 const corruptRecordException = 'org.apache.kafka.common.errors.CorruptRecordException';
 
@@ -59,7 +59,7 @@ const deleteHorizonFlag = 0x40;
  * Positions of a batch's fields. The checksum covers the bytes from the attributes on. The length counts from the
  * leader epoch on.
  */
-const at = {
+const fieldAt = {
   length: 8,
   leaderEpoch: 12,
   magic: 16,
@@ -83,17 +83,17 @@ export function encodeBatch(batch: Omit<RecordBatch, 'checksum'>, checksum = bat
 export function encodeBatchHeader(batch: Omit<RecordBatch, 'checksum'>, checksum: number): Uint8Array {
   const bytes = Buffer.allocUnsafe(batchOverheadBytes);
   const fields = new DataView(bytes.buffer, bytes.byteOffset);
-  fields.setBigInt64(0, whole(batch.baseOffset));
-  fields.setInt32(at.length, batchSize(batch) - at.leaderEpoch);
-  fields.setInt32(at.leaderEpoch, batch.leaderEpoch);
-  fields.setInt8(at.magic, magic);
-  fields.setUint32(at.checksum, checksum);
-  bytes.set(checkedHeader(batch), at.attributes);
+  fields.setBigInt64(0, toBigIntOrZero(batch.baseOffset));
+  fields.setInt32(fieldAt.length, batchSize(batch) - fieldAt.leaderEpoch);
+  fields.setInt32(fieldAt.leaderEpoch, batch.leaderEpoch);
+  fields.setInt8(fieldAt.magic, magic);
+  fields.setUint32(fieldAt.checksum, checksum);
+  bytes.set(checksummedHeader(batch), fieldAt.attributes);
   return bytes;
 }
 
 /** Returns 0 for a value from a damaged file that is not an integer. The checksum reveals the damage. */
-function whole(value: number): bigint {
+function toBigIntOrZero(value: number): bigint {
   return Number.isSafeInteger(value) ? BigInt(value) : 0n;
 }
 
@@ -103,8 +103,8 @@ export function batchSize({ records }: Pick<RecordBatch, 'records'>): number {
 }
 
 /** Calculates the checksum of a batch. */
-export function batchChecksum(batch: CheckedBatch): number {
-  return crc32c([checkedHeader(batch), batch.records]);
+export function batchChecksum(batch: ChecksumFields): number {
+  return crc32c([checksummedHeader(batch), batch.records]);
 }
 
 /** Checks that a batch matches its checksum (DefaultRecordBatch.ensureValid). @throws CorruptBatchError */
@@ -128,8 +128,8 @@ export function isIntact(batch: RecordBatch): boolean {
 }
 
 /** The part of the header that the checksum covers. */
-function checkedHeader(batch: CheckedBatch): Uint8Array {
-  const bytes = Buffer.allocUnsafe(batchOverheadBytes - at.attributes);
+function checksummedHeader(batch: ChecksumFields): Uint8Array {
+  const bytes = Buffer.allocUnsafe(batchOverheadBytes - fieldAt.attributes);
   const fields = new DataView(bytes.buffer, bytes.byteOffset);
   const attributes =
     batch.compression |
@@ -137,15 +137,15 @@ function checkedHeader(batch: CheckedBatch): Uint8Array {
     (batch.isTransactional ? transactionalFlag : 0) |
     (batch.isControl ? controlFlag : 0) |
     (typeof batch.deleteHorizonMs === 'number' ? deleteHorizonFlag : 0);
-  const place = (field: number) => field - at.attributes;
+  const relative = (field: number) => field - fieldAt.attributes;
   fields.setInt16(0, attributes);
-  fields.setInt32(place(at.lastOffsetDelta), batch.lastOffset - batch.baseOffset);
-  fields.setBigInt64(place(at.baseTimestamp), whole(batch.baseTimestampMs));
-  fields.setBigInt64(place(at.maxTimestamp), whole(batch.maxTimestampMs));
-  fields.setBigInt64(place(at.producerId), whole(batch.producerId));
-  fields.setInt16(place(at.producerEpoch), batch.producerEpoch);
-  fields.setInt32(place(at.baseSequence), batch.baseSequence);
-  fields.setInt32(place(at.recordCount), batch.recordCount);
+  fields.setInt32(relative(fieldAt.lastOffsetDelta), batch.lastOffset - batch.baseOffset);
+  fields.setBigInt64(relative(fieldAt.baseTimestamp), toBigIntOrZero(batch.baseTimestampMs));
+  fields.setBigInt64(relative(fieldAt.maxTimestamp), toBigIntOrZero(batch.maxTimestampMs));
+  fields.setBigInt64(relative(fieldAt.producerId), toBigIntOrZero(batch.producerId));
+  fields.setInt16(relative(fieldAt.producerEpoch), batch.producerEpoch);
+  fields.setInt32(relative(fieldAt.baseSequence), batch.baseSequence);
+  fields.setInt32(relative(fieldAt.recordCount), batch.recordCount);
   return bytes;
 }
 
@@ -153,12 +153,14 @@ function checkedHeader(batch: CheckedBatch): Uint8Array {
  * Decodes consecutive batches. It ignores an incomplete last one, because fetches may end with a part of a batch.
  * @param checksCrcs whether to check the checksums @throws CorruptBatchError
  */
-export function* decodeBatches(whole: Uint8Array, checksCrcs = true): Iterable<RecordBatch> {
-  const bytes = Buffer.from(whole.buffer, whole.byteOffset, whole.length);
+export function* decodeBatches(data: Uint8Array, checksCrcs = true): Iterable<RecordBatch> {
+  const bytes = Buffer.from(data.buffer, data.byteOffset, data.length);
   for (let start = 0; start + batchOverheadBytes <= bytes.length; ) {
-    const size = at.leaderEpoch + bytes.readInt32BE(start + at.length);
+    const size = fieldAt.leaderEpoch + bytes.readInt32BE(start + fieldAt.length);
     if (size < batchOverheadBytes)
-      throw new CorruptBatchError(`Record size ${size - at.leaderEpoch} is less than the minimum record overhead (14)`);
+      throw new CorruptBatchError(
+        `Record size ${size - fieldAt.leaderEpoch} is less than the minimum record overhead (14)`,
+      );
     if (start + size > bytes.length) return;
     yield decodeBatch(bytes.subarray(start, start + size), checksCrcs);
     start += size;
@@ -166,27 +168,28 @@ export function* decodeBatches(whole: Uint8Array, checksCrcs = true): Iterable<R
 }
 
 function decodeBatch(bytes: Buffer, checksCrcs: boolean): RecordBatch {
-  if (bytes[at.magic] !== magic) throw new CorruptBatchError(`Invalid magic found in record: ${bytes[at.magic]}`);
-  const checksum = bytes.readUInt32BE(at.checksum);
-  if (checksCrcs) requireChecksum(checksum, crc32c([bytes.subarray(at.attributes)]));
-  const attributes = bytes.readInt16BE(at.attributes);
+  if (bytes[fieldAt.magic] !== magic)
+    throw new CorruptBatchError(`Invalid magic found in record: ${bytes[fieldAt.magic]}`);
+  const checksum = bytes.readUInt32BE(fieldAt.checksum);
+  if (checksCrcs) requireChecksum(checksum, crc32c([bytes.subarray(fieldAt.attributes)]));
+  const attributes = bytes.readInt16BE(fieldAt.attributes);
   const baseOffset = Number(bytes.readBigInt64BE(0));
-  const baseTimestampMs = Number(bytes.readBigInt64BE(at.baseTimestamp));
+  const baseTimestampMs = Number(bytes.readBigInt64BE(fieldAt.baseTimestamp));
   return {
     baseOffset,
-    lastOffset: baseOffset + bytes.readInt32BE(at.lastOffsetDelta),
-    leaderEpoch: bytes.readInt32BE(at.leaderEpoch),
+    lastOffset: baseOffset + bytes.readInt32BE(fieldAt.lastOffsetDelta),
+    leaderEpoch: bytes.readInt32BE(fieldAt.leaderEpoch),
     compression: attributes & compressionMask,
     hasAppendTime: (attributes & appendTimeFlag) !== 0,
     isTransactional: (attributes & transactionalFlag) !== 0,
     isControl: (attributes & controlFlag) !== 0,
     baseTimestampMs,
     ...((attributes & deleteHorizonFlag) !== 0 && { deleteHorizonMs: baseTimestampMs }),
-    maxTimestampMs: Number(bytes.readBigInt64BE(at.maxTimestamp)),
-    producerId: Number(bytes.readBigInt64BE(at.producerId)),
-    producerEpoch: bytes.readInt16BE(at.producerEpoch),
-    baseSequence: bytes.readInt32BE(at.baseSequence),
-    recordCount: bytes.readInt32BE(at.recordCount),
+    maxTimestampMs: Number(bytes.readBigInt64BE(fieldAt.maxTimestamp)),
+    producerId: Number(bytes.readBigInt64BE(fieldAt.producerId)),
+    producerEpoch: bytes.readInt16BE(fieldAt.producerEpoch),
+    baseSequence: bytes.readInt32BE(fieldAt.baseSequence),
+    recordCount: bytes.readInt32BE(fieldAt.recordCount),
     records: bytes.subarray(batchOverheadBytes),
     checksum,
   };

@@ -1,11 +1,7 @@
 import { decompress } from './compression';
 import { batchOverheadBytes, CorruptBatchError, type RecordBatch } from './recordBatch';
-
-/** A record's header. */
-export interface Header {
-  readonly key: string;
-  readonly value: Uint8Array | null;
-}
+import type { Header } from './recordFields';
+import { bodySize, noHeaders, serializedSize, varintSize } from './recordFields';
 
 /** A record of a log, as a consumer gets it. */
 export interface LogRecord {
@@ -19,8 +15,6 @@ export interface LogRecord {
   readonly sizeInBytes: number;
 }
 
-const noHeaders: readonly Header[] = [];
-
 /** Builds the records of one batch, encoded as in org.apache.kafka.common.record.DefaultRecord. */
 export class BatchBuilder {
   private buffer: Buffer;
@@ -33,12 +27,12 @@ export class BatchBuilder {
    * @param batchSize maximum size with the header (batch.size), or the estimated size of the first record if that is
    * larger
    * @param fixedBaseMs base of the timestamps. Default: the first record's timestamp
-   * @param perByte expected size of a byte after compression, to estimate whether the batch is full
+   * @param compressionRatio expected size of a byte after compression, to estimate whether the batch is full
    */
   constructor(
     private batchSize: number,
     private readonly fixedBaseMs?: number,
-    private readonly perByte = 1,
+    private readonly compressionRatio = 1,
   ) {
     this.buffer = Buffer.allocUnsafe(Math.max(64, Math.min(batchSize, 1 << 14)));
   }
@@ -58,12 +52,12 @@ export class BatchBuilder {
       this.batchSize = Math.max(this.batchSize, serializedSize(key, value, headers));
     }
     const delta = timestampMs - this.baseTimestampMs;
-    const body = bodySize(delta, offsetDelta, key, value, headers);
-    const size = varintSize(body) + body;
-    const written = batchOverheadBytes + Math.floor(Math.fround(this.length * this.perByte));
+    const bodyBytes = bodySize(delta, offsetDelta, key, value, headers);
+    const size = varintSize(bodyBytes) + bodyBytes;
+    const written = batchOverheadBytes + Math.floor(Math.fround(this.length * this.compressionRatio));
     if (this.recordCount > 0 && written + size > this.batchSize) return false;
     this.reserve(size);
-    this.varint(body);
+    this.varint(bodyBytes);
     this.buffer[this.length++] = 0;
     this.varint(delta);
     this.varint(offsetDelta);
@@ -133,7 +127,7 @@ export function* decodeRecords(
     }
     throw invalid('Found invalid record structure');
   };
-  const chunk = (): Uint8Array | null => {
+  const readBytes = (): Uint8Array | null => {
     const length = varint();
     if (length < 0) return null;
     if (at + length > bytes.length) throw invalid('Found invalid record structure');
@@ -148,11 +142,11 @@ export function* decodeRecords(
     const size = varint();
     if (size > bytes.length - at) throw new CutOffRecord(size, bytes.length - at);
     const bodyStart = at++;
-    const ownMs = batch.baseTimestampMs + varint();
-    const timestampMs = batch.hasAppendTime ? batch.maxTimestampMs! : ownMs;
+    const createTimeMs = batch.baseTimestampMs + varint();
+    const timestampMs = batch.hasAppendTime ? batch.maxTimestampMs! : createTimeMs;
     const offset = batch.baseOffset + varint();
-    const key = chunk();
-    const value = chunk();
+    const key = readBytes();
+    const value = readBytes();
     const headerCount = varint();
     if (headerCount < 0) throw invalid(`Found invalid number of record headers ${headerCount}`);
     if (headerCount > bytes.length - at)
@@ -162,7 +156,10 @@ export function* decodeRecords(
     const headers =
       headerCount === 0
         ? noHeaders
-        : Array.from({ length: headerCount }, () => ({ key: Buffer.from(chunk() ?? []).toString(), value: chunk() }));
+        : Array.from({ length: headerCount }, () => ({
+            key: Buffer.from(readBytes() ?? []).toString(),
+            value: readBytes(),
+          }));
     if (at - bodyStart !== size)
       throw invalid(
         `Invalid record size: expected to read ${size} bytes in record payload, but instead read ${at - bodyStart}`,
@@ -211,40 +208,4 @@ const invalidRecordException = 'org.apache.kafka.common.InvalidRecordException';
 
 function invalid(message: string): CorruptBatchError {
   return new CorruptBatchError(message, invalidRecordException);
-}
-
-/** Maximum size of a batch with only this record, bytes (AbstractRecords.estimateSizeInBytesUpperBound). */
-export function serializedSize(
-  key: Uint8Array | null,
-  value: Uint8Array | null,
-  headers: readonly Header[] = noHeaders,
-): number {
-  return batchOverheadBytes + 21 + sized(key) + sized(value) + headersSize(headers);
-}
-
-function bodySize(
-  timestampDelta: number,
-  offsetDelta: number,
-  key: Uint8Array | null,
-  value: Uint8Array | null,
-  headers: readonly Header[],
-): number {
-  return 1 + varintSize(timestampDelta) + varintSize(offsetDelta) + sized(key) + sized(value) + headersSize(headers);
-}
-
-function headersSize(headers: readonly Header[]): number {
-  let size = varintSize(headers.length);
-  for (const { key, value } of headers) size += sized(Buffer.from(key)) + sized(value);
-  return size;
-}
-
-function sized(value: Uint8Array | null): number {
-  return value === null ? 1 : varintSize(value.length) + value.length;
-}
-
-function varintSize(value: number): number {
-  let rest = value < 0 ? -2 * value - 1 : 2 * value;
-  let size = 1;
-  for (; rest > 127; size++) rest = Math.floor(rest / 128);
-  return size;
 }

@@ -1,18 +1,19 @@
 import { LimitReached } from '../jvm/limit';
 import { type ClientPlace, clientPlaces } from '../model/addresses';
 
-/** Where the clients of this command run. @throws LimitReached if KAFKA_LAB_FROM names no simulated place */
+/** Where the clients of this command run. @throws LimitReached if KAFKA_LAB_FROM has an invalid value */
 export function clientPlace(): ClientPlace {
-  const named = process.env.KAFKA_LAB_FROM || 'here';
-  const place = clientPlaces.find((each) => each === named);
-  if (!place) throw new LimitReached(`KAFKA_LAB_FROM must be here, inside or outside, not ${JSON.stringify(named)}`);
+  const placeName = process.env.KAFKA_LAB_FROM || 'here';
+  const place = clientPlaces.find((each) => each === placeName);
+  if (!place)
+    throw new LimitReached(`KAFKA_LAB_FROM must be here, inside or outside, not ${JSON.stringify(placeName)}`);
   return place;
 }
 
-/** Runs an action as if the process had been started with this KAFKA_LAB_FROM. Only one at a time. */
-export async function runningFrom<T>(named: string | undefined, action: () => Promise<T>): Promise<T> {
+/** Runs an action as if the process had been started with this KAFKA_LAB_FROM. Calls must not overlap. */
+export async function withClientPlace<T>(placeName: string | undefined, action: () => Promise<T>): Promise<T> {
   const before = process.env.KAFKA_LAB_FROM;
-  process.env.KAFKA_LAB_FROM = named ?? '';
+  process.env.KAFKA_LAB_FROM = placeName ?? '';
   try {
     return await action();
   } finally {

@@ -1,14 +1,14 @@
 import { dueEvents } from '../due/dueEvents';
 import type { Cause } from '../model/causes';
-import type { ClusterStore, Taken } from '../model/store';
+import type { ClusterStore, UndoRedoResult } from '../model/store';
 import type { StoredCluster } from '../model/storedCluster';
 import type { ClusterView, Turn } from '../model/turn';
 import type { ProfileId } from '../profiles/profile';
 import type { ClockMode, ClockState } from './clock';
-import { comesTrue } from './comesTrue';
+import { EndlessEventsGuard } from './endlessEvents';
 import { FileChanges } from './fileChanges';
 import { LivingClients } from './livingClients';
-import { DueWatch } from './runaway';
+import { pollUntil } from './pollUntil';
 import { SessionTime } from './sessionTime';
 import { type Changes, Writer } from './writer';
 
@@ -24,11 +24,12 @@ export class ClusterSession {
   quietUntilMs: number | undefined;
   readonly changes: FileChanges;
   private readonly time: SessionTime;
-  private readonly watch = new DueWatch();
+  private readonly watch = new EndlessEventsGuard();
   /** Group members whose processes run. */
   readonly clients: LivingClients;
+  /** True while the command keeps running and waits in real time. See ClusterHost. */
   isStaying = false;
-  private gathering: Writer | undefined;
+  private sharedWriter: Writer | undefined;
   /** This transaction has changed the clock's mode or the profile. */
   private hasSetMeta = false;
 
@@ -73,28 +74,28 @@ export class ClusterSession {
 
   /** Runs a change in one transaction, which is rolled back after an exception. */
   change<T>(cause: Cause, action: (turn: Turn) => T): T {
-    const take = (writer: Writer) => {
+    const runTurn = (writer: Writer) => {
       const result = writer.turn(cause, action);
       if (writer.hasChanged) this.watch.reset();
       return result;
     };
-    return this.gathering ? take(this.gathering) : this.write(take, cause.kind === 'command');
+    return this.sharedWriter ? runTurn(this.sharedWriter) : this.write(runTurn, cause.kind === 'command');
   }
 
   /** Runs all changes of an action in one transaction, which is faster. If one fails, all are rolled back. */
   together<T>(action: () => T): T {
     return this.write((writer) => {
-      this.gathering = writer;
+      this.sharedWriter = writer;
       try {
         return action();
       } finally {
-        this.gathering = undefined;
+        this.sharedWriter = undefined;
       }
     });
   }
 
   /**
-   * Moves the clock by `ms`, at most 100 years. Everything due happens.
+   * Moves the clock by `ms`, at most 100 years. All due events run.
    * @throws LimitReached at the end of cluster time
    */
   advance(ms: number): void {
@@ -117,12 +118,9 @@ export class ClusterSession {
     this.write((writer) => writer.advanceUntil(() => writer.hasChanged, this.time.later(limitMs)));
   }
 
-  /**
-   * Lets other processes use the file until `done` is true, at most for this real time (ms). Returns whether it became
-   * true.
-   */
+  /** Waits for other processes until `done` is true, at most `wallMs` of real time. Returns whether it became true. */
   giveWay(done: (view: ClusterView) => boolean, wallMs: number): boolean {
-    return comesTrue(() => this.read(done), wallMs, this.wallClock);
+    return pollUntil(() => this.read(done), wallMs, this.wallClock);
   }
 
   /** Moves the clock until no further change is due. */
@@ -150,12 +148,12 @@ export class ClusterSession {
   }
 
   /** Undoes the latest commands that changed something, with everything since then, including the time that passed. */
-  undo(count: number): Taken {
+  undo(count: number): UndoRedoResult {
     return this.undoOrRedo(() => this.store.undo(count));
   }
 
   /** Redoes undone commands, as long as nothing else has changed. */
-  redo(count: number): Taken {
+  redo(count: number): UndoRedoResult {
     return this.undoOrRedo(() => this.store.redo(count));
   }
 
@@ -179,7 +177,7 @@ export class ClusterSession {
 
   private somethingIsDue(): boolean {
     const clock = this.time.clock();
-    if (this.time.standsStill) return false;
+    if (this.time.isStopped) return false;
     const presentMs = this.time.presentMs(clock);
     if (this.quietUntilMs === undefined) {
       this.view.nowMs = clock.nowMs;
@@ -190,9 +188,9 @@ export class ClusterSession {
 
   /**
    * Runs an action in one transaction, after all due events.
-   * @param isAsked whether a command caused the action, and not a due event
+   * @param isCommand whether a command caused the action, and not a due event
    */
-  private write<T>(action: (writer: Writer) => T, isAsked = true): T {
+  private write<T>(action: (writer: Writer) => T, isCommand = true): T {
     return this.store.guarded(() => {
       for (;;) {
         this.begin('write');
@@ -201,27 +199,27 @@ export class ClusterSession {
           const wallMs = this.wallClock();
           const writer = new Writer(this.store, this.watch, this.clients, this.quietUntilMs);
           this.view.nowMs = clock.nowMs;
-          if (!this.time.reachPresent(writer, clock)) continue;
-          const begun = { nowMs: this.view.nowMs, chance: writer.chanceText, emitted: writer.emitted };
+          if (!this.time.advanceToNow(writer, clock)) continue;
+          const atStart = { nowMs: this.view.nowMs, chance: writer.chanceText, emitted: writer.emitted };
           const clockMeta = () => ({
             nowMs: String(this.view.nowMs),
             wallMs: String(wallMs),
             chance: writer.chanceText,
           });
-          writer.appender.beginCommand(isAsked ? this.words : undefined, clockMeta());
+          writer.appender.beginCommand(isCommand ? this.words : undefined, clockMeta());
           this.hasSetMeta = false;
           const result = action(writer);
           for (const [name, value] of Object.entries(clockMeta())) this.store.setMeta(name, value);
-          const hasRecords = writer.emitted > begun.emitted;
-          const hasMoved = this.view.nowMs !== begun.nowMs || this.hasSetMeta;
+          const hasRecords = writer.emitted > atStart.emitted;
+          const hasMoved = this.view.nowMs !== atStart.nowMs || this.hasSetMeta;
           writer.appender.finishCommand({
             hasRecords,
-            hasEffect: hasRecords || hasMoved || writer.chanceText !== begun.chance,
+            hasEffect: hasRecords || hasMoved || writer.chanceText !== atStart.chance,
             // A command of a Kafka tool only waits for an answer. A kafka-lab command moves the clock on purpose.
-            isChange: isAsked && (writer.requests > 0 || (hasMoved && this.words?.[0] === 'kafka-lab')),
+            isChange: isCommand && (writer.requests > 0 || (hasMoved && this.words?.[0] === 'kafka-lab')),
           });
           this.store.commit();
-          if (writer.hasChanged || hasMoved) this.changes.note();
+          if (writer.hasChanged || hasMoved) this.changes.countOwnChange();
           this.quietUntilMs = writer.quietUntilMs;
           this.committed = {
             requests: this.committed.requests + writer.requests,
@@ -242,15 +240,15 @@ export class ClusterSession {
    * Runs undo or redo in one transaction. Nothing changes if there are too few commands. A live clock continues from
    * the restored time.
    */
-  private undoOrRedo(take: () => Taken): Taken {
+  private undoOrRedo(action: () => UndoRedoResult): UndoRedoResult {
     return this.store.guarded(() => {
       this.begin('write');
       try {
-        const taken = take();
-        if (taken.kind === 'too-few') return taken;
+        const result = action();
+        if (result.kind === 'too-few') return result;
         if (this.time.clock().mode === 'live') this.store.setMeta('wallMs', String(this.wallClock()));
         this.store.commit();
-        return taken;
+        return result;
       } finally {
         if (this.store.inTransaction) this.store.rollBack();
         this.quietUntilMs = undefined;

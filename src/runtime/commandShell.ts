@@ -37,7 +37,7 @@ export interface ShellAnswer {
 export class ShellGone extends Error {}
 
 /** Default time limit of a command, real time, ms. */
-const commandMs = 60_000;
+const defaultTimeoutMs = 60_000;
 
 /**
  * A bash in its own folder. The package's commands are shell functions there, which this process answers. Starting Node
@@ -46,31 +46,31 @@ const commandMs = 60_000;
  */
 export class CommandShell {
   private readonly bash: ChildProcess;
-  private readonly calls: string;
-  private heard = '';
-  private ended: ((exitCode: number | undefined) => void) | undefined;
-  private isGone = false;
+  private readonly callsFolder: string;
+  private partialLine = '';
+  private onEnd: ((exitCode: number | undefined) => void) | undefined;
+  private hasExited = false;
   /** Calls in a pipeline run one after the other, because they change the process's working directory. */
-  private taken: Promise<void> = Promise.resolve();
+  private callQueue: Promise<void> = Promise.resolve();
   /** The pipe through which the present caller gets its answer. */
-  private answering: string | undefined;
+  private answerPipe: string | undefined;
 
   /**
    * @param folder the shell's folder, with its home and files
    * @param tools names of the commands that `answer` handles, and whether each reads its standard input
    * @param links a folder in which other programs find these commands
-   * @param longestMs time limit of a command, real time
+   * @param timeoutMs time limit of a command, real time
    */
   constructor(
     folder: string,
     private readonly tools: ReadonlyMap<string, { readonly readsInput: boolean }>,
     private readonly answer: (call: ToolCall) => Promise<ToolAnswer>,
     links: string,
-    private readonly longestMs = commandMs,
+    private readonly timeoutMs = defaultTimeoutMs,
   ) {
-    this.calls = join(folder, '.calls');
+    this.callsFolder = join(folder, '.calls');
     const work = join(folder, 'work');
-    for (const each of [this.calls, work]) mkdirSync(each, { recursive: true, mode: 0o700 });
+    for (const each of [this.callsFolder, work]) mkdirSync(each, { recursive: true, mode: 0o700 });
     const { KAFKA_LAB_HOME: _, KAFKA_LAB_FROM: _from, BASH_ENV: __, ...inherited } = process.env;
     this.bash = spawn('bash', ['--norc', '--noprofile', '-c', script(tools)], {
       cwd: work,
@@ -80,12 +80,12 @@ export class CommandShell {
         HOME: work,
         TZ: 'UTC',
         LC_ALL: 'C.UTF-8',
-        KAFKA_LAB_CALLS: this.calls,
+        KAFKA_LAB_CALLS: this.callsFolder,
       },
       stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
       detached: true,
     });
-    (this.bash.stdio[3] as Duplex).on('data', (bytes: Buffer) => this.hear(bytes.toString()));
+    (this.bash.stdio[3] as Duplex).on('data', (bytes: Buffer) => this.onData(bytes.toString()));
     (this.bash.stdio[4] as Writable).on('error', () => undefined);
     this.bash.on('error', () => this.end(undefined));
     this.bash.on('close', () => this.end(undefined));
@@ -96,16 +96,16 @@ export class CommandShell {
    * @throws ShellGone
    */
   async run(command: string): Promise<ShellAnswer> {
-    if (this.isGone) throw new ShellGone(`The shell has ended before: ${command}`);
-    const timer = setTimeout(() => this.close(), this.longestMs);
+    if (this.hasExited) throw new ShellGone(`The shell has ended before: ${command}`);
+    const timer = setTimeout(() => this.close(), this.timeoutMs);
     const exitCode = await new Promise<number | undefined>((resolve) => {
-      this.ended = resolve;
+      this.onEnd = resolve;
       (this.bash.stdio[4] as Writable).write(`${command}\0`);
     });
     clearTimeout(timer);
     if (exitCode === undefined)
-      throw new ShellGone(`The shell ended, or did not come back within ${this.longestMs / 1000} s, from: ${command}`);
-    return { output: readFileSync(join(this.calls, 'output'), 'utf8'), exitCode };
+      throw new ShellGone(`The shell ended, or did not come back within ${this.timeoutMs / 1000} s, from: ${command}`);
+    return { output: readFileSync(join(this.callsFolder, 'output'), 'utf8'), exitCode };
   }
 
   /** Kills the shell with everything that it has started. */
@@ -113,44 +113,44 @@ export class CommandShell {
     try {
       if (this.bash.pid !== undefined) process.kill(-this.bash.pid, 'SIGKILL');
     } catch {
-      // it has ended
+      // The shell has already exited.
     }
   }
 
   private end(exitCode: number | undefined): void {
     if (exitCode === undefined) {
-      this.isGone = true;
-      void this.hearAnswer();
+      this.hasExited = true;
+      void this.unblockPipe();
     }
-    const { ended } = this;
-    this.ended = undefined;
+    const { onEnd: ended } = this;
+    this.onEnd = undefined;
     ended?.(exitCode);
   }
 
   /** Opening a pipe blocks until it has a reader. If the caller is dead, this process opens the other end itself. */
-  private async hearAnswer(): Promise<void> {
-    if (this.answering === undefined) return;
+  private async unblockPipe(): Promise<void> {
+    if (this.answerPipe === undefined) return;
     // If the caller has just read the answer, the pipe may already be deleted. Then there is nothing to unblock.
-    const reader = await open(this.answering, constants.O_RDONLY | constants.O_NONBLOCK).catch(() => undefined);
-    await this.taken;
+    const reader = await open(this.answerPipe, constants.O_RDONLY | constants.O_NONBLOCK).catch(() => undefined);
+    await this.callQueue;
     await reader?.close();
   }
 
   /** Handles lines of the script: a call with its pipe, or the end of a command with its exit code. */
-  private hear(text: string): void {
-    const lines = (this.heard + text).split('\n');
-    this.heard = lines.pop()!;
+  private onData(text: string): void {
+    const lines = (this.partialLine + text).split('\n');
+    this.partialLine = lines.pop()!;
     for (const line of lines) {
-      const [verb, what = ''] = line.split(' ');
-      if (verb === 'end') this.end(Number(what));
-      else this.taken = this.taken.then(() => this.take(join(this.calls, what)));
+      const [verb, argument = ''] = line.split(' ');
+      if (verb === 'end') this.end(Number(argument));
+      else this.callQueue = this.callQueue.then(() => this.handleCall(join(this.callsFolder, argument)));
     }
   }
 
-  private async take(at: string): Promise<void> {
-    if (this.isGone) return;
-    const [folder, home, from, name, ...argv] = readFileSync(`${at}.words`, 'utf8').split('\0').slice(0, -1);
-    const input = this.tools.get(name!)?.readsInput ? readFileSync(`${at}.input`) : new Uint8Array();
+  private async handleCall(pipePath: string): Promise<void> {
+    if (this.hasExited) return;
+    const [folder, home, from, name, ...argv] = readFileSync(`${pipePath}.words`, 'utf8').split('\0').slice(0, -1);
+    const input = this.tools.get(name!)?.readsInput ? readFileSync(`${pipePath}.input`) : new Uint8Array();
     const { texts, exitCode } = await this.answer({
       folder: folder!,
       home: home!,
@@ -162,14 +162,14 @@ export class CommandShell {
     const prints = texts.map(
       ({ stream, text }) => `printf %s ${quoted(text.replaceAll('\0', ''))}${stream === 2 ? ' >&2' : ''}\n`,
     );
-    writeFileSync(`${at}.answer`, `${prints.join('')}return ${exitCode}\n`);
-    if (this.isGone) return;
-    this.answering = at;
-    const done = await open(at, 'w');
-    this.answering = undefined;
+    writeFileSync(`${pipePath}.answer`, `${prints.join('')}return ${exitCode}\n`);
+    if (this.hasExited) return;
+    this.answerPipe = pipePath;
+    const pipe = await open(pipePath, 'w');
+    this.answerPipe = undefined;
     // The caller may have died meanwhile.
-    await done.write('\n').catch(() => undefined);
-    await done.close();
+    await pipe.write('\n').catch(() => undefined);
+    await pipe.close();
   }
 }
 

@@ -12,9 +12,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileMark } from './fileMark';
-import { distrust } from './ownership';
-import { isRunning, processMark } from './runningProcess';
+import { fileFingerprint } from './fileFingerprint';
+import { whyUntrusted } from './ownership';
+import { isRunning, processIdentity } from './runningProcess';
 
 // A companion is a process that runs beside a shell and answers completion requests. Starting Node for each request
 // would take too long after a press of Tab. They share a folder that is named after the shell and that only its user
@@ -27,12 +27,12 @@ import { isRunning, processMark } from './runningProcess';
 /** How long a companion runs without requests, ms. It is long, because the user may be reading a lab. */
 const idleMs = 15 * 60_000;
 /** A folder younger than this may not have its pipes yet, ms. */
-const beginsMs = 5000;
+const startUpMs = 5000;
 /** How often a companion checks whether it should end, ms. */
-const lookMs = 2000;
+const checkIntervalMs = 2000;
 
 /** A completion request from a shell. */
-export interface Question {
+export interface CompletionRequest {
   /** The shell's working directory. */
   readonly folder: string;
   /** The shell's KAFKA_LAB_HOME; '' for none. */
@@ -42,17 +42,17 @@ export interface Question {
 }
 
 /**
- * Starts a companion for a shell if it has none. The line becomes its first request, so that it is warm for the next
- * one. Errors are ignored.
+ * Starts a companion for a shell if it has none. The line becomes its first request, so that its code is loaded before
+ * the next one. Errors are ignored.
  * @param shell the shell's process id
  * @param program the command that starts a companion; the folder is added to it
  */
-export function seeToCompanion(shell: string, program: readonly string[], line: string): void {
+export function ensureCompanion(shell: string, program: readonly string[], line: string): void {
   const folder = join(tmpdir(), `kafka-lab-tab-${shell}`);
   try {
-    const known = statSync(folder, { throwIfNoEntry: false });
-    if (known) {
-      if (distrust(folder) !== undefined || isHeard(folder) || Date.now() - known.mtimeMs < beginsMs) return;
+    const stats = statSync(folder, { throwIfNoEntry: false });
+    if (stats) {
+      if (whyUntrusted(folder) !== undefined || hasReader(folder) || Date.now() - stats.mtimeMs < startUpMs) return;
       removeFolder(folder);
     }
     mkdirSync(folder, { mode: 0o700 });
@@ -81,22 +81,22 @@ export function seeToCompanion(shell: string, program: readonly string[], line: 
  * @param program kafka-lab's file; the companion ends if an update changes it
  * @param pause sleeps (ms) while requests are answered
  */
-export async function accompany(
+export async function runCompanion(
   { shell, folder, program }: { readonly shell: number; readonly folder: string; readonly program: string },
   pause: (ms: number) => Promise<'slept' | 'interrupted'>,
-  answer: (question: Question) => Promise<string>,
+  answer: (request: CompletionRequest) => Promise<string>,
 ): Promise<void> {
-  const installed = fileMark(program);
-  const beside = processMark(shell);
-  let askedMs = performance.now();
-  let heard = '';
-  let taken = Promise.resolve();
-  const take = async (question: string) => {
-    const [number, at = '', line = '', home = '', trust = ''] = question.split('\0').slice(-5);
-    askedMs = performance.now();
+  const programMark = fileFingerprint(program);
+  const shellProcess = processIdentity(shell);
+  let lastRequestMs = performance.now();
+  let buffer = '';
+  let queue = Promise.resolve();
+  const handle = async (request: string) => {
+    const [number, cwd = '', line = '', home = '', trust = ''] = request.split('\0').slice(-5);
+    lastRequestMs = performance.now();
     process.env.KAFKA_LAB_TRUST = trust.replace('trust=', '');
     try {
-      const text = await answer({ folder: at, home: home.replace('home=', ''), line });
+      const text = await answer({ folder: cwd, home: home.replace('home=', ''), line });
       writeFileSync(join(folder, 'answer'), text, { mode: 0o600 });
     } catch {
       removeFolder(folder);
@@ -104,18 +104,21 @@ export async function accompany(
     writeSync(1, `${number}\n`);
   };
   process.stdin.setEncoding('utf8').on('data', (text: string) => {
-    const questions = (heard + text).split('\0\0');
-    heard = questions.pop()!;
-    for (const question of questions) taken = taken.then(() => take(question));
+    const requests = (buffer + text).split('\0\0');
+    buffer = requests.pop()!;
+    for (const request of requests) queue = queue.then(() => handle(request));
   });
-  const isWanted = () =>
-    performance.now() - askedMs < idleMs && isHeard(folder) && isRunning(beside) && fileMark(program) === installed;
-  while ((await pause(lookMs)) === 'slept' && isWanted());
+  const isNeeded = () =>
+    performance.now() - lastRequestMs < idleMs &&
+    hasReader(folder) &&
+    isRunning(shellProcess) &&
+    fileFingerprint(program) === programMark;
+  while ((await pause(checkIntervalMs)) === 'slept' && isNeeded());
   removeFolder(folder);
 }
 
 /** Whether a process reads the pipe with the requests. */
-function isHeard(folder: string): boolean {
+function hasReader(folder: string): boolean {
   try {
     closeSync(openSync(join(folder, 'asked'), constants.O_WRONLY | constants.O_NONBLOCK));
     return true;
@@ -124,7 +127,7 @@ function isHeard(folder: string): boolean {
   }
 }
 
-/** Deletes the folder. The file `answer` goes first, because shells only send requests if it exists. */
+/** Deletes the folder. The file `answer` is deleted first, because shells only send requests if it exists. */
 function removeFolder(folder: string): void {
   if (folder === '') return;
   try {

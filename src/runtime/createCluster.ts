@@ -18,9 +18,9 @@ import type { ClusterPlan } from '../model/clusterPlan';
 import { addressConfigs } from '../model/listeners';
 import type { Profile, ProfileId } from '../profiles/profile';
 import { profiles } from '../profiles/profiles';
-import { isThere, journalsOf, requireOwnFile } from '../store/clusterFile';
-import { holdAlone, mergeJournal } from '../store/database';
-import { ClusterFileError, onDisk } from '../store/fileErrors';
+import { journalsOf, pathExists, requireOwnFile } from '../store/clusterFile';
+import { mergeJournal, withExclusiveLock } from '../store/database';
+import { ClusterFileError, withFileErrors } from '../store/fileErrors';
 import { newStoreBytes } from '../store/sqliteStore';
 import type { ClockMode } from './clock';
 import { ClusterSession } from './clusterSession';
@@ -40,34 +40,34 @@ export interface NewCluster extends Omit<ClusterPlan, 'directoryChance'> {
 }
 
 /** A cluster's settings in the form in which its file stores them. */
-type MadeAs = Omit<NewCluster, 'profile' | 'seed'> & { readonly profile: ProfileId; readonly seed: string };
+type StoredPlan = Omit<NewCluster, 'profile' | 'seed'> & { readonly profile: ProfileId; readonly seed: string };
 
 /** The settings of a cluster from the text in `meta`, to create it again. */
-export function planOf(made: string): NewCluster {
-  const plan = JSON.parse(made) as MadeAs;
+export function planOf(json: string): NewCluster {
+  const plan = JSON.parse(json) as StoredPlan;
   return { ...plan, profile: profiles[plan.profile], seed: BigInt(plan.seed) };
 }
 
 /**
  * Creates a new cluster's file, with all nodes running and registered. The file is built in memory, written under
- * another name, and then moved into place. So if two commands do this at once, one gets an error. A killed command
- * leaves at most a draft, which the next one deletes.
+ * another name, and then moved into place. So if two commands do this at the same time, one gets an error. A killed
+ * command leaves at most a temporary file (draft), which the next command deletes.
  * @param replaces whether an existing cluster may be replaced
- * @param furnish changes the new cluster before other processes can see it
- * @throws ClusterFileError when an existing cluster may not be replaced, or the place belongs to another user or is not
- * writable
+ * @param populate changes the new cluster before other processes can see it
+ * @throws ClusterFileError when an existing cluster may not be replaced, or the folder belongs to another user or is
+ * not writable
  */
 export function createCluster(
   path: string,
   cluster: NewCluster,
   wallClock: () => number,
   replaces = false,
-  furnish?: (session: ClusterSession) => void,
+  populate?: (session: ClusterSession) => void,
 ): void {
   putCluster(
     path,
     (draft) => {
-      writeWhole(draft, clusterBytes(path, cluster, wallClock, furnish));
+      writeAndSync(draft, clusterBytes(path, cluster, wallClock, populate));
     },
     replaces,
   );
@@ -77,24 +77,29 @@ export function createCluster(
  * Moves a cluster's file into place. At each moment the path has either the old file or the new one.
  * @param write creates the file at a new path in the same folder, after the checks
  * @param replaces whether an existing cluster may be replaced
- * @param force the command to suggest for replacing it
- * @throws ClusterFileError when an existing cluster may not be replaced, or the place belongs to another user or is not
- * writable
+ * @param forceCommand the command to suggest for replacing it
+ * @throws ClusterFileError when an existing cluster may not be replaced, or the folder belongs to another user or is
+ * not writable
  */
-export function putCluster(path: string, write: (draft: string) => void, replaces: boolean, force = initForce): void {
+export function putCluster(
+  path: string,
+  write: (draft: string) => void,
+  replaces: boolean,
+  forceCommand = initForce,
+): void {
   const home = dirname(path);
-  requirePlace(path, replaces, force);
-  onDisk(path, 'written', () => {
-    const made = makeFolder(home);
+  requireUsablePath(path, replaces, forceCommand);
+  withFileErrors(path, 'written', () => {
+    const newFolders = makeFolder(home);
     removeDrafts(home);
     const draft = join(home, draftName());
-    if (isThere(draft)) throw new ClusterFileError(`${draft} is in the way. Move it away, then try again`);
+    if (pathExists(draft)) throw new ClusterFileError(`${draft} is in the way. Move it away, then try again`);
     try {
       write(draft);
-      putInPlace(draft, path, replaces, force);
+      putInPlace(draft, path, replaces, forceCommand);
     } finally {
       rmSync(draft, { force: true });
-      if (!isThere(path)) for (const folder of made) removeEmptyFolder(folder);
+      if (!pathExists(path)) for (const folder of newFolders) removeEmptyFolder(folder);
     }
   });
 }
@@ -104,17 +109,17 @@ export function putCluster(path: string, write: (draft: string) => void, replace
  * @param replaces whether an existing cluster may be replaced
  * @throws ClusterFileError
  */
-export function requirePlace(path: string, replaces: boolean, force = initForce): void {
+export function requireUsablePath(path: string, replaces: boolean, forceCommand = initForce): void {
   requireTrusted(path);
-  if (!onDisk(path, 'written', () => isThere(path))) return;
+  if (!withFileErrors(path, 'written', () => pathExists(path))) return;
   requireOwnFile(path);
-  if (!replaces) throw existsAlready(path, force);
+  if (!replaces) throw alreadyExistsError(path, forceCommand);
 }
 
 const initForce = 'kafka-lab init --force';
 
-function existsAlready(path: string, force: string): ClusterFileError {
-  return new ClusterFileError(`There is a cluster already: ${path}. Replace it with: ${force}`);
+function alreadyExistsError(path: string, forceCommand: string): ClusterFileError {
+  return new ClusterFileError(`There is a cluster already: ${path}. Replace it with: ${forceCommand}`);
 }
 
 /** Permissions of new folders and files, whatever the umask. */
@@ -128,14 +133,14 @@ const fileMode = 0o644;
  */
 export function makeFolder(folder: string): readonly string[] {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
-  const above = folder === dirname(folder) ? [] : makeFolder(dirname(folder));
+  const newParents = folder === dirname(folder) ? [] : makeFolder(dirname(folder));
   try {
     mkdirSync(folder, folderMode);
-    return [folder, ...above];
+    return [folder, ...newParents];
   } catch (error) {
     // Another process may have created it at the same time.
     if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw error;
-    return above;
+    return newParents;
   }
 }
 
@@ -148,7 +153,7 @@ export function removeEmptyFolder(folder: string): void {
   }
 }
 
-function writeWhole(path: string, bytes: Uint8Array): void {
+function writeAndSync(path: string, bytes: Uint8Array): void {
   const file = openSync(path, 'wx', fileMode);
   try {
     writeFileSync(file, bytes);
@@ -158,9 +163,9 @@ function writeWhole(path: string, bytes: Uint8Array): void {
   }
 }
 
-function putInPlace(draft: string, path: string, replaces: boolean, force: string): void {
-  if (replaces && isThere(path)) {
-    holdAlone(path, (db) => {
+function putInPlace(draft: string, path: string, replaces: boolean, forceCommand: string): void {
+  if (replaces && pathExists(path)) {
+    withExclusiveLock(path, (db) => {
       // If the command is killed before the last step, the existing cluster must keep all of its changes.
       if (db) mergeJournal(db);
       for (const journal of journalsOf(path)) unlinkSync(journal);
@@ -168,15 +173,16 @@ function putInPlace(draft: string, path: string, replaces: boolean, force: strin
     });
     return;
   }
-  // In this order of checks, these journals cannot belong to a cluster that another process has just created.
+  // List the journals before checking for the file. Then they cannot belong to a cluster that another process has just
+  // created.
   const journals = journalsOf(path);
-  if (!isThere(path)) for (const journal of journals) unlinkSync(journal);
+  if (!pathExists(path)) for (const journal of journals) unlinkSync(journal);
   try {
     linkSync(draft, path);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    if (!replaces) throw existsAlready(path, force);
-    putInPlace(draft, path, replaces, force);
+    if (!replaces) throw alreadyExistsError(path, forceCommand);
+    putInPlace(draft, path, replaces, forceCommand);
   }
 }
 
@@ -184,7 +190,7 @@ function clusterBytes(
   path: string,
   cluster: NewCluster,
   wallClock: () => number,
-  furnish?: (session: ClusterSession) => void,
+  populate?: (session: ClusterSession) => void,
 ): Uint8Array {
   const { profile } = cluster;
   const chance = SeededChance.fromSeed(cluster.seed);
@@ -202,12 +208,12 @@ function clusterBytes(
     nowMs: String(cluster.startMs),
     wallMs: String(wallClock()),
     brokerConfigs: JSON.stringify(cluster.brokerConfigs),
-    made: JSON.stringify({ ...plan, profile: profile.id, seed: String(cluster.seed) } satisfies MadeAs),
+    made: JSON.stringify({ ...plan, profile: profile.id, seed: String(cluster.seed) } satisfies StoredPlan),
   };
   return newStoreBytes(path, meta, (store) => {
     const session = new ClusterSession(store, wallClock);
     session.change({ kind: 'command', words: cluster.words }, (turn) => {
-      // A separate generator, so that drawing ids here does not change later random choices.
+      // A separate generator, so that generating ids here does not change later random choices.
       const directoryChance = SeededChance.fromSeed(cluster.seed + 1n);
       for (const record of turn.controller.birth(turn, { ...cluster, directoryChance })) turn.emit(record);
       if (!addressConfigs.some((name) => name in cluster.brokerConfigs)) return;
@@ -217,6 +223,6 @@ function clusterBytes(
         if (problem !== undefined) throw new ClusterFileError(`Broker ${node.id} cannot start: ${problem}. ${advice}`);
       }
     });
-    furnish?.(session);
+    populate?.(session);
   });
 }

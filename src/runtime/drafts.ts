@@ -1,14 +1,14 @@
 import { lstatSync, readdirSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { isClusters, isJournal } from '../store/clusterFile';
+import { isClusterFile, isJournal } from '../store/clusterFile';
 
 /**
  * Names of new cluster files before they are moved into place, with the id of the writing process. SQLite may add a
  * journal while it copies.
  */
-const draft = /^\.new-(\d+)(?:-journal)?$/;
+const draftPattern = /^\.new-(\d+)(?:-journal)?$/;
 /** No process writes a draft for longer than this, ms. Needed because process ids are reused. */
-const oldAfterMs = 60_000;
+const maxDraftAgeMs = 60_000;
 
 /** The name of this process's draft. */
 export function draftName(): string {
@@ -21,12 +21,12 @@ export function draftName(): string {
  */
 export function removeDrafts(folder: string): void {
   for (const name of readdirSync(folder)) {
-    const pid = Number(draft.exec(name)?.[1]);
+    const pid = Number(draftPattern.exec(name)?.[1]);
     if (Number.isNaN(pid)) continue;
     const path = join(folder, name);
     const stats = lstatSync(path, { throwIfNoEntry: false });
-    if (!stats?.isFile() || (isRunning(pid) && Date.now() - stats.mtimeMs < oldAfterMs)) continue;
-    if (stats.size === 0 || isClusters(path) || isJournal(path)) unlinkSync(path);
+    if (!stats?.isFile() || (isRunning(pid) && Date.now() - stats.mtimeMs < maxDraftAgeMs)) continue;
+    if (stats.size === 0 || isClusterFile(path) || isJournal(path)) unlinkSync(path);
   }
 }
 

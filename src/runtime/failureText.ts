@@ -1,5 +1,5 @@
 import { LimitReached } from '../jvm/limit';
-import { ClusterFileError, NoRoomError } from '../store/fileErrors';
+import { ClusterFileError, DiskFullError } from '../store/fileErrors';
 import type { ClusterSession } from './clusterSession';
 import type { Changes } from './writer';
 
@@ -12,13 +12,17 @@ export function failureText(
   sessions: readonly ClusterSession[],
   isDebugging: boolean,
 ): readonly string[] {
-  const left = whatStands(sessions.map(({ committed }) => committed));
+  const keptChanges = committedText(sessions.map(({ committed }) => committed));
   const reason = reasonOf(error, sessions);
   if (reason !== undefined)
-    return [left === undefined && !(error instanceof NoRoomError) ? reason : `${reason}: ${left ?? unchanged}`];
+    return [
+      keptChanges === undefined && !(error instanceof DiskFullError)
+        ? reason
+        : `${reason}: ${keptChanges ?? unchanged}`,
+    ];
   const { message, stack } = error instanceof Error ? error : { message: String(error), stack: undefined };
   return [
-    `kafka-lab: this is a fault of kafka-lab itself, ${left ?? unchanged}: ${message}`,
+    `kafka-lab: this is a fault of kafka-lab itself, ${keptChanges ?? unchanged}: ${message}`,
     ...(isDebugging && stack !== undefined ? stack.split('\n') : []),
   ];
 }
@@ -36,7 +40,7 @@ function reasonOf(error: unknown, sessions: readonly ClusterSession[]): string |
   return undefined;
 }
 
-function whatStands(committed: readonly Changes[]): string | undefined {
+function committedText(committed: readonly Changes[]): string | undefined {
   const sum = (count: (changes: Changes) => number) => committed.reduce((total, changes) => total + count(changes), 0);
   const [requests, records] = [sum((changes) => changes.requests), sum((changes) => changes.records)];
   if (records > 0)

@@ -16,7 +16,7 @@ unset KAFKA_LAB_LINE
 exit $KAFKA_LAB_CODE`;
 
 /** Variables of the script itself, and those that a shell sets for every program. */
-const passing = new Set(['KAFKA_LAB_LINE', 'KAFKA_LAB_CODE', '_', 'SHLVL', 'PWD', 'OLDPWD']);
+const ignoredVariables = new Set(['KAFKA_LAB_LINE', 'KAFKA_LAB_CODE', '_', 'SHLVL', 'PWD', 'OLDPWD']);
 
 /**
  * Runs a line in bash on this terminal. The next line starts with its working directory and exported variables.
@@ -29,12 +29,12 @@ export function runInBash(line: string, path: string): Promise<number> {
     stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
     env: { ...process.env, KAFKA_LAB_LINE: line, PATH: PATH.startsWith(`${path}:`) ? PATH : `${path}:${PATH}` },
   });
-  const told: Buffer[] = [];
-  (bash.stdio[3] as Readable).on('data', (bytes: Buffer) => told.push(bytes));
+  const chunks: Buffer[] = [];
+  (bash.stdio[3] as Readable).on('data', (bytes: Buffer) => chunks.push(bytes));
   return new Promise((resolve) => {
     bash.on('error', () => resolve(127));
     bash.on('close', (code) => {
-      follow(Buffer.concat(told).toString());
+      applyShellState(Buffer.concat(chunks).toString());
       resolve(code ?? 130);
     });
   });
@@ -46,17 +46,20 @@ export function isOpenInBash(text: string): boolean {
   return /unexpected EOF|end[ -]of[ -]file/.test(stderr);
 }
 
-function follow(told: string): void {
-  const [folder, ...variables] = told.split('\0').slice(0, -1);
+function applyShellState(report: string): void {
+  const [folder, ...variables] = report.split('\0').slice(0, -1);
   if (folder === undefined) return;
-  const there = new Map(variables.map((each) => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)]));
-  for (const name of Object.keys(process.env)) if (!there.has(name) && !passing.has(name)) delete process.env[name];
-  for (const [name, value] of there) if (!passing.has(name)) process.env[name] = value;
+  const shellEnv = new Map(
+    variables.map((each) => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)]),
+  );
+  for (const name of Object.keys(process.env))
+    if (!shellEnv.has(name) && !ignoredVariables.has(name)) delete process.env[name];
+  for (const [name, value] of shellEnv) if (!ignoredVariables.has(name)) process.env[name] = value;
   process.chdir(folder);
 }
 
 /** Runs an action during which Ctrl-C only reaches the running program, not this process. */
-export async function shielded<T>(action: () => Promise<T>): Promise<T> {
+export async function ignoringCtrlC<T>(action: () => Promise<T>): Promise<T> {
   const ignore = () => undefined;
   process.on('SIGINT', ignore);
   try {

@@ -5,20 +5,20 @@ const chunkBytes = 1 << 16;
 /** New data on standard input: bytes, nothing yet, or the end. */
 export type Incoming = Uint8Array | 'nothing' | 'end';
 
-/** Reads standard input without waiting, so that a typed line is available at once. A file is read completely. */
-export function incomingInput(readWhole: () => Uint8Array): () => Incoming {
+/** Reads standard input without waiting, so that a typed line is available immediately. A file is read completely. */
+export function incomingInput(readAll: () => Uint8Array): () => Incoming {
   const status = fstatSync(0);
-  if (status.isFIFO() || status.isCharacterDevice()) return polled() ?? listened();
-  return status.isSocket() ? listened() : wholeInput(readWhole);
+  if (status.isFIFO() || status.isCharacterDevice()) return pollingReader() ?? eventReader();
+  return status.isSocket() ? eventReader() : wholeInput(readAll);
 }
 
-/** Input that is available completely. */
-export function wholeInput(readWhole: () => Uint8Array): () => Incoming {
+/** A reader that returns all input in its first call. */
+export function wholeInput(readAll: () => Uint8Array): () => Incoming {
   let isRead = false;
   return () => {
     if (isRead) return 'end';
     isRead = true;
-    return readWhole();
+    return readAll();
   };
 }
 
@@ -26,7 +26,7 @@ export function wholeInput(readWhole: () => Uint8Array): () => Incoming {
  * On Linux a pipe or terminal can be opened a second time. Reading it does not block then, and other programs are not
  * affected.
  */
-function polled(): (() => Incoming) | undefined {
+function pollingReader(): (() => Incoming) | undefined {
   let stream: number;
   try {
     stream = openSync('/proc/self/fd/0', constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY);
@@ -46,7 +46,7 @@ function polled(): (() => Incoming) | undefined {
 }
 
 /** On other systems Node listens for input, which takes some milliseconds to start. */
-function listened(): () => Incoming {
+function eventReader(): () => Incoming {
   const chunks: Incoming[] = [];
   const end = () => chunks.push('end');
   process.stdin

@@ -1,40 +1,41 @@
 import type { ClusterStore } from '../model/store';
-import { isRunning, processMark } from './runningProcess';
+import { isRunning, processIdentity } from './runningProcess';
 
 /**
  * Group members whose processes run. Their heartbeats continue while any command moves the clock, like those of real
- * consumers. A command notes its own members. If it stays open in a terminal, it also stores them for other processes.
+ * consumers. Each command keeps the ids of its own members in memory. If it keeps running in a terminal, it also stores
+ * them for other processes.
  */
 export class LivingClients {
-  private readonly own = new Set<string>();
+  private readonly ownMembers = new Set<string>();
 
   constructor(private readonly store: ClusterStore) {}
 
-  /** Notes that a member runs in this process, or has left. */
+  /** Records that a member runs in this process, or has left. */
   note(memberId: string, isHere: boolean): void {
-    if (isHere) this.own.add(memberId);
-    else if (this.own.delete(memberId) && this.store.view.meta(nameOf(memberId)) !== undefined)
-      this.store.setMeta(nameOf(memberId), undefined);
+    if (isHere) this.ownMembers.add(memberId);
+    else if (this.ownMembers.delete(memberId) && this.store.view.meta(metaKeyOf(memberId)) !== undefined)
+      this.store.setMeta(metaKeyOf(memberId), undefined);
   }
 
   has(memberId: string): boolean {
-    if (this.own.has(memberId)) return true;
-    const mark = this.store.view.meta(nameOf(memberId));
-    return mark !== undefined && isRunning(mark);
+    if (this.ownMembers.has(memberId)) return true;
+    const identity = this.store.view.meta(metaKeyOf(memberId));
+    return identity !== undefined && isRunning(identity);
   }
 
   /** Whether a member runs in another process. */
-  get areElsewhere(): boolean {
-    const marks = this.store.metaValues(nameOf(''));
-    return marks.some((mark) => mark !== processMark(process.pid) && isRunning(mark));
+  get hasOtherProcess(): boolean {
+    const identities = this.store.metaValues(metaKeyOf(''));
+    return identities.some((identity) => identity !== processIdentity(process.pid) && isRunning(identity));
   }
 
   /** Stores this process's members for other processes, which may move the clock while this one sleeps. */
   announce(): void {
-    for (const memberId of this.own)
-      if (this.store.view.meta(nameOf(memberId)) === undefined)
-        this.store.setMeta(nameOf(memberId), processMark(process.pid));
+    for (const memberId of this.ownMembers)
+      if (this.store.view.meta(metaKeyOf(memberId)) === undefined)
+        this.store.setMeta(metaKeyOf(memberId), processIdentity(process.pid));
   }
 }
 
-const nameOf = (memberId: string) => `client ${memberId}`;
+const metaKeyOf = (memberId: string) => `client ${memberId}`;

@@ -6,7 +6,7 @@ import { ClusterFileError } from '../store/fileErrors';
 import { quoted } from '../text/shell';
 
 /** The user of a process, and the folders of other users that this user trusts. */
-export interface Who {
+export interface ProcessUser {
   readonly uid: number;
   /** The user who became root by sudo. */
   readonly sudoUid?: number;
@@ -20,31 +20,38 @@ export interface Who {
 }
 
 /**
- * Why a file or folder must not be used: another user created it or can change it. The model is git's safe.directory.
- * Root can do this anywhere, so root's files are accepted. So are those of the user who became root by sudo, and the
- * paths in KAFKA_LAB_TRUST.
+ * Why a file or folder must not be used: another user created it or can change it. This works like git's
+ * safe.directory. Root can change any file anyway, so root's files are accepted. So are those of the user who became
+ * root by sudo, and the paths in KAFKA_LAB_TRUST.
  * @returns one line that says what to do; undefined if the path is safe or cannot be read
  */
-export function distrust(path: string, who: Who | undefined = currentUser()): string | undefined {
+export function whyUntrusted(path: string, user: ProcessUser | undefined = currentUser()): string | undefined {
   // In a folder such as /tmp, other users can add files but not change ours.
-  return reasonAgainst(path, who, (stats) => stats.isDirectory() && (stats.mode & 0o1000) !== 0);
+  return checkPath(path, user, (stats) => stats.isDirectory() && (stats.mode & 0o1000) !== 0);
 }
 
 /**
  * Why the commands in a folder must not be run by name: another user could add one, or replace the folder or one above
- * it. Returns the same as `distrust`.
+ * it. Returns the same as `whyUntrusted`.
  */
-export function distrustCommands(folder: string, who: Who | undefined = currentUser()): string | undefined {
-  let reason = reasonAgainst(folder, who, () => false);
-  for (let above = dirname(folder); reason === undefined; above = dirname(above)) {
-    reason = distrust(above, who);
-    if (above === dirname(above)) break;
+export function whyCommandsUntrusted(
+  folder: string,
+  user: ProcessUser | undefined = currentUser(),
+): string | undefined {
+  let reason = checkPath(folder, user, () => false);
+  for (let parent = dirname(folder); reason === undefined; parent = dirname(parent)) {
+    reason = whyUntrusted(parent, user);
+    if (parent === dirname(parent)) break;
   }
   return reason;
 }
 
-function reasonAgainst(path: string, who: Who | undefined, isShared: (stats: Stats) => boolean): string | undefined {
-  if (who === undefined || isTrusted(path, who)) return undefined;
+function checkPath(
+  path: string,
+  user: ProcessUser | undefined,
+  isShared: (stats: Stats) => boolean,
+): string | undefined {
+  if (user === undefined || isTrusted(path, user)) return undefined;
   let entry: Stats;
   let target: Stats;
   try {
@@ -53,43 +60,43 @@ function reasonAgainst(path: string, who: Who | undefined, isShared: (stats: Sta
   } catch {
     return undefined;
   }
-  const consent = `if you trust it: export KAFKA_LAB_TRUST=${quoted(path)}`;
+  const trustHint = `if you trust it: export KAFKA_LAB_TRUST=${quoted(path)}`;
   for (const { uid } of [entry, target])
-    if (uid !== who.uid && uid !== 0 && uid !== who.sudoUid && uid !== who.running?.uid)
-      return `${path} belongs to another user (uid ${uid}) and is not used; ${consent}`;
-  if (!isShared(target) && isWritableByOthers(target, who))
+    if (uid !== user.uid && uid !== 0 && uid !== user.sudoUid && uid !== user.running?.uid)
+      return `${path} belongs to another user (uid ${uid}) and is not used; ${trustHint}`;
+  if (!isShared(target) && isWritableByOthers(target, user))
     return (
       `${path} may be written by other users and is not used; take that right away: chmod go-w ${quoted(path)}, ` +
-      `or ${consent}`
+      `or ${trustHint}`
     );
   return undefined;
 }
 
 /**
- * @param home the folder that led to the cluster; the cluster may be further below, like a lab's
+ * @param home the folder in which the search found the cluster; a lab's cluster is in a subfolder of it
  * @throws ClusterFileError when the cluster's file, its folder, or a file that SQLite would use as its journal must not
  * be used
  */
 export function requireTrusted(cluster: string, home?: string): void {
-  const reason = distrustCluster(cluster, home);
+  const reason = whyClusterUntrusted(cluster, home);
   if (reason !== undefined) throw new ClusterFileError(reason);
 }
 
-/** Why a cluster must not be used or created here (see requireTrusted). Returns the same as `distrust`. */
-export function distrustCluster(cluster: string, home = dirname(cluster)): string | undefined {
-  const places = [home];
-  for (let folder = dirname(cluster); folder.length > home.length; folder = dirname(folder)) places.push(folder);
-  for (const file of new Set([cluster, whereItLeads(cluster)]))
-    places.push(dirname(file), file, ...journalSuffixes.map((suffix) => file + suffix));
-  for (const path of new Set(places)) {
-    const reason = distrust(path);
+/** Why a cluster must not be used or created here (see requireTrusted). Returns the same as `whyUntrusted`. */
+export function whyClusterUntrusted(cluster: string, home = dirname(cluster)): string | undefined {
+  const paths = [home];
+  for (let folder = dirname(cluster); folder.length > home.length; folder = dirname(folder)) paths.push(folder);
+  for (const file of new Set([cluster, resolveLink(cluster)]))
+    paths.push(dirname(file), file, ...journalSuffixes.map((suffix) => file + suffix));
+  for (const path of new Set(paths)) {
+    const reason = whyUntrusted(path);
     if (reason !== undefined) return reason;
   }
   return undefined;
 }
 
 /** SQLite follows a symbolic link, and puts its journals beside the target. */
-function whereItLeads(path: string): string {
+function resolveLink(path: string): string {
   try {
     return lstatSync(path).isSymbolicLink() ? realpathSync(path) : path;
   } catch {
@@ -97,21 +104,21 @@ function whereItLeads(path: string): string {
   }
 }
 
-function isTrusted(path: string, { trusted }: Who): boolean {
+function isTrusted(path: string, { trusted }: ProcessUser): boolean {
   return trusted.some((each) => path === each || path.startsWith(each.endsWith('/') ? each : `${each}/`));
 }
 
-function isWritableByOthers({ mode, gid }: Stats, { uid, sudoUid, running }: Who): boolean {
+function isWritableByOthers({ mode, gid }: Stats, { uid, sudoUid, running }: ProcessUser): boolean {
   // On systems with a umask of 002, each user has a group with the same number.
   const isOwnGroup = gid === uid || gid === sudoUid;
-  const writers = isOwnGroup ? 0o002 : 0o022;
-  const already = running === undefined ? 0 : running.mode & (running.gid === gid ? 0o022 : 0o002);
+  const writeBits = isOwnGroup ? 0o002 : 0o022;
+  const codeWriteBits = running === undefined ? 0 : running.mode & (running.gid === gid ? 0o022 : 0o002);
   // WSL shows Windows drives with all permissions for everyone, but only one person uses them.
-  return (mode & writers & ~already) !== 0 && !/microsoft/i.test(release());
+  return (mode & writeBits & ~codeWriteBits) !== 0 && !/microsoft/i.test(release());
 }
 
 /** The user of this process; undefined on systems without file owners. */
-export function currentUser(): Who | undefined {
+export function currentUser(): ProcessUser | undefined {
   const uid = process.geteuid?.();
   if (uid === undefined) return undefined;
   const { SUDO_UID, KAFKA_LAB_TRUST = '' } = process.env;

@@ -1,9 +1,9 @@
 import { unlinkSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { journalsOf, requireOwnFile } from '../store/clusterFile';
-import { holdAlone } from '../store/database';
-import { onDisk } from '../store/fileErrors';
-import { folderName } from './clusterPlace';
+import { withExclusiveLock } from '../store/database';
+import { withFileErrors } from '../store/fileErrors';
+import { folderName } from './clusterPaths';
 import { removeEmptyFolder } from './createCluster';
 import { removeDrafts } from './drafts';
 import { requireTrusted } from './ownership';
@@ -15,8 +15,8 @@ import { requireTrusted } from './ownership';
 export function removeCluster(path: string): void {
   const home = dirname(path);
   requireRemovable(path);
-  onDisk(path, 'written', () => {
-    holdAlone(path, () => {
+  withFileErrors(path, 'written', () => {
+    withExclusiveLock(path, () => {
       const journals = journalsOf(path);
       for (const each of [path, ...journals]) unlinkSync(each);
     });
@@ -31,8 +31,8 @@ export function requireRemovable(path: string): void {
 }
 
 /**
- * Deletes the folder that init creates for a cluster, if it is empty. A folder that KAFKA_LAB_HOME names belongs to the
- * user and remains.
+ * Deletes the folder that init creates for a cluster, if it is empty. A folder from KAFKA_LAB_HOME belongs to the user
+ * and remains.
  */
 export function removeEmptyHome(path: string): void {
   const home = dirname(path);

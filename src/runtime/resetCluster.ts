@@ -1,6 +1,6 @@
 import { requireCluster } from '../store/clusterFile';
 import { ClusterFileError } from '../store/fileErrors';
-import { momentIn } from '../store/moment';
+import { readFileSummary } from '../store/fileSummary';
 import { createCluster, planOf } from './createCluster';
 import { requireTrusted } from './ownership';
 import { importedName, restoreSnapshot, snapshotsOf } from './snapshots';
@@ -13,10 +13,10 @@ import { importedName, restoreSnapshot, snapshotsOf } from './snapshots';
 export function resetCluster(path: string, wallClock: () => number): void {
   requireTrusted(path);
   requireCluster(path);
-  const { made, origin } = momentIn(path);
+  const { made, origin } = readFileSummary(path);
   if (origin !== undefined) {
-    const kept = snapshotsOf(path).find(({ name }) => name === importedName);
-    if (!kept || momentIn(kept.path).origin !== origin)
+    const snapshot = snapshotsOf(path).find(({ name }) => name === importedName);
+    if (!snapshot || readFileSummary(snapshot.path).origin !== origin)
       throw new ClusterFileError(
         `${path} was imported, and the snapshot ${importedName} is not there any more. ` +
           'Import it again with: kafka-lab import FILE --force',

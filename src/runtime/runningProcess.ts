@@ -1,16 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs';
 
 /** A text that identifies a process, for `isRunning`. The process id alone may be reused. */
-export function processMark(pid: number): string {
+export function processIdentity(pid: number): string {
   return `${pid} ${stateOf(pid)?.birth ?? ''}`;
 }
 
-/** Whether that process runs. Suspended processes and zombies do not count. */
-export function isRunning(mark: string): boolean {
-  const [pid, birth = ''] = mark.split(' ');
+/** Whether the process with this identity runs. Suspended processes and zombies do not count. */
+export function isRunning(identity: string): boolean {
+  const [pid, startTime = ''] = identity.split(' ');
   if (existsSync('/proc/self/stat')) {
     const found = stateOf(Number(pid));
-    return found?.birth === birth && !/[TtZX]/.test(found.state);
+    return found?.birth === startTime && !/[TtZX]/.test(found.state);
   }
   try {
     process.kill(Number(pid), 0);

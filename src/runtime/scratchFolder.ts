@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ClusterFileError } from '../store/fileErrors';
 
 /** Signals that end a process by default: Ctrl-C, kill, and a closed terminal. */
-const endings = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const exitSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
  * Runs an action with a temporary folder, which is deleted afterwards. It is also deleted if the user ends the process
@@ -15,19 +15,19 @@ const endings = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  */
 export async function inScratchFolder<T>(purpose: string, action: (folder: string) => Promise<T>): Promise<T> {
   const folder = makeFolder(purpose);
-  const end = (signal: NodeJS.Signals) => {
-    leave();
+  const onSignal = (signal: NodeJS.Signals) => {
+    cleanUp();
     process.kill(process.pid, signal);
   };
-  const leave = () => {
-    for (const signal of endings) process.removeListener(signal, end);
+  const cleanUp = () => {
+    for (const signal of exitSignals) process.removeListener(signal, onSignal);
     rmSync(folder, { recursive: true, force: true });
   };
-  for (const signal of endings) process.once(signal, end);
+  for (const signal of exitSignals) process.once(signal, onSignal);
   try {
     return await action(folder);
   } finally {
-    leave();
+    cleanUp();
   }
 }
 

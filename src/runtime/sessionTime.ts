@@ -2,7 +2,7 @@ import { LimitReached } from '../jvm/limit';
 import type { ClusterStore } from '../model/store';
 import { lastInstantMs, longestDurationMs } from '../model/time';
 import { type ClockState, clusterTimeMs, readClock } from './clock';
-import { Runaway } from './runaway';
+import { EndlessEventsError } from './endlessEvents';
 import type { Writer } from './writer';
 
 /** The cluster's time in one process. It follows the file's clock, but stops before an endless series of events. */
@@ -13,10 +13,10 @@ export class SessionTime {
   constructor(
     private readonly store: ClusterStore,
     private readonly wallClock: () => number,
-    private readonly tell: (line: string) => void,
+    private readonly warn: (line: string) => void,
   ) {}
 
-  get standsStill(): boolean {
+  get isStopped(): boolean {
     return this.stoppedAtMs !== undefined;
   }
 
@@ -31,16 +31,16 @@ export class SessionTime {
    * Runs the due events up to the present. If they do not end, the clock stops before them, and the result is false:
    * the caller must start the transaction again.
    */
-  reachPresent(writer: Writer, clock: ClockState): boolean {
+  advanceToNow(writer: Writer, clock: ClockState): boolean {
     // If the events at the file's own time do not end, they are skipped.
     if (this.stoppedAtMs === clock.nowMs) return true;
     try {
       writer.advanceTo(this.presentMs(clock));
       return true;
     } catch (error) {
-      if (!(error instanceof Runaway) || this.stoppedAtMs !== undefined) throw error;
+      if (!(error instanceof EndlessEventsError) || this.stoppedAtMs !== undefined) throw error;
       this.stoppedAtMs = Math.max(clock.nowMs, error.atMs - 1);
-      this.tell(`kafka-lab: time stands still, a fault of kafka-lab itself: ${error.message}`);
+      this.warn(`kafka-lab: time stands still, a fault of kafka-lab itself: ${error.message}`);
       return false;
     }
   }

@@ -1,39 +1,39 @@
 import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { distrust } from './ownership';
+import { whyUntrusted } from './ownership';
 
 /** How many lines are kept for the arrow keys. */
-const mostLines = 1000;
+const maxLines = 1000;
 /** The first line identifies the file as ours. */
-const head = '# What was typed into kafka-lab shell here';
+const header = '# What was typed into kafka-lab shell here';
 
 /** The typed lines of a cluster's shell. They are in a file beside the cluster that only this user can read. */
 export class ShellHistory {
   private readonly file: string;
-  private readonly kept: string[];
+  private readonly entries: string[];
 
   /** @param home the cluster's folder */
   constructor(home: string) {
     this.file = join(home, 'shell-history');
-    this.kept = this.read();
+    this.entries = this.read();
   }
 
   /** Oldest first. */
   get lines(): readonly string[] {
-    return this.kept;
+    return this.entries;
   }
 
   add(line: string): void {
-    if (line.trim() === '' || line === this.kept.at(-1)) return;
-    this.kept.push(line);
-    if (this.isForeign()) return;
+    if (line.trim() === '' || line === this.entries.at(-1)) return;
+    this.entries.push(line);
+    if (this.isUntrusted()) return;
     try {
-      if (!existsSync(this.file)) writeFileSync(this.file, `${head}\n`, { mode: 0o600 });
+      if (!existsSync(this.file)) writeFileSync(this.file, `${header}\n`, { mode: 0o600 });
       if (!this.isOurs()) return;
       appendFileSync(this.file, `${line}\n`);
-      if (this.kept.length <= 2 * mostLines) return;
-      this.kept.splice(0, mostLines);
-      writeFileSync(this.file, `${[head, ...this.kept].join('\n')}\n`);
+      if (this.entries.length <= 2 * maxLines) return;
+      this.entries.splice(0, maxLines);
+      writeFileSync(this.file, `${[header, ...this.entries].join('\n')}\n`);
     } catch {
       // If the file cannot be written, the history only lasts for this run.
     }
@@ -44,16 +44,16 @@ export class ShellHistory {
     if (this.isOurs()) rmSync(this.file);
   }
 
-  /** Other users could read the typed lines in such a file, or add their own. */
-  private isForeign(): boolean {
-    return [dirname(this.file), this.file].some((path) => distrust(path) !== undefined);
+  /** Whether another user controls the file or its folder. That user could read the typed lines, or add lines. */
+  private isUntrusted(): boolean {
+    return [dirname(this.file), this.file].some((path) => whyUntrusted(path) !== undefined);
   }
 
   private isOurs(): boolean {
-    return !this.isForeign() && existsSync(this.file) && readFileSync(this.file, 'utf8').startsWith(`${head}\n`);
+    return !this.isUntrusted() && existsSync(this.file) && readFileSync(this.file, 'utf8').startsWith(`${header}\n`);
   }
 
   private read(): string[] {
-    return this.isOurs() ? readFileSync(this.file, 'utf8').split('\n').slice(1, -1).slice(-mostLines) : [];
+    return this.isOurs() ? readFileSync(this.file, 'utf8').split('\n').slice(1, -1).slice(-maxLines) : [];
   }
 }

@@ -2,13 +2,16 @@ import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import type { ShellHistory } from './shellHistory';
 
-/** The completions for a line up to the cursor: whole last words, and the part of the line that they replace. */
+/**
+ * The completions for a line up to the cursor: candidates for the last word, and the part of the line that they
+ * replace.
+ */
 export type Completer = (line: string) => Promise<readonly [candidates: string[], replaced: string]>;
 
 /** The prompt of kafka-lab's own shell. */
 export class ShellPrompt {
   /** Input after the current line, typed or pasted. The next prompts use it. */
-  private ahead: Buffer = Buffer.alloc(0);
+  private pendingInput: Buffer = Buffer.alloc(0);
 
   constructor(
     private readonly history: ShellHistory,
@@ -17,9 +20,9 @@ export class ShellPrompt {
 
   /** Shows the prompt and reads a line. Returns 'interrupted' after Ctrl-C, and undefined at the end of input. */
   ask(prompt: string): Promise<{ readonly line: string } | 'interrupted' | undefined> {
-    const typed = this.oneLine();
+    const lineInput = this.oneLine();
     const lines = createInterface({
-      input: typed.input,
+      input: lineInput.input,
       output: process.stdout,
       history: this.history.lines.toReversed(),
       historySize: 1000,
@@ -39,7 +42,7 @@ export class ShellPrompt {
         lines.close();
       };
       lines.once('close', () => {
-        typed.stop();
+        lineInput.stop();
         resolve(undefined);
       });
       lines.once('SIGINT', () => {
@@ -59,19 +62,19 @@ export class ShellPrompt {
       setRawMode: (isRaw: boolean) => process.stdin.setRawMode(isRaw),
     });
     const stop = () => {
-      process.stdin.off('data', take).off('end', end).pause();
+      process.stdin.off('data', onData).off('end', end).pause();
     };
     const end = () => input.end();
-    const take = (bytes: Buffer) => {
+    const onData = (bytes: Buffer) => {
       const lineEnd = /\r\n?|\n/.exec(bytes.toString('latin1'));
       const length = lineEnd ? lineEnd.index + lineEnd[0].length : bytes.length;
-      this.ahead = bytes.subarray(length);
+      this.pendingInput = bytes.subarray(length);
       input.write(bytes.subarray(0, length));
       if (lineEnd) stop();
     };
-    process.stdin.on('end', end).on('data', take).resume();
+    process.stdin.on('end', end).on('data', onData).resume();
     if (process.stdin.readableEnded) end();
-    else take(this.ahead);
+    else onData(this.pendingInput);
     return { input, stop };
   }
 }

@@ -1,21 +1,21 @@
-/** Signals that ask a process to end, with the exit codes of a JVM that does so. */
+/** Signals that ask a process to end, with the exit codes that a JVM returns for them. */
 const exitCodes = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
 
 /** The exit code after Ctrl-C. */
 export const interruptedExitCode = exitCodes.SIGINT;
 
 /**
- * Handles the signals that end a command which stays open. After `listen` they no longer kill the process, so that it
- * can finish its work, like a JVM's shutdown hooks.
+ * Handles the signals that end a long-running command. After `listen` they no longer kill the process, so that it can
+ * finish its work, like a JVM's shutdown hooks.
  */
 export class Signals {
   private isListening = false;
-  private heard: number | undefined;
+  private firstExitCode: number | undefined;
   private wake: () => void = () => undefined;
 
   /** The exit code for the first signal; undefined if there was none. */
   get exitCode(): number | undefined {
-    return this.heard;
+    return this.firstExitCode;
   }
 
   listen(): void {
@@ -23,7 +23,7 @@ export class Signals {
     this.isListening = true;
     for (const [signal, exitCode] of Object.entries(exitCodes))
       process.on(signal, () => {
-        this.heard ??= exitCode;
+        this.firstExitCode ??= exitCode;
         this.wake();
       });
   }
@@ -32,7 +32,7 @@ export class Signals {
   sleep(ms: number): Promise<void> {
     this.listen();
     return new Promise((resolve) => {
-      const timer = setTimeout(resolve, this.heard === undefined ? ms : 0);
+      const timer = setTimeout(resolve, this.firstExitCode === undefined ? ms : 0);
       this.wake = () => {
         clearTimeout(timer);
         resolve();

@@ -1,16 +1,16 @@
 import { readdirSync, statSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isClusters, isThere, requireCluster, requireOwnFile } from '../store/clusterFile';
-import { ClusterFileError, onDisk } from '../store/fileErrors';
+import { isClusterFile, pathExists, requireCluster, requireOwnFile } from '../store/clusterFile';
+import { ClusterFileError, withFileErrors } from '../store/fileErrors';
 import { makeFolder, removeEmptyFolder } from './createCluster';
 import { removeDrafts } from './drafts';
-import { bringBack, keepCluster } from './keptClusters';
 import { requireTrusted } from './ownership';
+import { restoreCluster, saveCluster } from './savedClusters';
 
 /** The folder beside the cluster's file. */
 const folderName = 'snapshots';
 const suffix = '.db';
-const mostCharacters = 100;
+const maxNameLength = 100;
 
 /** A file name that works on every system, and is neither hidden nor an option. */
 const allowedName = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
@@ -20,7 +20,7 @@ export const importedName = 'imported';
 
 /** Whether a snapshot may have this name: a plain file name on every system. */
 export function isSnapshotName(name: string): boolean {
-  return allowedName.test(name) && name.length <= mostCharacters;
+  return allowedName.test(name) && name.length <= maxNameLength;
 }
 
 /** A stored state of a cluster. */
@@ -34,12 +34,12 @@ export interface Snapshot {
 /** A cluster's snapshots by name. Files that are not clusters are ignored. */
 export function snapshotsOf(cluster: string): readonly Snapshot[] {
   const folder = folderOf(cluster);
-  if (!isThere(folder)) return [];
-  return onDisk(folder, 'read', () =>
+  if (!pathExists(folder)) return [];
+  return withFileErrors(folder, 'read', () =>
     readdirSync(folder)
       .filter((file) => file.endsWith(suffix) && isSnapshotName(file.slice(0, -suffix.length)))
       .map((file) => join(folder, file))
-      .filter((path) => statSync(path).isFile() && isClusters(path))
+      .filter((path) => statSync(path).isFile() && isClusterFile(path))
       .map((path) => ({ name: path.slice(folder.length + 1, -suffix.length), path, size: statSync(path).size }))
       .sort((one, other) => (one.name < other.name ? -1 : 1)),
   );
@@ -47,15 +47,16 @@ export function snapshotsOf(cluster: string): readonly Snapshot[] {
 
 /**
  * Stores the cluster's present state under a name, beside its file.
- * @param force the command to suggest for replacing an earlier snapshot; undefined if this command may replace it
- * @throws ClusterFileError when an earlier snapshot may not be replaced, or the place is not ours or not writable
+ * @param forceCommand the command to suggest for replacing an earlier snapshot; undefined if this command may replace
+ * it
+ * @throws ClusterFileError when an earlier snapshot may not be replaced, or the folder is not ours or not writable
  */
-export function saveSnapshot(cluster: string, name: string, wallClock: () => number, force?: string): void {
+export function saveSnapshot(cluster: string, name: string, wallClock: () => number, forceCommand?: string): void {
   requireTrusted(cluster);
   requireCluster(cluster);
   const path = pathOf(cluster, name);
-  onDisk(path, 'written', () => makeFolder(folderOf(cluster)));
-  keepCluster(cluster, path, wallClock, force);
+  withFileErrors(path, 'written', () => makeFolder(folderOf(cluster)));
+  saveCluster(cluster, path, wallClock, forceCommand);
 }
 
 /**
@@ -63,20 +64,20 @@ export function saveSnapshot(cluster: string, name: string, wallClock: () => num
  * @throws ClusterFileError when the snapshot does not exist, is damaged, or is not ours
  */
 export function restoreSnapshot(cluster: string, name: string, wallClock: () => number): void {
-  bringBack(requireSnapshot(cluster, name), cluster, wallClock);
+  restoreCluster(requireSnapshot(cluster, name), cluster, wallClock);
 }
 
 /** @throws ClusterFileError when the snapshot does not exist or is not ours */
 export function deleteSnapshot(cluster: string, name: string): void {
   const path = requireSnapshot(cluster, name);
-  onDisk(path, 'written', () => unlinkSync(path));
+  withFileErrors(path, 'written', () => unlinkSync(path));
 }
 
 function requireSnapshot(cluster: string, name: string): string {
   const path = pathOf(cluster, name);
   requireTrusted(cluster);
   requireTrusted(path);
-  if (!isThere(path)) {
+  if (!pathExists(path)) {
     const names = snapshotsOf(cluster).map((snapshot) => snapshot.name);
     throw new ClusterFileError(
       names.length === 0
@@ -99,8 +100,8 @@ function pathOf(cluster: string, name: string): string {
 /** Deletes all snapshots of a deleted cluster, and their folder if it is empty. */
 export function removeSnapshots(cluster: string): void {
   const folder = folderOf(cluster);
-  if (!isThere(folder)) return;
-  onDisk(folder, 'written', () => {
+  if (!pathExists(folder)) return;
+  withFileErrors(folder, 'written', () => {
     for (const { name } of snapshotsOf(cluster)) deleteSnapshot(cluster, name);
     removeDrafts(folder);
     removeEmptyFolder(folder);

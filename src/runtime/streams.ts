@@ -3,25 +3,25 @@ import { IOException } from '../jvm/ioException';
 import { visible } from '../text/visible';
 import { type Incoming, incomingInput, wholeInput } from './incomingInput';
 import { interruptedExitCode, Signals } from './signals';
-import { Pieces } from './wholeText';
+import { ChunkCollector } from './wholeText';
 
 /** Pause between two attempts to write to a full pipe that does not block, ms. */
 const pipeWaitMs = 5;
 /** How often a sleeping command checks whether it should wake up, ms. */
-const lookMs = 20;
-const pause = new Int32Array(new SharedArrayBuffer(4));
+const pollMs = 20;
+const waitBuffer = new Int32Array(new SharedArrayBuffer(4));
 /** Text is written once it has this size, bytes. */
 const chunkBytes = 1 << 16;
 /** The largest size of a UTF-16 code unit in UTF-8, bytes. */
-const mostBytesOfCodeUnit = 3;
+const maxBytesPerUnit = 3;
 
 /** The reader of the output has closed the pipe, so a command that only prints can stop. */
 export class ReaderGone extends Error {}
 
 /**
- * Collects text for the two streams in its order. It writes the text after the command's work, or when there is much of
- * it. If standard output cannot be written, the command continues without it, as on a JVM, so that its work is not left
- * half done.
+ * Collects text for the two streams in the order of writing. It writes the text after the command's work, or when the
+ * buffer is full. If standard output cannot be written, the command continues without it, as on a JVM, so that its work
+ * is not left half done.
  */
 export class Output {
   /** Texts are joined in this buffer, so that memory stays small even for long output. */
@@ -30,7 +30,7 @@ export class Output {
   private stream: 1 | 2 = 1;
   private hasWritten = false;
   private failure: NodeJS.ErrnoException | undefined;
-  private isFailureTold = false;
+  private isFailureReported = false;
 
   /** @param sink receives the bytes in order; default: the process's own streams */
   constructor(private readonly sink: (stream: 1 | 2, bytes: Uint8Array) => void = writeAll) {}
@@ -38,9 +38,9 @@ export class Output {
   write(stream: 1 | 2, text: string | Uint8Array): void {
     if (stream !== this.stream) this.flush();
     this.stream = stream;
-    const most = typeof text === 'string' ? text.length * mostBytesOfCodeUnit : text.length;
-    if (this.size + most > chunkBytes) this.flush();
-    if (most > chunkBytes) this.send(typeof text === 'string' ? Buffer.from(text) : text);
+    const maxBytes = typeof text === 'string' ? text.length * maxBytesPerUnit : text.length;
+    if (this.size + maxBytes > chunkBytes) this.flush();
+    if (maxBytes > chunkBytes) this.send(typeof text === 'string' ? Buffer.from(text) : text);
     else if (typeof text === 'string') this.size += this.chunk.write(text, this.size);
     else {
       this.chunk.set(text, this.size);
@@ -70,12 +70,12 @@ export class Output {
 
   /**
    * Whether standard output could not be written (PrintStream.checkError). The caller reports the error. It is only
-   * known after a write. If no program reads the output at once, the first call writes the text. Otherwise that would
-   * be too early, because a command that is interrupted for its output must be asleep then.
+   * known after a write. If the output is a device without a reader, the first call flushes it. Otherwise it does not
+   * flush: a reader may react with a signal, which the command handles only once it sleeps.
    */
   checkError(): boolean {
-    if (!this.hasWritten && !isLookedAt()) this.flush();
-    if (this.failure) this.isFailureTold = true;
+    if (!this.hasWritten && !mayHaveReader()) this.flush();
+    if (this.failure) this.isFailureReported = true;
     return this.failure !== undefined;
   }
 
@@ -89,32 +89,32 @@ export class Output {
    */
   finish(): string | undefined {
     this.flush();
-    return this.failure === undefined || this.failure.code === 'EPIPE' || this.isFailureTold
+    return this.failure === undefined || this.failure.code === 'EPIPE' || this.isFailureReported
       ? undefined
       : reason(this.failure);
   }
 }
 
 function writeAll(stream: 1 | 2, bytes: Uint8Array): void {
-  let left = bytes;
-  while (left.length > 0) {
+  let rest = bytes;
+  while (rest.length > 0) {
     try {
-      left = left.subarray(writeSync(stream, left));
+      rest = rest.subarray(writeSync(stream, rest));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
-      Atomics.wait(pause, 0, 0, pipeWaitMs);
+      Atomics.wait(waitBuffer, 0, 0, pipeWaitMs);
     }
   }
 }
 
 /**
  * Reads all of standard input. If the shell made the pipe non-blocking, it waits for the writer.
- * @param most bytes
+ * @param maxBytes the size limit
  * @throws IOException for example when it is a folder
  * @throws LimitReached when the input is longer
  */
-export function readInput(most?: number): Uint8Array {
-  const pieces = new Pieces('Standard input', most);
+export function readInput(maxBytes?: number): Uint8Array {
+  const pieces = new ChunkCollector('Standard input', maxBytes);
   const chunk = Buffer.alloc(chunkBytes);
   for (;;) {
     let length = 0;
@@ -123,15 +123,15 @@ export function readInput(most?: number): Uint8Array {
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code === 'EAGAIN') {
-        Atomics.wait(pause, 0, 0, pipeWaitMs);
+        Atomics.wait(waitBuffer, 0, 0, pipeWaitMs);
         continue;
       }
       if (code !== 'EOF') {
-        const before = pieces.whole();
-        throw new IOException(systemWords(code, error), before.subarray(0, before.lastIndexOf('\n') + 1));
+        const before = pieces.toBuffer();
+        throw new IOException(systemMessage(code, error), before.subarray(0, before.lastIndexOf('\n') + 1));
       }
     }
-    if (length === 0) return pieces.whole();
+    if (length === 0) return pieces.toBuffer();
     pieces.add(Buffer.from(chunk.subarray(0, length)));
   }
 }
@@ -146,10 +146,10 @@ export interface Streams {
   /** Whether the stream is a terminal. */
   readonly isTerminal: (stream: 0 | 1) => boolean;
   /**
-   * Sleeps until `isWoken` is true, which is polled, at most for this real time (ms). Returns the exit code if the user
-   * ended the command.
+   * Sleeps until `shouldWake` is true, which is polled, at most for this real time (ms). Returns the exit code if the
+   * user ended the command.
    */
-  readonly sleep: (ms: number, isWoken?: () => boolean) => Promise<number | undefined>;
+  readonly sleep: (ms: number, shouldWake?: () => boolean) => Promise<number | undefined>;
   /** The language of the locale, such as "ko". Undefined if there is none, or if the output must not depend on it. */
   readonly language: string | undefined;
 }
@@ -170,26 +170,26 @@ export const processStreams: Streams = {
   get language() {
     return localeLanguage();
   },
-  sleep: async (ms, isWoken) => {
-    if (!isWoken) {
+  sleep: async (ms, shouldWake) => {
+    if (!shouldWake) {
       await signals.sleep(ms);
       return signals.exitCode;
     }
     const untilMs = performance.now() + ms;
-    for (let leftMs = ms; ; leftMs = untilMs - performance.now()) {
-      await signals.sleep(Math.min(Math.max(0, leftMs), lookMs));
-      if (signals.exitCode !== undefined || isWoken() || leftMs <= lookMs) return signals.exitCode;
+    for (let remainingMs = ms; ; remainingMs = untilMs - performance.now()) {
+      await signals.sleep(Math.min(Math.max(0, remainingMs), pollMs));
+      if (signals.exitCode !== undefined || shouldWake() || remainingMs <= pollMs) return signals.exitCode;
     }
   },
 };
 
 /**
- * The streams of a command that runs inside this process. Its output is collected. Where it would wait for other
+ * The streams of a command that runs inside this process. Its output is collected. If it would wait for other
  * processes, it is interrupted as by Ctrl-C.
  */
-export function gatheringStreams(input: Uint8Array, take: (stream: 1 | 2, text: string) => void): Streams {
+export function capturingStreams(input: Uint8Array, onText: (stream: 1 | 2, text: string) => void): Streams {
   return {
-    output: new Output((stream, bytes) => take(stream, Buffer.from(bytes).toString())),
+    output: new Output((stream, bytes) => onText(stream, Buffer.from(bytes).toString())),
     readInput: () => input,
     takeInput: wholeInput(() => input),
     isTerminal: () => false,
@@ -198,8 +198,8 @@ export function gatheringStreams(input: Uint8Array, take: (stream: 1 | 2, text: 
   };
 }
 
-/** Whether a program may read standard output while it is written. Not so for devices such as /dev/null. */
-function isLookedAt(): boolean {
+/** Whether a program may read standard output while it is written. False for devices such as /dev/null. */
+function mayHaveReader(): boolean {
   return !fstatSync(1).isCharacterDevice() || isTerminal(1);
 }
 
@@ -216,13 +216,13 @@ export function terminalColumns(): number | undefined {
 }
 
 /** The C library's error messages for reading, as a JVM prints them. */
-function systemWords(code: string | undefined, error: unknown): string {
-  const words: Readonly<Record<string, string>> = {
+function systemMessage(code: string | undefined, error: unknown): string {
+  const messages: Readonly<Record<string, string>> = {
     EISDIR: 'Is a directory',
     EIO: 'Input/output error',
     EBADF: 'Bad file descriptor',
   };
-  return words[code ?? ''] ?? reason(error as NodeJS.ErrnoException);
+  return messages[code ?? ''] ?? reason(error as NodeJS.ErrnoException);
 }
 
 /** The message without code and call: "no space left on device" from "ENOSPC: no space left on device, write". */

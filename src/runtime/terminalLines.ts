@@ -11,7 +11,7 @@ export function readTerminalLine(prompt: string): Promise<string | undefined> {
     history: [...history],
     historySize: 1000,
   });
-  lines.on('history', (kept: string[]) => (history = [...kept]));
+  lines.on('history', (entries: string[]) => (history = [...entries]));
   return new Promise((resolve) => {
     lines.once('close', () => resolve(undefined));
     lines.question(prompt, (line) => {
@@ -21,7 +21,7 @@ export function readTerminalLine(prompt: string): Promise<string | undefined> {
   });
 }
 
-/** Waits for a key press on the terminal. */
+/** Waits for a key press. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */
 export function readTerminalKey(): Promise<'on' | 'end'> {
   const { stdin } = process;
   stdin.setRawMode(true);

@@ -14,23 +14,20 @@ export interface Screen {
   takeKeys(): readonly string[];
 }
 
-/**
- * Switches to the terminal's second screen, hides the cursor and disables line wrapping. The other sequence reverts
- * this.
- */
+/** Switches to the terminal's second screen, hides the cursor and disables line wrapping. `leave` reverts this. */
 const enter = '\u001b[?1049h\u001b[?25l\u001b[?7l\u001b[2J';
 const leave = '\u001b[?7h\u001b[?25h\u001b[?1049l';
-/** Terminals that support these sequences show the changes between them at once. Others ignore them. */
-const [together, shown] = ['\u001b[?2026h', '\u001b[?2026l'];
+/** Terminals that support these sequences show the changes between them in one step. Others ignore them. */
+const [beginUpdate, endUpdate] = ['\u001b[?2026h', '\u001b[?2026l'];
 
-/** The process's terminal. It is restored however the command ends. */
+/** The process's terminal. It is restored even if the command fails. */
 export class TerminalScreen implements Screen {
   private lines: readonly string[] = [];
   private keys: string[] = [];
   private isOpen = false;
 
-  /** @param call called at each key press, and when the size has changed */
-  constructor(private readonly call: () => void) {}
+  /** @param onEvent called at each key press, and when the size has changed */
+  constructor(private readonly onEvent: () => void) {}
 
   get columns(): number {
     return process.stdout.columns || 80;
@@ -48,7 +45,7 @@ export class TerminalScreen implements Screen {
     stdout.on('error', this.ignore);
     stdout.on('resize', this.clear);
     emitKeypressEvents(stdin);
-    stdin.on('keypress', this.press);
+    stdin.on('keypress', this.onKeyPress);
     stdin.on('end', this.hangUp);
     stdin.setRawMode(true);
     stdin.resume();
@@ -60,7 +57,7 @@ export class TerminalScreen implements Screen {
     this.isOpen = false;
     const { stdin, stdout } = process;
     process.off('exit', this.close);
-    stdin.off('keypress', this.press);
+    stdin.off('keypress', this.onKeyPress);
     stdin.off('end', this.hangUp);
     stdout.off('resize', this.clear);
     stdout.write(leave);
@@ -79,7 +76,7 @@ export class TerminalScreen implements Screen {
       text += `\u001b[${row + 1};1H${line}${eraseRest}`;
     }
     this.lines = lines;
-    if (text !== '') process.stdout.write(together + text + shown);
+    if (text !== '') process.stdout.write(beginUpdate + text + endUpdate);
   }
 
   takeKeys(): readonly string[] {
@@ -90,16 +87,16 @@ export class TerminalScreen implements Screen {
 
   private readonly hangUp = (): void => void this.keys.push('ctrl-c');
 
-  private readonly press = (typed: string | undefined, { name, ctrl }: Key): void => {
+  private readonly onKeyPress = (typed: string | undefined, { name, ctrl }: Key): void => {
     if (ctrl) this.keys.push(`ctrl-${name}`);
     else if (typed !== undefined && /^[ -~]$/.test(typed)) this.keys.push(typed);
     else if (name !== undefined) this.keys.push(name);
-    this.call();
+    this.onEvent();
   };
 
   private readonly clear = (): void => {
     this.lines = [];
     process.stdout.write('\u001b[2J');
-    this.call();
+    this.onEvent();
   };
 }

@@ -1,11 +1,11 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { folderName } from './clusterPlace';
+import { folderName } from './clusterPaths';
 import { replaceText } from './wholeText';
 
 /** How many clusters are remembered. */
-const rememberedAtMost = 5;
+const maxRecent = 5;
 
 /** The user's folder for kafka-lab (XDG base directory specification). */
 export function userFolder(): string {
@@ -33,7 +33,7 @@ export function rememberCluster(find: () => string | undefined): void {
     const known = recentFolders();
     if (known[0] === folder || folder.includes('\n')) return;
     mkdirSync(userFolder(), { recursive: true });
-    replaceText(listFile(), [folder, ...known.filter((each) => each !== folder)].slice(0, rememberedAtMost).join('\n'));
+    replaceText(listFile(), [folder, ...known.filter((each) => each !== folder)].slice(0, maxRecent).join('\n'));
   } catch {
     // An error does not matter, because the list only helps to find clusters.
   }

@@ -5,44 +5,44 @@ import { LimitReached } from '../jvm/limit';
 const pieceBytes = 1 << 16;
 
 /** The largest text, bytes. A reassignment plan for a million partitions has half this size. */
-const mostBytes = 200_000_000;
+const defaultMaxBytes = 200_000_000;
 
 /** Joins pieces of a text that may have no end, such as a device or pipe. */
-export class Pieces {
+export class ChunkCollector {
   private readonly pieces: Uint8Array[] = [];
   private size = 0;
 
   constructor(
     private readonly name: string,
-    private readonly most = mostBytes,
+    private readonly maxBytes = defaultMaxBytes,
   ) {}
 
   /** @throws LimitReached when the text becomes too long */
   add(piece: Uint8Array): void {
     this.pieces.push(piece);
     this.size += piece.length;
-    if (this.size > this.most) throw new LimitReached(`${this.name} has more than 200 MB, or no end`);
+    if (this.size > this.maxBytes) throw new LimitReached(`${this.name} has more than 200 MB, or no end`);
   }
 
-  whole(): Buffer {
+  toBuffer(): Buffer {
     return Buffer.concat(this.pieces);
   }
 }
 
-/** The text of a file that the user names. @throws LimitReached when it is too long, and the errors of node:fs */
+/** The text of a file that the user specifies. @throws LimitReached when it is too long, and the errors of node:fs */
 export function readText(path: string): string {
   return readBytes(path).toString();
 }
 
-/** The bytes of a file that the user names. @throws LimitReached when it is too long, and the errors of node:fs */
+/** The bytes of a file that the user specifies. @throws LimitReached when it is too long, and the errors of node:fs */
 export function readBytes(path: string): Buffer {
   const file = openSync(path, 'r');
   try {
-    const pieces = new Pieces(path);
+    const pieces = new ChunkCollector(path);
     for (;;) {
       const piece = Buffer.allocUnsafe(pieceBytes);
       const length = readSync(file, piece);
-      if (length === 0) return pieces.whole();
+      if (length === 0) return pieces.toBuffer();
       pieces.add(piece.subarray(0, length));
     }
   } finally {
@@ -51,7 +51,7 @@ export function readBytes(path: string): Buffer {
 }
 
 /** Like `readText`, but undefined if the file can't be read. @throws LimitReached when it is too long */
-export function readTextIfThere(path: string, encoding: 'utf8' | 'latin1' = 'utf8'): string | undefined {
+export function readTextIfReadable(path: string, encoding: 'utf8' | 'latin1' = 'utf8'): string | undefined {
   try {
     return readBytes(path).toString(encoding);
   } catch (error) {

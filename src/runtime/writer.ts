@@ -1,4 +1,4 @@
-import { noteImbalance } from '../cluster/leaderImbalance';
+import { recordImbalance } from '../cluster/leaderImbalance';
 import { dueEvents } from '../due/dueEvents';
 import { Unsettled } from '../due/settle';
 import { isTick } from '../due/ticks';
@@ -10,7 +10,7 @@ import type { Appender, ClusterStore } from '../model/store';
 import { lastInstantMs } from '../model/time';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
-import type { DueWatch } from './runaway';
+import type { EndlessEventsGuard } from './endlessEvents';
 import { SeededChance } from './seededChance';
 
 /** What a command has changed, for the message if a later part of it fails. */
@@ -32,7 +32,7 @@ export class Writer {
 
   constructor(
     store: ClusterStore,
-    private readonly watch: DueWatch,
+    private readonly loopGuard: EndlessEventsGuard,
     private readonly clients: Pick<ReadonlySet<string>, 'has'>,
     /** No event is due before this time, ms; undefined if not known. */
     public quietUntilMs: number | undefined,
@@ -50,7 +50,7 @@ export class Writer {
 
   turn<T>(cause: Cause, action: (turn: Turn) => T): T {
     const { view, appender, chance, emitted } = this;
-    const isAsked = cause.kind === 'command';
+    const isCommand = cause.kind === 'command';
     const laggards = new Set<number>();
     let unsettled = new Unsettled();
     const emit = (record: ClusterRecord, before?: Partition): void => {
@@ -60,14 +60,14 @@ export class Writer {
     };
     const keepBatch: Turn['keepBatch'] = (partition, batch) => {
       appender.keepBatch(partition, batch);
-      if (isAsked && batch.control === 'none' && !isInternalTopic(partition.topic))
+      if (isCommand && batch.control === 'none' && !isInternalTopic(partition.topic))
         this.records += batch.lastOffset - batch.baseOffset + 1;
     };
-    const trial = <R>(tried: () => R): R => {
+    const trial = <R>(trialAction: () => R): R => {
       const before = { records: this.records, chance: chance.toText(), laggards: [...laggards], unsettled };
       unsettled = new Unsettled();
       try {
-        return appender.trial(tried);
+        return appender.trial(trialAction);
       } finally {
         this.records = before.records;
         chance.restore(before.chance);
@@ -93,9 +93,9 @@ export class Writer {
       if (node && isAlive(node) && isHeartbeating(node) && node.catchUpSinceMs === null)
         emit({ type: 'BrokerCatchUpRecord', brokerId: id, sinceMs: view.nowMs });
     }
-    if (this.emitted > 0) noteImbalance(turn);
+    if (this.emitted > 0) recordImbalance(turn);
     appender.finishCause();
-    if (isAsked && this.emitted > emitted) this.requests++;
+    if (isCommand && this.emitted > emitted) this.requests++;
     return result;
   }
 
@@ -119,7 +119,7 @@ export class Writer {
   /** Runs due events until only periodic ones are left, and none of them would elect a leader. */
   settle(): void {
     for (;;) {
-      this.runDue((left) => left.every((event) => event.periodic), lastInstantMs);
+      this.runDue((remaining) => remaining.every((event) => event.periodic), lastInstantMs);
       const next = dueEvents(this.view).find(
         (event) => event.periodic === 'elects' && event.atMs <= lastInstantMs && this.wouldChange(event),
       );
@@ -132,56 +132,56 @@ export class Writer {
   private wouldChange({ atMs, cause, run }: DueEvent): boolean {
     const { nowMs } = this.view;
     this.view.nowMs = Math.max(nowMs, atMs);
-    const tryIt = (turn: Turn) => {
+    const emitsRecords = (turn: Turn) => {
       const before = turn.nextOffset();
       run(turn);
       return turn.nextOffset() > before;
     };
-    const isChange = this.turn(cause, (turn) => turn.trial(() => tryIt(turn)));
+    const isChange = this.turn(cause, (turn) => turn.trial(() => emitsRecords(turn)));
     this.view.nowMs = nowMs;
     return isChange;
   }
 
   /** The heartbeat that replaces a client's timeout, if the client's process runs. */
-  private heardHere({ client }: DueEvent): ((turn: Turn) => void) | undefined {
+  private heartbeatOf({ client }: DueEvent): ((turn: Turn) => void) | undefined {
     return client && this.clients.has(client.id) ? client.heard : undefined;
   }
 
   /**
    * Runs due events up to limitMs, until `isDone` is true for the remaining ones. Returns whether it was.
-   * @throws Runaway when the events do not end
+   * @throws EndlessEventsError when the events do not end
    */
-  private runDue(isDone: (left: readonly DueEvent[]) => boolean, limitMs: number): boolean {
+  private runDue(isDone: (remaining: readonly DueEvent[]) => boolean, limitMs: number): boolean {
     // An event that changed nothing is skipped until something else has changed.
-    const idle = new Set<string>();
-    const happen = (event: DueEvent, run: (turn: Turn) => void): void => {
-      this.watch.see(event, this.view.nowMs, this.view.nodes().length);
+    const noOpCauses = new Set<string>();
+    const runEvent = (event: DueEvent, run: (turn: Turn) => void): void => {
+      this.loopGuard.countEvent(event, this.view.nowMs, this.view.nodes().length);
       const before = this.emitted;
       this.turn(event.cause, run);
-      if (this.emitted === before) idle.add(JSON.stringify(event.cause));
-      else idle.clear();
+      if (this.emitted === before) noOpCauses.add(JSON.stringify(event.cause));
+      else noOpCauses.clear();
     };
     for (;;) {
       const due = dueEvents(this.view);
-      const left = idle.size === 0 ? due : due.filter(({ cause }) => !idle.has(JSON.stringify(cause)));
-      if (isDone(left)) return true;
-      const [event] = left;
+      const remaining = noOpCauses.size === 0 ? due : due.filter(({ cause }) => !noOpCauses.has(JSON.stringify(cause)));
+      if (isDone(remaining)) return true;
+      const [event] = remaining;
       if (!event || event.atMs > limitMs) {
         this.quietUntilMs = event?.atMs ?? Number.POSITIVE_INFINITY;
         return false;
       }
-      const ticks = left.filter(({ atMs, cause }) => atMs === event.atMs && isTick(cause));
+      const ticks = remaining.filter(({ atMs, cause }) => atMs === event.atMs && isTick(cause));
       if (ticks.length > 0) {
         this.view.nowMs = Math.max(this.view.nowMs, event.atMs);
-        for (const tick of ticks) happen(tick, tick.run);
+        for (const tick of ticks) runEvent(tick, tick.run);
         continue;
       }
-      const heard = this.heardHere(event);
+      const heartbeat = this.heartbeatOf(event);
       // The client's heartbeats continue until the next other event, in one step of any length.
-      const other = heard && left.find((each) => !this.heardHere(each));
-      const atMs = heard ? Math.max(event.atMs, Math.min(limitMs, other?.atMs ?? limitMs)) : event.atMs;
+      const other = heartbeat && remaining.find((each) => !this.heartbeatOf(each));
+      const atMs = heartbeat ? Math.max(event.atMs, Math.min(limitMs, other?.atMs ?? limitMs)) : event.atMs;
       this.view.nowMs = Math.max(this.view.nowMs, atMs);
-      happen(event, heard ?? event.run);
+      runEvent(event, heartbeat ?? event.run);
     }
   }
 

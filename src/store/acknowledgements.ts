@@ -3,24 +3,26 @@ import type { AppendRecord } from '../model/records';
 import { history } from './history';
 import type { StateView } from './stateView';
 
-interface Waiting {
+interface WaitingBatch {
   readonly record: AppendRecord;
   readonly timeMs: number;
   /** Brokers that had the batch within the same millisecond. */
   readonly had: Set<number>;
+  /** Brokers that fetched the batch later. */
   readonly fetched: Set<number>;
+  /** Brokers that left the ISR while the batch waited. */
   readonly left: Set<number>;
 }
 
 /** Batches with acks=all that were acknowledged, from this offset of the history on. */
 export function* acknowledgementsSince(view: StateView, firstOffset: number): Iterable<Acknowledgement> {
-  const waiting = new Map<string, Waiting>();
+  const waiting = new Map<string, WaitingBatch>();
   for (const { record, timeMs, cause } of history(view, { firstOffset })) {
     if (!('partitionId' in record)) continue;
-    const place = `${record.topicId}-${record.partitionId}`;
+    const key = `${record.topicId}-${record.partitionId}`;
     if (record.type === 'AppendRecord' && record.acks === -1)
-      waiting.set(place, { record, timeMs, had: new Set([record.leader]), fetched: new Set(), left: new Set() });
-    const batch = waiting.get(place);
+      waiting.set(key, { record, timeMs, had: new Set([record.leader]), fetched: new Set(), left: new Set() });
+    const batch = waiting.get(key);
     if (!batch) continue;
     if (record.type === 'ReplicaLogsRecord' && timeMs === batch.timeMs) {
       for (const { broker, fetchedOffset } of record.logs)
@@ -39,7 +41,7 @@ export function* acknowledgementsSince(view: StateView, firstOffset: number): It
         fetched: [...batch.fetched],
         left: [...batch.left],
       };
-      waiting.delete(place);
+      waiting.delete(key);
     }
   }
 }

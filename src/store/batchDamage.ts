@@ -23,8 +23,8 @@ export function* batchDamage(view: StateView): Iterable<BatchDamage> {
     if (found !== undefined) yield { where, found };
     for (const copy of copies) {
       // A negative count means that the cleaning removed the whole batch.
-      const left = copy.recordCount < 0 ? undefined : damageOf(copy);
-      if (left !== undefined) yield { where, found: `as compaction left it: ${left}` };
+      const copyDamage = copy.recordCount < 0 ? undefined : damageOf(copy);
+      if (copyDamage !== undefined) yield { where, found: `as compaction left it: ${copyDamage}` };
     }
   }
   for (const partition of view.partitionsHoldingRecords())
@@ -65,9 +65,9 @@ function missingRecords(
     'SELECT coalesce(sum(last_offset - base_offset + 1), 0) AS n FROM batch WHERE topic = ? AND partition = ? AND ' +
       'leader_epoch = ? AND base_offset >= ? AND base_offset < ?',
   );
-  let held = 0;
+  let storedCount = 0;
   for (const { epoch, startOffset, endOffset } of epochRanges(log))
-    held += (count.get(topicKey, partition, epoch, startOffset, endOffset) as { n: number }).n;
+    storedCount += (count.get(topicKey, partition, epoch, startOffset, endOffset) as { n: number }).n;
   const firstOffset = log.lineage[0]?.startOffset ?? log.endOffset;
-  return log.endOffset - firstOffset - held;
+  return log.endOffset - firstOffset - storedCount;
 }

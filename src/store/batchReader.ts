@@ -1,21 +1,21 @@
 import type { Partition } from '../model/cluster';
 import type { BatchHeader, ReplicaLog, StoredBatch } from '../model/log';
-import type { BatchPlace, EntryRange, OldestSegment } from '../model/logView';
+import type { BatchPosition, EntryRange, OldestSegment } from '../model/logView';
 import { batchOverheadBytes } from '../protocol/recordBatch';
 import { DisksView } from './disksView';
 import { type BatchRow, batchFromRow } from './rows';
 
-type Place = Pick<Partition, 'topicKey' | 'partition'>;
+type PartitionKey = Pick<Partition, 'topicKey' | 'partition'>;
 
-/** How many batch positions are read at once. The first reads are small, because many readers need no more. */
-const placesAtOnce = [4, 32, 256] as const;
+/** How many batch positions each query reads. The first reads are small, because many readers need no more. */
+const pageSizes = [4, 32, 256] as const;
 
 const smallBatchBytes = 32_768;
-const smallBatchesAtOnce = 16;
+const smallBatchPageSize = 16;
 
 /** Columns that a cleaning may change, in the tables of batches (b) and of cleanings (c). */
-const changed = ['base_timestamp_ms', 'max_timestamp_ms', 'bytes', 'checksum', 'records'] as const;
-const unchanged =
+const cleanableColumns = ['base_timestamp_ms', 'max_timestamp_ms', 'bytes', 'checksum', 'records'] as const;
+const fixedColumns =
   'b.leader_epoch, b.base_offset, b.last_offset, b.producer_id, b.producer_epoch, b.base_sequence, b.transactional, ' +
   'b.control, b.acks, b.compression, b.segment, b.position';
 const headerColumns =
@@ -41,24 +41,24 @@ export class BatchReader extends DisksView {
       (first.get(topicKey, partition, epoch, startOffset, startOffset) as { base_offset: number } | undefined)
         ?.base_offset ?? startOffset;
     for (let limit = 1; ; ) {
-      const rows = this.next(range, changed, limit)(from, endOffset) as BatchRow[];
+      const rows = this.next(range, cleanableColumns, limit)(from, endOffset) as BatchRow[];
       const batches = rows.map(batchFromRow);
       yield* batches;
       if (batches.length < limit) return;
       const { baseOffset, lastOffset, records } = batches.at(-1)!;
       // In a damaged file a batch may end before it starts.
       from = Math.max(baseOffset, lastOffset) + 1;
-      limit = records.length > smallBatchBytes ? 1 : smallBatchesAtOnce;
+      limit = records.length > smallBatchBytes ? 1 : smallBatchPageSize;
     }
   }
 
   /** See LogView.batchPlaces. */
-  *batchPlaces(range: EntryRange): Iterable<BatchPlace> {
+  *batchPlaces(range: EntryRange): Iterable<BatchPosition> {
     let from = range.startOffset;
     for (let page = 0; ; page++) {
-      const limit = placesAtOnce[Math.min(page, placesAtOnce.length - 1)]!;
-      const rows = this.next(range, ['max_timestamp_ms', 'bytes'], limit)(from, range.endOffset) as PlaceRow[];
-      yield* rows.map(placeFromRow);
+      const limit = pageSizes[Math.min(page, pageSizes.length - 1)]!;
+      const rows = this.next(range, ['max_timestamp_ms', 'bytes'], limit)(from, range.endOffset) as PositionRow[];
+      yield* rows.map(positionFromRow);
       if (rows.length < limit) return;
       from = rows.at(-1)!.base_offset + 1;
     }
@@ -68,32 +68,32 @@ export class BatchReader extends DisksView {
   batchPlaceAt(
     edge: 'first' | 'last',
     { topicKey, partition, epoch, startOffset, endOffset }: EntryRange,
-  ): BatchPlace | undefined {
+  ): BatchPosition | undefined {
     const row = this.sql(
       `SELECT base_offset, last_offset, max_timestamp_ms, bytes, segment, position FROM batch b WHERE ${inRange} ` +
         `ORDER BY base_offset ${edge === 'last' ? 'DESC' : ''} LIMIT 1`,
-    ).get(topicKey, partition, epoch, startOffset, endOffset) as PlaceRow | undefined;
-    return row && placeFromRow(row);
+    ).get(topicKey, partition, epoch, startOffset, endOffset) as PositionRow | undefined;
+    return row && positionFromRow(row);
   }
 
   /** See LogView.bytesOf. */
   bytesOf(range: EntryRange): number {
     const { topicKey, partition, epoch, startOffset, endOffset, cleaning } = range;
-    const bound = [topicKey, partition, epoch, startOffset, endOffset];
+    const parameters = [topicKey, partition, epoch, startOffset, endOffset];
     const row =
       cleaning === undefined
         ? this.sql(
             `SELECT coalesce(sum(b.bytes + ${batchOverheadBytes}), 0) AS bytes FROM batch b WHERE ${inRange}`,
-          ).get(bound)
+          ).get(parameters)
         : this.sql(
             `SELECT coalesce(sum(coalesce(c.bytes, b.bytes) + ${batchOverheadBytes}), 0) AS bytes FROM batch b ` +
               `${latestCleaning} WHERE ${inRange} AND coalesce(c.record_count, 0) >= 0`,
-          ).get(cleaning, ...bound);
+          ).get(cleaning, ...parameters);
     return (row as { bytes: number }).bytes;
   }
 
   /** See LogView.oldestSegment. */
-  oldestSegment({ topicKey, partition }: Place, { firstSegment, endOffset }: ReplicaLog): OldestSegment {
+  oldestSegment({ topicKey, partition }: PartitionKey, { firstSegment, endOffset }: ReplicaLog): OldestSegment {
     // A follower's log may begin in the middle of a segment.
     const { base } = this.sql(
       'SELECT max(segment) AS base FROM batch WHERE topic = ? AND partition = ? AND segment <= ?',
@@ -108,7 +108,7 @@ export class BatchReader extends DisksView {
   }
 
   /** See LogView.lastCleaning. */
-  lastCleaning({ topicKey, partition }: Place): number {
+  lastCleaning({ topicKey, partition }: PartitionKey): number {
     const row = this.sql(
       'SELECT coalesce(max(cleaning), -1) AS cleaning FROM cleaned_batch WHERE topic = ? AND partition = ?',
     ).get(topicKey, partition);
@@ -116,7 +116,7 @@ export class BatchReader extends DisksView {
   }
 
   /** See LogView.producerBatches. */
-  producerBatches({ topicKey, partition }: Place, producerId: number, limit: number): readonly StoredBatch[] {
+  producerBatches({ topicKey, partition }: PartitionKey, producerId: number, limit: number): readonly StoredBatch[] {
     const rows = this.sql(
       `SELECT ${headerColumns}, compression, checksum, segment, position,
            CASE control WHEN 'none' THEN NULL ELSE records END AS records
@@ -127,7 +127,7 @@ export class BatchReader extends DisksView {
   }
 
   /** See LogView.transactionalBatches. */
-  transactionalBatches({ topicKey, partition }: Place): readonly BatchHeader[] {
+  transactionalBatches({ topicKey, partition }: PartitionKey): readonly BatchHeader[] {
     const rows = this.sql(
       `SELECT ${headerColumns} FROM batch WHERE topic = ? AND partition = ? AND transactional = 1 ORDER BY base_offset`,
     ).all(topicKey, partition) as BatchRow[];
@@ -135,7 +135,7 @@ export class BatchReader extends DisksView {
   }
 
   /** See LogView.writeTimeMs. */
-  writeTimeMs({ topicKey, partition }: Place, { leaderEpoch, baseOffset }: BatchHeader): number {
+  writeTimeMs({ topicKey, partition }: PartitionKey, { leaderEpoch, baseOffset }: BatchHeader): number {
     const row = this.sql(
       `SELECT r.time_ms AS ms FROM batch b JOIN record r ON r.offset = b.record WHERE ${inRange}`,
     ).get(topicKey, partition, leaderEpoch, baseOffset, baseOffset + 1) as { ms: number } | undefined;
@@ -143,7 +143,7 @@ export class BatchReader extends DisksView {
   }
 
   /** See LogView.producerIds. */
-  producerIds({ topicKey, partition }: Place): readonly number[] {
+  producerIds({ topicKey, partition }: PartitionKey): readonly number[] {
     const rows = this.sql(
       'SELECT DISTINCT producer_id AS id FROM batch WHERE topic = ? AND partition = ? AND producer_id >= 0 ORDER ' +
         'BY producer_id',
@@ -158,13 +158,13 @@ export class BatchReader extends DisksView {
     limit: number,
   ): (from: number, endOffset: number) => unknown[] {
     if (cleaning === undefined) {
-      const select = [unchanged, ...columns.map((name) => `b.${name}`)].join();
+      const select = [fixedColumns, ...columns.map((name) => `b.${name}`)].join();
       const statement = this.sql(
         `SELECT ${select} FROM batch b WHERE ${inRange} ORDER BY b.base_offset LIMIT ${limit}`,
       );
       return (from, endOffset) => statement.all(topicKey, partition, epoch, from, endOffset);
     }
-    const select = [unchanged, 'c.record_count, c.delete_horizon_ms', ...columns.map(latest)].join();
+    const select = [fixedColumns, 'c.record_count, c.delete_horizon_ms', ...columns.map(latestValueSql)].join();
     const statement = this.sql(
       `SELECT ${select} FROM batch b ${latestCleaning} WHERE ${inRange} AND coalesce(c.record_count, 0) >= 0 ` +
         `ORDER BY b.base_offset LIMIT ${limit}`,
@@ -173,11 +173,11 @@ export class BatchReader extends DisksView {
   }
 }
 
-function latest(column: string): string {
+function latestValueSql(column: string): string {
   return `coalesce(c.${column}, b.${column}) AS ${column}`;
 }
 
-interface PlaceRow {
+interface PositionRow {
   readonly base_offset: number;
   readonly last_offset: number;
   readonly max_timestamp_ms: number;
@@ -186,7 +186,7 @@ interface PlaceRow {
   readonly position: number;
 }
 
-function placeFromRow(row: PlaceRow): BatchPlace {
+function positionFromRow(row: PositionRow): BatchPosition {
   return {
     baseOffset: row.base_offset,
     lastOffset: row.last_offset,

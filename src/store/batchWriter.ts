@@ -2,7 +2,7 @@ import type { CleanedBatch, StoredBatch } from '../model/log';
 import { appendTimeFlag } from '../protocol/recordBatch';
 import type { Statements } from './connection';
 
-interface Place {
+interface PartitionKey {
   readonly topicKey: number;
   readonly partition: number;
 }
@@ -11,9 +11,9 @@ interface Place {
  * Stores the batch of an AppendRecord.
  * @param recordOffset the offset of that record, which is the next one in the history
  */
-export function keepBatch(
+export function insertBatch(
   file: Statements,
-  { topicKey, partition }: Place,
+  { topicKey, partition }: PartitionKey,
   batch: StoredBatch,
   recordOffset: number,
 ): void {
@@ -47,9 +47,9 @@ export function keepBatch(
 }
 
 /** Stores the cleaned form of a batch. The cleaning must be the next record of the history. */
-export function keepCleanedBatch(
+export function insertCleanedBatch(
   file: Statements,
-  { topicKey, partition }: Place,
+  { topicKey, partition }: PartitionKey,
   batch: CleanedBatch,
   cleaning: number,
 ): void {

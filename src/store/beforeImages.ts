@@ -1,16 +1,16 @@
 import type { Statement } from 'better-sqlite3';
 import type { Partition } from '../model/cluster';
 import { type ClusterRecord, type PartitionChangeRecord, type RecordReaders, readRecord } from '../model/records';
-import { dirsLost, inDir } from './disksView';
+import { inDir, lostDirs } from './disksView';
 import { type RowImage, type Value, whereKey } from './images';
 import { lastProducerIdOf } from './producerRows';
 import { idsFromText } from './rows';
 import type { StateView } from './stateView';
 
 /** How many images are joined into one text. */
-const packedAtOnce = 1000;
+const imagesPerText = 1000;
 
-/** Collects the old rows of tables before records change them, so that undo can restore them (see PutBack). */
+/** Collects the old rows of tables before records change them, so that undo can restore them (see RowRestorer). */
 export class BeforeImages {
   private images: string[] = [];
   /** Joined texts. A hundred thousand separate strings would slow down the garbage collector. */
@@ -20,10 +20,10 @@ export class BeforeImages {
   constructor(private readonly view: StateView) {}
 
   /**
-   * Keeps the rows that a record will change. Call it before the record is applied.
+   * Saves the rows that a record will change. Call it before the record is applied.
    * @param before the partition that a PartitionChangeRecord changes; without it, its row is read
    */
-  note(record: ClusterRecord, before?: Partition): void {
+  saveRowsOf(record: ClusterRecord, before?: Partition): void {
     readRecord(this.readers, record, before);
   }
 
@@ -31,20 +31,20 @@ export class BeforeImages {
     return this.images.length === 0 && this.packed.length === 0;
   }
 
-  /** The current position, for `cutTo`. */
+  /** The current position, for `rollBackTo`. */
   mark(): number {
     this.pack();
     return this.packed.length;
   }
 
   /** Drops the images after a mark, because their changes were rolled back. */
-  cutTo(mark: number): void {
+  rollBackTo(mark: number): void {
     this.images = [];
     this.packed.length = mark;
   }
 
-  /** Returns all images as text and starts again. */
-  take(): string {
+  /** Returns all images as text and clears them. */
+  drain(): string {
     this.pack();
     const text = `[${this.packed.join(',\n')}]`;
     this.packed = [];
@@ -70,9 +70,9 @@ export class BeforeImages {
     ControllerFencedRecord: 'nothing',
     ConsumerRedirectRecord: 'nothing',
     ClearElrRecord: ({ topicName }) => {
-      const changed = "elr || last_known_elr <> ''";
-      if (topicName === '') this.rows('partition', changed);
-      else this.rows('partition', `${changed} AND topic = (SELECT key FROM topic WHERE name = ?)`, topicName);
+      const hasElr = "elr || last_known_elr <> ''";
+      if (topicName === '') this.rows('partition', hasElr);
+      else this.rows('partition', `${hasElr} AND topic = (SELECT key FROM topic WHERE name = ?)`, topicName);
     },
     FeatureLevelRecord: ({ name }) => this.row('feature', name),
     TopicRecord: () => {
@@ -85,14 +85,14 @@ export class BeforeImages {
     RemoveTopicRecord: ({ topicId, name }) => {
       const topic = this.topicKey(topicId);
       this.rows('config', "type = 'topic' AND resource = ?", name);
-      // PutBack reverses the order, so this one is restored last.
-      this.keep(`["placed",${topic}]`);
+      // RowRestorer reverses the order, so this one is restored last.
+      this.push(`["placed",${topic}]`);
       for (const table of ['replica_dir', 'log', 'acknowledged', 'refused', 'partition'])
         this.rows(table, 'topic = ?', topic);
       this.row('topic', topic);
     },
     PartitionRecord: ({ topicId, partitionId, replicas }) => {
-      this.keep(`["added",${this.topicKey(topicId)},${partitionId},"${replicas.join()}"]`);
+      this.push(`["added",${this.topicKey(topicId)},${partitionId},"${replicas.join()}"]`);
     },
     PartitionChangeRecord: (record, before) => {
       const { partitionId, replicas } = record;
@@ -131,7 +131,7 @@ export class BeforeImages {
       if (dir === undefined) this.rows('log', 'broker = ?', brokerId);
       else this.rows('log', inDir, brokerId, dir);
       this.rows('replica_dir', 'broker = ? AND dir = coalesce(?, dir)', brokerId, dir ?? null);
-      for (const path of dirsLost(this.view.node(brokerId)!, dir)) this.row('formatted_dir', path);
+      for (const path of lostDirs(this.view.node(brokerId)!, dir)) this.row('formatted_dir', path);
       this.row('node', brokerId);
     },
     FaultRecord: ({ kind, target }) => this.row('fault', kind, target),
@@ -150,7 +150,7 @@ export class BeforeImages {
     RemoveAccessControlEntryRecord: ({ id }) => this.row('acl', id),
   };
 
-  /** The old values of the columns that a change sets. Reads nothing, as there may be a hundred thousand. */
+  /** The old values of the columns that a change sets. It runs no query, because a turn may have 100,000 changes. */
   private partition(record: PartitionChangeRecord, topic: number, before: Partition): void {
     let letters = '';
     let values = '';
@@ -183,7 +183,7 @@ export class BeforeImages {
       values += `,${Number(before.recovering)}`;
     }
     const { leaderEpoch, partitionEpoch, controllerEpoch } = before;
-    this.keep(
+    this.push(
       `["p",${topic},${record.partitionId},"${letters}",${leaderEpoch},${partitionEpoch},${controllerEpoch}${values}]`,
     );
   }
@@ -198,29 +198,29 @@ export class BeforeImages {
     this.rows('replica_dir', 'topic = ? AND partition = ?', topic, partition);
   }
 
-  /** The row with this key, or a note that there is none. */
+  /** Saves the row with this key, or a marker if there is none. */
   private row(table: string, ...key: Value[]): void {
     const row = this.select(table, whereKey(table)).get(key) as Value[] | undefined;
     if (row) this.add('row', table, ...row);
     else this.add('none', table, ...key);
   }
 
-  /** All rows that meet a condition. */
-  private rows(table: string, condition: string, ...bound: Value[]): void {
-    for (const row of this.select(table, condition).all(bound) as Value[][]) this.add('row', table, ...row);
+  /** Saves all rows that meet a condition. */
+  private rows(table: string, condition: string, ...parameters: Value[]): void {
+    for (const row of this.select(table, condition).all(parameters) as Value[][]) this.add('row', table, ...row);
   }
 
-  /** A statement of its own, because it returns rows without column names. */
+  /** Uses a separate prepared statement, because `raw` makes it return rows without column names. */
   private select(table: string, condition: string): Statement {
     return this.view.sql(`SELECT * FROM ${table} AS image WHERE ${condition}`).raw();
   }
 
   private add(...image: RowImage): void {
-    this.keep(JSON.stringify(image));
+    this.push(JSON.stringify(image));
   }
 
-  private keep(text: string): void {
-    if (this.images.push(text) === packedAtOnce) this.pack();
+  private push(text: string): void {
+    if (this.images.push(text) === imagesPerText) this.pack();
   }
 
   private pack(): void {
@@ -239,10 +239,10 @@ export class BeforeImages {
 }
 
 /** Texts of lists that were converted before. Even a big cluster has few different lists. */
-const knownTexts = new WeakMap<readonly number[], string>();
+const textCache = new WeakMap<readonly number[], string>();
 
 function textOf(ids: readonly number[]): string {
-  let text = knownTexts.get(ids);
-  if (text === undefined) knownTexts.set(ids, (text = ids.join()));
+  let text = textCache.get(ids);
+  if (text === undefined) textCache.set(ids, (text = ids.join()));
   return text;
 }

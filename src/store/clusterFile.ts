@@ -1,5 +1,5 @@
 import { closeSync, lstatSync, openSync, readSync, statSync } from 'node:fs';
-import { ClusterFileError, onDisk } from './fileErrors';
+import { ClusterFileError, withFileErrors } from './fileErrors';
 import { applicationId } from './schema';
 
 /** Position of the application id in a SQLite file. */
@@ -14,14 +14,14 @@ const sqliteMagic = 'SQLite format 3\0';
  * @throws ClusterFileError when the file is missing, not readable, or not a cluster's file
  */
 export function requireCluster(path: string): void {
-  onDisk(path, 'read', () => {
+  withFileErrors(path, 'read', () => {
     const stats = statSync(path);
     if (!stats.isFile())
       throw new ClusterFileError(
         `${path} is ${stats.isDirectory() ? 'a folder' : 'no ordinary file'}, not the file of a cluster. Move it ` +
           `away, then: kafka-lab init`,
       );
-    if (!isClusters(path))
+    if (!isClusterFile(path))
       throw new ClusterFileError(
         `${path} is not a cluster of kafka-lab, or too damaged to tell. Move it away, then: kafka-lab init`,
       );
@@ -41,8 +41,8 @@ export function requireOwnFile(path: string): void {
 }
 
 /** Whether the file starts like a cluster's file. */
-export function isClusters(path: string): boolean {
-  return applicationIdIn(beginning(path, headerBytes)) === applicationId;
+export function isClusterFile(path: string): boolean {
+  return applicationIdIn(firstBytes(path, headerBytes)) === applicationId;
 }
 
 /** The application id in a SQLite header; undefined if it is no SQLite file. */
@@ -57,14 +57,14 @@ export function versionIn(header: Buffer): number {
 }
 
 /** The first bytes of SQLite's journals. An unused journal may be empty or full of zeros. */
-const journals: Readonly<Record<string, RegExp>> = {
+const journalHeaders: Readonly<Record<string, RegExp>> = {
   '-wal': /^(?:\x37\x7f\x06[\x82\x83]|\0*$)/,
   '-shm': /^(?:\x18\xe2\x2d\0|\0\x2d\xe2\x18|\0*$)/,
   '-journal': /^(?:\xd9\xd5\x05\xf9|\0*$)/,
 };
 
 /** The suffixes of SQLite's journals, which follow the name of the database file. */
-export const journalSuffixes = Object.keys(journals);
+export const journalSuffixes = Object.keys(journalHeaders);
 
 /**
  * The paths of SQLite's journals for a cluster's file. SQLite would apply them to any file at that path. Remove them
@@ -72,7 +72,7 @@ export const journalSuffixes = Object.keys(journals);
  * @throws ClusterFileError when a file with such a name is not a journal
  */
 export function journalsOf(path: string): readonly string[] {
-  const found = Object.entries(journals).filter(([suffix]) => isThere(path + suffix));
+  const found = Object.entries(journalHeaders).filter(([suffix]) => pathExists(path + suffix));
   for (const [suffix] of found)
     if (!lstatSync(path + suffix).isFile() || !isJournal(path + suffix))
       throw new ClusterFileError(
@@ -81,29 +81,29 @@ export function journalsOf(path: string): readonly string[] {
   return found.map(([suffix]) => path + suffix);
 }
 
-/** Whether a file starts like the SQLite journal that its suffix names. */
+/** Whether a file starts like a SQLite journal with its suffix. */
 export function isJournal(path: string): boolean {
-  const start = journals[path.slice(path.lastIndexOf('-'))];
-  return start?.test(beginning(path, 4).toString('latin1')) === true;
+  const start = journalHeaders[path.slice(path.lastIndexOf('-'))];
+  return start?.test(firstBytes(path, 4).toString('latin1')) === true;
 }
 
 /** Whether the path exists, even as a broken symbolic link. */
-export function isThere(path: string): boolean {
+export function pathExists(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false }) !== undefined;
 }
 
-/** The first bytes of a file; see beginningOf. */
-export function beginning(path: string, length: number): Buffer {
+/** The first bytes of a file; see firstBytesOf. */
+export function firstBytes(path: string, length: number): Buffer {
   const file = openSync(path, 'r');
   try {
-    return beginningOf(file, length);
+    return firstBytesOf(file, length);
   } finally {
     closeSync(file);
   }
 }
 
 /** The first bytes of an open file, or all of them if it is shorter. */
-export function beginningOf(file: number, length: number): Buffer {
+export function firstBytesOf(file: number, length: number): Buffer {
   const bytes = Buffer.alloc(length);
   return bytes.subarray(0, readSync(file, bytes, 0, length, 0));
 }

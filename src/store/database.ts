@@ -6,10 +6,10 @@ import {
   DamagedFileError,
   damaged,
   guarded,
-  onDisk,
   openElsewhere,
-  PassingFileError,
   replacedJustNow,
+  TransientFileError,
+  withFileErrors,
 } from './fileErrors';
 import { migrate } from './migrations';
 import { schemaVersion } from './schema';
@@ -17,10 +17,10 @@ import { schemaVersion } from './schema';
 /** How long a command waits for another command's transaction, ms. */
 const busyTimeoutMs = 60_000;
 /** How long a command waits for exclusive use of a file, and the pause between two attempts, ms. */
-const patienceMs = 10_000;
+const lockTimeoutMs = 10_000;
 const retryMs = 20;
 /** How often the file may be replaced while a command tries to open it. */
-const mostReplacements = 10;
+const maxReplacements = 10;
 
 /**
  * Opens a cluster's file (see requireCluster), and migrates it if its layout is older.
@@ -29,25 +29,25 @@ const mostReplacements = 10;
 export function openDatabase(path: string): Connection {
   return guarded(path, () => {
     for (let attempt = 1; ; attempt++) {
-      const file = fileAt(path);
+      const file = fileIdAt(path);
       const db = new Database(path, { fileMustExist: true, timeout: busyTimeoutMs });
-      let hasLog: boolean;
+      let usesWal: boolean;
       try {
         requireVersion(path, db.pragma('user_version', { simple: true }) as number);
-        hasLog = db.pragma('journal_mode', { simple: true }) === 'wal';
-        // This connection has read the file, so it holds a lock. Until it closes, the path keeps leading to this file.
-        if (fileAt(path) === file && (hasLog || attempt > 1)) {
+        usesWal = db.pragma('journal_mode', { simple: true }) === 'wal';
+        // This connection has read the file, so it holds a lock. Until it closes, no process can replace the file.
+        if (fileIdAt(path) === file && (usesWal || attempt > 1)) {
           tune(db);
           migrate(db);
           return db;
         }
-        if (attempt === mostReplacements) throw replacedJustNow(path);
+        if (attempt === maxReplacements) throw replacedJustNow(path);
       } catch (error) {
         db.close();
         throw error;
       }
       db.close();
-      if (!hasLog) returnToWal(path);
+      if (!usesWal) returnToWal(path);
     }
   });
 }
@@ -72,21 +72,25 @@ function requireVersion(path: string, version: number): void {
  * @param waitMs how long to wait for processes that have it open
  * @throws ClusterFileError when it is in use for too long, or not writable
  */
-export function holdAlone(path: string, action: (db: Connection | undefined) => void, waitMs = patienceMs): void {
-  onDisk(path, 'written', () => accessSync(path, constants.W_OK));
+export function withExclusiveLock(
+  path: string,
+  action: (db: Connection | undefined) => void,
+  waitMs = lockTimeoutMs,
+): void {
+  withFileErrors(path, 'written', () => accessSync(path, constants.W_OK));
   for (let waitedMs = 0; ; waitedMs += retryMs) {
     try {
-      tryAlone(path, action);
+      tryExclusiveLock(path, action);
       return;
     } catch (error) {
-      if (waitedMs >= waitMs || !(error instanceof PassingFileError)) throw error;
+      if (waitedMs >= waitMs || !(error instanceof TransientFileError)) throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryMs);
     }
   }
 }
 
-function tryAlone(path: string, action: (db: Connection | undefined) => void): void {
-  const file = fileAt(path);
+function tryExclusiveLock(path: string, action: (db: Connection | undefined) => void): void {
+  const file = fileIdAt(path);
   const db = new Database(path, { fileMustExist: true, timeout: 0 });
   try {
     try {
@@ -95,12 +99,12 @@ function tryAlone(path: string, action: (db: Connection | undefined) => void): v
         db.exec('PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT');
       });
     } catch (error) {
-      if (error instanceof PassingFileError) throw openElsewhere(path);
+      if (error instanceof TransientFileError) throw openElsewhere(path);
       if (!(error instanceof DamagedFileError)) throw error;
       action(undefined);
       return;
     }
-    if (fileAt(path) !== file) throw replacedJustNow(path);
+    if (fileIdAt(path) !== file) throw replacedJustNow(path);
     guarded(path, () => action(db));
   } finally {
     db.close();
@@ -113,7 +117,7 @@ function tryAlone(path: string, action: (db: Connection | undefined) => void): v
  */
 function returnToWal(path: string): void {
   try {
-    holdAlone(path, (db) => db?.pragma('journal_mode = WAL'), 0);
+    withExclusiveLock(path, (db) => db?.pragma('journal_mode = WAL'), 0);
   } catch (error) {
     // Another process uses the file, or it is read-only. It works in this mode too.
     if (!(error instanceof ClusterFileError)) throw error;
@@ -125,9 +129,9 @@ export function mergeJournal(db: Connection): void {
   db.pragma('wal_checkpoint(TRUNCATE)');
 }
 
-/** Identifies the file that a path leads to, so that a replacement is noticed. */
-function fileAt(path: string): string {
-  const { dev, ino } = onDisk(path, 'read', () => statSync(path));
+/** Identifies the file at a path, so that a replacement is noticed. */
+function fileIdAt(path: string): string {
+  const { dev, ino } = withFileErrors(path, 'read', () => statSync(path));
   return `${dev}:${ino}`;
 }
 
@@ -139,7 +143,7 @@ const readCacheKiB = 8192;
 const writeCacheKiB = 65_536;
 
 /** Enlarges the page cache for a change to a big cluster. */
-export function widenCache(db: Connection): void {
+export function enlargeCache(db: Connection): void {
   db.pragma(`cache_size = -${writeCacheKiB}`);
 }
 

@@ -1,7 +1,7 @@
 import type { ClusterNode, Partition } from '../model/cluster';
-import { type Cut, type Delay, type FaultKind, type FaultOf, type LastingFault, typedFault } from '../model/faults';
+import { type ActiveFault, type Cut, type Delay, type FaultKind, type FaultOf, typedFault } from '../model/faults';
 import { allDirsOf } from '../model/logDirs';
-import { type CopiedLog, dirTarget, type FutureReplica, type ReplicaPlace } from '../model/replicaDirs';
+import { type CopyProgress, dirTarget, type FutureReplica, type ReplicaLocation } from '../model/replicaDirs';
 import type { FormattedDir, QuorumVoter } from '../model/storage';
 import { cutOf } from '../model/wrongAddresses';
 import { TopicsView } from './topicsView';
@@ -16,14 +16,14 @@ export class DisksView extends TopicsView {
     voters: readonly QuorumVoter[] | null | undefined;
   } = { failed: undefined, cuts: undefined, delays: undefined, voters: undefined };
 
-  override forget(): void {
-    super.forget();
+  override clearCache(): void {
+    super.clearCache();
     this.disks.voters = undefined;
-    this.forgetFaults();
+    this.invalidateFaults();
   }
 
-  /** A fault began or ended. */
-  forgetFaults(): void {
+  /** Clears the cached faults. Call it when a fault begins or ends. */
+  invalidateFaults(): void {
     this.disks.failed = undefined;
     this.disks.cuts = undefined;
     this.disks.delays = undefined;
@@ -39,7 +39,7 @@ export class DisksView extends TopicsView {
 
   private readFaults<Kind extends FaultKind>(kind: Kind): readonly (FaultOf<Kind> & { readonly sinceMs: number })[] {
     const rows = this.sql('SELECT kind, target, since_ms AS sinceMs FROM fault WHERE kind = ?').all(kind);
-    return (rows as LastingFault[]).map((fault) => ({
+    return (rows as ActiveFault[]).map((fault) => ({
       ...(typedFault(fault) as FaultOf<Kind>),
       sinceMs: fault.sinceMs,
     }));
@@ -71,7 +71,7 @@ export class DisksView extends TopicsView {
     return new Map(rows.raw().all(brokerId) as [string, number][]);
   }
 
-  replicaPlaces(brokerId: number, topicId?: string): readonly ReplicaPlace[] {
+  replicaPlaces(brokerId: number, topicId?: string): readonly ReplicaLocation[] {
     const rows = this.sql(
       `SELECT t.topic_id AS topicId, t.name AS topic, r.partition, d.dir, p.leader FROM replica r
          JOIN topic t ON t.key = r.topic
@@ -79,15 +79,15 @@ export class DisksView extends TopicsView {
          LEFT JOIN replica_dir d ON d.topic = r.topic AND d.partition = r.partition AND d.broker = r.broker
        WHERE r.broker = ? ${topicId === undefined ? '' : 'AND t.topic_id = ?'} ORDER BY r.topic, r.partition`,
     );
-    return rows.all(brokerId, ...(topicId === undefined ? [] : [topicId])) as ReplicaPlace[];
+    return rows.all(brokerId, ...(topicId === undefined ? [] : [topicId])) as ReplicaLocation[];
   }
 
   futureReplicas(): readonly FutureReplica[] {
     const rows = this.sql(
       `SELECT d.broker AS brokerId, t.topic_id AS topicId, t.name AS topic, d.partition, d.future FROM replica_dir d
          JOIN topic t ON t.key = d.topic WHERE d.future IS NOT NULL ORDER BY d.broker, t.name, d.partition`,
-    ).all() as (Omit<FutureReplica, keyof Future> & { readonly future: string })[];
-    return rows.map(({ future, ...place }) => ({ ...place, ...(JSON.parse(future) as Future) }));
+    ).all() as (Omit<FutureReplica, keyof FutureColumn> & { readonly future: string })[];
+    return rows.map(({ future, ...place }) => ({ ...place, ...(JSON.parse(future) as FutureColumn) }));
   }
 
   formattedDir(path: string): FormattedDir | null | undefined {
@@ -116,12 +116,12 @@ export class DisksView extends TopicsView {
 export const inDir = `broker = ? AND (topic, partition, broker, ?) IN
   (SELECT topic, partition, broker, dir FROM replica_dir)`;
 
-/** The directories that a LogDirsLostRecord of a node means: all of them, or one. */
-export function dirsLost(node: ClusterNode, dir: string | undefined): readonly string[] {
+/** The directories that a node loses with a LogDirsLostRecord: all of them, or one. */
+export function lostDirs(node: ClusterNode, dir: string | undefined): readonly string[] {
   return dir === undefined ? allDirsOf(node) : [dir];
 }
 
 /** The columns of table `replica_dir` that describe a copy. */
-type Future = CopiedLog & Pick<FutureReplica, 'dir'>;
+type FutureColumn = CopyProgress & Pick<FutureReplica, 'dir'>;
 
 const none: ReadonlySet<string> = new Set();

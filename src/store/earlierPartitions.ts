@@ -12,31 +12,31 @@ export class EarlierPartitions {
     private readonly flush: () => void,
   ) {}
 
-  forget(): void {
+  clearCache(): void {
     this.topics.clear();
   }
 
   /** A partition as it was at this cluster time (ms); undefined if it did not exist yet. */
-  partition(present: Partition, timeMs: number): Partition | undefined {
-    const earlier = this.topic(present.topicId, timeMs).get(present.partition);
-    return earlier && { ...present, ...earlier };
+  partition(current: Partition, timeMs: number): Partition | undefined {
+    const earlier = this.topic(current.topicId, timeMs).get(current.partition);
+    return earlier && { ...current, ...earlier };
   }
 
   private topic(topicId: string, timeMs: number): ReadonlyMap<number, Partial<Partition>> {
     const key = `${topicId} ${timeMs}`;
-    const known = this.topics.get(key);
-    if (known) return known;
+    const cached = this.topics.get(key);
+    if (cached) return cached;
     this.flush();
     const rows = this.file.sql(
       `SELECT data FROM record WHERE type IN ('PartitionRecord', 'PartitionChangeRecord') AND time_ms <= ?
          AND instr(data, ?) ORDER BY offset`,
     );
-    const found = new Map<number, Partial<Partition>>();
+    const states = new Map<number, Partial<Partition>>();
     for (const data of rows.pluck().all(timeMs, topicId) as string[]) {
       const { partitionId, ...changed } = JSON.parse(data) as PartitionRecord | PartitionChangeRecord;
       const { leader, isr, replicas, leaderEpoch, partitionEpoch, controllerEpoch } = changed;
-      found.set(partitionId, {
-        ...found.get(partitionId),
+      states.set(partitionId, {
+        ...states.get(partitionId),
         ...(leader !== undefined && { leader }),
         ...(isr && { isr }),
         ...(replicas && { replicas }),
@@ -45,7 +45,7 @@ export class EarlierPartitions {
         controllerEpoch,
       });
     }
-    this.topics.set(key, found);
-    return found;
+    this.topics.set(key, states);
+    return states;
   }
 }

@@ -26,14 +26,14 @@ export function deletionRanges(file: Statements, topic: string): readonly Offset
   );
 }
 
-/** Merges ranges that overlap, and sorts them. */
+/** Merges ranges that overlap or touch. The input must be sorted. */
 function merged(ranges: readonly OffsetRange[]): readonly OffsetRange[] {
-  const apart: OffsetRange[] = [];
+  const result: OffsetRange[] = [];
   for (const { first, last } of ranges) {
-    const before = apart.at(-1);
-    if (before && first <= before.last + 1)
-      apart[apart.length - 1] = { first: before.first, last: Math.max(before.last, last) };
-    else apart.push({ first, last });
+    const previous = result.at(-1);
+    if (previous && first <= previous.last + 1)
+      result[result.length - 1] = { first: previous.first, last: Math.max(previous.last, last) };
+    else result.push({ first, last });
   }
-  return apart;
+  return result;
 }

@@ -1,62 +1,62 @@
 import type { ClusterEvent, EventGroup, EventKind } from '../model/event';
-import type { Told } from '../story/event';
+import type { StoryEvent } from '../story/event';
 import { english, type Phrase, type Tell } from '../text/phrase';
 import type { Statements } from './connection';
 import { causeOfText } from './history';
 
-/**
- * Up to this many similar events of one cause are stored one by one. Beyond that, only the first ones and the count.
- */
-const separateAtMost = 5;
+/** Up to this many similar events of one cause are stored one by one. Further events are only counted. */
+const maxSeparateEvents = 5;
 
 /** An event as stored in its row. */
-type ToldEvent = readonly [offset: number, subject: Phrase, what: Phrase, isr?: readonly number[]];
+type StoredEvent = readonly [offset: number, subject: Phrase, what: Phrase, isr?: readonly number[]];
 
-interface LikeEvents {
+interface SimilarEvents {
   readonly kind: EventKind;
+  /** The key by which similar events are grouped. */
   readonly shape: string;
   readonly node: number | null;
   count: number;
   readonly first: number;
   last: number;
-  readonly told: ToldEvent[];
+  /** The first events of the group. */
+  readonly told: StoredEvent[];
 }
 
 /** Collects the events of one cause and writes them into table `event`. */
 export class EventWriter {
   /** By topic and shape. Each event of a node has its own row, so that the node's last event can be found. */
-  private readonly likeEvents = new Map<string, Map<string, LikeEvents>>();
+  private readonly similarEvents = new Map<string, Map<string, SimilarEvents>>();
 
   constructor(private readonly file: Statements) {}
 
   /** Receives the events of a Story. */
-  readonly listen = (told: Told, offset: number, fromOffset: number): void => {
-    let ofTopic = this.likeEvents.get(told.topic);
-    if (!ofTopic) this.likeEvents.set(told.topic, (ofTopic = new Map()));
-    const { kind, shape, node = null } = told;
+  readonly listen = (event: StoryEvent, offset: number, fromOffset: number): void => {
+    let topicEvents = this.similarEvents.get(event.topic);
+    if (!topicEvents) this.similarEvents.set(event.topic, (topicEvents = new Map()));
+    const { kind, shape, node = null } = event;
     const key = node === null ? shape : `${shape} ${node} ${offset}`;
-    let alike = ofTopic.get(key);
-    if (!alike) {
-      alike = { kind, shape, node, count: 0, first: fromOffset, last: offset, told: [] };
-      ofTopic.set(key, alike);
+    let similar = topicEvents.get(key);
+    if (!similar) {
+      similar = { kind, shape, node, count: 0, first: fromOffset, last: offset, told: [] };
+      topicEvents.set(key, similar);
     }
-    alike.count++;
-    alike.last = offset;
-    if (alike.told.length >= separateAtMost) return;
-    const { isr } = told;
-    alike.told.push(isr ? [offset, told.subject(), told.what(), isr] : [offset, told.subject(), told.what()]);
+    similar.count++;
+    similar.last = offset;
+    if (similar.told.length >= maxSeparateEvents) return;
+    const { isr } = event;
+    similar.told.push(isr ? [offset, event.subject(), event.what(), isr] : [offset, event.subject(), event.what()]);
   };
 
-  /** Writes the collected events, because the cause has no more. */
+  /** Writes the collected events. Call it after the last event of a cause. */
   finish(cause: number): void {
     const insert = this.file.sql(
       'INSERT INTO event (cause, topic, kind, shape, count, first, last, node, told) ' +
         'VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
     );
-    for (const [topic, ofTopic] of this.likeEvents)
-      for (const { kind, shape, count, first, last, node, told } of ofTopic.values())
+    for (const [topic, topicEvents] of this.similarEvents)
+      for (const { kind, shape, count, first, last, node, told } of topicEvents.values())
         insert.run(cause, topic, kind, shape, count, first, last, node, JSON.stringify(told));
-    this.likeEvents.clear();
+    this.similarEvents.clear();
   }
 }
 
@@ -82,7 +82,7 @@ const select =
  * their partitions.
  */
 export function* eventGroups(file: Statements, topics?: readonly string[], tell: Tell = english): Iterable<EventGroup> {
-  for (const rows of causes(file, topics, 'ASC')) yield* groupsOf(rows, tell);
+  for (const rows of rowsByCause(file, topics, 'ASC')) yield* groupsOf(rows, tell);
 }
 
 /**
@@ -98,7 +98,7 @@ export function lastEventGroups(
   tell = english,
 ): readonly EventGroup[] {
   const newestFirst: EventGroup[] = [];
-  for (const rows of causes(file, topics, 'DESC', 'AND e.first <= $until', untilOffset)) {
+  for (const rows of rowsByCause(file, topics, 'DESC', 'AND e.first <= $until', untilOffset)) {
     newestFirst.push(...groupsOf(rows, tell).reverse());
     if (newestFirst.length >= count) break;
   }
@@ -116,7 +116,7 @@ export function eventsAfter(
   for (const each of rows) byCause.set(each.cause, [...(byCause.get(each.cause) ?? []), each]);
   return {
     lastRow: rows.at(-1)?.id ?? row,
-    byCause: new Map([...byCause].map(([cause, ofCause]) => [cause, groupsOf(ofCause, tell)])),
+    byCause: new Map([...byCause].map(([cause, causeRows]) => [cause, groupsOf(causeRows, tell)])),
   };
 }
 
@@ -147,12 +147,12 @@ export function topicEventAt(
 }
 
 /** Every topic with events, including deleted ones. */
-export function toldTopics(file: Statements): readonly string[] {
+export function topicsWithEvents(file: Statements): readonly string[] {
   return file.sql("SELECT DISTINCT topic FROM event WHERE topic <> ''").pluck().all() as string[];
 }
 
 /** Reads rows in pages, in the order of writing. The rows of one cause stay together. */
-function* causes(
+function* rowsByCause(
   file: Statements,
   topics: readonly string[] | undefined,
   order: 'ASC' | 'DESC',
@@ -161,48 +161,48 @@ function* causes(
 ): Iterable<readonly EventRow[]> {
   // An index finds the rows of one topic. For several topics all rows are read, because the index does not keep their
   // order.
-  const ofTopics = { 0: '', 1: 'AND e.topic = $topics' }[topics?.length ?? 0];
+  const topicCondition = { 0: '', 1: 'AND e.topic = $topics' }[topics?.length ?? 0];
   const next = file.sql(
     `${select}
      WHERE e.id ${order === 'ASC' ? '>' : '<'} $from
-     ${ofTopics ?? 'AND +e.topic IN (SELECT value FROM json_each($topics))'} ${condition}
+     ${topicCondition ?? 'AND +e.topic IN (SELECT value FROM json_each($topics))'} ${condition}
      ORDER BY e.id ${order} LIMIT ${pageSize}`,
   );
-  const bound = {
+  const parameters = {
     ...(topics && { topics: topics.length === 1 ? topics[0] : JSON.stringify(topics) }),
     ...(until !== undefined && { until }),
   };
   let from = order === 'ASC' ? -1 : Number.MAX_SAFE_INTEGER;
-  let ofCause: EventRow[] = [];
-  const inOrder = () => (order === 'ASC' ? ofCause : ofCause.reverse());
+  let causeRows: EventRow[] = [];
+  const inOrder = () => (order === 'ASC' ? causeRows : causeRows.reverse());
   for (;;) {
-    const rows = next.all({ from, ...bound }) as EventRow[];
+    const rows = next.all({ from, ...parameters }) as EventRow[];
     for (const row of rows) {
-      if (ofCause[0] && ofCause[0].cause !== row.cause) {
+      if (causeRows[0] && causeRows[0].cause !== row.cause) {
         yield inOrder();
-        ofCause = [];
+        causeRows = [];
       }
-      ofCause.push(row);
+      causeRows.push(row);
     }
     if (rows.length < pageSize) break;
     from = rows.at(-1)!.id;
   }
-  if (ofCause.length > 0) yield inOrder();
+  if (causeRows.length > 0) yield inOrder();
 }
 
 /** Groups similar events of one cause across topics, in the order of their first event. */
 function groupsOf(rows: readonly EventRow[], tell = english): EventGroup[] {
   const byShape = new Map<string, { count: number; readonly events: ClusterEvent[] }>();
   for (const row of rows) {
-    const alike = byShape.get(row.shape);
-    if (!alike) byShape.set(row.shape, { count: row.count, events: eventsOf(row, tell) });
+    const similar = byShape.get(row.shape);
+    if (!similar) byShape.set(row.shape, { count: row.count, events: eventsOf(row, tell) });
     else {
-      alike.count += row.count;
-      if (alike.events.length <= separateAtMost) alike.events.push(...eventsOf(row, tell));
+      similar.count += row.count;
+      if (similar.events.length <= maxSeparateEvents) similar.events.push(...eventsOf(row, tell));
     }
   }
   const groups = [...byShape.values()].flatMap(({ count, events }): EventGroup[] => {
-    if (count <= separateAtMost) return events.map((first) => ({ first, count: 1 }));
+    if (count <= maxSeparateEvents) return events.map((first) => ({ first, count: 1 }));
     return [{ first: events.reduce((one, other) => (other.offset < one.offset ? other : one)), count }];
   });
   return groups.sort((one, other) => one.first.offset - other.first.offset);
@@ -210,7 +210,7 @@ function groupsOf(rows: readonly EventRow[], tell = english): EventGroup[] {
 
 function eventsOf(row: EventRow, tell: Tell): ClusterEvent[] {
   const cause = causeOfText(row.cause, row.data);
-  return (JSON.parse(row.told) as ToldEvent[]).map(([offset, subject, what, isr]) => ({
+  return (JSON.parse(row.told) as StoredEvent[]).map(([offset, subject, what, isr]) => ({
     offset,
     timeMs: row.time_ms,
     cause,

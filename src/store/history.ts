@@ -5,7 +5,7 @@ import type { Statements } from './connection';
 
 type HistoryRow = readonly [offset: number, timeMs: number, record: ClusterRecord, cause: number];
 
-/** How many records are read at once. */
+/** How many records each query reads. */
 const pageSize = 1000;
 
 /** The records of the history, or of a part of it, oldest first. Reads them in pages. */
@@ -24,7 +24,7 @@ export function* history(file: Statements, part: HistoryPart = {}): Iterable<His
     .sql(`SELECT group_concat(concat_ws(',', offset, time_ms, data, cause), '],[') FROM
     (SELECT * FROM record WHERE ${conditions.join(' AND ')} ORDER BY offset LIMIT ${pageSize})`)
     .pluck();
-  const bound = {
+  const parameters = {
     to: lastOffset,
     ...(partition !== undefined && { partition: `"partitionId":${partition},` }),
     ...(topicId !== undefined && { topicId }),
@@ -32,7 +32,7 @@ export function* history(file: Statements, part: HistoryPart = {}): Iterable<His
   };
   let cause: RecordCause | undefined;
   for (let from = firstOffset; ; ) {
-    const page = next.get({ from, ...bound }) as string | null;
+    const page = next.get({ from, ...parameters }) as string | null;
     if (page === null) return;
     const rows = JSON.parse(`[[${page}]]`) as HistoryRow[];
     for (const [offset, timeMs, record, causeId] of rows) {

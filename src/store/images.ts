@@ -3,16 +3,16 @@ export type Value = string | number | null;
 /** An old row, or the key of a row that did not exist. */
 export type RowImage = readonly ['row' | 'none', table: string, ...values: Value[]];
 /**
- * The old values of the columns that a partition's change sets, each with its letter. Short, because there may be a
- * hundred thousand.
+ * The old values of the columns that a partition's change sets, and one letter for each column. The format is short,
+ * because a turn may have 100,000 changes.
  */
 export type PartitionImage = readonly ['p', topic: number, partition: number, letters: string, ...values: Value[]];
 /** A partition that did not exist, and its replicas. */
 export type AddedImage = readonly ['added', topic: number, partition: number, replicas: string];
-/** A topic whose rows in table `replica` follow from its partitions. */
-type PlacedImage = readonly ['placed', topic: number];
+/** A topic whose rows in table `replica` must be rebuilt from its partitions. */
+type TopicReplicasImage = readonly ['placed', topic: number];
 /** The old state of a row, a partition or a topic. */
-export type Image = RowImage | PartitionImage | AddedImage | PlacedImage;
+export type Image = RowImage | PartitionImage | AddedImage | TopicReplicasImage;
 
 /** The primary keys of the tables with images. */
 const keys: Readonly<Record<string, readonly string[]>> = {

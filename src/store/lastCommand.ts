@@ -5,14 +5,14 @@ import type { CommandStart } from './latestCommands';
 import type { StateView } from './stateView';
 
 /** How many events are searched for those of the last command. */
-const lookedThrough = 300;
+const maxSearchedEvents = 300;
 
 /** The last command that changed something, with the events since then; undefined if none is known. */
 export function lastCommand(view: StateView, tell = english): LastCommand | undefined {
   const row = view.sql('SELECT words, start FROM command WHERE changes = 1 ORDER BY id DESC LIMIT 1').get() as
     | { words: string; start: string }
     | undefined;
-  const groups = lastEventGroups(view, lookedThrough, undefined, undefined, tell);
+  const groups = lastEventGroups(view, maxSearchedEvents, undefined, undefined, tell);
   if (row) {
     const { next } = JSON.parse(row.start) as CommandStart;
     const events = groups.filter(({ first }) => first.cause.id >= next.cause);

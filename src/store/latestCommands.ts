@@ -4,8 +4,8 @@ import { historyTables } from './schema';
 import type { StateView } from './stateView';
 
 /** Limits of undo: the number of commands, and the bytes of their before-images. */
-const mostCommands = 100;
-const mostBytes = 32 * 1024 * 1024;
+const maxCommands = 100;
+const maxBytes = 32 * 1024 * 1024;
 
 export type HistoryTable = keyof typeof historyTables;
 /** Tables of the history, to which commands only add rows. */
@@ -30,14 +30,14 @@ export interface NewCommand {
 /** Stores the latest commands and the table rows from before each of them, for undo. */
 export class LatestCommands {
   /** This process's command, as in its row. */
-  private own: { readonly id: number; readonly start: string } | undefined;
-  private hasTooMuch = false;
+  private ownCommand: { readonly id: number; readonly start: string } | undefined;
+  private isOverLimit = false;
 
   constructor(private readonly view: StateView) {}
 
   /** Call it after a rollback, because the row of this process's command may be gone. */
   forget(): void {
-    this.own = undefined;
+    this.ownCommand = undefined;
   }
 
   /**
@@ -46,7 +46,7 @@ export class LatestCommands {
    * @param meta values of table `meta` that are not written yet
    */
   startAt(words: readonly string[], meta: Readonly<Record<string, string>>): NewCommand | undefined {
-    if (this.goesOn()) return undefined;
+    if (this.continuesLast()) return undefined;
     const next = Object.fromEntries(
       historyNames.map((table) => [table, this.lastOf(table) + 1]),
     ) as CommandStart['next'];
@@ -59,28 +59,32 @@ export class LatestCommands {
   }
 
   /** Adds the changes of due events to the command before them. */
-  keepDue(images: BeforeImages): void {
+  saveDueChanges(images: BeforeImages): void {
     if (images.isEmpty) return;
     this.clearUndone();
-    this.addImages(this.last()?.id, images.take());
+    this.addImages(this.last()?.id, images.drain());
   }
 
   /** Stores the effect of a transaction. */
-  note(start: NewCommand | undefined, { hasEffect, isChange, hasRecords }: CommandEffect, images: BeforeImages): void {
+  saveEffect(
+    start: NewCommand | undefined,
+    { hasEffect, isChange, hasRecords }: CommandEffect,
+    images: BeforeImages,
+  ): void {
     if (!hasEffect) return;
     if (hasRecords || start !== undefined) this.clearUndone();
-    if (this.hasTooMuch) return this.forgetAll();
+    if (this.isOverLimit) return this.deleteAll();
     if (start !== undefined) this.begin(start);
-    const id = start === undefined ? this.last()?.id : this.own?.id;
+    const id = start === undefined ? this.last()?.id : this.ownCommand?.id;
     if (isChange && id !== undefined)
       this.view.sql('UPDATE command SET changes = 1 WHERE id = ? AND changes = 0').run(id);
-    if (!images.isEmpty) this.addImages(id, images.take());
+    if (!images.isEmpty) this.addImages(id, images.drain());
   }
 
   /** Makes undo and redo impossible from here on. */
   clear(): void {
     this.clearUndone();
-    this.forgetAll();
+    this.deleteAll();
   }
 
   /** Makes redo impossible from here on. */
@@ -93,13 +97,13 @@ export class LatestCommands {
     const inserted = this.view
       .sql('INSERT INTO command (words, changes, start, bytes) VALUES (?, 0, ?, 0)')
       .run(JSON.stringify(words), start);
-    this.own = { id: Number(inserted.lastInsertRowid), start };
-    this.forgetOld();
+    this.ownCommand = { id: Number(inserted.lastInsertRowid), start };
+    this.deleteOld();
   }
 
-  private goesOn(): boolean {
+  private continuesLast(): boolean {
     const last = this.last();
-    return this.own !== undefined && last?.id === this.own.id && last.start === this.own.start;
+    return this.ownCommand !== undefined && last?.id === this.ownCommand.id && last.start === this.ownCommand.start;
   }
 
   private last(): { readonly id: number; readonly start: string } | undefined {
@@ -119,17 +123,17 @@ export class LatestCommands {
     const { bytes } = this.view
       .sql('UPDATE command SET bytes = bytes + ? WHERE id = ? RETURNING bytes')
       .get(images.length, command) as { bytes: number };
-    if (bytes <= mostBytes) return;
-    this.hasTooMuch = true;
-    this.forgetAll();
+    if (bytes <= maxBytes) return;
+    this.isOverLimit = true;
+    this.deleteAll();
   }
 
-  private forgetAll(): void {
-    this.forgetUpTo(Number.MAX_SAFE_INTEGER);
+  private deleteAll(): void {
+    this.deleteUpTo(Number.MAX_SAFE_INTEGER);
   }
 
   /** Removes the oldest commands beyond the limits. */
-  private forgetOld(): void {
+  private deleteOld(): void {
     const rows = this.view.sql('SELECT id, bytes FROM command ORDER BY id DESC').all() as {
       id: number;
       bytes: number;
@@ -137,12 +141,12 @@ export class LatestCommands {
     let bytes = 0;
     const tooOld = rows.find((row, index) => {
       bytes += row.bytes;
-      return index >= mostCommands || bytes > mostBytes;
+      return index >= maxCommands || bytes > maxBytes;
     });
-    if (tooOld) this.forgetUpTo(tooOld.id);
+    if (tooOld) this.deleteUpTo(tooOld.id);
   }
 
-  private forgetUpTo(id: number): void {
+  private deleteUpTo(id: number): void {
     this.view.sql('DELETE FROM before_image WHERE command <= ?').run(id);
     this.view.sql('DELETE FROM command WHERE id <= ?').run(id);
   }

@@ -8,29 +8,29 @@ interface Partitions extends Pick<ClusterState, 'partition'> {
   hasBatches(topic: number, partition: number): boolean;
 }
 
-interface Known {
+interface CacheEntry {
   readonly partition: Partition;
   readonly value: unknown;
 }
 
 /**
- * Stores a value for each partition with records until the partition's logs, its leader or a configuration change. So a
+ * Caches a value for each partition with records until the partition's logs, its leader or a configuration change. So a
  * turn does not have to search every log for due events.
  */
 export class LogMemo {
-  private readonly known = new Map<string, Known>();
+  private readonly cache = new Map<string, CacheEntry>();
   private readonly changed = new Map<string, readonly [topic: number, partition: number]>();
   private isComplete = false;
 
   /** A partition's logs or its leader have changed. */
-  noteLog(topic: number, partition: number): void {
+  markChanged(topic: number, partition: number): void {
     if (this.isComplete) this.changed.set(`${topic}-${partition}`, [topic, partition]);
   }
 
   /** Call it if any partition may have changed. */
-  forget(): void {
+  clear(): void {
     this.isComplete = false;
-    this.known.clear();
+    this.cache.clear();
     this.changed.clear();
   }
 
@@ -38,18 +38,18 @@ export class LogMemo {
   *ofEachLog<T>(view: Partitions, derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
     if (!this.isComplete) {
       this.isComplete = true;
-      for (const partition of view.partitionsWithBatches()) this.keep(partition, derive(partition));
+      for (const partition of view.partitionsWithBatches()) this.put(partition, derive(partition));
     }
     for (const [name, [topic, number]] of this.changed) {
-      this.known.delete(name);
+      this.cache.delete(name);
       const partition = view.hasBatches(topic, number) && view.partition(view.topicByKey(topic), number);
-      if (partition) this.keep(partition, derive(partition));
+      if (partition) this.put(partition, derive(partition));
     }
     this.changed.clear();
-    for (const { partition, value } of this.known.values()) yield [partition, value as T];
+    for (const { partition, value } of this.cache.values()) yield [partition, value as T];
   }
 
-  private keep(partition: Partition, value: unknown): void {
-    this.known.set(`${partition.topicKey}-${partition.partition}`, { partition, value });
+  private put(partition: Partition, value: unknown): void {
+    this.cache.set(`${partition.topicKey}-${partition.partition}`, { partition, value });
   }
 }

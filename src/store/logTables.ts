@@ -4,13 +4,13 @@ import type { AppendRecord } from '../model/records';
 import { cleanedText, lineageFromText, lineageText } from './rows';
 import type { StateView } from './stateView';
 
-/** Applies records to the tables of replicas' logs. Topics are named by their keys. */
+/** Applies records to the tables of replicas' logs. Topics are identified by their keys. */
 export class LogTables {
   constructor(private readonly view: StateView) {}
 
   /** Appends a batch to the leader's log. */
   append(topic: number, record: AppendRecord): void {
-    this.view.noteLog(topic, record.partitionId);
+    this.view.markLogChanged(topic, record.partitionId);
     const row = this.view
       .sql('SELECT lineage FROM log WHERE topic = ? AND partition = ? AND broker = ?')
       .get(topic, record.partitionId, record.leader) as { lineage: string } | undefined;
@@ -27,7 +27,7 @@ export class LogTables {
     if (record.acknowledged) this.acknowledge(topic, record);
   }
 
-  /** Notes that a batch was acknowledged, so that the ledger can find acknowledged records that were lost. */
+  /** Records that a batch was acknowledged, so that the ledger can find acknowledged records that were lost. */
   acknowledge(
     topic: number,
     record: { readonly partitionId: number; readonly leaderEpoch: number; readonly baseOffset: number },
@@ -39,7 +39,7 @@ export class LogTables {
 
   /** Writes the new state of a replica's log. */
   setLog(topic: number, partition: number, log: ReplicaLog): void {
-    this.view.noteLog(topic, partition);
+    this.view.markLogChanged(topic, partition);
     this.view
       .sql(`INSERT OR REPLACE INTO log (topic, partition, broker, start_offset, end_offset, high_watermark,
            fetched_offset, lineage, first_segment, cleaned)

@@ -1,5 +1,5 @@
 import type { Partition } from '../model/cluster';
-import type { FaultKind, LastingFault } from '../model/faults';
+import type { ActiveFault, FaultKind } from '../model/faults';
 import type { GroupMetadata } from '../model/groups';
 import type { ReplicaLog } from '../model/log';
 import type { LogView } from '../model/logView';
@@ -16,10 +16,10 @@ export class LogsView extends BatchReader implements LogView {
   private readonly logs: { none: boolean | undefined } = { none: undefined };
   readonly logMemo = new LogMemo();
 
-  override forget(): void {
-    super.forget();
+  override clearCache(): void {
+    super.clearCache();
     this.logs.none = undefined;
-    this.logMemo.forget();
+    this.logMemo.clear();
   }
 
   replicaLogs({ topicKey, partition }: Pick<Partition, 'topicKey' | 'partition'>): ReadonlyMap<number, ReplicaLog> {
@@ -37,10 +37,10 @@ export class LogsView extends BatchReader implements LogView {
     return (this.logs.none ??= this.sql('SELECT 1 FROM log LIMIT 1').get() === undefined);
   }
 
-  /** Drops stored values, because a log was written. */
-  noteLog(topic: number, partition: number): void {
+  /** Clears cached values, because a log was written. */
+  markLogChanged(topic: number, partition: number): void {
     this.logs.none = undefined;
-    this.logMemo.noteLog(topic, partition);
+    this.logMemo.markChanged(topic, partition);
   }
 
   ofEachLog<T>(derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
@@ -121,10 +121,8 @@ export class LogsView extends BatchReader implements LogView {
     )?.ms;
   }
 
-  faults(): readonly LastingFault[] {
-    return this.sql(
-      'SELECT kind, target, since_ms AS sinceMs FROM fault ORDER BY kind, target',
-    ).all() as LastingFault[];
+  faults(): readonly ActiveFault[] {
+    return this.sql('SELECT kind, target, since_ms AS sinceMs FROM fault ORDER BY kind, target').all() as ActiveFault[];
   }
 
   wasRefused({ topicKey, partition }: Pick<Partition, 'topicKey' | 'partition'>, checksum: number): boolean {

@@ -1,4 +1,4 @@
-import { epochRanges, holds } from '../log/lineage';
+import { epochRanges, hasEntry } from '../log/lineage';
 import { noLeader, type Partition } from '../model/cluster';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import { isInternalTopic } from '../model/topicNames';
@@ -8,7 +8,7 @@ import type { StateView } from './stateView';
  * The logs that decide which records a partition has now: the leader's log or, without a leader, the logs of the
  * replicas that may become leader.
  */
-export function decisiveLogs(
+export function authoritativeLogs(
   { leader, isr, elr, lastKnownElr }: Partition,
   logs: ReadonlyMap<number, ReplicaLog>,
 ): readonly ReplicaLog[] {
@@ -16,15 +16,15 @@ export function decisiveLogs(
   return ids.flatMap((id) => logs.get(id) ?? []);
 }
 
-interface Place {
+interface EpochOffset {
   readonly epoch: number;
   readonly offset: number;
 }
 
 /**
- * The number of acknowledged records that no decisive log has any more, by "<topic key>-<partition>". Internal topics
- * and deleted records do not count. Needs one index search for each partition and leader epoch, however many records
- * there are.
+ * The number of acknowledged records that no authoritative log has any more, by "<topic key>-<partition>". Internal
+ * topics and deleted records do not count. Needs one index search for each partition and leader epoch, however many
+ * records there are.
  */
 export function lostRecords(view: StateView): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
@@ -39,8 +39,8 @@ export function lostRecords(view: StateView): ReadonlyMap<string, number> {
 }
 
 function countIn(view: StateView, partition: Partition): number {
-  const [first = emptyLog(partition.leader), ...others] = decisiveLogs(partition, view.replicaLogs(partition));
-  const unheld = view.sql(
+  const [first = emptyLog(partition.leader), ...others] = authoritativeLogs(partition, view.replicaLogs(partition));
+  const batchesInGap = view.sql(
     `SELECT b.leader_epoch AS epoch, b.base_offset AS first, b.last_offset AS last FROM batch b
      JOIN acknowledged a ON a.topic = b.topic AND a.partition = b.partition AND a.leader_epoch = b.leader_epoch
      AND a.base_offset = b.base_offset
@@ -50,7 +50,7 @@ function countIn(view: StateView, partition: Partition): number {
   );
   let count = 0;
   for (const { from, to } of gaps(first)) {
-    const rows = unheld.all({
+    const rows = batchesInGap.all({
       topic: partition.topicKey,
       partition: partition.partition,
       fromEpoch: from.epoch,
@@ -59,14 +59,14 @@ function countIn(view: StateView, partition: Partition): number {
       toOffset: to.offset,
     }) as { epoch: number; first: number; last: number }[];
     for (const { epoch, first: base, last } of rows)
-      if (base >= first.startOffset && !others.some((log) => holds(log, epoch, base))) count += last - base + 1;
+      if (base >= first.startOffset && !others.some((log) => hasEntry(log, epoch, base))) count += last - base + 1;
   }
   return count;
 }
 
 /** The ranges of entries that a log lacks, in the order of epochs and offsets. `to` is exclusive. */
-function* gaps(log: ReplicaLog): Iterable<{ readonly from: Place; readonly to: Place }> {
-  let from: Place = { epoch: 0, offset: 0 };
+function* gaps(log: ReplicaLog): Iterable<{ readonly from: EpochOffset; readonly to: EpochOffset }> {
+  let from: EpochOffset = { epoch: 0, offset: 0 };
   for (const { epoch, startOffset, endOffset } of epochRanges(log)) {
     yield { from, to: { epoch, offset: startOffset } };
     from = { epoch, offset: endOffset };

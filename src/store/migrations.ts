@@ -3,7 +3,7 @@ import { checksumOf } from '../log/storedBatch';
 import type { StoredBatch } from '../model/log';
 import { batchOverheadBytes, CorruptBatchError } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
-import { Retelling } from '../story/retelling';
+import { EventRebuilder } from '../story/eventRebuilder';
 import { type Connection, Statements } from './connection';
 import { EventWriter } from './eventRows';
 import { history } from './history';
@@ -28,15 +28,15 @@ const migrations: Readonly<Record<number, Migration>> = {
   2: addSegments,
   3: (db) => {
     renameGroupMetadata(db);
-    noteNodesOfCauses(db);
+    addNodesToCauses(db);
     db.exec('DROP TABLE IF EXISTS event; DROP TABLE IF EXISTS undone_event');
     addMissingTables(db);
-    retellEvents(db);
+    rebuildEvents(db);
   },
   4: (db) => {
     const columns = db.prepare('SELECT name FROM pragma_table_info(?)').pluck();
     if (!columns.all('replica_dir').includes('future')) db.exec('ALTER TABLE replica_dir ADD COLUMN future TEXT');
-    if (columns.all('voters').includes('ids')) nameVotersDirectories(db);
+    if (columns.all('voters').includes('ids')) addVoterDirectories(db);
     addMissingTables(db);
   },
   5: addMissingTables,
@@ -44,13 +44,13 @@ const migrations: Readonly<Record<number, Migration>> = {
     addMissingTables(db);
     // Delete the events, because their sentences have changed.
     db.exec('DELETE FROM event; DELETE FROM undone_event');
-    retellEvents(db);
+    rebuildEvents(db);
   },
 };
 
 /**
- * Migrates a file to the present version in one transaction. If two processes open the file at once, the second one
- * finds the migration done.
+ * Migrates a file to the present version in one transaction. If two processes open the file at the same time, the
+ * second one finds the migration done.
  */
 export function migrate(db: Connection, steps: Readonly<Record<number, Migration>> = migrations): void {
   const version = () => db.pragma('user_version', { simple: true }) as number;
@@ -78,11 +78,11 @@ function causesAsData(db: Connection): void {
 }
 
 /** Up to version 4 a voter was identified by its id. Since then its directory id belongs to it too. */
-function nameVotersDirectories(db: Connection): void {
-  const named = `(SELECT json_group_array(json_object('id', node.id, 'directoryId', node.directory_id))
+function addVoterDirectories(db: Connection): void {
+  const votersSql = `(SELECT json_group_array(json_object('id', node.id, 'directoryId', node.directory_id))
     FROM (SELECT value FROM json_each(DATA, '$.voters') ORDER BY value) JOIN node ON node.id = value)`;
   for (const table of ['record', 'undone_record'])
-    db.exec(`UPDATE ${table} SET data = json_set(data, '$.voters', json(${named.replace('DATA', `${table}.data`)}))
+    db.exec(`UPDATE ${table} SET data = json_set(data, '$.voters', json(${votersSql.replace('DATA', `${table}.data`)}))
       WHERE type = 'VotersRecord'`);
   db.exec(`DROP TABLE voters`);
   addMissingTables(db);
@@ -91,13 +91,13 @@ function nameVotersDirectories(db: Connection): void {
 }
 
 /** Copies the broker's id out of the sentences of version 1, so that other code need not search in them. */
-function noteNodesOfCauses(db: Connection): void {
-  const told = db.prepare("SELECT id, data ->> 'text' AS text FROM cause WHERE data ->> 'by' = 'due'").all();
-  const note = db.prepare(`UPDATE cause SET data = json_set(data, '$.node', json_object('role', 'broker', 'id', ?))
+function addNodesToCauses(db: Connection): void {
+  const causes = db.prepare("SELECT id, data ->> 'text' AS text FROM cause WHERE data ->> 'by' = 'due'").all();
+  const update = db.prepare(`UPDATE cause SET data = json_set(data, '$.node', json_object('role', 'broker', 'id', ?))
     WHERE id = ?`);
-  for (const { id, text } of told as { id: number; text: string }[]) {
+  for (const { id, text } of causes as { id: number; text: string }[]) {
     const broker = /\bbroker (\d+)\b/.exec(text)?.[1];
-    if (broker !== undefined) note.run(Number(broker), id);
+    if (broker !== undefined) update.run(Number(broker), id);
   }
 }
 
@@ -105,13 +105,13 @@ function noteNodesOfCauses(db: Connection): void {
  * Up to version 3 events were English sentences. Since then they are phrases that can be translated. The undone history
  * is added back for this, and removed again afterwards. Each command gets the number of its first event.
  */
-function retellEvents(db: Connection): void {
+function rebuildEvents(db: Connection): void {
   db.exec('INSERT INTO cause SELECT * FROM undone_cause; INSERT INTO record SELECT * FROM undone_record');
   const file = new Statements(db);
   const events = new EventWriter(file);
-  const retelling = new Retelling(events.listen, (cause) => events.finish(cause));
-  for (const { record, offset, cause } of history(file)) retelling.tell(record, offset, cause.id);
-  retelling.finish();
+  const rebuilder = new EventRebuilder(events.listen, (cause) => events.finish(cause));
+  for (const { record, offset, cause } of history(file)) rebuilder.addRecord(record, offset, cause.id);
+  rebuilder.finish();
   for (const table of ['command', 'undone_command'])
     db.exec(`UPDATE ${table} SET start = json_set(start, '$.next.event',
       (SELECT coalesce(max(id), -1) + 1 FROM event WHERE cause < start ->> '$.next.cause'))`);
@@ -128,13 +128,13 @@ function retellEvents(db: Connection): void {
 function addChecksums(db: Connection): void {
   db.exec('ALTER TABLE batch ADD COLUMN checksum INTEGER NOT NULL DEFAULT 0');
   const next = db.prepare('SELECT * FROM batch WHERE id > ? ORDER BY id LIMIT 1');
-  const keep = db.prepare('UPDATE batch SET checksum = ? WHERE id = ?');
+  const update = db.prepare('UPDATE batch SET checksum = ? WHERE id = ?');
   for (let id = 0; ; ) {
     const row = next.get(id) as (BatchRow & { readonly id: number }) | undefined;
     if (!row) return;
     id = row.id;
     const batch = batchFromRow(row);
-    if (canBeDecoded(batch)) keep.run(checksumOf(batch), id);
+    if (canBeDecoded(batch)) update.run(checksumOf(batch), id);
   }
 }
 

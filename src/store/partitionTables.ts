@@ -13,8 +13,8 @@ export class PartitionTables {
   private readonly updates = new Map<string, Statement>();
 
   /** Equal changes that wait for `flush`, by their columns and values. They all belong to one topic. */
-  private readonly waiting = new Map<string, { columns: string; values: Values; partitions: number[] }>();
-  private lastWaiting = { topic: -1, partition: -1 };
+  private readonly pendingUpdates = new Map<string, { columns: string; values: Values; partitions: number[] }>();
+  private lastPending = { topic: -1, partition: -1 };
 
   /** @param isCopy see Replay */
   constructor(
@@ -22,8 +22,8 @@ export class PartitionTables {
     private readonly isCopy: boolean,
   ) {}
 
-  /** Drops stored values, because another process or a rollback has changed the file. */
-  forget(): void {
+  /** Clears cached values, because another process or a rollback has changed the file. */
+  clearCache(): void {
     this.topicKeys.clear();
   }
 
@@ -63,7 +63,7 @@ export class PartitionTables {
   /** Applies a partition's change. */
   changePartition(record: PartitionChangeRecord): void {
     const topic = this.topicKey(record.topicId);
-    // Only the columns that the record names are set. Each set of columns has its own statement.
+    // Only the columns that the record contains are set. Each set of columns has its own statement.
     let columns = '';
     const values: Values = [];
     const set = (column: string, value: string | number | undefined) => {
@@ -98,7 +98,7 @@ export class PartitionTables {
               .run(topic, record.partitionId, broker);
     }
     // A new leader does not know yet where its followers' logs end.
-    if (record.leader !== undefined) this.view.logMemo.noteLog(topic, record.partitionId);
+    if (record.leader !== undefined) this.view.logMemo.markChanged(topic, record.partitionId);
     if (record.leader !== undefined && !this.view.hasNoLogs())
       this.view
         .sql('UPDATE log SET fetched_offset = -1 WHERE topic = ? AND partition = ?')
@@ -106,23 +106,23 @@ export class PartitionTables {
     values.push(record.leaderEpoch, record.partitionEpoch, record.controllerEpoch, topic);
     const partition = record.partitionId;
     // Rising partition numbers prove that no partition has two waiting changes.
-    if (topic !== this.lastWaiting.topic || partition <= this.lastWaiting.partition) this.flush();
+    if (topic !== this.lastPending.topic || partition <= this.lastPending.partition) this.flush();
     if (!this.isCopy || record.replicas) return this.update(columns, values, partition);
-    this.lastWaiting = { topic, partition };
+    this.lastPending = { topic, partition };
     const key = columns + values.join(' ');
-    const equal = this.waiting.get(key);
-    if (equal) equal.partitions.push(partition);
-    else this.waiting.set(key, { columns, values, partitions: [partition] });
+    const sameUpdate = this.pendingUpdates.get(key);
+    if (sameUpdate) sameUpdate.partitions.push(partition);
+    else this.pendingUpdates.set(key, { columns, values, partitions: [partition] });
   }
 
   /** Writes the waiting changes. In a failover thousands of partitions change in the same way. */
   flush(): void {
-    if (this.waiting.size === 0) return;
-    for (const { columns, values, partitions } of this.waiting.values()) {
+    if (this.pendingUpdates.size === 0) return;
+    for (const { columns, values, partitions } of this.pendingUpdates.values()) {
       if (partitions.length === 1) this.update(columns, values, partitions[0]!);
       else this.view.sql(updateText(columns, 'IN (SELECT value FROM json_each(?))')).run(values, `[${partitions}]`);
     }
-    this.waiting.clear();
+    this.pendingUpdates.clear();
   }
 
   private update(columns: string, values: Values, partition: number): void {
@@ -136,11 +136,11 @@ export class PartitionTables {
     this.view.sql('DELETE FROM config WHERE type = ? AND resource = ?').run('topic', record.name);
     const key = this.topicKey(record.topicId);
     this.topicKeys.delete(record.topicId);
-    this.view.forget();
-    const placed = this.view.sql('SELECT DISTINCT replicas FROM partition WHERE topic = ?').all(key) as {
+    this.view.clearCache();
+    const rows = this.view.sql('SELECT DISTINCT replicas FROM partition WHERE topic = ?').all(key) as {
       replicas: string;
     }[];
-    const brokers = new Set(placed.flatMap(({ replicas }) => idsFromText(replicas)));
+    const brokers = new Set(rows.flatMap(({ replicas }) => idsFromText(replicas)));
     for (const broker of brokers) this.view.sql('DELETE FROM replica WHERE broker = ? AND topic = ?').run(broker, key);
     this.view.sql('DELETE FROM replica_dir WHERE topic = ?').run(key);
     this.view.sql('DELETE FROM log WHERE topic = ?').run(key);

@@ -7,7 +7,7 @@ import { schema } from './schema';
 import type { StateView } from './stateView';
 
 /** Larger batches, in bytes, are copied without their records. */
-const mostCopiedBytes = 4096;
+const maxCopiedBytes = 4096;
 
 type Source = StateView & StoredCluster;
 
@@ -31,31 +31,31 @@ export class ReplayedCluster implements PastCluster {
     return this.last === undefined || recordText(source, this.last.offset) === this.last.text;
   }
 
-  *moments(source: Source, see: (entry: HistoryEntry) => void): Iterable<PastMoment> {
+  *moments(source: Source, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment> {
     this.copyBatches(source);
-    let reached: PastMoment | undefined;
+    let current: PastMoment | undefined;
     for (const entry of history(source, { firstOffset: (this.last?.offset ?? -1) + 1 })) {
       const { offset, timeMs, record, cause } = entry;
-      if (reached && reached.cause.id !== cause.id) yield this.stop(source, reached);
+      if (current && current.cause.id !== cause.id) yield this.pauseAt(source, current);
       this.replay.apply(record);
-      see(entry);
-      reached = { offset, timeMs, cause };
+      onRecord(entry);
+      current = { offset, timeMs, cause };
     }
-    if (reached) yield this.stop(source, reached);
+    if (current) yield this.pauseAt(source, current);
   }
 
   close(): void {
     this.db.close();
   }
 
-  private stop(source: Source, moment: PastMoment): PastMoment {
+  private pauseAt(source: Source, moment: PastMoment): PastMoment {
     this.replay.flush();
     this.last = { offset: moment.offset, text: recordText(source, moment.offset) };
     this.view.nowMs = moment.timeMs;
     return moment;
   }
 
-  /** Copies all batches at once. Batches of later records do no harm, because no log contains them yet. */
+  /** Copies all batches in advance. Batches of later records do no harm, because no log contains them yet. */
   private copyBatches(source: Source): void {
     for (const table of ['batch', 'cleaned_batch']) {
       const from = this.db.prepare(`SELECT coalesce(max(id), 0) FROM ${table}`).pluck().get() as number;
@@ -68,14 +68,14 @@ export class ReplayedCluster implements PastCluster {
       );
       for (const row of rows.iterate(from) as Iterable<unknown[]>) {
         const records = row.at(-1);
-        if (records instanceof Uint8Array && records.length > mostCopiedBytes) row[row.length - 1] = new Uint8Array();
+        if (records instanceof Uint8Array && records.length > maxCopiedBytes) row[row.length - 1] = new Uint8Array();
         insert.run(...row);
       }
     }
   }
 }
 
-/** A record as text, to tell it from a different record at the same offset. */
+/** A record as text, to distinguish it from a different record at the same offset. */
 function recordText(view: StateView, offset: number): string {
   const row = view.sql('SELECT time_ms, cause, data FROM record WHERE offset = ?').raw().get(offset);
   return JSON.stringify(row ?? null);

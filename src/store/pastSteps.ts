@@ -19,8 +19,8 @@ export function pastSteps(file: Statements): readonly PastStep[] {
     )
     .all() as CauseRow[];
   const last = lastOffset(file);
-  const begun = rows.filter(({ data }, at) => data !== rows[at - 1]?.data);
-  return begun.map((_, at) => ({ lastOffset: (begun[at + 1]?.first ?? last + 1) - 1 }));
+  const stepStarts = rows.filter(({ data }, index) => data !== rows[index - 1]?.data);
+  return stepStarts.map((_, index) => ({ lastOffset: (stepStarts[index + 1]?.first ?? last + 1) - 1 }));
 }
 
 /** The offset of the last record in the history; -1 if there is none. */

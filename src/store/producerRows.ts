@@ -1,18 +1,18 @@
 import type { RecordReaders } from '../model/records';
 import type { Statements } from './connection';
 
-/** Name of the counter with the last producer id that a broker gave out. */
+/** Name of the counter with the last producer id that a broker assigned. */
 export const lastProducerIdOf = (brokerId: number) => `lastProducerId/${brokerId}`;
 
 /** How records about producer ids change the counters. */
 export function producerReaders(
   file: () => Pick<Statements, 'sql'>,
 ): Pick<RecordReaders<[], void>, 'ProducerIdsRecord' | 'ProducerIdRecord'> {
-  const count = (name: string, value: number): void => {
+  const setCounter = (name: string, value: number): void => {
     file().sql('INSERT OR REPLACE INTO counter (name, value) VALUES (?, ?)').run(name, value);
   };
   return {
-    ProducerIdsRecord: ({ nextProducerId }) => count('nextProducerId', nextProducerId),
-    ProducerIdRecord: ({ brokerId, producerId }) => count(lastProducerIdOf(brokerId), producerId),
+    ProducerIdsRecord: ({ nextProducerId }) => setCounter('nextProducerId', nextProducerId),
+    ProducerIdRecord: ({ brokerId, producerId }) => setCounter(lastProducerIdOf(brokerId), producerId),
   };
 }

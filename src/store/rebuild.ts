@@ -1,5 +1,5 @@
 import type { HistoryEntry } from '../model/history';
-import { Retelling } from '../story/retelling';
+import { EventRebuilder } from '../story/eventRebuilder';
 import type { Connection } from './connection';
 import { memoryDatabase } from './database';
 import { EventWriter } from './eventRows';
@@ -9,7 +9,7 @@ import { schema } from './schema';
 import { StateView } from './stateView';
 
 /**
- * Tables that do not follow from records: the history, the batches, the clock, the random generator, and the data for
+ * Tables that are not derived from records: the history, the batches, the clock, the random generator, and the data for
  * undo and redo.
  */
 const notReplayed = /^(?:meta|cause|record|batch|cleaned_batch|command|before_image|undone_\w+)$/;
@@ -18,11 +18,11 @@ const replicaTable = 'replica';
 
 /**
  * Replays all records into an empty database and returns the names of tables that differ from the file's.
- * @param see receives each record, so that the caller need not read a long history again
+ * @param onRecord receives each record, so that the caller need not read a long history again
  */
 export function tablesOtherThanReplayed(
   view: StateView,
-  see: (entry: HistoryEntry) => void = () => undefined,
+  onRecord: (entry: HistoryEntry) => void = () => undefined,
 ): string[] {
   const fresh = memoryDatabase();
   try {
@@ -31,16 +31,16 @@ export function tablesOtherThanReplayed(
     const copy = new StateView(fresh, view.profile, view.controller, view.clusterId);
     const replay = new Replay(copy, true);
     const events = new EventWriter(copy);
-    const retelling = new Retelling(events.listen, (cause) => events.finish(cause));
+    const rebuilder = new EventRebuilder(events.listen, (cause) => events.finish(cause));
     fresh.exec('BEGIN');
     for (const entry of history(view)) {
-      see(entry);
+      onRecord(entry);
       const { record, offset, cause } = entry;
-      retelling.tell(record, offset, cause.id);
+      rebuilder.addRecord(record, offset, cause.id);
       replay.apply(record);
     }
     replay.flush();
-    retelling.finish();
+    rebuilder.finish();
     fresh.exec('COMMIT');
     return stateTables(view.db).filter((table) =>
       table === replicaTable ? !agreesWithPartitions(view.db) : !sameRows(view.db, fresh, table),
@@ -51,19 +51,21 @@ export function tablesOtherThanReplayed(
 }
 
 /** How many damaged places are reported at most. */
-const mostPlaces = 100;
+const maxProblems = 100;
 
-/** The problems that SQLite's own check finds, and missing tables; empty if the file is sound. */
+/** The problems that SQLite's own check finds, and missing tables; empty if the file is intact. */
 export function fileProblems(view: StateView): string[] {
-  const rows = view.db.pragma(`quick_check(${mostPlaces})`) as { quick_check: string }[];
-  const places = rows.filter((row) => row.quick_check !== 'ok').length;
+  const rows = view.db.pragma(`quick_check(${maxProblems})`) as { quick_check: string }[];
+  const problemCount = rows.filter((row) => row.quick_check !== 'ok').length;
   const fresh = memoryDatabase();
   fresh.exec(schema);
   const found = new Set(tablesOf(view.db));
   const missing = tablesOf(fresh).filter((table) => !found.has(table));
   fresh.close();
   return [
-    ...(places === 0 ? [] : [`damaged in ${places < mostPlaces ? places : `${mostPlaces} or more`} places`]),
+    ...(problemCount === 0
+      ? []
+      : [`damaged in ${problemCount < maxProblems ? problemCount : `${maxProblems} or more`} places`]),
     ...missing.map((table) => `there is no table ${table}`),
   ];
 }
@@ -113,8 +115,8 @@ function agreesWithPartitions(db: Connection): boolean {
   return rows === replicas && strangers === 0;
 }
 
-/** How many rows are compared at once, as one text that SQLite builds. */
-const rowsAtOnce = 2000;
+/** How many rows are compared in one step, as one text that SQLite builds. */
+const pageSize = 2000;
 
 /** Compares two tables page by page, in the order of the primary key, so that neither is in memory as a whole. */
 function sameRows(one: Connection, other: Connection, table: string): boolean {
@@ -128,9 +130,9 @@ function sameRows(one: Connection, other: Connection, table: string): boolean {
   const after = `(${key}) > (${keys.map(() => '?').join()})`;
   const page = (condition: string) =>
     `SELECT group_concat(r, char(10)) FROM (SELECT ${row} AS r FROM "${table}" ${condition} ORDER BY ${key} LIMIT ` +
-    `${rowsAtOnce})`;
+    `${pageSize})`;
   const last = (condition: string) =>
-    `SELECT ${key} FROM "${table}" ${condition} ORDER BY ${key} LIMIT 1 OFFSET ${rowsAtOnce - 1}`;
+    `SELECT ${key} FROM "${table}" ${condition} ORDER BY ${key} LIMIT 1 OFFSET ${pageSize - 1}`;
   const texts = (db: Connection, from: readonly unknown[] | undefined) =>
     db
       .prepare(page(from ? `WHERE ${after}` : ''))

@@ -1,7 +1,7 @@
 import type { Statements } from './connection';
 
 /** The number of records of some types up to an offset, inclusive. */
-interface Counted {
+interface CachedCount {
   readonly types: string;
   readonly offset: number;
   readonly count: number;
@@ -15,7 +15,7 @@ const fewRecords = 1000;
  * Undo restores that table together with the history.
  */
 export class RecordCount {
-  private known: Counted | undefined;
+  private known: CachedCount | undefined;
 
   constructor(
     private readonly file: Statements,
@@ -28,16 +28,16 @@ export class RecordCount {
   /** The number of records of these types up to a time, ms. */
   upTo(types: ReadonlySet<string>, untilMs: number): number {
     const { file } = this;
-    const wanted = [...types].join(' ');
+    const typesKey = [...types].join(' ');
     const offset = this.lastUpTo(untilMs);
-    const known = (this.known ??= this.kept());
-    const before = known?.types === wanted && known.offset <= offset ? known : { offset: -1, count: 0 };
-    const since = file
+    const cached = (this.known ??= this.load());
+    const before = cached?.types === typesKey && cached.offset <= offset ? cached : { offset: -1, count: 0 };
+    const newCount = file
       .sql('SELECT count(*) FROM record WHERE offset > ? AND offset <= ? AND type IN (SELECT value FROM json_each(?))')
       .pluck()
       .get(before.offset, offset, JSON.stringify([...types])) as number;
-    const count = before.count + since;
-    if (offset - before.offset > fewRecords) this.known = { types: wanted, offset, count };
+    const count = before.count + newCount;
+    if (offset - before.offset > fewRecords) this.known = { types: typesKey, offset, count };
     return count;
   }
 
@@ -58,18 +58,18 @@ export class RecordCount {
   }
 
   /** Drops the count, because a rollback or another process may have changed the history. */
-  forget(): void {
+  clearCache(): void {
     this.known = undefined;
   }
 
   /** Stores the count, as part of the transaction that writes. */
-  keep(): void {
+  save(): void {
     const { known } = this;
-    if (known && known.offset !== this.kept()?.offset)
+    if (known && known.offset !== this.load()?.offset)
       this.meta.write('counted', `${known.count} up to ${known.offset}: ${known.types}`);
   }
 
-  private kept(): Counted | undefined {
+  private load(): CachedCount | undefined {
     const [, count, offset, types] = /^(\d+) up to (\d+): (.*)$/.exec(this.meta.read('counted') ?? '') ?? [];
     return types === undefined ? undefined : { types, offset: Number(offset), count: Number(count) };
   }

@@ -1,28 +1,28 @@
-import { holds } from '../log/lineage';
+import { hasEntry } from '../log/lineage';
 import { EndMarkers } from '../log/read';
 import { asRecordBatch } from '../log/storedBatch';
 import type { Partition, Topic } from '../model/cluster';
-import type { Fate, Judged, LedgerBatch, LossEvent } from '../model/ledger';
+import type { Fate, LedgerBatch, LossEvent, RecordWithFate } from '../model/ledger';
 import { DamagedRecords } from '../model/ledger';
 import type { ReplicaLog } from '../model/log';
 import { CorruptBatchError, requireIntact } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
 import { ledgerBatches } from './ledgerRows';
 import { Losses } from './losses';
-import { decisiveLogs } from './lostRecords';
+import { authoritativeLogs } from './lostRecords';
 import { type Leftover, leftoversOf, Removals } from './removals';
 import type { StateView } from './stateView';
 
 /** Whether a log still has a record after its cleanings. */
-function isLeft({ cleaned }: ReplicaLog, leftovers: readonly Leftover[], offset: number): boolean {
-  const left = cleaned && leftovers.findLast(({ cleaning }) => cleaning <= cleaned.cleaning);
-  return !left || left.offsets.has(offset);
+function survivesCleaning({ cleaned }: ReplicaLog, leftovers: readonly Leftover[], offset: number): boolean {
+  const remainder = cleaned && leftovers.findLast(({ cleaning }) => cleaning <= cleaned.cleaning);
+  return !remainder || remainder.offsets.has(offset);
 }
 
 /** Decides the fate of a partition's records. */
-class Judge {
+class RecordClassifier {
   private readonly replicas: readonly (readonly [id: number, log: ReplicaLog])[];
-  private readonly decisive: readonly ReplicaLog[];
+  private readonly authoritative: readonly ReplicaLog[];
   readonly markers: EndMarkers;
 
   private readonly isCleaned: boolean;
@@ -37,11 +37,11 @@ class Judge {
       const log = logs.get(id);
       return log ? [[id, log] as const] : [];
     });
-    this.decisive = decisiveLogs(partition, logs);
+    this.authoritative = authoritativeLogs(partition, logs);
     this.markers = new EndMarkers(view.transactionalBatches(partition));
   }
 
-  /** The records that cleanings left of a batch. */
+  /** The records of a batch that remain after each cleaning. */
   leftovers(batch: LedgerBatch): readonly Leftover[] {
     return this.isCleaned ? leftoversOf(this.view, this.partition, batch) : [];
   }
@@ -49,15 +49,15 @@ class Judge {
   holders({ leaderEpoch }: LedgerBatch, offset: number, leftovers: readonly Leftover[]): readonly number[] {
     const ids: number[] = [];
     for (const [id, log] of this.replicas)
-      if (holds(log, leaderEpoch, offset) && isLeft(log, leftovers, offset)) ids.push(id);
+      if (hasEntry(log, leaderEpoch, offset) && survivesCleaning(log, leftovers, offset)) ids.push(id);
     return ids;
   }
 
   fate({ leaderEpoch, isAcknowledged }: LedgerBatch, offset: number, leftovers: readonly Leftover[]): Fate {
-    for (const log of this.decisive)
-      if (holds(log, leaderEpoch, offset) && !isLeft(log, leftovers, offset)) return 'compacted';
-      else if (holds(log, leaderEpoch, offset)) return offset < log.highWatermark ? 'committed' : 'waiting';
-    for (const log of this.decisive) if (offset < log.startOffset) return 'deleted';
+    for (const log of this.authoritative)
+      if (hasEntry(log, leaderEpoch, offset) && !survivesCleaning(log, leftovers, offset)) return 'compacted';
+      else if (hasEntry(log, leaderEpoch, offset)) return offset < log.highWatermark ? 'committed' : 'waiting';
+    for (const log of this.authoritative) if (offset < log.startOffset) return 'deleted';
     return isAcknowledged ? 'lost' : 'never acknowledged';
   }
 }
@@ -67,33 +67,33 @@ class Judge {
  * while reading them.
  * @throws DamagedRecords
  */
-export function* recordFates(view: StateView, topic: Topic): Iterable<Judged> {
-  let judge: Judge | undefined;
+export function* recordFates(view: StateView, topic: Topic): Iterable<RecordWithFate> {
+  let classifier: RecordClassifier | undefined;
   let losses: Losses | undefined;
   let removals: Removals | undefined;
   for (const batch of ledgerBatches(view, topic)) {
     if (batch.control !== 'none') continue;
-    if (judge?.partition.partition !== batch.partition)
-      judge = new Judge(view, view.partition(topic, batch.partition)!);
-    const { partition } = judge;
-    const isAborted = judge.markers.isAborted(batch);
+    if (classifier?.partition.partition !== batch.partition)
+      classifier = new RecordClassifier(view, view.partition(topic, batch.partition)!);
+    const { partition } = classifier;
+    const isAborted = classifier.markers.isAborted(batch);
     try {
       requireIntact(asRecordBatch(batch));
-      const leftovers = judge.leftovers(batch);
+      const leftovers = classifier.leftovers(batch);
       for (const record of decodeRecords(batch)) {
-        const known = judge.fate(batch, record.offset, leftovers);
-        const fate = known === 'committed' && isAborted ? 'aborted' : known;
-        const lostBy = fate === 'lost' ? (losses ??= new Losses(view, topic)).of(batch) : undefined;
-        let takenBy: LossEvent | undefined;
+        const logFate = classifier.fate(batch, record.offset, leftovers);
+        const fate = logFate === 'committed' && isAborted ? 'aborted' : logFate;
+        const lostBy = fate === 'lost' ? (losses ??= new Losses(view, topic)).causeOf(batch) : undefined;
+        let removedBy: LossEvent | undefined;
         if (fate === 'deleted' || fate === 'compacted') {
           removals ??= new Removals(view, topic);
-          takenBy =
+          removedBy =
             fate === 'deleted'
               ? removals.deletion(partition.partition, record.offset, batch.record)
               : removals.compaction(leftovers, record.offset);
         }
-        const heldBy = judge.holders(batch, record.offset, leftovers);
-        yield { partition, batch, record, heldBy, fate, lostBy, takenBy };
+        const heldBy = classifier.holders(batch, record.offset, leftovers);
+        yield { partition, batch, record, heldBy, fate, lostBy, takenBy: removedBy };
       }
     } catch (error) {
       if (!(error instanceof CorruptBatchError)) throw error;

@@ -2,10 +2,10 @@ import type { ClusterRecord } from '../model/records';
 import type { Statements } from './connection';
 
 /** How many rows one statement adds. Calling SQLite costs as much as adding a row. */
-const rowsAtOnce = 20;
+const rowsPerInsert = 20;
 const columns = 5;
 const insertOne = 'INSERT INTO record (offset, time_ms, type, data, cause) VALUES (?, ?, ?, ?, ?)';
-const insertMany = insertOne + ', (?, ?, ?, ?, ?)'.repeat(rowsAtOnce - 1);
+const insertMany = insertOne + ', (?, ?, ?, ?, ?)'.repeat(rowsPerInsert - 1);
 
 /** Adds records to the history in groups. Call `flush` before reading the history during a turn. */
 export class RecordWriter {
@@ -17,7 +17,7 @@ export class RecordWriter {
   /** @param timeMs cluster time @param cause id of its row in table `cause` */
   add(offset: number, timeMs: number, record: ClusterRecord, cause: number): void {
     this.waiting.push(offset, timeMs, record.type, JSON.stringify(record), cause);
-    if (this.waiting.length < rowsAtOnce * columns) return;
+    if (this.waiting.length < rowsPerInsert * columns) return;
     this.file.sql(insertMany).run(this.waiting);
     this.waiting = [];
   }

@@ -10,11 +10,11 @@ import type { StateView } from './stateView';
  */
 export function* refusedWrites(view: StateView, topic: Topic): Iterable<RefusedWrite> {
   if (!view.sql('SELECT 1 FROM refused WHERE topic = ? LIMIT 1').get(topic.key)) return;
-  const written = view.sql('SELECT 1 FROM batch WHERE topic = ? AND partition = ? AND checksum = ?');
+  const findBatch = view.sql('SELECT 1 FROM batch WHERE topic = ? AND partition = ? AND checksum = ?');
   for (const entry of history(view, { topicId: topic.topicId, type: 'RefusedWriteRecord' })) {
     const refusal = entry.record as RefusedWriteRecord;
     const { partitionId, checksum, recordCount, baseTimestampMs } = refusal;
-    if (written.get(topic.key, partitionId, checksum)) continue;
+    if (findBatch.get(topic.key, partitionId, checksum)) continue;
     const records = Buffer.from(refusal.records, 'base64');
     const batch = { records, baseOffset: 0, lastOffset: recordCount - 1, baseTimestampMs };
     for (const record of decodeRecords(batch))

@@ -9,12 +9,12 @@ import type { Statements } from './connection';
 import { deletionRanges } from './eventRanges';
 import { history } from './history';
 
-interface Deleted extends LossEvent {
+interface DeletionEvent extends LossEvent {
   /** The first remaining offset. */
   readonly endOffset: number;
 }
 
-/** The records that a cleaning left of a batch. */
+/** The records of a batch that remain after a cleaning. */
 export interface Leftover {
   readonly cleaning: number;
   readonly offsets: ReadonlySet<number>;
@@ -23,7 +23,7 @@ export interface Leftover {
 /** A batch as a cleaning wrote it. */
 export interface CleanedCopy extends StoredBatch {
   readonly cleaning: number;
-  /** The size of its original records, bytes. */
+  /** The size that `records` had when the cleaning stored them, bytes. */
   readonly bytes: number;
 }
 
@@ -46,15 +46,15 @@ export function cleanedCopies(
 }
 
 /**
- * The offsets that each cleaning left of a batch, oldest first; empty if no cleaning changed it.
+ * The offsets of a batch that remain after each cleaning, oldest first; empty if no cleaning changed it.
  * @throws CorruptBatchError when the remaining records differ from what was written
  */
 export function leftoversOf(
   file: Statements,
-  place: Pick<Partition, 'topicKey' | 'partition'>,
+  partition: Pick<Partition, 'topicKey' | 'partition'>,
   batch: StoredBatch,
 ): readonly Leftover[] {
-  return cleanedCopies(file, place, batch).map((copy) => {
+  return cleanedCopies(file, partition, batch).map((copy) => {
     const offsets = new Set<number>();
     if (copy.recordCount > 0) {
       requireIntact(asRecordBatch(copy));
@@ -66,42 +66,42 @@ export function leftoversOf(
 
 /** Finds what removed a topic's records on purpose: retention, DeleteRecords or compaction. */
 export class Removals {
-  private readonly deletions = new Map<number, Deleted[]>();
+  private readonly deletions = new Map<number, DeletionEvent[]>();
   private readonly compactions = new Map<number, LossEvent>();
 
   constructor(file: Statements, topic: Topic) {
     for (const { first, last } of deletionRanges(file, topic.name))
-      for (const entry of history(file, { firstOffset: first, lastOffset: last })) this.note(entry, topic.topicId);
+      for (const entry of history(file, { firstOffset: first, lastOffset: last })) this.apply(entry, topic.topicId);
   }
 
-  /** The deletion that removed a record. `record` is the offset of its batch in the history. */
-  deletion(partition: number, offset: number, record: number): LossEvent | undefined {
-    const known = this.deletions.get(partition) ?? [];
+  /** The deletion that removed a record. `historyOffset` is the offset of its batch in the history. */
+  deletion(partition: number, offset: number, historyOffset: number): LossEvent | undefined {
+    const events = this.deletions.get(partition) ?? [];
     // A log's start only rises, so later deletions have higher ends. The exception is a log that replaced another one.
-    let [low, high] = [0, known.length];
+    let [low, high] = [0, events.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (known[middle]!.endOffset > offset) high = middle;
+      if (events[middle]!.endOffset > offset) high = middle;
       else low = middle + 1;
     }
-    return known.slice(low).find((each) => each.record > record);
+    return events.slice(low).find((each) => each.record > historyOffset);
   }
 
   /** The cleaning that removed a record: the first one after which its batch lacks it. */
   compaction(leftovers: readonly Leftover[], offset: number): LossEvent | undefined {
-    const taker = leftovers.find(({ offsets }) => !offsets.has(offset));
-    return taker && this.compactions.get(taker.cleaning);
+    const firstWithout = leftovers.find(({ offsets }) => !offsets.has(offset));
+    return firstWithout && this.compactions.get(firstWithout.cleaning);
   }
 
-  private note({ record, offset, timeMs, cause }: HistoryEntry, topicId: string): void {
+  private apply({ record, offset, timeMs, cause }: HistoryEntry, topicId: string): void {
     if (record.type !== 'ReplicaLogsRecord' || record.topicId !== topicId) return;
     const { deletion, compaction, partitionId } = record;
     if (compaction) this.compactions.set(offset, { record: offset, timeMs, what: 'compaction', cause });
     if (!deletion) return;
     const { config, endOffset } = deletion;
     const what = config ? `${config.name}=${config.value}` : 'deletion of records';
-    const known = this.deletions.get(partitionId) ?? [];
-    known.push({ record: offset, timeMs, what, cause, endOffset });
-    this.deletions.set(partitionId, known);
+    const events = this.deletions.get(partitionId) ?? [];
+    events.push({ record: offset, timeMs, what, cause, endOffset });
+    this.deletions.set(partitionId, events);
   }
 }

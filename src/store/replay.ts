@@ -23,9 +23,9 @@ export class Replay {
     this.partitions = new PartitionTables(view, isCopy);
   }
 
-  /** Drops stored values, because another process or a rollback has changed the file. */
-  forget(): void {
-    this.partitions.forget();
+  /** Clears cached values, because another process or a rollback has changed the file. */
+  clearCache(): void {
+    this.partitions.clearCache();
   }
 
   /** Applies a record. */
@@ -40,7 +40,7 @@ export class Replay {
 
   private readonly readers: RecordReaders<[], void> = {
     RegisterNodeRecord: (record) => {
-      this.view.forgetNode(record.id);
+      this.view.invalidateNode(record.id);
       this.view
         .sql(`INSERT INTO node (id, role, host, port, rack, process, process_since_ms, last_contact_ms, registered,
           fenced,
@@ -57,11 +57,11 @@ export class Replay {
         );
     },
     UnregisterNodeRecord: (record) => {
-      this.view.forgetNode(record.id);
+      this.view.invalidateNode(record.id);
       this.view.sql('DELETE FROM node WHERE id = ?').run(record.id);
     },
     NodeProcessRecord: (record) => {
-      this.view.forgetNode(record.id);
+      this.view.invalidateNode(record.id);
       // The last contact of a running incarnation is the time at which it stops. After a kill or a stop, a new
       // incarnation must register.
       this.view
@@ -76,7 +76,7 @@ export class Replay {
         .run({ id: record.id, process: record.process, since: record.sinceMs });
     },
     RegisterBrokerRecord: (record) => {
-      this.view.forgetNode(record.brokerId);
+      this.view.invalidateNode(record.brokerId);
       // A broker takes a new block of producer ids when it starts.
       this.view.sql('DELETE FROM counter WHERE name = ?').run(lastProducerIdOf(record.brokerId));
       this.view
@@ -87,14 +87,14 @@ export class Replay {
         .run(Number(record.fenced), record.brokerEpoch, record.brokerId);
     },
     UnregisterBrokerRecord: (record) => {
-      this.view.forgetNode(record.brokerId);
+      this.view.invalidateNode(record.brokerId);
       this.view
         .sql(`UPDATE node SET registered = 0, fenced = ?, catch_up_since_ms = NULL, throttled_since_ms = NULL
           WHERE id = ?`)
         .run(Number(record.byHand ?? false), record.brokerId);
     },
     BrokerRegistrationChangeRecord: (record) => {
-      this.view.forgetNode(record.brokerId);
+      this.view.invalidateNode(record.brokerId);
       this.view.sql('UPDATE node SET fenced = ? WHERE id = ?').run(Number(record.fenced), record.brokerId);
       if (record.fenced)
         this.view
@@ -102,15 +102,15 @@ export class Replay {
           .run(record.brokerId);
     },
     BrokerCatchUpRecord: (record) => {
-      this.view.forgetNode(record.brokerId);
+      this.view.invalidateNode(record.brokerId);
       this.view.sql('UPDATE node SET catch_up_since_ms = ? WHERE id = ?').run(record.sinceMs, record.brokerId);
     },
     ThrottledFetchRecord: (record) => {
-      this.view.forgetNode(record.brokerId);
+      this.view.invalidateNode(record.brokerId);
       this.view.sql('UPDATE node SET throttled_since_ms = ? WHERE id = ?').run(record.sinceMs, record.brokerId);
     },
     ControllerChangeRecord: (record) => {
-      this.view.forgetController();
+      this.view.invalidateController();
       this.view
         .sql('UPDATE controller SET id = ?, epoch = ?, since_ms = ?, lost_since_ms = ?, unlisted = ?')
         .run(record.controllerId, record.epoch, record.sinceMs, record.lostSinceMs ?? null, record.unlisted ?? 0);
@@ -137,7 +137,7 @@ export class Replay {
       this.view.sql('INSERT INTO topic (name, topic_id) VALUES (?, ?)').run(record.name, record.topicId);
     },
     TopicDeletionRecord: (record) => {
-      this.view.forget();
+      this.view.clearCache();
       const deleting = { marked: 1, removed: 2, missed: 0 }[record.mark ?? 'marked'];
       this.view.sql('UPDATE topic SET deleting = ? WHERE topic_id = ?').run(deleting, record.topicId);
     },
@@ -151,7 +151,7 @@ export class Replay {
       this.partitions.changePartition(record);
     },
     ConfigRecord: (record) => {
-      this.view.forgetConfigs(record.name);
+      this.view.invalidateConfigs(record.name);
       if (record.value === null)
         this.view
           .sql('DELETE FROM config WHERE type = ? AND resource = ? AND name = ?')
@@ -181,7 +181,7 @@ export class Replay {
       (topicId) => this.partitions.topicKey(topicId),
     ),
     FaultRecord: (record) => {
-      this.view.forgetFaults();
+      this.view.invalidateFaults();
       if (record.sinceMs === null)
         this.view.sql('DELETE FROM fault WHERE kind = ? AND target = ?').run(record.kind, record.target);
       else
@@ -190,8 +190,8 @@ export class Replay {
           .run(record.kind, record.target, record.sinceMs);
     },
     NodeConfigRecord: (record) => {
-      this.view.forgetNode(record.id);
-      this.view.logMemo.forget();
+      this.view.invalidateNode(record.id);
+      this.view.logMemo.clear();
       this.view
         .sql(`UPDATE node SET properties = ?, directory_id = coalesce(?, directory_id), port = coalesce(?, port)
           WHERE id = ?`)

@@ -1,5 +1,5 @@
 import type { ClusterNode, Partition, Topic } from '../model/cluster';
-import type { Cleaned, EpochStart, ReplicaLog, StoredBatch } from '../model/log';
+import type { CleanedLog, EpochStart, ReplicaLog, StoredBatch } from '../model/log';
 import type { Acks } from '../protocol/fields';
 import { appendTimeFlag } from '../protocol/recordBatch';
 
@@ -46,22 +46,22 @@ type PartitionLists = Pick<
 >;
 
 /** Lists that were parsed before. Even a big cluster has few different lists. */
-const knownIds = new Map<string, readonly number[]>();
-const knownLists = new Map<string, PartitionLists>();
-const mostKnown = 10_000;
+const idsCache = new Map<string, readonly number[]>();
+const listsCache = new Map<string, PartitionLists>();
+const maxCacheSize = 10_000;
 
 /** Parses a stored list of broker ids ("1,2,3"). */
 export function idsFromText(text: string): readonly number[] {
-  let ids = knownIds.get(text);
+  let ids = idsCache.get(text);
   if (ids === undefined) {
     ids = text === '' ? [] : text.split(',').map(Number);
-    if (knownIds.size < mostKnown) knownIds.set(text, ids);
+    if (idsCache.size < maxCacheSize) idsCache.set(text, ids);
   }
   return ids;
 }
 
 function listsFromText(text: string): PartitionLists {
-  let lists = knownLists.get(text);
+  let lists = listsCache.get(text);
   if (lists === undefined) {
     const [replicas, isr, elr, lastKnownElr, addingReplicas, removingReplicas] = text.split('|').map(idsFromText);
     lists = {
@@ -72,12 +72,12 @@ function listsFromText(text: string): PartitionLists {
       addingReplicas: addingReplicas!,
       removingReplicas: removingReplicas!,
     };
-    if (knownLists.size < mostKnown) knownLists.set(text, lists);
+    if (listsCache.size < maxCacheSize) listsCache.set(text, lists);
   }
   return lists;
 }
 
-/** Converts a row to a partition. Its lists of ids are parsed on first use. */
+/** Converts a row to a partition. Equal lists of ids are parsed only once. */
 export function partitionFromRow(row: PartitionRow, topic: Topic): Partition {
   const [topicKey, partition, leader, leaderEpoch, partitionEpoch, controllerEpoch, recovering, texts] = row;
   const lists = listsFromText(texts);
@@ -180,7 +180,7 @@ export function cleanedText({ cleaned, original }: ReplicaLog): string {
   return original ? `${text}/${original.endOffset}/${original.bytes}` : text;
 }
 
-function cleanedFromText(text: string): Cleaned | null {
+function cleanedFromText(text: string): CleanedLog | null {
   if (text === '') return null;
   const [cleaning, endOffset, segments = ''] = text.split(':');
   return { cleaning: Number(cleaning), endOffset: Number(endOffset), segments: idsFromText(segments) };
@@ -203,7 +203,7 @@ export function logFromRow(row: LogRow): ReplicaLog {
   };
 }
 
-/** In a damaged file this column may not contain bytes. */
+/** Replaces the column `records` if it has another type, as it can in a damaged file. */
 const noBytes = new Uint8Array();
 
 /** Converts a row to a batch with its records. */

@@ -66,8 +66,8 @@ CREATE TABLE acl (id TEXT PRIMARY KEY, data TEXT NOT NULL) WITHOUT ROWID;
 CREATE TABLE znode_acl (path TEXT PRIMARY KEY, data TEXT NOT NULL) WITHOUT ROWID;`;
 
 /**
- * The replicas' directories on brokers with several, copies to other directories, formatted directories, and the
- * quorum's voters once they have changed.
+ * The replicas' directories on brokers with several directories, copies to other directories, formatted directories,
+ * and the quorum's voters once they have changed.
  */
 const storageTables = `
 CREATE TABLE replica_dir (topic INTEGER NOT NULL, partition INTEGER NOT NULL, broker INTEGER NOT NULL,
@@ -76,15 +76,15 @@ CREATE INDEX future_replica ON replica_dir (broker) WHERE future IS NOT NULL;
 CREATE TABLE formatted_dir (path TEXT PRIMARY KEY, data TEXT NOT NULL) WITHOUT ROWID;
 CREATE TABLE voters (one INTEGER PRIMARY KEY CHECK (one = 1), data TEXT NOT NULL);`;
 
-/** Batches that leaders refused, by which a retry is recognized. Their records are in the history. */
+/** Checksums of the batches that leaders refused. They identify retries. Their records are in the history. */
 const refusedTable = `
 CREATE TABLE refused (topic INTEGER NOT NULL, partition INTEGER NOT NULL, checksum INTEGER NOT NULL,
   PRIMARY KEY (topic, partition, checksum)) WITHOUT ROWID;`;
 
 /**
- * The tables of the cluster's file. `record` is the history, from which most other tables follow; each transaction
+ * The tables of the cluster's file. `record` is the history, from which most other tables are derived; each transaction
  * updates them too. The exceptions are `batch`, with the produced records (see AppendRecord), and `cleaned_batch`, with
- * batches as cleanings left them. `event` has the history as phrases, and serves as an index for a topic's records.
+ * the batches after each cleaning. `event` has the history as phrases, and serves as an index for a topic's records.
  * Similar events of one cause and topic share a row, but each event of a node has its own. Lists of broker ids are
  * stored as the tools print them ("1,2,3"), so that describing a big cluster only copies strings.
  */

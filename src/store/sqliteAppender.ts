@@ -3,7 +3,7 @@ import type { Partition } from '../model/cluster';
 import type { ClusterRecord } from '../model/records';
 import type { Appender, CommandEffect } from '../model/store';
 import { Story } from '../story/story';
-import { keepBatch, keepCleanedBatch } from './batchWriter';
+import { insertBatch, insertCleanedBatch } from './batchWriter';
 import { BeforeImages } from './beforeImages';
 import { EventWriter } from './eventRows';
 import type { LatestCommands, NewCommand } from './latestCommands';
@@ -34,10 +34,10 @@ export class SqliteAppender implements Appender {
   }
 
   readonly keepBatch: Appender['keepBatch'] = (partition, batch) =>
-    keepBatch(this.view, partition, batch, this.nextOffset);
+    insertBatch(this.view, partition, batch, this.nextOffset);
 
   readonly keepCleanedBatch: Appender['keepCleanedBatch'] = (partition, batch) =>
-    keepCleanedBatch(this.view, partition, batch, this.nextOffset);
+    insertCleanedBatch(this.view, partition, batch, this.nextOffset);
 
   append(cause: Cause, record: ClusterRecord, before?: Partition): void {
     const { view } = this;
@@ -46,9 +46,9 @@ export class SqliteAppender implements Appender {
         .lastInsertRowid,
     );
     // A trial is rolled back, so its events are not reported.
-    if (!this.isTrial) this.story.tell(record, this.nextOffset, before);
+    if (!this.isTrial) this.story.addRecord(record, this.nextOffset, before);
     view.newRecords.add(this.nextOffset++, view.nowMs, record, this.causeId);
-    this.images.note(record, before);
+    this.images.saveRowsOf(record, before);
     this.replay.apply(record);
   }
 
@@ -71,8 +71,8 @@ export class SqliteAppender implements Appender {
     } finally {
       view.newRecords.drop();
       view.db.exec('ROLLBACK TO trial; RELEASE trial');
-      view.forget();
-      this.images.cutTo(imagesBefore);
+      view.clearCache();
+      this.images.rollBackTo(imagesBefore);
       this.nextOffset = nextOffset;
       this.causeId = causeId;
       this.isTrial = isTrial;
@@ -80,12 +80,12 @@ export class SqliteAppender implements Appender {
   }
 
   beginCommand(words: readonly string[] | undefined, meta: Readonly<Record<string, string>>): void {
-    this.commands.keepDue(this.images);
+    this.commands.saveDueChanges(this.images);
     this.command = words && this.commands.startAt(words, meta);
   }
 
   finishCommand(effect: CommandEffect): void {
-    this.view.recordCount.keep();
-    this.commands.note(this.command, effect, this.images);
+    this.view.recordCount.save();
+    this.commands.saveEffect(this.command, effect, this.images);
   }
 }

@@ -1,17 +1,17 @@
 import { controllerOf } from '../cluster/controllers';
 import type { MigrationPhase } from '../model/records';
-import type { Appender, ClusterStore, Taken } from '../model/store';
+import type { Appender, ClusterStore, UndoRedoResult } from '../model/store';
 import type { Profile, ProfileId } from '../profiles/profile';
 import { profiles } from '../profiles/profiles';
 import type { Connection } from './connection';
-import { memoryDatabase, mergeJournal, openDatabase, widenCache } from './database';
+import { enlargeCache, memoryDatabase, mergeJournal, openDatabase } from './database';
 import { damaged, guarded } from './fileErrors';
 import { LatestCommands } from './latestCommands';
 import { Replay } from './replay';
 import { schema } from './schema';
 import { SqliteAppender } from './sqliteAppender';
 import { StoredView } from './storedView';
-import { bringForward, takeBack } from './takeBack';
+import { redoCommands, undoCommands } from './undoRedo';
 
 /** Opens a cluster's file (see openDatabase). @throws ClusterFileError */
 export function openStore(path: string): SqliteStore {
@@ -24,7 +24,7 @@ export function openStore(path: string): SqliteStore {
   }
 }
 
-/** Position in SQLite's header of the journal mode. The value stands for a write-ahead log. */
+/** Position in SQLite's header of the journal mode. The value [2, 2] means a write-ahead log. */
 const journalModeAt = 18;
 const writeAheadLog = [2, 2];
 
@@ -90,7 +90,7 @@ export class SqliteStore implements ClusterStore {
   }
 
   begin(access: 'read' | 'write'): boolean {
-    if (access === 'write') widenCache(this.db);
+    if (access === 'write') enlargeCache(this.db);
     this.db.exec(access === 'write' ? 'BEGIN IMMEDIATE' : 'BEGIN');
     const { othersVersion } = this;
     if (othersVersion === this.seenVersion) return false;
@@ -123,16 +123,16 @@ export class SqliteStore implements ClusterStore {
     return this.view.sql('SELECT value FROM meta WHERE instr(name, ?) = 1').pluck().all(prefix) as string[];
   }
 
-  undo(count: number): Taken {
-    const taken = takeBack(this.view, count);
+  undo(count: number): UndoRedoResult {
+    const result = undoCommands(this.view, count);
     this.dropCaches();
-    return taken;
+    return result;
   }
 
-  redo(count: number): Taken {
-    const taken = bringForward(this.view, this.replay, count);
+  redo(count: number): UndoRedoResult {
+    const result = redoCommands(this.view, this.replay, count);
     this.dropCaches();
-    return taken;
+    return result;
   }
 
   /** Rewrites the file completely or not at all. It needs twice the disk space meanwhile. */
@@ -155,7 +155,7 @@ export class SqliteStore implements ClusterStore {
   }
 
   private dropCaches(): void {
-    this.view.forget();
-    this.replay.forget();
+    this.view.clearCache();
+    this.replay.clearCache();
   }
 }

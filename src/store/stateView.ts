@@ -1,6 +1,6 @@
 import type { ActiveController, ClusterNode, Partition } from '../model/cluster';
 import type { ClusterState, StoredZnodeAcl, UserZnode } from '../model/clusterState';
-import { withLinks } from '../model/links';
+import { withCutLinks } from '../model/links';
 import type { ClusterRecord, LoggedRecord, MigrationPhase, RecordType } from '../model/records';
 import type { ClusterView, Controller } from '../model/turn';
 import { withWrongAddresses } from '../model/wrongAddresses';
@@ -16,11 +16,11 @@ import { type NodeRow, nodeFromRow } from './rows';
 import { readAcls, readQuotas, readScramCredentials, type StoredAcl } from './securityRows';
 
 /** The configurations of up to this many resources are kept in memory. */
-const mostConfigsKept = 1000;
+const maxCachedConfigs = 1000;
 
 /** Read access to the cluster's file. */
 export class StateView extends LogsView implements ClusterView {
-  /** Values that were read before. Turns share this object with their view. */
+  /** A cache of values that were read before. Turns share this object with their view. */
   private readonly read: {
     nodes: readonly ClusterNode[] | undefined;
     controller: ActiveController | undefined;
@@ -50,28 +50,28 @@ export class StateView extends LogsView implements ClusterView {
     super(db);
   }
 
-  override forget(): void {
-    super.forget();
+  override clearCache(): void {
+    super.clearCache();
     this.read.nodes = undefined;
     this.read.controller = undefined;
-    this.recordCount.forget();
-    this.earlier.forget();
-    this.forgetConfigs();
+    this.recordCount.clearCache();
+    this.earlier.clearCache();
+    this.invalidateConfigs();
   }
 
-  /** Drops stored configurations and all values derived from them. */
-  forgetConfigs(changed = ''): void {
-    // A reassignment sets throttles on hundreds of brokers, and no upkeep of logs depends on them.
-    if (!changed.includes('.replication.throttled.')) this.logMemo.forget();
+  /** Clears cached configurations and all values derived from them. */
+  invalidateConfigs(changedName = ''): void {
+    // A reassignment sets throttles on hundreds of brokers, and log cleanup does not depend on them.
+    if (!changedName.includes('.replication.throttled.')) this.logMemo.clear();
     this.read.configs.clear();
   }
 
-  /** Drops a single node, because in a big cluster many nodes change one after the other. */
-  forgetNode(id: number): void {
+  /** Removes only one node from the cache, because in a big cluster many nodes change one after the other. */
+  invalidateNode(id: number): void {
     this.changedNodes.add(id);
   }
 
-  forgetController(): void {
+  invalidateController(): void {
     this.read.controller = undefined;
   }
 
@@ -86,7 +86,7 @@ export class StateView extends LogsView implements ClusterView {
     const { id, sinceMs } = this.activeController();
     const controller = nodes.find((node) => node.id === id);
     const isKRaft = this.controller.quorum.holdsMetadata;
-    const linked = nodes.map((node) => withLinks(node, { cuts, controller, controllerSinceMs: sinceMs, isKRaft }));
+    const linked = nodes.map((node) => withCutLinks(node, { cuts, controller, controllerSinceMs: sinceMs, isKRaft }));
     return isKRaft ? linked : linked.map((node) => withWrongAddresses(node, cuts, id));
   }
 
@@ -110,9 +110,9 @@ export class StateView extends LogsView implements ClusterView {
     const { read, changedNodes } = this;
     if (read.nodes && changedNodes.size > 0) {
       const changed = [...changedNodes].map((id) => this.sql('SELECT * FROM node WHERE id = ?').get(id));
-      const kept = read.nodes.filter(({ id }) => !changedNodes.has(id));
+      const unchanged = read.nodes.filter(({ id }) => !changedNodes.has(id));
       const rows = changed.filter((row) => row !== undefined) as NodeRow[];
-      read.nodes = [...kept, ...rows.map(nodeFromRow)].sort((a, b) => a.id - b.id);
+      read.nodes = [...unchanged, ...rows.map(nodeFromRow)].sort((a, b) => a.id - b.id);
     }
     changedNodes.clear();
     return (read.nodes ??= (this.sql('SELECT * FROM node ORDER BY id').all() as NodeRow[]).map(nodeFromRow));
@@ -141,11 +141,11 @@ export class StateView extends LogsView implements ClusterView {
   configs(type: ConfigResourceType, name: string): ReadonlyMap<string, string> {
     const { configs } = this.read;
     const key = `${type} ${name}`;
-    const known = configs.get(key);
-    if (known) return known;
+    const cached = configs.get(key);
+    if (cached) return cached;
     const rows = this.sql('SELECT name, value FROM config WHERE type = ? AND resource = ?').raw().all(type, name);
     const found = new Map(rows as [string, string][]);
-    if (configs.size >= mostConfigsKept) configs.clear();
+    if (configs.size >= maxCachedConfigs) configs.clear();
     configs.set(key, found);
     return found;
   }

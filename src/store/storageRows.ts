@@ -1,5 +1,5 @@
 import type { RecordReaders } from '../model/records';
-import { dirsLost, inDir } from './disksView';
+import { inDir, lostDirs } from './disksView';
 import type { StateView } from './stateView';
 
 /** How records about nodes' disks change the tables of directories and voters. */
@@ -14,8 +14,8 @@ export function storageReaders(
     AssignReplicasToDirsRecord: ({ brokerId, topicId, dir, partitions, future }) => {
       const topic = topicKey(topicId);
       if (future) {
-        const copied = file().sql('UPDATE replica_dir SET future = ? WHERE topic = ? AND partition = ? AND broker = ?');
-        for (const partition of partitions) copied.run(JSON.stringify({ dir, ...future }), topic, partition, brokerId);
+        const update = file().sql('UPDATE replica_dir SET future = ? WHERE topic = ? AND partition = ? AND broker = ?');
+        for (const partition of partitions) update.run(JSON.stringify({ dir, ...future }), topic, partition, brokerId);
         return;
       }
       const put = file().sql('INSERT OR REPLACE INTO replica_dir (topic, partition, broker, dir) VALUES (?, ?, ?, ?)');
@@ -27,22 +27,22 @@ export function storageReaders(
         .run(formatted.path, JSON.stringify(formatted));
     },
     VotersRecord: ({ voters }) => {
-      file().forget();
+      file().clearCache();
       file().sql('INSERT OR REPLACE INTO voters (one, data) VALUES (1, ?)').run(JSON.stringify(voters));
     },
     LogDirsLostRecord: ({ brokerId, dir, unformatted }) => {
       const view = file();
-      view.logMemo.forget();
+      view.logMemo.clear();
       if (dir === undefined) view.sql('DELETE FROM log WHERE broker = ?').run(brokerId);
       else view.sql(`DELETE FROM log WHERE ${inDir}`).run(brokerId, dir);
       view.sql('DELETE FROM replica_dir WHERE broker = ? AND dir = coalesce(?, dir)').run(brokerId, dir ?? null);
-      const mark = unformatted
+      const formatSql = unformatted
         ? "INSERT OR REPLACE INTO formatted_dir (path, data) VALUES (?, 'null')"
         : 'DELETE FROM formatted_dir WHERE path = ?';
-      for (const path of dirsLost(view.node(brokerId)!, dir)) view.sql(mark).run(path);
+      for (const path of lostDirs(view.node(brokerId)!, dir)) view.sql(formatSql).run(path);
       // The mark of a clean shutdown was on the lost disk.
       if (dir === undefined) view.sql('UPDATE node SET unclean_shutdown = 1 WHERE id = ?').run(brokerId);
-      view.forgetNode(brokerId);
+      view.invalidateNode(brokerId);
     },
   };
 }

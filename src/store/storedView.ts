@@ -6,7 +6,7 @@ import { acknowledgementsSince } from './acknowledgements';
 import { batchDamage } from './batchDamage';
 import { causesOfRules } from './causesOfRules';
 import { memoryDatabase } from './database';
-import { eventGroups, eventsAfter, lastEventGroups, lastNodeEvent, toldTopics, topicEventAt } from './eventRows';
+import { eventGroups, eventsAfter, lastEventGroups, lastNodeEvent, topicEventAt, topicsWithEvents } from './eventRows';
 import { history } from './history';
 import { lastCommand } from './lastCommand';
 import { lostRecords } from './lostRecords';
@@ -37,7 +37,7 @@ export class StoredView extends StateView implements StoredCluster {
     after: (...query) => eventsAfter(this, ...query),
     lastOfNode: (...query) => lastNodeEvent(this, ...query),
     ofTopicAt: (...query) => topicEventAt(this, ...query),
-    topics: () => toldTopics(this),
+    topics: () => topicsWithEvents(this),
   };
 
   readonly ledger: Ledger = {
@@ -50,7 +50,7 @@ export class StoredView extends StateView implements StoredCluster {
   readonly audit: Audit = {
     fileProblems: () => fileProblems(this),
     batchDamage: () => batchDamage(this),
-    tablesOtherThanReplayed: (see) => tablesOtherThanReplayed(this, see),
+    tablesOtherThanReplayed: (onRecord) => tablesOtherThanReplayed(this, onRecord),
     isDamaged: () => isDamaged(this),
   };
 

@@ -1,8 +1,8 @@
 import type { ClusterEvent } from '../model/event';
 import type { HistoryEntry } from '../model/history';
 import type { ClusterRecord } from '../model/records';
-import type { Told } from '../story/event';
-import { Retelling } from '../story/retelling';
+import type { StoryEvent } from '../story/event';
+import { EventRebuilder } from '../story/eventRebuilder';
 import { english, type Tell } from '../text/phrase';
 import type { Statements } from './connection';
 import { topicRanges } from './eventRanges';
@@ -14,39 +14,39 @@ export function* singleEvents(
   topics?: readonly string[],
   tell: Tell = english,
 ): Iterable<ClusterEvent> {
-  let told: (readonly [Told, number])[] = [];
-  const retelling = new Retelling(
+  let pending: (readonly [StoryEvent, number])[] = [];
+  const rebuilder = new EventRebuilder(
     (event, offset) => {
-      if (!topics || topics.includes(event.topic)) told.push([event, offset]);
+      if (!topics || topics.includes(event.topic)) pending.push([event, offset]);
     },
     () => undefined,
   );
-  let present: HistoryEntry | undefined;
-  function* tellNow(): Iterable<ClusterEvent> {
-    const { timeMs, cause } = present!;
-    for (const [event, offset] of told) {
+  let current: HistoryEntry | undefined;
+  function* flush(): Iterable<ClusterEvent> {
+    const { timeMs, cause } = current!;
+    for (const [event, offset] of pending) {
       const { kind, node, isr } = event;
       yield { offset, timeMs, cause, kind, node, subject: tell(event.subject()), what: tell(event.what()), isr };
     }
-    told = [];
+    pending = [];
   }
   for (const entry of topics?.length === 1 ? topicHistory(file, topics[0]!) : history(file)) {
-    if (present && present.cause.id !== entry.cause.id) {
-      retelling.finish();
-      yield* tellNow();
+    if (current && current.cause.id !== entry.cause.id) {
+      rebuilder.finish();
+      yield* flush();
     }
-    present = entry;
-    retelling.tell(entry.record, entry.offset, entry.cause.id);
-    if (told.length > 0) yield* tellNow();
+    current = entry;
+    rebuilder.addRecord(entry.record, entry.offset, entry.cause.id);
+    if (pending.length > 0) yield* flush();
   }
-  retelling.finish();
-  if (told.length > 0) yield* tellNow();
+  rebuilder.finish();
+  if (pending.length > 0) yield* flush();
 }
 
-/** The records behind the events of a topic with this name, or of one of its partitions, oldest first. */
+/** The records that caused the events of a topic with this name, or of one of its partitions, oldest first. */
 export function* topicHistory(file: Statements, topic: string, partition?: number): Iterable<HistoryEntry> {
   const ids = new Set<string>();
-  const concerns = (record: ClusterRecord): boolean => {
+  const concernsTopic = (record: ClusterRecord): boolean => {
     if (record.type === 'TopicRecord' && record.name === topic) ids.add(record.topicId);
     if (record.type === 'ClearElrRecord') return record.topicName === '' || record.topicName === topic;
     if (record.type === 'ConfigRecord') return record.resourceType === 'topic' && record.resourceName === topic;
@@ -54,5 +54,5 @@ export function* topicHistory(file: Statements, topic: string, partition?: numbe
   };
   for (const { first, last } of topicRanges(file, topic))
     for (const entry of history(file, { firstOffset: first, lastOffset: last, partition }))
-      if (concerns(entry.record)) yield entry;
+      if (concernsTopic(entry.record)) yield entry;
 }

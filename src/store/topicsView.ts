@@ -3,7 +3,7 @@ import type { PartitionPages, PartitionTexts, ReplicaRole } from '../model/clust
 import { Statements } from './connection';
 import { type PartitionRow, partitionColumns, partitionFromRow } from './rows';
 
-/** How many partitions of a big result are read at once. */
+/** How many partitions of a big result each query reads. */
 const pageSize = 1000;
 
 /** The condition for partitions in which a broker's replica has a role. */
@@ -13,7 +13,7 @@ const roleConditions: Readonly<Record<ReplicaRole, string>> = {
   'out-of-sync': "AND NOT instr(',' || p.isr || ',', ',' || r.broker || ',')",
 };
 
-/** No name continues with a higher character. SQLite compares texts by their bytes. */
+/** The highest character, as the upper bound of a prefix search. SQLite compares texts by their bytes. */
 const lastCharacter = '\u{10ffff}';
 
 interface TopicRow {
@@ -36,8 +36,8 @@ export class TopicsView extends Statements {
   private readonly topicsByKey = new Map<number, Topic>();
   private readonly topicsById = new Map<string, Topic>();
 
-  /** Drops stored values. Call it after another process or a rollback has changed the file, and when topics change. */
-  forget(): void {
+  /** Clears cached values. Call it after another process or a rollback has changed the file, and when topics change. */
+  clearCache(): void {
     this.topicsByKey.clear();
     this.topicsById.clear();
   }
@@ -47,9 +47,9 @@ export class TopicsView extends Statements {
     return row && topicFromRow(row);
   }
 
-  topics(beginning = ''): readonly Topic[] {
+  topics(prefix = ''): readonly Topic[] {
     const rows = this.sql('SELECT * FROM topic WHERE name BETWEEN ? AND ? ORDER BY name');
-    return (rows.all(beginning, `${beginning}${lastCharacter}`) as TopicRow[]).map(topicFromRow);
+    return (rows.all(prefix, `${prefix}${lastCharacter}`) as TopicRow[]).map(topicFromRow);
   }
 
   deletingTopics(): readonly Topic[] {

@@ -31,7 +31,7 @@ export function transactionFromRow(row: TransactionRow): TransactionMetadata {
   };
 }
 
-/** Writes a transaction's rows, or deletes them if the coordinator has forgotten it. */
+/** Writes a transaction's rows, or deletes them if the coordinator has removed it (state Dead). */
 export function writeTransaction(file: Pick<Statements, 'sql'>, transaction: TransactionMetadata): void {
   const { transactionalId, producerId, producerEpoch, timeoutMs, state, startMs, partitions, memory } = transaction;
   if (state === 'Dead') file.sql('DELETE FROM txn WHERE id = ?').run(transactionalId);

@@ -1,4 +1,4 @@
-import { livesByControlRequests, type StoryFacts } from '../story/facts';
+import { type StoryFacts, usesControlRequests } from '../story/facts';
 import type { StateView } from './stateView';
 
 /** The facts for a story, from the present state of the cluster's file. */
@@ -13,7 +13,7 @@ export function viewFacts(view: StateView): StoryFacts {
     },
     hasControlRequests() {
       const { phase } = view.migration();
-      return livesByControlRequests(view.controller.sendsRequests || phase !== 'not-started', phase);
+      return usesControlRequests(view.controller.sendsRequests || phase !== 'not-started', phase);
     },
   };
 }

@@ -1,19 +1,19 @@
 import { createHash } from 'node:crypto';
 import { closeSync, fchmodSync, fstatSync, fsyncSync, openSync, readSync, statSync, writeSync } from 'node:fs';
 import Database from 'better-sqlite3';
-import { applicationIdIn, beginningOf, headerBytes, isThere, versionIn } from './clusterFile';
+import { applicationIdIn, firstBytesOf, headerBytes, pathExists, versionIn } from './clusterFile';
 import type { Connection } from './connection';
 import { memoryDatabase } from './database';
-import { ClusterFileError, DamagedFileError, guarded, onDisk } from './fileErrors';
+import { ClusterFileError, DamagedFileError, guarded, withFileErrors } from './fileErrors';
 import { migrate } from './migrations';
 import { applicationId, schema, schemaVersion } from './schema';
 
 /** Permissions of the copy, whatever the umask. */
 const fileMode = 0o644;
-/** How many bytes are copied at once. */
+/** How many bytes are copied in one step. */
 const chunkBytes = 1 << 20;
 /** Position in SQLite's header of the journal mode: rollback journal or write-ahead log. */
-const writtenByAt = 18;
+const journalModeAt = 18;
 const rollbackJournal = Uint8Array.of(1, 1);
 const writeAheadLog = Uint8Array.of(2, 2);
 /**
@@ -29,10 +29,10 @@ const sealBytes = 20;
  */
 export function copyInto(db: Connection, path: string): void {
   db.prepare('VACUUM INTO ?').run(path);
-  onDisk(path, 'written', () =>
+  withFileErrors(path, 'written', () =>
     withFile(path, 'r+', (file) => {
       const digest = createHash('sha256');
-      for (const piece of unsealed(file)) digest.update(piece);
+      for (const piece of chunksWithoutSeal(file)) digest.update(piece);
       writeSync(file, digest.digest(), 0, sealBytes, sealAt);
       fsyncSync(file);
     }),
@@ -40,7 +40,7 @@ export function copyInto(db: Connection, path: string): void {
 }
 
 /** A file's bytes in pieces, with zeros instead of its seal. */
-function* unsealed(file: number): Iterable<Uint8Array> {
+function* chunksWithoutSeal(file: number): Iterable<Uint8Array> {
   const bytes = Buffer.alloc(chunkBytes);
   for (let at = 0; ; ) {
     const length = readSync(file, bytes, 0, chunkBytes, at);
@@ -52,7 +52,7 @@ function* unsealed(file: number): Iterable<Uint8Array> {
 }
 
 /** Facts about a copied file. */
-export interface Copied {
+export interface CopyResult {
   /** Identifies the file's content. */
   readonly digest: string;
   /** The file is unchanged since kafka-lab wrote it. */
@@ -66,31 +66,31 @@ export interface Copied {
  * @param to a path that does not exist
  * @throws ClusterFileError when the file is missing, unreadable, incomplete, from a newer release, or not a cluster's
  */
-export function copyFile(from: string, to: string): Copied {
-  return onDisk(from, 'read', () => {
+export function copyFile(from: string, to: string): CopyResult {
+  return withFileErrors(from, 'read', () => {
     requireFile(from);
     return withFile(from, 'r', (source) => {
-      const header = beginningOf(source, headerBytes);
+      const header = firstBytesOf(source, headerBytes);
       requireHeader(from, header);
-      if (isThere(`${from}-wal`) && withFile(`${from}-wal`, 'r', (log) => fstatSync(log).size) > 0)
+      if (pathExists(`${from}-wal`) && withFile(`${from}-wal`, 'r', (log) => fstatSync(log).size) > 0)
         throw new ClusterFileError(
           `${from} is in use, or its last command was killed: a part of it is in ${from}-wal. Let a kafka-lab ` +
             `command finish there, or ask for a file that kafka-lab export has written`,
         );
       const digest = createHash('sha256');
-      onDisk(to, 'written', () =>
+      withFileErrors(to, 'written', () =>
         withFile(to, 'wx', (target) => {
           fchmodSync(target, fileMode);
-          for (const piece of unsealed(source)) {
+          for (const piece of chunksWithoutSeal(source)) {
             digest.update(piece);
             writeSync(target, piece);
           }
-          writeSync(target, rollbackJournal, 0, 2, writtenByAt);
+          writeSync(target, rollbackJournal, 0, 2, journalModeAt);
         }),
       );
-      const found = digest.digest();
+      const hash = digest.digest();
       const seal = header.subarray(sealAt, sealAt + sealBytes);
-      return { digest: found.toString('hex'), isSealed: seal.equals(found.subarray(0, sealBytes)) };
+      return { digest: hash.toString('hex'), isSealed: seal.equals(hash.subarray(0, sealBytes)) };
     });
   });
 }
@@ -118,15 +118,15 @@ export function prepareCopy(path: string, from: string, action: (db: Connection)
   } catch (error) {
     throw error instanceof DamagedFileError ? damagedCopy(from) : error;
   }
-  onDisk(path, 'written', () =>
+  withFileErrors(path, 'written', () =>
     withFile(path, 'r+', (file) => {
-      writeSync(file, writeAheadLog, 0, 2, writtenByAt);
+      writeSync(file, writeAheadLog, 0, 2, journalModeAt);
       fsyncSync(file);
     }),
   );
 }
 
-/** The error for a copy whose content is not a sound cluster. */
+/** The error for a copy whose content is not a valid cluster. */
 export function damagedCopy(path: string): ClusterFileError {
   return new ClusterFileError(`${path} is damaged, or was changed by hand: it is not used`);
 }

@@ -2,12 +2,12 @@ import { noLeader } from '../model/cluster';
 import { nothing } from '../model/nothing';
 import { type ClusterRecord, type RecordReaders, readRecord } from '../model/records';
 import { joined, type Phrase } from '../text/phrase';
+import { brokersPhrase } from './basicEvents';
 import type { StoryFacts } from './facts';
 import type { PartitionState } from './partitionStory';
-import { brokersPhrase } from './told';
 
 /** A request's text has at most this many names of partitions. Beyond that, it only has their number. */
-const namedAtMost = 3;
+const maxListed = 3;
 
 /** Partitions by topic and number, with their leader epochs. */
 class Partitions {
@@ -15,11 +15,11 @@ class Partitions {
   private size = 0;
 
   add(topic: string, partition: number, leaderEpoch: number): void {
-    let ofTopic = this.byTopic.get(topic);
-    if (!ofTopic) this.byTopic.set(topic, (ofTopic = new Map()));
-    const before = ofTopic.size;
-    ofTopic.set(partition, leaderEpoch);
-    this.size += ofTopic.size - before;
+    let epochs = this.byTopic.get(topic);
+    if (!epochs) this.byTopic.set(topic, (epochs = new Map()));
+    const before = epochs.size;
+    epochs.set(partition, leaderEpoch);
+    this.size += epochs.size - before;
   }
 
   clear(): void {
@@ -29,7 +29,7 @@ class Partitions {
 
   /** The names of a few partitions, or the number of many. */
   text(nameOf: (name: string, leaderEpoch: number) => Phrase): Phrase {
-    if (this.size > namedAtMost) return ['{0} partitions', this.size];
+    if (this.size > maxListed) return ['{0} partitions', this.size];
     const names = [...this.byTopic].flatMap(([topic, partitions]) =>
       [...partitions].map(([number, epoch]) => nameOf(`${topic}-${number}`, epoch)),
     );
@@ -52,7 +52,7 @@ export class ControlRequests {
   private readonly stoppedOn = new Set<number>();
   private isDeletion = false;
   private readonly joined = new Set<number>();
-  private hasNews = false;
+  private hasChanges = false;
 
   constructor(private readonly facts: StoryFacts) {}
 
@@ -63,31 +63,31 @@ export class ControlRequests {
     return node && (node.registered || node.role === 'controller') ? id : undefined;
   }
 
-  /** Notes a record before it takes effect. Returns the text of earlier requests that must be reported first. */
-  note(record: ClusterRecord): Phrase | undefined {
+  /** Handles a record before it takes effect. Returns the text of earlier requests that must be reported first. */
+  addRecord(record: ClusterRecord): Phrase | undefined {
     return readRecord(this.readers, record);
   }
 
-  /** Changes of partitions are noted by `noteChange`, which needs the previous state. */
+  /** Changes of partitions are handled by `addChange`, which needs the previous state. */
   private readonly readers: RecordReaders<[], Phrase | undefined> = {
     RegisterBrokerRecord: ({ brokerId }) => {
       this.joined.add(brokerId);
-      this.hasNews = true;
+      this.hasChanges = true;
       return undefined;
     },
     UnregisterBrokerRecord: ({ brokerId }) => {
-      const told = this.controllerId === brokerId ? this.finish() : undefined;
-      this.hasNews = true;
-      return told;
+      const earlierRequests = this.controllerId === brokerId ? this.finish() : undefined;
+      this.hasChanges = true;
+      return earlierRequests;
     },
     ControllerChangeRecord: () => {
-      const told = this.finish();
-      this.hasNews = true;
-      return told;
+      const earlierRequests = this.finish();
+      this.hasChanges = true;
+      return earlierRequests;
     },
     RemoveTopicRecord: ({ topicId, name }) => {
       this.isDeletion = true;
-      this.hasNews = true;
+      this.hasChanges = true;
       for (const { partition, replicas } of this.facts.partitionsOf(topicId)) {
         this.stopped.add(name, partition, 0);
         for (const id of replicas) if (this.isAlive(id)) this.stoppedOn.add(id);
@@ -106,18 +106,18 @@ export class ControlRequests {
     ...nothing('RemoveAccessControlEntryRecord'),
   };
 
-  /** Notes a new or changed partition. */
-  noteChange(topic: string, before: PartitionState | undefined, after: PartitionState): void {
-    this.hasNews = true;
+  /** Handles a new or changed partition. */
+  addChange(topic: string, before: PartitionState | undefined, after: PartitionState): void {
+    this.hasChanges = true;
     const isNewEpoch = before === undefined || after.leaderEpoch > before.leaderEpoch;
-    if (before) this.noteStopped(topic, before, after, isNewEpoch);
+    if (before) this.addStopped(topic, before, after, isNewEpoch);
     // If a leader changes its ISR, the controller only informs the other brokers. It sends no LeaderAndIsr request.
     if (after.leader === noLeader || !isNewEpoch) return;
     this.leaderAndIsr.add(topic, after.partition, after.leaderEpoch);
     for (const id of after.replicas) this.leaderAndIsrTo.add(id);
   }
 
-  private noteStopped(topic: string, before: PartitionState, after: PartitionState, isNewEpoch: boolean): void {
+  private addStopped(topic: string, before: PartitionState, after: PartitionState, isNewEpoch: boolean): void {
     let hasStopped = false;
     const stop = (id: number) => {
       hasStopped = true;
@@ -135,14 +135,14 @@ export class ControlRequests {
   /** The text of the requests since the last call; undefined if there are none. */
   finish(): Phrase | undefined {
     const sender = this.controllerId;
-    const living = this.living(this.facts.nodes().map(({ id }) => id));
+    const aliveIds = this.aliveIds(this.facts.nodes().map(({ id }) => id));
     const requests: readonly (Phrase | undefined)[] =
-      sender !== undefined && this.hasNews
+      sender !== undefined && this.hasChanges
         ? [
             this.leaderAndIsrText(),
             this.joinedText(),
             this.stopReplicaText(),
-            living.length > 0 ? ['UpdateMetadata to {0}', brokersPhrase(living)] : undefined,
+            aliveIds.length > 0 ? ['UpdateMetadata to {0}', brokersPhrase(aliveIds)] : undefined,
           ]
         : [];
     this.leaderAndIsr.clear();
@@ -151,27 +151,27 @@ export class ControlRequests {
     this.stoppedOn.clear();
     this.joined.clear();
     this.isDeletion = false;
-    this.hasNews = false;
-    const sent = joined(
+    this.hasChanges = false;
+    const requestsText = joined(
       requests.filter((request) => request !== undefined),
       '{0}, {1}',
     );
-    return sent && ['as controller of epoch {0} sends {1}', this.facts.activeController().epoch, sent];
+    return requestsText && ['as controller of epoch {0} sends {1}', this.facts.activeController().epoch, requestsText];
   }
 
   private leaderAndIsrText(): Phrase | undefined {
     if (this.leaderAndIsr.isEmpty) return undefined;
     const names = this.leaderAndIsr.text((name, leaderEpoch) => ['{0} (leader epoch {1})', name, leaderEpoch]);
-    return ['LeaderAndIsr for {0} to {1}', names, brokersPhrase(this.living(this.leaderAndIsrTo))];
+    return ['LeaderAndIsr for {0} to {1}', names, brokersPhrase(this.aliveIds(this.leaderAndIsrTo))];
   }
 
   private joinedText(): Phrase | undefined {
-    const back = this.living(this.joined);
-    return back.length === 0 ? undefined : ['LeaderAndIsr for all it hosts to {0}', brokersPhrase(back)];
+    const newBrokers = this.aliveIds(this.joined);
+    return newBrokers.length === 0 ? undefined : ['LeaderAndIsr for all it hosts to {0}', brokersPhrase(newBrokers)];
   }
 
   private stopReplicaText(): Phrase | undefined {
-    const targets = this.living(this.stoppedOn);
+    const targets = this.aliveIds(this.stoppedOn);
     if (targets.length === 0) return undefined;
     return [
       this.isDeletion ? 'StopReplica with deletion for {0} to {1}' : 'StopReplica for {0} to {1}',
@@ -184,7 +184,7 @@ export class ControlRequests {
     return this.facts.nodes().some((node) => node.id === id && node.registered);
   }
 
-  private living(ids: Iterable<number>): number[] {
+  private aliveIds(ids: Iterable<number>): number[] {
     return [...ids].filter((id) => this.isAlive(id)).sort((a, b) => a - b);
   }
 }

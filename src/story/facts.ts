@@ -17,6 +17,6 @@ export interface StoryFacts {
  * Whether the controller sends its decisions in requests: the cluster began with ZooKeeper, and its brokers have not
  * changed to KRaft.
  */
-export function livesByControlRequests(isBornWithZooKeeper: boolean, phase: MigrationPhase): boolean {
-  return isBornWithZooKeeper && phase !== 'brokers-in-kraft' && phase !== 'finalised';
+export function usesControlRequests(beganWithZooKeeper: boolean, phase: MigrationPhase): boolean {
+  return beganWithZooKeeper && phase !== 'brokers-in-kraft' && phase !== 'finalised';
 }

@@ -1,27 +1,27 @@
 import type { RecordOf } from '../model/records';
 import { counted, type Phrase } from '../text/phrase';
-import type { Told } from './event';
+import { basicEvent } from './basicEvents';
+import type { StoryEvent } from './event';
 import type { StoryFacts } from './facts';
-import { plain } from './told';
 
 /** Events of replicas' logs: records that a follower truncated, and records that were deleted or compacted. */
-export function* logStory(record: RecordOf<'ReplicaLogsRecord'>, facts: StoryFacts): Iterable<Told> {
+export function* logStory(record: RecordOf<'ReplicaLogsRecord'>, facts: StoryFacts): Iterable<StoryEvent> {
   const { topicId, partitionId, truncations = [], deletion, compaction } = record;
   const topic = facts.topicName(topicId);
-  const told = (kind: Told['kind'], shape: string, what: Phrase): Told => ({
-    ...plain(kind, `${topic}-${partitionId}`, what, shape),
+  const logEvent = (kind: StoryEvent['kind'], groupKey: string, what: Phrase): StoryEvent => ({
+    ...basicEvent(kind, `${topic}-${partitionId}`, what, groupKey),
     topic,
   });
   for (const { broker, fromOffset, endOffset } of truncations)
-    yield told('loss', `truncation on ${broker}`, [
+    yield logEvent('loss', `truncation on ${broker}`, [
       'broker {0} truncates its log to match the leader: {1} from offset {2} on deleted',
       broker,
       counted(endOffset - fromOffset, 'record'),
       fromOffset,
     ]);
-  if (deletion) yield told('deletion', deletion.config?.name ?? 'by hand', deletionText(deletion));
+  if (deletion) yield logEvent('deletion', deletion.config?.name ?? 'by hand', deletionText(deletion));
   if (compaction)
-    yield told('deletion', 'compaction', [
+    yield logEvent('deletion', 'compaction', [
       'compacted up to offset {0}: {1} removed, because their keys have newer records or they were tombstones',
       compaction.endOffset,
       counted(compaction.records, 'record'),

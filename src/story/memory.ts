@@ -1,8 +1,8 @@
 import { noLeader } from '../model/cluster';
 import { nothing } from '../model/nothing';
 import { type ClusterRecord, type MigrationPhase, type RecordReaders, readRecord } from '../model/records';
-import { livesByControlRequests, type StoryFacts } from './facts';
-import { changed, firstState, type PartitionState } from './partitionStory';
+import { type StoryFacts, usesControlRequests } from './facts';
+import { applyChange, firstState, type PartitionState } from './partitionStory';
 
 type Node = ReturnType<StoryFacts['nodes']>[number];
 
@@ -24,7 +24,7 @@ export class StoryMemory implements StoryFacts {
   phase: MigrationPhase = 'not-started';
   /** Lists of ids that were used before. Even a big cluster has few different lists. */
   private readonly lists = new Map<string, readonly number[]>();
-  private readonly isShared = new Set<readonly number[]>();
+  private readonly internedLists = new Set<readonly number[]>();
 
   nodes(): readonly Node[] {
     return [...this.nodesById.values()];
@@ -47,12 +47,12 @@ export class StoryMemory implements StoryFacts {
   }
 
   hasControlRequests(): boolean {
-    return livesByControlRequests(this.isBornWithZooKeeper, this.phase);
+    return usesControlRequests(this.isBornWithZooKeeper, this.phase);
   }
 
   /** Applies a record, so that the next ones are explained with the new state. */
   apply(record: ClusterRecord): void {
-    readRecord(memories, record, this);
+    readRecord(stateUpdaters, record, this);
   }
 
   changeNode(id: number, change: Partial<Node>): void {
@@ -60,26 +60,26 @@ export class StoryMemory implements StoryFacts {
     if (node) this.nodesById.set(id, { ...node, ...change });
   }
 
-  keep(topicId: string, state: PartitionState): void {
+  setPartition(topicId: string, state: PartitionState): void {
     const topic = this.topics.get(topicId);
     if (!topic) return;
     topic.partitions[state.partition] = {
       ...state,
-      replicas: this.shared(state.replicas),
-      isr: this.shared(state.isr),
-      elr: this.shared(state.elr),
-      addingReplicas: this.shared(state.addingReplicas),
-      removingReplicas: this.shared(state.removingReplicas),
+      replicas: this.intern(state.replicas),
+      isr: this.intern(state.isr),
+      elr: this.intern(state.elr),
+      addingReplicas: this.intern(state.addingReplicas),
+      removingReplicas: this.intern(state.removingReplicas),
     };
   }
 
-  private shared(ids: readonly number[]): readonly number[] {
-    if (this.isShared.has(ids)) return ids;
+  private intern(ids: readonly number[]): readonly number[] {
+    if (this.internedLists.has(ids)) return ids;
     const text = ids.join();
-    const known = this.lists.get(text);
-    if (known) return known;
+    const cached = this.lists.get(text);
+    if (cached) return cached;
     this.lists.set(text, ids);
-    this.isShared.add(ids);
+    this.internedLists.add(ids);
     return ids;
   }
 }
@@ -87,7 +87,7 @@ export class StoryMemory implements StoryFacts {
 const none: readonly number[] = [];
 
 /** How each record changes the memory. */
-const memories: RecordReaders<[StoryMemory], void> = {
+const stateUpdaters: RecordReaders<[StoryMemory], void> = {
   RegisterNodeRecord: ({ id, role }, memory) => {
     if (memory.nodesById.size === 0) memory.isBornWithZooKeeper = role === 'broker';
     memory.nodesById.set(id, { id, role, process: 'stopped', registered: false });
@@ -100,15 +100,16 @@ const memories: RecordReaders<[StoryMemory], void> = {
   MigrationRecord: ({ phase }, memory) => void (memory.phase = phase),
   TopicRecord: ({ topicId, name }, memory) => void memory.topics.set(topicId, { name, partitions: [] }),
   RemoveTopicRecord: ({ topicId }, memory) => void memory.topics.delete(topicId),
-  PartitionRecord: (record, memory) => memory.keep(record.topicId, firstState(record)),
+  PartitionRecord: (record, memory) => memory.setPartition(record.topicId, firstState(record)),
   PartitionChangeRecord: (record, memory) => {
     const before = memory.partition(record.topicId, record.partitionId);
-    if (before) memory.keep(record.topicId, changed(before, record));
+    if (before) memory.setPartition(record.topicId, applyChange(before, record));
   },
   ClearElrRecord: ({ topicName }, memory) => {
     for (const [topicId, topic] of memory.topics)
       if (topicName === '' || topicName === topic.name)
-        for (const state of topic.partitions) if (state.elr.length > 0) memory.keep(topicId, { ...state, elr: none });
+        for (const state of topic.partitions)
+          if (state.elr.length > 0) memory.setPartition(topicId, { ...state, elr: none });
   },
   ...nothing('BrokerRegistrationChangeRecord', 'BrokerCatchUpRecord', 'ThrottledFetchRecord'),
   ...nothing('RegisterControllerRecord', 'FeatureLevelRecord', 'LeaderImbalanceRecord', 'TopicDeletionRecord'),

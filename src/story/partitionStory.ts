@@ -2,7 +2,7 @@ import { noLeader, type Partition } from '../model/cluster';
 import type { EventKind } from '../model/event';
 import type { PartitionChangeRecord, PartitionRecord } from '../model/records';
 import { type Phrase, joined as together } from '../text/phrase';
-import type { Told } from './event';
+import type { StoryEvent } from './event';
 
 /** The facts that a story needs about a partition's state before a record. */
 export type PartitionState = Pick<
@@ -27,7 +27,7 @@ export function firstState({ partitionId, leader, leaderEpoch, replicas, isr }: 
 }
 
 /** The state of a partition after a change. */
-export function changed(before: PartitionState, record: PartitionChangeRecord): PartitionState {
+export function applyChange(before: PartitionState, record: PartitionChangeRecord): PartitionState {
   return {
     partition: before.partition,
     leader: record.leader ?? before.leader,
@@ -41,10 +41,10 @@ export function changed(before: PartitionState, record: PartitionChangeRecord): 
 }
 
 /**
- * The text of a partition's change. An election with its kind comes first. At first only the shape is computed, because
- * there may be thousands of similar events. The text is created on use.
+ * The text of a partition's change. An election with its kind comes first. At first only the grouping key (`shape`) is
+ * computed, because there may be thousands of similar events. The text is created on use.
  */
-export class ToldChange implements Told {
+export class PartitionChangeEvent implements StoryEvent {
   readonly kind: EventKind;
   readonly shape: string;
   private readonly after: PartitionState;
@@ -54,14 +54,14 @@ export class ToldChange implements Told {
     private readonly before: PartitionState,
     private readonly record: PartitionChangeRecord,
   ) {
-    this.after = changed(before, record);
-    const election = leaderShape(before, this.after, record.unclean === true);
-    const move = moveShape(before, this.after);
-    const isr = isrShape(before, this.after);
+    this.after = applyChange(before, record);
+    const election = leaderKey(before, this.after, record.unclean === true);
+    const move = moveKey(before, this.after);
+    const isr = isrKey(before, this.after);
     const elr = sameIds(before.elr, this.after.elr) ? '' : 'ELR';
     this.kind =
       election !== '' ? this.electionKind() : move !== '' ? 'reassignment' : isr + elr !== '' ? 'isr' : 'partition';
-    this.shape = joined(joined(election, move), joined(isr, elr));
+    this.shape = joinKeys(joinKeys(election, move), joinKeys(isr, elr));
   }
 
   private electionKind(): EventKind {
@@ -70,7 +70,7 @@ export class ToldChange implements Told {
   }
 
   /** Whether nothing changed that a user would notice. */
-  get isNothing(): boolean {
+  get isInvisible(): boolean {
     return this.shape === '';
   }
 
@@ -94,7 +94,7 @@ export class ToldChange implements Told {
   }
 }
 
-function leaderShape(before: PartitionState, after: PartitionState, unclean: boolean): string {
+function leaderKey(before: PartitionState, after: PartitionState, unclean: boolean): string {
   if (after.leader === before.leader) return '';
   if (after.leader === noLeader) return `offline without ${before.leader}`;
   return `${electionName(before, after, unclean)} from ${leaderName(before)}`;
@@ -141,30 +141,30 @@ function electionName(
     : 'clean';
 }
 
-function isrShape(before: PartitionState, after: PartitionState): string {
+function isrKey(before: PartitionState, after: PartitionState): string {
   if (before.isr === after.isr) return '';
-  const left = before.isr.filter((id) => !after.isr.includes(id));
+  const leaving = before.isr.filter((id) => !after.isr.includes(id));
   const joining = after.isr.filter((id) => !before.isr.includes(id));
-  if (left.length === 0 && joining.length === 0) return '';
-  const verb = joining.length === 0 ? 'shrinks' : left.length === 0 && before.isr.length > 0 ? 'grows' : 'changes';
-  return `ISR ${verb} by ${[...left, ...joining].join()}`;
+  if (leaving.length === 0 && joining.length === 0) return '';
+  const verb = joining.length === 0 ? 'shrinks' : leaving.length === 0 && before.isr.length > 0 ? 'grows' : 'changes';
+  return `ISR ${verb} by ${[...leaving, ...joining].join()}`;
 }
 
 function isrText(before: PartitionState, after: PartitionState): Phrase | undefined {
-  const shape = isrShape(before, after);
+  const shape = isrKey(before, after);
   if (shape === '') return undefined;
   const verb = shape.split(' ')[1] as 'shrinks' | 'grows' | 'changes';
   return [`ISR ${verb} {0} -> {1}`, list(before.isr), list(after.isr)];
 }
 
-function moveShape(before: PartitionState, after: PartitionState): string {
+function moveKey(before: PartitionState, after: PartitionState): string {
   if (isMoving(after) && !isMoving(before)) return 'reassignment starts';
   if (isMoving(before) && !isMoving(after)) return 'reassignment ends';
   return sameIds(before.replicas, after.replicas) ? '' : 'replicas';
 }
 
 function moveText(before: PartitionState, after: PartitionState): Phrase | undefined {
-  const shape = moveShape(before, after);
+  const shape = moveKey(before, after);
   if (shape === '') return undefined;
   if (shape === 'reassignment starts')
     return ['reassignment starts: adds {0}, removes {1}', list(after.addingReplicas), list(after.removingReplicas)];
@@ -179,7 +179,7 @@ function isMoving({ addingReplicas, removingReplicas }: PartitionState): boolean
   return addingReplicas.length + removingReplicas.length > 0;
 }
 
-function joined(one: string, other: string): string {
+function joinKeys(one: string, other: string): string {
   return one === '' ? other : other === '' ? one : `${one}; ${other}`;
 }
 

@@ -6,14 +6,14 @@ import { isBroker } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import type { Phrase } from '../text/phrase';
 
-/** The clients of each place. */
+/** The phrase for the clients of each ClientPlace. */
 export const clientsIn = {
   here: ['Clients on this computer'],
   inside: ["Clients in the brokers' network"],
   outside: ['Clients on another computer'],
 } as const satisfies Readonly<Record<ClientPlace, Phrase>>;
 
-/** Says in words why a broker cannot be reached. Each method returns undefined if it finds no such reason. */
+/** Explains why a broker cannot be reached. Each method returns undefined if it finds no such reason. */
 export class Reachability {
   readonly addresses: Addresses;
   readonly brokers: readonly ClusterNode[];
@@ -24,7 +24,7 @@ export class Reachability {
   }
 
   /** Any reason: the process, a cut link or an address. */
-  whyNot(origin: Origin, broker: ClusterNode): Phrase | undefined {
+  whyUnreachable(origin: Origin, broker: ClusterNode): Phrase | undefined {
     if (broker.process !== 'running')
       return [broker.process === 'paused' ? 'its process is frozen' : 'its process does not run'];
     const isOpen =
@@ -56,15 +56,15 @@ export class Reachability {
     if (typeof origin === 'object') return addresses.listenersOf(origin).interBroker;
     const listeners = addresses.listenersOf(broker);
     const { interBroker, advertised } = listeners;
-    const meant = origin === 'inside' ? interBroker : (externalListener(listeners)?.name ?? interBroker);
+    const intendedName = origin === 'inside' ? interBroker : (externalListener(listeners)?.name ?? interBroker);
     const works = (name: string) => this.brokers.some((each) => addresses.reaches(origin, each, name));
-    const isMistake = !clientPlaces.some((place) => addresses.reaches(place, broker, meant));
-    if (isMistake && addresses.advertised(broker, meant)) return meant;
-    return [meant, ...advertised.map(({ name }) => name)].find(works) ?? meant;
+    const isUnreachable = !clientPlaces.some((place) => addresses.reaches(place, broker, intendedName));
+    if (isUnreachable && addresses.advertised(broker, intendedName)) return intendedName;
+    return [intendedName, ...advertised.map(({ name }) => name)].find(works) ?? intendedName;
   }
 }
 
-/** A running broker whose advertised address does not lead to it. */
+/** A running broker whose advertised address does not point to it. */
 export interface WrongAddress {
   readonly broker: number;
   readonly from: ClientPlace | 'brokers';
@@ -75,7 +75,7 @@ export interface WrongAddress {
 export function wrongAddresses(view: ClusterView, place: ClientPlace): readonly WrongAddress[] {
   const reachability = new Reachability(view);
   const { addresses, brokers } = reachability;
-  if (place === 'here' && addresses.areUsual) return [];
+  if (place === 'here' && addresses.areDefault) return [];
   return brokers.flatMap((broker) => {
     const { id, process } = broker;
     const origins = process === 'running' ? [place, brokers.find((each) => each.id !== id) ?? broker] : [];

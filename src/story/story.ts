@@ -1,15 +1,15 @@
 import { noLeader } from '../model/cluster';
 import { type ClusterRecord, type PartitionRecord, type RecordType, readRecord } from '../model/records';
 import { counted, english, joined, type Phrase } from '../text/phrase';
+import { basicEvent, nodeEvent, topicEvent } from './basicEvents';
 import { ControlRequests } from './controlRequests';
-import type { Told } from './event';
+import type { StoryEvent } from './event';
+import { eventBuilders } from './eventBuilders';
 import type { StoryFacts } from './facts';
-import { changed, firstState, type PartitionState, ToldChange } from './partitionStory';
-import { tellers } from './tellers';
-import { ofNode, ofTopic, plain } from './told';
+import { applyChange, firstState, PartitionChangeEvent, type PartitionState } from './partitionStory';
 
 /** Partitions that the present cause adds to a topic. */
-interface Added {
+interface AddedPartitions {
   count: number;
   leaderless: number;
   /** The topic itself is new. */
@@ -20,15 +20,15 @@ interface Added {
 }
 
 /** Receives an event: the offset of its record, and that of the first record that belongs to it. */
-export type Listener = (told: Told, offset: number, fromOffset: number) => void;
+export type Listener = (event: StoryEvent, offset: number, fromOffset: number) => void;
 
 /**
  * Converts the history to events that a user understands. Pass it each record in order, before the record takes effect.
  * Call `finishCause` after a cause's last record.
  */
 export class Story {
-  private readonly added = new Map<string, Added>();
-  private isBirth = false;
+  private readonly added = new Map<string, AddedPartitions>();
+  private isCreation = false;
   private requests: ControlRequests | undefined;
   /** Computed again only after records that can change it, which are rare. */
   private hasRequests: boolean | undefined;
@@ -39,31 +39,31 @@ export class Story {
   ) {}
 
   /** @param before the changed partition's state before a PartitionChangeRecord */
-  tell(record: ClusterRecord, offset: number, before?: PartitionState): void {
-    this.tellRequests(record, offset, before);
+  addRecord(record: ClusterRecord, offset: number, before?: PartitionState): void {
+    this.trackRequests(record, offset, before);
     if (record.type === 'PartitionChangeRecord') {
       if (before) {
-        const told = new ToldChange(this.facts.topicName(record.topicId), before, record);
-        if (!told.isNothing) this.listen(told, offset, offset);
+        const event = new PartitionChangeEvent(this.facts.topicName(record.topicId), before, record);
+        if (!event.isInvisible) this.listen(event, offset, offset);
       }
       return;
     }
-    if (record.type === 'TopicRecord') this.noteAdded(record.name, true, offset);
-    if (record.type === 'PartitionRecord') this.noteAdded(this.facts.topicName(record.topicId), false, offset, record);
-    if (record.type === 'RegisterNodeRecord') this.isBirth ||= this.facts.nodes().length === 0;
-    if (this.isBirth && tellsNothingOfBirth.has(record.type)) return;
-    for (const told of readRecord(tellers, record, this.facts) ?? []) this.listen(told, offset, offset);
+    if (record.type === 'TopicRecord') this.countAdded(record.name, true, offset);
+    if (record.type === 'PartitionRecord') this.countAdded(this.facts.topicName(record.topicId), false, offset, record);
+    if (record.type === 'RegisterNodeRecord') this.isCreation ||= this.facts.nodes().length === 0;
+    if (this.isCreation && creationRecordTypes.has(record.type)) return;
+    for (const event of readRecord(eventBuilders, record, this.facts) ?? []) this.listen(event, offset, offset);
   }
 
   /** @param lastOffset offset of the cause's last record */
   finishCause(lastOffset: number): void {
-    if (this.isBirth) {
+    if (this.isCreation) {
       const roles = this.facts.nodes().map(({ role }) => role);
       const controllers = roles.filter((role) => role === 'controller').length;
       const brokers = counted(roles.length - controllers, 'broker');
       const nodes: Phrase = controllers > 0 ? ['{0} and {1}', brokers, counted(controllers, 'controller')] : brokers;
-      this.listen(plain('cluster', ['cluster'], ['made with {0}', nodes], 'made'), lastOffset, lastOffset);
-      this.isBirth = false;
+      this.listen(basicEvent('cluster', ['cluster'], ['made with {0}', nodes], 'made'), lastOffset, lastOffset);
+      this.isCreation = false;
     }
     for (const [topic, added] of this.added) {
       const { count, leaderless, isNew, replicationFactor } = added;
@@ -76,13 +76,13 @@ export class Story {
         ],
       ];
       if (leaderless > 0) what.push(['{0} without a leader: no replica is alive', leaderless]);
-      this.listen(ofTopic(topic, joined(what)!), added.lastOffset, added.firstOffset);
+      this.listen(topicEvent(topic, joined(what)!), added.lastOffset, added.firstOffset);
     }
     this.added.clear();
-    this.seeRequests(this.requests?.finish(), lastOffset);
+    this.reportRequests(this.requests?.finish(), lastOffset);
   }
 
-  private noteAdded(topic: string, isNew: boolean, offset: number, partition?: PartitionRecord): void {
+  private countAdded(topic: string, isNew: boolean, offset: number, partition?: PartitionRecord): void {
     let added = this.added.get(topic);
     if (!added) {
       added = { count: 0, leaderless: 0, isNew, replicationFactor: 0, firstOffset: offset, lastOffset: offset };
@@ -96,7 +96,7 @@ export class Story {
   }
 
   /** Reports the controller's earlier requests before the record's own event. */
-  private tellRequests(record: ClusterRecord, offset: number, before: PartitionState | undefined): void {
+  private trackRequests(record: ClusterRecord, offset: number, before: PartitionState | undefined): void {
     this.hasRequests ??= this.facts.hasControlRequests();
     const { hasRequests } = this;
     if (record.type === 'RegisterNodeRecord' || record.type === 'MigrationRecord') this.hasRequests = undefined;
@@ -105,22 +105,22 @@ export class Story {
       return;
     }
     this.requests ??= new ControlRequests(this.facts);
-    this.seeRequests(this.requests.note(record), offset);
+    this.reportRequests(this.requests.addRecord(record), offset);
     if (record.type === 'PartitionRecord')
-      this.requests.noteChange(this.facts.topicName(record.topicId), undefined, firstState(record));
+      this.requests.addChange(this.facts.topicName(record.topicId), undefined, firstState(record));
     else if (record.type === 'PartitionChangeRecord' && before)
-      this.requests.noteChange(this.facts.topicName(record.topicId), before, changed(before, record));
+      this.requests.addChange(this.facts.topicName(record.topicId), before, applyChange(before, record));
   }
 
-  private seeRequests(what: Phrase | undefined, offset: number): void {
+  private reportRequests(what: Phrase | undefined, offset: number): void {
     const sender = what === undefined ? undefined : this.requests?.controllerId;
-    if (what === undefined || sender === undefined || this.isBirth || !this.facts.hasControlRequests()) return;
-    this.listen(ofNode('controller', this.facts, sender, what, english(what)), offset, offset);
+    if (what === undefined || sender === undefined || this.isCreation || !this.facts.hasControlRequests()) return;
+    this.listen(nodeEvent('controller', this.facts, sender, what, english(what)), offset, offset);
   }
 }
 
 /** Records of a cluster's creation, which is a single event. */
-const tellsNothingOfBirth: ReadonlySet<RecordType> = new Set<RecordType>([
+const creationRecordTypes: ReadonlySet<RecordType> = new Set<RecordType>([
   'RegisterNodeRecord',
   'NodeProcessRecord',
   'RegisterBrokerRecord',

@@ -1,17 +1,17 @@
 import type { RecordReaders } from '../model/records';
 import { english, joined, type Phrase } from '../text/phrase';
-import type { Told } from './event';
-import { plain } from './told';
+import { basicEvent } from './basicEvents';
+import type { StoryEvent } from './event';
 
-function ofUsers(subject: Phrase, what: Phrase): readonly Told[] {
-  return [plain('config', subject, what, english(what))];
+function userEvents(subject: Phrase, what: Phrase): readonly StoryEvent[] {
+  return [basicEvent('config', subject, what, english(what))];
 }
 
 const quotaNouns = { user: 'user {0}', 'client-id': 'client {0}', ip: 'address {0}' } as const;
 
 /** The events of quotas, passwords and access control lists. */
-export const userTellers: Pick<
-  RecordReaders<[], Iterable<Told>>,
+export const userEventBuilders: Pick<
+  RecordReaders<[], Iterable<StoryEvent>>,
   | 'ClientQuotaRecord'
   | 'UserScramCredentialRecord'
   | 'RemoveUserScramCredentialRecord'
@@ -19,22 +19,23 @@ export const userTellers: Pick<
   | 'RemoveAccessControlEntryRecord'
 > = {
   ClientQuotaRecord({ entity, key, value }) {
-    const whose = Object.entries(entity).map(
+    const entityNames = Object.entries(entity).map(
       ([type, name]): Phrase => [quotaNouns[type as keyof typeof quotaNouns], name ?? ['(default)']],
     );
-    return ofUsers(joined(whose, '{0}, {1}') ?? '', value === null ? ['{0} removed', key] : `${key}=${value}`);
+    return userEvents(joined(entityNames, '{0}, {1}') ?? '', value === null ? ['{0} removed', key] : `${key}=${value}`);
   },
-  UserScramCredentialRecord: ({ name, mechanism }) => ofUsers(['user {0}', name], ['new password for {0}', mechanism]),
+  UserScramCredentialRecord: ({ name, mechanism }) =>
+    userEvents(['user {0}', name], ['new password for {0}', mechanism]),
   RemoveUserScramCredentialRecord: ({ name, mechanism }) =>
-    ofUsers(['user {0}', name], ['password for {0} removed', mechanism]),
+    userEvents(['user {0}', name], ['password for {0} removed', mechanism]),
   AccessControlEntryRecord({ principal, host, operation, permissionType, resourceType, resourceName, patternType }) {
     const names = patternType === 'PREFIXED' ? `${resourceName}*` : resourceName;
     const what: Phrase =
       host === '*'
         ? ['{0} {1} to {2}', permissionType, principal, operation]
         : ['{0} {1} to {2} from {3}', permissionType, principal, operation, host];
-    return ofUsers(`${resourceType} ${names}`, what);
+    return userEvents(`${resourceType} ${names}`, what);
   },
   RemoveAccessControlEntryRecord: ({ resourceType, resourceName }) =>
-    ofUsers(`${resourceType} ${resourceName}`, ['an access control entry removed']),
+    userEvents(`${resourceType} ${resourceName}`, ['an access control entry removed']),
 };

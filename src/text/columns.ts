@@ -36,17 +36,17 @@ export function wrapped(text: string, columns: number): readonly string[] {
 }
 
 /** Parts of a command that are not wrapped: text in quotes, and an option with its value. */
-const unbroken = /'[^']*'|"(?:\\.|[^"\\])*"| (?!--)/g;
+const unbreakable = /'[^']*'|"(?:\\.|[^"\\])*"| (?!--)/g;
 
 /**
  * Wraps a command, with a backslash at the end of each line but the last, so that users can paste it. An option stays
  * with its value. A command that already has several lines does not change.
  * @param columns the longest allowed line
  */
-export function foldedCommand(command: string, columns: number): readonly string[] {
+export function wrapCommand(command: string, columns: number): readonly string[] {
   if (/\n|\\ /.test(command)) return [command];
-  const whole = command.replace(unbroken, (part) => part.replaceAll(' ', '\u00a0'));
-  const lines = columnsOf(command) <= columns ? [whole] : wrapped(whole, columns - 2);
+  const protectedText = command.replace(unbreakable, (part) => part.replaceAll(' ', '\u00a0'));
+  const lines = columnsOf(command) <= columns ? [protectedText] : wrapped(protectedText, columns - 2);
   return lines.map((line, index) => line.replaceAll('\u00a0', ' ') + (index < lines.length - 1 ? ' \\' : ''));
 }
 
@@ -54,27 +54,27 @@ export function foldedCommand(command: string, columns: number): readonly string
  * Wraps an output line with indentation, because a terminal would break it within a word.
  * @param columns the longest allowed line
  */
-export function foldedLine(line: string, columns: number): readonly string[] {
-  const [, before = '', text = ''] = /^( *)(.*)$/s.exec(line) ?? [];
+export function wrapLine(line: string, columns: number): readonly string[] {
+  const [, indent = '', text = ''] = /^( *)(.*)$/s.exec(line) ?? [];
   if (columnsOf(line) <= columns) return [line];
-  return wrapped(text, columns - before.length - continuationIndent.length).map((each, index) =>
-    (before + (index === 0 ? '' : continuationIndent) + each).trimEnd(),
+  return wrapped(text, columns - indent.length - continuationIndent.length).map((each, index) =>
+    (indent + (index === 0 ? '' : continuationIndent) + each).trimEnd(),
   );
 }
 
 /** Cuts a line to the width of the terminal and adds "…". It keeps all colour codes, so that every colour also ends. */
 export function cutLine(line: string, columns: number): string {
   if (columnsOf(line) <= columns) return line;
-  let left = columns;
+  let remaining = columns;
   return line.replace(/\u001b\[[0-9;]*m|./gsu, (part) => {
-    if (left <= 0 || (part.length > 1 && part.startsWith('\u001b')))
-      return left <= 0 && part[0] !== '\u001b' ? '' : part;
+    if (remaining <= 0 || (part.length > 1 && part.startsWith('\u001b')))
+      return remaining <= 0 && part[0] !== '\u001b' ? '' : part;
     const width = columnsOf(part);
-    if (width < left) {
-      left -= width;
+    if (width < remaining) {
+      remaining -= width;
       return part;
     }
-    left = 0;
+    remaining = 0;
     return '…';
   });
 }

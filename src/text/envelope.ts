@@ -1,6 +1,6 @@
 import { visibleJson } from './visible';
 
-/** Raise this if a field changes its meaning or goes away. */
+/** Raise this if a field changes its meaning or is removed. */
 const envelopeVersion = 1;
 
 /**
@@ -17,26 +17,26 @@ export function printEnvelope(print: (lines: string) => void, kind: string, data
  * Yields a value as JSON.stringify(value, null, 2) formats it, in pieces that end at a line end.
  * @param depth nesting level in objects
  */
-function* jsonLines(value: unknown, before: string, depth: number, after: string): Iterable<string> {
+function* jsonLines(value: unknown, prefix: string, depth: number, suffix: string): Iterable<string> {
   const indent = '  '.repeat(depth);
   if (isStream(value)) {
-    let held: string | undefined;
+    let pending: string | undefined;
     for (const element of value) {
-      yield held === undefined ? `${before}[` : `${held},`;
-      held = elementText(element, depth + 1);
+      yield pending === undefined ? `${prefix}[` : `${pending},`;
+      pending = elementText(element, depth + 1);
     }
-    if (held === undefined) yield `${before}[]${after}`;
+    if (pending === undefined) yield `${prefix}[]${suffix}`;
     else {
-      yield held;
-      yield `${indent}]${after}`;
+      yield pending;
+      yield `${indent}]${suffix}`;
     }
   } else if (hasStream(value)) {
-    yield `${before}{`;
+    yield `${prefix}{`;
     const fields = Object.entries(value).filter(([, field]) => field !== undefined);
     for (const [index, [name, field]] of fields.entries())
       yield* jsonLines(field, `${indent}  ${JSON.stringify(name)}: `, depth + 1, index < fields.length - 1 ? ',' : '');
-    yield `${indent}}${after}`;
-  } else yield before + JSON.stringify(value, null, 2).replaceAll('\n', `\n${indent}`) + after;
+    yield `${indent}}${suffix}`;
+  } else yield prefix + JSON.stringify(value, null, 2).replaceAll('\n', `\n${indent}`) + suffix;
 }
 
 /** An element with its indentation. Nesting it in `depth` arrays is twice as fast as indenting the text afterwards. */

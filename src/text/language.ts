@@ -1,24 +1,26 @@
 import { korean, type Sentence } from './korean/sentences';
-import { english, type Tell, teller } from './phrase';
+import { createTranslator, english, type Tell } from './phrase';
 
 /** Digits whose Korean names end in a consonant: yeong, il, sam, yuk, chil, pal. */
 const consonantDigits = '013678';
 /** Digits whose Korean names end in ㄹ. After ㄹ the particle is 로, as after a vowel. */
-const liquidDigits = '178';
+const rieulDigits = '178';
 const firstSyllable = 0xac00;
-const endings = 28;
-const liquid = 8;
+/** The number of possible final consonants of a Hangul syllable, including none. */
+const finalCount = 28;
+/** The index of the final consonant ㄹ (rieul). */
+const rieulIndex = 8;
 
 /** Whether the Korean reading of a text ends in a consonant, so that the particle's first form follows. */
 function endsInConsonant(text: string, particle: string): boolean {
   const last = text.match(/[\p{L}\p{N}]/gu)?.at(-1) ?? '';
-  const takesLiquid = particle === '으로';
-  if (/\d/.test(last)) return consonantDigits.includes(last) && !(takesLiquid && liquidDigits.includes(last));
+  const treatsRieulAsVowel = particle === '으로';
+  if (/\d/.test(last)) return consonantDigits.includes(last) && !(treatsRieulAsVowel && rieulDigits.includes(last));
   if (/[\uac00-\ud7a3]/.test(last)) {
-    const ending = (last.charCodeAt(0) - firstSyllable) % endings;
-    return ending > 0 && !(takesLiquid && ending === liquid);
+    const ending = (last.charCodeAt(0) - firstSyllable) % finalCount;
+    return ending > 0 && !(treatsRieulAsVowel && ending === rieulIndex);
   }
-  return /[mn]/i.test(last) || (/[lr]/i.test(last) && !takesLiquid);
+  return /[mn]/i.test(last) || (/[lr]/i.test(last) && !treatsRieulAsVowel);
 }
 
 /** The languages other than English, by their codes. A table of sentences is loaded when it is first used. */
@@ -37,7 +39,7 @@ function translator(
   isFirstParticle?: typeof endsInConsonant,
 ): Tell {
   // An event that an earlier release stored may have a sentence that is no longer in the table. It stays English.
-  return teller((sentence) => sentences()[sentence] ?? sentence, isFirstParticle);
+  return createTranslator((sentence) => sentences()[sentence] ?? sentence, isFirstParticle);
 }
 
 /** An entry's text in a language; undefined for English and for a language without a translation. */

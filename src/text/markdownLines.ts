@@ -10,10 +10,10 @@ import { withoutTabs } from './tabs';
 export function markdownLines(markdown: string, columns: number, paint: Paint): readonly string[] {
   const lines: string[] = [];
   for (const token of lexer(markdown)) {
-    const shown = blockLines(token, columns, paint);
-    if (shown.length === 0) continue;
+    const rendered = blockLines(token, columns, paint);
+    if (rendered.length === 0) continue;
     if (lines.length > 0) lines.push('');
-    lines.push(...shown);
+    lines.push(...rendered);
   }
   return lines;
 }
@@ -41,17 +41,17 @@ function blockLines(token: Token, columns: number, paint: Paint): readonly strin
   }
 }
 
-/** Stands for a blank at which a line must not end. */
-const glue = '\ue000';
+/** A placeholder for a space at which a line must not end. */
+const noBreakMark = '\ue000';
 
 /** Code stays in one line if it fits, because a learner cannot paste a command with a line break in it. */
 function paragraphLines(tokens: readonly Token[], columns: number, paint: Paint): readonly string[] {
-  const glued = tokens.map((token) =>
+  const markedTokens = tokens.map((token) =>
     token.type === 'codespan' && token.raw.length + 4 <= columns
-      ? { ...token, text: token.text.replaceAll(' ', glue) }
+      ? { ...token, text: token.text.replaceAll(' ', noBreakMark) }
       : token,
   );
-  return wrapped(inlineText(glued, paint), columns).map((line) => line.replaceAll(glue, ' '));
+  return wrapped(inlineText(markedTokens, paint), columns).map((line) => line.replaceAll(noBreakMark, ' '));
 }
 
 function listLines({ items, ordered, start }: Tokens.List, columns: number, paint: Paint): readonly string[] {
@@ -97,8 +97,8 @@ function inline(token: Token, paint: Paint): string {
 }
 
 function linkText({ tokens, href, text }: Tokens.Link, paint: Paint): string {
-  const shown = inlineText(tokens, paint);
-  return text === href ? shown : `${shown} (${href})`;
+  const rendered = inlineText(tokens, paint);
+  return text === href ? rendered : `${rendered} (${href})`;
 }
 
 /**

@@ -2,27 +2,30 @@ import type { Sentence } from './korean/sentences';
 
 /**
  * A text that can be translated: either a string that is the same in all languages, or a sentence with values for its
- * places. The sentence is the English one. Its translation is in `text/korean`, and a missing one does not compile. A
- * phrase is plain data, so that it can be stored.
+ * placeholders. The sentence is the English one. Its translation is in `text/korean`, and a missing one does not
+ * compile. A phrase is plain data, so that it can be stored.
  */
 export type Phrase = string | readonly [sentence: Sentence, ...places: (Phrase | number)[]];
 
 /** Translates a phrase into one language. */
 export type Tell = (phrase: Phrase | number) => string;
 
-/** `{0}` is a place. In a Korean sentence, `{0}{이/가}` adds the particle that fits the value. */
-const place = /\{(\d)\}(?:\{([^/}]+)\/([^}]+)\})?/;
+/** `{0}` is a placeholder. In a Korean sentence, `{0}{이/가}` adds the particle that fits the value. */
+const placeholder = /\{(\d)\}(?:\{([^/}]+)\/([^}]+)\})?/;
 
-/** A place with its particles, and the text up to the next place. */
+/** A placeholder with its particles, and the text up to the next placeholder. */
 interface Part {
   readonly at: number;
   readonly particles: readonly [one: string, other: string] | undefined;
   readonly text: string;
 }
 
-/** Splits a sentence at its places. The result is cached, because one event may translate a sentence 100,000 times. */
+/**
+ * Splits a sentence at its placeholders. The result is cached, because one event may translate a sentence 100,000
+ * times.
+ */
 function partsOf(sentence: string): readonly [start: string, ...Part[]] {
-  const [start, ...pieces] = sentence.split(place);
+  const [start, ...pieces] = sentence.split(placeholder);
   const parts: Part[] = [];
   for (let piece = 0; piece < pieces.length; piece += 4) {
     const [at, one, other, text] = pieces.slice(piece);
@@ -36,31 +39,31 @@ function partsOf(sentence: string): readonly [start: string, ...Part[]] {
  * @param translate returns the translated sentence
  * @param endsInConsonant chooses between the two forms of a particle
  */
-export function teller(
+export function createTranslator(
   translate: (sentence: Sentence) => string,
   endsInConsonant: (text: string, particle: string) => boolean = () => false,
 ): Tell {
-  const known = new Map<Sentence, ReturnType<typeof partsOf>>();
+  const cache = new Map<Sentence, ReturnType<typeof partsOf>>();
   const tell: Tell = (phrase) => {
     if (typeof phrase !== 'object') return String(phrase);
     const [sentence] = phrase;
-    let parts = known.get(sentence);
-    if (!parts) known.set(sentence, (parts = partsOf(translate(sentence))));
-    let said: string = parts[0];
+    let parts = cache.get(sentence);
+    if (!parts) cache.set(sentence, (parts = partsOf(translate(sentence))));
+    let result: string = parts[0];
     for (let each = 1; each < parts.length; each++) {
       const { at, particles, text } = parts[each] as Part;
-      const there = tell(phrase[at + 1] ?? '');
-      said += there;
-      if (particles) said += particles[endsInConsonant(there, particles[0]) ? 0 : 1];
-      said += text;
+      const value = tell(phrase[at + 1] ?? '');
+      result += value;
+      if (particles) result += particles[endsInConsonant(value, particles[0]) ? 0 : 1];
+      result += text;
     }
-    return said;
+    return result;
   };
   return tell;
 }
 
 /** Formats phrases in English, without a translation. */
-export const english: Tell = teller((sentence) => sentence);
+export const english: Tell = createTranslator((sentence) => sentence);
 
 /** "1 partition", "2 partitions". */
 export function counted(

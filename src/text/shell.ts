@@ -4,8 +4,8 @@ export function quoted(word: string): string {
 }
 
 /**
- * Words as a user types them: a POSIX shell reads the same words again. Control characters are written in bash's
- * $'...', because they would break the line.
+ * Joins words into a command line that a POSIX shell splits into the same words. Control characters are written in
+ * bash's $'...', because they would break the line.
  */
 export function shellText(words: readonly string[]): string {
   return words.map(shellWord).join(' ');

@@ -3,11 +3,11 @@ import { columnsOf, wrapped } from './columns';
 import type { Paint } from './paint';
 
 const columnGap = 2;
-/** Minimum width of a column of words, so that its lines stay readable. */
+/** Minimum width of a wrapped column, so that its lines stay readable. */
 const minWordWidth = 20;
 const foldedIndent = '    ';
 /** cli-table3 needs about 0.2 ms for a row, or 20 s for 100,000 partitions. So longer tables are only padded. */
-const mostDrawnRows = 500;
+const maxLibraryRows = 500;
 const noBorders = Object.fromEntries(
   [
     ...['top', 'bottom'].flatMap((edge) => [edge, `${edge}-mid`, `${edge}-left`, `${edge}-right`]),
@@ -21,7 +21,7 @@ type Line = readonly string[] | string;
 
 /**
  * Formats a table without borders. A cell may have one colour. If the table is wider than the terminal, it first wraps
- * cells of words. If that is not enough, it moves the last columns below the others, each with its title.
+ * the text in the cells. If that is not enough, it moves the last columns below the others, each with its title.
  * @param rows returns the rows. It is called more than once, so that long tables are not held in memory.
  * @param columns width of the terminal, or undefined for no limit
  */
@@ -31,38 +31,38 @@ export function* tableLines(
   rows: () => Iterable<readonly string[]>,
   columns = Number.POSITIVE_INFINITY,
 ): Iterable<string> {
-  const natural = head.map(columnsOf);
-  const words = head.map(columnsOf);
+  const fullWidths = head.map(columnsOf);
+  const minWidths = head.map(columnsOf);
   let rowCount = 0;
   for (const row of rows()) {
     rowCount++;
     for (const [at, cell] of row.entries()) {
       const width = columnsOf(cell);
-      if (width <= natural[at]! && width <= words[at]!) continue;
-      natural[at] = Math.max(natural[at]!, width);
-      words[at] = Math.max(words[at]!, Math.min(width, Math.max(minWordWidth, longestWord(cell))));
+      if (width <= fullWidths[at]! && width <= minWidths[at]!) continue;
+      fullWidths[at] = Math.max(fullWidths[at]!, width);
+      minWidths[at] = Math.max(minWidths[at]!, Math.min(width, Math.max(minWordWidth, longestWord(cell))));
     }
   }
-  const { widths, folded } = fitted(natural, words, columns);
-  const kept = widths.length;
-  const titles = head.slice(0, kept).map((title) => paint.heading(title));
+  const { widths, folded } = fitColumns(fullWidths, minWidths, columns);
+  const columnCount = widths.length;
+  const titles = head.slice(0, columnCount).map((title) => paint.heading(title));
   function* lines(): Iterable<Line> {
     yield* cellLines(titles, widths);
     for (const row of rows()) {
-      yield* cellLines(row.slice(0, kept), widths);
+      yield* cellLines(row.slice(0, columnCount), widths);
       if (!folded) continue;
       // "-" means an empty cell.
       const rest = row
-        .slice(kept)
-        .flatMap((cell, at) => (cell === '-' ? [] : [`${paint.faint(`${head[kept + at]}:`)} ${cell}`]));
-      for (const line of flowing(rest, columns - foldedIndent.length)) yield foldedIndent + line;
+        .slice(columnCount)
+        .flatMap((cell, at) => (cell === '-' ? [] : [`${paint.faint(`${head[columnCount + at]}:`)} ${cell}`]));
+      for (const line of fillLines(rest, columns - foldedIndent.length)) yield foldedIndent + line;
     }
   }
-  if (rowCount <= mostDrawnRows) yield* drawn([...lines()], widths);
+  if (rowCount <= maxLibraryRows) yield* drawWithLibrary([...lines()], widths);
   else for (const line of lines()) yield typeof line === 'string' ? line : padded(line, widths);
 }
 
-function drawn(lines: readonly Line[], widths: readonly number[]): readonly string[] {
+function drawWithLibrary(lines: readonly Line[], widths: readonly number[]): readonly string[] {
   const table = new Table({
     chars: noBorders,
     style: { head: [], border: [], 'padding-left': 0, 'padding-right': columnGap },
@@ -82,37 +82,37 @@ function padded(cells: readonly string[], widths: readonly number[]): string {
     .trimEnd();
 }
 
-/** The widths of the columns that stay beside each other. */
-function fitted(
-  natural: readonly number[],
-  words: readonly number[],
+/** The widths of the columns that fit side by side. */
+function fitColumns(
+  fullWidths: readonly number[],
+  minWidths: readonly number[],
   columns: number,
 ): { readonly widths: readonly number[]; readonly folded: boolean } {
   const widthOf = (widths: readonly number[]) =>
     widths.reduce((sum, width) => sum + width, 0) + columnGap * (widths.length - 1);
-  for (let kept = natural.length; ; kept--) {
-    const widths = natural.slice(0, kept);
+  for (let columnCount = fullWidths.length; ; columnCount--) {
+    const widths = fullWidths.slice(0, columnCount);
     while (widthOf(widths) > columns) {
       // Shrink the column that has the most spare width.
-      const spare = widths.map((width, at) => width - words[at]!);
-      const most = Math.max(...spare);
-      if (most <= 0) break;
-      const at = spare.indexOf(most);
-      widths[at] = widths[at]! - Math.min(most, widthOf(widths) - columns);
+      const spare = widths.map((width, at) => width - minWidths[at]!);
+      const maxSpare = Math.max(...spare);
+      if (maxSpare <= 0) break;
+      const at = spare.indexOf(maxSpare);
+      widths[at] = widths[at]! - Math.min(maxSpare, widthOf(widths) - columns);
     }
-    if (kept === 1 || widthOf(widths) <= columns) return { widths, folded: kept < natural.length };
+    if (columnCount === 1 || widthOf(widths) <= columns) return { widths, folded: columnCount < fullWidths.length };
   }
 }
 
 /** One row of the table, with as many lines as its highest cell. */
 function* cellLines(cells: readonly string[], widths: readonly number[]): Iterable<Line> {
-  const lines = cells.map((cell, at) => (columnsOf(cell) <= widths[at]! ? [cell] : brokenCell(cell, widths[at]!)));
+  const lines = cells.map((cell, at) => (columnsOf(cell) <= widths[at]! ? [cell] : wrapCell(cell, widths[at]!)));
   const height = Math.max(...lines.map(({ length }) => length));
   for (let line = 0; line < height; line++) yield widths.map((_, at) => lines[at]?.[line] ?? '');
 }
 
 /** Fills lines with texts, separated by spaces. A text that is too long is wrapped between words. */
-function* flowing(texts: readonly string[], columns: number): Iterable<string> {
+function* fillLines(texts: readonly string[], columns: number): Iterable<string> {
   let line = '';
   for (const text of texts) {
     const longer = line === '' ? text : `${line}  ${text}`;
@@ -127,7 +127,7 @@ function* flowing(texts: readonly string[], columns: number): Iterable<string> {
 const colours = /^((?:\u001b\[[0-9;]*m)*)(.*?)((?:\u001b\[[0-9;]*m)*)$/s;
 
 /** The lines of a wrapped cell, each in the colour of the cell. */
-function brokenCell(cell: string, columns: number): readonly string[] {
+function wrapCell(cell: string, columns: number): readonly string[] {
   const [, open = '', text = '', close = ''] = colours.exec(cell)!;
   return wrapped(text, columns).map((line) => open + line + close);
 }

@@ -2,8 +2,8 @@ const tabColumns = 8;
 
 /** Replaces tabs with spaces, up to the same columns as on a terminal. */
 export function withoutTabs(line: string): string {
-  let shown = '';
+  let result = '';
   for (const part of line.split(/(\t)/))
-    shown += part === '\t' ? ' '.repeat(tabColumns - (shown.length % tabColumns)) : part;
-  return shown;
+    result += part === '\t' ? ' '.repeat(tabColumns - (result.length % tabColumns)) : part;
+  return result;
 }

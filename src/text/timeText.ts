@@ -9,7 +9,7 @@ export function timeText(timeMs: number): string {
 }
 
 /** Returns `timeText` with a cache for the last time, because many events often have the same time. */
-export function timeTeller(): (timeMs: number) => string {
+export function timeFormatter(): (timeMs: number) => string {
   let last = { timeMs: Number.NaN, text: '' };
   return (timeMs) => {
     if (last.timeMs !== timeMs) last = { timeMs, text: timeText(timeMs) };

@@ -2,18 +2,20 @@
  * Characters that control a terminal: control characters (C0, DEL, C1), line and paragraph separators, and marks that
  * change the direction of text.
  */
-const acting = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
-const actingInJson = /[\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
-const short: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
+const controlChars = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
+const jsonControlChars = /[\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
+const shortEscapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
 /** Replaces characters that control a terminal with visible text such as \n, \x1b or \u202e. */
 export function visible(text: string): string {
-  return text.replace(acting, (character) => short[character] ?? escaped(character));
+  return text.replace(controlChars, (character) => shortEscapes[character] ?? escaped(character));
 }
 
-/** Escapes the characters that JSON.stringify leaves but that control a terminal. The JSON keeps its meaning. */
+/**
+ * Escapes the characters that JSON.stringify does not escape but that control a terminal. The JSON keeps its meaning.
+ */
 export function visibleJson(json: string): string {
-  return json.replace(actingInJson, (character) => `\\u${hex(character, 4)}`);
+  return json.replace(jsonControlChars, (character) => `\\u${hex(character, 4)}`);
 }
 
 const escaped = (character: string) => (character <= '\u00ff' ? `\\x${hex(character, 2)}` : `\\u${hex(character, 4)}`);
@@ -36,7 +38,7 @@ export class ColourCodes {
     return code.replace('\u001b[', this.start);
   }
 
-  /** Formats a line for the terminal: marked codes stay, and other control characters become visible text. */
+  /** Formats a line for the terminal: marked codes are kept, and other control characters become visible text. */
   printed(line: string): string {
     if (!line.includes(this.start)) return visible(line);
     return line

@@ -19,16 +19,16 @@ export function openAdmin(
 }
 
 /** The connection options of a tool that can use brokers or, since KIP-919, controllers. */
-export interface EitherServers {
+export interface BootstrapOptions {
   readonly bootstrapServer: string | undefined;
   readonly bootstrapController: string | undefined;
   readonly commandConfig: string | undefined;
 }
 
 /** Opens an admin client for brokers or controllers. @throws Thrown if it cannot be created */
-export function openEitherAdmin(
+export function openAdminFor(
   context: ToolContext,
-  { bootstrapServer, bootstrapController, commandConfig }: EitherServers,
+  { bootstrapServer, bootstrapController, commandConfig }: BootstrapOptions,
 ): AdminClient {
   const endpointType = bootstrapServer === undefined ? 'controller' : 'broker';
   return openAdmin(context, bootstrapServer ?? bootstrapController ?? '', commandConfig, undefined, endpointType);

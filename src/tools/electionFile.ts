@@ -1,7 +1,7 @@
 import { parseJson } from '../jvm/jackson';
 import {
   JsonMappingError,
-  type JsonWords,
+  type JsonMessageStyle,
   jsonField,
   jsonFields,
   jsonInt,
@@ -15,13 +15,13 @@ import { Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
 /** Messages about a file that the tool cannot use. */
-export interface ElectionFileWords {
+export interface ElectionFileTexts {
   readonly empty: string;
   readonly noPartitions: string;
   readonly duplicates: (partitions: readonly string[]) => string;
   /** Later tools wrap these errors in a RuntimeException. */
   readonly wrapsCauses: boolean;
-  readonly json: JsonWords;
+  readonly json: JsonMessageStyle;
 }
 
 /**
@@ -31,33 +31,33 @@ export interface ElectionFileWords {
 export function readElectionFile(
   context: ToolContext,
   path: string,
-  words: ElectionFileWords,
+  texts: ElectionFileTexts,
 ): readonly TopicPartition[] {
   const { toolVersion } = context.profile;
   const refuse = (message: string) => new Thrown({ exception: adminExceptions[toolVersion].operation, message });
   const fail = (exception: string, message: string) =>
     new Thrown(
-      words.wrapsCauses
+      texts.wrapsCauses
         ? { exception: 'java.lang.RuntimeException', message: `${exception}: ${message}` }
         : { exception, message },
     );
   const text = context.readFile(path);
   if (text === undefined) throw fail('java.io.IOException', `Unable to read file ${path}`);
   const root = parseJson(text, jacksonReleases[toolVersion]);
-  if (root.kind === 'error') throw refuse(words.empty);
+  if (root.kind === 'error') throw refuse(texts.empty);
   try {
     const list = jsonFields(root.value).get('partitions');
-    if (!list) throw refuse(words.noPartitions);
+    if (!list) throw refuse(texts.noPartitions);
     const partitions = jsonItems(list).map((item) => {
       const fields = jsonFields(item);
       return {
         topic: jsonString(jsonField(fields, 'topic')),
-        partition: jsonInt(jsonField(fields, 'partition'), words.json),
+        partition: jsonInt(jsonField(fields, 'partition'), texts.json),
       };
     });
     const names = partitions.map(({ topic, partition }) => `${topic}-${partition}`);
     const duplicates = [...repeatedIn(names)];
-    if (duplicates.length > 0) throw refuse(words.duplicates(duplicates));
+    if (duplicates.length > 0) throw refuse(texts.duplicates(duplicates));
     return partitions;
   } catch (error) {
     if (error instanceof JsonMappingError)

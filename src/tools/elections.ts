@@ -1,5 +1,6 @@
 import { electLeaders as askForElections, type PartitionElection } from '../clients/admin/elections';
-import { type AdminClient, CallFailed } from '../clients/adminClient';
+import type { AdminClient } from '../clients/adminClient';
+import { CallFailed } from '../clients/callFailures';
 import { exceptionOf, throwableText } from '../clients/exceptions';
 import { javaTopicPartitionOrder, topicPartitionHash } from '../jvm/hashOrder';
 import { scalaMutableOrder } from '../jvm/scalaOrder';
@@ -10,9 +11,10 @@ import { executionException, runtimeException } from './futureCalls';
 import { Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
-/** Messages of the two election tools. %s stands for the partitions. */
-export interface ElectionWords {
+/** Messages of the two election tools. The tool appends the partitions to them. */
+export interface ElectionTexts {
   readonly succeeded: string;
+  /** The message about partitions that needed no election. */
   readonly needless: string;
   /** The text before ": <partition>: <exception>". */
   readonly failed: string;
@@ -27,13 +29,13 @@ export interface ElectionWords {
 
 /**
  * Elects leaders and prints the results (LeaderElectionCommand.electLeaders, PreferredReplicaLeaderElectionCommand).
- * @throws Thrown after all results if one election failed
+ * @throws Thrown if an election failed, after all results are printed
  */
 export function electLeaders(
   context: ToolContext,
   client: AdminClient,
   { type, partitions }: { readonly type: ElectionType; readonly partitions: readonly TopicPartition[] | null },
-  words: ElectionWords,
+  texts: ElectionTexts,
   timeoutMs: number,
 ): void {
   const { commandFailed } = adminExceptions[context.profile.toolVersion];
@@ -43,27 +45,27 @@ export function electLeaders(
   } catch (error) {
     if (!(error instanceof CallFailed)) throw error;
     if (!error.thrown.exception.endsWith('.TimeoutException'))
-      throw words.scalaOrder ? error : new Thrown(runtimeException(executionException(error.thrown)));
+      throw texts.scalaOrder ? error : new Thrown(runtimeException(executionException(error.thrown)));
     context.out('Timeout waiting for election results');
     throw new Thrown({ exception: commandFailed, message: 'Timeout waiting for election results' });
   }
   const ordered = <T extends TopicPartition>(items: readonly T[]): readonly T[] =>
-    words.scalaOrder
+    texts.scalaOrder
       ? scalaMutableOrder(items, ({ topic, partition }) => topicPartitionHash(topic, partition))
       : javaTopicPartitionOrder(items);
-  const isNeedless = ({ errorCode }: PartitionElection) => errorCode === 'ELECTION_NOT_NEEDED';
+  const isNotNeeded = ({ errorCode }: PartitionElection) => errorCode === 'ELECTION_NOT_NEEDED';
   const isDone = ({ errorCode }: PartitionElection) => errorCode === 'NONE';
   const succeeded = ordered(elections.filter(isDone));
-  const needless = ordered(elections.filter(isNeedless));
-  const failed = ordered(elections.filter((election) => !isDone(election) && !isNeedless(election)));
+  const notNeeded = ordered(elections.filter(isNotNeeded));
+  const failed = ordered(elections.filter((election) => !isDone(election) && !isNotNeeded(election)));
 
-  if (succeeded.length > 0) context.out(`${words.succeeded} ${names(succeeded)}`);
-  if (needless.length > 0)
-    context.out(`${words.needless} ${names(words.needlessShowsSucceeded ? succeeded : needless)}`);
+  if (succeeded.length > 0) context.out(`${texts.succeeded} ${names(succeeded)}`);
+  if (notNeeded.length > 0)
+    context.out(`${texts.needless} ${names(texts.needlessShowsSucceeded ? succeeded : notNeeded)}`);
   for (const election of failed)
-    context.out(`${words.failed}: ${partitionText(election)}: ${throwableText(exceptionOf(election))}`);
+    context.out(`${texts.failed}: ${partitionText(election)}: ${throwableText(exceptionOf(election))}`);
   if (failed.length > 0)
-    throw new Thrown({ exception: commandFailed, message: `${failed.length} ${words.notElected}` });
+    throw new Thrown({ exception: commandFailed, message: `${failed.length} ${texts.notElected}` });
 }
 
 function names(partitions: readonly TopicPartition[]): string {

@@ -1,6 +1,6 @@
 import { metadataVersionNamed, metadataVersions, metadataVersionText } from '../profiles/metadataVersions';
 import type { Profile } from '../profiles/profile';
-import { refused } from './thrown';
+import { exitError } from './thrown';
 import { toolsVersions } from './versions';
 
 const metadataVersion = 'metadata.version';
@@ -8,7 +8,7 @@ const metadataVersion = 'metadata.version';
 /** The default levels of all other features for a metadata.version (Feature.defaultLevel). */
 export function defaultLevels(profile: Profile, level: number): readonly (readonly [name: string, level: number])[] {
   return toolsVersions[profile.toolVersion].featureBootstraps.map(
-    ([name, bootstraps]) => [name, bootstraps.filter((bootstrap) => bootstrap <= level).length] as const,
+    ([name, defaultSinceLevels]) => [name, defaultSinceLevels.filter((since) => since <= level).length] as const,
   );
 }
 
@@ -18,7 +18,7 @@ export function versionMapping(profile: Profile, release: string | undefined): r
   const name = release ?? latest;
   const version = metadataVersionNamed(profile, name);
   const { unknownRelease } = toolsVersions[profile.toolVersion];
-  if (!version && unknownRelease) throw refused(unknownRelease(name, latest));
+  if (!version && unknownRelease) throw exitError(unknownRelease(name, latest));
   if (!version) unknownVersion(profile, name);
   return [
     `${metadataVersion}=${version.level} (${name})`,
@@ -32,21 +32,24 @@ export function featureDependencies(profile: Profile, features: readonly string[
     const { name, level } = nameAndLevel(text);
     if (name === metadataVersion) {
       const version = metadataVersions(profile).find((each) => each.level === level);
-      if (!version) throw refused(`Unknown metadata.version ${level}`);
+      if (!version) throw exitError(`Unknown metadata.version ${level}`);
       return [`${name}=${level} (${version.name}) has no dependencies.`];
     }
     const levels = new Map(toolsVersions[profile.toolVersion].featureBootstraps).get(name);
-    if (!levels) throw refused(`Unknown feature: ${name}`);
-    if (level < 0 || level > levels.length) throw refused(`No feature:${name} with feature level ${level}`);
-    const needed = profile.featureDependencies[`${name}=${level}`];
-    if (needed === undefined) return [`${name}=${level} has no dependencies.`];
-    return [`${name}=${level} requires:`, `    ${metadataVersion}=${needed} (${metadataVersionText(profile, needed)})`];
+    if (!levels) throw exitError(`Unknown feature: ${name}`);
+    if (level < 0 || level > levels.length) throw exitError(`No feature:${name} with feature level ${level}`);
+    const requiredLevel = profile.featureDependencies[`${name}=${level}`];
+    if (requiredLevel === undefined) return [`${name}=${level} has no dependencies.`];
+    return [
+      `${name}=${level} requires:`,
+      `    ${metadataVersion}=${requiredLevel} (${metadataVersionText(profile, requiredLevel)})`,
+    ];
   });
 }
 
 /**
- * Creates the error for an unknown version, with a list of the known ones.
- * @param newest the highest level that the list names
+ * Throws the error for an unknown version, with a list of the known ones.
+ * @param newest the highest level in the list
  */
 export function unknownVersion(
   profile: Profile,
@@ -57,16 +60,16 @@ export function unknownVersion(
   const settable = metadataVersions(profile).filter(
     ({ level }) => level >= profile.oldestSettableMetadataVersion && level <= newest,
   );
-  throw refused(unknownMetadataVersion(name, settable.map((version) => version.name).join(', ')));
+  throw exitError(unknownMetadataVersion(name, settable.map((version) => version.name).join(', ')));
 }
 
 /** Reads "name=level". The level is a short. @throws Thrown */
 export function nameAndLevel(text: string): { readonly name: string; readonly level: number } {
   const at = text.indexOf('=');
-  if (at < 0) throw refused(`Can't parse feature=level string ${text}: equals sign not found.`);
+  if (at < 0) throw exitError(`Can't parse feature=level string ${text}: equals sign not found.`);
   const level = text.slice(at + 1).trim();
   const value = Number(level);
   if (!/^[+-]?\d+$/.test(level) || value < -32768 || value > 32767)
-    throw refused(`Can't parse feature=level string ${text}: unable to parse ${level} as a short.`);
+    throw exitError(`Can't parse feature=level string ${text}: unable to parse ${level} as a short.`);
   return { name: text.slice(0, at).trim(), level: value };
 }

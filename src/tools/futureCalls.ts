@@ -1,9 +1,9 @@
-import { CallFailed } from '../clients/adminClient';
+import { CallFailed } from '../clients/callFailures';
 import { type JavaException, throwableText } from '../clients/exceptions';
 import { Thrown } from './thrown';
 
 /** Waits for an admin call like Future.get, which wraps errors in an ExecutionException. @throws Thrown */
-export function get<T>(call: () => T): T {
+export function futureGet<T>(call: () => T): T {
   try {
     return call();
   } catch (error) {
@@ -12,10 +12,10 @@ export function get<T>(call: () => T): T {
   }
 }
 
-/** Like `get`, for tools that wrap the ExecutionException in a RuntimeException. @throws Thrown */
-export function getAtRuntime<T>(call: () => T): T {
+/** Like `futureGet`, for tools that wrap the ExecutionException in a RuntimeException. @throws Thrown */
+export function futureGetUnchecked<T>(call: () => T): T {
   try {
-    return get(call);
+    return futureGet(call);
   } catch (error) {
     if (error instanceof Thrown) throw new Thrown(runtimeException(error.thrown));
     throw error;

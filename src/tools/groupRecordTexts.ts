@@ -11,8 +11,8 @@ import { decodeAssignment, decodeSubscription } from '../protocol/consumerProtoc
 import { perTopic } from '../protocol/perTopic';
 import type { TopicPartition } from '../protocol/topicPartition';
 
-/** How to print the bytes from members and leaders: as base64 or decoded. */
-export type MemberBytes = 'base64' | 'decoded';
+/** How to print the subscription and assignment bytes of members: as base64 or decoded. */
+export type BytesFormat = 'base64' | 'decoded';
 
 /** The key of a record in __consumer_offsets, in the JSON format of Kafka's generated classes, with its version. */
 export function groupKey(record: GroupRecord): { readonly version: number; readonly data: object } {
@@ -35,7 +35,7 @@ export function groupKey(record: GroupRecord): { readonly version: number; reado
 /** The value with its version, or null for a tombstone. */
 export function groupValue(
   record: GroupRecord,
-  bytes: MemberBytes,
+  bytes: BytesFormat,
 ): { readonly version: number; readonly data: object } | null {
   if (record.value === null) return null;
   if (record.kind === 'group') return { version: 3, data: groupData(record.value, bytes) };
@@ -66,7 +66,7 @@ function offsetData({ offset, leaderEpoch, metadata, commitTimestampMs, topicId 
   };
 }
 
-function groupData(group: GroupMetadataValue, bytes: MemberBytes): object {
+function groupData(group: GroupMetadataValue, bytes: BytesFormat): object {
   const { protocolType, generation, protocol, leader, stateTimestampMs, members } = group;
   return {
     protocolType,
@@ -81,14 +81,14 @@ function groupData(group: GroupMetadataValue, bytes: MemberBytes): object {
       clientHost: member.clientHost,
       rebalanceTimeout: member.rebalanceTimeoutMs,
       sessionTimeout: member.sessionTimeoutMs,
-      subscription: shown(member.subscription, bytes, subscriptionData),
-      assignment: shown(member.assignment, bytes, assignmentData),
+      subscription: formatBytes(member.subscription, bytes, subscriptionData),
+      assignment: formatBytes(member.assignment, bytes, assignmentData),
     })),
   };
 }
 
 /** Decodes bytes for printing. Bytes that cannot be decoded stay base64. */
-function shown(value: Uint8Array, bytes: MemberBytes, read: (value: Uint8Array) => object): object | string {
+function formatBytes(value: Uint8Array, bytes: BytesFormat, read: (value: Uint8Array) => object): object | string {
   const base64 = () => Buffer.from(value).toString('base64');
   if (bytes === 'base64') return base64();
   try {
@@ -123,11 +123,16 @@ function byTopic(partitions: readonly TopicPartition[]): readonly object[] {
  * (GroupMetadataManager.formatRecordKeyAndValue).
  */
 export function earlyGroupText({ protocolType, protocol, generation, members }: GroupMetadataValue): string {
-  const given = members.map(({ memberId, assignment: bytes }) => {
+  const assignments = members.map(({ memberId, assignment: bytes }) => {
     const partitions = decodeAssignment(bytes).map(({ topic, partition }) => `${topic}-${partition}`);
     return `${memberId}=[${partitions.join(', ')}]`;
   });
-  return JSON.stringify({ protocolType, protocol, generationId: generation, assignment: `{${given.join(', ')}}` });
+  return JSON.stringify({
+    protocolType,
+    protocol,
+    generationId: generation,
+    assignment: `{${assignments.join(', ')}}`,
+  });
 }
 
 /** A group in GroupMetadataMessageFormatter of 2.8, which prints the coordinator's Scala objects. */

@@ -52,9 +52,10 @@ export function whyMissing(name: string, { toolVersion, kafkaVersion }: Profile)
 }
 
 /**
- * The message for a tool that has no command of its own in the release. It names the way to call it. Else undefined.
+ * The message for a tool that has no command of its own in the release. The message shows how to call the tool.
+ * Undefined for other tools.
  */
-export function properCall(name: string, { toolVersion, kafkaVersion }: Profile): string | undefined {
+export function howToCall(name: string, { toolVersion, kafkaVersion }: Profile): string | undefined {
   const call = toolsVersions[toolVersion].withoutCommand[name];
   return call && `Kafka ${kafkaVersion} ships no ${name}: there it is called as ${call}`;
 }

@@ -1,8 +1,8 @@
-import { CallFailed } from '../clients/adminClient';
+import { CallFailed } from '../clients/callFailures';
 import type { JavaException } from '../clients/exceptions';
 import type { OutputLine, ParseOutcome } from '../parsing/parseOutcome';
 import { failUncaught } from './failures';
-import { Ended, Thrown, type ThrownIn } from './thrown';
+import { Thrown, type ThrownIn, ToolExit } from './thrown';
 import type { ToolContext } from './tool';
 
 /** Prints a tool's exception and returns the exit code. `options` is undefined if reading the options failed. */
@@ -38,7 +38,7 @@ export function runCommand<O>(
   const end = (error: unknown): number => {
     if (error instanceof Thrown) return fail(context, error.thrown, error.thrownIn, options);
     if (error instanceof CallFailed) return fail(context, error.thrown, 'command', options);
-    if (!(error instanceof Ended)) throw error;
+    if (!(error instanceof ToolExit)) throw error;
     print(context, error.lines);
     return error.exitCode;
   };

@@ -27,9 +27,9 @@ export class Input {
   }
 
   take(): ReturnType<ToolContext['takeInput']> {
-    const taken = this.peek();
-    if (taken !== 'end') this.next = 'nothing';
-    return taken;
+    const piece = this.peek();
+    if (piece !== 'end') this.next = 'nothing';
+    return piece;
   }
 
   private read(): ReturnType<ToolContext['takeInput']> {
@@ -54,8 +54,8 @@ const longestLineBytes = 67_125_246;
 /** Splits a stream of bytes into lines, as java.io.BufferedReader does. */
 export class LineSplitter {
   /** The pieces of an incomplete line. They are joined only once, because a line can be very long. */
-  private begun: Uint8Array[] = [];
-  private begunBytes = 0;
+  private pendingPieces: Uint8Array[] = [];
+  private pendingBytes = 0;
   /** The last line ended in a carriage return. A line feed after it belongs to the same line end. */
   private skipsLineFeed = false;
 
@@ -69,30 +69,30 @@ export class LineSplitter {
       const carriage = hasReturns ? piece.indexOf(carriageReturn, at) : -1;
       const isReturn = carriage !== -1 && (end === -1 || carriage < end);
       if (isReturn) end = carriage;
-      this.begin(piece.subarray(at, end === -1 ? undefined : end));
+      this.append(piece.subarray(at, end === -1 ? undefined : end));
       if (end === -1) return;
       at = end + (isReturn && piece[end + 1] === lineFeed ? 2 : 1);
       this.skipsLineFeed = isReturn && end + 1 === piece.length;
-      yield this.take();
+      yield this.finishLine();
     }
   }
 
   /** Returns the rest after the last line end. */
   *end(): Iterable<Uint8Array> {
-    if (this.begunBytes > 0) yield this.take();
+    if (this.pendingBytes > 0) yield this.finishLine();
   }
 
-  private begin(bytes: Uint8Array): void {
-    this.begun.push(bytes);
-    this.begunBytes += bytes.length;
-    if (this.begunBytes > longestLineBytes)
+  private append(bytes: Uint8Array): void {
+    this.pendingPieces.push(bytes);
+    this.pendingBytes += bytes.length;
+    if (this.pendingBytes > longestLineBytes)
       throw new Thrown({ exception: 'java.lang.OutOfMemoryError', message: 'Java heap space' });
   }
 
-  private take(): Uint8Array {
-    const line = this.begun.length === 1 ? this.begun[0]! : Buffer.concat(this.begun);
-    this.begun = [];
-    this.begunBytes = 0;
+  private finishLine(): Uint8Array {
+    const line = this.pendingPieces.length === 1 ? this.pendingPieces[0]! : Buffer.concat(this.pendingPieces);
+    this.pendingPieces = [];
+    this.pendingBytes = 0;
     return line;
   }
 }

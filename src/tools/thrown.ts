@@ -1,4 +1,4 @@
-import { CallFailed } from '../clients/adminClient';
+import { CallFailed } from '../clients/callFailures';
 import { exceptionOf, type JavaException } from '../clients/exceptions';
 import type { OutputLine } from '../parsing/parseOutcome';
 import type { Failure } from '../protocol/errors';
@@ -16,8 +16,8 @@ export class Thrown extends Error {
   }
 }
 
-/** Stops the tool after these lines (System.exit, or a usage text that is printed late). */
-export class Ended extends Error {
+/** Stops the tool after these lines (System.exit, or a usage text that is printed while the command runs). */
+export class ToolExit extends Error {
   constructor(
     readonly lines: readonly OutputLine[],
     readonly exitCode = 1,
@@ -27,8 +27,8 @@ export class Ended extends Error {
 }
 
 /** Stops the tool with one line on standard error, as for a TerseException. */
-export function refused(message: string): Ended {
-  return new Ended([{ stream: 'stderr', text: message }]);
+export function exitError(message: string): ToolExit {
+  return new ToolExit([{ stream: 'stderr', text: message }]);
 }
 
 /** Runs a step that the tool does before it catches exceptions, for example creating its client. @throws Thrown */

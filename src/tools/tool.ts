@@ -38,8 +38,8 @@ export interface ToolContext {
    */
   pause(ms: number, isWoken?: () => boolean): Promise<number | undefined>;
   /**
-   * While this is true, the tool's clients wait in real time, so that other processes can work. Else waiting moves the
-   * cluster's clock.
+   * While this is true, the tool's clients wait in real time, so that other processes can work. Otherwise waiting moves
+   * the cluster's clock.
    */
   isStaying: boolean;
   /** Whether another process has changed the cluster since the last call. */

@@ -24,7 +24,7 @@ interface ToolsVersion {
 
 const shareGroups = { why: 'was added in Kafka 4.0' };
 
-const laterGroups = {
+const newGroupTools = {
   'kafka-groups': { why: 'was added in Kafka 4.0', instead: 'kafka-consumer-groups' },
   'kafka-share-groups': shareGroups,
   'kafka-console-share-consumer': shareGroups,
@@ -37,14 +37,14 @@ const messageFormatIgnored = (value: string) =>
   `WARNING: The configuration message.format.version=${value} is specified. This configuration will be ignored if ` +
   'the version is newer than the inter.broker.protocol.version specified in the broker';
 
-const withZooKeeper = { why: 'was removed together with ZooKeeper' };
+const removedWithZooKeeper = { why: 'was removed together with ZooKeeper' };
 const preferredElection = { why: 'was removed in Kafka 3.0', instead: 'kafka-leader-election' };
 
 /** The releases of Kafka's tools. */
 export const toolsVersions = factsByRelease<ToolsVersion>({
   '2.8': {
     missing: {
-      ...laterGroups,
+      ...newGroupTools,
       'kafka-transactions': { why: 'was added in Kafka 3.0' },
       'kafka-metadata-quorum': { why: 'was added in Kafka 3.3' },
       'kafka-client-metrics': { why: 'was added in Kafka 3.7' },
@@ -61,7 +61,7 @@ export const toolsVersions = factsByRelease<ToolsVersion>({
       `Unsupported metadata.version ${name}. Supported metadata.version are ${known}`,
   },
   '3.9': {
-    missing: { ...laterGroups, 'kafka-preferred-replica-election': preferredElection },
+    missing: { ...newGroupTools, 'kafka-preferred-replica-election': preferredElection },
     withoutCommand: {},
     uncaughtShownBy: 'tool',
     messageFormatWarning: (value) =>
@@ -72,9 +72,9 @@ export const toolsVersions = factsByRelease<ToolsVersion>({
     missing: {
       'kafka-preferred-replica-election': preferredElection,
       'zookeeper-shell': { why: 'was removed together with ZooKeeper', instead: 'kafka-metadata-quorum' },
-      'zookeeper-server-start': withZooKeeper,
-      'zookeeper-server-stop': withZooKeeper,
-      'zookeeper-security-migration': withZooKeeper,
+      'zookeeper-server-start': removedWithZooKeeper,
+      'zookeeper-server-stop': removedWithZooKeeper,
+      'zookeeper-security-migration': removedWithZooKeeper,
       'kafka-mirror-maker': { why: 'was removed in Kafka 4.0' },
     },
     messageFormatWarning: undefined,

@@ -25,13 +25,13 @@ const maxWaitingBytes = 64 * 1024 * 1024;
 
 /**
  * A web server for one page on this machine. A request needs the token of the page's address and this server's host
- * name. So the server refuses other web pages that find the port, even through a host name of their own that leads to
- * this machine.
+ * name. So the server refuses other web pages that find the port, even through a host name of their own that resolves
+ * to this machine.
  */
 export class PageServer {
   private readonly token = randomBytes(16).toString('base64url');
   private readonly server: Server;
-  private readonly open = new Set<ServerResponse>();
+  private readonly openStreams = new Set<ServerResponse>();
   private port = 0;
 
   constructor(private readonly source: PageSource) {
@@ -61,7 +61,7 @@ export class PageServer {
   /** Sends an event to all open pages. */
   send(event: PageEvent): void {
     const text = eventText(event);
-    for (const response of this.open) {
+    for (const response of this.openStreams) {
       if (response.writableLength > maxWaitingBytes) response.destroy();
       else response.write(text);
     }
@@ -74,28 +74,28 @@ export class PageServer {
     response.setHeader('X-Content-Type-Options', 'nosniff');
     response.setHeader('X-Frame-Options', 'DENY');
     const refusal = this.refusal(request, url);
-    if (refusal !== undefined) return end(response, 403, refusal);
+    if (refusal !== undefined) return respond(response, 403, refusal);
     const { act } = this.source;
     switch (`${request.method} ${url.pathname}`) {
       case 'GET /': {
         const nonce = randomBytes(16).toString('base64');
         response.setHeader('Content-Security-Policy', policy(`'nonce-${nonce}'`, "'self'"));
-        return end(response, 200, this.source.page(nonce), 'text/html');
+        return respond(response, 200, this.source.page(nonce), 'text/html');
       }
       case 'GET /events':
         response.writeHead(200, { 'Content-Type': 'text/event-stream' });
         for (const event of this.source.greeting()) response.write(eventText(event));
-        this.open.add(response);
-        response.once('close', () => this.open.delete(response));
+        this.openStreams.add(response);
+        response.once('close', () => this.openStreams.delete(response));
         return undefined;
       case 'POST /act': {
-        if (!act) return end(response, 403, 'This page is read-only.');
-        const action = parsed(await body(request));
-        if (action === undefined) return end(response, 400, 'That is no action.');
-        return end(response, 200, JSON.stringify((await act(action)) ?? null), 'application/json');
+        if (!act) return respond(response, 403, 'This page is read-only.');
+        const action = parseJson(await readBody(request));
+        if (action === undefined) return respond(response, 400, 'That is no action.');
+        return respond(response, 200, JSON.stringify((await act(action)) ?? null), 'application/json');
       }
       default:
-        return end(response, 404, 'There is nothing here.');
+        return respond(response, 404, 'There is nothing here.');
     }
   }
 
@@ -105,8 +105,8 @@ export class PageServer {
     if (!hosts.includes(headers.host ?? '')) return 'This server does not answer for this host name.';
     if (headers.origin !== undefined && headers.origin !== `http://${headers.host}`)
       return 'This server answers only its own page.';
-    const [given, known] = [Buffer.from(url.searchParams.get('token') ?? ''), Buffer.from(this.token)];
-    if (given.length !== known.length || !timingSafeEqual(given, known))
+    const [actual, expected] = [Buffer.from(url.searchParams.get('token') ?? ''), Buffer.from(this.token)];
+    if (actual.length !== expected.length || !timingSafeEqual(actual, expected))
       return 'The address has no valid token. Open the one that kafka-lab web printed.';
     return undefined;
   }
@@ -124,7 +124,7 @@ export function policy(code: string, connections: string): string {
   );
 }
 
-function end(response: ServerResponse, status: number, text: string, type = 'text/plain'): void {
+function respond(response: ServerResponse, status: number, text: string, type = 'text/plain'): void {
   response.writeHead(status, { 'Content-Type': `${type}; charset=utf-8` }).end(text);
 }
 
@@ -132,7 +132,7 @@ function eventText({ name, data }: PageEvent): string {
   return `event: ${name}\ndata: ${JSON.stringify(data)}\n\n`;
 }
 
-async function body(request: IncomingMessage): Promise<string> {
+async function readBody(request: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of request) {
     text += String(chunk);
@@ -141,7 +141,7 @@ async function body(request: IncomingMessage): Promise<string> {
   return text;
 }
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

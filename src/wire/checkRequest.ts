@@ -1,20 +1,20 @@
 import { controllerProfile } from '../model/controllerProfile';
 import { type Failure, failure } from '../protocol/errors';
-import { answeringLists, refusedParts } from './refusals';
+import { matchingLists, refusedParts } from './refusals';
 import { type RequestCheck, requestChecks } from './requestChecks';
-import type { Place } from './requestConditions';
+import type { CheckContext } from './requestConditions';
 import type { Field, Message } from './schema';
-import type { Shape } from './shapes';
+import type { MessageData } from './shapes';
 
 /** A request in which at least one element was refused. */
-export interface Checked {
+export interface PartlyRefused {
   /** The part of the request that is still to be answered. Undefined if everything was refused. */
-  readonly rest: Shape | undefined;
+  readonly rest: MessageData | undefined;
   /** Adds the refused elements to the response for the rest. */
-  readonly whole: (response: Shape) => Shape;
+  readonly whole: (response: MessageData) => MessageData;
 }
 
-type Asked = Pick<Place, 'view' | 'nodeId' | 'listener' | 'version' | 'wallMs' | 'request'>;
+type RequestContext = Pick<CheckContext, 'view' | 'nodeId' | 'listener' | 'version' | 'wallMs' | 'request'>;
 
 const checksOf = new Map<string, readonly RequestCheck[]>();
 for (const check of requestChecks) checksOf.set(check.request, [...(checksOf.get(check.request) ?? []), check]);
@@ -25,99 +25,110 @@ export function hasChecks(name: string): boolean {
 }
 
 /** Checks a request with the table in requestChecks. Undefined if nothing is refused. */
-export function checkRequest(message: Message, asked: Asked): Checked | undefined {
+export function checkRequest(message: Message, context: RequestContext): PartlyRefused | undefined {
   const checks = checksOf.get(message.name);
   if (!checks) return undefined;
-  const { request } = asked;
-  const failures = new Map<Shape, Failure>();
+  const { request } = context;
+  const failures = new Map<MessageData, Failure>();
   // Brokers pass these requests on to the controller.
   const isForwarded = /^(Create|Delete|Elect|Alter|Incremental)/.test(message.name);
-  const { requestRules } = isForwarded ? controllerProfile(asked.view) : asked.view.profile;
-  for (const { field, refuses, releases, error, message: words } of checks) {
+  const { requestRules } = isForwarded ? controllerProfile(context.view) : context.view.profile;
+  for (const { field, refuses, releases, error, message: template } of checks) {
     if (!releases.includes(requestRules)) continue;
     const path = field.split('.');
-    for (const place of placesOf(path, { ...asked, element: request, siblings: [], parent: request })) {
-      if (failures.has(place.element)) continue;
-      for (const value of valuesOf(path, place)) {
-        const outcome = refuses(value, place);
+    for (const current of elementContexts(path, { ...context, element: request, siblings: [], parent: request })) {
+      if (failures.has(current.element)) continue;
+      for (const value of valuesOf(path, current)) {
+        const outcome = refuses(value, current);
         if (outcome === false) continue;
-        const named = typeof outcome === 'string' ? outcome : String(value);
-        const text = words?.replace('{value}', named).replace('{node}', String(asked.nodeId));
-        failures.set(place.element, { ...failure(error, text), ...(typeof outcome === 'object' && outcome) });
+        const valueText = typeof outcome === 'string' ? outcome : String(value);
+        const text = template?.replace('{value}', valueText).replace('{node}', String(context.nodeId));
+        failures.set(current.element, { ...failure(error, text), ...(typeof outcome === 'object' && outcome) });
         break;
       }
     }
   }
   if (failures.size === 0) return undefined;
-  const refused = refusedParts(message, asked.version, request, (element) => failures.get(element)) ?? {};
+  const refused = refusedParts(message, context.version, request, (element) => failures.get(element)) ?? {};
   const rest = failures.has(request) ? undefined : withoutRefused(message.request, request, failures);
-  return { rest, whole: (response) => merged(message.response, message.request, request, response, refused) };
+  return { rest, whole: (response) => mergeRefused(message.response, message.request, request, response, refused) };
 }
 
 /** The elements that a check applies to: the elements of its lists with [], or the request itself. */
-function* placesOf(path: readonly string[], place: Place, depth = 0): Iterable<Place> {
+function* elementContexts(path: readonly string[], current: CheckContext, depth = 0): Iterable<CheckContext> {
   const step = path[depth]!;
   if (!step.endsWith('[]')) {
-    yield place;
+    yield current;
     return;
   }
-  const siblings = (place.element[step.slice(0, -2)] ?? []) as readonly Shape[];
+  const siblings = (current.element[step.slice(0, -2)] ?? []) as readonly MessageData[];
   for (const element of siblings)
-    yield* placesOf(path, { ...place, element, siblings, parent: place.element }, depth + 1);
+    yield* elementContexts(path, { ...current, element, siblings, parent: current.element }, depth + 1);
 }
 
-/** The values of the checked field. If the element has no such field, the request's field counts. */
-function valuesOf(path: readonly string[], { element, request }: Place): readonly unknown[] {
+/** The values of the checked field. If the element has no such field, the request's field is used. */
+function valuesOf(path: readonly string[], { element, request }: CheckContext): readonly unknown[] {
   const [name, ...inner] = path.filter((step) => !step.endsWith('[]')) as [string, ...string[]];
   const value = name in element ? element[name] : request[name];
   const [field] = inner;
-  return field === undefined ? [value] : (value as readonly Shape[]).map((each) => each[field]);
+  return field === undefined ? [value] : (value as readonly MessageData[]).map((each) => each[field]);
 }
 
 /** Removes the refused elements from the request, and topics whose partitions were all refused. */
 function withoutRefused(
   fields: readonly Field[],
-  element: Shape,
-  failures: ReadonlyMap<Shape, Failure>,
-): Shape | undefined {
+  element: MessageData,
+  failures: ReadonlyMap<MessageData, Failure>,
+): MessageData | undefined {
   const list = fields.find(({ isArray }) => isArray);
-  const elements = list && (element[list.name] as readonly Shape[] | null);
+  const elements = list && (element[list.name] as readonly MessageData[] | null);
   if (!elements || elements.length === 0) return element;
-  const left = elements.flatMap((each) => {
+  const remaining = elements.flatMap((each) => {
     if (failures.has(each)) return [];
     return typeof each === 'object' ? (withoutRefused(list.fields, each, failures) ?? []) : [each];
   });
-  return left.length > 0 ? { ...element, [list.name]: left } : undefined;
+  return remaining.length > 0 ? { ...element, [list.name]: remaining } : undefined;
 }
 
 /** Merges the refused elements into the response, in the order of the request. */
-function merged(
+function mergeRefused(
   response: readonly Field[],
   request: readonly Field[],
-  asked: Shape,
-  given: Shape,
-  refused: Shape,
-): Shape {
-  const lists = answeringLists(response, request);
-  if (!lists || refused[lists.answers.name] === undefined) return { ...given, ...refused };
+  requestPart: MessageData,
+  answered: MessageData,
+  refused: MessageData,
+): MessageData {
+  const lists = matchingLists(response, request);
+  if (!lists || refused[lists.answers.name] === undefined) return { ...answered, ...refused };
   const { answers, things } = lists;
-  const parts = [...((given[answers.name] ?? []) as Iterable<Shape>)];
-  const givenCount = parts.length;
-  for (const part of refused[answers.name] as readonly Shape[]) {
+  const parts = [...((answered[answers.name] ?? []) as Iterable<MessageData>)];
+  const answeredCount = parts.length;
+  for (const part of refused[answers.name] as readonly MessageData[]) {
     const index = parts.findIndex((each) => isSame(each, part));
     // Kafka answers a repeated topic once, but a repeated resource or partition twice.
-    if (index < 0 || (index >= givenCount && part.name === undefined)) parts.push(part);
-    else if (index < givenCount) parts[index] = merged(answers.fields, things.fields, part, parts[index]!, part);
+    if (index < 0 || (index >= answeredCount && part.name === undefined)) parts.push(part);
+    else if (index < answeredCount)
+      parts[index] = mergeRefused(answers.fields, things.fields, part, parts[index]!, part);
   }
-  const order = asked[things.name];
-  const placeOf = (part: Shape) => (Array.isArray(order) ? order.findIndex((each: Shape) => isSame(each, part)) : 0);
-  const places = new Map(parts.map((part) => [part, placeOf(part)]));
-  return { ...refused, ...given, [answers.name]: parts.sort((a, b) => places.get(a)! - places.get(b)!) };
+  const order = requestPart[things.name];
+  const indexOf = (part: MessageData) =>
+    Array.isArray(order) ? order.findIndex((each: MessageData) => isSame(each, part)) : 0;
+  const indexes = new Map(parts.map((part) => [part, indexOf(part)]));
+  return { ...refused, ...answered, [answers.name]: parts.sort((a, b) => indexes.get(a)! - indexes.get(b)!) };
 }
 
 /** Fields that identify an element. */
-const names = ['name', 'topic', 'topicId', 'resourceType', 'resourceName', 'partitionIndex', 'index', 'partition'];
+const identityFields = [
+  'name',
+  'topic',
+  'topicId',
+  'resourceType',
+  'resourceName',
+  'partitionIndex',
+  'index',
+  'partition',
+];
 
-function isSame(a: Shape, b: Shape): boolean {
-  return names.every((name) => a[name] === undefined || b[name] === undefined || a[name] === b[name]);
+function isSame(a: MessageData, b: MessageData): boolean {
+  return identityFields.every((name) => a[name] === undefined || b[name] === undefined || a[name] === b[name]);
 }

@@ -7,7 +7,7 @@ type Structure = Readonly<Record<string, unknown>>;
 /** Returns the value of a field that a message omits. */
 type Fallback = () => unknown;
 
-interface Member extends Codec {
+interface FieldCodec extends Codec {
   readonly name: string;
   readonly fallback: Fallback;
   readonly tag: number | undefined;
@@ -19,36 +19,36 @@ export function codecOf(fields: readonly Field[], version: number, isFlexible: b
 }
 
 function structure(fields: readonly Field[], version: number, isFlexible: boolean): Codec {
-  const has = (versions: Versions | undefined) =>
+  const includesVersion = (versions: Versions | undefined) =>
     versions !== undefined && version >= versions.first && version <= versions.last;
   // Fields that this version lacks get their default, so that the code that reads the message finds every field.
   const absent: (readonly [string, Fallback])[] = [];
-  const plain: Member[] = [];
-  const tagged = new Map<number, Member>();
+  const untagged: FieldCodec[] = [];
+  const tagged = new Map<number, FieldCodec>();
   for (const field of fields) {
-    const fallback = fallbackOf(field, has(field.nullable));
-    if (!has(field.versions)) {
+    const fallback = fallbackOf(field, includesVersion(field.nullable));
+    if (!includesVersion(field.versions)) {
       absent.push([field.name, fallback]);
       continue;
     }
-    const codec = fieldCodec(field, version, isFlexible, has(field.nullable));
+    const codec = fieldCodec(field, version, isFlexible, includesVersion(field.nullable));
     const member = { ...codec, name: field.name, fallback, tag: field.tag };
-    if (field.tag === undefined || !isFlexible) plain.push(member);
+    if (field.tag === undefined || !isFlexible) untagged.push(member);
     else tagged.set(field.tag, member);
   }
   return {
     write: (to, value) => {
-      const given = value as Structure;
-      for (const { name, write, fallback } of plain) {
-        const each = given[name];
+      const values = value as Structure;
+      for (const { name, write, fallback } of untagged) {
+        const each = values[name];
         write(to, each === undefined ? fallback() : each);
       }
-      if (isFlexible) writeTagged(to, tagged, given);
+      if (isFlexible) writeTagged(to, tagged, values);
     },
     read: (from) => {
       const read: Record<string, unknown> = {};
       for (const [name, fallback] of absent) read[name] = fallback();
-      for (const member of plain) read[member.name] = member.read(from);
+      for (const member of untagged) read[member.name] = member.read(from);
       if (isFlexible) readTagged(from, tagged, read);
       return read;
     },
@@ -56,7 +56,7 @@ function structure(fields: readonly Field[], version: number, isFlexible: boolea
 }
 
 /** Writes the tagged fields with their sizes at the end, except those with their default value (KIP-482). */
-function writeTagged(to: MessageWriter, tagged: ReadonlyMap<number, Member>, value: Structure): void {
+function writeTagged(to: MessageWriter, tagged: ReadonlyMap<number, FieldCodec>, value: Structure): void {
   const present = [...tagged].filter(
     ([, { name, fallback }]) => value[name] !== undefined && value[name] !== fallback(),
   );
@@ -70,9 +70,9 @@ function writeTagged(to: MessageWriter, tagged: ReadonlyMap<number, Member>, val
   }
 }
 
-function readTagged(from: MessageReader, tagged: ReadonlyMap<number, Member>, read: Record<string, unknown>): void {
+function readTagged(from: MessageReader, tagged: ReadonlyMap<number, FieldCodec>, read: Record<string, unknown>): void {
   for (const { name, fallback } of tagged.values()) read[name] = fallback();
-  for (let left = from.unsignedVarint(); left > 0; left--) {
+  for (let remaining = from.unsignedVarint(); remaining > 0; remaining--) {
     const member = tagged.get(from.unsignedVarint());
     const part = new MessageReader(from.take(from.unsignedVarint()));
     // Ignore tags that this version does not define.
@@ -109,7 +109,7 @@ function array({ write, read }: Codec, isFlexible: boolean, isNullable: boolean)
     },
     read: (from) => {
       const count = from.count(isFlexible);
-      if (count < 0) return nothing(isNullable);
+      if (count < 0) return nullArray(isNullable);
       const elements: unknown[] = [];
       for (let index = 0; index < count; index++) elements.push(read(from));
       return elements;
@@ -118,7 +118,7 @@ function array({ write, read }: Codec, isFlexible: boolean, isNullable: boolean)
 }
 
 /** Returns null for an array that may be null. */
-function nothing(isNullable: boolean): null {
+function nullArray(isNullable: boolean): null {
   if (isNullable) return null;
   throw new MalformedMessage('an array is null that may not be');
 }
@@ -149,7 +149,7 @@ function brokerList(isFlexible: boolean, isNullable: boolean): Codec {
     },
     read: (from) => {
       const count = from.count(isFlexible);
-      return count < 0 ? nothing(isNullable) : Array.from({ length: count }, () => from.int32()).join();
+      return count < 0 ? nullArray(isNullable) : Array.from({ length: count }, () => from.int32()).join();
     },
   };
 }

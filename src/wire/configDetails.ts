@@ -3,7 +3,7 @@ import type { ClusterView } from '../model/turn';
 import type { ConfigCatalog } from '../profiles/configs/configCatalog';
 import type { ConfigDefinition, ConfigType } from '../profiles/configs/configDefinition';
 import type { ConfigResourceType } from '../protocol/fields';
-import type { Shape } from './shapes';
+import type { MessageData } from './shapes';
 
 /** org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType */
 const typeNumbers: Readonly<Record<ConfigType, number>> = {
@@ -27,16 +27,16 @@ export type Documentation = (name: string) => string | undefined;
  */
 export function withConfigDetails(
   view: ClusterView,
-  request: Shape,
-  response: Shape,
+  request: MessageData,
+  response: MessageData,
   documentation: Documentation = () => undefined,
-): Shape {
+): MessageData {
   const catalog = catalogOf(view);
   const { includeSynonyms, includeDocumentation } = request;
-  const results = Array.from(response.results as Iterable<Shape>, (result) => ({
+  const results = Array.from(response.results as Iterable<MessageData>, (result) => ({
     ...result,
     errorMessage: result.errorCode === 'NONE' ? '' : result.errorMessage,
-    configs: (result.configs as readonly Shape[]).map((config) => {
+    configs: (result.configs as readonly MessageData[]).map((config) => {
       const name = config.name as string;
       const definition = definitionOf(catalog, result.resourceType as ConfigResourceType, name);
       return {
@@ -58,7 +58,8 @@ function definitionOf(catalog: ConfigCatalog, type: ConfigResourceType, name: st
   return type === 'client-metrics' ? catalog.clientMetrics?.get(name) : undefined;
 }
 
-function textOf({ type, defaultValue }: ConfigDefinition, explained: string | undefined): string {
-  const facts = `Type: ${type}. ${defaultValue === null ? 'No default.' : `Default: ${defaultValue || 'empty'}.`}`;
-  return explained === undefined ? facts : `${explained} ${facts}`;
+function textOf({ type, defaultValue }: ConfigDefinition, description: string | undefined): string {
+  const typeAndDefault =
+    `Type: ${type}. ` + `${defaultValue === null ? 'No default.' : `Default: ${defaultValue || 'empty'}.`}`;
+  return description === undefined ? typeAndDefault : `${description} ${typeAndDefault}`;
 }

@@ -1,8 +1,8 @@
 import type { ApiName } from '../protocol/messages';
-import type { Shape } from './shapes';
+import type { MessageData } from './shapes';
 
 /** The addresses of the nodes in responses. */
-export interface Advertised {
+export interface AdvertiseOptions {
   /** The host name for all nodes. Undefined keeps each node's own. */
   readonly host: string | undefined;
   /** This number is added to every port. */
@@ -20,25 +20,25 @@ const nodeLists: Readonly<Partial<Record<ApiName, string>>> = {
 };
 
 /** Replaces the nodes' addresses in a response with those that clients can reach. */
-export function advertise(name: ApiName, response: Shape, advertised: Advertised): Shape {
+export function advertise(name: ApiName, response: MessageData, advertised: AdvertiseOptions): MessageData {
   const list = nodeLists[name];
-  const nodes = list === undefined ? undefined : (response[list] as readonly Shape[] | undefined);
+  const nodes = list === undefined ? undefined : (response[list] as readonly MessageData[] | undefined);
   if (list === undefined || !nodes || (advertised.host === undefined && advertised.portOffset === 0)) return response;
-  return { ...response, [list]: nodes.map((node) => moved(node, advertised)) };
+  return { ...response, [list]: nodes.map((node) => withAddress(node, advertised)) };
 }
 
-function moved(node: Shape, advertised: Advertised): Shape {
+function withAddress(node: MessageData, advertised: AdvertiseOptions): MessageData {
   const { listeners } = node;
-  if (Array.isArray(listeners)) return { ...node, listeners: listeners.map((each) => moved(each, advertised)) };
+  if (Array.isArray(listeners)) return { ...node, listeners: listeners.map((each) => withAddress(each, advertised)) };
   const port = node.port as number;
   return port < 0 ? node : { ...node, host: advertised.host ?? node.host, port: port + advertised.portOffset };
 }
 
 /**
- * KRaft's brokers name one of themselves as the controller, and forward the client's changes to the real one. Kafka
+ * KRaft's brokers report one of the brokers as the controller, and forward the client's changes to the real one. Kafka
  * picks a random broker (KRaftMetadataCache). The simulation picks the first.
  */
-export function withBrokerAsController(name: ApiName, response: Shape): Shape {
+export function withBrokerAsController(name: ApiName, response: MessageData): MessageData {
   if (name !== 'Metadata' && (name !== 'DescribeCluster' || response.endpointType === 'controller')) return response;
   const [first] = (response.brokers ?? []) as readonly { readonly nodeId?: number; readonly brokerId?: number }[];
   return { ...response, controllerId: first?.nodeId ?? first?.brokerId ?? -1 };

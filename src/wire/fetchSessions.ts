@@ -1,10 +1,11 @@
 import type { ErrorCode } from '../protocol/errors';
-import type { Shape } from './shapes';
+import type { MessageData } from './shapes';
 
 /** A partition of a session: the last request for it, and the state that the client knows. */
-interface KnownPartition {
-  readonly topic: Shape;
-  asked: Shape;
+interface CachedPartition {
+  readonly topic: MessageData;
+  /** The partition's fields in the last request. */
+  asked: MessageData;
   highWatermark: number;
   logStartOffset: number;
 }
@@ -16,21 +17,21 @@ interface FetchSession {
   usedMs: number;
   epoch: number;
   /** In reading order. A partition that had records moves to the end. */
-  readonly partitions: Map<string, KnownPartition>;
+  readonly partitions: Map<string, CachedPartition>;
 }
 
 /** Either the complete fetch request, with a function that shortens its response, or the refusal. */
 export type SessionStep =
-  | { readonly kind: 'read'; readonly request: Shape; readonly shorten: (response: Shape) => Shape }
-  | { readonly kind: 'refused'; readonly response: Shape };
+  | { readonly kind: 'read'; readonly request: MessageData; readonly shorten: (response: MessageData) => MessageData }
+  | { readonly kind: 'refused'; readonly response: MessageData };
 
 /** Epochs in a request that starts a session, or that wants none (FetchMetadata). */
 const [initialEpoch, finalEpoch] = [0, -1];
 /** Since this version, fetches identify topics by id. */
-const firstWithTopicIds = 13;
+const firstVersionWithIds = 13;
 /**
- * A session can be replaced if no client has used it for this time, ms. After this age a session with more partitions
- * can also replace it.
+ * A session can be replaced if no client has used it for this time, ms. A session that is older than this can also be
+ * replaced by one with more partitions.
  */
 const evictionMs = 120_000;
 const maxEpoch = 2 ** 31 - 1;
@@ -45,11 +46,11 @@ export class FetchSessions {
   private lastId: number;
 
   /**
-   * @param mostSessions max.incremental.fetch.session.cache.slots
+   * @param maxSessions max.incremental.fetch.session.cache.slots
    * @param firstId differs after each start, so that a restarted broker does not accept an old session
    */
   constructor(
-    private readonly mostSessions: number,
+    private readonly maxSessions: number,
     firstId: number,
   ) {
     this.lastId = firstId % maxEpoch;
@@ -59,24 +60,24 @@ export class FetchSessions {
    * Applies a request to its session.
    * @param nowMs cluster time
    */
-  take(version: number, request: Shape, nowMs: number): SessionStep {
+  applyRequest(version: number, request: MessageData, nowMs: number): SessionStep {
     const { sessionId, sessionEpoch } = request as { readonly sessionId: number; readonly sessionEpoch: number };
-    const usesTopicIds = version >= firstWithTopicIds;
+    const usesTopicIds = version >= firstVersionWithIds;
     if (sessionEpoch === initialEpoch || sessionEpoch === finalEpoch) {
       this.sessions.delete(sessionId);
-      const shorten = (response: Shape) => this.start(request, response, usesTopicIds, nowMs);
+      const shorten = (response: MessageData) => this.start(request, response, usesTopicIds, nowMs);
       return { kind: 'read', request, shorten: sessionEpoch === finalEpoch ? (response) => response : shorten };
     }
     const session = this.sessions.get(sessionId);
     if (!session) return refused('FETCH_SESSION_ID_NOT_FOUND');
     if (session.epoch !== sessionEpoch) return refused('INVALID_FETCH_SESSION_EPOCH');
     if (session.usesTopicIds !== usesTopicIds) return refused('FETCH_SESSION_TOPIC_ID_ERROR');
-    for (const [key, asked] of partitionsOf(request, usesTopicIds)) {
-      const known = session.partitions.get(key);
-      if (known) known.asked = asked.asked;
-      else session.partitions.set(key, asked);
+    for (const [key, requested] of partitionsOf(request, usesTopicIds)) {
+      const cached = session.partitions.get(key);
+      if (cached) cached.asked = requested.asked;
+      else session.partitions.set(key, requested);
     }
-    for (const topic of request.forgottenTopicsData as readonly Shape[])
+    for (const topic of request.forgottenTopicsData as readonly MessageData[])
       for (const partition of topic.partitions as readonly number[])
         session.partitions.delete(keyOf(topic, partition, usesTopicIds));
     if (session.partitions.size === 0) {
@@ -93,9 +94,9 @@ export class FetchSessions {
   }
 
   /** Returns the answer to a full fetch, and starts a session if there is room for it. */
-  private start(request: Shape, response: Shape, usesTopicIds: boolean, nowMs: number): Shape {
+  private start(request: MessageData, response: MessageData, usesTopicIds: boolean, nowMs: number): MessageData {
     const partitions = partitionsOf(request, usesTopicIds);
-    if (this.sessions.size >= this.mostSessions && !this.makesRoom(partitions.size, nowMs)) return response;
+    if (this.sessions.size >= this.maxSessions && !this.tryEvict(partitions.size, nowMs)) return response;
     this.lastId = (this.lastId % maxEpoch) + 1;
     const session = { id: this.lastId, usesTopicIds, createdMs: nowMs, usedMs: nowMs, epoch: 1, partitions };
     this.sessions.set(session.id, session);
@@ -106,15 +107,16 @@ export class FetchSessions {
   /**
    * Removes a session that was unused for long, or else an old one with fewer partitions (FetchSessionCache.tryEvict).
    */
-  private makesRoom(size: number, nowMs: number): boolean {
+  private tryEvict(size: number, nowMs: number): boolean {
     const all = [...this.sessions.values()];
     if (all.length === 0) return false;
-    const last = all.reduce((a, b) => (b.usedMs < a.usedMs ? b : a));
+    const leastRecent = all.reduce((a, b) => (b.usedMs < a.usedMs ? b : a));
     const smallest = all
       .filter(({ createdMs }) => nowMs - createdMs > evictionMs)
       .reduce<FetchSession | undefined>((a, b) => (a && a.partitions.size <= b.partitions.size ? a : b), undefined);
-    const leaving = nowMs - last.usedMs > evictionMs ? last : smallest && smallest.partitions.size < size && smallest;
-    return leaving ? this.sessions.delete(leaving.id) : false;
+    const evicted =
+      nowMs - leastRecent.usedMs > evictionMs ? leastRecent : smallest && smallest.partitions.size < size && smallest;
+    return evicted ? this.sessions.delete(evicted.id) : false;
   }
 }
 
@@ -122,14 +124,14 @@ function refused(errorCode: ErrorCode): SessionStep {
   return { kind: 'refused', response: { errorCode, sessionId: 0, responses: [] } };
 }
 
-function keyOf(topic: Shape, partition: unknown, usesTopicIds: boolean): string {
+function keyOf(topic: MessageData, partition: unknown, usesTopicIds: boolean): string {
   return `${String(usesTopicIds ? topic.topicId : topic.topic)} ${String(partition)}`;
 }
 
-function partitionsOf({ topics }: Shape, usesTopicIds: boolean): Map<string, KnownPartition> {
+function partitionsOf({ topics }: MessageData, usesTopicIds: boolean): Map<string, CachedPartition> {
   return new Map(
-    (topics as readonly Shape[]).flatMap((topic) =>
-      (topic.partitions as readonly Shape[]).map((asked) => [
+    (topics as readonly MessageData[]).flatMap((topic) =>
+      (topic.partitions as readonly MessageData[]).map((asked) => [
         keyOf(topic, asked.partition, usesTopicIds),
         { topic, asked, highWatermark: -1, logStartOffset: -1 },
       ]),
@@ -138,10 +140,10 @@ function partitionsOf({ topics }: Shape, usesTopicIds: boolean): Map<string, Kno
 }
 
 /** The partitions of a session, in the format of a request. */
-function topicsOf({ partitions }: FetchSession): readonly Shape[] {
-  const topics: { readonly topic: string; readonly topicId: string; readonly partitions: Shape[] }[] = [];
-  for (const { topic: named, asked } of partitions.values()) {
-    const { topic, topicId } = named as { readonly topic: string; readonly topicId: string };
+function topicsOf({ partitions }: FetchSession): readonly MessageData[] {
+  const topics: { readonly topic: string; readonly topicId: string; readonly partitions: MessageData[] }[] = [];
+  for (const { topic: topicFields, asked } of partitions.values()) {
+    const { topic, topicId } = topicFields as { readonly topic: string; readonly topicId: string };
     const last = topics.at(-1);
     if (last?.topic === topic && last.topicId === topicId) last.partitions.push(asked);
     else topics.push({ topic, topicId, partitions: [asked] });
@@ -150,9 +152,9 @@ function topicsOf({ partitions }: FetchSession): readonly Shape[] {
 }
 
 /** Keeps only the partitions that have changed since the last answer, and stores their new state. */
-function changesIn(session: FetchSession, response: Shape): Shape {
-  const responses = (response.responses as readonly Shape[]).flatMap((topic) => {
-    const partitions = (topic.partitions as readonly Shape[]).filter((partition) =>
+function changesIn(session: FetchSession, response: MessageData): MessageData {
+  const responses = (response.responses as readonly MessageData[]).flatMap((topic) => {
+    const partitions = (topic.partitions as readonly MessageData[]).filter((partition) =>
       hasChanged(session, topic, partition),
     );
     return partitions.length > 0 ? [{ ...topic, partitions }] : [];
@@ -160,10 +162,10 @@ function changesIn(session: FetchSession, response: Shape): Shape {
   return { ...response, sessionId: session.id, responses };
 }
 
-function hasChanged({ partitions, usesTopicIds }: FetchSession, topic: Shape, partition: Shape): boolean {
+function hasChanged({ partitions, usesTopicIds }: FetchSession, topic: MessageData, partition: MessageData): boolean {
   const key = keyOf(topic, partition.partitionIndex, usesTopicIds);
-  const known = partitions.get(key);
-  if (!known) return true;
+  const cached = partitions.get(key);
+  if (!cached) return true;
   const {
     errorCode,
     highWatermark,
@@ -173,14 +175,14 @@ function hasChanged({ partitions, usesTopicIds }: FetchSession, topic: Shape, pa
     preferredReadReplica = -1,
   } = partition;
   const hasRecords = ((records as Uint8Array | null)?.length ?? 0) > 0;
-  const hasMoved = known.highWatermark !== highWatermark || known.logStartOffset !== logStartOffset;
+  const hasMoved = cached.highWatermark !== highWatermark || cached.logStartOffset !== logStartOffset;
   const hasFailed = errorCode !== 'NONE';
   // After an error the partition is reported again.
-  known.highWatermark = hasFailed ? -1 : (highWatermark as number);
-  known.logStartOffset = logStartOffset as number;
+  cached.highWatermark = hasFailed ? -1 : (highWatermark as number);
+  cached.logStartOffset = logStartOffset as number;
   if (hasRecords) {
     partitions.delete(key);
-    partitions.set(key, known);
+    partitions.set(key, cached);
   }
   return hasRecords || hasMoved || hasFailed || divergingEpoch !== undefined || preferredReadReplica !== -1;
 }

@@ -1,7 +1,7 @@
 import { MalformedMessage } from './bytes';
 
 /** Size of the length before each request, bytes. */
-const headBytes = 4;
+const lengthBytes = 4;
 
 /** Splits the received bytes into requests. Each one starts with its length. */
 export class Frames {
@@ -9,8 +9,8 @@ export class Frames {
   /** Number of received bytes that are not returned yet. */
   bytes = 0;
 
-  /** @param mostBytes maximum size of one request (socket.request.max.bytes) */
-  constructor(private readonly mostBytes: number) {}
+  /** @param maxBytes maximum size of one request (socket.request.max.bytes) */
+  constructor(private readonly maxBytes: number) {}
 
   push(chunk: Buffer): void {
     this.chunks.push(chunk);
@@ -21,18 +21,18 @@ export class Frames {
    * Returns the next request once it is complete. @throws MalformedMessage if its length is invalid (NetworkReceive)
    */
   next(): Buffer | undefined {
-    if (this.bytes < headBytes) return undefined;
-    if (this.chunks[0]!.length < headBytes) this.join();
+    if (this.bytes < lengthBytes) return undefined;
+    if (this.chunks[0]!.length < lengthBytes) this.join();
     const size = this.chunks[0]!.readInt32BE();
-    if (size < 0 || size > this.mostBytes) throw new MalformedMessage(`a request of ${size} bytes`);
-    if (this.bytes < headBytes + size) return undefined;
-    if (this.chunks[0]!.length < headBytes + size) this.join();
+    if (size < 0 || size > this.maxBytes) throw new MalformedMessage(`a request of ${size} bytes`);
+    if (this.bytes < lengthBytes + size) return undefined;
+    if (this.chunks[0]!.length < lengthBytes + size) this.join();
     const [first] = this.chunks as [Buffer];
-    this.bytes -= headBytes + size;
-    const rest = first.subarray(headBytes + size);
+    this.bytes -= lengthBytes + size;
+    const rest = first.subarray(lengthBytes + size);
     if (rest.length > 0) this.chunks[0] = rest;
     else this.chunks.shift();
-    return first.subarray(headBytes, headBytes + size);
+    return first.subarray(lengthBytes, lengthBytes + size);
   }
 
   private join(): void {

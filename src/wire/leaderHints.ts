@@ -1,14 +1,14 @@
-import { advertisedTo } from '../broker/advertisedBrokers';
+import { advertisedBrokers } from '../broker/advertisedBrokers';
 import type { BrokerConnection } from '../broker/handler';
 import { findPartition } from '../model/findPartition';
 import { isAlive } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import type { ErrorCode } from '../protocol/errors';
 import type { ApiName } from '../protocol/messages';
-import type { Shape } from './shapes';
+import type { MessageData } from './shapes';
 
-/** The place of the partitions in a response, and the first version and the errors for which it names the leader. */
-interface Place {
+/** The field names of a response's partitions. From version `since` on, these `errors` come with the current leader. */
+interface HintLayout {
   readonly since: number;
   readonly topic: string;
   readonly partitions: string;
@@ -16,7 +16,7 @@ interface Place {
   readonly errors: readonly ErrorCode[];
 }
 
-const places: Readonly<Partial<Record<ApiName, Place>>> = {
+const layouts: Readonly<Partial<Record<ApiName, HintLayout>>> = {
   Produce: {
     since: 10,
     topic: 'name',
@@ -37,28 +37,28 @@ const places: Readonly<Partial<Record<ApiName, Place>>> = {
 export function withLeaderHints(
   name: ApiName,
   version: number,
-  response: Shape,
+  response: MessageData,
   view: ClusterView,
   connection: BrokerConnection,
-): Shape {
-  const place = places[name];
-  if (!place || version < place.since) return response;
+): MessageData {
+  const layout = layouts[name];
+  if (!layout || version < layout.since) return response;
   const leaders = new Set<number>();
-  const told = (topic: Shape) => (partition: Shape) => {
-    if (!place.errors.includes(partition.errorCode as ErrorCode)) return partition;
+  const addHint = (topic: MessageData) => (partition: MessageData) => {
+    if (!layout.errors.includes(partition.errorCode as ErrorCode)) return partition;
     const known = findPartition(view, {
-      topic: topic[place.topic] as string,
-      partition: partition[place.index] as number,
+      topic: topic[layout.topic] as string,
+      partition: partition[layout.index] as number,
     });
     if (known) leaders.add(known.leader);
     return { ...partition, currentLeader: { leaderId: known?.leader ?? -1, leaderEpoch: known?.leaderEpoch ?? -1 } };
   };
-  const responses = (response.responses as readonly Shape[]).map((topic) => ({
+  const responses = (response.responses as readonly MessageData[]).map((topic) => ({
     ...topic,
-    [place.partitions]: (topic[place.partitions] as readonly Shape[]).map(told(topic)),
+    [layout.partitions]: (topic[layout.partitions] as readonly MessageData[]).map(addHint(topic)),
   }));
   if (leaders.size === 0) return response;
-  const nodeEndpoints = advertisedTo(
+  const nodeEndpoints = advertisedBrokers(
     view,
     connection,
     view.nodes().filter((node) => leaders.has(node.id) && isAlive(node)),

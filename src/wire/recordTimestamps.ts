@@ -3,9 +3,9 @@ import { LogConfig } from '../model/logConfig';
 import type { ClusterView } from '../model/turn';
 import { CorruptBatchError, decodeBatches } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
-import type { Shape } from './shapes';
+import type { MessageData } from './shapes';
 
-/** Long.MAX_VALUE means no limit. It is not exact as a number, so any value of this size counts. */
+/** Long.MAX_VALUE means no limit. It is not exact as a number, so any value from 2^63 on means no limit. */
 const isLimit = (limitMs: number) => limitMs < 2 ** 63;
 /** Position of the greatest timestamp in a batch. */
 const maxTimestampAt = 35;
@@ -28,7 +28,7 @@ function limitsOf(view: ClusterView, topic: string, nodeId: number) {
  * Returns the errors of records whose timestamps are too far from the broker's time (LogValidator.validateTimestamp). A
  * client uses the machine's clock, the simulated cluster its own. A timestamp close to either one is accepted.
  */
-export function wrongTimestamps(
+export function timestampErrors(
   value: unknown,
   {
     view,
@@ -36,8 +36,8 @@ export function wrongTimestamps(
     wallMs,
     parent,
     element,
-  }: { view: ClusterView; nodeId: number; wallMs: number; parent: Shape; element: Shape },
-): Shape | false {
+  }: { view: ClusterView; nodeId: number; wallMs: number; parent: MessageData; element: MessageData },
+): MessageData | false {
   const records = value as Buffer | null;
   if (!records || records.length < headerBytes) return false;
   const limits = limitsOf(view, parent.name as string, nodeId);
@@ -49,7 +49,7 @@ export function wrongTimestamps(
   const recordErrors = timesOf(records).flatMap(([batchIndex, timeMs]) =>
     timeMs === -1 || (timeMs >= earliestMs && timeMs <= latestMs)
       ? []
-      : [{ batchIndex, batchIndexErrorMessage: explain(timeMs, batchIndex, view.nowMs, limits) }],
+      : [{ batchIndex, batchIndexErrorMessage: outOfRangeText(timeMs, batchIndex, view.nowMs, limits) }],
   );
   if (recordErrors.length === 0) return false;
   const partition = findPartition(view, { topic: parent.name as string, partition: element.index as number });
@@ -70,7 +70,12 @@ function timesOf(records: Buffer): readonly (readonly [index: number, timeMs: nu
   }
 }
 
-function explain(timeMs: number, offset: number, nowMs: number, limits: { before: number; after: number }): string {
+function outOfRangeText(
+  timeMs: number,
+  offset: number,
+  nowMs: number,
+  limits: { before: number; after: number },
+): string {
   const [before, after] = [limits.before, limits.after].map((limit) =>
     isLimit(limit) ? BigInt(limit) : 2n ** 63n - 1n,
   ) as [bigint, bigint];

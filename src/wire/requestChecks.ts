@@ -9,9 +9,9 @@ import { type Condition, conditions } from './requestConditions';
  *     request | field | is refused if it | in | error | message
  *
  * The field is a path. If it contains a list with [], only the wrong element fails, and the others are answered.
- * Without [] the whole request fails. The first matching row counts. "in" names the releases that have the check: all,
+ * Without [] the whole request fails. The first matching row is used. "in" lists the releases that have the check: all,
  * those with ZooKeeper, those with KRaft, 2.x, or 3.x and later. In a message, {value} is the refused value and {node}
- * the id of the asked node. An indented line continues the one before.
+ * is the id of the node that received the request. An indented line continues the one before.
  */
 const table = `
 ApiVersions | clientSoftwareName | has signs that are not allowed | all | INVALID_REQUEST

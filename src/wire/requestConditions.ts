@@ -4,32 +4,32 @@ import { findPartition } from '../model/findPartition';
 import { topicNameProblem } from '../model/topicNames';
 import type { ClusterView } from '../model/turn';
 import { zeroUuid } from '../protocol/fields';
-import { wrongTimestamps } from './recordTimestamps';
-import type { Shape } from './shapes';
+import { timestampErrors } from './recordTimestamps';
+import type { MessageData } from './shapes';
 
-/** A checked value's surroundings. */
-export interface Place {
+/** The context in which a value is checked. */
+export interface CheckContext {
   readonly view: ClusterView;
-  /** The id of the asked node. */
+  /** The id of the node that received the request. */
   readonly nodeId: number;
   readonly listener: 'broker' | 'controller';
   readonly version: number;
-  /** The client's time, ms. It is the machine's, while the cluster has its own clock. */
+  /** The client's time, ms. This is the machine's clock. The cluster has its own clock. */
   readonly wallMs: number;
-  readonly request: Shape;
+  readonly request: MessageData;
   /** The part that fails with this value: the request, or an element of one of its lists. */
-  readonly element: Shape;
+  readonly element: MessageData;
   /** The list that contains the element. */
-  readonly siblings: readonly Shape[];
+  readonly siblings: readonly MessageData[];
   /** The element that contains this list. */
-  readonly parent: Shape;
+  readonly parent: MessageData;
 }
 
 /**
- * Returns whether a value is refused. A string replaces the value in the error message. Fields are added to the
- * response.
+ * Returns whether a value is refused. A string or an object also means refused. A string replaces {value} in the error
+ * message. The fields of an object are added to the response.
  */
-export type Condition = (value: unknown, place: Place) => boolean | string | Shape;
+export type Condition = (value: unknown, context: CheckContext) => boolean | string | MessageData;
 
 const isNumber: Condition = (value) => typeof value === 'number';
 const isEmpty: Condition = (value) => value === '';
@@ -37,14 +37,14 @@ const below =
   (limit: number): Condition =>
   (value) =>
     (value as number) < limit;
-const isNothing = (value: unknown) => value === null || value === undefined || value === '' || value === zeroUuid;
-const list = (value: unknown): readonly Shape[] => (value ?? []) as readonly Shape[];
+const isUnset = (value: unknown) => value === null || value === undefined || value === '' || value === zeroUuid;
+const list = (value: unknown): readonly MessageData[] => (value ?? []) as readonly MessageData[];
 const metadataLog = '__cluster_metadata';
 
 /** Names of configurations without a value. */
 const nullConfigs: Condition = (value) => {
-  const without = list(value).filter((config) => config.value === null && config.configOperation !== 'delete');
-  return without.length > 0 && without.map(({ name }) => name).join(',');
+  const withoutValue = list(value).filter((config) => config.value === null && config.configOperation !== 'delete');
+  return withoutValue.length > 0 && withoutValue.map(({ name }) => name).join(',');
 };
 
 /**
@@ -53,34 +53,34 @@ const nullConfigs: Condition = (value) => {
  */
 const inNewTopic =
   (condition: Condition): Condition =>
-  (value, place) => {
-    const { view, element } = place;
+  (value, context) => {
+    const { view, element } = context;
     const name = element.name as string;
     const checks = view.controller.topics.creationChecks;
     const isNameFirst = checks.indexOf('name') < checks.indexOf('replicas');
     const isRefusedBefore =
       view.topic(name) !== undefined ||
       (isNameFirst && topicNameProblem(name, view.profile.words.topicNameInvalid) !== undefined);
-    return !isRefusedBefore && condition(value, place);
+    return !isRefusedBefore && condition(value, context);
   };
 
 const partitionNumbers = (value: unknown) => list(value).map(({ partitionIndex }) => partitionIndex as number);
 
 const forResource =
   (types: readonly string[], condition: Condition): Condition =>
-  (value, place) =>
-    types.includes(place.element.resourceType as string) && condition(value, place);
+  (value, context) =>
+    types.includes(context.element.resourceType as string) && condition(value, context);
 const isOtherNode: Condition = (value, { nodeId }) => value !== '' && Number(value) !== nodeId;
 
-const partitionOf = ({ view, element, parent }: Place) =>
+const partitionOf = ({ view, element, parent }: CheckContext) =>
   findPartition(view, {
     topic: (parent.topic ?? parent.name) as string,
     partition: (element.partition ?? element.partitionIndex ?? element.index) as number,
   });
-const ifLed =
+const ifLeader =
   (condition: Condition): Condition =>
-  (value, place) =>
-    partitionOf(place)?.leader === place.nodeId && condition(value, place);
+  (value, context) =>
+    partitionOf(context)?.leader === context.nodeId && condition(value, context);
 
 /** The first version of ListOffsets that supports each special timestamp (KafkaApis.handleListOffsetRequest). */
 const oldestVersions: Readonly<Record<number, number>> = { [-1]: 0, [-2]: 0, [-3]: 7, [-4]: 8, [-5]: 9, [-6]: 11 };
@@ -102,7 +102,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
   'is null': (value) => value === null,
   'is unknown': isNumber,
   'is repeated': (value, { siblings, element }) =>
-    siblings.length > 1 && !isNothing(value) && siblings.some((each) => each !== element && each.name === value),
+    siblings.length > 1 && !isUnset(value) && siblings.some((each) => each !== element && each.name === value),
 
   'is the metadata log': (value) => value === metadataLog,
   'is not the metadata log': (value) => value !== metadataLog,
@@ -111,8 +111,8 @@ export const conditions: Readonly<Record<string, Condition>> = {
   'is given with assignments': inNewTopic((value, { element }) => value !== -1 && list(element.assignments).length > 0),
   'names a partition twice': inNewTopic((value) => {
     const numbers = partitionNumbers(value);
-    const twice = numbers.find((number, index) => numbers.indexOf(number) !== index);
-    return twice !== undefined && String(twice);
+    const duplicate = numbers.find((number, index) => numbers.indexOf(number) !== index);
+    return duplicate !== undefined && String(duplicate);
   }),
   'leaves out a partition': inNewTopic((value) =>
     [...new Set(partitionNumbers(value))].sort((a, b) => a - b).some((number, index) => number !== index),
@@ -121,18 +121,18 @@ export const conditions: Readonly<Record<string, Condition>> = {
     (value, { element }) => value !== -1 && (value as number) < 1 && list(element.assignments).length === 0,
   ),
   'is given with an id': (value, { element }) =>
-    !isNothing(value) && !isNothing(element.topicId) && element.isNamedById !== true,
-  'is null, as the id': (value, { element }) => value === null && isNothing(element.topicId),
+    !isUnset(value) && !isUnset(element.topicId) && element.isNamedById !== true,
+  'is null, as the id': (value, { element }) => value === null && isUnset(element.topicId),
   'has an id before version 12': (value, { version }) => version < 12 && list(value).some(({ name }) => name === null),
-  'has a negative partition': (value) => value !== null && ((value as Shape).partitionIndex as number) < 0,
+  'has a negative partition': (value) => value !== null && ((value as MessageData).partitionIndex as number) < 0,
 
   'appends to no list': (value, { view, element }) => {
     const { topic, broker } = catalogOf(view);
     const table = element.resourceType === 'topic' ? topic : broker;
-    const wrong = list(value).find(
+    const invalidConfig = list(value).find(
       ({ name, configOperation }) => configOperation === 'append' && table.get(name as string)?.type !== 'LIST',
     );
-    return wrong !== undefined && String(wrong.name);
+    return invalidConfig !== undefined && String(invalidConfig.name);
   },
   'is unknown to the release': (value, { view }) =>
     typeof value === 'number' || (value === 'group' && catalogOf(view).group === undefined),
@@ -147,7 +147,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
   'is another broker': forResource(['broker'], isOtherNode),
   'is not the broker that was asked': forResource(
     ['broker', 'broker-logger'],
-    (value, place) => place.listener !== 'controller' && isOtherNode(value, place) !== false,
+    (value, context) => context.listener !== 'controller' && isOtherNode(value, context) !== false,
   ),
   'is no broker with loggers': forResource(['broker-logger'], isEmpty),
   'is another broker with loggers': forResource(['broker-logger'], isOtherNode),
@@ -156,10 +156,10 @@ export const conditions: Readonly<Record<string, Condition>> = {
 
   'has an unknown type': (value) => {
     const types = (value as readonly unknown[]).map((each) =>
-      typeof each === 'object' ? (each as Shape).entityType : each,
+      typeof each === 'object' ? (each as MessageData).entityType : each,
     );
-    const isOfQuotas = types.some((type, index) => type !== (value as readonly unknown[])[index]);
-    const unknown = types.find((type) => (isOfQuotas ? !quotaTypes.includes(type) : typeof type === 'number'));
+    const areQuotaEntities = types.some((type, index) => type !== (value as readonly unknown[])[index]);
+    const unknown = types.find((type) => (areQuotaEntities ? !quotaTypes.includes(type) : typeof type === 'number'));
     return unknown !== undefined && String(unknown);
   },
   'has an empty name': (value) =>
@@ -173,25 +173,25 @@ export const conditions: Readonly<Record<string, Condition>> = {
     list(value).some(({ matchType, match }) => matchType === 'exact' && match === null),
   'is any with a name': (value) => list(value).some(({ matchType, match }) => matchType === 'any' && match !== null),
 
-  'is not -1, 0 or 1': (value, place) => ![-1, 0, 1].includes(value as number) && partitionOf(place) !== undefined,
-  'are outside message.timestamp.*.max.ms': ifLed(wrongTimestamps),
-  'has no replica': ifLed((value, place) => {
-    const { replicaId = value } = (place.request.replicaState ?? {}) as { readonly replicaId?: unknown };
+  'is not -1, 0 or 1': (value, context) => ![-1, 0, 1].includes(value as number) && partitionOf(context) !== undefined,
+  'are outside message.timestamp.*.max.ms': ifLeader(timestampErrors),
+  'has no replica': ifLeader((value, context) => {
+    const { replicaId = value } = (context.request.replicaState ?? {}) as { readonly replicaId?: unknown };
     const id = Math.max(replicaId as number, value as number);
-    return id >= 0 && !partitionOf(place)!.replicas.includes(id);
+    return id >= 0 && !partitionOf(context)!.replicas.includes(id);
   }),
-  'is negative': ifLed(below(0)),
-  'is below -1': ifLed(below(-1)),
+  'is negative': ifLeader(below(0)),
+  'is below -1': ifLeader(below(-1)),
   'is a repeated partition': (value, { siblings, element }) =>
     siblings.length > 1 && siblings.some((each) => each !== element && each.partitionIndex === value),
   'is special, not in this version': (value, { version }) =>
     (value as number) < 0 && !(version >= (oldestVersions[value as number] ?? Number.POSITIVE_INFINITY)),
 
-  'does not exist': (_value, place) => partitionOf(place) === undefined,
+  'does not exist': (_value, context) => partitionOf(context) === undefined,
   'is given without an id': (value, { request }) => value !== -1 && request.producerId === -1,
   'is given without an epoch': (value, { request }) => value !== -1 && request.producerEpoch === -1,
   'is not in 1 to transaction.max.timeout.ms': (value, { view, nodeId, request }) => {
-    const most = Number(brokerConfig(view, view.node(nodeId), 'transaction.max.timeout.ms'));
-    return !isNothing(request.transactionalId) && ((value as number) < 1 || (value as number) > most);
+    const maxTimeoutMs = Number(brokerConfig(view, view.node(nodeId), 'transaction.max.timeout.ms'));
+    return !isUnset(request.transactionalId) && ((value as number) < 1 || (value as number) > maxTimeoutMs);
   },
 };

@@ -12,31 +12,26 @@ import { MalformedMessage, MessageReader, MessageWriter } from './bytes';
 import { checkRequest, hasChecks } from './checkRequest';
 import { codecOf } from './codec';
 import { type Documentation, withConfigDetails } from './configDetails';
-import { type Advertised, advertise, withBrokerAsController } from './endpoints';
+import { type AdvertiseOptions, advertise, withBrokerAsController } from './endpoints';
 import { FetchSessions } from './fetchSessions';
 import { withLeaderHints } from './leaderHints';
 import { readOnlyRefusal, refusalOf } from './refusals';
+import type { ReceivedHeader } from './requestHeader';
+import { skipTags, textOrNull } from './requestHeader';
 import { type Message, messages } from './schema';
-import { olderResponse, presentRequest, type Shape } from './shapes';
-import { namesById, withIds, withNames } from './topicIds';
+import { downgradeResponse, type MessageData, upgradeRequest } from './shapes';
+import { usesTopicIds, withIds, withNames } from './topicIds';
 import type { Codec } from './types';
-
-/** The header of a received request. */
-export interface AskedRequest {
-  readonly name: string;
-  readonly version: number;
-  readonly clientId: string;
-  readonly correlationId: number;
-}
 
 /** A request with its outcome. */
 export interface Exchange {
-  readonly asked: AskedRequest;
-  readonly answer: Answer<Sent>;
+  /** The request's header. */
+  readonly asked: ReceivedHeader;
+  readonly answer: Answer<EncodedResponse>;
 }
 
 /** An encoded response. */
-export interface Sent {
+export interface EncodedResponse {
   /** The bytes with their length before them. Undefined if no response is sent. */
   readonly bytes: Buffer | undefined;
   /** The first error in the response. */
@@ -55,7 +50,7 @@ const firstWithSessions = 7;
 const longestWaitMs = 60_000;
 
 /** Settings for answering requests. */
-export interface RequestOptions extends Advertised {
+export interface RequestOptions extends AdvertiseOptions {
   /** Clients may not change anything. */
   readonly isReadOnly: boolean;
   /** Wall time, ms. */
@@ -89,95 +84,99 @@ export class Requests {
     const range = this.rangeOf(connection, key);
     if (!message || !range) throw new MalformedMessage(`no request with key ${key} is offered here`);
     const clientId = textOrNull(from) ?? '';
-    const asked: AskedRequest = { name: message.name, version, clientId, correlationId };
+    const asked: ReceivedHeader = { name: message.name, version, clientId, correlationId };
     if (version < range.min || version > range.max) {
       if (key !== apiVersionsKey) throw new MalformedMessage(`${message.name} is not offered in version ${version}`);
-      return { asked: { ...asked, version: 0 }, answer: this.versionRefused(connection, message, asked) };
+      return { asked: { ...asked, version: 0 }, answer: this.refuseVersion(connection, message, asked) };
     }
     if (version >= message.flexibleFrom) skipTags(from);
     const codec = this.codecOf(message, version);
-    const request = codec.request.read(from) as Shape;
+    const request = codec.request.read(from) as MessageData;
     const name = apiNames.get(key);
-    const respond = (response: Shape) => this.written(message, version, correlationId, response);
+    const respond = (response: MessageData) => this.encode(message, version, correlationId, response);
     if (name === undefined)
       return { asked, answer: { kind: 'response', value: respond(refusalOf(message, version, request)) } };
     if (this.options.isReadOnly && isChange(name, request))
       return { asked, answer: { kind: 'response', value: respond(readOnlyRefusal(message, version, request)) } };
-    return { asked, answer: this.ask(connection, name, message, asked, request, respond) };
+    return { asked, answer: this.dispatch(connection, name, message, asked, request, respond) };
   }
 
-  private ask(
+  private dispatch(
     connection: BrokerConnection,
     name: ApiName,
     message: Message,
-    { version, clientId, correlationId }: AskedRequest,
-    given: Shape,
-    respond: (response: Shape) => Sent,
-  ): Answer<Sent> {
+    { version, clientId, correlationId }: ReceivedHeader,
+    received: MessageData,
+    respond: (response: MessageData) => EncodedResponse,
+  ): Answer<EncodedResponse> {
     const { nowMs } = this.host.view;
-    const { timeoutMs = longestWaitMs } = given as { readonly timeoutMs?: number };
+    const { timeoutMs = longestWaitMs } = received as { readonly timeoutMs?: number };
     const header = { apiKey: name, apiVersion: version, clientId, correlationId, deadlineMs: nowMs + timeoutMs };
     const hasSession = name === 'Fetch' && version >= firstWithSessions;
-    const step = hasSession ? this.sessionsOf(connection.nodeId).take(version, given, nowMs) : undefined;
+    const step = hasSession ? this.sessionsOf(connection.nodeId).applyRequest(version, received, nowMs) : undefined;
     if (step?.kind === 'refused') return { kind: 'response', value: respond(step.response) };
-    const whole = step?.request ?? given;
-    const allowed = this.options.isReadOnly ? { ...whole, allowAutoTopicCreation: false } : whole;
-    const present = presentRequest(name, version, allowed);
-    const named = namesById(name, present)
-      ? this.host.read((view) => withNames(name, present, (id) => view.partitionById(id, 0)?.topic))
-      : present;
+    const complete = step?.request ?? received;
+    const allowed = this.options.isReadOnly ? { ...complete, allowAutoTopicCreation: false } : complete;
+    const upgraded = upgradeRequest(name, version, allowed);
+    const withTopics = usesTopicIds(name, upgraded)
+      ? this.host.read((view) => withNames(name, upgraded, (id) => view.partitionById(id, 0)?.topic))
+      : upgraded;
     const { nodeId, listener } = connection;
     const toCheck = { nodeId, listener, version, wallMs: this.options.now() };
     const checked = hasChecks(name)
       ? this.host.read((view) =>
           // Old versions of Metadata refuse a topic without a name, so do not look up its id first.
-          checkRequest(message, { ...toCheck, view, request: name === 'Metadata' ? present : named }),
+          checkRequest(message, { ...toCheck, view, request: name === 'Metadata' ? upgraded : withTopics }),
         )
       : undefined;
-    const isSilent = name === 'Produce' && (given as { readonly acks: number }).acks === 0;
-    const answer = (response: Shape) => {
+    const hasNoResponse = name === 'Produce' && (received as { readonly acks: number }).acks === 0;
+    const answer = (response: MessageData) => {
       const shape = this.host.read((view) => {
         const hinted = withLeaderHints(name, version, checked ? checked.whole(response) : response, view, connection);
         const detailed =
-          name === 'DescribeConfigs' ? withConfigDetails(view, given, hinted, this.options.documentation) : hinted;
-        const whole = withOperations(view, name, given, detailed);
-        const told = withIds(name, whole, (topic) => view.topic(topic)?.topicId);
-        return view.controller.quorum.holdsMetadata ? withBrokerAsController(name, told) : told;
+          name === 'DescribeConfigs' ? withConfigDetails(view, received, hinted, this.options.documentation) : hinted;
+        const complete = withOperations(view, name, received, detailed);
+        const withTopicIds = withIds(name, complete, (topic) => view.topic(topic)?.topicId);
+        return view.controller.quorum.holdsMetadata ? withBrokerAsController(name, withTopicIds) : withTopicIds;
       });
       const shortened = step ? step.shorten(shape) : shape;
-      const sent = respond(olderResponse(name, version, advertise(name, shortened, this.options)));
-      return isSilent ? { ...sent, bytes: undefined } : sent;
+      const sent = respond(downgradeResponse(name, version, advertise(name, shortened, this.options)));
+      return hasNoResponse ? { ...sent, bytes: undefined } : sent;
     };
     if (checked && !checked.rest) return { kind: 'response', value: answer({}) };
-    const request = (checked?.rest ?? named) as unknown as Request<ApiName>;
-    return this.brokers.answer(connection, header, request, (response) => answer(response as unknown as Shape));
+    const request = (checked?.rest ?? withTopics) as unknown as Request<ApiName>;
+    return this.brokers.answer(connection, header, request, (response) => answer(response as unknown as MessageData));
   }
 
   private sessionsOf(nodeId: number): FetchSessions {
     let sessions = this.sessions.get(nodeId);
     if (!sessions) {
-      const most = this.host.read((view) =>
+      const maxSessions = this.host.read((view) =>
         brokerConfig(view, view.node(nodeId), 'max.incremental.fetch.session.cache.slots'),
       );
-      sessions = new FetchSessions(Number(most), this.host.view.nowMs);
+      sessions = new FetchSessions(Number(maxSessions), this.host.view.nowMs);
       this.sessions.set(nodeId, sessions);
     }
     return sessions;
   }
 
   /** Removes the fetch sessions of a node whose process has ended. */
-  forget(nodeId: number): void {
+  dropSessions(nodeId: number): void {
     this.sessions.delete(nodeId);
   }
 
   /** Answers a client that is newer than this release with the supported versions, in the oldest format. */
-  private versionRefused(connection: BrokerConnection, message: Message, asked: AskedRequest): Answer<Sent> {
-    const respond = (response: Shape) =>
-      this.written(message, 0, asked.correlationId, { ...response, errorCode: 'UNSUPPORTED_VERSION' });
-    return this.ask(connection, 'ApiVersions', message, { ...asked, version: 0 }, {}, respond);
+  private refuseVersion(
+    connection: BrokerConnection,
+    message: Message,
+    asked: ReceivedHeader,
+  ): Answer<EncodedResponse> {
+    const respond = (response: MessageData) =>
+      this.encode(message, 0, asked.correlationId, { ...response, errorCode: 'UNSUPPORTED_VERSION' });
+    return this.dispatch(connection, 'ApiVersions', message, { ...asked, version: 0 }, {}, respond);
   }
 
-  private written(message: Message, version: number, correlationId: number, response: Shape): Sent {
+  private encode(message: Message, version: number, correlationId: number, response: MessageData): EncodedResponse {
     const to = new MessageWriter();
     to.int32(0);
     to.int32(correlationId);
@@ -217,34 +216,21 @@ export class Requests {
 /**
  * Whether a request may change the cluster. FindCoordinator does not count, although it can create an internal topic.
  */
-function isChange(name: ApiName, request: Shape): boolean {
+function isChange(name: ApiName, request: MessageData): boolean {
   const { by } = handlerOf(name, { ...request, allowAutoTopicCreation: false } as unknown as Request<ApiName>);
   return name !== 'FindCoordinator' && (by === 'leader' || by === 'controller');
 }
 
 /** The first error in a response or in one of its parts. */
-function firstError(response: Shape): ErrorCode | undefined {
+function firstError(response: MessageData): ErrorCode | undefined {
   const { errorCode } = response as { readonly errorCode?: ErrorCode };
   if (errorCode !== undefined && errorCode !== 'NONE') return errorCode;
   for (const part of Object.values(response)) {
     if (!Array.isArray(part) || typeof part[0] !== 'object') continue;
-    for (const each of part as readonly Shape[]) {
+    for (const each of part as readonly MessageData[]) {
       const found = firstError(each);
       if (found) return found;
     }
   }
   return undefined;
-}
-
-/** Reads a string in the format of versions that are not flexible. The client's id always has it. */
-function textOrNull(from: MessageReader): string | null {
-  const length = from.int16();
-  return length < 0 ? null : from.letters(length);
-}
-
-function skipTags(from: MessageReader): void {
-  for (let left = from.unsignedVarint(); left > 0; left--) {
-    from.unsignedVarint();
-    from.take(from.unsignedVarint());
-  }
 }

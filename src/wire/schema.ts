@@ -32,7 +32,7 @@ export interface Message {
   readonly response: readonly Field[];
 }
 
-const always: Versions = { first: 0, last: Number.POSITIVE_INFINITY };
+const allVersions: Versions = { first: 0, last: Number.POSITIVE_INFINITY };
 
 /** All messages between clients and nodes, by key. */
 export const messages: ReadonlyMap<number, () => Message> = new Map(
@@ -43,11 +43,11 @@ export const messages: ReadonlyMap<number, () => Message> = new Map(
 );
 
 function once<T>(make: () => T): () => T {
-  let made: T | undefined;
-  return () => (made ??= make());
+  let value: T | undefined;
+  return () => (value ??= make());
 }
 
-function parse(name: string, { key, flexibleFrom = always.last, request, response }: Definition): Message {
+function parse(name: string, { key, flexibleFrom = allVersions.last, request, response }: Definition): Message {
   return { name, key, flexibleFrom, request: parseFields(request), response: parseFields(response) };
 }
 
@@ -60,7 +60,7 @@ function parseFields(fields: Fields): readonly Field[] {
     const parts = notation.exec(isScalar ? field : field.marks);
     if (!parts) throw new Error(`the marks of the field ${name} are invalid`);
     const [, array, type, range, nullRange, tag, fallback] = parts;
-    const versions = range === undefined ? always : versionsOf(range);
+    const versions = range === undefined ? allVersions : versionsOf(range);
     return {
       name,
       type: type === 'acks' ? 'int16' : type,

@@ -6,16 +6,17 @@ import { roundTripMs } from '../model/linkedNodes';
 import { hasProcess } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import { Connection, type ConnectionEvents } from './connection';
-import { type AskedRequest, type RequestOptions, Requests } from './requests';
+import type { ReceivedHeader } from './requestHeader';
+import { type RequestOptions, Requests } from './requests';
 
 /** The cluster behind the server, with its change counter. */
 export interface ServedCluster extends ClusterHost {
   /** Runs an action in one transaction. */
   together<T>(action: () => T): T;
-  /** Cluster time (ms) before which nothing falls due. Undefined if unknown. */
+  /** Cluster time (ms) before which there is no due event. Undefined if unknown. */
   readonly quietUntilMs: number | undefined;
   readonly changes: {
-    /** Grows with every change, also by other processes. Reading it costs almost nothing. */
+    /** Increases with every change, including changes by other processes. Reading it costs almost nothing. */
     readonly count: number;
   };
 }
@@ -39,8 +40,8 @@ export interface ServerEvents {
   /** Requests could not be answered because of a bug in kafka-lab or a limit of the simulation. */
   broke(error: unknown): void;
   connected(client: string, nodeId: number): void;
-  closed(client: string, nodeId: number, why: string): void;
-  answered(client: string, nodeId: number, asked: AskedRequest, outcome: string): void;
+  closed(client: string, nodeId: number, reason: string): void;
+  answered(client: string, nodeId: number, header: ReceivedHeader, outcome: string): void;
 }
 
 /** How often the server checks for changes by other processes, ms of wall time. */
@@ -80,7 +81,7 @@ export class WireServer implements ConnectionEvents {
     this.requests = new Requests(cluster, brokers, options);
   }
 
-  /** Opens the ports of all running nodes, and then follows the cluster. */
+  /** Opens the ports of all running nodes, and updates them when nodes start or stop. */
   start(): void {
     this.work();
   }
@@ -102,15 +103,15 @@ export class WireServer implements ConnectionEvents {
     setImmediate(() => this.work());
   }
 
-  closed(connection: Connection, why: string): void {
+  closed(connection: Connection, reason: string): void {
     const client = this.connections.get(connection) ?? '';
     this.connections.delete(connection);
     this.busy.delete(connection);
-    this.events.closed(client, connection.node.nodeId, why);
+    this.events.closed(client, connection.node.nodeId, reason);
   }
 
-  answered(connection: Connection, asked: AskedRequest, outcome: string): void {
-    this.events.answered(this.connections.get(connection) ?? '', connection.node.nodeId, asked, outcome);
+  answered(connection: Connection, header: ReceivedHeader, outcome: string): void {
+    this.events.answered(this.connections.get(connection) ?? '', connection.node.nodeId, header, outcome);
   }
 
   /** Answers new requests, and waiting ones whose condition is now true. */
@@ -129,13 +130,13 @@ export class WireServer implements ConnectionEvents {
       const hasChanged = count !== this.lastCount;
       if (!hasChanged && !isFirst) break;
       this.lastCount = count;
-      if (hasChanged) this.follow();
+      if (hasChanged) this.updatePorts();
       affected = [...this.connections.keys()].filter((each) => each.isWaiting && (hasChanged || each.untilMs <= nowMs));
       if (affected.length === 0) break;
       const ready = this.cluster.read((view) => affected.filter((each) => each.isReady(view)));
       this.run(ready, (connection) => connection.resume());
     }
-    this.closeLate();
+    this.closeTimedOut();
     const dueMs = Math.min(
       this.cluster.quietUntilMs ?? nowMs,
       ...[...this.connections.keys()].map((each) => each.untilMs),
@@ -151,7 +152,7 @@ export class WireServer implements ConnectionEvents {
     this.timer = setTimeout(
       () => {
         if (this.cluster.changes.count !== this.lastCount || now() >= this.nextDueMs) return this.work();
-        this.closeLate();
+        this.closeTimedOut();
         this.schedule();
       },
       Math.max(shortestPauseMs, Math.min(pollMs, this.nextDueMs - now())),
@@ -163,11 +164,11 @@ export class WireServer implements ConnectionEvents {
    * commit.
    */
   private run(connections: readonly Connection[], proceed: (connection: Connection) => void): void {
-    const all = () => connections.forEach(proceed);
+    const proceedAll = () => connections.forEach(proceed);
     try {
       if (connections.some((each) => each.isWriting) || connections.filter((each) => each.isWaiting).length > 1)
-        this.cluster.together(all);
-      else all();
+        this.cluster.together(proceedAll);
+      else proceedAll();
     } catch (error) {
       // The transaction was rolled back. These clients reconnect. Other clients are not affected.
       this.events.broke(error);
@@ -178,7 +179,7 @@ export class WireServer implements ConnectionEvents {
   }
 
   /** Closes connections whose request did not arrive completely in time. */
-  private closeLate(): void {
+  private closeTimedOut(): void {
     const { now, requestTimeoutMs } = this.options;
     for (const connection of this.connections.keys())
       if ((connection.incompleteSinceMs ?? Number.POSITIVE_INFINITY) + requestTimeoutMs < now())
@@ -189,32 +190,32 @@ export class WireServer implements ConnectionEvents {
    * Opens and closes ports to match the running nodes. A frozen node's port stays open, because the kernel still
    * accepts connections.
    */
-  private follow(): void {
-    const living = this.cluster.read(listeners);
+  private updatePorts(): void {
+    const runningNodes = this.cluster.read(listeners);
     for (const [port, { server, nodeId }] of this.ports) {
-      if (living.get(port) === nodeId) continue;
+      if (runningNodes.get(port) === nodeId) continue;
       this.ports.delete(port);
       server.close();
-      this.requests.forget(nodeId);
+      this.requests.dropSessions(nodeId);
       for (const connection of [...this.connections.keys()])
         if (connection.node.nodeId === nodeId) connection.end(`node ${nodeId} is gone`);
       this.events.shut(nodeId, port + this.options.portOffset);
     }
-    for (const [port, nodeId] of living) if (!this.ports.has(port)) this.open(port, nodeId);
+    for (const [port, nodeId] of runningNodes) if (!this.ports.has(port)) this.open(port, nodeId);
   }
 
   private open(port: number, nodeId: number): void {
-    const outside = port + this.options.portOffset;
+    const realPort = port + this.options.portOffset;
     const server = createServer((socket) => this.accept(socket, port, nodeId));
     this.ports.set(port, { server, nodeId });
-    if (outside > maxPort) {
-      this.events.failed(nodeId, outside, `ports end with ${maxPort}`);
+    if (realPort > maxPort) {
+      this.events.failed(nodeId, realPort, `ports end with ${maxPort}`);
       return;
     }
     server.on('error', (error: NodeJS.ErrnoException) =>
-      this.events.failed(nodeId, outside, error.code ?? error.message),
+      this.events.failed(nodeId, realPort, error.code ?? error.message),
     );
-    server.listen(outside, this.options.listen, () => this.events.opened(nodeId, outside));
+    server.listen(realPort, this.options.listen, () => this.events.opened(nodeId, realPort));
   }
 
   private accept(socket: Socket, port: number, nodeId: number): void {

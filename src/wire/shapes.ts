@@ -6,25 +6,25 @@ import type { ApiName } from '../protocol/messages';
  */
 
 /** A message as an object with the field names of its definition. */
-export type Shape = Readonly<Record<string, unknown>>;
+export type MessageData = Readonly<Record<string, unknown>>;
 
-interface Turned {
+interface Conversion {
   /** Versions up to this one have a different shape. */
   readonly upTo: number;
-  readonly request?: (old: Shape) => Shape;
-  readonly response?: (present: Shape) => Shape;
+  readonly request?: (old: MessageData) => MessageData;
+  readonly response?: (newest: MessageData) => MessageData;
 }
 
-const list = (value: unknown): readonly Shape[] => (Array.isArray(value) ? value : []);
+const list = (value: unknown): readonly MessageData[] => (Array.isArray(value) ? value : []);
 
-const turned: Readonly<Partial<Record<ApiName, Turned>>> = {
+const conversions: Readonly<Partial<Record<ApiName, Conversion>>> = {
   // In version 0 an empty list means all topics. Later versions use null.
   Metadata: { upTo: 0, request: (old) => (list(old.topics).length === 0 ? { ...old, topics: null } : old) },
   ListOffsets: {
     upTo: 0,
-    response: (present) => ({
-      ...present,
-      topics: list(present.topics).map((topic) => ({
+    response: (newest) => ({
+      ...newest,
+      topics: list(newest.topics).map((topic) => ({
         ...topic,
         partitions: list(topic.partitions).map((partition) => ({
           ...partition,
@@ -36,19 +36,19 @@ const turned: Readonly<Partial<Record<ApiName, Turned>>> = {
   OffsetFetch: {
     upTo: 7,
     request: ({ groupId, topics, ...old }) => ({ ...old, groups: [{ groupId, topics }] }),
-    response: (present) => ({ ...present, ...list(present.groups)[0] }),
+    response: (newest) => ({ ...newest, ...list(newest.groups)[0] }),
   },
   FindCoordinator: {
     upTo: 3,
     request: ({ key, ...old }) => ({ ...old, coordinatorKeys: [key] }),
-    response: (present) => ({ ...present, ...list(present.coordinators)[0] }),
+    response: (newest) => ({ ...newest, ...list(newest.coordinators)[0] }),
   },
   LeaveGroup: {
     upTo: 2,
     request: ({ memberId, ...old }) => ({ ...old, members: [{ memberId, groupInstanceId: null }] }),
-    response: (present) => {
-      const [member] = list(present.members);
-      return { ...present, errorCode: present.errorCode === 'NONE' && member ? member.errorCode : present.errorCode };
+    response: (newest) => {
+      const [member] = list(newest.members);
+      return { ...newest, errorCode: newest.errorCode === 'NONE' && member ? member.errorCode : newest.errorCode };
     },
   },
   DeleteTopics: {
@@ -68,9 +68,9 @@ const turned: Readonly<Partial<Record<ApiName, Turned>>> = {
         },
       ],
     }),
-    response: (present) => ({
-      ...present,
-      resultsByTopicV3AndBelow: list(present.resultsByTransaction)[0]?.topicResults ?? [],
+    response: (newest) => ({
+      ...newest,
+      resultsByTopicV3AndBelow: list(newest.resultsByTransaction)[0]?.topicResults ?? [],
     }),
   },
   // Version 0 lists only client metrics subscriptions.
@@ -88,13 +88,13 @@ const turned: Readonly<Partial<Record<ApiName, Turned>>> = {
 };
 
 /** Converts a request of an older version to the newest shape. */
-export function presentRequest(name: ApiName, version: number, request: Shape): Shape {
-  const turn = turned[name];
-  return turn?.request && version <= turn.upTo ? turn.request(request) : request;
+export function upgradeRequest(name: ApiName, version: number, request: MessageData): MessageData {
+  const conversion = conversions[name];
+  return conversion?.request && version <= conversion.upTo ? conversion.request(request) : request;
 }
 
 /** Converts a response to the shape of an older version. */
-export function olderResponse(name: ApiName, version: number, response: Shape): Shape {
-  const turn = turned[name];
-  return turn?.response && version <= turn.upTo ? turn.response(response) : response;
+export function downgradeResponse(name: ApiName, version: number, response: MessageData): MessageData {
+  const conversion = conversions[name];
+  return conversion?.response && version <= conversion.upTo ? conversion.response(response) : response;
 }

@@ -27,11 +27,11 @@ const numbersByType: Readonly<Record<string, Readonly<Record<string, number>>>> 
 /** A number without a name stays a number. The checks of requests refuse it. */
 function enumeration(type: string, numbers: Readonly<Record<string, number>>): Codec {
   const names = new Map(Object.entries(numbers).map(([name, number]) => [number, name]));
-  const named = (number: number) => names.get(number) ?? number;
+  const nameOf = (number: number) => names.get(number) ?? number;
   const numberOf = (value: unknown) => (typeof value === 'number' ? value : numbers[value as string]!);
   return type === 'error'
-    ? { write: (to, value) => to.int16(numberOf(value)), read: (from) => named(from.int16()) }
-    : { write: (to, value) => to.int8(numberOf(value)), read: (from) => named(from.int8()) };
+    ? { write: (to, value) => to.int16(numberOf(value)), read: (from) => nameOf(from.int16()) }
+    : { write: (to, value) => to.int8(numberOf(value)), read: (from) => nameOf(from.int8()) };
 }
 
 /** Reads and writes a string. If it may not be null, a missing one is written as an empty string. */
@@ -42,13 +42,13 @@ function text(isFlexible: boolean, isNullable: boolean): Codec {
         to.size(null, isFlexible, 16);
         return;
       }
-      const given = (value ?? '') as string;
-      to.size(Buffer.byteLength(given), isFlexible, 16);
-      to.letters(given);
+      const content = (value ?? '') as string;
+      to.size(Buffer.byteLength(content), isFlexible, 16);
+      to.rawText(content);
     },
     read: (from) => {
       const length = from.size(isFlexible, 16);
-      if (length >= 0) return from.letters(length);
+      if (length >= 0) return from.rawText(length);
       if (isNullable) return null;
       throw new MalformedMessage('a text is null that may not be');
     },
@@ -58,9 +58,9 @@ function text(isFlexible: boolean, isNullable: boolean): Codec {
 function bytes(isFlexible: boolean, isNullable: boolean): Codec {
   return {
     write: (to, value) => {
-      const given = value === null && !isNullable ? new Uint8Array() : (value as Uint8Array | null);
-      to.size(given?.length ?? null, isFlexible, 32);
-      if (given) to.raw(given);
+      const content = value === null && !isNullable ? new Uint8Array() : (value as Uint8Array | null);
+      to.size(content?.length ?? null, isFlexible, 32);
+      if (content) to.raw(content);
     },
     read: (from) => {
       const length = from.size(isFlexible, 32);

@@ -51,7 +51,7 @@ export type QuotaEntity = Readonly<Record<string, string | null>>;
 
 export type { Identity, ZnodeAcl, ZnodeError, ZnodeOutcome, ZnodeStat };
 
-/** One ZooKeeper. Paths must be absolute and valid. `who` holds the identities of the client, for access control. */
+/** One ZooKeeper. Paths must be absolute and valid. `identities` are the client's, for access control. */
 export interface ZooKeeper {
   /** Whether a ZooKeeper server answers at this port. */
   answersAt(port: number): boolean;
@@ -62,21 +62,26 @@ export interface ZooKeeper {
   /** Returns the path, and the session of an ephemeral znode. */
   create(
     znode: NewZnode,
-    who: readonly Identity[],
+    identities: readonly Identity[],
   ): ZnodeOutcome<{ readonly path: string; readonly session: string | null }>;
   /** @param version the expected version of the znode, or undefined for any */
-  set(path: string, data: string, version: number | undefined, who: readonly Identity[]): ZnodeOutcome<undefined>;
-  delete(path: string, version: number | undefined, who: readonly Identity[]): ZnodeOutcome<undefined>;
+  set(
+    path: string,
+    data: string,
+    version: number | undefined,
+    identities: readonly Identity[],
+  ): ZnodeOutcome<undefined>;
+  delete(path: string, version: number | undefined, identities: readonly Identity[]): ZnodeOutcome<undefined>;
   /** Whether a client with these identities may read an existing znode. */
-  mayRead(path: string, who: readonly Identity[]): boolean;
+  mayRead(path: string, identities: readonly Identity[]): boolean;
   /** The access control list of a znode. Digests are hidden from clients that may not change the list. */
-  acl(path: string, who: readonly Identity[]): ZnodeOutcome<readonly ZnodeAcl[]>;
+  acl(path: string, identities: readonly Identity[]): ZnodeOutcome<readonly ZnodeAcl[]>;
   /** @param version the expected version of the list, or undefined for any */
   setAcl(
     path: string,
     acl: readonly ZnodeAcl[],
     version: number | undefined,
-    who: readonly Identity[],
+    identities: readonly Identity[],
   ): ZnodeOutcome<undefined>;
   /** Paths of a session's ephemeral znodes. */
   ephemerals(session: string): readonly string[];

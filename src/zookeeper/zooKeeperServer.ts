@@ -4,7 +4,7 @@ import { credentialOf, credentialText } from '../cluster/scram';
 import { createTopic } from '../cluster/topics';
 import { aclPaths } from '../cluster/zookeeper/aclZnodes';
 import { createZnode, deleteZnode, endShellSessions, setZnode, setZnodeAcl } from '../cluster/zookeeper/znodeChanges';
-import { handedOutChildren } from '../cluster/zookeeper/znodeChildren';
+import { orderedChildren } from '../cluster/zookeeper/znodeChildren';
 import { isAllowed, znodeAcl } from '../cluster/zookeeper/znodeRights';
 import { znodeStat } from '../cluster/zookeeper/znodeStat';
 import { znodeAt } from '../cluster/zookeeper/znodeTree';
@@ -20,10 +20,7 @@ import type { AclFilter, ScramCredentialUpsertion } from '../protocol/messages/s
 import type { AclBinding, ScramMechanism } from '../protocol/security';
 import type { NewZnode, QuotaEntity, TopicInZooKeeper, ZnodeContent, ZooKeeper } from './zooKeeper';
 
-/**
- * The ZooKeeper of the simulated cluster. Its znodes are a view of the cluster's state, and the cluster follows every
- * write.
- */
+/** The simulated ZooKeeper. Its znodes are computed from the cluster's state. The cluster reacts to every write. */
 export class ZooKeeperServer implements ZooKeeper {
   constructor(
     private readonly host: ClusterHost,
@@ -42,7 +39,7 @@ export class ZooKeeperServer implements ZooKeeper {
   }
 
   children(path: string): readonly string[] {
-    return this.host.read((view) => handedOutChildren(view, path));
+    return this.host.read((view) => orderedChildren(view, path));
   }
 
   stat(path: string): ZnodeStat | undefined {
@@ -54,32 +51,37 @@ export class ZooKeeperServer implements ZooKeeper {
 
   create(
     { session, ...znode }: NewZnode,
-    who: readonly Identity[],
+    identities: readonly Identity[],
   ): ZnodeOutcome<{ readonly path: string; readonly session: string | null }> {
     return this.change((turn) => {
-      const lasts = session && { id: session.id, expiresMs: turn.nowMs + session.timeoutMs };
-      return createZnode(turn, { ...znode, session: lasts }, who);
+      const znodeSession = session && { id: session.id, expiresMs: turn.nowMs + session.timeoutMs };
+      return createZnode(turn, { ...znode, session: znodeSession }, identities);
     });
   }
 
-  set(path: string, data: string, version: number | undefined, who: readonly Identity[]): ZnodeOutcome<undefined> {
-    return this.change((turn) => setZnode(turn, path, data, version, who));
+  set(
+    path: string,
+    data: string,
+    version: number | undefined,
+    identities: readonly Identity[],
+  ): ZnodeOutcome<undefined> {
+    return this.change((turn) => setZnode(turn, path, data, version, identities));
   }
 
-  delete(path: string, version: number | undefined, who: readonly Identity[]): ZnodeOutcome<undefined> {
-    return this.change((turn) => deleteZnode(turn, path, version, who));
+  delete(path: string, version: number | undefined, identities: readonly Identity[]): ZnodeOutcome<undefined> {
+    return this.change((turn) => deleteZnode(turn, path, version, identities));
   }
 
-  mayRead(path: string, who: readonly Identity[]): boolean {
-    return this.host.read((view) => isAllowed(view, path, ['r'], who));
+  mayRead(path: string, identities: readonly Identity[]): boolean {
+    return this.host.read((view) => isAllowed(view, path, ['r'], identities));
   }
 
-  acl(path: string, who: readonly Identity[]): ZnodeOutcome<readonly ZnodeAcl[]> {
+  acl(path: string, identities: readonly Identity[]): ZnodeOutcome<readonly ZnodeAcl[]> {
     return this.host.read((view) => {
       if (!znodeAt(view, path)) return { failed: 'NoNode' };
-      if (!isAllowed(view, path, ['r', 'a'], who)) return { failed: 'NoAuth' };
+      if (!isAllowed(view, path, ['r', 'a'], identities)) return { failed: 'NoAuth' };
       const { acl } = znodeAcl(view, path);
-      if (isAllowed(view, path, ['a'], who)) return { ok: acl };
+      if (isAllowed(view, path, ['a'], identities)) return { ok: acl };
       return {
         ok: acl.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:.*/, ':x') } : entry)),
       };
@@ -90,9 +92,9 @@ export class ZooKeeperServer implements ZooKeeper {
     path: string,
     acl: readonly ZnodeAcl[],
     version: number | undefined,
-    who: readonly Identity[],
+    identities: readonly Identity[],
   ): ZnodeOutcome<undefined> {
-    return this.change((turn) => setZnodeAcl(turn, path, acl, version, who));
+    return this.change((turn) => setZnodeAcl(turn, path, acl, version, identities));
   }
 
   ephemerals(session: string): readonly string[] {
@@ -106,14 +108,14 @@ export class ZooKeeperServer implements ZooKeeper {
 
   /** Renews the session only after half of its timeout, because a shell pings with every command. */
   ping(session: string, timeoutMs: number): void {
-    const endsSoon = (view: ClusterView) =>
+    const expiringZnodes = (view: ClusterView) =>
       view
         .userZnodes()
-        .filter(({ session: of, expiresMs }) => of === session && expiresMs !== null)
+        .filter(({ session: owner, expiresMs }) => owner === session && expiresMs !== null)
         .filter(({ expiresMs }) => expiresMs! - view.nowMs < timeoutMs / 2);
-    if (this.host.read(endsSoon).length === 0) return;
+    if (this.host.read(expiringZnodes).length === 0) return;
     this.change((turn) => {
-      for (const { path } of endsSoon(turn))
+      for (const { path } of expiringZnodes(turn))
         turn.emit({ type: 'ZnodeRecord', change: 'renew', path, expiresMs: turn.nowMs + timeoutMs });
     });
   }
@@ -200,8 +202,8 @@ export class ZooKeeperServer implements ZooKeeper {
 
   credentials(user: string): ReadonlyMap<string, string> {
     return this.host.read((view) => {
-      const his = view.scramCredentials().filter(({ name }) => name === user);
-      return new Map(his.map((credential) => [credential.mechanism, credentialText(credential)]));
+      const userCredentials = view.scramCredentials().filter(({ name }) => name === user);
+      return new Map(userCredentials.map((credential) => [credential.mechanism, credentialText(credential)]));
     });
   }
 

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { configNames } from '../../src/cli/explain/configFacts';
-import { findName, findWords, readTable } from '../../src/cli/explain/entries';
+import { findName, findTerms, readTable } from '../../src/cli/explain/entries';
 import { ReplayShell } from '../conformance/replayShell';
 import { projectFolder } from '../process/sandbox';
 import { testedProfiles } from '../testedProfiles';
@@ -51,7 +51,7 @@ it('each term is found by all its names, and refers only to existing terms', () 
       ko.title,
       ...(ko.also ?? []),
     ])
-      expect(findWords(words, name)[0]?.word, name).toBe(word);
-    for (const other of more) expect(findWords(words, other)[0] ?? findName(configs, other), other).toBeDefined();
+      expect(findTerms(words, name)[0]?.word, name).toBe(word);
+    for (const other of more) expect(findTerms(words, other)[0] ?? findName(configs, other), other).toBeDefined();
   }
 });

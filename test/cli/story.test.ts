@@ -4,8 +4,8 @@ import { Statements } from '../../src/store/connection';
 import { memoryDatabase } from '../../src/store/database';
 import { EventWriter, eventGroups, lastEventGroups } from '../../src/store/eventRows';
 import { schema } from '../../src/store/schema';
-import { type PartitionState, ToldChange } from '../../src/story/partitionStory';
-import { Retelling } from '../../src/story/retelling';
+import { EventRebuilder } from '../../src/story/eventRebuilder';
+import { PartitionChangeEvent, type PartitionState } from '../../src/story/partitionStory';
 import { english } from '../../src/text/phrase';
 
 const before: PartitionState = {
@@ -88,8 +88,8 @@ describe('a change of a partition', () => {
     ],
     ['only the epoch', before, {}, '', 'partition'],
   ])('%s', (_name, state, fields, what, kind) => {
-    const told = new ToldChange('orders', state, { ...change, ...fields });
-    expect([english(told.what()), told.isNothing, told.kind]).toEqual([what, what === '', kind]);
+    const told = new PartitionChangeEvent('orders', state, { ...change, ...fields });
+    expect([english(told.what()), told.isInvisible, told.kind]).toEqual([what, what === '', kind]);
   });
 });
 
@@ -123,13 +123,13 @@ function told(causes: readonly (readonly ClusterRecord[])[]): Statements {
   db.exec(schema);
   const view = new Statements(db);
   const events = new EventWriter(view);
-  const retelling = new Retelling(events.listen, (cause) => events.finish(cause));
+  const retelling = new EventRebuilder(events.listen, (cause) => events.finish(cause));
   let offset = 0;
   for (const [id, records] of causes.entries()) {
     view
       .sql('INSERT INTO cause (id, time_ms, data) VALUES (?, 0, ?)')
       .run(id, JSON.stringify({ kind: 'command', words: ['test'] }));
-    for (const record of records) retelling.tell(record, offset++, id);
+    for (const record of records) retelling.addRecord(record, offset++, id);
   }
   retelling.finish();
   return view;

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type ClusterOverview, clusterOverview, type OverviewScope } from '../../src/cli/overview/overview';
 import { screenLines } from '../../src/cli/watch/layout';
-import { look } from '../../src/cli/watch/look';
-import { Past } from '../../src/cli/watch/past';
-import { afterKey, firstWishes, type Wishes } from '../../src/cli/watch/wishes';
+import { HistoryReplay } from '../../src/cli/watch/past';
+import { readScreenData } from '../../src/cli/watch/screenData';
+import { afterKey, initialOptions, type ViewOptions } from '../../src/cli/watch/viewOptions';
 import { columnsOf } from '../../src/text/columns';
 import { loadPaint } from '../../src/text/paint';
 import { english } from '../../src/text/phrase';
@@ -27,7 +27,7 @@ const overviewOf = (scope: OverviewScope = {}): ClusterOverview =>
   console.look((session) => session.read((view) => clusterOverview(view, { events: 50, ...scope })));
 
 /** The text of a screen with this size. Checks that every line fits, except for events, whose causes may be cut off. */
-async function screen(overview: ClusterOverview, columns: number, rows: number, wishes = firstWishes) {
+async function screen(overview: ClusterOverview, columns: number, rows: number, wishes = initialOptions) {
   const ink = { paint: await loadPaint(undefined), tell: english };
   const lines = screenLines({ overview, place: undefined, alerts: [], logLines: [] }, wishes, ink, { columns, rows });
   expect(lines).toHaveLength(rows);
@@ -84,11 +84,11 @@ test('the user can go back in the history, and the screen shows the cluster of t
     'kafka-lab clock advance 20s',
     'kafka-lab produce a z',
   );
-  const past = new Past();
+  const past = new HistoryReplay();
   let until: number | undefined;
   const go = (steps: number) => {
     const { overview, place } = console.look((session) =>
-      session.read((view) => look(view, past, { ...firstWishes, until, steps }, 50)),
+      session.read((view) => readScreenData(view, past, { ...initialOptions, until, steps }, 50)),
     );
     until = place?.offset;
     const [partition] = overview.partitions;
@@ -112,15 +112,15 @@ test('the user can go back in the history, and the screen shows the cluster of t
 
 describe('keys', () => {
   const topics = ['a', 'b'];
-  const press = (...keys: readonly string[]): Wishes =>
-    keys.reduce((wishes, key) => afterKey(wishes, key, { page: 10, topics, lastOffset: 7 }), firstWishes);
+  const press = (...keys: readonly string[]): ViewOptions =>
+    keys.reduce((wishes, key) => afterKey(wishes, key, { page: 10, topics, lastOffset: 7 }), initialOptions);
 
   test('select a topic', () => {
     expect(press('t', 't').topic).toBe('b');
     expect(press('t', 't', 't').topic).toBe('');
     expect(press('T').topic).toBe('b');
     expect(press('/', 'q', 'x', 'backspace', 's', 'return')).toMatchObject({ topic: 'qs', isTyping: false });
-    expect(press('/', 'q', 'escape')).toEqual(firstWishes);
+    expect(press('/', 'q', 'escape')).toEqual(initialOptions);
   });
 
   test('pause and continue', () => {

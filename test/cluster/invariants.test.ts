@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EpochWatch, type InvariantFacts, partitionViolations } from '../../src/cluster/invariants';
+import { EpochChecker, type InvariantFacts, partitionViolations } from '../../src/cluster/invariants';
 import type { Partition } from '../../src/model/cluster';
 import type { ClusterRecord } from '../../src/model/records';
 
@@ -102,7 +102,7 @@ describe('verify finds a wrong epoch', () => {
     ['of controllers', [controller(1, 1), controller(-1, 1), controller(2, 2)], []],
     ['of a new controller that does not grow', [controller(1, 3), controller(2, 3)], ['controllerEpochGrows']],
   ])('%s', (_name, records, broken) => {
-    const watch = new EpochWatch();
-    expect(records.flatMap((record) => watch.see(record)).map(({ invariant }) => invariant)).toEqual(broken);
+    const watch = new EpochChecker();
+    expect(records.flatMap((record) => watch.check(record)).map(({ invariant }) => invariant)).toEqual(broken);
   });
 });

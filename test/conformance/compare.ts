@@ -1,6 +1,7 @@
 import { condense } from '../../src/labs/masks/condense';
-import { comparable, RandomIds } from '../../src/labs/masks/masks';
+import { maskOutput } from '../../src/labs/masks/masks';
 import { topicsPlacedAtRandom } from '../../src/labs/masks/placedAtRandom';
+import { RandomIds } from '../../src/labs/masks/randomIds';
 import { type ChanceAnswer, chanceAnswers } from './chance';
 import { withEachWarningOnce } from './connectionWarnings';
 import { type Command, commandsOf, type Transcript } from './transcript';
@@ -59,7 +60,7 @@ export class Comparison {
       alone
         .reduce<readonly string[]>(
           withoutChance,
-          comparable(condense(isAboutAddresses ? withEachWarningOnce(lines) : lines), { ...chance, exitCode, ids }),
+          maskOutput(condense(isAboutAddresses ? withEachWarningOnce(lines) : lines), { ...chance, exitCode, ids }),
         )
         .join('\n');
     for (const [stream, name] of [

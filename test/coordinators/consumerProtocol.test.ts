@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { findGroup } from '../../src/coordinators/groups';
-import { judge, parseCheck } from '../../src/labs/checks/check';
+import { evaluateCheck, parseCheck } from '../../src/labs/checks/check';
 import type { Request } from '../../src/protocol/messages';
 import { GroupCluster } from './groupCluster';
 
@@ -53,5 +53,5 @@ test('3.9: a heartbeat without news keeps the epoch', () => {
 test("a lab's check counts the members of the consumer protocol", () => {
   group = new GroupCluster('4.3-kraft');
   beat({ subscribedTopicNames: ['t'] });
-  expect(group.lab.session.read((view) => judge(view, parseCheck('group g members 1')).holds)).toBe(true);
+  expect(group.lab.session.read((view) => evaluateCheck(view, parseCheck('group g members 1')).holds)).toBe(true);
 });

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { parseCheck, parseValue } from '../../src/labs/checks/check';
 import { consoleEntries, consoleText, isIncomplete } from '../../src/labs/consoleText';
 import { readLab } from '../../src/labs/readLab';
-import { drift, translated } from '../../src/labs/translation';
+import { translated, translationProblems } from '../../src/labs/translation';
 import { objectionTo } from '../../src/labs/vetting';
-import { columnsOf, foldedCommand } from '../../src/text/columns';
+import { columnsOf, wrapCommand } from '../../src/text/columns';
 import { markdownLines } from '../../src/text/markdownLines';
 
 const seed = { seed: 7, numRuns: 300 };
@@ -96,11 +96,11 @@ describe('for any content of a file', () => {
   });
 
   test('a long command is wrapped so that it still works', () => {
-    expect(foldedCommand('kafka-topics --create --topic orders --partitions 3', 32)).toEqual([
+    expect(wrapCommand('kafka-topics --create --topic orders --partitions 3', 32)).toEqual([
       'kafka-topics --create \\',
       '--topic orders --partitions 3',
     ]);
-    expect(foldedCommand("echo 'a --b --c --d --e --f --g --h'", 20)).toHaveLength(1);
+    expect(wrapCommand("echo 'a --b --c --d --e --f --g --h'", 20)).toHaveLength(1);
   });
 
   test('front matter is parsed or refused', () => {
@@ -199,7 +199,7 @@ More.
   const lab = readLab(original).lab!;
 
   test('differs from the original only in its prose', () => {
-    expect(drift(lab, readLab(korean).lab!)).toEqual([]);
+    expect(translationProblems(lab, readLab(korean).lab!)).toEqual([]);
     const both = translated(lab, readLab(korean).lab!);
     expect(both.steps[0]).toMatchObject({ title: '멈춤', checks: [{ text: 'broker 1 stopped' }] });
     expect(both.steps[0]!.parts[0]).toEqual({ kind: 'prose', markdown: '글.\n\n' });
@@ -222,7 +222,9 @@ More.
     ['a step too many', `${korean}\n## 3. More\n`, /the original has no step 3/],
     ['its id', korean.replace('id: tried', 'id: other'), /its id is not the original's/],
   ])('is reported if it differs by %s', (_name, text, message) => {
-    expect(drift(lab, readLab(text).lab!).map((problem) => problem.message)).toEqual([expect.stringMatching(message)]);
+    expect(translationProblems(lab, readLab(text).lab!).map((problem) => problem.message)).toEqual([
+      expect.stringMatching(message),
+    ]);
   });
 
   test('is shown in English if a step is missing', () => {

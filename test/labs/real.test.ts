@@ -2,8 +2,8 @@ import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { stopNode } from '../../src/cluster/nodes';
-import { type Check, judge, judgeReal, parseCheck } from '../../src/labs/checks/check';
-import { type RealView, Untold } from '../../src/labs/checks/realView';
+import { type Check, evaluateCheck, evaluateReal, parseCheck } from '../../src/labs/checks/check';
+import { type RealView, ValueUnavailable } from '../../src/labs/checks/realView';
 import { ClusterClient } from '../../src/labs/real/clusterClient';
 import { type Fault, faultsIn, SimulatedCommands } from '../../src/labs/real/simulatedCommands';
 import { nearestProfile } from '../../src/profiles/profiles';
@@ -126,7 +126,7 @@ class FakeCluster implements RealView {
   controller = async () => null;
   config = async () => undefined;
   offset = async (): Promise<number> => {
-    throw new Untold('nobody knows');
+    throw new ValueUnavailable('nobody knows');
   };
   group = async () => undefined;
   committed = async () => new Map();
@@ -191,7 +191,7 @@ describe('kafka-lab on a real cluster', () => {
 
 test('skips a check whose value clients cannot read, and prints the reason', async () => {
   const cluster = new FakeCluster();
-  const untold = async (text: string) => judgeReal(cluster, checkOf(text));
+  const untold = async (text: string) => evaluateReal(cluster, checkOf(text));
   expect(await untold('happened unclean election')).toEqual({ untold: 'only the simulation knows it' });
   expect(await untold('t-0 log-end 3')).toEqual({ untold: 'nobody knows' });
   expect(await untold('t-* isr 1,2')).toMatchObject({
@@ -229,8 +229,8 @@ describe.each(['2.8-zk', '4.3-kraft'] as const)('a cluster of %s that is reached
 
     for (const text of told) {
       const check = checkOf(text);
-      const { holds, says } = served.others.read((view) => judge(view, check));
-      expect(await judgeReal(client, check), text).toMatchObject({ check: text, holds, says });
+      const { holds, says } = served.others.read((view) => evaluateCheck(view, check));
+      expect(await evaluateReal(client, check), text).toMatchObject({ check: text, holds, says });
     }
   });
 });

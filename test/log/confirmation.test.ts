@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { killNode, startNode, stopNode } from '../../src/cluster/nodes';
 import { appendBatch } from '../../src/log/append';
-import { confirmationOf, type WrittenPlace } from '../../src/log/confirmation';
+import { confirmationOf, type WritePosition } from '../../src/log/confirmation';
 import type { ProfileId } from '../../src/profiles/profile';
 import { BatchBuilder } from '../../src/protocol/records';
 import { TestCluster } from '../cluster/testCluster';
@@ -12,7 +12,7 @@ let lab: TestCluster;
 afterEach(() => lab.remove());
 
 /** Writes to t-0 with acks=all while the replica on broker 3 does not fetch. */
-function writeThatWaits(profile: ProfileId): WrittenPlace {
+function writeThatWaits(profile: ProfileId): WritePosition {
   lab = new TestCluster(profile, 3);
   lab.create('t', [1, 2, 3]);
   return lab.session.change(cause, (turn) => {
@@ -30,7 +30,7 @@ function writeThatWaits(profile: ProfileId): WrittenPlace {
   });
 }
 
-const outcome = (place: WrittenPlace) => lab.session.read((view) => confirmationOf(view, place));
+const outcome = (place: WritePosition) => lab.session.read((view) => confirmationOf(view, place));
 
 describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('a write with acks=all in %s', (profile) => {
   test('is acknowledged if the follower that lacks it is dead, even in a new leader epoch', () => {

@@ -1,4 +1,11 @@
-import { batchesOf, EndMarkers, type Isolation, leaderLog, readableEnd, transactional } from '../../src/log/read';
+import {
+  batchesOf,
+  EndMarkers,
+  type Isolation,
+  leaderLog,
+  readableEnd,
+  transactionalBatches,
+} from '../../src/log/read';
 import type { Partition } from '../../src/model/cluster';
 import type { ClusterView } from '../../src/model/turn';
 import { decodeRecords, type LogRecord } from '../../src/protocol/records';
@@ -14,7 +21,7 @@ export function* readRecords(
   isolation: Isolation,
 ): Iterable<LogRecord> {
   const log = leaderLog(view, partition);
-  const transactions = isolation === 'read_committed' ? transactional(view, partition, log) : [];
+  const transactions = isolation === 'read_committed' ? transactionalBatches(view, partition, log) : [];
   const end = readableEnd(view, partition, isolation);
   const markers = new EndMarkers(transactions);
   const from = Math.max(fromOffset, log.startOffset);

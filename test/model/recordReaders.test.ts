@@ -8,14 +8,14 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 const readers = [
   'src/cluster/invariants.ts',
   'src/cluster/kraft/metadataFields.ts',
-  'src/cluster/zookeeper/writeFold.ts',
+  'src/cluster/zookeeper/znodeWriteConverter.ts',
   'src/due/settle.ts',
   'src/nodeLogs/readers.ts',
   'src/store/beforeImages.ts',
   'src/store/replay.ts',
   'src/story/controlRequests.ts',
   'src/story/memory.ts',
-  'src/story/tellers.ts',
+  'src/story/eventBuilders.ts',
 ];
 
 let project: string;

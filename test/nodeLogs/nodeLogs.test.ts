@@ -4,9 +4,9 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { readTable } from '../../src/cli/explain/entries';
 import { Film } from '../../src/cli/picture/film';
 import { screenLines } from '../../src/cli/watch/layout';
-import { look } from '../../src/cli/watch/look';
-import { Past } from '../../src/cli/watch/past';
-import { firstWishes } from '../../src/cli/watch/wishes';
+import { HistoryReplay } from '../../src/cli/watch/past';
+import { readScreenData } from '../../src/cli/watch/screenData';
+import { initialOptions } from '../../src/cli/watch/viewOptions';
 import type { StoredCluster } from '../../src/model/storedCluster';
 import type { NodeLogLine } from '../../src/nodeLogs/loggedCluster';
 import { LogTail } from '../../src/nodeLogs/logTail';
@@ -120,11 +120,11 @@ test('a broker with a full disk names the reason before it ends', async () => {
 
 test('alerts and last lines follow the user into the past, and an undo', async () => {
   await after('kafka-lab init --seed 7', create, 'kafka-lab broker kill 3', 'kafka-lab clock advance 20s');
-  const [past, tail] = [new Past(), new LogTail(projectFolder)];
+  const [past, tail] = [new HistoryReplay(), new LogTail(projectFolder)];
   const ink = { paint: await loadPaint(undefined), tell: english };
   const screen = (steps: number) => {
-    const wishes = { ...firstWishes, steps };
-    const found = reading((view) => look(view, past, wishes, 50, english, tail));
+    const wishes = { ...initialOptions, steps };
+    const found = reading((view) => readScreenData(view, past, wishes, 50, english, tail));
     return screenLines(found, wishes, ink, { columns: 160, rows: 50 }).join('\n');
   };
   expect(screen(0)).toMatch(/ALERT UnderMinIsrPartitionCount 1[\s\S]*101 INFO .* Fencing broker 3/);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { isOwnSetting } from '../../src/cli/like/plan';
+import { isNeverCopied } from '../../src/cli/like/plan';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { makeStores, storePassword } from './clientStores';
@@ -126,7 +126,7 @@ const describingMore = [
 
 /** The lines of an output without settings that are never copied. */
 function comparable(text: string): readonly string[] {
-  const isLeftOut = (line: string) => isOwnSetting(/^ {2}([\w.-]+)=/.exec(line)?.[1] ?? '');
+  const isLeftOut = (line: string) => isNeverCopied(/^ {2}([\w.-]+)=/.exec(line)?.[1] ?? '');
   return text.split('\n').filter((line) => !isLeftOut(line));
 }
 

@@ -1,5 +1,5 @@
+import type { ReadFile } from '../../src/parsing/optionsReader';
 import type { ParseOutcome } from '../../src/parsing/parseOutcome';
-import type { ReadFile } from '../../src/parsing/toolEnd';
 import type { ToolProfile, ToolVersion } from '../../src/parsing/toolVersion';
 import { profiles } from '../../src/profiles/profiles';
 import { parseBrokerApiVersionsOptions } from '../../src/tools/broker-api-versions/options';

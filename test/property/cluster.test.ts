@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clusterViolations, EpochWatch } from '../../src/cluster/invariants';
+import { clusterViolations, EpochChecker } from '../../src/cluster/invariants';
 import type { ClusterEvent } from '../../src/model/event';
 import { eventGroups, lastEventGroups } from '../../src/store/eventRows';
 import { history } from '../../src/store/history';
@@ -29,8 +29,8 @@ describe('after random changes of a cluster', () => {
             take(session, step);
             expect(session.read((view) => [...clusterViolations(view)])).toEqual([]);
           }
-          const watch = new EpochWatch();
-          const violations = session.read((view) => [...history(view)].flatMap(({ record }) => watch.see(record)));
+          const watch = new EpochChecker();
+          const violations = session.read((view) => [...history(view)].flatMap(({ record }) => watch.check(record)));
           expect(violations).toEqual([]);
           expect(session.read(tablesOtherThanReplayed)).toEqual([]);
         }),

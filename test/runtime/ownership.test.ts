@@ -2,13 +2,13 @@ import { chmodSync, chownSync, lchownSync, mkdirSync, mkdtempSync, rmSync, symli
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { distrust, distrustCommands, type Who } from '../../src/runtime/ownership';
+import { type ProcessUser, whyCommandsUntrusted, whyUntrusted } from '../../src/runtime/ownership';
 
 const isRoot = process.getuid!() === 0;
 /** The owner of the test files. Everybody trusts root's files, so as root the tests give them to another user. */
 const owner = isRoot ? 4321 : process.getuid!();
-const stranger: Who = { uid: owner + 1, trusted: [] };
-const me: Who = { uid: owner, trusted: [] };
+const stranger: ProcessUser = { uid: owner + 1, trusted: [] };
+const me: ProcessUser = { uid: owner, trusted: [] };
 
 let folder: string;
 beforeEach(() => {
@@ -21,52 +21,54 @@ afterEach(() => {
 
 describe('a folder', () => {
   test('of the current user is accepted, and so is a missing one', () => {
-    expect(distrust(folder, me)).toBeUndefined();
-    expect(distrust(join(folder, 'nothing'), stranger)).toBeUndefined();
+    expect(whyUntrusted(folder, me)).toBeUndefined();
+    expect(whyUntrusted(join(folder, 'nothing'), stranger)).toBeUndefined();
   });
 
   test('of another user is refused, in one line that tells how to trust it', () => {
-    const reason = distrust(folder, stranger)!;
+    const reason = whyUntrusted(folder, stranger)!;
     expect(reason).toContain(`${folder} belongs to another user (uid ${owner})`);
     expect(reason).toContain(`export KAFKA_LAB_TRUST='${folder.replace("'", String.raw`'\''`)}'`);
     expect(reason).not.toContain('\n');
   });
 
   test('of root is accepted, and so is that of the user who became root with sudo', () => {
-    expect(distrust('/', stranger)).toBeUndefined();
-    expect(distrust(folder, { uid: 0, trusted: [] })).toContain('another user');
-    expect(distrust(folder, { uid: 0, sudoUid: owner, trusted: [] })).toBeUndefined();
+    expect(whyUntrusted('/', stranger)).toBeUndefined();
+    expect(whyUntrusted(folder, { uid: 0, trusted: [] })).toContain('another user');
+    expect(whyUntrusted(folder, { uid: 0, sudoUid: owner, trusted: [] })).toBeUndefined();
   });
 
   test('that everybody or a shared group can write to is refused', () => {
     chmodSync(folder, 0o777);
-    expect(distrust(folder, me)).toContain('chmod go-w');
+    expect(whyUntrusted(folder, me)).toContain('chmod go-w');
     chmodSync(folder, 0o775);
-    const reason = distrust(folder, me);
+    const reason = whyUntrusted(folder, me);
     if (isRoot) expect(reason).toContain('may be written by other users');
   });
 
   test.runIf(isRoot)("that only its owner's private group can write to is accepted", () => {
     chownSync(folder, owner, owner);
     chmodSync(folder, 0o2775);
-    expect(distrust(folder, me)).toBeUndefined();
+    expect(whyUntrusted(folder, me)).toBeUndefined();
     chmodSync(folder, 0o777);
-    expect(distrust(folder, me)).toContain('chmod go-w');
+    expect(whyUntrusted(folder, me)).toContain('chmod go-w');
   });
 
   test('where other users can only add files, like /tmp, is accepted, but not a file with these rights', () => {
     chmodSync(folder, 0o1777);
-    expect(distrust(folder, me)).toBeUndefined();
+    expect(whyUntrusted(folder, me)).toBeUndefined();
     const file = join(folder, 'file');
     writeFileSync(file, '');
     chmodSync(file, 0o1666);
-    expect(distrust(file, me)).toContain('chmod go-w');
+    expect(whyUntrusted(file, me)).toContain('chmod go-w');
   });
 
   test('that the user trusts is accepted with its subfolders', () => {
     for (const trusted of [folder, tmpdir(), '/'])
-      expect(distrust(folder, { ...stranger, trusted: [trusted] })).toBeUndefined();
-    expect(distrust(folder, { ...stranger, trusted: [`${folder}-2`, `${folder}/below`] })).toContain('another user');
+      expect(whyUntrusted(folder, { ...stranger, trusted: [trusted] })).toBeUndefined();
+    expect(whyUntrusted(folder, { ...stranger, trusted: [`${folder}-2`, `${folder}/below`] })).toContain(
+      'another user',
+    );
   });
 });
 
@@ -74,20 +76,20 @@ test("a command's folder is trusted only with all folders above it, or if no oth
   const commands = join(folder, 'a', 'path');
   mkdirSync(commands, { recursive: true, mode: 0o755 });
   if (isRoot) for (const each of [join(folder, 'a'), commands]) chownSync(each, owner, owner + 1);
-  expect(distrustCommands(commands, me)).toBeUndefined();
+  expect(whyCommandsUntrusted(commands, me)).toBeUndefined();
   chmodSync(join(folder, 'a'), 0o777);
-  expect(distrustCommands(commands, me)).toContain(`${join(folder, 'a')} may be written`);
+  expect(whyCommandsUntrusted(commands, me)).toContain(`${join(folder, 'a')} may be written`);
   chmodSync(join(folder, 'a'), 0o1777);
-  expect(distrustCommands(commands, me)).toBeUndefined();
+  expect(whyCommandsUntrusted(commands, me)).toBeUndefined();
   chmodSync(commands, 0o1777);
-  expect(distrustCommands(commands, me)).toContain(`${commands} may be written`);
-  expect(distrustCommands(commands, { ...me, trusted: [folder] })).toBeUndefined();
+  expect(whyCommandsUntrusted(commands, me)).toContain(`${commands} may be written`);
+  expect(whyCommandsUntrusted(commands, { ...me, trusted: [folder] })).toBeUndefined();
 });
 
 test.runIf(isRoot)('a link of another user is not followed', () => {
   const link = join(folder, 'link');
   symlinkSync('/', link);
-  expect(distrust(link, me)).toBeUndefined();
+  expect(whyUntrusted(link, me)).toBeUndefined();
   lchownSync(link, owner + 1, 0);
-  expect(distrust(link, me)).toContain('another user');
+  expect(whyUntrusted(link, me)).toContain('another user');
 });

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { holdAlone, openDatabase } from '../../src/store/database';
+import { openDatabase, withExclusiveLock } from '../../src/store/database';
 import { Sandbox } from '../process/sandbox';
 
 const sandbox = new Sandbox();
@@ -9,7 +9,7 @@ test('a command that needs the file alone names the programs that may use it', (
   sandbox.run('kafka-lab init');
   const db = openDatabase(sandbox.file);
   const held: string[] = [];
-  const hold = () => holdAlone(sandbox.file, () => held.push('alone'), 0);
+  const hold = () => withExclusiveLock(sandbox.file, () => held.push('alone'), 0);
   expect(hold).toThrow(/is open in another command, such as a console consumer/);
   db.close();
   hold();

@@ -67,7 +67,7 @@ describe('a fetch session', () => {
     const sessions = new FetchSessions(1, 0);
     const begin = (partitions: readonly number[], nowMs: number): number => {
       const topics = [{ topic: 't', partitions: partitions.map((partition) => ({ partition })) }];
-      const step = sessions.take(11, { sessionId: 0, sessionEpoch: 0, topics }, nowMs);
+      const step = sessions.applyRequest(11, { sessionId: 0, sessionEpoch: 0, topics }, nowMs);
       if (step.kind === 'refused') throw new Error('it was refused');
       return (step.shorten({ sessionId: 0, responses: [] }) as { readonly sessionId: number }).sessionId;
     };
@@ -100,7 +100,7 @@ test('a broker that does not lead the partition returns the leader and its addre
 describe('the sessions of a broker', () => {
   const answer = (sessions: FetchSessions, sessionId: unknown, sessionEpoch: number, more: Fields = {}) => {
     const topics = [{ topic: 't', partitions: [from(0, 0)] }];
-    const step = sessions.take(11, { sessionId, sessionEpoch, topics, forgottenTopicsData: [] }, 0);
+    const step = sessions.applyRequest(11, { sessionId, sessionEpoch, topics, forgottenTopicsData: [] }, 0);
     const partitions = [{ partitionIndex: 0, errorCode: 'NONE', highWatermark: 0, ...more }];
     return step.kind === 'read' ? step.shorten({ responses: [{ topic: 't', partitions }] }) : step.response;
   };

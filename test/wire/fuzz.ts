@@ -43,7 +43,7 @@ function request(profile: ProfileId, seed: number): Buffer {
   to.int16(version);
   to.int32(seed);
   to.size(4, false, 16);
-  to.letters('fuzz');
+  to.rawText('fuzz');
   if (isFlexible) to.unsignedVarint(0);
   codecOf(message.request, version, isFlexible).write(to, value);
   to.patchInt32(0, to.length - 4);

@@ -147,7 +147,7 @@ export class RawClient {
     to.int16(version);
     to.int32(++this.lastId);
     to.size(3, false, 16);
-    to.letters('raw');
+    to.rawText('raw');
     if (isFlexible) to.unsignedVarint(0);
     codecOf(message.request, version, isFlexible).write(to, request);
     to.patchInt32(0, to.length - 4);

@@ -25,26 +25,26 @@ interface ConfigResource {
 export const incrementalAlterConfigsHandler: Handler<'IncrementalAlterConfigs'> = {
   by: 'controller',
   changesMetadata: true,
-  fail: failed,
+  fail: errorResponse,
   answer: (turn, { resources, validateOnly }) => ({
     responses: resources.map(({ resourceType, resourceName, configs }) => ({
       resourceType,
       resourceName,
-      ...alterSingly(turn, { type: resourceType, name: resourceName }, configs, validateOnly),
+      ...alterIncrementally(turn, { type: resourceType, name: resourceName }, configs, validateOnly),
     })),
   }),
 };
 
-/** AlterConfigs, the older request: it removes all configurations that it does not name. */
+/** AlterConfigs, the older request: it removes all configurations that it does not list. */
 export const alterConfigsHandler: Handler<'AlterConfigs'> = {
   by: 'controller',
   changesMetadata: true,
-  fail: failed,
+  fail: errorResponse,
   answer: (turn, { resources, validateOnly }) => ({
     responses: resources.map(({ resourceType, resourceName, configs }) => {
-      const named = new Map(configs.map(({ name, value }) => [name, value]));
-      const removed = [...turn.configs(resourceType, resourceName).keys()].filter((name) => !named.has(name));
-      const changes = new Map([...named, ...removed.map((name) => [name, null] as const)]);
+      const newValues = new Map(configs.map(({ name, value }) => [name, value]));
+      const removed = [...turn.configs(resourceType, resourceName).keys()].filter((name) => !newValues.has(name));
+      const changes = new Map([...newValues, ...removed.map((name) => [name, null] as const)]);
       return {
         resourceType,
         resourceName,
@@ -54,7 +54,7 @@ export const alterConfigsHandler: Handler<'AlterConfigs'> = {
   }),
 };
 
-function failed(
+function errorResponse(
   view: ClusterView,
   {
     resources,
@@ -69,16 +69,16 @@ function failed(
 
 type IncrementalConfigs = IncrementalAlterConfigsRequest['resources'][number]['configs'];
 
-/** A request may name each resource only once (ConfigAdminManager.preprocess). */
-function alterSingly(
+/** A request may list each configuration of a resource only once (ConfigAdminManager.preprocess). */
+function alterIncrementally(
   turn: Turn,
   resource: ConfigResource,
   configs: IncrementalConfigs,
   validateOnly: boolean,
 ): Failure {
   const names = configs.map(({ name }) => name);
-  const twice = repeatedIn(names);
-  if (twice.size > 0) return duplicateKeysRefusal(catalogOf(turn), [...twice]);
+  const duplicates = repeatedIn(names);
+  if (duplicates.size > 0) return duplicateKeysRefusal(catalogOf(turn), [...duplicates]);
   const changes = new Map(configs.map((config) => [config.name, newValue(turn, resource, config)]));
   return alter(turn, resource, changes, validateOnly);
 }
@@ -89,16 +89,16 @@ function newValue(turn: Turn, { type, name: resource }: ConfigResource, config: 
   if (configOperation === 'delete') return null;
   if (configOperation === 'set') return value;
   const definition = type === 'topic' ? catalogOf(turn).topic.get(name) : catalogOf(turn).broker.get(name);
-  const now = turn.configs(type, resource).get(name) ?? definition?.defaultValue ?? '';
-  const parts = now === '' ? [] : now.split(',').map((part) => part.trim());
-  const given = (value ?? '').split(',');
+  const currentValue = turn.configs(type, resource).get(name) ?? definition?.defaultValue ?? '';
+  const parts = currentValue === '' ? [] : currentValue.split(',').map((part) => part.trim());
+  const requestParts = (value ?? '').split(',');
   return configOperation === 'append'
-    ? [...new Set([...parts, ...given])].join()
-    : parts.filter((part) => !given.includes(part)).join();
+    ? [...new Set([...parts, ...requestParts])].join()
+    : parts.filter((part) => !requestParts.includes(part)).join();
 }
 
 function alter(turn: Turn, resource: ConfigResource, changes: Changes, validateOnly: boolean): Failure {
-  const error = problem(turn, resource, changes);
+  const error = validateChanges(turn, resource, changes);
   if (error || validateOnly) return error ?? noError;
   const current = turn.configs(resource.type, resource.name);
   for (const [name, value] of changes) {
@@ -109,11 +109,11 @@ function alter(turn: Turn, resource: ConfigResource, changes: Changes, validateO
   // (ConfigurationControlManager.createClearElrRecordsAsNeeded).
   if (changes.has('min.insync.replicas') && isElrEnabled(turn))
     turn.emit({ type: 'ClearElrRecord', topicName: resource.type === 'topic' ? resource.name : '' });
-  if (changes.has('unclean.leader.election.enable')) electWhereAllowedNow(turn, resource);
+  if (changes.has('unclean.leader.election.enable')) electIfUncleanEnabled(turn, resource);
   return noError;
 }
 
-function problem(turn: Turn, { type, name }: ConfigResource, changes: Changes): Failure | undefined {
+function validateChanges(turn: Turn, { type, name }: ConfigResource, changes: Changes): Failure | undefined {
   const catalog = catalogOf(turn);
   if (type === 'topic') {
     const topic = turn.topic(name);
@@ -131,7 +131,7 @@ function problem(turn: Turn, { type, name }: ConfigResource, changes: Changes): 
   }
   if (type === 'broker') {
     const broker = name === '' ? answeringBroker(turn) : turn.node(Number(name));
-    // For a KRaft controller's own resource, no broker compares the change with its server.properties.
+    // Only brokers validate a change against their server.properties. A change for a KRaft controller is not validated.
     if (name !== '' && broker?.role === 'controller') return undefined;
     return validateBrokerConfigs(catalog, {
       brokerId: name === '' ? undefined : Number(name),
@@ -148,10 +148,10 @@ function problem(turn: Turn, { type, name }: ConfigResource, changes: Changes): 
 }
 
 /**
- * ZooKeeper's controller holds elections as soon as out-of-sync replicas become allowed
+ * In ZooKeeper mode, the controller elects leaders as soon as unclean leader election is enabled
  * (enableTopicUncleanLeaderElection, enableDefaultUncleanLeaderElection).
  */
-function electWhereAllowedNow(turn: Turn, { type, name }: ConfigResource): void {
+function electIfUncleanEnabled(turn: Turn, { type, name }: ConfigResource): void {
   if (controllerProfile(turn).uncleanElection !== 'on-config-change') return;
   if (type === 'broker') turn.controller.partitions.electUnclean(turn);
   // Only the topic's own value counts, not a default that it falls back to (TopicConfigHandler).

@@ -1,5 +1,5 @@
 import { controllerProfile } from '../../model/controllerProfile';
-import { findKeptPartition } from '../../model/findPartition';
+import { findUndeletedPartition } from '../../model/findPartition';
 import type { Turn } from '../../model/turn';
 import { type Failure, failure, noError } from '../../protocol/errors';
 import type { Handler } from '../handler';
@@ -25,16 +25,16 @@ export const alterPartitionReassignmentsHandler: Handler<'AlterPartitionReassign
 function reassign(
   turn: Turn,
   name: string,
-  number: number,
+  partitionIndex: number,
   replicas: readonly number[] | null,
   allowsReplicationFactorChange: boolean,
 ): Failure {
-  const partition = findKeptPartition(turn, { topic: name, partition: number });
+  const partition = findUndeletedPartition(turn, { topic: name, partition: partitionIndex });
   const problem = partition
     ? turn.controller.partitions.reassign(turn, partition, replicas, allowsReplicationFactorChange)
     : failure(
         'UNKNOWN_TOPIC_OR_PARTITION',
-        controllerProfile(turn).words.reassignsNoSuchPartition(name, number, turn.topic(name) !== undefined),
+        controllerProfile(turn).words.reassignsNoSuchPartition(name, partitionIndex, turn.topic(name) !== undefined),
       );
   return problem ?? noError;
 }

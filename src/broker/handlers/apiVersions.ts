@@ -1,7 +1,7 @@
 import { apiVersions } from '../../profiles/apiVersions';
 import type { Handler } from '../handler';
 
-/** ApiVersions: the requests that the asked node offers, and the cluster's features. */
+/** ApiVersions: the requests that this node offers, and the cluster's features. */
 export const apiVersionsHandler: Handler<'ApiVersions'> = {
   by: 'broker',
   answer: (view, _request, { connection }) => ({

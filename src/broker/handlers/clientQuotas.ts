@@ -49,7 +49,7 @@ export const alterClientQuotasHandler: Handler<'AlterClientQuotas'> = {
   }),
 };
 
-/** An entity always gets the same text, whatever the order of its types in the request. */
+/** Sorts the types, so that an entity is always stored as the same text. */
 function entityOf(parts: readonly EntityData[]): QuotaEntity {
   const sorted = [...parts].sort((a, b) => (a.entityType < b.entityType ? -1 : 1));
   return Object.fromEntries(sorted.map(({ entityType, entityName }) => [entityType, entityName]));

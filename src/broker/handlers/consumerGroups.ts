@@ -1,7 +1,7 @@
 import { type ConsumerMember, numbersByTopicId, type OwnedPartition } from '../../coordinators/consumerGroup';
 import { assignorNames, groupConfigMs } from '../../coordinators/consumerGroupMembers';
 import { heartbeat, leaveConsumerGroup } from '../../coordinators/consumerGroups';
-import { hasCoordinatorRuntime, storeError } from '../../coordinators/coordinatorWrites';
+import { errorForFailedWrite, hasCoordinatorRuntime } from '../../coordinators/coordinatorWrites';
 import { readableGroup } from '../../coordinators/groups';
 import { fieldProblem } from '../../coordinators/heartbeatFields';
 import { coordinatorProblem } from '../../coordinators/requestChecks';
@@ -19,7 +19,7 @@ import type { Call, Handler } from '../handler';
 import { onceReplicated } from './onceReplicated';
 
 /** Whether the cluster offers the consumer protocol. 3.9 needs a setting of its brokers, 4.x needs group.version 1. */
-function isOffered(view: ClusterView): boolean {
+function offersConsumerProtocol(view: ClusterView): boolean {
   return hasCoordinatorRuntime(view) && view.features().get('group.version') !== 0;
 }
 
@@ -28,26 +28,26 @@ export const consumerGroupHeartbeatHandler: Handler<'ConsumerGroupHeartbeat'> = 
   by: 'leader',
   answer: (turn, request, call) => {
     const { groupId, memberEpoch } = request;
-    if (!isOffered(turn)) return refuse(failure('UNSUPPORTED_VERSION'));
-    const wrong = fieldProblem(request, call.header.apiVersion, assignorNames(turn, groupId));
-    if (wrong.errorCode !== 'NONE') return refuse(wrong);
+    if (!offersConsumerProtocol(turn)) return refuse(failure('UNSUPPORTED_VERSION'));
+    const fieldError = fieldProblem(request, call.header.apiVersion, assignorNames(turn, groupId));
+    if (fieldError.errorCode !== 'NONE') return refuse(fieldError);
     const problem = coordinatorProblem(turn, groupId, call.connection.nodeId);
     if (problem !== 'NONE') return refuse(failure(problem));
-    const answer = memberEpoch >= 0 ? beat(turn, request, call) : leave(turn, request);
+    const answer = memberEpoch >= 0 ? handleHeartbeat(turn, request, call) : leave(turn, request);
     if (answer.errorCode !== 'NONE') return answer;
     return onceReplicated(turn, groupId, (errorCode, view) =>
-      errorCode === 'NONE' ? answer : refuse(failure(storeError(view, errorCode))),
+      errorCode === 'NONE' ? answer : refuse(failure(errorForFailedWrite(view, errorCode))),
     );
   },
 };
 
 function leave(turn: Turn, request: ConsumerGroupHeartbeatRequest): ConsumerGroupHeartbeatResponse {
   const { groupId, memberId, memberEpoch } = request;
-  const left = leaveConsumerGroup(turn, groupId, request);
-  return left.errorCode === 'NONE' ? { ...refuse(left), memberId, memberEpoch } : refuse(left);
+  const result = leaveConsumerGroup(turn, groupId, request);
+  return result.errorCode === 'NONE' ? { ...refuse(result), memberId, memberEpoch } : refuse(result);
 }
 
-function beat(
+function handleHeartbeat(
   turn: Turn,
   request: ConsumerGroupHeartbeatRequest,
   { connection, header }: Call<'ConsumerGroupHeartbeat'>,
@@ -77,15 +77,15 @@ function beat(
     clientHost: connection.clientHost,
     classicMemberMetadata: null,
   };
-  const heard = heartbeat(turn, groupId, {
+  const result = heartbeat(turn, groupId, {
     memberId,
     memberEpoch,
     about,
     owned: owned ?? null,
   });
-  if ('errorCode' in heard) return refuse(failure(storeError(turn, heard.errorCode), heard.errorMessage));
-  const { member, hasOtherPartitions } = heard;
-  const isFull =
+  if ('errorCode' in result) return refuse(failure(errorForFailedWrite(turn, result.errorCode), result.errorMessage));
+  const { member, hasOtherPartitions } = result;
+  const isFullRequest =
     rebalanceTimeoutMs >= 0 && (subscribedTopicNames ?? subscribedTopicRegex) != null && topicPartitions !== null;
   return {
     errorCode: 'NONE',
@@ -94,7 +94,9 @@ function beat(
     memberEpoch: member.epoch,
     heartbeatIntervalMs: groupConfigMs(turn, groupId, 'consumer.heartbeat.interval.ms'),
     assignment:
-      memberEpoch === 0 || isFull || hasOtherPartitions ? { topicPartitions: numbersByTopicId(member.assigned) } : null,
+      memberEpoch === 0 || isFullRequest || hasOtherPartitions
+        ? { topicPartitions: numbersByTopicId(member.assigned) }
+        : null,
   };
 }
 
@@ -111,15 +113,15 @@ export const consumerGroupDescribeHandler: Handler<'ConsumerGroupDescribe'> = {
 };
 
 function describe(view: ClusterView, groupId: string, nodeId: number): ConsumerDescribedGroup {
-  const nothing = { groupId, groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
-  if (!isOffered(view)) return { ...nothing, ...failure('UNSUPPORTED_VERSION') };
+  const emptyGroup = { groupId, groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
+  if (!offersConsumerProtocol(view)) return { ...emptyGroup, ...failure('UNSUPPORTED_VERSION') };
   const problem = coordinatorProblem(view, groupId, nodeId);
-  if (problem !== 'NONE') return { ...nothing, ...failure(problem) };
+  if (problem !== 'NONE') return { ...emptyGroup, ...failure(problem) };
   const found = readableGroup(view, groupId);
   const group = found?.consumer;
   if (!group) {
-    const why = found ? `Group ${groupId} is not a consumer group.` : `Group ${groupId} not found.`;
-    return { ...nothing, ...failure('GROUP_ID_NOT_FOUND', why) };
+    const message = found ? `Group ${groupId} is not a consumer group.` : `Group ${groupId} not found.`;
+    return { ...emptyGroup, ...failure('GROUP_ID_NOT_FOUND', message) };
   }
   return {
     errorCode: 'NONE',
@@ -150,14 +152,14 @@ function describeMember(
     clientHost,
     subscribedTopicNames,
     subscribedTopicRegex,
-    assignment: named(view, assigned),
-    targetAssignment: named(view, target),
+    assignment: withTopicNames(view, assigned),
+    targetAssignment: withTopicNames(view, target),
     ...(view.profile.groupRecords === 'later' ? { memberType: about.classicMemberMetadata ? 0 : 1 } : {}),
   };
 }
 
 /** Adds the topics' names to partitions. Partitions of deleted topics are left out. */
-function named(view: ClusterView, partitions: readonly OwnedPartition[]): MemberPartitions {
+function withTopicNames(view: ClusterView, partitions: readonly OwnedPartition[]): MemberPartitions {
   return {
     topicPartitions: numbersByTopicId(partitions).flatMap(({ topicId, partitions: numbers }) => {
       const topicName = view.partitionById(topicId, numbers[0] ?? 0)?.topic;

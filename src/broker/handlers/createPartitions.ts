@@ -2,7 +2,7 @@ import { createPartitions } from '../../cluster/topics';
 import type { Turn } from '../../model/turn';
 import { type Failure, failure, noError } from '../../protocol/errors';
 import type { CreatePartitionsTopic } from '../../protocol/messages/topics';
-import { isWaitedFor } from '../delayedCreatePartitions';
+import { waitsForLeaders } from '../delayedCreatePartitions';
 import type { Handler } from '../handler';
 
 /** CreatePartitions, with a result for each topic. */
@@ -14,12 +14,12 @@ export const createPartitionsHandler: Handler<'CreatePartitions'> = {
     const control = turn.controller.topics;
     if (topics.some((topic) => control.isOverloaded(turn, partitionsToPlace(turn, topic))))
       return { results: topics.map(({ name }) => ({ name, ...failure('UNKNOWN_SERVER_ERROR') })) };
-    let room = control.recordsPerRequest;
+    let remainingRecords = control.recordsPerRequest;
     const results = topics.map((topic) => {
-      const make = () => create(turn, topic, room);
-      const before = partitionCount(turn, topic.name);
-      const result = { name: topic.name, ...(validateOnly ? turn.trial(make) : make()) };
-      room -= partitionCount(turn, topic.name) - before;
+      const addPartitions = () => create(turn, topic, remainingRecords);
+      const countBefore = partitionCount(turn, topic.name);
+      const result = { name: topic.name, ...(validateOnly ? turn.trial(addPartitions) : addPartitions()) };
+      remainingRecords -= partitionCount(turn, topic.name) - countBefore;
       return result;
     });
     return { results };
@@ -35,7 +35,7 @@ function partitionsToPlace(turn: Turn, { name, count, assignments }: CreateParti
   return turn.topic(name) && !assignments ? count - partitionCount(turn, name) : 0;
 }
 
-function create(turn: Turn, { name, count, assignments }: CreatePartitionsTopic, room: number): Failure {
+function create(turn: Turn, { name, count, assignments }: CreatePartitionsTopic, remainingRecords: number): Failure {
   const topic = turn.topic(name);
   if (!topic || topic.deleting) return failure('UNKNOWN_TOPIC_OR_PARTITION');
   const error = createPartitions(
@@ -43,8 +43,8 @@ function create(turn: Turn, { name, count, assignments }: CreatePartitionsTopic,
     topic,
     count,
     assignments?.map(({ brokerIds }) => brokerIds),
-    room,
+    remainingRecords,
   );
   if (error) return error;
-  return isWaitedFor(turn, name) ? failure('REQUEST_TIMED_OUT') : noError;
+  return waitsForLeaders(turn, name) ? failure('REQUEST_TIMED_OUT') : noError;
 }

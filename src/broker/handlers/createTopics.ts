@@ -7,13 +7,13 @@ import type { Turn } from '../../model/turn';
 import { failure } from '../../protocol/errors';
 import { configSources, zeroUuid } from '../../protocol/fields';
 import type { CreatableTopic, CreatableTopicResult } from '../../protocol/messages/topics';
-import { isWaitedFor } from '../delayedCreatePartitions';
+import { waitsForLeaders } from '../delayedCreatePartitions';
 import type { Handler } from '../handler';
 
-/** The number in a request that stands for the cluster's default. */
+/** In a request, this count means: use the cluster's default. */
 const defaultCount = -1;
 
-/** CreateTopics. To validate only, it creates the topics and rolls the turn back. */
+/** CreateTopics. With `validateOnly`, it creates the topics and rolls the turn back. */
 export const createTopicsHandler: Handler<'CreateTopics'> = {
   by: 'controller',
   changesMetadata: true,
@@ -35,8 +35,8 @@ function create(turn: Turn, topic: CreatableTopic): CreatableTopicResult {
     validateNewTopicConfigs(catalogOf(turn), new Map(Object.entries(configs)), controllerTexts(turn)),
   );
   if ('errorCode' in outcome) return { name, ...outcome };
-  if (isWaitedFor(turn, name)) return { name, ...failure('REQUEST_TIMED_OUT') };
-  const made = turn.topic(name)!;
+  if (waitsForLeaders(turn, name)) return { name, ...failure('REQUEST_TIMED_OUT') };
+  const createdTopic = turn.topic(name)!;
   const overrides = new Map(turn.configs('topic', name));
   const state = brokerConfigState(turn, answeringBroker(turn));
   return {
@@ -44,8 +44,8 @@ function create(turn: Turn, topic: CreatableTopic): CreatableTopicResult {
     topicId: outcome.ok.topicId,
     errorCode: 'NONE',
     errorMessage: null,
-    numPartitions: turn.partitionCount(made),
-    replicationFactor: turn.partition(made, 0)!.replicas.length,
+    numPartitions: turn.partitionCount(createdTopic),
+    replicationFactor: turn.partition(createdTopic, 0)!.replicas.length,
     // Computed on use, because only clients on sockets read them.
     get configs() {
       return describe(turn, state, overrides);
@@ -82,7 +82,7 @@ function newTopic({ name, numPartitions, replicationFactor, assignments, configs
   };
 }
 
-/** The replicas of partitions 0, 1, ... If the request names a partition twice, the last replicas count. */
+/** The replicas of partitions 0, 1, ... If the request lists a partition twice, the last entry is used. */
 function replicasOf(assignments: CreatableTopic['assignments']): readonly (readonly number[])[] {
   const byPartition = new Map(assignments.map(({ partitionIndex, brokerIds }) => [partitionIndex, brokerIds]));
   return [...byPartition].sort(([a], [b]) => a - b).map(([, brokerIds]) => brokerIds);

@@ -7,7 +7,7 @@ import type { DeleteRecordsPartition } from '../../protocol/messages/records';
 import { perTopic } from '../../protocol/perTopic';
 import type { Handler } from '../handler';
 import { onceAllAreDone } from '../heldAnswer';
-import { ledPartition } from '../ledPartition';
+import { partitionIfLeader } from '../localPartition';
 
 /** A partition and the offset below which its records are deleted, or the error. */
 interface Deletion {
@@ -25,15 +25,15 @@ export const deleteRecordsHandler: Handler<'DeleteRecords'> = {
   by: 'leader',
   answer: (turn, { topics, timeoutMs }, { connection: { nodeId } }) => {
     const deletions = topics.flatMap(({ name, partitions }) =>
-      partitions.map((asked) => deleteRecords(turn, nodeId, name, asked)),
+      partitions.map((requested) => deleteRecords(turn, nodeId, name, requested)),
     );
-    const outcomeOf = (view: ClusterView, deletion: Deletion) => outcomeAt(view, nodeId, deletion);
-    return onceAllAreDone(turn, deletions, outcomeOf, timeoutMs, (later, outcomes) => {
+    const outcomeOf = (view: ClusterView, deletion: Deletion) => deletionOutcome(view, nodeId, deletion);
+    return onceAllAreDone(turn, deletions, outcomeOf, timeoutMs, (laterTurn, outcomes) => {
       const results = deletions.map((deletion, index) => ({
         ...deletion,
         ...(outcomes[index] ?? {
           errorCode: 'REQUEST_TIMED_OUT' as const,
-          lowWatermark: lowestAt(later, nodeId, deletion),
+          lowWatermark: lowWatermarkOf(laterTurn, nodeId, deletion),
         }),
       }));
       return {
@@ -54,26 +54,26 @@ function deleteRecords(
   topic: string,
   { partitionIndex, offset }: DeleteRecordsPartition,
 ): Deletion {
-  const place = { topic, partition: partitionIndex, beforeOffset: -1 };
-  if (isInternalTopic(topic)) return { ...place, errorCode: 'INVALID_TOPIC_EXCEPTION' };
-  const partition = ledPartition(turn, nodeId, place);
-  if (typeof partition === 'string') return { ...place, errorCode: partition };
-  if (!new LogConfig(turn, topic, nodeId).isDeleted) return { ...place, errorCode: 'POLICY_VIOLATION' };
+  const deletion = { topic, partition: partitionIndex, beforeOffset: -1 };
+  if (isInternalTopic(topic)) return { ...deletion, errorCode: 'INVALID_TOPIC_EXCEPTION' };
+  const partition = partitionIfLeader(turn, nodeId, deletion);
+  if (typeof partition === 'string') return { ...deletion, errorCode: partition };
+  if (!new LogConfig(turn, topic, nodeId).isDeleted) return { ...deletion, errorCode: 'POLICY_VIOLATION' };
   const beforeOffset = raiseLogStart(turn, partition, offset);
   return beforeOffset === undefined
-    ? { ...place, errorCode: 'OFFSET_OUT_OF_RANGE' }
-    : { ...place, beforeOffset, errorCode: 'NONE' };
+    ? { ...deletion, errorCode: 'OFFSET_OUT_OF_RANGE' }
+    : { ...deletion, beforeOffset, errorCode: 'NONE' };
 }
 
-function outcomeAt(view: ClusterView, nodeId: number, deletion: Deletion) {
+function deletionOutcome(view: ClusterView, nodeId: number, deletion: Deletion) {
   if (deletion.errorCode !== 'NONE') return { errorCode: deletion.errorCode, lowWatermark: -1 };
-  const partition = ledPartition(view, nodeId, deletion);
+  const partition = partitionIfLeader(view, nodeId, deletion);
   if (typeof partition === 'string') return { errorCode: partition, lowWatermark: -1 };
   const lowest = lowWatermark(view, partition);
   return lowest >= deletion.beforeOffset ? { errorCode: 'NONE' as const, lowWatermark: lowest } : 'waiting';
 }
 
-function lowestAt(view: ClusterView, nodeId: number, deletion: Deletion): number {
-  const partition = ledPartition(view, nodeId, deletion);
+function lowWatermarkOf(view: ClusterView, nodeId: number, deletion: Deletion): number {
+  const partition = partitionIfLeader(view, nodeId, deletion);
   return typeof partition === 'string' ? -1 : lowWatermark(view, partition);
 }

@@ -12,9 +12,9 @@ export const deleteTopicsHandler: Handler<'DeleteTopics'> = {
   answer: (turn, { topics }, { header }) => {
     const results = new Map<string, Failure>();
     return {
-      responses: topics.map(({ name: given, topicId }) => {
-        const name = given ?? '';
-        // A client that deletes by id finds its answer by the id, which is gone afterwards.
+      responses: topics.map(({ name: requestedName, topicId }) => {
+        const name = requestedName ?? '';
+        // Read the id before the topic is deleted. A client that deletes by id needs it in the response.
         const id = (turn.controller.znodes.areFollowed ? topicId : turn.topic(name)?.topicId) ?? zeroUuid;
         if (!results.has(name)) results.set(name, deleteTopic(turn, name, header.apiVersion));
         return { name, topicId: id, ...results.get(name)! };

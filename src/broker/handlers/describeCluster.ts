@@ -1,9 +1,9 @@
-import { leaderThatIsLookedFor, voters } from '../../cluster/kraft/quorum';
+import { reportedLeader, voters } from '../../cluster/kraft/quorum';
 import { isAlive, isBroker } from '../../model/liveness';
 import { controllerPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
 import type { DescribeClusterBroker } from '../../protocol/messages/metadata';
-import { advertisedTo } from '../advertisedBrokers';
+import { advertisedBrokers } from '../advertisedBrokers';
 import type { BrokerConnection, Handler } from '../handler';
 
 /** DescribeCluster: the live brokers, and fenced ones on request. A controller returns the controllers (KIP-919). */
@@ -26,7 +26,7 @@ export const describeClusterHandler: Handler<'DescribeCluster'> = {
       errorMessage: null,
       endpointType,
       clusterId: view.clusterId,
-      controllerId: isController ? leaderThatIsLookedFor(view) : view.activeController().id,
+      controllerId: isController ? reportedLeader(view) : view.activeController().id,
       brokers: isController ? controllers(view) : brokers(view, connection, includeFencedBrokers),
     };
   },
@@ -37,7 +37,7 @@ function brokers(
   connection: BrokerConnection,
   includeFenced: boolean,
 ): readonly DescribeClusterBroker[] {
-  return advertisedTo(view, connection, view.nodes().filter(isBroker))
+  return advertisedBrokers(view, connection, view.nodes().filter(isBroker))
     .filter((node) => (includeFenced ? node.registered : isAlive(node)))
     .map(({ id, host, port, rack, fenced }) => ({ brokerId: id, host, port, rack, isFenced: fenced }));
 }

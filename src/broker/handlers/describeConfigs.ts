@@ -15,8 +15,8 @@ import type { ConfigResourceType, ConfigSource } from '../../protocol/fields';
 import type { DescribeConfigsResource, DescribeConfigsResult } from '../../protocol/messages/configs';
 import type { Handler } from '../handler';
 
-type Described = Omit<DescribedConfig, 'source'> & { readonly source: ConfigSource };
-type Describer = (name: string) => readonly Described[] | Failure;
+type ConfigDescription = Omit<DescribedConfig, 'source'> & { readonly source: ConfigSource };
+type Describer = (name: string) => readonly ConfigDescription[] | Failure;
 
 /** DescribeConfigs. Resources are read one by one, when the iterator reaches them. */
 export const describeConfigsHandler: Handler<'DescribeConfigs'> = {
@@ -33,9 +33,9 @@ function* describe(view: ClusterView, resources: readonly DescribeConfigsResourc
       yield { ...resource, ...described, configs: [] };
       continue;
     }
-    const asked = configurationKeys?.length ? new Set(configurationKeys) : null;
+    const requestedKeys = configurationKeys?.length ? new Set(configurationKeys) : null;
     const configs = described
-      .filter(({ name }) => !asked || asked.has(name))
+      .filter(({ name }) => !requestedKeys || requestedKeys.has(name))
       .map(({ name, value, source, isSensitive, synonyms }) => ({
         name,
         value,
@@ -52,13 +52,13 @@ function describerOf(view: ClusterView, type: ConfigResourceType): Describer {
   const catalog = catalogOf(view);
   switch (type) {
     case 'topic': {
-      const ofTopic = topicConfigDescriber(catalog, brokerConfigState(view, answeringBroker(view)));
+      const describeTopic = topicConfigDescriber(catalog, brokerConfigState(view, answeringBroker(view)));
       return (name) => {
-        const invalid = topicNameProblem(name, view.profile.words.topicNameInvalid);
-        if (invalid !== undefined) return failure('INVALID_TOPIC_EXCEPTION', invalid);
+        const nameProblem = topicNameProblem(name, view.profile.words.topicNameInvalid);
+        if (nameProblem !== undefined) return failure('INVALID_TOPIC_EXCEPTION', nameProblem);
         const topic = view.topic(name);
         return topic && !topic.deleting
-          ? ofTopic(view.configs('topic', name))
+          ? describeTopic(view.configs('topic', name))
           : failure('UNKNOWN_TOPIC_OR_PARTITION', '');
       };
     }
@@ -92,14 +92,14 @@ function describerOf(view: ClusterView, type: ConfigResourceType): Describer {
 /** Loggers with their initial levels. A logger exists once its class has first used it. */
 function loggersOf(view: ClusterView): readonly (readonly [string, string])[] {
   const { brokerLoggers, laterBrokerLoggers, brokerLoggerOrder } = view.profile;
-  const has = (...types: RecordType[]) => {
+  const historyHas = (...types: RecordType[]) => {
     for (const _ of view.history(types)) return true;
     return false;
   };
   const list = [
     brokerLoggers,
-    has('ConfigRecord', 'ClientQuotaRecord') ? laterBrokerLoggers.configChange : '',
-    has('ClientQuotaRecord') ? laterBrokerLoggers.quota : '',
+    historyHas('ConfigRecord', 'ClientQuotaRecord') ? laterBrokerLoggers.configChange : '',
+    historyHas('ClientQuotaRecord') ? laterBrokerLoggers.quota : '',
   ].join(' ');
   const levels = [...loggerLevels(list)];
   return brokerLoggerOrder === 'name'

@@ -8,13 +8,13 @@ import type {
   DescribeTopicPartitionsResponse,
   DescribeTopicPartitionsResponseTopic,
 } from '../../protocol/messages/metadata';
-import { withoutListener } from '../advertisedBrokers';
+import { brokersWithoutListener } from '../advertisedBrokers';
 import { announcedTopics } from '../announced';
 import type { BrokerConnection, Handler } from '../handler';
 import { offlineReplicas } from '../offlineReplicas';
 
-/** The most partitions in one page: the default of max.request.partition.size.limit. */
-const largestPage = 2000;
+/** The maximum number of partitions in one page: the default of max.request.partition.size.limit. */
+const maxPageSize = 2000;
 
 /**
  * Describes topics one by one, when the iterator reaches them. A client that sends a limit, as real ones do, gets
@@ -29,36 +29,36 @@ export const describeTopicPartitionsHandler: Handler<'DescribeTopicPartitions'> 
       view,
       connection,
       names,
-      Math.max(1, Math.min(responsePartitionLimit, largestPage)),
+      Math.max(1, Math.min(responsePartitionLimit, maxPageSize)),
       cursor ?? undefined,
     );
   },
 };
 
 /**
- * One page of topics, by name or all, from the cursor on, and the next cursor
+ * Returns the page that starts at the cursor, and the next cursor. An empty list of names means all topics
  * (KRaftMetadataCache.describeTopicResponse).
  */
 function page(
   view: ClusterView,
   connection: BrokerConnection,
-  asked: readonly string[],
+  requestedNames: readonly string[],
   limit: number,
   cursor: Cursor | undefined,
 ): DescribeTopicPartitionsResponse {
-  const names = asked.length > 0 ? asked : announcedTopics(view).map(({ name }) => name);
-  const wanted = new Set(cursor ? [...names, cursor.topicName] : names);
+  const names = requestedNames.length > 0 ? requestedNames : announcedTopics(view).map(({ name }) => name);
+  const uniqueNames = new Set(cursor ? [...names, cursor.topicName] : names);
   const topics: DescribeTopicPartitionsResponseTopic[] = [];
-  let left = limit;
-  const inOrder = [...wanted].filter((name) => !cursor || name >= cursor.topicName).sort();
-  for (const topic of describe(view, connection, inOrder)) {
+  let remaining = limit;
+  const sortedNames = [...uniqueNames].filter((name) => !cursor || name >= cursor.topicName).sort();
+  for (const topic of describe(view, connection, sortedNames)) {
     const topicName = topic.name!;
-    if (left === 0) return { topics, nextCursor: { topicName, partitionIndex: 0 } };
-    if (topic.errorCode !== 'NONE' && asked.length === 0) continue;
+    if (remaining === 0) return { topics, nextCursor: { topicName, partitionIndex: 0 } };
+    if (topic.errorCode !== 'NONE' && requestedNames.length === 0) continue;
     const start = topicName === cursor?.topicName ? cursor.partitionIndex : 0;
-    const partitions = topic.partitions.slice(start, start + left);
+    const partitions = topic.partitions.slice(start, start + remaining);
     topics.push({ ...topic, partitions });
-    left -= partitions.length;
+    remaining -= partitions.length;
     const partitionIndex = start + partitions.length;
     if (partitionIndex < topic.partitions.length) return { topics, nextCursor: { topicName, partitionIndex } };
   }
@@ -71,16 +71,18 @@ function* describe(
   names: readonly string[],
 ): Iterable<DescribeTopicPartitionsResponseTopic> {
   const offline = offlineReplicas(view);
-  const unlisted = withoutListener(view, connection);
+  const idsWithoutListener = brokersWithoutListener(view, connection);
   const unannounced = view.controller.topics.unannounced(view);
   // Requests from a ZooKeeper controller do not tell brokers about eligible leader replicas.
-  const hearsOfElr = !view.controller.sendsRequests;
+  const knowsElr = !view.controller.sendsRequests;
   for (const name of names) {
     const topic = view.topic(name);
-    const hidden = topic && unannounced.get(topic.topicId);
+    const hiddenPartitions = topic && unannounced.get(topic.topicId);
     const partitions = !topic || topic.deleting ? [] : partitionsKnownTo(view, connection.nodeId, topic);
-    const known = hidden ? partitions.filter(({ partition }) => !hidden.has(partition)) : partitions;
-    if (!topic || known.length === 0)
+    const knownPartitions = hiddenPartitions
+      ? partitions.filter(({ partition }) => !hiddenPartitions.has(partition))
+      : partitions;
+    if (!topic || knownPartitions.length === 0)
       yield { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION', name, topicId: zeroUuid, partitions: [] };
     else {
       yield {
@@ -88,15 +90,15 @@ function* describe(
         name,
         topicId: topic.topicId,
         isInternal: isInternalTopic(name),
-        partitions: known.map(({ partition, leader, leaderEpoch, replicas, isr, elr, lastKnownElr }) => ({
+        partitions: knownPartitions.map(({ partition, leader, leaderEpoch, replicas, isr, elr, lastKnownElr }) => ({
           errorCode: 'NONE',
           partitionIndex: partition,
-          leaderId: unlisted.includes(leader) ? noLeader : leader,
+          leaderId: idsWithoutListener.includes(leader) ? noLeader : leader,
           leaderEpoch,
           replicaNodes: replicas,
           isrNodes: isr,
-          eligibleLeaderReplicas: hearsOfElr ? elr : null,
-          lastKnownElr: hearsOfElr ? lastKnownElr : null,
+          eligibleLeaderReplicas: knowsElr ? elr : null,
+          lastKnownElr: knowsElr ? lastKnownElr : null,
           offlineReplicas: offline(replicas),
         })),
       };

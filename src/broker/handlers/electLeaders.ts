@@ -1,5 +1,5 @@
 import { controllerProfile } from '../../model/controllerProfile';
-import { findKeptPartition } from '../../model/findPartition';
+import { findUndeletedPartition } from '../../model/findPartition';
 import type { Turn } from '../../model/turn';
 import { type Failure, failure, noError } from '../../protocol/errors';
 import type { ElectionType } from '../../protocol/fields';
@@ -8,7 +8,7 @@ import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import type { Handler } from '../handler';
 
-type Elected = Failure & TopicPartition;
+type ElectionResult = Failure & TopicPartition;
 
 /** ElectLeaders. A request for all partitions gets no results for those that need no election. */
 export const electLeadersHandler: Handler<'ElectLeaders'> = {
@@ -26,7 +26,7 @@ export const electLeadersHandler: Handler<'ElectLeaders'> = {
         },
   answer: (turn, request) => ({
     errorCode: 'NONE',
-    replicaElectionResults: perTopic(elected(turn, request), ({ partition, errorCode, errorMessage }) => ({
+    replicaElectionResults: perTopic(runElections(turn, request), ({ partition, errorCode, errorMessage }) => ({
       partitionId: partition,
       errorCode,
       errorMessage,
@@ -34,7 +34,7 @@ export const electLeadersHandler: Handler<'ElectLeaders'> = {
   }),
 };
 
-function elected(turn: Turn, { electionType, topicPartitions }: ElectLeadersRequest): readonly Elected[] {
+function runElections(turn: Turn, { electionType, topicPartitions }: ElectLeadersRequest): readonly ElectionResult[] {
   if (topicPartitions === null) {
     return candidates(turn, electionType)
       .map(({ topic, partition }) => elect(turn, electionType, topic, partition))
@@ -45,13 +45,14 @@ function elected(turn: Turn, { electionType, topicPartitions }: ElectLeadersRequ
   );
 }
 
-function elect(turn: Turn, type: ElectionType, name: string, number: number): Elected {
-  const partition = findKeptPartition(turn, { topic: name, partition: number });
-  const missing = () => controllerProfile(turn).words.noSuchPartition(name, number, turn.topic(name) !== undefined);
+function elect(turn: Turn, type: ElectionType, name: string, partitionIndex: number): ElectionResult {
+  const partition = findUndeletedPartition(turn, { topic: name, partition: partitionIndex });
+  const missingMessage = () =>
+    controllerProfile(turn).words.noSuchPartition(name, partitionIndex, turn.topic(name) !== undefined);
   const error = partition
     ? turn.controller.partitions.elect(turn, partition, type)
-    : failure('UNKNOWN_TOPIC_OR_PARTITION', missing());
-  return { topic: name, partition: number, ...(error ?? noError) };
+    : failure('UNKNOWN_TOPIC_OR_PARTITION', missingMessage());
+  return { topic: name, partition: partitionIndex, ...(error ?? noError) };
 }
 
 /** Partitions that may need an election: those without a leader, or not led by the preferred replica. */

@@ -10,13 +10,13 @@ import type { FetchPartition, FetchRequest, FetchResponse, PartitionData } from 
 import { batchSize, encodeBatchHeader } from '../../protocol/recordBatch';
 import { closestReplica } from '../closestReplica';
 import { type Call, type Handler, Held } from '../handler';
-import { heldPartition, ledPartition } from '../ledPartition';
+import { partitionIfLeader, partitionIfReplica } from '../localPartition';
 
 /** From this version on a consumer sends its rack, and followers answer consumers (KIP-392). */
-const firstWithRack = 11;
+const firstVersionWithRack = 11;
 
 /** The broker that reads, and the fields of the request that are not about one partition. */
-interface Reader {
+interface FetchContext {
   readonly nodeId: number;
   readonly clientId: string;
   readonly request: FetchRequest;
@@ -24,7 +24,7 @@ interface Reader {
 }
 
 /** The log for a consumer's offset, or the follower from which the consumer should read instead. */
-interface Found {
+interface ReadSource {
   readonly partition: Partition;
   readonly log: ReplicaLog;
   readonly preferred: number | undefined;
@@ -32,67 +32,67 @@ interface Found {
 
 /**
  * A consumer's Fetch (KafkaApis.handleFetchRequest, DelayedFetch): the batches that its isolation level may read. The
- * broker waits for minBytes, at most maxWaitMs (ms). It reports errors of partitions at once.
+ * broker waits for minBytes, at most maxWaitMs (ms). It reports errors of partitions immediately.
  */
 export const fetchHandler: Handler<'Fetch'> = {
   by: 'broker',
   answer: (view, request, call) => {
-    const reader = readerOf(request, call);
-    const needed = Math.min(request.minBytes, request.maxBytes ?? request.minBytes);
-    const isEnough = (later: ClusterView) => isAvailable(later, reader, needed);
+    const context = contextOf(request, call);
+    const neededBytes = Math.min(request.minBytes, request.maxBytes ?? request.minBytes);
+    const hasEnoughData = (laterView: ClusterView) => isAvailable(laterView, context, neededBytes);
     const finish = (turn: Turn) => {
-      const response = read(turn, reader);
-      tellRedirects(turn, reader, response);
+      const response = read(turn, context);
+      emitRedirects(turn, context, response);
       return response;
     };
     const mayWait = request.maxWaitMs > 0 && request.topics.some(({ partitions }) => partitions.length > 0);
-    if (mayWait && !isEnough(view)) return new Held(isEnough, view.nowMs + request.maxWaitMs, finish);
-    const response = read(view, reader);
+    if (mayWait && !hasEnoughData(view)) return new Held(hasEnoughData, view.nowMs + request.maxWaitMs, finish);
+    const response = read(view, context);
     // Only a turn can write the redirect to the history.
     return redirectsOf(response).length > 0 ? new Held(() => true, view.nowMs, finish) : response;
   },
 };
 
-function readerOf(request: FetchRequest, { connection, header }: Call<'Fetch'>): Reader {
+function contextOf(request: FetchRequest, { connection, header }: Call<'Fetch'>): FetchContext {
   const isReplica = Math.max(request.replicaId ?? -1, request.replicaState?.replicaId ?? -1) >= 0;
-  const mayReadFromFollower = !isReplica && header.apiVersion >= firstWithRack;
+  const mayReadFromFollower = !isReplica && header.apiVersion >= firstVersionWithRack;
   return { nodeId: connection.nodeId, clientId: header.clientId ?? '', request, mayReadFromFollower };
 }
 
-/** Whether this many bytes can be read now, or a partition has an error (DelayedFetch.tryComplete). */
-function isAvailable(view: ClusterView, reader: Reader, neededBytes: number): boolean {
-  const { topics, isolationLevel = 'read_uncommitted' } = reader.request;
+/** Whether `neededBytes` can be read now, or a partition has an error (DelayedFetch.tryComplete). */
+function isAvailable(view: ClusterView, context: FetchContext, neededBytes: number): boolean {
+  const { topics, isolationLevel = 'read_uncommitted' } = context.request;
   let bytes = 0;
   for (const { topic = '', partitions } of topics) {
-    for (const asked of partitions) {
-      const found = find(view, reader, topic, asked);
+    for (const requested of partitions) {
+      const found = findReadSource(view, context, topic, requested);
       if (typeof found === 'string') return true;
       const { partition, log, preferred } = found;
-      if (preferred !== undefined || divergence(log, partition, asked)) return true;
+      if (preferred !== undefined || divergence(log, partition, requested)) return true;
       const end = readableEnd(view, partition, isolationLevel, log);
-      let ofPartition = 0;
-      for (const batch of batchesOf(view, partition, log, asked.fetchOffset, end)) {
-        ofPartition = Math.min(ofPartition + batchSize(batch), asked.partitionMaxBytes);
-        if (bytes + ofPartition >= neededBytes) return true;
-        if (ofPartition === asked.partitionMaxBytes) break;
+      let partitionBytes = 0;
+      for (const batch of batchesOf(view, partition, log, requested.fetchOffset, end)) {
+        partitionBytes = Math.min(partitionBytes + batchSize(batch), requested.partitionMaxBytes);
+        if (bytes + partitionBytes >= neededBytes) return true;
+        if (partitionBytes === requested.partitionMaxBytes) break;
       }
-      bytes += ofPartition;
+      bytes += partitionBytes;
     }
   }
   return bytes >= neededBytes;
 }
 
-function read(view: ClusterView, reader: Reader): FetchResponse {
-  const mostBytes = Number(brokerConfig(view, view.node(reader.nodeId), 'fetch.max.bytes'));
-  let leftBytes = Math.min(reader.request.maxBytes ?? mostBytes, mostBytes);
+function read(view: ClusterView, context: FetchContext): FetchResponse {
+  const brokerMaxBytes = Number(brokerConfig(view, view.node(context.nodeId), 'fetch.max.bytes'));
+  let leftBytes = Math.min(context.request.maxBytes ?? brokerMaxBytes, brokerMaxBytes);
   // The first batch of a response may exceed the limit, so that a consumer can continue after a large batch (KIP-74).
   let mayExceed = true;
   return {
     errorCode: 'NONE',
-    responses: reader.request.topics.map(({ topic = '', partitions }) => ({
+    responses: context.request.topics.map(({ topic = '', partitions }) => ({
       topic,
-      partitions: partitions.map((asked) => {
-        const data = readPartition(view, reader, topic, asked, { leftBytes, mayExceed });
+      partitions: partitions.map((requested) => {
+        const data = readPartition(view, context, topic, requested, { leftBytes, mayExceed });
         const bytes = data.records?.length ?? 0;
         leftBytes -= bytes;
         mayExceed &&= bytes === 0;
@@ -104,52 +104,52 @@ function read(view: ClusterView, reader: Reader): FetchResponse {
 
 function readPartition(
   view: ClusterView,
-  reader: Reader,
+  context: FetchContext,
   topic: string,
-  asked: FetchPartition,
+  requested: FetchPartition,
   { leftBytes, mayExceed }: { readonly leftBytes: number; readonly mayExceed: boolean },
 ): PartitionData {
-  const nothing = {
-    partitionIndex: asked.partition,
+  const emptyData = {
+    partitionIndex: requested.partition,
     highWatermark: -1,
     abortedTransactions: null,
     records: new Uint8Array(),
   };
-  const found = find(view, reader, topic, asked);
+  const found = findReadSource(view, context, topic, requested);
   if (found === 'UNKNOWN_TOPIC_OR_PARTITION')
-    return { ...nothing, errorCode: found, ...view.profile.fetchOfUnknownPartition };
-  if (typeof found === 'string') return { ...nothing, errorCode: found };
+    return { ...emptyData, errorCode: found, ...view.profile.fetchOfUnknownPartition };
+  if (typeof found === 'string') return { ...emptyData, errorCode: found };
   const { partition, log, preferred } = found;
   const bounds = {
     highWatermark: log.highWatermark,
     lastStableOffset: readableEnd(view, partition, 'read_committed', log),
     logStartOffset: log.startOffset,
   };
-  if (preferred !== undefined) return { ...nothing, ...bounds, errorCode: 'NONE', preferredReadReplica: preferred };
-  const divergingEpoch = divergence(log, partition, asked);
-  if (divergingEpoch) return { ...nothing, ...bounds, errorCode: 'NONE', divergingEpoch };
-  const isolation = reader.request.isolationLevel ?? 'read_uncommitted';
+  if (preferred !== undefined) return { ...emptyData, ...bounds, errorCode: 'NONE', preferredReadReplica: preferred };
+  const divergingEpoch = divergence(log, partition, requested);
+  if (divergingEpoch) return { ...emptyData, ...bounds, errorCode: 'NONE', divergingEpoch };
+  const isolation = context.request.isolationLevel ?? 'read_uncommitted';
   const end = readableEnd(view, partition, isolation, log);
-  const limit = Math.min(leftBytes, asked.partitionMaxBytes);
+  const limit = Math.min(leftBytes, requested.partitionMaxBytes);
   const parts: Uint8Array[] = [];
   let bytes = 0;
-  for (const batch of batchesOf(view, partition, log, asked.fetchOffset, end)) {
+  for (const batch of batchesOf(view, partition, log, requested.fetchOffset, end)) {
     if (bytes + batchSize(batch) > limit && !(mayExceed && bytes === 0)) break;
     parts.push(encodeBatchHeader(asRecordBatch(batch), batch.checksum), batch.records);
     bytes += batchSize(batch);
     if (bytes >= limit) break;
   }
   return {
-    partitionIndex: asked.partition,
+    partitionIndex: requested.partition,
     errorCode: 'NONE',
     ...bounds,
     abortedTransactions:
-      isolation === 'read_committed' ? abortedTransactions(view, partition, log, asked.fetchOffset, end) : null,
+      isolation === 'read_committed' ? abortedTransactions(view, partition, log, requested.fetchOffset, end) : null,
     records: Buffer.concat(parts),
   };
 }
 
-/** If the reader's last record differs from the leader's: the end of the common records of its epoch (KIP-595). */
+/** The epoch and offset at which the fetcher's log diverges from this log (KIP-595). Undefined if it does not. */
 function divergence(
   log: ReplicaLog,
   { leaderEpoch }: Partition,
@@ -164,14 +164,14 @@ function divergence(
  * Finds the log that the broker reads, or the error. Between the high watermark and the end of the log there is nothing
  * to read yet, which is not an error (LocalLog.read).
  */
-function find(
+function findReadSource(
   view: ClusterView,
-  { nodeId, request, mayReadFromFollower }: Reader,
+  { nodeId, request, mayReadFromFollower }: FetchContext,
   topic: string,
   { partition: number, fetchOffset, currentLeaderEpoch, lastFetchedEpoch = -1 }: FetchPartition,
-): Found | ErrorCode {
-  const findHere = mayReadFromFollower ? heldPartition : ledPartition;
-  const partition = findHere(view, nodeId, { topic, partition: number }, currentLeaderEpoch);
+): ReadSource | ErrorCode {
+  const findLocalPartition = mayReadFromFollower ? partitionIfReplica : partitionIfLeader;
+  const partition = findLocalPartition(view, nodeId, { topic, partition: number }, currentLeaderEpoch);
   if (typeof partition === 'string') return partition;
   const log = view.replicaLogs(partition).get(nodeId) ?? emptyLog(nodeId);
   const isLeader = partition.leader === nodeId;
@@ -196,9 +196,9 @@ function redirectsOf({ responses }: FetchResponse) {
 }
 
 /** Writes the redirects to the history. Otherwise a learner could not see from which replica a consumer reads. */
-function tellRedirects(turn: Turn, { nodeId, clientId, request }: Reader, response: FetchResponse): void {
+function emitRedirects(turn: Turn, { nodeId, clientId, request }: FetchContext, response: FetchResponse): void {
   for (const { replica, ...name } of redirectsOf(response)) {
-    const partition = ledPartition(turn, nodeId, name);
+    const partition = partitionIfLeader(turn, nodeId, name);
     if (typeof partition === 'string') continue;
     turn.emit({
       type: 'ConsumerRedirectRecord',

@@ -5,7 +5,7 @@ import { offsetsTopic, transactionsTopic } from '../../model/topicNames';
 import type { Turn } from '../../model/turn';
 import type { CoordinatorType } from '../../protocol/fields';
 import type { Coordinator } from '../../protocol/messages/groups';
-import { advertisedTo } from '../advertisedBrokers';
+import { advertisedBrokers } from '../advertisedBrokers';
 import type { BrokerConnection, Handler } from '../handler';
 
 /** FindCoordinator. If the internal topic is missing, the broker creates it, and the client asks again. */
@@ -20,10 +20,10 @@ function find(turn: Turn, connection: BrokerConnection, keyType: CoordinatorType
   const name = keyType === 'group' ? offsetsTopic : transactionsTopic;
   const topic = turn.topic(name);
   if (!topic) createTopicOnDemand(turn, name, connection.nodeId);
-  // The answer comes from metadata alone, so it may name a coordinator that has just crashed.
+  // The answer comes from metadata alone, so it may return a coordinator that has just crashed.
   const partition = topic && turn.partition(topic, coordinatorPartition(key, turn.partitionCount(topic)));
   const leader = partition && turn.node(partition.leader);
-  const [node] = leader ? advertisedTo(turn, connection, [leader]) : [];
+  const [node] = leader ? advertisedBrokers(turn, connection, [leader]) : [];
   return node
     ? { key, nodeId: node.id, host: node.host, port: node.port, errorCode: 'NONE', errorMessage: null }
     : { key, nodeId: noLeader, host: '', port: -1, errorCode: 'COORDINATOR_NOT_AVAILABLE', errorMessage: null };

@@ -1,4 +1,4 @@
-import { hasCoordinatorRuntime, storeError } from '../../coordinators/coordinatorWrites';
+import { errorForFailedWrite, hasCoordinatorRuntime } from '../../coordinators/coordinatorWrites';
 import { classicGroup, subscriptionOf } from '../../coordinators/groupMemory';
 import { deleteGroup, groupsOf, readableGroup, stateOf } from '../../coordinators/groups';
 import type { Group } from '../../coordinators/loadedGroups';
@@ -9,7 +9,7 @@ import type { DescribedGroup } from '../../protocol/messages/groups';
 import type { Handler } from '../handler';
 import { onceAllReplicated } from './onceReplicated';
 
-/** ListGroups: the groups that the asked broker coordinates. */
+/** ListGroups: the groups that this broker coordinates. */
 export const listGroupsHandler: Handler<'ListGroups'> = {
   by: 'broker',
   answer: (view, { statesFilter, typesFilter }, { connection }) => ({
@@ -21,22 +21,22 @@ export const listGroupsHandler: Handler<'ListGroups'> = {
         groupState: stateOf(view, group),
         groupType: group.consumer ? 'consumer' : 'classic',
       }))
-      .filter(({ groupState }) => includes(statesFilter, groupState))
-      .filter(({ groupType }) => includes(typesFilter, groupType)),
+      .filter(({ groupState }) => matchesFilter(statesFilter, groupState))
+      .filter(({ groupType }) => matchesFilter(typesFilter, groupType)),
   }),
 };
 
-/** The members' type in a classic group: "consumer", "connect", ...; '' if no member has joined. */
+/** The protocol type of a classic group: "consumer", "connect", ...; '' if no member has joined. */
 function protocolTypeOf(view: ClusterView, { id, metadata }: Pick<Group, 'id' | 'metadata'>): string {
   return classicGroup(view, id)?.protocolType ?? metadata?.protocolType ?? '';
 }
 
-function includes(filter: readonly string[], name: string): boolean {
+function matchesFilter(filter: readonly string[], name: string): boolean {
   return filter.length === 0 || filter.some((each) => each.toLowerCase() === name.toLowerCase());
 }
 
 /** From this version on a missing group is an error. Before, it was described as Dead (KIP-1043). */
-const firstWithNotFound = 6;
+const firstVersionWithNotFound = 6;
 
 /** DescribeGroups: groups of the classic protocol, with their members. */
 export const describeGroupsHandler: Handler<'DescribeGroups'> = {
@@ -48,17 +48,20 @@ export const describeGroupsHandler: Handler<'DescribeGroups'> = {
 
 function describe(view: ClusterView, groupId: string, nodeId: number, apiVersion: number): DescribedGroup {
   const problem = coordinatorProblem(view, groupId, nodeId, true);
-  const none = { groupId, protocolType: '', protocolData: '', members: [] };
-  if (problem !== 'NONE') return { ...none, groupState: '', ...failure(problem) };
-  const dead = { ...none, groupState: 'Dead' };
+  const emptyGroup = { groupId, protocolType: '', protocolData: '', members: [] };
+  if (problem !== 'NONE') return { ...emptyGroup, groupState: '', ...failure(problem) };
+  const deadGroup = { ...emptyGroup, groupState: 'Dead' };
   const group = readableGroup(view, groupId);
   if (group?.consumer) {
-    const why = `Group ${groupId} is not a classic group.`;
-    return { ...dead, ...(apiVersion < firstWithNotFound ? noError : notFound(why)) };
+    const message = `Group ${groupId} is not a classic group.`;
+    return { ...deadGroup, ...(apiVersion < firstVersionWithNotFound ? noError : notFound(message)) };
   }
   const state = classicGroup(view, groupId);
   if (!group && !state)
-    return { ...dead, ...(apiVersion < firstWithNotFound ? noError : notFound(`Group ${groupId} not found.`)) };
+    return {
+      ...deadGroup,
+      ...(apiVersion < firstVersionWithNotFound ? noError : notFound(`Group ${groupId} not found.`)),
+    };
   // Only a stable group reports its assignor and assignments (GroupMetadata.summary).
   const isStable = state?.phase === 'Stable';
   const assignments = new Map(group?.metadata?.members.map((member) => [member.memberId, member.assignment]));
@@ -80,7 +83,7 @@ function describe(view: ClusterView, groupId: string, nodeId: number, apiVersion
   };
 }
 
-const notFound = (why: string) => failure('GROUP_ID_NOT_FOUND', why);
+const notFound = (message: string) => failure('GROUP_ID_NOT_FOUND', message);
 
 /** DeleteGroups, with a result for each group. */
 export const deleteGroupsHandler: Handler<'DeleteGroups'> = {
@@ -88,14 +91,14 @@ export const deleteGroupsHandler: Handler<'DeleteGroups'> = {
   answer: (turn, { groupsNames }, { connection }) => {
     const results = [...new Set(groupsNames)].map((groupId) => {
       const problem = coordinatorProblem(turn, groupId, connection.nodeId, true);
-      const errorCode = problem === 'NONE' ? storeError(turn, deleteGroup(turn, groupId).errorCode) : problem;
+      const errorCode = problem === 'NONE' ? errorForFailedWrite(turn, deleteGroup(turn, groupId).errorCode) : problem;
       return { groupId, errorCode };
     });
     const deleted = results.flatMap(({ groupId, errorCode }) => (errorCode === 'NONE' ? groupId : []));
     return onceAllReplicated(turn, hasCoordinatorRuntime(turn) ? deleted : [], (errorOf, view) => ({
       results: results.map(({ groupId, errorCode }) => ({
         groupId,
-        errorCode: errorCode === 'NONE' ? storeError(view, errorOf(groupId)) : errorCode,
+        errorCode: errorCode === 'NONE' ? errorForFailedWrite(view, errorOf(groupId)) : errorCode,
       })),
     }));
   },

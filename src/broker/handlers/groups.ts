@@ -1,16 +1,16 @@
-import { noteMustJoin } from '../../coordinators/consumerGroupSessions';
+import { startRejoinTimeout } from '../../coordinators/consumerGroupSessions';
 import { classicMemberProblem, joinAsClassic, supportsClassic, syncAsClassic } from '../../coordinators/consumerGroups';
-import { hasCoordinatorRuntime, storeError } from '../../coordinators/coordinatorWrites';
+import { errorForFailedWrite, hasCoordinatorRuntime } from '../../coordinators/coordinatorWrites';
 import { classicGroup, subscriptionOf } from '../../coordinators/groupMemory';
-import { findGroup, noteNewGroup } from '../../coordinators/groups';
-import { heartbeatAnswer, isHeartbeatNews, noteHeartbeat } from '../../coordinators/heartbeat';
+import { findGroup, writeGroupIfNew } from '../../coordinators/groups';
+import { heartbeatAnswer, renewSession, shouldStoreHeartbeat } from '../../coordinators/heartbeat';
 import { coordinatorConfig } from '../../coordinators/internalTopics';
-import { type Join, joinGroup } from '../../coordinators/joinGroup';
+import { type JoinInput, joinGroup } from '../../coordinators/joinGroup';
 import type { AcceptedJoin, Joiner } from '../../coordinators/joining';
 import { leaveGroup } from '../../coordinators/leaveGroup';
-import { makeRoomForClassic } from '../../coordinators/protocolChange';
+import { deleteEmptyConsumerGroup } from '../../coordinators/protocolChange';
 import { coordinatorProblem, memberProblem } from '../../coordinators/requestChecks';
-import { isSyncOver, presentAnswer, type SyncAnswer, syncGroup } from '../../coordinators/syncGroup';
+import { currentSyncAnswer, isSyncOver, type SyncAnswer, syncGroup } from '../../coordinators/syncGroup';
 import { javaUuidText, randomUuid } from '../../jvm/uuid';
 import type { GroupMetadata, JoiningMember } from '../../model/groups';
 import type { ClusterView, Turn } from '../../model/turn';
@@ -33,17 +33,17 @@ export const joinGroupHandler: Handler<'JoinGroup'> = {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const problem = coordinatorProblem(turn, groupId, call.connection.nodeId);
     if (problem !== 'NONE') return refuseJoin(problem, memberId);
-    const bound = (name: string) => Number(coordinatorConfig(turn, groupId, name));
+    const limitMs = (name: string) => Number(coordinatorConfig(turn, groupId, name));
     if (
-      sessionTimeoutMs < bound('group.min.session.timeout.ms') ||
-      sessionTimeoutMs > bound('group.max.session.timeout.ms')
+      sessionTimeoutMs < limitMs('group.min.session.timeout.ms') ||
+      sessionTimeoutMs > limitMs('group.max.session.timeout.ms')
     )
       return refuseJoin('INVALID_SESSION_TIMEOUT', memberId);
-    const made = makeRoomForClassic(turn, groupId);
-    if (made.errorCode !== 'NONE') return refuseJoin(storeError(turn, made.errorCode), memberId);
+    const conversion = deleteEmptyConsumerGroup(turn, groupId);
+    if (conversion.errorCode !== 'NONE') return refuseJoin(errorForFailedWrite(turn, conversion.errorCode), memberId);
     const join = joinOf(turn, request, call);
-    if (findGroup(turn, groupId)?.consumer) return joinOther(turn, groupId, join);
-    if (memberId === '') noteNewGroup(turn, groupId);
+    if (findGroup(turn, groupId)?.consumer) return joinConsumerGroup(turn, groupId, join);
+    if (memberId === '') writeGroupIfNew(turn, groupId);
     const joined = joinGroup(turn, groupId, join);
     return 'errorCode' in joined
       ? refuseJoin(joined.errorCode, joined.memberId)
@@ -51,7 +51,7 @@ export const joinGroupHandler: Handler<'JoinGroup'> = {
   },
 };
 
-function joinOf(turn: Turn, request: JoinGroupRequest, { connection, header }: Call<'JoinGroup'>): Join {
+function joinOf(turn: Turn, request: JoinGroupRequest, { connection, header }: Call<'JoinGroup'>): JoinInput {
   const { memberId, groupInstanceId = null, sessionTimeoutMs, rebalanceTimeoutMs = -1, protocols } = request;
   const joiner: Joiner = {
     memberId,
@@ -81,12 +81,13 @@ function answerJoin(
   joined: AcceptedJoin,
 ): Outcome<'JoinGroup'> {
   const { memberId, generation } = joined;
-  const present = (view: ClusterView): JoinGroupResponse => {
+  const currentResponse = (view: ClusterView): JoinGroupResponse => {
     const state = classicGroup(view, groupId);
     const problem = coordinatorProblem(view, groupId, connection.nodeId);
     if (problem !== 'NONE') return refuseJoin(problem, memberId);
-    const known = state ? memberProblem(view, state, memberId, groupInstanceId) : 'UNKNOWN_MEMBER_ID';
-    if (!state || known !== 'NONE') return refuseJoin(known, known === 'FENCED_INSTANCE_ID' ? memberId : '');
+    const memberError = state ? memberProblem(view, state, memberId, groupInstanceId) : 'UNKNOWN_MEMBER_ID';
+    if (!state || memberError !== 'NONE')
+      return refuseJoin(memberError, memberError === 'FENCED_INSTANCE_ID' ? memberId : '');
     // The group was loaded again, so its rebalance is lost.
     if (state.generation < generation) return refuseJoin('NOT_COORDINATOR', memberId);
     const isLeader = state.leader === memberId;
@@ -102,12 +103,12 @@ function answerJoin(
       skipAssignment,
       memberId,
       members:
-        isLeader && (!isReplaced || skipAssignment) ? state.members.map((each) => toldToLeader(each, state)) : [],
+        isLeader && (!isReplaced || skipAssignment) ? state.members.map((each) => memberForLeader(each, state)) : [],
     };
   };
   if (joined.replacedLeader !== undefined)
     return onceReplicated(turn, groupId, (errorCode, view) =>
-      errorCode === 'NONE' ? present(view) : refuseJoin(storeError(view, errorCode), ''),
+      errorCode === 'NONE' ? currentResponse(view) : refuseJoin(errorForFailedWrite(view, errorCode), ''),
     );
   const isReady = (view: ClusterView) => {
     const state = classicGroup(view, groupId);
@@ -117,19 +118,19 @@ function answerJoin(
   };
   const answer = (view: ClusterView): Outcome<'JoinGroup'> =>
     isReady(view)
-      ? present(view)
+      ? currentResponse(view)
       : new Held(isReady, classicGroup(view, groupId)?.untilMs ?? view.nowMs, answer, 'clients');
   return answer(turn);
 }
 
-const toldToLeader = (member: JoiningMember, { protocol }: GroupMetadata) => ({
+const memberForLeader = (member: JoiningMember, { protocol }: GroupMetadata) => ({
   memberId: member.memberId,
   groupInstanceId: member.groupInstanceId,
   metadata: subscriptionOf(member, protocol),
 });
 
 /** A member of the classic protocol joins a group of the consumer protocol. The answer waits for no other member. */
-function joinOther(turn: Turn, groupId: string, join: Join): Outcome<'JoinGroup'> {
+function joinConsumerGroup(turn: Turn, groupId: string, join: JoinInput): Outcome<'JoinGroup'> {
   const { joiner, requiresMemberId, protocolType } = join;
   const newMemberId = joiner.memberId || randomUuid(() => turn.chance.bytes(16), true);
   if (!supportsClassic(turn, groupId, protocolType, joiner)) return refuseJoin('INCONSISTENT_GROUP_PROTOCOL', '');
@@ -147,7 +148,7 @@ function joinOther(turn: Turn, groupId: string, join: Join): Outcome<'JoinGroup'
           memberId: newMemberId,
           members: [],
         }
-      : refuseJoin(storeError(view, errorCode), newMemberId),
+      : refuseJoin(errorForFailedWrite(view, errorCode), newMemberId),
   );
 }
 
@@ -170,19 +171,22 @@ export const syncGroupHandler: Handler<'SyncGroup'> = {
       return onceReplicated(turn, groupId, (errorCode, view) =>
         errorCode === 'NONE'
           ? { errorCode, protocolType, protocolName, assignment: synced.assignment }
-          : refuseSync(storeError(view, errorCode)),
+          : refuseSync(errorForFailedWrite(view, errorCode)),
       );
     }
-    const answer = (later: Turn, synced: SyncAnswer | 'waiting'): Outcome<'SyncGroup'> => {
+    const answer = (laterTurn: Turn, synced: SyncAnswer | 'waiting'): Outcome<'SyncGroup'> => {
       if (synced !== 'waiting') return synced.errorCode === 'NONE' ? synced : refuseSync(synced.errorCode);
-      const state = classicGroup(later, groupId);
-      const untilMs = state?.written?.untilMs ?? state?.untilMs ?? later.nowMs;
-      const finish = (last: Turn) => {
-        const moved = coordinatorProblem(last, groupId, connection.nodeId);
-        return moved === 'NONE' ? answer(last, presentAnswer(last, request)) : refuseSync(moved);
+      const state = classicGroup(laterTurn, groupId);
+      const untilMs = state?.written?.untilMs ?? state?.untilMs ?? laterTurn.nowMs;
+      const finish = (finalTurn: Turn) => {
+        const coordinatorError = coordinatorProblem(finalTurn, groupId, connection.nodeId);
+        return coordinatorError === 'NONE'
+          ? answer(finalTurn, currentSyncAnswer(finalTurn, request))
+          : refuseSync(coordinatorError);
       };
-      const hasMoved = (view: ClusterView) => coordinatorProblem(view, groupId, connection.nodeId) !== 'NONE';
-      return new Held((view) => isSyncOver(view, request) || hasMoved(view), untilMs, finish, 'clients');
+      const hasCoordinatorMoved = (view: ClusterView) =>
+        coordinatorProblem(view, groupId, connection.nodeId) !== 'NONE';
+      return new Held((view) => isSyncOver(view, request) || hasCoordinatorMoved(view), untilMs, finish, 'clients');
     };
     return answer(turn, syncGroup(turn, request));
   },
@@ -192,7 +196,7 @@ function refuseSync(errorCode: ErrorCode): SyncGroupResponse {
   return { errorCode, assignment: new Uint8Array() };
 }
 
-/** Heartbeat: stored only from time to time, which is enough to end a silent member's session. */
+/** Heartbeat. Only some heartbeats are stored. They are enough to detect when a member's session expires. */
 export const heartbeatHandler: Handler<'Heartbeat'> = {
   by: 'broker',
   answer: (view, request, { connection }) => {
@@ -201,15 +205,15 @@ export const heartbeatHandler: Handler<'Heartbeat'> = {
     if (problem !== 'NONE') return { errorCode: problem };
     const isConsumerGroup = findGroup(view, groupId)?.consumer !== undefined;
     const errorCode = isConsumerGroup ? classicMemberProblem(view, request).errorCode : heartbeatAnswer(view, request);
-    const isHeard = errorCode === 'NONE' || errorCode === 'REBALANCE_IN_PROGRESS';
+    const isAccepted = errorCode === 'NONE' || errorCode === 'REBALANCE_IN_PROGRESS';
     const mustJoin = isConsumerGroup && errorCode === 'REBALANCE_IN_PROGRESS';
-    if (!isHeard || !(mustJoin || isHeartbeatNews(view, groupId, memberId))) return { errorCode };
-    const note = (turn: Turn) => {
-      if (mustJoin) noteMustJoin(turn, groupId, memberId);
-      else noteHeartbeat(turn, groupId, memberId);
+    if (!isAccepted || !(mustJoin || shouldStoreHeartbeat(view, groupId, memberId))) return { errorCode };
+    const storeHeartbeat = (turn: Turn) => {
+      if (mustJoin) startRejoinTimeout(turn, groupId, memberId);
+      else renewSession(turn, groupId, memberId);
       return { errorCode };
     };
-    return new Held(() => true, view.nowMs, note);
+    return new Held(() => true, view.nowMs, storeHeartbeat);
   },
 };
 
@@ -227,7 +231,9 @@ export const leaveGroupHandler: Handler<'LeaveGroup'> = {
     }));
     if (!hasCoordinatorRuntime(turn)) return { errorCode: 'NONE', members: answers };
     return onceReplicated(turn, groupId, (errorCode, view) =>
-      errorCode === 'NONE' ? { errorCode, members: answers } : { errorCode: storeError(view, errorCode), members: [] },
+      errorCode === 'NONE'
+        ? { errorCode, members: answers }
+        : { errorCode: errorForFailedWrite(view, errorCode), members: [] },
     );
   },
 };

@@ -1,10 +1,13 @@
-import { takeProducerId } from '../../coordinators/producerIds';
+import { allocateProducerId } from '../../coordinators/producerIds';
 import { initProducer } from '../../coordinators/producerRequests';
 import type { InitProducerIdRequest } from '../../protocol/messages/transactions';
 import type { Handler } from '../handler';
-import { asClientsKnowIt, respondTo } from '../transactionAnswers';
+import { errorForVersion, respondTo } from '../transactionAnswers';
 
-/** InitProducerId: any broker gives out ids. For a transactional id, its coordinator fences the previous producer. */
+/**
+ * InitProducerId: any broker can assign producer ids. For a transactional id, its coordinator fences the previous
+ * producer.
+ */
 export const initProducerIdHandler: Handler<'InitProducerId'> = {
   by: 'leader',
   answer: (turn, request, { connection, header }) => {
@@ -12,7 +15,7 @@ export const initProducerIdHandler: Handler<'InitProducerId'> = {
     if (expected === 'invalid') return { errorCode: 'INVALID_REQUEST', producerEpoch: -1 };
     const { transactionalId, transactionTimeoutMs: timeoutMs, enable2Pc, keepPreparedTxn } = request;
     if (transactionalId === null) {
-      const producerId = takeProducerId(turn, connection.nodeId);
+      const producerId = allocateProducerId(turn, connection.nodeId);
       return producerId === undefined
         ? { errorCode: 'COORDINATOR_LOAD_IN_PROGRESS', producerEpoch: -1 }
         : { errorCode: 'NONE', producerId, producerEpoch: 0 };
@@ -20,14 +23,14 @@ export const initProducerIdHandler: Handler<'InitProducerId'> = {
     const start = { transactionalId, timeoutMs, expected, enable2Pc, keepPreparedTxn };
     return respondTo(initProducer(turn, connection.nodeId, start), (outcome) =>
       'errorCode' in outcome
-        ? { errorCode: asClientsKnowIt(outcome.errorCode, header.apiVersion, 4), producerEpoch: -1 }
+        ? { errorCode: errorForVersion(outcome.errorCode, header.apiVersion, 4), producerEpoch: -1 }
         : { errorCode: 'NONE', ...outcome },
     );
   },
 };
 
 /**
- * The producer's present identity. It needs both an id and an epoch, or neither
+ * The producer's current identity. It needs both an id and an epoch, or neither
  * (KafkaApis.handleInitProducerIdRequest).
  */
 function expectedProducer({ producerId = -1, producerEpoch = -1 }: InitProducerIdRequest) {

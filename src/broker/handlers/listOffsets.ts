@@ -9,12 +9,12 @@ import type { ListOffsetsPartition, ListOffsetsPartitionResponse } from '../../p
 import { CorruptBatchError } from '../../protocol/recordBatch';
 import { decodeRecords, type LogRecord } from '../../protocol/records';
 import type { Handler } from '../handler';
-import { heldPartition, ledPartition } from '../ledPartition';
+import { partitionIfLeader, partitionIfReplica } from '../localPartition';
 
 /** ListOffsetsRequest.DEBUGGING_REPLICA_ID. With this replica id a follower answers too, from its own log. */
 const debuggingReplica = -2;
 
-const nowhere = { offset: -1, timestamp: -1, leaderEpoch: -1 };
+const noOffset = { offset: -1, timestamp: -1, leaderEpoch: -1 };
 
 /** ListOffsets: the offset for a timestamp or position in each partition. */
 export const listOffsetsHandler: Handler<'ListOffsets'> = {
@@ -22,8 +22,8 @@ export const listOffsetsHandler: Handler<'ListOffsets'> = {
   answer: (view, { replicaId, topics, isolationLevel }, { connection, header }) => ({
     topics: topics.map(({ name, partitions }) => ({
       name,
-      partitions: partitions.map((asked) => {
-        const found = list(view, connection.nodeId, name, asked, replicaId, isolationLevel);
+      partitions: partitions.map((requested) => {
+        const found = listOffset(view, connection.nodeId, name, requested, replicaId, isolationLevel);
         return found.errorCode === 'OFFSET_NOT_AVAILABLE' && header.apiVersion < firstWithOffsetNotAvailable
           ? { ...found, errorCode: 'LEADER_NOT_AVAILABLE' }
           : found;
@@ -35,7 +35,7 @@ export const listOffsetsHandler: Handler<'ListOffsets'> = {
 /** From this version on, clients know the error OFFSET_NOT_AVAILABLE. */
 const firstWithOffsetNotAvailable = 5;
 
-function list(
+function listOffset(
   view: ClusterView,
   nodeId: number,
   name: string,
@@ -43,12 +43,12 @@ function list(
   replicaId: number,
   isolation: IsolationLevel,
 ): ListOffsetsPartitionResponse {
-  const findHere = replicaId === debuggingReplica ? heldPartition : ledPartition;
-  const partition = findHere(view, nodeId, { topic: name, partition: partitionIndex }, currentLeaderEpoch);
+  const findLocalPartition = replicaId === debuggingReplica ? partitionIfReplica : partitionIfLeader;
+  const partition = findLocalPartition(view, nodeId, { topic: name, partition: partitionIndex }, currentLeaderEpoch);
   if (typeof partition === 'string') return { partitionIndex, errorCode: partition };
   try {
     const log = view.replicaLogs(partition).get(nodeId) ?? emptyLog(nodeId);
-    const found = find(view, partition, log, timestamp, replicaId === -1 ? isolation : undefined);
+    const found = findOffset(view, partition, log, timestamp, replicaId === -1 ? isolation : undefined);
     return found
       ? { partitionIndex, errorCode: 'NONE', ...found }
       : { partitionIndex, errorCode: 'OFFSET_NOT_AVAILABLE' };
@@ -66,11 +66,18 @@ function list(
  * epoch.
  * @param isolation undefined for a replica, which reads the whole log
  */
-function find(view: ClusterView, partition: Partition, log: ReplicaLog, at: number, isolation?: IsolationLevel) {
+function findOffset(
+  view: ClusterView,
+  partition: Partition,
+  log: ReplicaLog,
+  targetTimestamp: number,
+  isolation?: IsolationLevel,
+) {
   const end = isolation ? readableEnd(view, partition, isolation, log) : log.endOffset;
   const isLagging = isolation && startOfLeaderEpoch(log, partition.leaderEpoch) > log.highWatermark;
-  // Before KIP-734 the other negative numbers were times.
-  const position = at < offsetTimestamps.earliest && !hasApiVersion(view, 'ListOffsets', 7) ? 0 : at;
+  // Before KIP-734 brokers treated the other negative numbers as timestamps.
+  const position =
+    targetTimestamp < offsetTimestamps.earliest && !hasApiVersion(view, 'ListOffsets', 7) ? 0 : targetTimestamp;
   switch (position) {
     case offsetTimestamps.earliest:
     case offsetTimestamps['earliest-local']:
@@ -80,20 +87,28 @@ function find(view: ClusterView, partition: Partition, log: ReplicaLog, at: numb
     // Without tiered storage there is no remote log.
     case offsetTimestamps['latest-tiered']:
     case offsetTimestamps['earliest-pending-upload']:
-      return nowhere;
+      return noOffset;
   }
   const found = recordAt(view, partition, log, position);
-  if (!found || found.offset >= end) return isLagging ? undefined : nowhere;
+  if (!found || found.offset >= end) return isLagging ? undefined : noOffset;
   return { offset: found.offset, timestamp: found.timestampMs, leaderEpoch: epochAt(log, found.offset) ?? -1 };
 }
 
-/** The first record from a time on, or the newest. Markers and aborted records count (searchForTimestamp). */
-function recordAt(view: ClusterView, partition: Partition, log: ReplicaLog, at: number): LogRecord | undefined {
+/**
+ * The first record at or after a timestamp, or the record with the largest timestamp. Markers and aborted records are
+ * included (searchForTimestamp).
+ */
+function recordAt(
+  view: ClusterView,
+  partition: Partition,
+  log: ReplicaLog,
+  targetTimestamp: number,
+): LogRecord | undefined {
   let found: LogRecord | undefined;
   for (const batch of batchesOf(view, partition, log))
-    for (const record of batch.maxTimestampMs < at ? [] : decodeRecords(batch)) {
-      if (record.offset < log.startOffset || record.timestampMs < at) continue;
-      if (at !== offsetTimestamps['max-timestamp']) return record;
+    for (const record of batch.maxTimestampMs < targetTimestamp ? [] : decodeRecords(batch)) {
+      if (record.offset < log.startOffset || record.timestampMs < targetTimestamp) continue;
+      if (targetTimestamp !== offsetTimestamps['max-timestamp']) return record;
       if (!found || record.timestampMs > found.timestampMs) found = record;
     }
   return found;

@@ -1,22 +1,22 @@
 import { perTopic } from '../../protocol/perTopic';
 import type { Handler } from '../handler';
 
-/** ListPartitionReassignments: all current reassignments, or those of the named topics. */
+/** ListPartitionReassignments: all current reassignments, or those of the requested topics. */
 export const listPartitionReassignmentsHandler: Handler<'ListPartitionReassignments'> = {
   by: 'last-controller',
   changesMetadata: false,
   fail: (_view, _request, failed) => ({ ...failed, topics: [] }),
   answer: (view, { topics = null }) => {
-    const named =
+    const requestedKeys =
       topics &&
       new Set(topics.flatMap(({ name, partitionIndexes }) => partitionIndexes.map((index) => `${name}-${index}`)));
-    const underWay = [...view.reassigningPartitions()]
+    const reassignments = [...view.reassigningPartitions()]
       .flat()
-      .filter(({ topic, partition }) => !named || named.has(`${topic}-${partition}`));
+      .filter(({ topic, partition }) => !requestedKeys || requestedKeys.has(`${topic}-${partition}`));
     return {
       errorCode: 'NONE',
       errorMessage: null,
-      topics: perTopic(underWay, ({ partition, replicas, addingReplicas, removingReplicas }) => ({
+      topics: perTopic(reassignments, ({ partition, replicas, addingReplicas, removingReplicas }) => ({
         partitionIndex: partition,
         replicas: replicas.join(),
         addingReplicas: addingReplicas.join(),

@@ -1,4 +1,4 @@
-import { keepReplicas, moveReplica } from '../../cluster/replicaDirs';
+import { cancelCopies, moveReplica } from '../../cluster/replicaDirs';
 import { copiesOn, copyReplicas, nextCopyMs, stateOfCopy } from '../../log/dirMoves';
 import { bytesOfLog } from '../../log/segments';
 import type { ClusterNode, Partition } from '../../model/cluster';
@@ -19,27 +19,28 @@ export const describeLogDirsHandler: Handler<'DescribeLogDirs'> = {
   by: 'broker',
   answer: (view, { topics }, { connection }) => {
     const broker = view.node(connection.nodeId)!;
-    const wanted = topics && new Map(topics.map(({ topic, partitions }) => [topic, new Set(partitions)]));
-    const isWanted = ({ topic, partition }: TopicPartition) => !wanted || wanted.get(topic)?.has(partition) === true;
-    // Live brokers delete a topic's replicas at once, even if the deletion still waits for other brokers.
+    const requestedByTopic = topics && new Map(topics.map(({ topic, partitions }) => [topic, new Set(partitions)]));
+    const isRequested = ({ topic, partition }: TopicPartition) =>
+      !requestedByTopic || requestedByTopic.get(topic)?.has(partition) === true;
+    // Live brokers delete a topic's replicas immediately, even if the deletion still waits for other brokers.
     const deleting = new Set(view.deletingTopics().map(({ name }) => name));
-    const isKept = ({ topic }: TopicPartition) => !deleting.has(topic);
-    const partitions = [...view.partitionsOnBroker(broker.id)].flat().filter(isWanted).filter(isKept);
-    const copies = copiesOn(view, broker.id).filter(isWanted);
+    const isNotDeleting = ({ topic }: TopicPartition) => !deleting.has(topic);
+    const partitions = [...view.partitionsOnBroker(broker.id)].flat().filter(isRequested).filter(isNotDeleting);
+    const copies = copiesOn(view, broker.id).filter(isRequested);
     const dirs = logDirsOf(broker);
-    const failed = view.failedDirs(broker.id);
+    const failedDirs = view.failedDirs(broker.id);
     const isIn = (dir: string) => (partition: Partition) =>
       dirs.length === 1 || view.replicaDir(partition, broker.id) === dir;
     return {
       errorCode: 'NONE',
       results: dirs.map((logDir) => {
-        if (failed.has(logDir)) return { errorCode: 'KAFKA_STORAGE_ERROR', logDir, topics: [] };
+        if (failedDirs.has(logDir)) return { errorCode: 'KAFKA_STORAGE_ERROR', logDir, topics: [] };
         const replicas = [
           ...partitions.filter(isIn(logDir)).map((partition) => replica(view, broker, partition)),
           ...copies.filter(({ dir }) => dir === logDir).map((copy) => futureReplica(view, copy)),
         ];
-        const topics = perTopic(replicas, ({ topic: _, ...told }) => told);
-        return { errorCode: 'NONE', logDir, topics: topics.map(([name, held]) => ({ name, partitions: held })) };
+        const topics = perTopic(replicas, ({ topic: _, ...fields }) => fields);
+        return { errorCode: 'NONE', logDir, topics: topics.map(([name, entries]) => ({ name, partitions: entries })) };
       }),
     };
   },
@@ -84,19 +85,19 @@ export const alterReplicaLogDirsHandler: Handler<'AlterReplicaLogDirs'> = {
 
 function alterDir(turn: Turn, broker: ClusterNode, partition: Partition | undefined, dir: string): ErrorCode {
   const dirs = logDirsOf(broker);
-  const failed = turn.failedDirs(broker.id);
+  const failedDirs = turn.failedDirs(broker.id);
   if (!dirs.includes(dir)) return 'LOG_DIR_NOT_FOUND';
-  if (failed.has(dir)) return 'KAFKA_STORAGE_ERROR';
+  if (failedDirs.has(dir)) return 'KAFKA_STORAGE_ERROR';
   if (!partition) return 'REPLICA_NOT_AVAILABLE';
-  const isHere = partition.replicas.includes(broker.id);
-  const before = turn.replicaDir(partition, broker.id);
+  const hasReplica = partition.replicas.includes(broker.id);
+  const currentDir = turn.replicaDir(partition, broker.id);
   const copy = copiesOn(turn, broker.id).find(
     ({ topicId, partition: id }) => topicId === partition.topicId && id === partition.partition,
   );
   if (copy?.dir === dir) return 'NONE';
-  if (copy) keepReplicas(turn, [copy]);
+  if (copy) cancelCopies(turn, [copy]);
   // While one directory is offline, no replica moves, because the offline directory may have a copy of it.
-  if (isHere && before !== dir && failed.size > 0) return 'KAFKA_STORAGE_ERROR';
-  if (dirs.length > 1 && before !== dir) moveReplica(turn, broker.id, partition, dir, copy);
-  return isHere ? 'NONE' : 'REPLICA_NOT_AVAILABLE';
+  if (hasReplica && currentDir !== dir && failedDirs.size > 0) return 'KAFKA_STORAGE_ERROR';
+  if (dirs.length > 1 && currentDir !== dir) moveReplica(turn, broker.id, partition, dir, copy);
+  return hasReplica ? 'NONE' : 'REPLICA_NOT_AVAILABLE';
 }

@@ -1,25 +1,22 @@
 import { createTopicOnDemand } from '../../coordinators/internalTopics';
 import { noLeader, type Topic } from '../../model/cluster';
-import { isUninformed, knowsTopic, partitionsKnownTo } from '../../model/linkedNodes';
+import { hasStaleMetadata, knowsTopic, partitionsKnownTo } from '../../model/linkedNodes';
 import { isAlive, isBroker } from '../../model/liveness';
 import { isInternalTopic, topicNameProblem } from '../../model/topicNames';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
 import type { MetadataRequest, MetadataResponse, MetadataResponseTopic } from '../../protocol/messages/metadata';
-import { forListener } from '../advertisedBrokers';
+import { metadataForListener } from '../advertisedBrokers';
 import { announcedTopics } from '../announced';
 import type { Handler } from '../handler';
 import { type OfflineReplicas, offlineReplicas } from '../offlineReplicas';
 
-/**
- * Metadata: live brokers, the controller's id, and the topics that brokers know. If allowed, a missing topic is
- * created.
- */
+/** Metadata: live brokers, the controller's id, and the topics that brokers know. */
 export const metadataHandler: Handler<'Metadata'> = {
   by: 'broker',
   answer: (view, request, { connection }) =>
-    forListener(view, connection, request, () =>
-      respond(view, connection.nodeId, request, (name) => unknown(view, name)),
+    metadataForListener(view, connection, request, () =>
+      respond(view, connection.nodeId, request, (name) => unknownTopicError(view, name)),
     ),
 };
 
@@ -27,14 +24,16 @@ export const metadataHandler: Handler<'Metadata'> = {
 export const creatingMetadataHandler: Handler<'Metadata'> = {
   by: 'leader',
   answer: (turn, request, { connection, connection: { nodeId } }) =>
-    forListener(turn, connection, request, () => respond(turn, nodeId, request, (name) => missing(turn, nodeId, name))),
+    metadataForListener(turn, connection, request, () =>
+      respond(turn, nodeId, request, (name) => createMissingTopic(turn, nodeId, name)),
+    ),
 };
 
 function respond(
   view: ClusterView,
   nodeId: number,
   { topics }: MetadataRequest,
-  whyMissing: (name: string) => ErrorCode,
+  missingTopicError: (name: string) => ErrorCode,
 ): MetadataResponse {
   const offline = offlineReplicas(view);
   return {
@@ -42,21 +41,25 @@ function respond(
     controllerId: view.activeController().id,
     brokers: view
       .nodes()
-      .filter((node) => isBroker(node) && (isAlive(node) || (node.id === nodeId && isUninformed(view, nodeId))))
+      .filter((node) => isBroker(node) && (isAlive(node) || (node.id === nodeId && hasStaleMetadata(view, nodeId))))
       .map(({ id, host, port, rack }) => ({ nodeId: id, host, port, rack })),
     topics:
       topics === null
-        ? all(view, nodeId, offline)
+        ? describeAllTopics(view, nodeId, offline)
         : [...new Set(topics.map(({ name }) => name))].map((name) => {
             const topic = view.topic(name ?? '');
             if (topic && !topic.deleting && knowsTopic(view, nodeId, topic))
               return describe(view, nodeId, topic, offline);
-            return { errorCode: whyMissing(name ?? ''), name, partitions: [] };
+            return { errorCode: missingTopicError(name ?? ''), name, partitions: [] };
           }),
   };
 }
 
-function* all(view: ClusterView, nodeId: number, offline: OfflineReplicas): Iterable<MetadataResponseTopic> {
+function* describeAllTopics(
+  view: ClusterView,
+  nodeId: number,
+  offline: OfflineReplicas,
+): Iterable<MetadataResponseTopic> {
   for (const topic of announcedTopics(view))
     if (knowsTopic(view, nodeId, topic)) yield describe(view, nodeId, topic, offline);
 }
@@ -82,14 +85,14 @@ function describe(view: ClusterView, nodeId: number, topic: Topic, offline: Offl
   };
 }
 
-function unknown(view: ClusterView, name: string): ErrorCode {
+function unknownTopicError(view: ClusterView, name: string): ErrorCode {
   return topicNameProblem(name, view.profile.words.topicNameInvalid) === undefined
     ? 'UNKNOWN_TOPIC_OR_PARTITION'
     : 'INVALID_TOPIC_EXCEPTION';
 }
 
-function missing(turn: Turn, nodeId: number, name: string): ErrorCode {
-  const problem = unknown(turn, name);
+function createMissingTopic(turn: Turn, nodeId: number, name: string): ErrorCode {
+  const problem = unknownTopicError(turn, name);
   return problem === 'INVALID_TOPIC_EXCEPTION' || turn.topic(name)
     ? problem
     : createTopicOnDemand(turn, name, nodeId).errorCode;

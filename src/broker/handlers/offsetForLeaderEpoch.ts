@@ -3,7 +3,7 @@ import { leaderLog } from '../../log/read';
 import type { ClusterView } from '../../model/turn';
 import type { OffsetForLeaderPartition } from '../../protocol/messages/records';
 import type { Handler } from '../handler';
-import { ledPartition } from '../ledPartition';
+import { partitionIfLeader } from '../localPartition';
 
 /**
  * OffsetForLeaderEpoch: the end of an epoch's records in the leader's log (Partition.lastOffsetForLeaderEpoch).
@@ -14,9 +14,9 @@ export const offsetForLeaderEpochHandler: Handler<'OffsetForLeaderEpoch'> = {
   answer: (view, { topics }, { connection }) => ({
     topics: topics.map(({ topic, partitions }) => ({
       topic,
-      partitions: partitions.map((asked) => ({
-        partition: asked.partition,
-        ...endOffset(view, connection.nodeId, topic, asked),
+      partitions: partitions.map((requested) => ({
+        partition: requested.partition,
+        ...endOffset(view, connection.nodeId, topic, requested),
       })),
     })),
   }),
@@ -28,7 +28,7 @@ function endOffset(
   topic: string,
   { partition: number, leaderEpoch, currentLeaderEpoch }: OffsetForLeaderPartition,
 ) {
-  const partition = ledPartition(view, nodeId, { topic, partition: number }, currentLeaderEpoch);
+  const partition = partitionIfLeader(view, nodeId, { topic, partition: number }, currentLeaderEpoch);
   if (typeof partition === 'string') return { errorCode: partition };
   const end = endOfEpoch(leaderLog(view, partition), partition.leaderEpoch, leaderEpoch);
   return { errorCode: 'NONE' as const, ...(end && { leaderEpoch: end.epoch, endOffset: end.endOffset }) };

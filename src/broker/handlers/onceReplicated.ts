@@ -1,5 +1,5 @@
 import { outcomeOf, unreplicatedWrite } from '../../coordinators/coordinatorWrites';
-import { acknowledge, type WrittenPlace } from '../../log/confirmation';
+import { acknowledge, type WritePosition } from '../../log/confirmation';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
 import type { ApiName, Response } from '../../protocol/messages';
@@ -14,14 +14,14 @@ export function onceAllReplicated<A extends ApiName>(
   view: ClusterView,
   groups: readonly string[],
   answer: (errorOf: (group: string) => ErrorCode, view: ClusterView) => Response<A>,
-  onFailure?: (turn: Turn, group: string, place: WrittenPlace) => void,
+  onFailure?: (turn: Turn, group: string, place: WritePosition) => void,
 ): Outcome<A> {
   const writes = groups.flatMap((group) => {
     const write = unreplicatedWrite(view, group);
     return write ? { group, ...write } : [];
   });
   if (writes.length === 0) return answer(() => 'NONE', view);
-  const isReady = (later: ClusterView) => writes.every((write) => outcomeOf(later, write) !== 'waiting');
+  const isReady = (laterView: ClusterView) => writes.every((write) => outcomeOf(laterView, write) !== 'waiting');
   return new Held<A>(isReady, writes[0]!.untilMs, (turn) => {
     const errors = new Map<string, ErrorCode>();
     for (const write of writes) {
@@ -41,5 +41,5 @@ export function onceReplicated<A extends ApiName>(
   group: string,
   answer: (errorCode: ErrorCode, view: ClusterView) => Response<A>,
 ): Outcome<A> {
-  return onceAllReplicated<A>(view, [group], (errorOf, later) => answer(errorOf(group), later));
+  return onceAllReplicated<A>(view, [group], (errorOf, laterView) => answer(errorOf(group), laterView));
 }

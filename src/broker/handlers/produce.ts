@@ -1,7 +1,7 @@
-import type { JoiningClient, JoinProblems } from '../../coordinators/joinTransaction';
+import type { PartitionErrorLookup, TransactionSupport } from '../../coordinators/joinTransaction';
 import { transactionVersion } from '../../coordinators/transactionLog';
 import { appendBatch } from '../../log/append';
-import { acknowledge, type WrittenPlace } from '../../log/confirmation';
+import { acknowledge, type WritePosition } from '../../log/confirmation';
 import { rememberedProducer } from '../../log/producerChecks';
 import { leaderLog } from '../../log/read';
 import { effectiveMinIsr } from '../../log/replication';
@@ -16,21 +16,21 @@ import type { Acks } from '../../protocol/fields';
 import type { PartitionProduceResponse } from '../../protocol/messages/records';
 import { perTopic } from '../../protocol/perTopic';
 import type { RecordBatch } from '../../protocol/recordBatch';
-import { hasValidHeader, onlyBatch, producedBatch } from '../clientBatch';
+import { decodeSingleBatch, hasValidHeader, producedBatch } from '../clientBatch';
 import { onceConfirmed } from '../confirmedAnswer';
 import type { Handler, Outcome } from '../handler';
-import { ledPartition } from '../ledPartition';
-import { onceJoined } from '../transactionAnswers';
+import { partitionIfLeader } from '../localPartition';
+import { onceInTransaction } from '../transactionAnswers';
 
 /** The result for one partition of a request. */
-interface Write extends Failure {
+interface WriteResult extends Failure {
   readonly topic: string;
   readonly partition: number;
   readonly baseOffset: number;
   readonly logAppendTimeMs?: number;
   readonly logStartOffset?: number;
   /** The position of the records, if in-sync replicas still have to fetch them. */
-  readonly waiting?: WrittenPlace;
+  readonly waiting?: WritePosition;
   /** The errors of single records. */
   readonly recordErrors?: readonly RecordError[];
 }
@@ -43,41 +43,41 @@ export const produceHandler: Handler<'Produce'> = {
   by: 'leader',
   answer: (turn, { acks, timeoutMs, topicData, transactionalId = null }, { connection, header }) => {
     const { nodeId } = connection;
-    const client = joiningClient(header.apiVersion);
-    const sent = topicData.flatMap(({ name: topic = '', partitionData }) =>
+    const client = transactionSupport(header.apiVersion);
+    const batches = topicData.flatMap(({ name: topic = '', partitionData }) =>
       partitionData.map(({ index, records }) => ({
         place: { topic, partition: index },
-        batch: onlyBatch(records, header.apiVersion),
+        batch: decodeSingleBatch(records, header.apiVersion),
       })),
     );
-    const writeAll = (now: Turn, problemOf: JoinProblems): Outcome<'Produce'> => {
-      let isLost = false;
-      const by = { nodeId, clientId: header.clientId, problemOf, client, timeoutMs };
-      const writes = sent.map(({ place, batch }) => {
-        const losesAnswer = strikes(now, place.topic, place.partition);
-        isLost ||= losesAnswer && acks !== 0;
-        return write(now, by, place, acks, batch, losesAnswer);
+    const writeAll = (currentTurn: Turn, problemOf: PartitionErrorLookup): Outcome<'Produce'> => {
+      let isAnswerLost = false;
+      const writer = { nodeId, clientId: header.clientId, problemOf, client, timeoutMs };
+      const writes = batches.map(({ place, batch }) => {
+        const losesAnswer = consumeLoseAckFault(currentTurn, place.topic, place.partition);
+        isAnswerLost ||= losesAnswer && acks !== 0;
+        return write(currentTurn, writer, place, acks, batch, losesAnswer);
       });
       // The records are written, but the answer is lost.
-      return isLost ? 'disconnect' : answerWhenConfirmed(now, writes, timeoutMs);
+      return isAnswerLost ? 'disconnect' : answerWhenConfirmed(currentTurn, writes, timeoutMs);
     };
     if (transactionalId === null) return writeAll(turn, () => failure('TRANSACTIONAL_ID_AUTHORIZATION_FAILED'));
-    const joining = sent.flatMap(({ place, batch }) => {
-      const partition = ledPartition(turn, nodeId, place);
+    const txnBatches = batches.flatMap(({ place, batch }) => {
+      const partition = partitionIfLeader(turn, nodeId, place);
       return typeof batch === 'string' || !batch.isTransactional || typeof partition === 'string'
         ? []
         : { partition, batch };
     });
-    const producer = joining[0]?.batch;
+    const producer = txnBatches[0]?.batch;
     if (
       !producer ||
-      joining.some(
+      txnBatches.some(
         ({ batch }) => batch.producerId !== producer.producerId || batch.producerEpoch !== producer.producerEpoch,
       )
     )
       return writeAll(turn, () => failure('INVALID_PRODUCER_ID_MAPPING'));
-    const partitions = joining.map(({ partition }) => partition);
-    return onceJoined(turn, { transactionalId, producer, partitions, client }, writeAll);
+    const partitions = txnBatches.map(({ partition }) => partition);
+    return onceInTransaction(turn, { transactionalId, producer, partitions, client }, writeAll);
   },
   // With acks=0 the producer assumes that the records are written.
   unread: (turn, { acks, topicData }) => {
@@ -85,15 +85,15 @@ export const produceHandler: Handler<'Produce'> = {
     for (const { name = '', partitionData } of topicData)
       for (const { index, records } of partitionData) {
         const partition = findPartition(turn, { topic: name, partition: index });
-        const batch = onlyBatch(records);
+        const batch = decodeSingleBatch(records);
         if (partition && typeof batch !== 'string')
-          noteRefusal(turn, partition, acks, batch, failure('NETWORK_EXCEPTION'));
+          emitRefusal(turn, partition, acks, batch, failure('NETWORK_EXCEPTION'));
       }
   },
 };
 
 /** What the client's version of Produce supports (KIP-890). */
-function joiningClient(apiVersion: number): JoiningClient {
+function transactionSupport(apiVersion: number): TransactionSupport {
   if (apiVersion >= 12) return 'is-added';
   return apiVersion >= 11 ? 'knows-abortable' : 'earlier';
 }
@@ -103,8 +103,8 @@ interface Writer {
   readonly nodeId: number;
   readonly clientId: string;
   /** Why a transactional batch is refused. */
-  readonly problemOf: JoinProblems;
-  readonly client: JoiningClient;
+  readonly problemOf: PartitionErrorLookup;
+  readonly client: TransactionSupport;
   /** How long the broker may wait for the in-sync replicas, ms. */
   readonly timeoutMs: number;
 }
@@ -115,8 +115,8 @@ interface Writer {
  */
 const adminClientId = '__admin_client';
 
-/** Whether a fault should lose the answer to this write (kafka-lab fault lose-ack). The fault happens only once. */
-function strikes(turn: Turn, topic: string, partition: number): boolean {
+/** Whether a fault drops the answer to this write (kafka-lab fault lose-ack). The fault happens only once. */
+function consumeLoseAckFault(turn: Turn, topic: string, partition: number): boolean {
   const place = `${topic}-${partition}`;
   if (turn.faultSinceMs('lose-ack', place) === undefined) return false;
   turn.emit({ type: 'FaultRecord', kind: 'lose-ack', target: place, sinceMs: null, struck: true });
@@ -130,43 +130,44 @@ function write(
   acks: Acks,
   batch: RecordBatch | ErrorCode,
   losesAnswer: boolean,
-): Write {
-  const refused = (problem: Failure): Write => ({ ...place, ...problem, baseOffset: -1 });
+): WriteResult {
+  const refused = (problem: Failure): WriteResult => ({ ...place, ...problem, baseOffset: -1 });
   if (typeof batch === 'string') return refused(failure(batch));
   if (isInternalTopic(place.topic) && clientId !== adminClientId && findPartition(turn, place))
     return refused(failure('INVALID_TOPIC_EXCEPTION'));
-  const partition = ledPartition(turn, nodeId, place);
+  const partition = partitionIfLeader(turn, nodeId, place);
   if (typeof partition === 'string') return refused(failure(partition));
   const problem = batch.isTransactional && problemOf(place);
   if (problem) return refused(problem);
   const { endOffset, startOffset: logStartOffset } = leaderLog(turn, partition);
   if (!hasValidHeader(batch)) return { ...refused(failure('INVALID_RECORD')), logStartOffset };
-  // In transaction version 2 each transaction has its own epoch, so the leader has missed the first records.
-  const hasGap =
+  // In transaction version 2 each transaction starts at sequence 0. A higher sequence from an unknown producer means
+  // that records are missing.
+  const hasSequenceGap =
     client === 'is-added' &&
     batch.isTransactional &&
     batch.baseSequence > 0 &&
     transactionVersion(turn) >= 2 &&
     !rememberedProducer(turn, partition, batch.producerId);
-  if (hasGap) return { ...refused(failure('OUT_OF_ORDER_SEQUENCE_NUMBER')), logStartOffset };
-  // Without time to wait, no follower can fetch the new record, so the broker answers before it is confirmed.
-  const hasNoTime = acks === -1 && timeoutMs <= 0 && partition.isr.length > 1;
-  const outcome = appendBatch(turn, partition, acks, producedBatch(batch), losesAnswer || hasNoTime);
+  if (hasSequenceGap) return { ...refused(failure('OUT_OF_ORDER_SEQUENCE_NUMBER')), logStartOffset };
+  // With a timeout of 0, no follower can fetch the new record, so the broker answers before it is confirmed.
+  const cannotWait = acks === -1 && timeoutMs <= 0 && partition.isr.length > 1;
+  const outcome = appendBatch(turn, partition, acks, producedBatch(batch), losesAnswer || cannotWait);
   if ('errorCode' in outcome) {
-    noteRefusal(turn, partition, acks, batch, outcome);
+    emitRefusal(turn, partition, acks, batch, outcome);
     return { ...refused(outcome), ...(!outcome.errorCode.endsWith('TOO_LARGE') && { logStartOffset }) };
   }
   const { status, place: written, ...time } = outcome;
   const { baseOffset } = written;
   const answer = { ...place, ...noError, ...time, baseOffset, logStartOffset };
-  if (hasNoTime && baseOffset >= endOffset) return { ...answer, ...failure('REQUEST_TIMED_OUT') };
+  if (cannotWait && baseOffset >= endOffset) return { ...answer, ...failure('REQUEST_TIMED_OUT') };
   // This batch is a retry, and the replicas have it by now.
-  if (hasNoTime && status === 'written' && !losesAnswer) acknowledge(turn, written);
+  if (cannotWait && status === 'written' && !losesAnswer) acknowledge(turn, written);
   return { ...answer, ...(status === 'waiting' && { waiting: written }) };
 }
 
 /** Writes a refused batch to the history, but only once, because producers retry the same batch. */
-function noteRefusal(turn: Turn, partition: Partition, acks: Acks, batch: RecordBatch, refusal: Failure): void {
+function emitRefusal(turn: Turn, partition: Partition, acks: Acks, batch: RecordBatch, refusal: Failure): void {
   const { checksum, recordCount, baseTimestampMs } = batch;
   if (refusal.errorCode === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' || turn.wasRefused(partition, checksum)) return;
   turn.emit({
@@ -184,7 +185,7 @@ function noteRefusal(turn: Turn, partition: Partition, acks: Acks, batch: Record
   });
 }
 
-function answerWhenConfirmed(turn: Turn, writes: readonly Write[], timeoutMs: number): Outcome<'Produce'> {
+function answerWhenConfirmed(turn: Turn, writes: readonly WriteResult[], timeoutMs: number): Outcome<'Produce'> {
   const waiting = writes.filter((write) => write.waiting !== undefined);
   return onceConfirmed(
     turn,
@@ -197,7 +198,7 @@ function answerWhenConfirmed(turn: Turn, writes: readonly Write[], timeoutMs: nu
   );
 }
 
-function responses(writes: readonly Write[]) {
+function responses(writes: readonly WriteResult[]) {
   return perTopic(
     writes,
     ({ partition, baseOffset, errorCode, errorMessage, recordErrors, ...write }): PartitionProduceResponse => ({

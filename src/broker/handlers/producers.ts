@@ -8,9 +8,9 @@ import type { WritableTxnMarker } from '../../protocol/messages/transactions';
 import { perTopic } from '../../protocol/perTopic';
 import { onceConfirmed } from '../confirmedAnswer';
 import type { Handler } from '../handler';
-import { ledPartition } from '../ledPartition';
+import { partitionIfLeader } from '../localPartition';
 
-/** DescribeProducers: the producers that the asked replica remembers (ReplicaManager.activeProducerState). */
+/** DescribeProducers: the producers that this broker's replica remembers (ReplicaManager.activeProducerState). */
 export const describeProducersHandler: Handler<'DescribeProducers'> = {
   by: 'broker',
   answer: (view, { topics }, { connection }) => ({
@@ -67,11 +67,20 @@ function writeMarkers(turn: Turn, nodeId: number, marker: WritableTxnMarker) {
   return marker.topics.flatMap(({ name: topic, partitionIndexes }) =>
     partitionIndexes.map((partition) => {
       const hasReplica = findPartition(turn, { topic, partition })?.replicas.includes(nodeId);
-      const led = hasReplica ? ledPartition(turn, nodeId, { topic, partition }) : 'UNKNOWN_TOPIC_OR_PARTITION';
+      const partitionOrError = hasReplica
+        ? partitionIfLeader(turn, nodeId, { topic, partition })
+        : 'UNKNOWN_TOPIC_OR_PARTITION';
       const outcome =
-        typeof led === 'string'
-          ? failure(led)
-          : writeMarker(turn, led, marker, control, marker.coordinatorEpoch, marker.transactionVersion ?? 0);
+        typeof partitionOrError === 'string'
+          ? failure(partitionOrError)
+          : writeMarker(
+              turn,
+              partitionOrError,
+              marker,
+              control,
+              marker.coordinatorEpoch,
+              marker.transactionVersion ?? 0,
+            );
       return { marker, topic, partition, outcome };
     }),
   );

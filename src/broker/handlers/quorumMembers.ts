@@ -9,7 +9,7 @@ import { failure } from '../../protocol/errors';
 import { zeroUuid } from '../../protocol/fields';
 import type { Handler } from '../handler';
 
-/** AddRaftVoter (AddVoterHandler): an observing controller becomes a voter if it answers and has caught up. */
+/** AddRaftVoter (AddVoterHandler): a controller that is an observer becomes a voter if it answers and has caught up. */
 export const addRaftVoterHandler: Handler<'AddRaftVoter'> = {
   by: 'controller',
   changesMetadata: false,
@@ -26,12 +26,12 @@ export const addRaftVoterHandler: Handler<'AddRaftVoter'> = {
         'DUPLICATE_VOTER',
         `The voter id for ${voter} is already part of the set of voters ${voterKeys(turn)}.`,
       );
-    const added = turn.node(id);
-    if (!added || !isController(added) || added.process !== 'running')
+    const newVoter = turn.node(id);
+    if (!newVoter || !isController(newVoter) || newVoter.process !== 'running')
       return failure('REQUEST_TIMED_OUT', `New voter ${voter} is not ready to receive requests`);
-    if (added.directoryId !== directoryId)
+    if (newVoter.directoryId !== directoryId)
       return failure('REQUEST_TIMED_OUT', `Aborted add voter operation for ${voter} since it is lagging behind`);
-    changeVoters(turn, [...voters(turn), added]);
+    changeVoters(turn, [...voters(turn), newVoter]);
     return failure('NONE');
   },
 };

@@ -12,23 +12,23 @@ export const describeUserScramCredentialsHandler: Handler<'DescribeUserScramCred
   answer: (view, { users }) => {
     const credentials = view.scramCredentials();
     const { userOrder, mechanisms } = view.controller.users;
-    const asked = (users ?? []).map(({ name }) => name);
-    const areAll = asked.length === 0;
-    const names = new Set(areAll ? credentials.map(({ name }) => name) : asked);
-    const results = userOrder([...names], areAll).map((user) => {
-      const isAskedTwice = asked.indexOf(user) !== asked.lastIndexOf(user);
+    const requestedUsers = (users ?? []).map(({ name }) => name);
+    const listsAllUsers = requestedUsers.length === 0;
+    const names = new Set(listsAllUsers ? credentials.map(({ name }) => name) : requestedUsers);
+    const results = userOrder([...names], listsAllUsers).map((user) => {
+      const isDuplicate = requestedUsers.indexOf(user) !== requestedUsers.lastIndexOf(user);
       const credentialInfos = mechanisms.flatMap((mechanism) =>
         credentials
           .filter((credential) => credential.name === user && credential.mechanism === mechanism)
           .map(({ iterations }) => ({ mechanism, iterations })),
       );
-      if (isAskedTwice) {
+      if (isDuplicate) {
         const message = `Cannot describe SCRAM credentials for the same user twice in a single request: ${user}`;
         return { user, ...failure('DUPLICATE_RESOURCE', message), credentialInfos: [] };
       }
       const missing = `Attempt to describe a user credential that does not exist: ${user}`;
-      const found = credentialInfos.length > 0 ? noError : failure('RESOURCE_NOT_FOUND', missing);
-      return { user, ...found, credentialInfos };
+      const status = credentialInfos.length > 0 ? noError : failure('RESOURCE_NOT_FOUND', missing);
+      return { user, ...status, credentialInfos };
     });
     return { errorCode: 'NONE', errorMessage: null, results };
   },
@@ -44,8 +44,8 @@ export const alterUserScramCredentialsHandler: Handler<'AlterUserScramCredential
       : { results: usersOf(deletions, upsertions).map((user) => ({ user, ...failed })) },
   answer: (turn, { deletions, upsertions }) => ({
     results: usersOf(deletions, upsertions).map((user) => {
-      const isHis = ({ name }: { readonly name: string }) => name === user;
-      const [deleted, upserted] = [deletions.filter(isHis), upsertions.filter(isHis)];
+      const isForUser = ({ name }: { readonly name: string }) => name === user;
+      const [deleted, upserted] = [deletions.filter(isForUser), upsertions.filter(isForUser)];
       const problem = alterationProblem(turn, deleted, upserted);
       if (problem) return { user, ...problem };
       for (const { name, mechanism } of deleted)
@@ -56,45 +56,47 @@ export const alterUserScramCredentialsHandler: Handler<'AlterUserScramCredential
   }),
 };
 
-type Named = readonly { readonly name: string }[];
-const usersOf = (...changes: readonly Named[]) => [...new Set(changes.flat().map(({ name }) => name))];
+type UserChanges = readonly { readonly name: string }[];
+const usersOf = (...changes: readonly UserChanges[]) => [...new Set(changes.flat().map(({ name }) => name))];
 
 /**
  * Why a user's credentials can't be changed like this. KRaft checks the changes one by one, so it reports a missing
- * credential before a duplicate change (ScramControlManager). ZooKeeper's brokers check them together (ZkAdminManager).
+ * credential before a duplicate change (ScramControlManager). In ZooKeeper mode, brokers check them together
+ * (ZkAdminManager).
  */
 function alterationProblem(
   view: ClusterView,
   deletions: readonly ScramCredentialDeletion[],
   upsertions: readonly ScramCredentialUpsertion[],
 ): Failure | undefined {
-  const has = ({ name, mechanism }: ScramCredentialDeletion) =>
+  const hasCredential = ({ name, mechanism }: ScramCredentialDeletion) =>
     view.scramCredentials().some((credential) => credential.name === name && credential.mechanism === mechanism);
-  const missing = (deletion: ScramCredentialDeletion) =>
-    has(deletion)
+  const deletionProblem = (deletion: ScramCredentialDeletion) =>
+    hasCredential(deletion)
       ? undefined
       : failure('RESOURCE_NOT_FOUND', 'Attempt to delete a user credential that does not exist');
-  const twice = failure('DUPLICATE_RESOURCE', 'A user credential cannot be altered twice in the same request');
+  const duplicateError = failure('DUPLICATE_RESOURCE', 'A user credential cannot be altered twice in the same request');
   const changes = [...deletions, ...upsertions];
-  // An unknown mechanism is still the number from the request.
+  // The decoder converts known mechanisms to names. An unknown mechanism remains a number.
   if (changes.some(({ mechanism }) => typeof mechanism === 'number'))
     return failure('UNSUPPORTED_SASL_MECHANISM', 'Unknown SCRAM mechanism');
   if (view.controller.users.altersUsersOnce) {
     const [first] = changes;
     if (!first) return undefined;
-    const wrong = 'iterations' in first ? unacceptable(first as ScramCredentialUpsertion) : missing(first);
-    return wrong ?? (changes.length > 1 ? twice : undefined);
+    const problem =
+      'iterations' in first ? upsertionProblem(first as ScramCredentialUpsertion) : deletionProblem(first);
+    return problem ?? (changes.length > 1 ? duplicateError : undefined);
   }
   const mechanisms = new Set(changes.map(({ mechanism }) => mechanism));
   for (const upsertion of upsertions) {
-    const wrong = unacceptable(upsertion);
-    if (wrong) return wrong;
+    const problem = upsertionProblem(upsertion);
+    if (problem) return problem;
   }
-  if (mechanisms.size < changes.length) return twice;
-  return deletions.map(missing).find((each) => each !== undefined);
+  if (mechanisms.size < changes.length) return duplicateError;
+  return deletions.map(deletionProblem).find((each) => each !== undefined);
 }
 
-function unacceptable({ name, iterations }: ScramCredentialUpsertion): Failure | undefined {
+function upsertionProblem({ name, iterations }: ScramCredentialUpsertion): Failure | undefined {
   if (name === '') return failure('UNACCEPTABLE_CREDENTIAL', 'Username must not be empty');
   if (iterations < minIterations) return failure('UNACCEPTABLE_CREDENTIAL', 'Too few iterations');
   return iterations > maxIterations ? failure('UNACCEPTABLE_CREDENTIAL', 'Too many iterations') : undefined;

@@ -1,7 +1,7 @@
 import { endTransaction } from '../../coordinators/endTransaction';
 import { addPartitions, verifyPartitions } from '../../coordinators/producerRequests';
 import { transactionVersion } from '../../coordinators/transactionLog';
-import { type Answer, followed, knownTransaction, ledCoordinator } from '../../coordinators/transactionStates';
+import { type Answer, knownTransaction, localCoordinator, mapAnswer } from '../../coordinators/transactionStates';
 import { coordinatorPartition } from '../../jvm/murmur2';
 import { compileRe2 } from '../../jvm/re2';
 import { brokerConfig } from '../../model/effectiveConfig';
@@ -14,25 +14,28 @@ import type { AddPartitionsToTxnTransaction, TransactionState } from '../../prot
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import type { Handler } from '../handler';
-import { asClientsKnowIt, errorOf, respondTo, respondToAll } from '../transactionAnswers';
+import { errorForVersion, errorOf, respondTo, respondToAll } from '../transactionAnswers';
 
 /** From these versions on, clients support transactions of version 2 (KIP-890) and PRODUCER_FENCED. */
-const firstOfVersion2 = { AddPartitionsToTxn: 4, EndTxn: 5 } as const;
-const firstOfFenced = 2;
+const firstVersionWithTxnV2 = { AddPartitionsToTxn: 4, EndTxn: 5 } as const;
+const firstVersionWithFenced = 2;
 
 /** AddPartitionsToTxn: the coordinator adds either all partitions to a transaction or none. */
 export const addPartitionsToTxnHandler: Handler<'AddPartitionsToTxn'> = {
   by: 'leader',
   answer: (turn, { transactions }, { connection, header }) => {
-    const version = header.apiVersion >= firstOfVersion2.AddPartitionsToTxn ? transactionVersion(turn) : 0;
+    const version = header.apiVersion >= firstVersionWithTxnV2.AddPartitionsToTxn ? transactionVersion(turn) : 0;
     const answers = transactions.map((transaction) => add(turn, connection.nodeId, transaction, version));
     return respondToAll<'AddPartitionsToTxn', readonly ErrorCode[]>(answers, (outcomes) => ({
       errorCode: 'NONE',
       resultsByTransaction: transactions.map((transaction, index) => {
         const outcome = outcomes[index]!;
-        const results = partitionsOf(transaction).map((place, at) => {
-          const errorCode = 'errorCode' in outcome ? outcome.errorCode : outcome[at]!;
-          return { ...place, partitionErrorCode: asClientsKnowIt(errorCode, header.apiVersion, firstOfFenced) };
+        const results = partitionsOf(transaction).map((place, position) => {
+          const errorCode = 'errorCode' in outcome ? outcome.errorCode : outcome[position]!;
+          return {
+            ...place,
+            partitionErrorCode: errorForVersion(errorCode, header.apiVersion, firstVersionWithFenced),
+          };
         });
         return {
           transactionalId: transaction.transactionalId,
@@ -63,7 +66,7 @@ function add(
     return isUnknown.map((unknown) => (unknown ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'OPERATION_NOT_ATTEMPTED'));
   if (verifyOnly) return verifyPartitions(turn, nodeId, transactionalId, transaction, partitions).map(errorOf);
   const added = addPartitions(turn, nodeId, transactionalId, transaction, partitions, version);
-  return followed(added, () => partitions.map(() => 'NONE' as const));
+  return mapAnswer(added, () => partitions.map(() => 'NONE' as const));
 }
 
 /** AddOffsetsToTxn: adds the partition with the group's offsets to the transaction. */
@@ -74,7 +77,7 @@ export const addOffsetsToTxnHandler: Handler<'AddOffsetsToTxn'> = {
     const producer = { producerId, producerEpoch };
     const added = addPartitions(turn, connection.nodeId, transactionalId, producer, [place], 0);
     return respondTo(added, (outcome) => ({
-      errorCode: asClientsKnowIt(errorOf(outcome), header.apiVersion, firstOfFenced),
+      errorCode: errorForVersion(errorOf(outcome), header.apiVersion, firstVersionWithFenced),
     }));
   },
 };
@@ -83,19 +86,19 @@ export const addOffsetsToTxnHandler: Handler<'AddOffsetsToTxn'> = {
 export const endTxnHandler: Handler<'EndTxn'> = {
   by: 'leader',
   answer: (turn, { transactionalId, producerId, producerEpoch, committed }, { connection, header }) => {
-    const version = header.apiVersion >= firstOfVersion2.EndTxn ? transactionVersion(turn) : 0;
+    const version = header.apiVersion >= firstVersionWithTxnV2.EndTxn ? transactionVersion(turn) : 0;
     const producer = { producerId, producerEpoch };
     const outcome = committed ? 'commit' : 'abort';
     const ended = endTransaction(turn, connection.nodeId, transactionalId, producer, outcome, version);
     return respondTo(ended, (answer) => {
       if ('errorCode' in answer)
-        return { errorCode: asClientsKnowIt(answer.errorCode, header.apiVersion, firstOfFenced) };
+        return { errorCode: errorForVersion(answer.errorCode, header.apiVersion, firstVersionWithFenced) };
       return { errorCode: 'NONE', ...(version >= 2 && answer) };
     });
   },
 };
 
-/** The partition of __consumer_offsets with a group's offsets, also if the topic does not exist yet. */
+/** The partition of __consumer_offsets with a group's offsets, even if the topic does not exist yet. */
 function offsetsPartition(view: ClusterView, nodeId: number, groupId: string): TopicPartition {
   const topic = view.topic(offsetsTopic);
   const count = topic
@@ -115,7 +118,7 @@ const stateNames: ReadonlySet<string> = new Set<TransactionMetadata['state']>([
   'Dead',
 ]);
 
-/** ListTransactions: the transactions that the asked node coordinates. */
+/** ListTransactions: the transactions that this node coordinates. */
 export const listTransactionsHandler: Handler<'ListTransactions'> = {
   by: 'broker',
   answer: (view, request, { connection }) => {
@@ -129,7 +132,7 @@ export const listTransactionsHandler: Handler<'ListTransactions'> = {
       unknownStateFilters,
       transactionStates: view
         .transactions()
-        .flatMap(({ transactionalId }) => known(view, connection.nodeId, transactionalId) ?? [])
+        .flatMap(({ transactionalId }) => coordinatedTransaction(view, connection.nodeId, transactionalId) ?? [])
         .filter(({ state }) => stateFilters.length === 0 || stateFilters.includes(state))
         .filter(({ producerId }) => producerIdFilters.length === 0 || producerIdFilters.includes(producerId))
         .filter(({ startMs }) => durationFilter < 0 || view.nowMs - startMs > durationFilter)
@@ -139,8 +142,12 @@ export const listTransactionsHandler: Handler<'ListTransactions'> = {
   },
 };
 
-function known(view: ClusterView, nodeId: number, transactionalId: string): TransactionMetadata | undefined {
-  const coordinator = ledCoordinator(view, nodeId, transactionalId);
+function coordinatedTransaction(
+  view: ClusterView,
+  nodeId: number,
+  transactionalId: string,
+): TransactionMetadata | undefined {
+  const coordinator = localCoordinator(view, nodeId, transactionalId);
   return 'errorCode' in coordinator ? undefined : knownTransaction(view, coordinator, transactionalId);
 }
 
@@ -153,7 +160,7 @@ export const describeTransactionsHandler: Handler<'DescribeTransactions'> = {
 };
 
 function describe(view: ClusterView, nodeId: number, transactionalId: string): TransactionState {
-  const nothing = {
+  const emptyState = {
     transactionalId,
     transactionState: '',
     transactionTimeoutMs: 0,
@@ -162,11 +169,11 @@ function describe(view: ClusterView, nodeId: number, transactionalId: string): T
     producerEpoch: 0,
     topics: [],
   };
-  if (transactionalId === '') return { ...nothing, errorCode: 'INVALID_REQUEST' };
-  const coordinator = ledCoordinator(view, nodeId, transactionalId);
-  if ('errorCode' in coordinator) return { ...nothing, errorCode: coordinator.errorCode };
+  if (transactionalId === '') return { ...emptyState, errorCode: 'INVALID_REQUEST' };
+  const coordinator = localCoordinator(view, nodeId, transactionalId);
+  if ('errorCode' in coordinator) return { ...emptyState, errorCode: coordinator.errorCode };
   const found = knownTransaction(view, coordinator, transactionalId);
-  if (!found) return { ...nothing, errorCode: 'TRANSACTIONAL_ID_NOT_FOUND' };
+  if (!found) return { ...emptyState, errorCode: 'TRANSACTIONAL_ID_NOT_FOUND' };
   const { state, timeoutMs, startMs, producerId, producerEpoch, partitions } = found;
   return {
     errorCode: 'NONE',

@@ -1,7 +1,7 @@
 import { noError } from '../../protocol/errors';
 import type { Handler } from '../handler';
 
-/** UnregisterBroker: removes a broker for good (KRaft; QuorumController.unregisterBroker). */
+/** UnregisterBroker: removes a broker permanently (KRaft; QuorumController.unregisterBroker). */
 export const unregisterBrokerHandler: Handler<'UnregisterBroker'> = {
   by: 'controller',
   changesMetadata: true,

@@ -16,8 +16,8 @@ export const updateFeaturesHandler: Handler<'UpdateFeatures'> = {
       type: upgradeType,
     }));
     const errors = turn.controller.features.update(turn, updates, validateOnly);
-    const [refused] = errors.values();
-    if (refused && turn.profile.updatesFeaturesTogether) return refused;
+    const [firstError] = errors.values();
+    if (firstError && turn.profile.updatesFeaturesTogether) return firstError;
     return {
       errorCode: 'NONE',
       errorMessage: null,

@@ -1,7 +1,7 @@
-import { dirsWith } from '../../cluster/fullDisks';
+import { dirsWithFault } from '../../cluster/fullDisks';
 import { clientPlaces } from '../../model/addresses';
 import type { ClusterNode } from '../../model/cluster';
-import { isLinked, isOpenToClients, isUninformed, roundTripMs } from '../../model/linkedNodes';
+import { hasStaleMetadata, isLinked, isOpenToClients, roundTripMs } from '../../model/linkedNodes';
 import { addressText, endpointText } from '../../model/listeners';
 import type { ClusterView } from '../../model/turn';
 import { clientPlace } from '../../runtime/clientPlace';
@@ -13,8 +13,11 @@ import { knownNodes } from '../nodeChanges';
 import type { ExplainOptions } from './options';
 import { Page } from './page';
 
-/** Explains from where a broker can be reached, and why not from elsewhere. @throws CliRefusal if it does not exist */
-export async function tellBroker(context: CliContext, id: number, { format, lang }: ExplainOptions): Promise<void> {
+/**
+ * Explains which clients and brokers can reach a broker, and why the others cannot. @throws CliRefusal if it does not
+ * exist
+ */
+export async function explainBroker(context: CliContext, id: number, { format, lang }: ExplainOptions): Promise<void> {
   const page = await Page.open(context, lang);
   context.open().read((view) => {
     const reachability = new Reachability(view);
@@ -22,13 +25,17 @@ export async function tellBroker(context: CliContext, id: number, { format, lang
     const broker = brokers.find((each) => each.id === id);
     if (!broker) throw new CliRefusal(`There is no broker ${id}: ${knownNodes(brokers)}`);
     const { bound, advertised } = addresses.listenersOf(broker);
-    const ways = [...clientPlaces, ...brokers.filter((each) => each !== broker)].map((origin) => {
+    const routes = [...clientPlaces, ...brokers.filter((each) => each !== broker)].map((origin) => {
       const address = addresses.advertised(broker, reachability.listenerFor(origin, broker));
       const from = typeof origin === 'object' ? origin.id : origin;
-      return { from, address: address ? addressText(address) : null, problem: reachability.whyNot(origin, broker) };
+      return {
+        from,
+        address: address ? addressText(address) : null,
+        problem: reachability.whyUnreachable(origin, broker),
+      };
     });
     if (format === 'json') {
-      const reach = ways.map((way) => ({ ...way, problem: way.problem ? english(way.problem) : null }));
+      const reach = routes.map((route) => ({ ...route, problem: route.problem ? english(route.problem) : null }));
       const container = broker.container ?? null;
       return printEnvelope(context.print, 'explain', { broker: id, container, listeners: bound, advertised, reach });
     }
@@ -42,7 +49,7 @@ export async function tellBroker(context: CliContext, id: number, { format, lang
     page.plain(`advertised.listeners=${advertised.map(endpointText).join()}`, 2);
     page.heading(['Who can reach it:']);
     const brokersByAnswer = new Map<string, number[]>();
-    for (const { from, address, problem } of ways) {
+    for (const { from, address, problem } of routes) {
       const tripMs = roundTripMs(view, typeof from === 'number' ? from : 'clients', id);
       const yes: Phrase =
         tripMs > 0 ? ['yes, at {0}, but a round trip takes {1} ms', address!, tripMs] : ['yes, at {0}', address!];
@@ -53,7 +60,7 @@ export async function tellBroker(context: CliContext, id: number, { format, lang
     for (const [answer, ids] of brokersByAnswer)
       page.plain(`${page.tell([ids.length > 1 ? 'Brokers' : 'Broker'])} ${ids.join(', ')}: ${answer}`, 2);
     for (const line of linkAdvice(view, broker)) page.plain(line);
-    for (const dir of dirsWith(view, 'full-disk', broker))
+    for (const dir of dirsWithFault(view, 'full-disk', broker))
       page.plain(['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id]);
     if ([clientPlace(), ...brokers].some((origin) => reachability.wrongAddress(origin, broker)))
       printRepair(page, view, broker);
@@ -74,14 +81,15 @@ function printRepair(page: Page, view: ClusterView, { id, process }: ClusterNode
 function* linkAdvice(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
   const { id } = broker;
   const others = view.nodes().filter((each) => each.id !== id);
-  const unlinked = others.filter((each) => !isLinked(view, id, each.id)).map((each) => each.id);
-  if (unlinked.length > 0) yield ['It cannot connect to these nodes, because links are cut: {0}.', unlinked.join(', ')];
+  const unreachableIds = others.filter((each) => !isLinked(view, id, each.id)).map((each) => each.id);
+  if (unreachableIds.length > 0)
+    yield ['It cannot connect to these nodes, because links are cut: {0}.', unreachableIds.join(', ')];
   if (broker.sessionCutSinceMs !== undefined)
     yield ['Its heartbeats do not arrive, so the cluster takes it for dead when its session ends.'];
   if (broker.newsCutSinceMs !== undefined)
     yield ["It does not get the controller's decisions, so its metadata is old or empty."];
   const isCut = !isOpenToClients(view, id) || others.some((each) => !isLinked(view, each.id, id));
-  if (isCut || unlinked.length > 0 || broker.sessionCutSinceMs !== undefined)
+  if (isCut || unreachableIds.length > 0 || broker.sessionCutSinceMs !== undefined)
     yield ['Repair the links: kafka-lab fault clear'];
 }
 
@@ -90,7 +98,7 @@ export function* linkWarnings(view: ClusterView, leaderId: number, replicas: rea
   const running = replicas.filter((id) => view.node(id)?.process === 'running');
   if (!running.includes(leaderId)) return;
   for (const from of ['clients' as const, ...running]) {
-    if (from !== 'clients' && isUninformed(view, from))
+    if (from !== 'clients' && hasStaleMetadata(view, from))
       yield ["Broker {0} does not get the controller's decisions (kafka-lab explain broker {0})", from];
     const tripMs = from === leaderId ? 0 : roundTripMs(view, from, leaderId);
     const who: Phrase = from === 'clients' ? clientsIn[clientPlace()] : ['The follower on broker {0}', from];
@@ -105,7 +113,7 @@ export function unreachableLeader(view: ClusterView, leaderId: number, replicas:
   const reachability = new Reachability(view);
   const followers = reachability.brokers.filter(({ id }) => id !== leaderId && replicas.includes(id));
   return [clientPlace(), ...followers].flatMap((origin): Phrase[] => {
-    const reason = reachability.whyNot(origin, leader);
+    const reason = reachability.whyUnreachable(origin, leader);
     const who: Phrase = typeof origin === 'object' ? ['The follower on broker {0}', origin.id] : clientsIn[origin];
     return reason ? [['{0} cannot reach the leader: {2} (kafka-lab explain broker {1})', who, leaderId, reason]] : [];
   });

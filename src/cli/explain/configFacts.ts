@@ -1,25 +1,25 @@
 import { type ConfigCatalog, configCatalog } from '../../profiles/configs/configCatalog';
 import type { ConfigTable } from '../../profiles/configs/configDefinition';
 import type { ProfileId } from '../../profiles/profile';
-import type { Decision } from './entries';
+import type { ConfigEffect } from './entries';
 
-/** What a configuration can belong to, in the words of kafka-configs. */
+/** The entity types that have configurations, named as in kafka-configs. */
 export type Scope = 'topic' | 'broker' | 'group' | 'client-metrics' | 'user' | 'client' | 'ip';
 
 /**
  * How a broker's configuration can be changed: for all brokers while they run, for one broker while it runs, or only by
  * a restart.
  */
-export type Change = 'dynamic' | 'dynamic-per-broker' | 'restart';
+export type UpdateMode = 'dynamic' | 'dynamic-per-broker' | 'restart';
 
-/** A configuration in one of the tables. */
-interface Place {
+/** The definition of a configuration for one scope. */
+interface ScopedConfig {
   readonly scope: Scope;
   readonly type: string;
   /** null if it has no default. */
   readonly defaultValue: string | null;
   /** Brokers only. */
-  readonly change?: Change;
+  readonly change?: UpdateMode;
   /** The brokers' configuration that a topic or group falls back to. */
   readonly fallsBackTo?: string;
 }
@@ -27,11 +27,11 @@ interface Place {
 /** All facts about a configuration. */
 export interface ConfigFacts {
   readonly name: string;
-  readonly places: readonly Place[];
+  readonly places: readonly ScopedConfig[];
   /** Topic configurations that use its value as their default. */
   readonly standsInFor: readonly string[];
   /** Its effect in this simulation; undefined if it has none. */
-  readonly decides: Decision | undefined;
+  readonly decides: ConfigEffect | undefined;
 }
 
 const tablesOf = ({ topic, broker, throttles, group, clientMetrics, quotas }: ConfigCatalog) =>
@@ -52,9 +52,9 @@ export function configNames(profile: ProfileId): ReadonlySet<string> {
 }
 
 /** The facts about a configuration of a release. */
-export function configFacts(profile: ProfileId, name: string, decisions: readonly Decision[]): ConfigFacts {
+export function configFacts(profile: ProfileId, name: string, effects: readonly ConfigEffect[]): ConfigFacts {
   const catalog = configCatalog(profile);
-  const places = tablesOf(catalog).flatMap(([scope, table]): Place[] => {
+  const places = tablesOf(catalog).flatMap(([scope, table]): ScopedConfig[] => {
     const definition = table?.get(name);
     if (!definition) return [];
     const { type, defaultValue, brokerName } = definition;
@@ -63,7 +63,7 @@ export function configFacts(profile: ProfileId, name: string, decisions: readonl
         scope,
         type,
         defaultValue,
-        ...(scope === 'broker' && { change: changeOf(catalog, name) }),
+        ...(scope === 'broker' && { change: updateModeOf(catalog, name) }),
         ...(brokerName !== undefined && { fallsBackTo: brokerName }),
       },
     ];
@@ -72,13 +72,13 @@ export function configFacts(profile: ProfileId, name: string, decisions: readonl
     name,
     places,
     standsInFor: [...catalog.topic.values()].flatMap((each) => (each.brokerName === name ? [each.name] : [])),
-    decides: decisions.find(
+    decides: effects.find(
       ({ configs, profiles }) => configs.includes(name) && (profiles === undefined || profiles.includes(profile)),
     ),
   };
 }
 
-function changeOf({ dynamicBroker, throttles }: ConfigCatalog, name: string): Change {
+function updateModeOf({ dynamicBroker, throttles }: ConfigCatalog, name: string): UpdateMode {
   if (!dynamicBroker.names.includes(name) && !throttles.has(name)) return 'restart';
   return dynamicBroker.perBroker.has(name) ? 'dynamic-per-broker' : 'dynamic';
 }

@@ -1,8 +1,8 @@
-import { dirsWith } from '../../cluster/fullDisks';
+import { dirsWithFault } from '../../cluster/fullDisks';
 import type { ClusterNode, Partition } from '../../model/cluster';
 import type { ClusterView } from '../../model/turn';
 
-/** The commands that must run before a broker can start with its replica. Empty if its disks are no obstacle. */
+/** The commands that must run before a broker can start with its replica. Empty if its disks need no repair. */
 export function diskRepair(
   view: ClusterView,
   partition: Partition,
@@ -10,7 +10,8 @@ export function diskRepair(
 ): readonly (readonly string[])[] {
   const { id, process } = broker;
   if (process === 'paused' || (process === 'running' && !view.isOffline(partition, id))) return [];
-  const hasFault = dirsWith(view, 'full-disk', broker).length + dirsWith(view, 'failed-dir', broker).length > 0;
+  const hasFault =
+    dirsWithFault(view, 'full-disk', broker).length + dirsWithFault(view, 'failed-dir', broker).length > 0;
   return [
     ...(process === 'running' ? [['kafka-lab', 'broker', 'stop', String(id)]] : []),
     ...(hasFault ? [['kafka-lab', 'fault', 'clear', String(id)]] : []),

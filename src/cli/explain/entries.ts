@@ -8,7 +8,7 @@ import { languageCodes } from '../../text/language';
 import type { SettingsReader } from './readers';
 
 /** An explanation in one language. */
-interface Said {
+interface EntryText {
   readonly title: string;
   /** Markdown; `{name}` in it is that configuration's value in the cluster. */
   readonly text: string;
@@ -16,29 +16,30 @@ interface Said {
   readonly also?: readonly string[];
 }
 
-/** The profiles for which an entry holds. Without them it holds for all. */
-interface OfProfiles {
+/** The profiles to which an entry applies. The default is all profiles. */
+interface ProfileFilter {
   readonly profiles?: readonly ProfileId[];
 }
 
 /** A term of Kafka, as in fixtures/explain/words.yaml. */
-export interface Word extends Said, Translations<Said>, OfProfiles {
+export interface Term extends EntryText, Translations<EntryText>, ProfileFilter {
   readonly word: string;
   /** Commands that show it. They run in a cluster with the topic orders on brokers 1, 2 and 3. */
   readonly see: readonly string[];
   /** Texts that these commands print, in this order. They prove what the explanation says. */
   readonly shows: readonly string[];
+  /** Related terms. */
   readonly more: readonly string[];
 }
 
 /** The effect of a configuration in the simulation, as in fixtures/explain/configs.yaml. */
-export interface Decision extends Translations<string>, OfProfiles {
+export interface ConfigEffect extends Translations<string>, ProfileFilter {
   readonly configs: readonly string[];
   readonly text: string;
 }
 
 /** An error message of the tools, as in fixtures/explain/errors.yaml. */
-export interface ToolError extends Said, Translations<Said>, OfProfiles {
+export interface ToolError extends EntryText, Translations<EntryText>, ProfileFilter {
   /** A regular expression that matches the message within a line. */
   readonly says: string;
   /** Commands that solve the problem. */
@@ -54,14 +55,14 @@ export interface Field extends Translations<string> {
 }
 
 /** The meaning of lines that nodes log, as in fixtures/explain/logs.yaml. */
-export interface LogSubject extends Pick<ToolError, 'title' | 'text' | 'way'>, Translations<Said> {
+export interface LogSubject extends Pick<ToolError, 'title' | 'text' | 'way'>, Translations<EntryText> {
   readonly subject: string;
 }
 
 interface Tables {
   readonly logs: readonly LogSubject[];
-  readonly words: readonly Word[];
-  readonly configs: readonly Decision[];
+  readonly words: readonly Term[];
+  readonly configs: readonly ConfigEffect[];
   readonly errors: readonly ToolError[];
   readonly fields: readonly Field[];
   readonly settings: readonly SettingsReader[];
@@ -80,63 +81,64 @@ export function readTable<Name extends keyof Tables>(installedAt: string, name: 
   return tables.get(path) as Tables[Name];
 }
 
-/** The first entry that holds for a profile. If none does, the first entry. */
-export function holdingFor<T extends OfProfiles>(entries: readonly T[], profile: ProfileId): T | undefined {
+/** The first entry that applies to a profile. If none does, the first entry. */
+export function entryForProfile<T extends ProfileFilter>(entries: readonly T[], profile: ProfileId): T | undefined {
   return entries.find(({ profiles }) => !profiles || profiles.includes(profile)) ?? entries[0];
 }
 
-/** The terms that a spelling means, one for each group of profiles. */
-export function findWords(words: readonly Word[], spelling: string): readonly Word[] {
-  const wanted = keyOf(spelling);
-  const found = words.find(({ word }) => keyOf(word) === wanted) ?? words.find((word) => keysOf(word).includes(wanted));
+/** The entries of the term that matches a spelling, one for each group of profiles. */
+export function findTerms(words: readonly Term[], spelling: string): readonly Term[] {
+  const searchKey = keyOf(spelling);
+  const found =
+    words.find(({ word }) => keyOf(word) === searchKey) ?? words.find((word) => keysOf(word).includes(searchKey));
   return found ? words.filter(({ word }) => word === found.word) : [];
 }
 
 /** Returns a function that checks whether a spelling means this term. */
-export function spellingsOf(word: Word): (spelling: string) => boolean {
+export function termMatcher(word: Term): (spelling: string) => boolean {
   const keys = new Set(keysOf(word));
   return (spelling) => keys.has(keyOf(spelling));
 }
 
-/** The name that a spelling means. */
+/** Finds the name that matches a spelling. */
 export function findName(names: Iterable<string>, spelling: string): string | undefined {
-  const wanted = keyOf(spelling);
-  for (const name of names) if (keyOf(name) === wanted) return name;
+  const searchKey = keyOf(spelling);
+  for (const name of names) if (keyOf(name) === searchKey) return name;
   return undefined;
 }
 
-/** Most names that are suggested for an unknown one. */
-const nearestAtMost = 6;
+/** The maximum number of names that are suggested for an unknown one. */
+const maxSuggestions = 6;
 
 /**
  * The names that are most similar to an unknown one: first those that contain it, then those with few different
  * characters.
  */
-export function nearest(words: readonly Word[], configs: Iterable<string>, spelling: string): readonly string[] {
-  const wanted = keyOf(spelling);
+export function nearest(words: readonly Term[], configs: Iterable<string>, spelling: string): readonly string[] {
+  const searchKey = keyOf(spelling);
   const candidates = [
     ...words.map((word) => ({ name: word.word, keys: keysOf(word) })),
     ...[...configs].map((name) => ({ name, keys: [keyOf(name)] })),
   ];
   const best = new Map<string, number>();
   for (const { name, keys } of candidates)
-    for (const key of keys) best.set(name, Math.min(best.get(name) ?? 1, distance(key, wanted)));
+    for (const key of keys) best.set(name, Math.min(best.get(name) ?? 1, distance(key, searchKey)));
   return [...best]
-    .filter(([, far]) => far < 0.3)
+    .filter(([, score]) => score < 0.3)
     .sort(([, one], [, other]) => one - other)
-    .slice(0, nearestAtMost)
+    .slice(0, maxSuggestions)
     .map(([name]) => name);
 }
 
 /** Returns a number from 0 (equal) to 1 (nothing in common). */
-function distance(key: string, wanted: string): number {
-  if (wanted.length > 2 && key.includes(wanted)) return 0.3 - 0.2 * (wanted.length / key.length);
-  let other = 0;
-  for (const { added, removed, value } of diffChars(key, wanted)) if (added || removed) other += value.length;
-  return other / (key.length + wanted.length);
+function distance(key: string, searchKey: string): number {
+  if (searchKey.length > 2 && key.includes(searchKey)) return 0.3 - 0.2 * (searchKey.length / key.length);
+  let differences = 0;
+  for (const { added, removed, value } of diffChars(key, searchKey)) if (added || removed) differences += value.length;
+  return differences / (key.length + searchKey.length);
 }
 
-function keysOf(entry: Word): readonly string[] {
+function keysOf(entry: Term): readonly string[] {
   const texts = [entry, ...languageCodes.flatMap((code) => entry[code] ?? [])];
   return [entry.word, ...texts.flatMap(({ title, also = [] }) => [title, ...also])].map(keyOf);
 }

@@ -10,13 +10,13 @@ import { explainPartition, type PartitionAnswer, partitionData } from './partiti
 import { printPartition } from './partitionPage';
 
 /** A consumer group of this cluster by its id; undefined if there is none. */
-export function groupHere(context: CliContext, id: string): GroupOverview | undefined {
+export function findGroup(context: CliContext, id: string): GroupOverview | undefined {
   if (!existsSync(context.path)) return undefined;
   return context.open().read((view) => groupOverviews(view).find(({ group }) => group === id));
 }
 
 /** Explains which broker coordinates a group, how far the group has read, and how it gets a coordinator again. */
-export async function tellGroup(context: CliContext, group: GroupOverview, options: ExplainOptions): Promise<void> {
+export async function explainGroup(context: CliContext, group: GroupOverview, options: ExplainOptions): Promise<void> {
   const isJson = options.format === 'json';
   const page = await Page.open(context, options.lang);
   const answer =

@@ -5,9 +5,9 @@ import { type CliContext, CliRefusal } from '../context';
 import type { ExplainOptions } from './options';
 import { Page } from './page';
 
-/** Most events that are shown, and most partitions that are suggested next. */
-const shownAtMost = 20;
-const namedAtMost = 3;
+/** Limits for the events that are shown, and for the partitions that are suggested. */
+const maxEvents = 20;
+const maxSuggestions = 3;
 
 /** Explains the effects of the last command that changed something. @throws CliRefusal if there was none */
 export async function explainLastChange(context: CliContext, { format, lang }: ExplainOptions): Promise<void> {
@@ -29,20 +29,20 @@ export async function explainLastChange(context: CliContext, { format, lang }: E
     page.heading(['The last command that changed something:']);
     page.commands([command]);
     page.heading(events.length > 0 ? ['What happened after it:'] : ['It changed no broker, leader or configuration.']);
-    for (const { first, count } of events.slice(0, shownAtMost))
+    for (const { first, count } of events.slice(0, maxEvents))
       page.event(
         count === 1
           ? first
           : { ...first, subject: tell(['{0} similar events, for example {1}', count, first.subject]) },
         command,
       );
-    if (events.length > shownAtMost) page.plain(['... and {0} more: kafka-lab events', events.length - shownAtMost], 2);
+    if (events.length > maxEvents) page.plain(['... and {0} more: kafka-lab events', events.length - maxEvents], 2);
     const partitions = events
       .filter(({ first }) => ['election', 'unclean-election', 'offline', 'isr', 'reassignment'].includes(first.kind))
       .map(({ first }) => first.subject);
-    const named = [...new Set(partitions)].slice(0, namedAtMost);
-    if (named.length > 0)
-      page.plain(['Explain the present state: {0}', named.map((name) => `kafka-lab explain ${name}`).join(', ')]);
+    const suggestions = [...new Set(partitions)].slice(0, maxSuggestions);
+    if (suggestions.length > 0)
+      page.plain(['Explain the present state: {0}', suggestions.map((name) => `kafka-lab explain ${name}`).join(', ')]);
     if (canBeUndone) page.plain(['Take it back: kafka-lab undo']);
   });
 }

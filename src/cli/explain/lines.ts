@@ -5,11 +5,11 @@ import { errorCodes } from '../../protocol/errors';
 import { printEnvelope } from '../../text/envelope';
 import { translationOf } from '../../text/language';
 import type { CliContext } from '../context';
-import { languageHere } from '../language';
+import { userLanguage } from '../language';
 import { type Field, type LogSubject, readTable, type ToolError } from './entries';
+import { ExampleCluster } from './exampleCluster';
 import type { ExplainOptions } from './options';
 import { Page } from './page';
-import { Setting } from './setting';
 
 /** Columns of kafka-consumer-groups --describe, whose rows have no labels. */
 const groupColumns = [
@@ -33,9 +33,9 @@ interface FoundField {
 
 /** The table's entry for the error in a line. It is found by its text, else by the error of Kafka's protocol. */
 export function errorIn(errors: readonly ToolError[], line: string): ToolError | undefined {
-  const saidIn = (text: string) => errors.find(({ says }) => new RegExp(says).test(text));
+  const findByText = (text: string) => errors.find(({ says }) => new RegExp(says).test(text));
   const code = protocolErrorIn(line);
-  return saidIn(line) ?? (code && saidIn(`${code} ${exceptionFacts[code][0]}`));
+  return findByText(line) ?? (code && findByText(`${code} ${exceptionFacts[code][0]}`));
 }
 
 /** The table's entry for a line of a node's log. */
@@ -44,8 +44,8 @@ function logSubjectIn(installedAt: string, line: string): LogSubject | undefined
   return found === undefined ? undefined : readTable(installedAt, 'logs').find(({ subject }) => subject === found);
 }
 
-/** A shorter message identifies its error only together with its last full stop. */
-const leastMessage = 15;
+/** A shorter message is too general to identify its error. */
+const minMessageLength = 15;
 
 /** The error of Kafka's protocol in a line. It is found by its name, its exception, or its message alone. */
 function protocolErrorIn(line: string): keyof typeof exceptionFacts | undefined {
@@ -55,7 +55,7 @@ function protocolErrorIn(line: string): keyof typeof exceptionFacts | undefined 
     codes.find((code) => words.has(code) || words.has(exceptionFacts[code][0])) ??
     codes.find((code) => {
       const message = exceptionFacts[code][1].replace(/\.$/, '');
-      return message.length >= leastMessage && line.includes(message);
+      return message.length >= minMessageLength && line.includes(message);
     })
   );
 }
@@ -63,18 +63,18 @@ function protocolErrorIn(line: string): keyof typeof exceptionFacts | undefined 
 /** The fields of a line that --describe printed, in their order. A copied line may have lost its tabs. */
 export function fieldsIn(fields: readonly Field[], line: string): readonly FoundField[] {
   const find = (name: string) => fields.find((each) => each.fields.includes(name));
-  const named = (name: string, value: string | undefined): readonly FoundField[] => {
+  const withValue = (name: string, value: string | undefined): readonly FoundField[] => {
     const field = find(name);
     return field ? [{ name, value, field }] : [];
   };
   const words = line.trim().split(/\s+/);
   if (words.length >= 6 && words.every((word) => groupColumns.includes(word)))
-    return words.flatMap((word) => named(word, undefined));
+    return words.flatMap((word) => withValue(word, undefined));
   if (/^\s*\S+\s+\S+\s+\d+\s+(?:\d+|-)\s+(?:\d+|-)\s+(?:\d+|-)\s/.test(`${line} `))
-    return groupColumns.flatMap((name, index) => named(name, words[index]));
+    return groupColumns.flatMap((name, index) => withValue(name, words[index]));
   const labels = fields.flatMap((each) => each.fields).sort((one, other) => other.length - one.length);
   const parts = line.split(new RegExp(`(?<![\\w-])(${labels.join('|')}):`));
-  return parts.flatMap((name, index) => (index % 2 === 1 ? named(name, parts[index + 1]!.trim()) : []));
+  return parts.flatMap((name, index) => (index % 2 === 1 ? withValue(name, parts[index + 1]!.trim()) : []));
 }
 
 /** Whether there is an explanation for a line of a tool or a log. */
@@ -94,7 +94,7 @@ export function isKnownLine(installedAt: string, line: string): boolean {
 export async function explainLine(
   context: CliContext,
   line: string,
-  { format, lang = languageHere(context) }: ExplainOptions,
+  { format, lang = userLanguage(context) }: ExplainOptions,
 ): Promise<string | undefined> {
   const page = await Page.open(context, lang);
   const error = logSubjectIn(context.installedAt, line) ?? errorIn(readTable(context.installedAt, 'errors'), line);
@@ -114,10 +114,10 @@ export async function explainLine(
     return page.tell([
       'kafka-lab does not know this line. Paste a line of --describe output, or an error message of a tool',
     ]);
-  return Setting.use(context, (setting) => {
+  return ExampleCluster.use(context, (cluster) => {
     if (error) {
       const { title, text } = translationOf(error, lang) ?? error;
-      const way = error.way ? setting.runnable(error.way) : [];
+      const way = error.way ? cluster.runnableCommands(error.way) : [];
       if (format === 'json') printEnvelope(context.print, 'explain', { error: { title, text, way } });
       else {
         page.heading(title);
@@ -141,7 +141,7 @@ export async function explainLine(
   });
 }
 
-/** Shortens a value, so that there is room beside it. */
+/** Shortens a value, so that its explanation fits beside it. */
 function shortened(value: string): string {
   return value.length > 24 ? `${value.slice(0, 21)}...` : value;
 }

@@ -3,12 +3,13 @@ import { findPartition } from '../../model/findPartition';
 import { printEnvelope } from '../../text/envelope';
 import { english, type Phrase } from '../../text/phrase';
 import type { CliContext } from '../context';
-import { languageHere } from '../language';
+import { userLanguage } from '../language';
 import { existingPartition, partitionName } from '../partitionName';
-import { tellBroker } from './broker';
+import { explainBroker } from './broker';
 import { configFacts, configNames } from './configFacts';
-import { findName, findWords, nearest, readTable } from './entries';
-import { groupHere, tellGroup } from './group';
+import { findName, findTerms, nearest, readTable } from './entries';
+import { ExampleCluster } from './exampleCluster';
+import { explainGroup, findGroup } from './group';
 import { explainLastChange } from './lastChange';
 import { explainLine, isKnownLine } from './lines';
 import type { ExplainOptions } from './options';
@@ -16,14 +17,13 @@ import { Page } from './page';
 import { explainPartition, partitionData } from './partition';
 import { printPartition } from './partitionPage';
 import { clientSettings, printClientSetting, readerOf } from './readers';
-import { Setting } from './setting';
-import { decidesNothing, labOf, printConfig, printWord, valueHere, wordAnswer } from './wordPage';
+import { clusterValue, labOf, noEffectText, printConfig, printTerm, termAnswer } from './termPage';
 
-/** The same form as partitionName reads. A name that no topic can have does not match. */
+/** Matches names such as orders-0, the format that partitionName parses. */
 const looksLikePartition = /^.+-\d{1,9}$/;
 
 /**
- * Explains a line or a name. Without both it explains the last change.
+ * Explains a line or a name. If neither is given, it explains the last change.
  * @returns an error message if the command line is wrong
  */
 export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
@@ -35,12 +35,12 @@ export async function explain(context: CliContext, name: string, options: Explai
 
 /** The name in a question ("what is the ISR?", "ISR이란") or in a setting with its value ("retention.ms=1000"). */
 function subjectOf(text: string): string {
-  const forms = [
+  const patterns = [
     /^what(?:'s| is| are) (?:an? |the )?(.+?)\??$/i,
     /^(.+?)(?:\uc774?\ub780|[\uc774\uac00\uc740\ub294] (?:\ubb50|\ubb54|\ubb34\uc5c7)\S*)\??$/,
     /^([a-z][\w.]+)=\S*$/,
   ];
-  return forms.map((form) => form.exec(text)?.[1]).find(Boolean) ?? text;
+  return patterns.map((pattern) => pattern.exec(text)?.[1]).find(Boolean) ?? text;
 }
 
 /**
@@ -51,71 +51,74 @@ function subjectOf(text: string): string {
  */
 async function explainName(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
   const brokerId = /^(?:broker|\ube0c\ub85c\ucee4) (\d{1,9})$/i.exec(name)?.[1];
-  if (brokerId !== undefined) return void (await tellBroker(context, Number(brokerId), options));
-  if (looksLikePartition.test(name) && isThere(context, name)) {
-    await tellPartition(context, name, options);
+  if (brokerId !== undefined) return void (await explainBroker(context, Number(brokerId), options));
+  if (looksLikePartition.test(name) && partitionExists(context, name)) {
+    await showPartition(context, name, options);
     return undefined;
   }
-  const language = options.lang ?? languageHere(context);
+  const language = options.lang ?? userLanguage(context);
   const page = await Page.open(context, language);
   const { tell } = page;
   const words = readTable(context.installedAt, 'words');
-  if (findWords(words, name).length === 0) {
-    const group = groupHere(context, name);
+  if (findTerms(words, name).length === 0) {
+    const group = findGroup(context, name);
     if (group) {
-      await tellGroup(context, group, options);
+      await explainGroup(context, group, options);
       return undefined;
     }
-    const isSetting = Setting.use(context, ({ profile }) => findName(configNames(profile.id), name) !== undefined);
+    const isSetting = ExampleCluster.use(
+      context,
+      ({ profile }) => findName(configNames(profile.id), name) !== undefined,
+    );
     if (!isSetting && isKnownLine(context.installedAt, name)) return explainLine(context, name, options);
   }
-  return Setting.use(context, (setting) => {
-    const { id } = setting.profile;
-    const found = findWords(words, name);
+  return ExampleCluster.use(context, (cluster) => {
+    const { id } = cluster.profile;
+    const found = findTerms(words, name);
     const readers = readTable(context.installedAt, 'settings');
-    const ofClients = clientSettings(readers, setting.profile.toolVersion);
+    const clientConfigs = clientSettings(readers, cluster.profile.toolVersion);
     const config = findName(configNames(id), name);
-    const client = ofClients.get(findName(ofClients.keys(), name) ?? '');
+    const client = clientConfigs.get(findName(clientConfigs.keys(), name) ?? '');
     if (found.length === 0 && config === undefined && client === undefined) {
       if (looksLikePartition.test(name)) existingPartition(context.open().view, partitionName(name));
-      if (setting.hasTopic(name)) return tell(['{0} is a topic: ask for a partition of it, such as {0}-0', name]);
-      const near = nearest(words, new Set([...configNames(id), ...ofClients.keys()]), name);
+      if (cluster.hasTopic(name)) return tell(['{0} is a topic: ask for a partition of it, such as {0}-0', name]);
+      const suggestions = nearest(words, new Set([...configNames(id), ...clientConfigs.keys()]), name);
       const unknown: Phrase = [
         '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows',
         name,
       ];
-      return tell(near.length > 0 ? ['{0}. Did you mean: {1}?', unknown, near.join(', ')] : unknown);
+      return tell(suggestions.length > 0 ? ['{0}. Did you mean: {1}?', unknown, suggestions.join(', ')] : unknown);
     }
     const word = found[0] && {
-      ...wordAnswer(found, setting, language),
+      ...termAnswer(found, cluster, language),
       lab: labOf(found[0], context.installedAt, language),
     };
     const facts = config === undefined ? undefined : configFacts(id, config, readTable(context.installedAt, 'configs'));
     if (options.format === 'json') {
       printEnvelope(context.print, 'explain', {
         word,
-        config: facts && { ...facts, here: valueHere(facts, setting), reader: readerOf(readers, facts.name) },
+        config: facts && { ...facts, here: clusterValue(facts, cluster), reader: readerOf(readers, facts.name) },
         client,
       });
       return undefined;
     }
-    if (word) printWord(page, word, setting);
+    if (word) printTerm(page, word, cluster);
     if (word && facts) page.blank();
-    if (facts) printConfig(page, facts, setting, language, readerOf(readers, facts.name));
+    if (facts) printConfig(page, facts, cluster, language, readerOf(readers, facts.name));
     if (client && (word || facts)) page.blank();
-    if (client) printClientSetting(page, client, language, [decidesNothing]);
+    if (client) printClientSetting(page, client, language, [noEffectText]);
     return undefined;
   });
 }
 
-async function tellPartition(context: CliContext, name: string, { format, lang }: ExplainOptions): Promise<void> {
+async function showPartition(context: CliContext, name: string, { format, lang }: ExplainOptions): Promise<void> {
   const page = await Page.open(context, lang);
   const answer = await explainPartition(context, partitionName(name), format === 'json' ? english : page.tell);
   if (format === 'json') printEnvelope(context.print, 'explain', partitionData(answer));
   else printPartition(page, answer);
 }
 
-function isThere(context: CliContext, name: string): boolean {
+function partitionExists(context: CliContext, name: string): boolean {
   return (
     existsSync(context.path) && context.open().read((view) => findPartition(view, partitionName(name)) !== undefined)
   );

@@ -1,6 +1,6 @@
 import type { ClusterEvent } from '../../model/event';
 import { causePhrase } from '../../story/causeText';
-import { columnsOf, foldedCommand, wrapped } from '../../text/columns';
+import { columnsOf, wrapCommand, wrapped } from '../../text/columns';
 import { tellIn } from '../../text/language';
 import { markdownLines } from '../../text/markdownLines';
 import { loadPaint, type Paint } from '../../text/paint';
@@ -8,10 +8,10 @@ import type { Phrase, Tell } from '../../text/phrase';
 import { shellText } from '../../text/shell';
 import { timeText } from '../../text/timeText';
 import type { CliContext } from '../context';
-import { languageHere } from '../language';
+import { userLanguage } from '../language';
 
 /** Longest line, in columns: wider text is hard to read. */
-const widest = 100;
+const maxColumns = 100;
 
 /** A row of a table: a label and its text. */
 export interface Row {
@@ -30,8 +30,8 @@ export class Page {
   ) {}
 
   /** @param language by default the user's language */
-  static async open(context: CliContext, language = languageHere(context)): Promise<Page> {
-    const columns = Math.max(40, Math.min(widest, context.columns || widest));
+  static async open(context: CliContext, language = userLanguage(context)): Promise<Page> {
+    const columns = Math.max(40, Math.min(maxColumns, context.columns || maxColumns));
     return new Page(context, await loadPaint(context.colour), tellIn(language), columns);
   }
 
@@ -57,15 +57,15 @@ export class Page {
 
   /**
    * Prints an event and its cause, on one line if both fit.
-   * @param known a command that need not be named again
+   * @param known a command that was already printed; it is not repeated as the cause
    */
   event({ timeMs, subject, what, cause }: ClusterEvent, known = ''): void {
-    const happened = `${timeText(timeMs)} ${subject}: ${what}`;
+    const eventText = `${timeText(timeMs)} ${subject}: ${what}`;
     const why =
       cause.kind === 'command' && shellText(cause.words) === known ? '' : `(${this.tell(causePhrase(cause))})`;
-    if (columnsOf(happened) + columnsOf(why) + 3 < this.columns) this.plain(`${happened} ${why}`.trimEnd(), 2);
+    if (columnsOf(eventText) + columnsOf(why) + 3 < this.columns) this.plain(`${eventText} ${why}`.trimEnd(), 2);
     else {
-      this.plain(happened, 2);
+      this.plain(eventText, 2);
       if (why !== '') this.plain(why, 6);
     }
   }
@@ -73,24 +73,24 @@ export class Page {
   /** Prints texts beside their labels. Values are printed as they are, everything else is Markdown. */
   table(rows: readonly Row[]): void {
     const { tell } = this;
-    const told = rows.map((row) => ({ ...row, label: tell(row.label), text: tell(row.text) }));
-    const width = Math.max(...told.map(({ label }) => columnsOf(label))) + 2;
+    const translatedRows = rows.map((row) => ({ ...row, label: tell(row.label), text: tell(row.text) }));
+    const width = Math.max(...translatedRows.map(({ label }) => columnsOf(label))) + 2;
     const columns = this.columns - width;
-    for (const { label, text, isValue } of told)
+    for (const { label, text, isValue } of translatedRows)
       for (const [index, line] of (isValue
         ? wrapped(text, columns)
         : markdownLines(text, columns, this.paint)
       ).entries()) {
-        const before = index === 0 ? label : '';
-        this.context.out(this.paint.faint(before) + ' '.repeat(width - columnsOf(before)) + line);
+        const prefix = index === 0 ? label : '';
+        this.context.out(this.paint.faint(prefix) + ' '.repeat(width - columnsOf(prefix)) + line);
       }
   }
 
   /** Prints commands so that the user can copy them. */
   commands(commands: readonly string[], indent = 2): void {
-    const before = ' '.repeat(indent);
+    const prefix = ' '.repeat(indent);
     for (const command of commands)
-      for (const [index, line] of foldedCommand(command, this.columns - indent - 2).entries())
-        this.context.out(`${before}${index === 0 ? this.paint.good('$') : ' '} ${line}`);
+      for (const [index, line] of wrapCommand(command, this.columns - indent - 2).entries())
+        this.context.out(`${prefix}${index === 0 ? this.paint.good('$') : ' '} ${line}`);
   }
 }

@@ -1,5 +1,5 @@
 import { whyOutOfSync } from '../../labs/checks/reasons';
-import { effectiveMinIsr, isFetchingFrom, isServed } from '../../log/replication';
+import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../log/replication';
 import { noLeader, type Partition } from '../../model/cluster';
 import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
 import { isHeartbeating, servingBrokerIds } from '../../model/liveness';
@@ -12,15 +12,15 @@ import { existingPartition } from '../partitionName';
 import { linkWarnings, unreachableLeader } from './broker';
 import { type Causes, causesOf } from './causes';
 import { diskRepair } from './diskRepair';
-import { electionCommand, mayLead, type NextLeader, nextLeader } from './prospects';
+import { electionCommand, leaderCandidates, type NextLeader, nextLeader } from './prospects';
+import { type Plan, planSolutions, type Solution, trySolutions } from './solutions';
 import { withTrials } from './trials';
-import { type Plan, planWaysOut, tryWaysOut, type WayOut } from './waysOut';
 
 /** In clusters with more partitions, `explain` does not try commands in a copy: copying takes too long. */
-const triedUpTo = 5000;
+const maxTrialPartitions = 5000;
 
 /** Whether the partition accepts writes, and the reason. */
-export interface Writes {
+export interface WriteStatus {
   /** All writes are refused, even those with acks=1. */
   readonly areRefused: boolean;
   /** Writes with acks=all are refused. */
@@ -50,7 +50,7 @@ function remedyFor(view: StoredCluster, broker: number): Remedy {
 }
 
 /** A partition without a running leader: which brokers could lead it, and why the others cannot. */
-export interface Offline {
+export interface OfflineStatus {
   /** The last ISR that was not empty. */
   readonly lastInIsr: readonly number[];
   readonly mayLead: readonly number[];
@@ -58,12 +58,12 @@ export interface Offline {
   readonly outside: readonly number[];
   readonly uncleanElection: { readonly value: string; readonly isTopics: boolean };
   readonly hasController: boolean;
-  /** The leader has its session, but has not heard of its election. */
+  /** The leader has its session, but does not know that it was elected. */
   readonly isUninformed?: true;
 }
 
 /** Why the preferred replica, which is the first one, does not lead. */
-export interface Preferred {
+export interface PreferredReplica {
   readonly broker: number;
   /** It may lead, and a preferred election would make it the leader. */
   readonly could: boolean;
@@ -72,24 +72,24 @@ export interface Preferred {
   readonly election: readonly string[];
 }
 
-/** The whole answer about a partition: why it is as it is, why it is not otherwise, and what happens next. */
+/** The explanation of a partition: the causes of its state, its problems, and what happens next. */
 export interface PartitionAnswer extends Causes {
   readonly partition: Partition;
-  readonly preferred?: Preferred;
-  readonly offline?: Offline;
-  readonly writes: Writes;
+  readonly preferred?: PreferredReplica;
+  readonly offline?: OfflineStatus;
+  readonly writes: WriteStatus;
   readonly staleLeaders?: readonly StaleLeader[];
   /** Why clients or followers cannot reach the leader. */
   readonly unreachable: readonly Phrase[];
   readonly linkWarnings: readonly Phrase[];
   /** The next leader if the user does nothing. Undefined if that was not tried; null if nothing changes. */
   readonly next?: NextLeader | null;
-  readonly waysOut?: readonly WayOut[];
+  readonly waysOut?: readonly Solution[];
 }
 
 /**
- * Explains a partition. It tries in copies of the cluster what will happen to it.
- * @param tell puts events into words
+ * Explains a partition. Copies of the cluster show what will happen to it.
+ * @param tell translates the texts of events
  * @throws CliRefusal
  */
 export async function explainPartition(
@@ -97,20 +97,20 @@ export async function explainPartition(
   name: TopicPartition,
   tell: Tell,
 ): Promise<PartitionAnswer> {
-  const { answer, plan, isTried } = context.open().read((view) => look(view, name, tell));
+  const { answer, plan, isTried } = context.open().read((view) => inspectPartition(view, name, tell));
   const { partition, preferred, offline } = answer;
   if (!isTried || !(preferred || offline)) return answer;
   return withTrials(context, async (tryOut) => {
-    const isOther = (leader: number) =>
+    const isNewLeader = (leader: number) =>
       preferred ? leader === preferred.broker : leader !== noLeader && leader !== partition.leader;
-    const next = (await nextLeader(tryOut, partition, isOther)) ?? null;
+    const next = (await nextLeader(tryOut, partition, isNewLeader)) ?? null;
     // If another broker replaces a dead leader by itself, no command is needed.
     if (!plan || (partition.leader !== noLeader && next)) return { ...answer, next };
-    return { ...answer, next, waysOut: await tryWaysOut(tryOut, partition, plan) };
+    return { ...answer, next, waysOut: await trySolutions(tryOut, partition, plan) };
   });
 }
 
-function look(
+function inspectPartition(
   view: StoredCluster,
   name: TopicPartition,
   tell: Tell,
@@ -118,15 +118,15 @@ function look(
   const partition = existingPartition(view, name);
   const { topic, leader, replicas, isr } = partition;
   const causes = causesOf(view, partition, tell);
-  const leading = view.node(leader);
-  const serving = servingBrokerIds(view);
+  const leaderNode = view.node(leader);
+  const servingIds = servingBrokerIds(view);
   const [first] = replicas;
   const ownConfigs = view.configs('topic', topic);
   const minIsr = minInsyncReplicas(view, topic, leader);
   // A leader without its controller still answers clients.
-  const isOffline = !serving.has(leader) && !isServed(view, partition);
+  const isOffline = !servingIds.has(leader) && !hasActiveLeader(view, partition);
   const stale = staleLeaders(view, [partition]);
-  const candidates = mayLead(partition);
+  const candidates = leaderCandidates(partition);
   const answer: PartitionAnswer = {
     partition,
     ...causes,
@@ -151,8 +151,10 @@ function look(
       offline: {
         lastInIsr: isr.length > 0 ? isr : causes.lastIsr,
         mayLead: candidates,
-        ...(leading && isHeartbeating(leading) && leading.newsCutSinceMs !== undefined && { isUninformed: true }),
-        outside: replicas.filter((id) => serving.has(id) && !candidates.includes(id)),
+        ...(leaderNode &&
+          isHeartbeating(leaderNode) &&
+          leaderNode.newsCutSinceMs !== undefined && { isUninformed: true }),
+        outside: replicas.filter((id) => servingIds.has(id) && !candidates.includes(id)),
         uncleanElection: {
           value: topicConfig(view, topic, 'unclean.leader.election.enable'),
           isTopics: ownConfigs.has('unclean.leader.election.enable'),
@@ -165,15 +167,15 @@ function look(
       first !== leader && {
         preferred: {
           broker: first,
-          could: isr.includes(first) && serving.has(first),
+          could: isr.includes(first) && servingIds.has(first),
           because: isr.includes(first) ? [] : whyOutOfSync(view, partition, [first]),
           election: electionCommand(view.node(leader)!, partition, 'PREFERRED'),
         },
       }),
   };
   const partitions = view.topics().reduce((sum, each) => sum + view.partitionCount(each), 0);
-  const isTried = partitions <= triedUpTo;
-  return { answer, isTried, plan: isTried && isOffline ? planWaysOut(view, partition) : undefined };
+  const isTried = partitions <= maxTrialPartitions;
+  return { answer, isTried, plan: isTried && isOffline ? planSolutions(view, partition) : undefined };
 }
 
 /** The answer as data, with English sentences. */

@@ -1,20 +1,20 @@
 import { noLeader } from '../../model/cluster';
+import { brokersPhrase } from '../../story/basicEvents';
 import { causePhrase } from '../../story/causeText';
-import { brokersPhrase } from '../../story/told';
 import { counted, type Phrase } from '../../text/phrase';
 import { shellText } from '../../text/shell';
 import { timeText } from '../../text/timeText';
 import { staleLeaderTexts } from '../overview/staleLeaders';
 import type { Explanation } from './causes';
 import type { Page } from './page';
-import type { Offline, PartitionAnswer, Preferred } from './partition';
+import type { OfflineStatus, PartitionAnswer, PreferredReplica } from './partition';
 import type { NextLeader } from './prospects';
-import type { WayOut } from './waysOut';
+import type { Solution } from './solutions';
 
-/** Most lost records that are named one by one. */
-const namedAtMost = 3;
-/** Characters of a value that a line shows. */
-const shownValue = 24;
+/** The maximum number of lost records that are listed. */
+const maxListedRecords = 3;
+/** Longer values are shortened to this number of characters. */
+const maxValueLength = 24;
 
 /** Prints the whole answer about a partition. */
 export function printPartition(page: Page, answer: PartitionAnswer): void {
@@ -32,7 +32,7 @@ export function printPartition(page: Page, answer: PartitionAnswer): void {
     elr.join(),
   ]);
   for (const text of staleLeaderTexts(answer.staleLeaders ?? [])) page.heading(['{0}.', text]);
-  for (const { about, chain } of together(explanations)) {
+  for (const { about, chain } of mergeByEvent(explanations)) {
     page.heading(['{0}:', about]);
     for (const event of chain) page.event(event);
   }
@@ -50,9 +50,9 @@ export function printPartition(page: Page, answer: PartitionAnswer): void {
     if (preferred.could) page.commands([shellText(preferred.election)], 2);
   }
   if (waysOut.length > 0) page.heading(['Solutions, tried in a copy of this cluster:']);
-  for (const way of waysOut) {
-    page.commands([way.command, ...(way.then ?? [])].map(shellText), 2);
-    page.plain(costOf(way), 4);
+  for (const solution of waysOut) {
+    page.commands([solution.command, ...(solution.then ?? [])].map(shellText), 2);
+    page.plain(outcomeText(solution), 4);
   }
   for (const line of [...answer.unreachable, ...answer.linkWarnings]) page.plain(line);
   page.heading([answer.unreachable.length > 0 && !offline ? 'Writes that arrive at the leader:' : 'Writes:']);
@@ -60,7 +60,7 @@ export function printPartition(page: Page, answer: PartitionAnswer): void {
 }
 
 /** Joins explanations with the same event, so that it is printed once. */
-function together(explanations: readonly Explanation[]): Iterable<Explanation> {
+function mergeByEvent(explanations: readonly Explanation[]): Iterable<Explanation> {
   const byEvent = new Map<number | undefined, Explanation>();
   for (const { about, chain } of explanations) {
     const known = byEvent.get(chain[0]?.offset);
@@ -69,13 +69,13 @@ function together(explanations: readonly Explanation[]): Iterable<Explanation> {
   return byEvent.values();
 }
 
-function* offlineLines({ partition, next }: PartitionAnswer, offline: Offline): Iterable<Phrase> {
+function* offlineLines({ partition, next }: PartitionAnswer, offline: OfflineStatus): Iterable<Phrase> {
   const { lastInIsr, mayLead, outside, uncleanElection, hasController } = offline;
   if (partition.leader !== noLeader) {
     yield offline.isUninformed
       ? ["It does not get the controller's decisions, so its metadata is old or empty."]
       : ['The cluster has not noticed yet, because the session of the broker has not expired.'];
-    if (next) yield comingText(next);
+    if (next) yield nextLeaderText(next);
     else if (next === null) yield ['No other broker takes over without a command.'];
     return;
   }
@@ -97,47 +97,47 @@ function* offlineLines({ partition, next }: PartitionAnswer, offline: Offline): 
           ? 'It becomes the leader at the next check of the controller, because of {0} ({1}).'
           : 'It is not elected because of {0} ({1}).',
         `unclean.leader.election.enable=${value}`,
-        whose(isTopics),
+        configSourceText(isTopics),
       ],
     ];
   }
-  if (next) yield comingText(next);
+  if (next) yield nextLeaderText(next);
   else if (next === null) yield ['The partition stays offline until you act.'];
 }
 
-function* preferredLines({ could, because }: Preferred, next: NextLeader | null | undefined): Iterable<Phrase> {
+function* preferredLines({ could, because }: PreferredReplica, next: NextLeader | null | undefined): Iterable<Phrase> {
   if (!could) for (const why of because) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
-  if (next) yield comingText(next, false);
+  if (next) yield nextLeaderText(next, false);
   else if (next === null) yield ['In the present state, waiting does not make it the leader.'];
   if (could) yield ['It is in sync. This command makes it the leader now:'];
 }
 
 /** When a broker becomes the leader without a command. @param isNamed the text names the broker */
-function comingText({ leader, atMs, cause }: NextLeader, isNamed = true): Phrase {
+function nextLeaderText({ leader, atMs, cause }: NextLeader, isNamed = true): Phrase {
   const why: Phrase = cause ? causePhrase(cause) : ['because {0}', ['time passed']];
   return isNamed
     ? ['Broker {0} becomes the leader at {1} without a command, {2}.', leader, timeText(atMs), why]
     : ['It becomes the leader at {0} without a command, {1}.', timeText(atMs), why];
 }
 
-function costOf({ leader, lost }: WayOut): Phrase {
+function outcomeText({ leader, lost }: Solution): Phrase {
   if (lost.length === 0) return ['Broker {0} becomes the leader. No record is lost.', leader];
-  const named = lost
-    .slice(0, namedAtMost)
-    .map(({ offset, value }) => `${shown(value)} (offset ${offset})`)
+  const recordList = lost
+    .slice(0, maxListedRecords)
+    .map(({ offset, value }) => `${valueText(value)} (offset ${offset})`)
     .join(', ');
   return [
     'Broker {0} becomes the leader. You lose {1} ({2} acknowledged): {3}.',
     leader,
     counted(lost.length, 'record'),
     lost.filter(({ isAcknowledged }) => isAcknowledged).length,
-    lost.length > namedAtMost ? ['{0}, and {1} more', named, lost.length - namedAtMost] : named,
+    lost.length > maxListedRecords ? ['{0}, and {1} more', recordList, lost.length - maxListedRecords] : recordList,
   ];
 }
 
-function shown(value: string | null): string {
+function valueText(value: string | null): string {
   if (value === null) return 'null';
-  return `"${value.length > shownValue ? `${value.slice(0, shownValue - 3)}...` : value}"`;
+  return `"${value.length > maxValueLength ? `${value.slice(0, maxValueLength - 3)}...` : value}"`;
 }
 
 function* writesLines({ partition: { isr, replicas }, writes, offline }: PartitionAnswer): Iterable<Phrase> {
@@ -160,7 +160,7 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
       : 'They succeed, also with acks=all: {0} in the ISR, and min.insync.replicas is {1} ({2}).',
     isr.length,
     minIsr,
-    whose(isTopics),
+    configSourceText(isTopics),
   ];
   for (const { broker, repair } of missing) {
     if (!repair) continue;
@@ -168,18 +168,18 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
     yield ['Broker {0} could not write to its disk. Bring its replica back: {1}', broker, commands];
   }
   if (areRefusedWithAll) {
-    const needing = (wanted: string) =>
-      missing.flatMap(({ broker, remedy, repair }) => (remedy === wanted && !repair ? broker : []));
-    const [stopped, frozen, held] = ['start', 'resume', 'clear'].map(needing);
+    const brokersNeeding = (action: string) =>
+      missing.flatMap(({ broker, remedy, repair }) => (remedy === action && !repair ? broker : []));
+    const [stopped, frozen, blocked] = ['start', 'resume', 'clear'].map(brokersNeeding);
     if (stopped!.length > 0)
       yield ['Start {0}: kafka-lab broker start {1}', brokersPhrase(stopped!), stopped!.join(' ')];
     if (frozen!.length > 0) yield ['Resume {0}: kafka-lab fault resume {1}', brokersPhrase(frozen!), frozen!.join(' ')];
-    if (held!.length > 0)
-      yield ['A fault keeps {0} from fetching. End it: kafka-lab fault clear', brokersPhrase(held!)];
+    if (blocked!.length > 0)
+      yield ['A fault keeps {0} from fetching. End it: kafka-lab fault clear', brokersPhrase(blocked!)];
     yield ['Or lower min.insync.replicas. Writes with acks=1 succeed. Both raise the risk of losing records.'];
   }
 }
 
-function whose(isTopics: boolean): Phrase {
+function configSourceText(isTopics: boolean): Phrase {
   return [isTopics ? 'set for the topic' : 'from the brokers'];
 }

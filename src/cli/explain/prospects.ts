@@ -14,23 +14,23 @@ export interface NextLeader {
   readonly cause: RecordCause | undefined;
 }
 
-/** Longest time that a restarted broker may take in a copy of the cluster until it leads, ms. */
-export const joinMs = 120_000;
+/** How long to wait (ms) in a copy of the cluster until a restarted broker becomes the leader. */
+export const leaderTimeoutMs = 120_000;
 
-/** Finds a partition's next leader that is `wanted`. For that, it lets time pass in a copy of the cluster. */
+/** Finds a partition's next leader for which `accepts` returns true. It advances the clock in a copy of the cluster. */
 export function nextLeader(
   tryOut: TryOut,
   name: Partition,
-  wanted: (leader: number) => boolean,
+  accepts: (leader: number) => boolean,
 ): Promise<NextLeader | undefined> {
   return tryOut([], (session) => {
     const { view } = session;
     const intervalMs = Number(controllerConfig(view, 'leader.imbalance.check.interval.seconds')) * 1000;
-    const isSo = () => {
+    const hasNewLeader = () => {
       const partition = findPartition(view, name);
-      return partition !== undefined && wanted(partition.leader);
+      return partition !== undefined && accepts(partition.leader);
     };
-    if (!session.advanceUntil(isSo, 2 * intervalMs + joinMs)) return undefined;
+    if (!session.advanceUntil(hasNewLeader, 2 * intervalMs + leaderTimeoutMs)) return undefined;
     return session.read(() => {
       const partition = findPartition(view, name)!;
       return { leader: partition.leader, atMs: view.nowMs, cause: lastElection(view, partition) };
@@ -44,12 +44,12 @@ export function electionCommand(
   { topic, partition }: TopicPartition,
   type: 'PREFERRED' | 'UNCLEAN',
 ): readonly string[] {
-  const what = ['--election-type', type, '--topic', topic, '--partition', String(partition)];
-  return ['kafka-leader-election', '--bootstrap-server', `${host}:${port}`, ...what];
+  const args = ['--election-type', type, '--topic', topic, '--partition', String(partition)];
+  return ['kafka-leader-election', '--bootstrap-server', `${host}:${port}`, ...args];
 }
 
 /** Brokers that may lead a partition without losing records. If there are none: its last known leader. */
-export function mayLead({ isr, elr, lastKnownElr }: Partition): readonly number[] {
+export function leaderCandidates({ isr, elr, lastKnownElr }: Partition): readonly number[] {
   const eligible = [...new Set([...isr, ...elr])];
   return eligible.length > 0 ? eligible : lastKnownElr;
 }

@@ -56,7 +56,7 @@ export function clientSettings(
   );
 }
 
-/** The class that reads a setting of a topic or broker; undefined if the table does not name it. */
+/** The class that reads a setting of a topic or broker; undefined if the table does not list it. */
 export function readerOf(readers: readonly SettingsReader[], name: string): SettingsReader | undefined {
   return readers.find(({ settings, clients: owners }) => owners === undefined && settings.includes(name));
 }
@@ -67,14 +67,14 @@ export function readerRow(reader: SettingsReader): Row {
 }
 
 /** Prints the facts about a client's setting. */
-export function printClientSetting(page: Page, setting: ClientSetting, language: string, nothing: Phrase): void {
+export function printClientSetting(page: Page, setting: ClientSetting, language: string, noEffectText: Phrase): void {
   const { name, defaultValue, reader } = setting;
-  const decides = translationOf(reader, language) ?? reader.text;
+  const effect = translationOf(reader, language) ?? reader.text;
   page.heading(name);
   page.table([
     { label: ['Default'], text: defaultValue === '' ? '""' : defaultValue, isValue: true },
     ...setting.clients.map((client): Row => ({ label: ['Scope'], text: [clients[client]] })),
     readerRow(reader),
-    { label: ['Decides'], text: decides ?? nothing },
+    { label: ['Decides'], text: effect ?? noEffectText },
   ]);
 }

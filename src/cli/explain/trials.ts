@@ -1,15 +1,15 @@
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { clusterIn } from '../../runtime/clusterPlace';
+import { clusterIn } from '../../runtime/clusterPaths';
 import type { ClusterSession } from '../../runtime/clusterSession';
-import { keepCluster } from '../../runtime/keptClusters';
+import { saveCluster } from '../../runtime/savedClusters';
 import { inScratchFolder } from '../../runtime/scratchFolder';
 import type { CliContext } from '../context';
 
-/** Runs commands in a copy of the cluster and returns what `look` finds there. Undefined if a command fails. */
+/** Runs commands in a copy of the cluster and returns what `inspect` finds there. Undefined if a command fails. */
 export type TryOut = <T>(
   commands: readonly (readonly string[])[],
-  look: (session: ClusterSession) => T,
+  inspect: (session: ClusterSession) => T,
 ) => Promise<T | undefined>;
 
 /**
@@ -20,18 +20,18 @@ export type TryOut = <T>(
 export function withTrials<T>(context: CliContext, action: (tryOut: TryOut) => Promise<T>): Promise<T> {
   const { path } = context;
   return inScratchFolder('trial', async (folder) => {
-    const kept = join(folder, 'kept.db');
-    keepCluster(path, kept, context.wallClock);
+    const baseCopy = join(folder, 'kept.db');
+    saveCluster(path, baseCopy, context.wallClock);
     let count = 0;
-    return action(async (commands, look) => {
+    return action(async (commands, inspect) => {
       const home = join(folder, String(++count));
       mkdirSync(home, { mode: 0o755 });
-      copyFileSync(kept, clusterIn(home));
+      copyFileSync(baseCopy, clusterIn(home));
       for (const [name, ...argv] of commands) {
         const { exitCode } = await context.answer({ folder, home, name: name!, argv, input: new Uint8Array() });
         if (exitCode !== 0) return undefined;
       }
-      return context.at(clusterIn(home), look);
+      return context.at(clusterIn(home), inspect);
     });
   });
 }

@@ -1,7 +1,7 @@
 import type { Question } from '../../labs/lab';
 import type { Phrase } from '../../text/phrase';
 import { visible } from '../../text/visible';
-import { answered } from '../ask';
+import { runPrompt } from '../ask';
 import { type CliContext, CliRefusal } from '../context';
 
 /** Asks a lab's question on the terminal. Returns undefined if the learner wants to answer later. */
@@ -12,7 +12,7 @@ export async function askQuestion(
 ): Promise<string | undefined> {
   const { default: inquirer } = await import('inquirer');
   try {
-    return await answered(context, async () => {
+    return await runPrompt(context, async () => {
       const { said } =
         choices.length > 0
           ? await inquirer.prompt([
@@ -24,7 +24,7 @@ export async function askQuestion(
                 theme: { prefix: '?' },
                 choices: choices.map(({ text }, index) => ({
                   value: String(index + 1),
-                  name: visible(withoutMarks(text)),
+                  name: visible(withoutBackticks(text)),
                 })),
               },
             ])
@@ -45,7 +45,7 @@ export async function askForLab(
 ): Promise<string | undefined> {
   const { default: inquirer } = await import('inquirer');
   try {
-    return await answered(context, async () => {
+    return await runPrompt(context, async () => {
       const { id } = await inquirer.prompt([
         {
           type: 'select',
@@ -62,17 +62,17 @@ export async function askForLab(
   }
 }
 
-/** The text of a choice without Markdown's marks for code, for places that do not render Markdown. */
-function withoutMarks(text: string): string {
+/** The text of a choice without backticks, for places that do not render Markdown. */
+function withoutBackticks(text: string): string {
   return text.replaceAll('`', '');
 }
 
 /** The placeholder for the answer in `kafka-lab lab answer`. */
-export function answerPlace(question: Question | undefined): Phrase {
+export function answerPlaceholder(question: Question | undefined): Phrase {
   return question && question.choices.length > 0 ? ['NUMBER'] : '...';
 }
 
-/** Prepares a text for quotes: without marks for code, and without its last full stop. */
-export function bare(text: string): string {
-  return withoutMarks(text).replace(/\.$/, '');
+/** Removes the backticks and the final full stop of a text, so that it can be quoted. */
+export function quotableText(text: string): string {
+  return withoutBackticks(text).replace(/\.$/, '');
 }

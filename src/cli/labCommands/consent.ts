@@ -1,5 +1,5 @@
 import { LimitReached } from '../../jvm/limit';
-import { isShipped } from '../../labs/labShelf';
+import { isShipped } from '../../labs/labCatalog';
 import { savedText } from '../../labs/savedText';
 import { objectionTo } from '../../labs/vetting';
 import { readBytes } from '../../runtime/wholeText';
@@ -28,8 +28,8 @@ export function readLabText(path: string): string {
 }
 
 /**
- * Shows what a file would run, and asks for consent. Labs of the package need none. Commands of another author never
- * run unseen, and without --shell only Kafka Lab's own tools run.
+ * Shows what a file would run, and asks for consent. Labs of the package need none. The commands of other files need
+ * the user's confirmation or --yes. Without --shell, only Kafka Lab's own tools run.
  * @throws CliRefusal if the file may not run
  */
 export async function requireConsent(

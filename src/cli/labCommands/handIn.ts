@@ -1,9 +1,9 @@
 import { userInfo } from 'node:os';
-import { commandsBehind, type HandIn, handInKind } from '../../labs/handIn';
+import { commandHistory, type HandIn, handInKind } from '../../labs/handIn';
 import { printEnvelope } from '../../text/envelope';
 import type { CliContext } from '../context';
 import { writeOutput } from '../outputFile';
-import { requireTaken } from './take';
+import { requireAttempt } from './learnerActions';
 
 interface HandInOptions {
   readonly name?: string;
@@ -20,9 +20,9 @@ export function handIn(
   id: string | undefined,
   { name = accountName(), out }: HandInOptions,
 ): void {
-  const taken = requireTaken(context, id);
-  const data: HandIn = { name, progress: taken.progress, commands: taken.read(commandsBehind) };
-  const file = out ?? `${name.replace(/[^\p{L}\p{N}]+/gu, '-')}-${taken.progress.id}.json`;
+  const attempt = requireAttempt(context, id);
+  const data: HandIn = { name, progress: attempt.progress, commands: attempt.read(commandHistory) };
+  const file = out ?? `${name.replace(/[^\p{L}\p{N}]+/gu, '-')}-${attempt.progress.id}.json`;
   const lines: string[] = [];
   printEnvelope((line) => lines.push(line), handInKind, data);
   writeOutput(file, `${lines.join('\n')}\n`, `"kind": "${handInKind}"`);

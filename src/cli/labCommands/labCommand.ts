@@ -3,19 +3,19 @@ import type { CliContext } from '../context';
 import { example, type FormatOption, formatOption } from '../format';
 import { addClassCommands } from './classCommands';
 import type { ConsentOptions } from './consent';
+import { addLearnerCommands } from './learnerCommands';
 import type { RunOptions } from './run';
 import type { RealOptions } from './runReal';
-import { addTakingCommands } from './takingCommands';
 
 /** `kafka-lab lab`: the commands for learners and authors. Each one loads its libraries only when it runs. */
 export function addLabCommand(program: Command, context: CliContext): void {
   const lab = program.command('lab').description('take a lab or write one; without a command: show your current step');
-  // The option --format of `lab` itself stands before the name of a subcommand.
+  // The option --format of `lab` itself comes before the name of a subcommand.
   lab
     .enablePositionalOptions()
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab lab list', 'kafka-lab lab start 1', 'kafka-lab lab'))
-    // An unknown subcommand arrives as an argument. The error names the most similar one.
+    // An unknown subcommand arrives as an argument. The error suggests the most similar one.
     .allowExcessArguments()
     .action(async (options: FormatOption, command: Command) => {
       const [word] = command.args;
@@ -24,14 +24,14 @@ export function addLabCommand(program: Command, context: CliContext): void {
       if (word !== undefined) return (command as Command & { unknownCommand(): void }).unknownCommand();
       return (await import('./start')).overview(context, options);
     });
-  addTakingCommands(lab, context);
+  addLearnerCommands(lab, context);
   addClassCommands(lab, context);
   lab
     .command('new')
     .argument('<name>', 'id of the lab and name of its file: small letters, digits and -')
     .description('for authors: write the file of a small lab to change')
     .addHelpText('after', example('kafka-lab lab new my-lab'))
-    .action(async (name: string) => (await import('./new')).makeNew(context, name));
+    .action(async (name: string) => (await import('./new')).createLab(context, name));
   lab
     .command('lint')
     .argument('<file...>', 'labs or their translations')

@@ -1,14 +1,14 @@
 import { dirname, resolve } from 'node:path';
 import type { Finding } from '../../labs/finding';
-import { playThrough } from '../../labs/gate';
 import { commandsOf, consolesOf, type Lab, variantOf } from '../../labs/lab';
-import { isShipped, labsIn, shippedFolder } from '../../labs/labShelf';
-import { trimmed } from '../../labs/play';
-import { differencesIn, playFile } from '../../labs/playFile';
+import { isShipped, labsIn, shippedFolder } from '../../labs/labCatalog';
 import { readLab } from '../../labs/readLab';
-import { unknownLabs, untaught } from '../../labs/terms';
-import { drift, languageOf, originalOf, translated } from '../../labs/translation';
+import { trimmed } from '../../labs/runBlocks';
+import { differencesIn, runFile } from '../../labs/runFile';
+import { unknownLabs, untaughtTerms } from '../../labs/terms';
+import { languageOf, originalOf, translated, translationProblems } from '../../labs/translation';
 import { withBlocksOf } from '../../labs/update';
+import { verifyLab } from '../../labs/verifyLab';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
 import { type CliContext, CliRefusal } from '../context';
@@ -32,7 +32,7 @@ export async function lint(
 ): Promise<void> {
   const reports: Report[] = [];
   for (const file of files) reports.push({ file, findings: await findingsOf(context, file, options) });
-  const wrong = reports.filter(({ findings }) => findings.length > 0);
+  const failedReports = reports.filter(({ findings }) => findings.length > 0);
   if (options.format === 'json') printEnvelope(context.print, 'lab-lint', reports);
   else {
     const paint = await loadPaint(context.colour);
@@ -44,45 +44,45 @@ export async function lint(
       }
     }
   }
-  if (wrong.length > 0)
+  if (failedReports.length > 0)
     throw new CliRefusal(
-      `${wrong.length} of ${files.length} labs have problems. Lines with "-" are in the file, lines with "+" are ` +
-        `the real output. To write the output into the file: kafka-lab lab run FILE --update`,
+      `${failedReports.length} of ${files.length} labs have problems. Lines with "-" are in the file, lines ` +
+        `with "+" are the real output. To write the output into the file: kafka-lab lab run FILE --update`,
     );
 }
 
 async function findingsOf(context: CliContext, file: string, options: ConsentOptions): Promise<readonly Finding[]> {
   const text = readLabText(file);
   const { lab, problems } = readLab(text);
-  const found: Finding[] = problems.map((problem) => ({ ...problem, lines: [] }));
-  if (!lab || found.length > 0) return found;
-  const say = (line: number, message: string) => found.push({ line, message, lines: [] });
+  const findings: Finding[] = problems.map((problem) => ({ ...problem, lines: [] }));
+  if (!lab || findings.length > 0) return findings;
+  const addFinding = (line: number, message: string) => findings.push({ line, message, lines: [] });
   if (languageOf(file) !== undefined) {
     const originalText = readLabText(originalOf(file));
     const original = readLab(originalText).lab;
     if (!original)
       return [{ line: 1, message: `its original, ${originalOf(file)}, cannot be read as a lab`, lines: [] }];
-    for (const { line, message } of drift(original, lab)) say(line, message);
+    for (const { line, message } of translationProblems(original, lab)) addFinding(line, message);
     // A translation may keep the English output, which is checked with the original.
-    if (found.length > 0 || trimmed(withBlocksOf(originalText, text) ?? '') === trimmed(text)) return found;
+    if (findings.length > 0 || trimmed(withBlocksOf(originalText, text) ?? '') === trimmed(text)) return findings;
     // Without --yes no command of a translation runs, so that its lint needs no consent.
-    if (!options.yes && !isShipped(file, context.installedAt)) return found;
+    if (!options.yes && !isShipped(file, context.installedAt)) return findings;
     await requireConsent(context, file, commandsOf(original), options);
-    const played = await playFile(context, { text, lab: translated(original, lab) }, languageOf(file));
-    return differencesIn(played).map(({ profile, line, command, lines }) => ({
+    const results = await runFile(context, { text, lab: translated(original, lab) }, languageOf(file));
+    return differencesIn(results).map(({ profile, line, command, lines }) => ({
       line,
       message: `${profile}: $ ${command}`,
       lines,
     }));
   }
-  const others = [...labsIn(shippedFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
+  const otherLabs = [...labsIn(shippedFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
     (each) => each.lab.front,
   );
-  for (const id of unknownLabs(lab, others)) say(1, `it requires ${id}, and there is no such lab`);
-  for (const message of untaught(lab, others)) say(1, message);
-  for (const { line, message } of unknownLabels(lab)) say(line, message);
+  for (const id of unknownLabs(lab, otherLabs)) addFinding(1, `it requires ${id}, and there is no such lab`);
+  for (const message of untaughtTerms(lab, otherLabs)) addFinding(1, message);
+  for (const { line, message } of unknownLabels(lab)) addFinding(line, message);
   await requireConsent(context, file, commandsOf(lab), options);
-  return [...found, ...(await playThrough(context, lab))];
+  return [...findings, ...(await verifyLab(context, lab))];
 }
 
 /** Labels of blocks that name neither a profile nor a variant of the lab. */
@@ -95,10 +95,10 @@ function unknownLabels(lab: Lab): readonly { readonly line: number; readonly mes
   const parts = [lab.intro, lab.after, ...lab.steps.flatMap((step) => [step.parts, step.solution ?? [], step.after])];
   return consolesOf(parts.flat()).flatMap(({ blocks }) =>
     blocks.flatMap(({ labels, line }) => {
-      const wrong = labels.find((label) => !isKnown(label));
-      return wrong === undefined
+      const unknownLabel = labels.find((label) => !isKnown(label));
+      return unknownLabel === undefined
         ? []
-        : [{ line, message: `"console ${wrong}": ${wrong} is no profile or variant of the lab` }];
+        : [{ line, message: `"console ${unknownLabel}": ${unknownLabel} is no profile or variant of the lab` }];
     }),
   );
 }

@@ -1,44 +1,45 @@
 import { isRightChoice } from '../../labs/answers';
 import { verdictText } from '../../labs/checks/check';
 import { blockFor, type Hint, type Part, type Question, questionsOf, type Step } from '../../labs/lab';
-import { labAfter, shippedFolder } from '../../labs/labShelf';
-import type { Stuck } from '../../labs/outlook';
-import type { Checked, TakenLab } from '../../labs/takenLab';
+import type { Stuck } from '../../labs/labAdvisor';
+import type { LabAttempt } from '../../labs/labAttempt';
+import { labAfter, shippedFolder } from '../../labs/labCatalog';
+import type { StepResult } from '../../labs/stepResult';
 import { profiles } from '../../profiles/profiles';
-import { foldedCommand, foldedLine } from '../../text/columns';
+import { wrapLine } from '../../text/columns';
 import { tellIn } from '../../text/language';
 import { markdownLines } from '../../text/markdownLines';
 import type { Paint } from '../../text/paint';
 import type { Phrase, Tell } from '../../text/phrase';
 import { withoutTabs } from '../../text/tabs';
 import type { CliContext } from '../context';
-import { answerPlace, bare } from './askLearner';
+import { answerPlaceholder, quotableText } from './askLearner';
+import { codeIndent, commandLines } from './commandLines';
 
 /** Longest line of prose, in columns: wider text is hard to read. */
-const widest = 100;
-const codeIndent = '    ';
+const maxColumns = 100;
 
 /** Prints the pages of the active lab. */
 export class Page {
-  /** Puts phrases into the lab's language. */
+  /** Translates phrases into the lab's language. */
   readonly tell: Tell;
   private readonly columns: number;
 
   constructor(
     private readonly context: CliContext,
     private readonly paint: Paint,
-    private readonly taken: TakenLab,
+    private readonly attempt: LabAttempt,
   ) {
-    this.tell = tellIn(taken.progress.language);
-    this.columns = Math.max(20, Math.min(widest, context.columns || widest));
+    this.tell = tellIn(attempt.progress.language);
+    this.columns = Math.max(20, Math.min(maxColumns, context.columns || maxColumns));
   }
 
   /** Prints the lab's title and introduction. */
   intro(): void {
-    const { front, intro } = this.taken.lab;
+    const { front, intro } = this.attempt.lab;
     const { minutes, variants } = front;
-    const { kafkaVersion, id } = profiles[this.taken.progress.profile];
-    const seed = this.taken.progress.variant + 1;
+    const { kafkaVersion, id } = profiles[this.attempt.progress.profile];
+    const seed = this.attempt.progress.variant + 1;
     this.say(
       this.paint.heading(front.title),
       variants.length > 1
@@ -52,89 +53,92 @@ export class Page {
 
   /** Prints the current step up to its first open question, and what to do next. */
   step(): void {
-    const { taken, tell, paint } = this;
-    const { step, lab } = taken;
+    const { attempt, tell, paint } = this;
+    const { step, lab } = attempt;
     this.say(
       '',
       paint.heading(`${step.number}. ${step.title}`) +
         paint.faint(`  (${tell(['step {0} of {1}', step.number, lab.steps.length])})`),
       '',
     );
-    const open = taken.openQuestion;
-    this.parts(open ? step.parts.slice(0, step.parts.indexOf(open) + 1) : step.parts);
+    const question = attempt.openQuestion;
+    this.parts(question ? step.parts.slice(0, step.parts.indexOf(question) + 1) : step.parts);
     this.whatNext();
   }
 
-  /** Repeats the learner's answer. A choice is marked as right or wrong at once; a value is compared later. */
-  answered(question: Question, given: string): void {
+  /** Repeats the learner's answer. A choice is marked as right or wrong immediately. A value is compared later. */
+  printAnswer(question: Question, answer: string): void {
     const { paint } = this;
-    const isRight = isRightChoice(question, given);
-    if (isRight === undefined && this.taken.step.checks.length === 0) this.say(['Your answer: {0}', given], '');
+    const isRight = isRightChoice(question, answer);
+    if (isRight === undefined && this.attempt.step.checks.length === 0) this.say(['Your answer: {0}', answer], '');
     else if (isRight === undefined)
-      this.say(['Your answer: {0}. The result of the step shows whether it is right.', given], '');
-    else if (isRight) this.say(paint.good(`✓ ${this.tell(['Right. {0}', given])}`), '');
-    else this.say(paint.bad(`✗ ${this.tell(['Not right. You said: {0}', given])}`), '');
+      this.say(['Your answer: {0}. The result of the step shows whether it is right.', answer], '');
+    else if (isRight) this.say(paint.good(`✓ ${this.tell(['Right. {0}', answer])}`), '');
+    else this.say(paint.bad(`✗ ${this.tell(['Not right. You said: {0}', answer])}`), '');
   }
 
   /** Prints the text after an answered question. If the step has nothing left to do, checks the step too. */
-  async rest(answered: Question): Promise<void> {
-    const { taken } = this;
-    const { parts, checks } = taken.step;
-    const open = taken.openQuestion;
-    const rest = parts.slice(parts.indexOf(answered) + 1, open ? parts.indexOf(open) + 1 : parts.length);
+  async rest(question: Question): Promise<void> {
+    const { attempt } = this;
+    const { parts, checks } = attempt.step;
+    const nextQuestion = attempt.openQuestion;
+    const rest = parts.slice(
+      parts.indexOf(question) + 1,
+      nextQuestion ? parts.indexOf(nextQuestion) + 1 : parts.length,
+    );
     if (rest[0]?.kind === 'console') this.say(['Now try it:'], '');
     this.parts(rest);
-    if (open || checks.length > 0 || rest.some(({ kind }) => kind === 'console')) return this.whatNext();
-    const checked = await taken.check();
+    if (nextQuestion || checks.length > 0 || rest.some(({ kind }) => kind === 'console')) return this.whatNext();
+    const result = await attempt.check();
     if (rest.length > 0) this.say('');
-    this.checked(checked);
-    return checked.isOver ? undefined : this.say('', ['Go on: kafka-lab lab next']);
+    this.printChecks(result);
+    return result.isOver ? undefined : this.say('', ['Go on: kafka-lab lab next']);
   }
 
   /**
    * Prints the results of the checks. If the step is done, the text after the step follows. If the lab is done, its
    * last text follows too.
    */
-  checked({ verdicts, isDone, stuck, outcomes, isOver }: Checked, step: Step = this.taken.step): void {
-    const { tell, paint, taken } = this;
-    // A reason may advise another command than the way out does.
+  printChecks({ verdicts, isDone, stuck, outcomes, isOver }: StepResult, step: Step = this.attempt.step): void {
+    const { tell, paint, attempt } = this;
+    // After a mistake, omit the reasons: their advice could contradict the recovery command.
     const lines = verdicts.map((verdict) =>
       verdict.holds
         ? `${paint.good('✓')} ${tell(verdict.says)}`
         : `${paint.bad('✗')} ${stuck?.mistake ? tell(verdict.says) : verdictText(verdict, tell)}`,
     );
     // If a topic is missing, several checks give the same line. Print it once.
-    for (const line of new Set(lines)) this.say(...foldedLine(line, this.columns));
+    for (const line of new Set(lines)) this.say(...wrapLine(line, this.columns));
     if (!isDone) {
       this.typos();
       if (stuck && verdicts.every(({ holds }) => holds))
         this.say(['All checks pass, but step {0} would not work with the cluster as it is now.', stuck.step]);
-      if (stuck) this.wayOut(stuck);
+      if (stuck) this.printRecovery(stuck);
       else this.say(['The step is not done yet. Stuck? kafka-lab lab hint']);
       return;
     }
     for (const { said, isRight, value } of outcomes)
       this.say(
-        `${tell(['You said "{0}".', bare(said)])} ` +
+        `${tell(['You said "{0}".', quotableText(said)])} ` +
           (isRight
             ? paint.good(tell(['That is right.']))
-            : paint.warning(tell(['The right answer is "{0}".', bare(value)]))),
+            : paint.warning(tell(['The right answer is "{0}".', quotableText(value)]))),
       );
     this.say(paint.good(tell(['Step {0} is done.', step.number])));
-    this.apart(step.after);
+    this.paragraph(step.after);
     if (!isOver) return;
-    this.apart(taken.lab.after);
-    this.over();
+    this.paragraph(attempt.lab.after);
+    this.printEnd();
   }
 
   /** The learner has seen the commands of the step, so advice may repeat them. */
   get showsSolution(): boolean {
-    const { step, openQuestion, stepProgress } = this.taken;
+    const { step, openQuestion, stepProgress } = this.attempt;
     return stepProgress.hasSolution || (!step.solution && !openQuestion);
   }
 
-  /** Names the learner's mistake, and the commands that lead on. */
-  wayOut({ mistake, repair, remaining = [], wayBack }: Stuck): void {
+  /** Prints the learner's mistake, and the commands that correct it. */
+  printRecovery({ mistake, repair, remaining = [], wayBack }: Stuck): void {
     if (repair === undefined)
       return this.say(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
     if (mistake && remaining.findIndex((command) => command.endsWith(mistake)) > 0)
@@ -149,7 +153,7 @@ export class Page {
   }
 
   typos(): void {
-    this.say(...this.taken.outlook.typos(this.taken.folder, this.taken.step));
+    this.say(...this.attempt.advisor.typos(this.attempt.folder, this.attempt.step));
   }
 
   hint({ parts }: Hint): void {
@@ -159,12 +163,13 @@ export class Page {
 
   /** Prints commands below a title, or nothing if there are none. */
   commands(title: Phrase, commands: readonly string[]): void {
-    if (commands.length > 0) this.say(title, ...commands.flatMap((command) => this.commandLines(command)));
+    if (commands.length > 0)
+      this.say(title, ...commands.flatMap((command) => commandLines(command, this.columns, this.paint)));
   }
 
   /** Prints that the lab is done, and what the learner can do next. */
-  over(): void {
-    const { id, title } = this.taken.lab.front;
+  printEnd(): void {
+    const { id, title } = this.attempt.lab.front;
     const next = labAfter(shippedFolder(this.context.installedAt), id);
     this.say('', this.paint.heading(this.tell(['"{0}" is done.', title])), [
       'The next one: {0}    Your own cluster: kafka-lab lab quit',
@@ -183,7 +188,7 @@ export class Page {
     for (const line of lines) this.context.out(this.tell(line));
   }
 
-  private apart(parts: readonly Part[]): void {
+  private paragraph(parts: readonly Part[]): void {
     if (parts.length === 0) return;
     this.say('');
     this.parts(parts);
@@ -200,19 +205,22 @@ export class Page {
     const { paint, columns } = this;
     if (part.kind === 'prose') return markdownLines(part.markdown, columns, paint);
     if (part.kind === 'console') {
-      const block = blockFor(part, this.taken.progress);
+      const block = blockFor(part, this.attempt.progress);
       return (block?.entries ?? []).flatMap(({ command, answer }) => [
-        ...this.commandLines(command),
+        ...commandLines(command, this.columns, this.paint),
         ...answer
           .split('\n')
           .slice(0, -1)
-          .flatMap((line) => foldedLine(withoutTabs(line), columns - codeIndent.length))
+          .flatMap((line) => wrapLine(withoutTabs(line), columns - codeIndent.length))
           .map((line) => codeIndent + line),
       ]);
     }
-    const given = this.taken.stepProgress.answers[questionsOf(this.taken.step).indexOf(part)];
+    const given = this.attempt.stepProgress.answers[questionsOf(this.attempt.step).indexOf(part)];
     if (given)
-      return [...markdownLines(part.markdown, columns, paint), this.tell(['You said "{0}".', bare(given.text)])];
+      return [
+        ...markdownLines(part.markdown, columns, paint),
+        this.tell(['You said "{0}".', quotableText(given.text)]),
+      ];
     return [
       paint.warning(this.tell(['Before you go on:'])),
       ...markdownLines(part.markdown, columns, paint),
@@ -223,25 +231,14 @@ export class Page {
     ];
   }
 
-  /**
-   * The lines of a command, so that the learner can copy it into any shell. A here-document ends only if its last word
-   * begins a line, so a command of several lines is not indented.
-   */
-  private commandLines(command: string): readonly string[] {
-    if (command.includes('\n')) return command.split('\n');
-    return foldedCommand(command, this.columns - codeIndent.length - 2).map(
-      (line, at) => `${codeIndent}${at === 0 ? this.paint.good('$') : ' '} ${line}`,
-    );
-  }
-
   private whatNext(): void {
-    const { taken, paint } = this;
+    const { attempt, paint } = this;
     const faint = (phrase: Phrase) => this.say(paint.faint(this.tell(phrase)));
-    const open = taken.openQuestion;
+    const question = attempt.openQuestion;
     this.say('');
-    if (open && this.context.canAsk) return;
-    if (open) faint(['Answer: kafka-lab lab answer {0}', answerPlace(open)]);
-    else if (taken.step.checks.length === 0) faint(['Go on: kafka-lab lab next']);
+    if (question && this.context.canAsk) return;
+    if (question) faint(['Answer: kafka-lab lab answer {0}', answerPlaceholder(question)]);
+    else if (attempt.step.checks.length === 0) faint(['Go on: kafka-lab lab next']);
     else faint(['Done? kafka-lab lab check    Stuck? kafka-lab lab hint']);
   }
 }

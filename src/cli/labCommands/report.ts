@@ -1,14 +1,14 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { handInIn, handInKind, type Result, resultOf } from '../../labs/handIn';
+import { handInKind, parseHandIn, type Result, resultOf } from '../../labs/handIn';
 import { savedText } from '../../labs/savedText';
 import { readBytes } from '../../runtime/wholeText';
-import { beginning } from '../../store/clusterFile';
+import { firstBytes } from '../../store/clusterFile';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
 import { tableLines } from '../../text/table';
 import { visible } from '../../text/visible';
-import { type CliContext, CliRefusal, NotDone } from '../context';
+import { CheckFailed, type CliContext, CliRefusal } from '../context';
 import { writeOutput } from '../outputFile';
 
 interface ReportOptions {
@@ -18,8 +18,8 @@ interface ReportOptions {
 }
 
 /** Largest size of a hand-in, bytes. */
-const mostBytes = 16 << 20;
-/** A hand-in is recognised by its first bytes. This is their number. */
+const maxBytes = 16 << 20;
+/** The number of bytes that are read to recognise a hand-in. */
 const headBytes = 4096;
 
 const columns: readonly (readonly [title: string, cell: (result: Result) => string | number])[] = [
@@ -39,25 +39,25 @@ const skippedColumn: (typeof columns)[number] = ['Skipped steps', ({ stepsSkippe
 /**
  * `kafka-lab lab report`: prints the results of a class as a table, by name and lab.
  * @throws CliRefusal if none of the files is a hand-in
- * @throws NotDone if one of them cannot be read
+ * @throws CheckFailed if one of them cannot be read
  */
-export async function report(context: CliContext, places: readonly string[], options: ReportOptions): Promise<void> {
+export async function report(context: CliContext, paths: readonly string[], options: ReportOptions): Promise<void> {
   const results: Result[] = [];
-  let missed = 0;
-  for (const file of places.flatMap(filesAt)) {
-    const handedIn = statSync(file).size <= mostBytes ? handInIn(savedText(readBytes(file))) : undefined;
+  let unreadableCount = 0;
+  for (const file of paths.flatMap(filesAt)) {
+    const handIn = statSync(file).size <= maxBytes ? parseHandIn(savedText(readBytes(file))) : undefined;
     // macOS may store a Korean name as separate letters, which sort and align differently.
-    if (handedIn) results.push(resultOf({ ...handedIn, name: handedIn.name.normalize() }));
-    else if (looksHandedIn(file)) {
-      missed++;
+    if (handIn) results.push(resultOf({ ...handIn, name: handIn.name.normalize() }));
+    else if (looksLikeHandIn(file)) {
+      unreadableCount++;
       context.err(`${file} was handed in and cannot be read: it is damaged or incomplete. Ask for it again`);
-    } else if (places.includes(file)) context.err(`${file} is not a hand-in`);
+    } else if (paths.includes(file)) context.err(`${file} is not a hand-in`);
   }
   results.sort((one, other) => compare(one.name, other.name) || compare(one.lab, other.lab));
   if (results.length === 0)
     throw new CliRefusal('There is no hand-in. A learner writes one with: kafka-lab lab hand-in');
   await printResults(context, results, options);
-  if (missed > 0) throw new NotDone();
+  if (unreadableCount > 0) throw new CheckFailed();
 }
 
 async function printResults(
@@ -66,9 +66,9 @@ async function printResults(
   { format, out }: ReportOptions,
 ): Promise<void> {
   if (out === undefined && format === 'json') return printEnvelope(context.print, 'lab-report', results);
-  const shown = results.some(({ stepsSkipped }) => stepsSkipped > 0) ? [...columns, skippedColumn] : columns;
-  const head = shown.map(([title]) => title).join();
-  const rowsAsCsv = () => results.map((result) => shown.map(([, cell]) => csvCell(cell(result))).join());
+  const shownColumns = results.some(({ stepsSkipped }) => stepsSkipped > 0) ? [...columns, skippedColumn] : columns;
+  const head = shownColumns.map(([title]) => title).join();
+  const rowsAsCsv = () => results.map((result) => shownColumns.map(([, cell]) => csvCell(cell(result))).join());
   if (out !== undefined) {
     // Excel reads a file as UTF-8 only if it begins with a byte order mark.
     writeOutput(out, `\ufeff${[head, ...rowsAsCsv()].join('\r\n')}\r\n`, `\ufeff${columns[0]![0]},${columns[1]![0]}`);
@@ -80,10 +80,10 @@ async function printResults(
     return undefined;
   }
   const paint = await loadPaint(context.colour);
-  const rows = () => results.map((result) => shown.map(([, cell]) => String(cell(result))));
+  const rows = () => results.map((result) => shownColumns.map(([, cell]) => String(cell(result))));
   for (const line of tableLines(
     paint,
-    shown.map(([title]) => title),
+    shownColumns.map(([title]) => title),
     rows,
     context.columns,
   ))
@@ -92,22 +92,22 @@ async function printResults(
 }
 
 /** Whether a file begins like those that `lab hand-in` writes. */
-function looksHandedIn(path: string): boolean {
-  const head = savedText(beginning(path, headBytes));
+function looksLikeHandIn(path: string): boolean {
+  const head = savedText(firstBytes(path, headBytes));
   return /^\s*\{/.test(head) && head.includes(`"${handInKind}"`);
 }
 
 /** A file, or the files below a folder that are hand-ins or end with .json. */
-function filesAt(place: string): readonly string[] {
+function filesAt(root: string): readonly string[] {
   try {
-    if (!statSync(place).isDirectory()) return [place];
-    return readdirSync(place, { recursive: true, encoding: 'utf8' })
+    if (!statSync(root).isDirectory()) return [root];
+    return readdirSync(root, { recursive: true, encoding: 'utf8' })
       .filter((name) => !name.includes('node_modules'))
-      .map((name) => join(place, name))
+      .map((name) => join(root, name))
       .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
-      .filter((path) => path.endsWith('.json') || looksHandedIn(path));
+      .filter((path) => path.endsWith('.json') || looksLikeHandIn(path));
   } catch (error) {
-    throw new CliRefusal(`${place} cannot be read: ${(error as Error).message}`);
+    throw new CliRefusal(`${root} cannot be read: ${(error as Error).message}`);
   }
 }
 

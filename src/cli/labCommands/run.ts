@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { splitFrontMatter } from '../../labs/frontMatter';
 import { commandsOf } from '../../labs/lab';
-import type { Difference } from '../../labs/play';
-import { differencesIn, type PlayedFile, playFile } from '../../labs/playFile';
 import { readConsoleGroups, readLab } from '../../labs/readLab';
-import { savedLike } from '../../labs/savedText';
+import type { Difference } from '../../labs/runBlocks';
+import { differencesIn, type RunnableFile, runFile } from '../../labs/runFile';
+import { encodeLike } from '../../labs/savedText';
 import { languageOf, originalOf, translationsOf } from '../../labs/translation';
 import { updatedText, withBlocksOf } from '../../labs/update';
 import { printEnvelope } from '../../text/envelope';
@@ -20,20 +20,20 @@ export interface RunOptions extends ConsentOptions, FormatOption {
 }
 
 /**
- * `kafka-lab lab run`: runs the console blocks of any Markdown file in a scratch folder. It compares the answers in the
- * file with the output, or updates them.
+ * `kafka-lab lab run`: runs the console blocks of any Markdown file in a scratch folder. It compares the expected
+ * output in the file with the real output, or updates the file.
  * @throws CliRefusal if answers differ and are not updated
  */
 export async function run(context: CliContext, file: string, options: RunOptions): Promise<void> {
-  const { text, lab } = readPlayed(file);
+  const { text, lab } = readRunnableFile(file);
   const groups = readConsoleGroups(text);
   const commands = lab
     ? commandsOf(lab)
     : groups.flatMap(({ blocks }) => blocks.flatMap(({ entries }) => entries.map(({ command }) => command)));
   if (commands.length === 0) throw new CliRefusal(`${file} has no console block with a command: ${'```'}console`);
   await requireConsent(context, file, commands, options);
-  const played = await playFile(context, { text, lab });
-  const differences = differencesIn(played);
+  const results = await runFile(context, { text, lab });
+  const differences = differencesIn(results);
   if (options.format === 'json')
     printEnvelope(context.print, 'lab-run', { file, commands: commands.length, differences });
   else {
@@ -46,11 +46,11 @@ export async function run(context: CliContext, file: string, options: RunOptions
       `${differences.length} answers differ. Lines with "+" are printed; write them into the file with: kafka-lab ` +
         `lab run ${file} --update`,
     );
-  if (options.update) await update(context, file, text, updatedText(text, groups, played), options);
+  if (options.update) await update(context, file, text, updatedText(text, groups, results), options);
 }
 
-/** @throws CliRefusal if the file cannot be played */
-export function readPlayed(file: string): PlayedFile {
+/** @throws CliRefusal if the file is a translation or has errors */
+export function readRunnableFile(file: string): RunnableFile {
   if (languageOf(file) !== undefined)
     throw new CliRefusal(
       `${file} is a translation: its commands are those of ${originalOf(file)}. Run that, with --update`,
@@ -76,21 +76,21 @@ async function update(
   const say = (line: string) => format === 'json' || context.out(line);
   const write = (path: string, one: string, other: string) => {
     if (one === other) return;
-    writeFileSync(path, savedLike(readFileSync(path), other));
+    writeFileSync(path, encodeLike(readFileSync(path), other));
     say(`Wrote ${path}`);
   };
   write(file, before, after);
   for (const path of translationsOf(file)) {
     const text = readLabText(path);
-    const played = await playFile(context, { text: after, lab: readLab(after).lab }, languageOf(path));
-    const other = withBlocksOf(updatedText(after, readConsoleGroups(after), played), text);
+    const results = await runFile(context, { text: after, lab: readLab(after).lab }, languageOf(path));
+    const other = withBlocksOf(updatedText(after, readConsoleGroups(after), results), text);
     if (other === undefined)
       say(`${path} has other blocks than ${file}: write them by hand, then: kafka-lab lab lint ${path}`);
     else write(path, text, other);
   }
 }
 
-/** Prints an answer in a file that differs from the command's output. */
+/** Prints the difference between the expected and the real output of a command. */
 export function showDifference(
   context: CliContext,
   file: string,

@@ -1,9 +1,9 @@
 import { commandsOf } from '../../labs/lab';
 import { ClusterClient } from '../../labs/real/clusterClient';
 import { kafkaHomeAt } from '../../labs/real/kafkaHome';
-import { playOnRealCluster, type RealPlay } from '../../labs/real/realPlay';
+import { RealClusterError } from '../../labs/real/realClusterError';
+import { type RealRunResult, runOnRealCluster } from '../../labs/real/realRun';
 import { type Fault, faultsIn } from '../../labs/real/simulatedCommands';
-import { RealTrouble } from '../../labs/real/trouble';
 import { modeNames, nearestProfile } from '../../profiles/profiles';
 import { runProgram } from '../../runtime/program';
 import { printEnvelope } from '../../text/envelope';
@@ -11,9 +11,9 @@ import { loadPaint } from '../../text/paint';
 import { type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
 import { type ConsentOptions, requireConsent } from './consent';
-import { readPlayed, showDifference } from './run';
+import { readRunnableFile, showDifference } from './run';
 
-/** Options for playing a lab on a real cluster. */
+/** Options for running a lab on a real cluster. */
 export interface RealOptions {
   /** Brokers, such as "localhost:9092,localhost:9093". */
   readonly real?: string;
@@ -23,7 +23,7 @@ export interface RealOptions {
 }
 
 /** What the user is asked to do for each fault. */
-const requests: Readonly<Record<Fault, (id: number) => string>> = {
+const instructions: Readonly<Record<Fault, (id: number) => string>> = {
   stop: (id) => `stop broker ${id} cleanly (SIGTERM), and wait until it has ended`,
   kill: (id) => `kill broker ${id} (SIGKILL)`,
   start: (id) => `start broker ${id} again`,
@@ -35,7 +35,7 @@ const requests: Readonly<Record<Fault, (id: number) => string>> = {
 };
 
 /**
- * `kafka-lab lab run --real`: plays a lab on a real cluster, with the official tools.
+ * `kafka-lab lab run --real`: runs a lab on a real cluster, with the official tools.
  * @throws CliRefusal if the cluster does not do what the lab says
  */
 export async function runReal(
@@ -43,7 +43,7 @@ export async function runReal(
   file: string,
   options: Required<Pick<RealOptions, 'real' | 'kafkaHome'>> & RealOptions & ConsentOptions & FormatOption,
 ): Promise<void> {
-  const { lab } = readPlayed(file);
+  const { lab } = readRunnableFile(file);
   if (!lab) throw new CliRefusal(`${file} is not a lab: it has no front matter that describes its cluster`);
   const commands = commandsOf(lab);
   const faults = faultsIn(commands);
@@ -66,43 +66,44 @@ export async function runReal(
     const profile = nearestProfile(lab.front.profiles, home.version, mode)!;
     const name = `Kafka ${home.version} with ${modeNames[mode]}`;
     say(`${file} on ${name}, against the answers for ${profile}`);
-    const play = await playOnRealCluster(
+    const result = await runOnRealCluster(
       {
         cluster,
         home,
         now: context.wallClock,
-        carryOut: (fault, id) => carryOut(context, options.with, fault, id),
+        carryOut: (fault, id) => injectFault(context, options.with, fault, id),
         begin: ({ number, title }) => say(`${number}. ${title}`),
       },
       lab,
       profile,
     );
-    if (isQuiet) printEnvelope(context.print, 'lab-run-real', { file, kafka: home.version, profile, ...play });
-    else await tell(context, file, play);
-    if (play.differences.length > 0) throw new CliRefusal(`${play.differences.length} results differ from ${file}`);
+    if (isQuiet) printEnvelope(context.print, 'lab-run-real', { file, kafka: home.version, profile, ...result });
+    else await printResult(context, file, result);
+    if (result.differences.length > 0) throw new CliRefusal(`${result.differences.length} results differ from ${file}`);
   } catch (error) {
-    throw error instanceof RealTrouble ? new CliRefusal(error.message) : error;
+    throw error instanceof RealClusterError ? new CliRefusal(error.message) : error;
   }
 }
 
 /** Causes a fault: runs the user's command, or asks the user to do it. */
-async function carryOut(context: CliContext, command: string | undefined, fault: Fault, id: number): Promise<void> {
+async function injectFault(context: CliContext, command: string | undefined, fault: Fault, id: number): Promise<void> {
   if (command !== undefined) {
     context.flush();
     const line = command.replaceAll('{verb}', fault).replaceAll('{id}', String(id));
     const exitCode = await runProgram('sh', ['-c', line]);
-    if (exitCode !== 0) throw new RealTrouble(`exit code ${exitCode} of: ${line}`);
+    if (exitCode !== 0) throw new RealClusterError(`exit code ${exitCode} of: ${line}`);
     return;
   }
-  context.out(`   Now ${requests[fault](id)}. Then press a key; q ends the lab.`);
-  if ((await context.nextKey()) === 'end') throw new RealTrouble(`The lab ended before this was done: ${fault} ${id}`);
+  context.out(`   Now ${instructions[fault](id)}. Then press a key; q ends the lab.`);
+  if ((await context.nextKey()) === 'end')
+    throw new RealClusterError(`The lab ended before this was done: ${fault} ${id}`);
 }
 
-async function tell(context: CliContext, file: string, play: RealPlay): Promise<void> {
+async function printResult(context: CliContext, file: string, result: RealRunResult): Promise<void> {
   const paint = await loadPaint(context.colour);
-  for (const line of play.passedOver) context.out(`passed over  ${line}`);
-  for (const difference of play.differences) showDifference(context, file, { profile: '', ...difference }, paint);
-  const count = `${play.answers} answers, ${play.checks} checks`;
-  if (play.differences.length === 0)
+  for (const line of result.passedOver) context.out(`passed over  ${line}`);
+  for (const difference of result.differences) showDifference(context, file, { profile: '', ...difference }, paint);
+  const count = `${result.answers} answers, ${result.checks} checks`;
+  if (result.differences.length === 0)
     context.out(`${paint.good('ok')} ${file}: the real cluster does what it says (${count})`);
 }

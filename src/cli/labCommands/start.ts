@@ -1,13 +1,13 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
+import { LabAttempt } from '../../labs/labAttempt';
+import { findLab, inLanguage, type LabFile, labsIn, shippedFolder } from '../../labs/labCatalog';
 import { LabFolder } from '../../labs/labFolder';
-import { findLab, inLanguage, labsIn, type ShelvedLab, shippedFolder } from '../../labs/labShelf';
-import { LabStop } from '../../labs/preparation';
+import { LabError } from '../../labs/preparation';
 import { wasFinished } from '../../labs/progress';
 import { readLab } from '../../labs/readLab';
-import { TakenLab } from '../../labs/takenLab';
 import type { ProfileId } from '../../profiles/profile';
-import { activeLab, setActiveLab } from '../../runtime/clusterPlace';
+import { activeLab, setActiveLab } from '../../runtime/clusterPaths';
 import { printEnvelope } from '../../text/envelope';
 import { tellIn } from '../../text/language';
 import { loadPaint } from '../../text/paint';
@@ -15,11 +15,12 @@ import type { Phrase } from '../../text/phrase';
 import { tableLines } from '../../text/table';
 import { type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
-import { languageHere } from '../language';
+import { userLanguage } from '../language';
 import { askForLab } from './askLearner';
 import { type ConsentOptions, readLabText, requireConsent } from './consent';
+import { printLabJson } from './labJson';
+import { ask, refusal, status } from './learnerActions';
 import { Page } from './page';
-import { ask, printTaken, refusal, status } from './take';
 
 interface LanguageOption {
   readonly lang?: string;
@@ -33,7 +34,7 @@ interface StartOptions extends FormatOption, ConsentOptions, LanguageOption {
 
 type State = 'new' | 'begun' | 'done';
 
-interface Listed {
+interface LabListEntry {
   readonly number: string;
   readonly id: string;
   readonly title: string;
@@ -43,15 +44,15 @@ interface Listed {
   readonly active: boolean;
 }
 
-function listed(context: CliContext, { lang = languageHere(context) }: LanguageOption): readonly Listed[] {
+function labEntries(context: CliContext, { lang = userLanguage(context) }: LanguageOption): readonly LabListEntry[] {
   const { home } = context;
-  return labsIn(shippedFolder(context.installedAt)).map((shelved) => {
-    const { id, minutes, profiles } = shelved.lab.front;
+  return labsIn(shippedFolder(context.installedAt)).map((labFile) => {
+    const { id, minutes, profiles } = labFile.lab.front;
     const { progress } = new LabFolder(home, id);
     return {
-      number: /(\d+)-[^/]*$/.exec(shelved.path)?.[1]?.replace(/^0/, '') ?? '',
+      number: /(\d+)-[^/]*$/.exec(labFile.path)?.[1]?.replace(/^0/, '') ?? '',
       id,
-      title: inLanguage(shelved, lang).front.title,
+      title: inLanguage(labFile, lang).front.title,
       minutes,
       profiles,
       state: progress ? (wasFinished(progress) ? 'done' : 'begun') : 'new',
@@ -62,10 +63,10 @@ function listed(context: CliContext, { lang = languageHere(context) }: LanguageO
 
 /** `kafka-lab lab list`: lists the labs with the learner's progress. */
 export async function list(context: CliContext, options: FormatOption & LanguageOption): Promise<void> {
-  const labs = listed(context, options);
+  const labs = labEntries(context, options);
   if (options.format === 'json') return printEnvelope(context.print, 'labs', labs);
   const paint = await loadPaint(context.colour);
-  const tell = tellIn(options.lang ?? languageHere(context));
+  const tell = tellIn(options.lang ?? userLanguage(context));
   const rows = labs.map(({ number, id, title, minutes, profiles, state, active }) => [
     number,
     title,
@@ -96,13 +97,13 @@ export async function list(context: CliContext, options: FormatOption & Language
 export async function overview(context: CliContext, options: FormatOption): Promise<void> {
   if (activeLab(context.home) !== undefined) return status(context, options);
   if (options.format === 'json' || !context.canAsk) return list(context, options);
-  const labs = listed(context, {});
-  const chosen = await askForLab(
+  const labs = labEntries(context, {});
+  const chosenId = await askForLab(
     context,
-    tellIn(languageHere(context))(['Which lab?']),
+    tellIn(userLanguage(context))(['Which lab?']),
     labs.map(({ id, number, title }) => ({ id, line: `${number.padStart(2)}  ${title}` })),
   );
-  return chosen === undefined ? undefined : start(context, chosen, options);
+  return chosenId === undefined ? undefined : start(context, chosenId, options);
 }
 
 /**
@@ -112,65 +113,65 @@ export async function overview(context: CliContext, options: FormatOption): Prom
  */
 export async function start(context: CliContext, name: string, options: StartOptions): Promise<void> {
   const { home } = context;
-  const shelved = shelvedLab(context, name);
-  const { id, profiles, variants } = shelved.lab.front;
-  const known = TakenLab.find(context, home, id);
-  const isResumed = !options.again && known !== undefined && known.progress.finishedMs === null;
-  const language = options.lang ?? (isResumed ? known.progress.language : languageHere(context));
+  const labFile = findLabFile(context, name);
+  const { id, profiles, variants } = labFile.lab.front;
+  const lastAttempt = LabAttempt.find(context, home, id);
+  const isResumed = !options.again && lastAttempt !== undefined && lastAttempt.progress.finishedMs === null;
+  const language = options.lang ?? (isResumed ? lastAttempt.progress.language : userLanguage(context));
   const refuse = (phrase: Phrase) => refusal(context, phrase, language);
   const profile = options.profile ?? profiles[0]!;
   if (!(profiles as readonly string[]).includes(profile))
     throw refuse(['This lab is for {0}, not for {1}', profiles.join(', '), profile]);
   if (options.seed !== undefined && variants.length === 1)
     throw refuse(['This lab has only one scenario. Start it without --seed']);
-  const variant = variantFor(options.seed, known?.progress.variant, variants.length);
+  const variant = variantFor(options.seed, lastAttempt?.progress.variant, variants.length);
   if (isResumed)
-    for (const [option, isOther] of [
-      ['--profile', options.profile !== undefined && profile !== known.progress.profile],
-      ['--seed', options.seed !== undefined && variant !== known.progress.variant],
+    for (const [option, differs] of [
+      ['--profile', options.profile !== undefined && profile !== lastAttempt.progress.profile],
+      ['--seed', options.seed !== undefined && variant !== lastAttempt.progress.variant],
     ] as const)
-      if (isOther)
+      if (differs)
         throw refuse([
           'You started this lab with other options. Add --again to restart it, or leave out {0} to continue',
           option,
         ]);
-  let taken: TakenLab;
-  if (isResumed) taken = known.speaking(language);
+  let attempt: LabAttempt;
+  if (isResumed) attempt = lastAttempt.withLanguage(language);
   else {
-    const setups = [...variants[variant]!, ...shelved.lab.steps.flatMap((step) => step.setup)];
-    await requireConsent(context, shelved.path, setups, options);
-    const taking = { profile: profile as ProfileId, variant, language };
+    const setups = [...variants[variant]!, ...labFile.lab.steps.flatMap((step) => step.setup)];
+    await requireConsent(context, labFile.path, setups, options);
+    const labOptions = { profile: profile as ProfileId, variant, language };
     try {
-      taken = await TakenLab.begin(context, home, shelved.path, shelved.lab, taking, options.shell === true);
+      attempt = await LabAttempt.begin(context, home, labFile.path, labFile.lab, labOptions, options.shell === true);
     } catch (error) {
-      throw error instanceof LabStop ? refuse(error.says) : error;
+      throw error instanceof LabError ? refuse(error.says) : error;
     }
   }
   setActiveLab(home, id);
-  if (options.format === 'json') return printTaken(context, taken);
-  const page = new Page(context, await loadPaint(context.colour), taken);
-  if (!isResumed && known && known.progress.finishedMs !== null)
+  if (options.format === 'json') return printLabJson(context, attempt);
+  const page = new Page(context, await loadPaint(context.colour), attempt);
+  if (!isResumed && lastAttempt && lastAttempt.progress.finishedMs !== null)
     page.say(['You have finished this lab. It begins again.'], '');
   if (!isResumed) page.intro();
   page.step();
-  return ask(context, { taken, page });
+  return ask(context, { attempt, page });
 }
 
 /**
  * The index of a variant, from 0. Seed 1 selects the first variant, seed 2 the second. Without a seed, the first start
  * selects a random variant, and each further start the next one.
  */
-function variantFor(seed: number | undefined, before: number | undefined, count: number): number {
+function variantFor(seed: number | undefined, lastVariant: number | undefined, count: number): number {
   if (seed !== undefined) return (seed - 1) % count;
-  return before === undefined ? randomInt(count) : (before + 1) % count;
+  return lastVariant === undefined ? randomInt(count) : (lastVariant + 1) % count;
 }
 
-function shelvedLab(context: CliContext, name: string): ShelvedLab {
-  const shipped = findLab(labsIn(shippedFolder(context.installedAt)), name);
-  if (shipped) return shipped;
+function findLabFile(context: CliContext, name: string): LabFile {
+  const shippedLab = findLab(labsIn(shippedFolder(context.installedAt)), name);
+  if (shippedLab) return shippedLab;
   if (!/\.md$/i.test(name)) {
-    const begun = TakenLab.find(context, context.home, name);
-    if (begun) return { path: begun.folder.text, lab: begun.lab };
+    const attempt = LabAttempt.find(context, context.home, name);
+    if (attempt) return { path: attempt.folder.text, lab: attempt.lab };
     throw refusal(context, ['There is no lab {0}. See the labs: kafka-lab lab list', name]);
   }
   const { lab, problems } = readLab(readLabText(name));

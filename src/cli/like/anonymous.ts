@@ -13,19 +13,19 @@ export function withoutNames(cluster: SavedCluster): SavedCluster {
   const countByLength = new Map<number, number>();
   const renamed = (name: string): string => {
     if (isInternalTopic(name)) return name;
-    let other = names.get(name);
-    if (other === undefined) {
+    let newName = names.get(name);
+    if (newName === undefined) {
       const number = countByLength.get(name.length) ?? 0;
       countByLength.set(name.length, number + 1);
-      names.set(name, (other = numbered(number, name.length)));
+      names.set(name, (newName = nameForNumber(number, name.length)));
     }
-    return other;
+    return newName;
   };
   const withKeys = <T>(map: ReadonlyMap<string, T>, keyOf = renamed): Map<string, T> =>
     new Map([...map].map(([key, value]) => [keyOf(key), value]));
-  const renamedPartition = (place: string) => {
-    const at = place.lastIndexOf('-');
-    return renamed(place.slice(0, at)) + place.slice(at);
+  const renamedPartition = (partitionName: string) => {
+    const at = partitionName.lastIndexOf('-');
+    return renamed(partitionName.slice(0, at)) + partitionName.slice(at);
   };
   const groups = [...cluster.groups].map(
     ([group, offsets]) =>
@@ -55,7 +55,7 @@ export function withoutNames(cluster: SavedCluster): SavedCluster {
   };
 }
 
-function numbered(number: number, length: number): string {
+function nameForNumber(number: number, length: number): string {
   let name = '';
   for (let rest = number; name.length < length; rest = Math.floor(rest / characters.length))
     name = characters[rest % characters.length]! + name;

@@ -7,10 +7,10 @@ import type { Profile } from '../../profiles/profile';
 import type { ClusterSession } from '../../runtime/clusterSession';
 import { importedName, saveSnapshot } from '../../runtime/snapshots';
 import type { Phrase } from '../../text/phrase';
-import { commitGroups, furnish, type LeftOut } from './furnish';
-import { resume, setDirs, setLogs } from './logs';
+import { setBrokerStates, setDirs, setLogs } from './logs';
 import { plannedBrokers, plannedControl } from './plan';
-import { deadNodes, letDie, markDeletions, setPartitions } from './present';
+import { commitGroups, type Omissions, populateCluster } from './populate';
+import { deadNodes, killNodes, markDeletions, setPartitions } from './present';
 import { reportOf } from './report';
 import type { SavedCluster } from './savedCluster';
 
@@ -25,32 +25,33 @@ export interface Copy {
 }
 
 /**
- * Makes a copy of a saved cluster with a release.
+ * Plans a copy of a saved cluster for a profile.
  * @param keepsVoters false if the user has chosen the controllers
  */
 export function copyOf(cluster: SavedCluster, profile: Profile, cause: CommandCause, keepsVoters: boolean): Copy {
-  const leftOut: LeftOut = { configs: new Set(), groups: new Set() };
+  const omissions: Omissions = { configs: new Set(), groups: new Set() };
   const control = plannedControl(profile, cluster, keepsVoters);
-  const dead = deadNodes(cluster, control.voters ?? []);
+  const deadIds = deadNodes(cluster, control.voters ?? []);
   let server = '';
   return {
     brokers: plannedBrokers(profile, cluster),
     control,
     furnish(session) {
-      // In one transaction a live clock stands still, so no event changes a half-made copy.
+      // In one transaction a live clock does not advance, so no event changes a half-made copy.
       session.together(() => {
         session.change(cause, (turn) => {
-          furnish(turn, cluster, leftOut);
+          populateCluster(turn, cluster, omissions);
           setDirs(turn, cluster);
           setLogs(turn, cluster, (topic) => topic === offsetsTopic);
         });
-        session.change(cause, (turn) => commitGroups(turn, cluster, leftOut));
-        session.change(cause, (turn) => letDie(turn, dead));
+        session.change(cause, (turn) => commitGroups(turn, cluster, omissions));
+        session.change(cause, (turn) => killNodes(turn, deadIds));
         session.change(cause, (turn) => setPartitions(turn, cluster));
-        // Followers fetch after each change of their partition. So the logs come last, and lagging ones stay behind.
+        // Followers fetch after each change of their partition. The logs are set last, so that lagging followers keep
+        // their lag.
         session.change(cause, (turn) => {
           setLogs(turn, cluster, (topic) => topic !== offsetsTopic);
-          resume(turn, cluster);
+          setBrokerStates(turn, cluster);
           markDeletions(turn, cluster);
           server = bootstrapServer(turn);
         });
@@ -59,7 +60,7 @@ export function copyOf(cluster: SavedCluster, profile: Profile, cause: CommandCa
       session.store.setMeta('origin', `like ${session.view.clusterId} ${session.presentTimeMs}`);
     },
     *report() {
-      yield* reportOf(cluster, profile, dead, leftOut);
+      yield* reportOf(cluster, profile, deadIds, omissions);
       if (!server.endsWith(`:${firstBrokerPort}`))
         yield ['The first broker is dead, so use --bootstrap-server {0}', server];
     },
@@ -67,6 +68,6 @@ export function copyOf(cluster: SavedCluster, profile: Profile, cause: CommandCa
 }
 
 /** Saves the new copy for `kafka-lab reset`. */
-export function keepCopy(path: string, wallClock: () => number): void {
+export function saveCopy(path: string, wallClock: () => number): void {
   saveSnapshot(path, importedName, wallClock);
 }

@@ -4,35 +4,38 @@ import { type PrintedElr, printedElr } from '../../profiles/printedElr';
 import type { ProfileId } from '../../profiles/profile';
 import { profiles } from '../../profiles/profiles';
 import { apiKeys } from '../../protocol/apiKeys';
-import { isUnseen } from './plan';
+import { isMissingInSomeTopic } from './plan';
 import type { SavedCluster } from './savedCluster';
 
 /** From the earliest to the latest. */
 const elrColumns: readonly PrintedElr[] = ['absent', 'not-available', 'shown'];
 /** Settings that a broker has only with ZooKeeper, or only with KRaft. They show the cluster's mode. */
-const modeSigns = ['zookeeper.connect', 'process.roles'];
+const modeSettings = ['zookeeper.connect', 'process.roles'];
 
 /**
- * The profile that is most like the cluster: of the same mode if the text tells it, then the one that prints the same
- * columns, then the one that knows its settings. A running cluster shows its release by its requests.
+ * The profile that is most similar to the cluster. The criteria, in this order: the same mode (if known), the same
+ * printed columns, the same settings. For a running cluster, the API versions decide.
  */
 export function likelyProfile(cluster: SavedCluster): ProfileId {
   const { brokers, elr, settingNames } = cluster;
-  const lines = new Set([...brokers.values()].flatMap(({ fixed }) => [...(fixed?.keys() ?? [])]));
-  const signs = modeSigns.filter((name) => lines.has(name));
+  const staticNames = new Set([...brokers.values()].flatMap(({ fixed }) => [...(fixed?.keys() ?? [])]));
+  const foundSettings = modeSettings.filter((name) => staticNames.has(name));
   const distance = (id: ProfileId) => {
     if (cluster.apiVersions) return requestDistance(cluster.apiVersions, id);
-    const isOtherMode = signs.length > 0 && !signs.some((name) => name in profiles[id].serverProperties);
+    const isOtherMode =
+      foundSettings.length > 0 && !foundSettings.some((name) => name in profiles[id].serverProperties);
     const columns = Math.abs(elrColumns.indexOf(printedElr[id]) - elrColumns.indexOf(elr));
     const { topic, broker } = configCatalog(id);
-    const unknown = [...settingNames].filter((name) => !topic.has(name) && !broker.has(name)).length;
-    const unseen = profiles[id].initialDefaultBrokerConfigs.filter((name) => isUnseen(cluster, name)).length;
+    const unknownSettings = [...settingNames].filter((name) => !topic.has(name) && !broker.has(name)).length;
+    const missingDefaults = profiles[id].initialDefaultBrokerConfigs.filter((name) =>
+      isMissingInSomeTopic(cluster, name),
+    ).length;
     // With --all, a broker prints every setting of its release.
-    const unprinted =
-      lines.size === 0
+    const missingSettings =
+      staticNames.size === 0
         ? 0
         : [...broker.values()].filter(({ name, isInternal }) => !isInternal && !settingNames.has(name)).length;
-    return (isOtherMode ? 1e6 : 0) + columns * 1e4 + (unknown + unprinted) * 10 + unseen;
+    return (isOtherMode ? 1e6 : 0) + columns * 1e4 + (unknownSettings + missingSettings) * 10 + missingDefaults;
   };
   const ids = Object.keys(profiles) as ProfileId[];
   return ids.reduce((best, id) => (distance(id) <= distance(best) ? id : best));
@@ -44,9 +47,11 @@ export function likelyProfile(cluster: SavedCluster): ProfileId {
  * @param offered the highest version of each request, by its key
  */
 export function requestDistance(offered: ReadonlyMap<number, number>, id: ProfileId): number {
-  const own = new Map(apiVersions(id).flatMap(({ key, range }) => (range ? [[key, range.max] as const] : [])));
-  let distance = offered.has(apiKeys.DescribeQuorum) === own.has(apiKeys.DescribeQuorum) ? 0 : 1e6;
-  for (const key of new Set([...offered.keys(), ...own.keys()]))
-    distance += Math.abs((offered.get(key) ?? -1) - (own.get(key) ?? -1));
+  const profileVersions = new Map(
+    apiVersions(id).flatMap(({ key, range }) => (range ? [[key, range.max] as const] : [])),
+  );
+  let distance = offered.has(apiKeys.DescribeQuorum) === profileVersions.has(apiKeys.DescribeQuorum) ? 0 : 1e6;
+  for (const key of new Set([...offered.keys(), ...profileVersions.keys()]))
+    distance += Math.abs((offered.get(key) ?? -1) - (profileVersions.get(key) ?? -1));
   return distance;
 }

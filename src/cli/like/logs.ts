@@ -7,30 +7,30 @@ import type { Turn } from '../../model/turn';
 import type { SavedCluster } from './savedCluster';
 
 /** Gives the replicas of these topics the offsets and sizes of their originals. */
-export function setLogs(turn: Turn, cluster: SavedCluster, isWanted: (topic: string) => boolean): void {
+export function setLogs(turn: Turn, cluster: SavedCluster, isSelected: (topic: string) => boolean): void {
   const ends = logEnds(cluster);
   for (const [name, { partitions }] of cluster.topics) {
-    if (!isWanted(name)) continue;
+    if (!isSelected(name)) continue;
     const { topicId } = turn.topic(name)!;
     for (const [partitionId, partition] of partitions) {
-      const place = `${name}-${partitionId}`;
-      const { replicas, leader, isr, elr, addingReplicas } = { ...partition, ...cluster.reassignments.get(place) };
+      const key = `${name}-${partitionId}`;
+      const { replicas, leader, isr, elr, addingReplicas } = { ...partition, ...cluster.reassignments.get(key) };
       const sizeOn = (id: number) =>
         cluster.logDirs
           .get(id)
-          ?.find(({ sizes }) => sizes.has(place))
-          ?.sizes.get(place);
-      const wholeBytes = sizeOn(leader) ?? Math.max(0, ...replicas.map((id) => sizeOn(id) ?? 0));
-      const startOffset = cluster.offsets.earliest.get(place) ?? 0;
-      // A log with bytes has at least one record, also if its offsets are not known.
-      const end = Math.max(ends.get(place) ?? 0, startOffset, Math.sign(wholeBytes));
+          ?.find(({ sizes }) => sizes.has(key))
+          ?.sizes.get(key);
+      const fullSize = sizeOn(leader) ?? Math.max(0, ...replicas.map((id) => sizeOn(id) ?? 0));
+      const startOffset = cluster.offsets.earliest.get(key) ?? 0;
+      // A log with bytes has at least one record, even if its offsets are not known.
+      const end = Math.max(ends.get(key) ?? 0, startOffset, Math.sign(fullSize));
       if (end === 0) continue;
       const logs = replicas.map((id): ReplicaLog => {
         const isNew = addingReplicas.includes(id) && !isr.includes(id);
-        const bytes = sizeOn(id) ?? (isNew ? 0 : wholeBytes);
-        const isBehind = !isr.includes(id) && !elr.includes(id) && bytes < wholeBytes;
-        // Clients see only the leader's offsets. The size of a follower shows how far it is.
-        const endOffset = isBehind ? startOffset + Math.floor(((end - startOffset) * bytes) / wholeBytes) : end;
+        const bytes = sizeOn(id) ?? (isNew ? 0 : fullSize);
+        const isBehind = !isr.includes(id) && !elr.includes(id) && bytes < fullSize;
+        // Clients see only the leader's offsets. The size of a follower shows how much it has copied.
+        const endOffset = isBehind ? startOffset + Math.floor(((end - startOffset) * bytes) / fullSize) : end;
         if (endOffset === 0 || (isNew && bytes === 0)) return emptyLog(id);
         return {
           ...emptyLog(id),
@@ -47,17 +47,20 @@ export function setLogs(turn: Turn, cluster: SavedCluster, isWanted: (topic: str
   }
 }
 
-/** The ends of the partitions' logs. The output about groups has them too, and a log only grows. */
+/**
+ * The ends of the partitions' logs. The output about groups has them too. The highest offset is used, because a log
+ * only grows.
+ */
 function logEnds({ groups, offsets }: SavedCluster): ReadonlyMap<string, number> {
   const ends = new Map(offsets.latest);
   for (const { topic, partition, offset = 0, endOffset } of [...groups.values()].flat()) {
-    const place = `${topic}-${partition}`;
-    ends.set(place, Math.max(ends.get(place) ?? 0, endOffset ?? offsets.latest.get(place) ?? offset));
+    const key = `${topic}-${partition}`;
+    ends.set(key, Math.max(ends.get(key) ?? 0, endOffset ?? offsets.latest.get(key) ?? offset));
   }
   return ends;
 }
 
-/** Puts replicas into the directories that they have in the original, on brokers with several. */
+/** Puts replicas into the directories that they have in the original, if a broker has several directories. */
 export function setDirs(turn: Turn, { logDirs, topics }: SavedCluster): void {
   for (const broker of turn.nodes()) {
     const { id: brokerId } = broker;
@@ -76,7 +79,7 @@ export function setDirs(turn: Turn, { logDirs, topics }: SavedCluster): void {
 }
 
 /** Lets directories fail as in the original, and lets throttled brokers continue to fetch. */
-export function resume(turn: Turn, { logDirs }: SavedCluster): void {
+export function setBrokerStates(turn: Turn, { logDirs }: SavedCluster): void {
   for (const broker of aliveBrokerIds(turn)) {
     for (const { path: dir, hasFailed } of logDirs.get(broker) ?? [])
       if (hasFailed && logDirsOf(turn.node(broker)!).includes(dir))

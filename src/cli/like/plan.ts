@@ -1,15 +1,15 @@
 import { checkServerProperties } from '../../cluster/configs/checkServerProperties';
 import { controllerOf } from '../../cluster/controllers';
-import { filled } from '../../cluster/newNodes';
+import { fillPlaceholders } from '../../cluster/newNodes';
 import { noLeader } from '../../model/cluster';
 import type { PlannedBroker, PlannedControl } from '../../model/clusterPlan';
 import { configCatalog } from '../../profiles/configs/configCatalog';
 import type { Profile } from '../../profiles/profile';
 import type { SavedCluster } from './savedCluster';
 
-type Lines = Readonly<Record<string, string>>;
+type Properties = Readonly<Record<string, string>>;
 
-const ownLine = new RegExp(
+const neverCopied = new RegExp(
   [
     /^(?:broker\.id|node\.id|process\.roles|super\.users|(?:metadata\.|cordoned\.)?log\.dirs?)$/,
     /^(?:advertised\.)?(?:host\.name|port)$/,
@@ -24,12 +24,12 @@ const ownLine = new RegExp(
  * Whether a broker's setting is never copied: addresses, directories, roles, and everything that names a class or a
  * secret.
  */
-export function isOwnSetting(name: string): boolean {
-  return ownLine.test(name);
+export function isNeverCopied(name: string): boolean {
+  return neverCopied.test(name);
 }
 
 /** The lines that all described brokers have in their server.properties; undefined if no broker is described. */
-export function sharedLines({ brokers }: SavedCluster): ReadonlyMap<string, string> | undefined {
+export function sharedProperties({ brokers }: SavedCluster): ReadonlyMap<string, string> | undefined {
   const [first, ...others] = [...brokers.values()].flatMap(({ fixed }) => (fixed ? [fixed] : []));
   const isShared = ([name, value]: [string, string]) =>
     name !== 'broker.rack' && others.every((each) => each.get(name) === value);
@@ -41,9 +41,9 @@ export function plannedBrokers(profile: Profile, cluster: SavedCluster): readonl
   const ids = new Set([...cluster.brokers.keys(), ...cluster.racks.keys()]);
   for (const { partitions } of cluster.topics.values())
     for (const { replicas } of partitions.values()) for (const id of replicas) ids.add(id);
-  const shared = sharedLines(cluster);
-  const accepts = lineCheck(profile);
-  const undescribed = shared ? withLines(profile, shared, accepts) : withoutUnseen(profile, cluster);
+  const shared = sharedProperties(cluster);
+  const accepts = propertyCheck(profile);
+  const fallback = shared ? withProperties(profile, shared, accepts) : likelyProperties(profile, cluster);
   return [...ids]
     .sort((one, other) => one - other)
     .map((id) => {
@@ -52,7 +52,7 @@ export function plannedBrokers(profile: Profile, cluster: SavedCluster): readonl
       // The first directory has the metadata log, so a running broker's first one has not failed.
       const dirs = cluster.logDirs.get(id)?.toSorted((one, other) => Number(one.hasFailed) - Number(other.hasFailed));
       const properties = {
-        ...(lines ? withLines(profile, lines, accepts) : undescribed),
+        ...(lines ? withProperties(profile, lines, accepts) : fallback),
         ...(rack && { 'broker.rack': rack }),
         ...(dirs && { 'log.dirs': dirs.map(({ path }) => path).join() }),
       };
@@ -60,18 +60,22 @@ export function plannedBrokers(profile: Profile, cluster: SavedCluster): readonl
     });
 }
 
-/** The controllers of the copy. Clients cannot read the settings of KRaft controllers, so they get the brokers'. */
+/**
+ * The controllers of the copy. Clients cannot read the settings of KRaft controllers, so the controllers get the
+ * brokers' settings.
+ */
 export function plannedControl(profile: Profile, cluster: SavedCluster, keepsVoters: boolean): PlannedControl {
-  const { activeId = noLeader, voters: described, ...control } = cluster.control;
-  const shared = sharedLines(cluster) ?? new Map<string, string>();
-  const configured = shared
+  const { activeId = noLeader, voters: reportedVoters, ...control } = cluster.control;
+  const shared = sharedProperties(cluster) ?? new Map<string, string>();
+  const configuredVoters = shared
     .get('controller.quorum.voters')
     ?.match(/\d{1,9}(?=@)/g)
     ?.map(Number);
   const { holdsMetadata } = controllerOf(profile).quorum;
-  const voters = holdsMetadata && keepsVoters ? (described ?? (configured && [...new Set(configured)])) : undefined;
+  const voters =
+    holdsMetadata && keepsVoters ? (reportedVoters ?? (configuredVoters && [...new Set(configuredVoters)])) : undefined;
   const isCandidate = holdsMetadata ? voters?.includes(activeId) : cluster.brokers.has(activeId);
-  const accepts = lineCheck(profile);
+  const accepts = propertyCheck(profile);
   return {
     ...control,
     voters,
@@ -80,45 +84,48 @@ export function plannedControl(profile: Profile, cluster: SavedCluster, keepsVot
   };
 }
 
-function withLines(
+function withProperties(
   { serverProperties }: Profile,
   lines: ReadonlyMap<string, string>,
   accepts: (name: string, value: string) => boolean,
-): Lines {
-  const own = Object.entries(serverProperties).filter(([name]) => ownLine.test(name));
-  return Object.fromEntries([...own, ...[...lines].filter(([name, value]) => accepts(name, value))]);
+): Properties {
+  const localSettings = Object.entries(serverProperties).filter(([name]) => neverCopied.test(name));
+  return Object.fromEntries([...localSettings, ...[...lines].filter(([name, value]) => accepts(name, value))]);
 }
 
-/** Whether a broker of this release starts with a line: checked once for each value. */
-function lineCheck(profile: Profile): (name: string, value: string) => boolean {
+/** Returns a function that checks whether a property can be copied to a broker of this release. Results are cached. */
+function propertyCheck(profile: Profile): (name: string, value: string) => boolean {
   const catalog = configCatalog(profile.id);
-  const base = filled(profile.serverProperties, { id: 1, port: 9092 }, '');
-  const known = new Map<string, boolean>();
+  const base = fillPlaceholders(profile.serverProperties, { id: 1, port: 9092 }, '');
+  const cache = new Map<string, boolean>();
   return (name, value) => {
     const line = `${name}=${value}`;
-    let accepted = known.get(line);
+    let accepted = cache.get(line);
     if (accepted === undefined) {
       const properties = new Map(Object.entries({ ...base, [name]: value }));
       accepted =
-        !ownLine.test(name) && catalog.broker.has(name) && checkServerProperties(catalog, properties) === undefined;
-      known.set(line, accepted);
+        !neverCopied.test(name) && catalog.broker.has(name) && checkServerProperties(catalog, properties) === undefined;
+      cache.set(line, accepted);
     }
     return accepted;
   };
 }
 
-/** The release's own lines, without those that `kafka-topics --describe` would have shown with every topic. */
-function withoutUnseen({ id, serverProperties }: Profile, cluster: SavedCluster): Lines {
-  const unseen = new Set(
+/**
+ * The profile's server.properties, without settings that the original cannot have. If it had them, `kafka-topics
+ * --describe` would show them for every topic.
+ */
+function likelyProperties({ id, serverProperties }: Profile, cluster: SavedCluster): Properties {
+  const unsetNames = new Set(
     [...configCatalog(id).topic.values()]
-      .filter(({ name }) => isUnseen(cluster, name))
+      .filter(({ name }) => isMissingInSomeTopic(cluster, name))
       .map(({ brokerName }) => brokerName),
   );
-  return Object.fromEntries(Object.entries(serverProperties).filter(([name]) => !unseen.has(name)));
+  return Object.fromEntries(Object.entries(serverProperties).filter(([name]) => !unsetNames.has(name)));
 }
 
-/** Whether some topic was described without this setting: then no broker gives it to all topics. */
-export function isUnseen({ topics }: SavedCluster, name: string): boolean {
+/** Whether some topic was described without this setting. Then the brokers do not set it as a default. */
+export function isMissingInSomeTopic({ topics }: SavedCluster, name: string): boolean {
   for (const { shownConfigs } of topics.values()) if (shownConfigs && !shownConfigs.has(name)) return true;
   return false;
 }

@@ -4,7 +4,7 @@ import type { PartitionChangeRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import type { SavedCluster, SavedPartition } from './savedCluster';
 
-/** How long (ms) dead brokers have been silent: their sessions are over. */
+/** How long ago (ms) dead brokers sent their last heartbeat. Their sessions have expired. */
 const silentForMs = 60_000;
 
 /**
@@ -15,18 +15,18 @@ export function deadNodes(
   { topics, brokers, racks, deadVoters }: SavedCluster,
   voters: readonly number[],
 ): readonly number[] {
-  const known = new Set([...racks.keys(), ...voters.filter((id) => deadVoters.has(id))]);
+  const knownIds = new Set([...racks.keys(), ...voters.filter((id) => deadVoters.has(id))]);
   const alive = new Set(brokers.keys());
   for (const { partitions } of topics.values())
     for (const { replicas, leader, isr } of partitions.values()) {
-      for (const id of replicas) known.add(id);
+      for (const id of replicas) knownIds.add(id);
       if (leader !== noLeader) for (const id of isr) alive.add(id);
     }
-  return [...known].filter((id) => !alive.has(id)).sort((one, other) => one - other);
+  return [...knownIds].filter((id) => !alive.has(id)).sort((one, other) => one - other);
 }
 
-/** Lets nodes die; the controller elects other leaders, as always. */
-export function letDie(turn: Turn, ids: readonly number[]): void {
+/** Kills nodes. The controller elects new leaders as usual. */
+export function killNodes(turn: Turn, ids: readonly number[]): void {
   for (const id of ids) {
     turn.emit({ type: 'NodeProcessRecord', id, process: 'killed', sinceMs: turn.nowMs - silentForMs });
     const node = turn.node(id)!;
@@ -40,14 +40,14 @@ export function setPartitions(turn: Turn, { topics, reassignments }: SavedCluste
   const { epoch } = turn.activeController();
   for (const [name, { partitions }] of topics)
     for (const before of turn.partitions(turn.topic(name)!)) {
-      const moving = reassignments.get(`${name}-${before.partition}`);
+      const reassignment = reassignments.get(`${name}-${before.partition}`);
       // A reassignment may have begun or ended between the two answers.
-      const fits =
-        moving &&
-        Object.values(moving)
+      const matchesReplicas =
+        reassignment &&
+        Object.values(reassignment)
           .flat()
           .every((id) => before.replicas.includes(id));
-      const saved = { ...partitions.get(before.partition)!, ...(fits && moving) };
+      const saved = { ...partitions.get(before.partition)!, ...(matchesReplicas && reassignment) };
       const change = changeOf(before, saved);
       if (Object.keys(change).length === 0) continue;
       turn.emit(

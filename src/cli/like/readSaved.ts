@@ -1,12 +1,12 @@
 import { CliRefusal } from '../context';
-import { configForms } from './configForms';
-import type { Form } from './form';
-import { groupTable } from './groupForms';
-import { endOffsetForm, logDirsForm } from './logForms';
-import { isOtherLine, mayGoOn } from './otherLines';
-import { reassignmentForm } from './reassignmentForm';
+import { configParsers } from './configParsers';
+import type { EntryParser } from './entryParser';
+import { groupTable } from './groupParsers';
+import { isIgnoredLine, mayContinue } from './ignoredLines';
+import { endOffsetParser, logDirsParser } from './logParsers';
+import { reassignmentParser } from './reassignmentParser';
 import { emptySavedCluster, type SavedCluster } from './savedCluster';
-import { topicForm } from './topicForm';
+import { topicParser } from './topicParser';
 
 /** A text that the user saved. */
 export interface SavedText {
@@ -17,7 +17,7 @@ export interface SavedText {
 }
 
 /** Characters of an unreadable line that a message shows. */
-const shownCharacters = 80;
+const maxExcerptLength = 80;
 
 const escapeSequence = /\u001b\[[\d;?]*[A-Za-z]/g;
 
@@ -31,65 +31,70 @@ export function readSaved(texts: readonly SavedText[]): SavedCluster {
   return cluster;
 }
 
-const describing =
+const expectedInput =
   'output of kafka-topics --describe, kafka-configs --describe, kafka-reassign-partitions --list, ' +
   'kafka-consumer-groups --describe, kafka-log-dirs --describe or kafka-get-offsets';
 
 /** An entry whose lines are being collected. */
-interface Open {
-  readonly form: Form;
+interface PendingEntry {
+  readonly form: EntryParser;
   readonly line: number;
   readonly lines: string[];
 }
 
 function readText({ name, text }: SavedText, cluster: SavedCluster): void {
   const table = groupTable();
-  const forms = [topicForm, ...configForms(), reassignmentForm, logDirsForm, endOffsetForm, ...table.forms];
+  const parsers = [topicParser, ...configParsers(), reassignmentParser, logDirsParser, endOffsetParser, ...table.forms];
   const where = (line: number) => `${name}, line ${line}`;
-  let open: Open | undefined;
+  let entry: PendingEntry | undefined;
   const finish = () => {
-    if (!open) return;
-    const { form, line, lines } = open;
-    open = undefined;
-    const take = form.read(lines);
-    if (!take) throw unreadable(where, form, line, lines);
-    take(cluster, where(line));
+    if (!entry) return;
+    const { form, line, lines } = entry;
+    entry = undefined;
+    const addEntry = form.read(lines);
+    if (!addEntry) throw parseError(where, form, line, lines);
+    addEntry(cluster, where(line));
   };
-  let isOtherBefore = false;
+  let continuesIgnored = false;
   for (const [index, raw] of text.split('\n').entries()) {
     // A mail quotes lines with ">".
     const line = raw.replaceAll(escapeSequence, '').replace(/^> ?/, '');
-    const form = forms.find((each) => each.begins(line));
+    const form = parsers.find((each) => each.begins(line));
     if (form) {
       finish();
-      open = { form, line: index + 1, lines: [line] };
-      isOtherBefore = false;
+      entry = { form, line: index + 1, lines: [line] };
+      continuesIgnored = false;
     } else if (line.trim() === '') {
       finish();
       table.end();
-      isOtherBefore = false;
-    } else if (open && !open.form.read(open.lines)) open.lines.push(line);
-    else if (isOtherLine(line)) {
+      continuesIgnored = false;
+    } else if (entry && !entry.form.read(entry.lines)) entry.lines.push(line);
+    else if (isIgnoredLine(line)) {
       finish();
-      isOtherBefore = mayGoOn(line);
-    } else if (open) open.lines.push(line);
-    else if (!isOtherBefore && !table.isElsewhere(line))
+      continuesIgnored = mayContinue(line);
+    } else if (entry) entry.lines.push(line);
+    else if (!continuesIgnored && !table.isElsewhere(line))
       throw new CliRefusal(
-        `${where(index + 1)} cannot be read: ${shown(line)}. Expected ${describing}. ` +
+        `${where(index + 1)} cannot be read: ${excerpt(line)}. Expected ${expectedInput}. ` +
           'If the line is no output, delete it or begin it with #',
       );
   }
   finish();
 }
 
-/** Names the line that breaks an entry: the first one, or one that follows a whole entry and does not belong to it. */
-function unreadable(where: (line: number) => string, form: Form, line: number, lines: readonly string[]): CliRefusal {
-  const whole = lines.findLastIndex((_, index) => index > 0 && form.read(lines.slice(0, index)) !== undefined);
-  const at = Math.max(whole, 0);
-  return new CliRefusal(`${where(line + at)} cannot be read: ${shown(lines[at]!)}. Expected ${form.expected}`);
+/** The error for an invalid entry. It shows the first line, or the extra line that follows a complete entry. */
+function parseError(
+  where: (line: number) => string,
+  form: EntryParser,
+  line: number,
+  lines: readonly string[],
+): CliRefusal {
+  const validLineCount = lines.findLastIndex((_, index) => index > 0 && form.read(lines.slice(0, index)) !== undefined);
+  const at = Math.max(validLineCount, 0);
+  return new CliRefusal(`${where(line + at)} cannot be read: ${excerpt(lines[at]!)}. Expected ${form.expected}`);
 }
 
-function shown(line: string): string {
+function excerpt(line: string): string {
   const text = line.trim().replaceAll(/\s+/g, ' ');
-  return `"${text.length > shownCharacters ? `${text.slice(0, shownCharacters)}...` : text}"`;
+  return `"${text.length > maxExcerptLength ? `${text.slice(0, maxExcerptLength)}...` : text}"`;
 }

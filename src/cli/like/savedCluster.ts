@@ -16,7 +16,7 @@ export interface SavedPartition {
 
 /** A topic as `kafka-topics --describe` prints it. */
 export interface SavedTopic {
-  /** Such as "topics.txt, line 3": its first line. */
+  /** The position of its first line, such as "topics.txt, line 3". */
   readonly where: string;
   /** Base64 Uuid; undefined if the release prints none. */
   readonly topicId?: string | undefined;
@@ -34,7 +34,7 @@ export interface SavedTopic {
 
 /** The settings of a broker that answered `kafka-configs`. */
 export interface SavedBroker {
-  /** Dynamic ones of this broker. */
+  /** The dynamic settings of this broker. */
   readonly dynamic: Map<string, string>;
   /** Lines of its server.properties; undefined if the output was made without --all. */
   fixed?: Map<string, string>;
@@ -72,29 +72,29 @@ export interface Gap {
   readonly names: Set<string>;
 }
 
-/** What is known about a real cluster. If something was saved twice, the later text counts. */
+/** What is known about a real cluster. If something was saved twice, the later text is used. */
 export interface SavedCluster {
   readonly topics: Map<string, SavedTopic>;
   /** Topics' own settings, from `kafka-configs`. */
   readonly topicConfigs: Map<string, Map<string, string>>;
-  /** Brokers that live: they have answered a tool, or the running cluster lists them. */
+  /** Running brokers: they have answered a tool, or the running cluster lists them. */
   readonly brokers: Map<number, SavedBroker>;
   /** Dynamic settings of all brokers. */
   readonly defaultConfigs: Map<string, string>;
-  /** Names of all settings that `kafka-configs` printed: the release follows from them. */
+  /** Names of all settings that `kafka-configs` printed. They help to identify the release. */
   readonly settingNames: Set<string>;
   /** By group, in the order of the text. */
   readonly groups: Map<string, SavedOffset[]>;
   /** By topic and partition, such as "orders-0". */
   readonly reassignments: Map<string, Pick<SavedPartition, 'addingReplicas' | 'removingReplicas'>>;
-  /** What the lines of partitions say about the ELR: the release follows from it. */
+  /** What the lines of partitions say about the ELR. It helps to identify the release. */
   elr: PrintedElr;
   /** The start and the end of logs, by partition. */
   readonly offsets: Readonly<Record<'earliest' | 'latest', Map<string, number>>>;
   readonly logDirs: Map<number, readonly SavedDir[]>;
   /** The highest version of each request. This field and the next ones are known only of a running cluster. */
   apiVersions?: ReadonlyMap<number, number>;
-  /** By broker, also of fenced ones if the release lists them. */
+  /** Racks by broker id. Fenced brokers are included if the release lists them. */
   readonly racks: Map<number, string | null>;
   control: PlannedControl;
   readonly deadVoters: Set<number>;
@@ -121,8 +121,8 @@ export function emptySavedCluster(): SavedCluster {
   };
 }
 
-/** Notes that the copy lacks something. */
-export function noteGap({ gaps }: SavedCluster, part: Part, reason: Phrase, name?: string): void {
+/** Records that the copy lacks something. */
+export function recordGap({ gaps }: SavedCluster, part: Part, reason: Phrase, name?: string): void {
   const key = `${part} ${reason}`;
   const gap = gaps.get(key) ?? { part, reason, names: new Set<string>() };
   if (name !== undefined) gap.names.add(name);

@@ -3,32 +3,33 @@ import { PartitionCounts } from '../../metrics/partitionCounts';
 import { metrics } from '../../metrics/table';
 import type { StoredCluster } from '../../model/storedCluster';
 import type { Sentence } from '../../text/korean/sentences';
-import { KnownTopics } from './knownTopics';
+import { TopicCache } from './topicCache';
 
 /** A metric that operators set an alert on, with its value for the whole cluster. */
 export interface Alert {
   readonly name: string;
   readonly value: number;
   readonly isFiring: boolean;
+  /** A sentence that explains what the metric counts. */
   readonly counts: Sentence;
 }
 
 /**
  * The four most important alerts. As in a real monitoring system, only running nodes report their metrics.
- * @param known counts of the topics that have not changed since an earlier call
+ * @param cache counts of the topics that have not changed since an earlier call
  */
-export function alertsOf(view: StoredCluster, known = new KnownTopics<PartitionCounts>()): readonly Alert[] {
+export function alertsOf(view: StoredCluster, cache = new TopicCache<PartitionCounts>()): readonly Alert[] {
   const cluster = new Measurements(view);
   const running = view.nodes().filter(({ process }) => process === 'running');
-  const topics = view.topics().map((topic) => known.of(topic, () => new PartitionCounts(view, undefined, [topic])));
-  const ofBrokers = (count: 'underMinIsr' | 'underReplicated'): number =>
+  const topics = view.topics().map((topic) => cache.of(topic, () => new PartitionCounts(view, undefined, [topic])));
+  const sumOverBrokers = (count: 'underMinIsr' | 'underReplicated'): number =>
     sum(topics.flatMap((topic) => running.map(({ id }) => topic.of(id)[count])));
-  const isCounted = running.some((node) => cluster.countsCluster(node));
+  const isCounted = running.some((node) => cluster.reportsTotals(node));
   return [
     alert('ActiveControllerCount', running.filter((node) => cluster.isActiveController(node)).length, 1),
     alert('OfflinePartitionsCount', isCounted ? sum(topics.map(({ offline }) => offline)) : 0),
-    alert('UnderMinIsrPartitionCount', ofBrokers('underMinIsr')),
-    alert('UnderReplicatedPartitions', ofBrokers('underReplicated')),
+    alert('UnderMinIsrPartitionCount', sumOverBrokers('underMinIsr')),
+    alert('UnderReplicatedPartitions', sumOverBrokers('underReplicated')),
   ];
 }
 

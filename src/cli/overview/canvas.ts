@@ -2,12 +2,12 @@ import { tellIn } from '../../text/language';
 import { loadPaint, type Paint } from '../../text/paint';
 import type { Tell } from '../../text/phrase';
 import type { CliContext } from '../context';
-import { languageHere } from '../language';
+import { userLanguage } from '../language';
 
-/** Where lines are printed: colours, language and width. */
+/** The output settings: colours, language and width. */
 export interface Canvas {
   readonly paint: Paint;
-  /** Puts phrases into the user's language. */
+  /** Translates phrases into the user's language. */
   readonly tell: Tell;
   /** Longest line, in columns; undefined for no limit. */
   readonly columns?: number | undefined;
@@ -17,5 +17,5 @@ export interface Canvas {
 
 /** The canvas for a command's terminal, in the user's language. */
 export async function terminalCanvas(context: CliContext): Promise<Canvas> {
-  return { paint: await loadPaint(context.colour), tell: tellIn(languageHere(context)), columns: context.columns };
+  return { paint: await loadPaint(context.colour), tell: tellIn(userLanguage(context)), columns: context.columns };
 }

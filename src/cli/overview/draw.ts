@@ -11,7 +11,7 @@ import type { ClusterOverview } from './overview';
 import type { PartitionCounts } from './partitions';
 import { partitionTable } from './partitionTable';
 import { staleLeaderTexts } from './staleLeaders';
-import { isWaitedFor, waitingTexts } from './waiting';
+import { areClientsBlocked, waitingTexts } from './waiting';
 
 /**
  * An overview as lines for a terminal: cluster, clock, controller and problems, then brokers, partitions, groups and
@@ -66,12 +66,12 @@ function controllerText(
   { controller, controllers }: ClusterOverview,
   { paint, tell }: Pick<Canvas, 'paint' | 'tell'>,
 ): string {
-  const named = (title: 'quorum {0}' | 'observers {0}', votes: boolean): string => {
-    const those = controllers.filter((each) => each.votes === votes);
-    const names = those.map(({ id, process }) => (process === 'running' ? String(id) : `${id} ${tell([process])}`));
+  const nodeList = (title: 'quorum {0}' | 'observers {0}', votes: boolean): string => {
+    const nodes = controllers.filter((each) => each.votes === votes);
+    const names = nodes.map(({ id, process }) => (process === 'running' ? String(id) : `${id} ${tell([process])}`));
     return names.length === 0 ? '' : `; ${tell([title, names.join(', ')])}`;
   };
-  const quorum = named('quorum {0}', true) + named('observers {0}', false);
+  const quorum = nodeList('quorum {0}', true) + nodeList('observers {0}', false);
   if (controller.id === null) return paint.bad(tell(['Controller: none']) + quorum);
   const isInQuorum = controllers.some(({ id }) => id === controller.id);
   const title: Phrase = [
@@ -90,18 +90,18 @@ function controllerText(
 function* countTexts(overview: ClusterOverview, { paint, tell }: Pick<Canvas, 'paint' | 'tell'>): Iterable<string> {
   const { internal, topicCount, partitionCount } = overview;
   const topics: Phrase = topicCount === 1 ? ['1 topic'] : ['{0} topics', topicCount];
-  const all: Phrase = ['{0}, {1}', topics, counted(partitionCount, 'partition')];
+  const totals: Phrase = ['{0}, {1}', topics, counted(partitionCount, 'partition')];
   const problems = problemText(overview, { paint, tell });
   if (partitionCount > 0) {
-    if (problems !== undefined) yield tell(['{0}: {1}', all, problems]);
+    if (problems !== undefined) yield tell(['{0}: {1}', totals, problems]);
     else
-      yield isWaitedFor(overview) || overview.faults.some(({ kind }) => kind === 'cut')
-        ? tell(all)
-        : paint.good(tell(['{0}: no problems', all]));
+      yield areClientsBlocked(overview) || overview.faults.some(({ kind }) => kind === 'cut')
+        ? tell(totals)
+        : paint.good(tell(['{0}: no problems', totals]));
   }
-  const ofInternal = problemText(internal, { paint, tell });
-  if (ofInternal !== undefined)
-    yield tell(["Kafka's own topics, {0}: {1}", counted(internal.partitionCount, 'partition'), ofInternal]);
+  const internalProblems = problemText(internal, { paint, tell });
+  if (internalProblems !== undefined)
+    yield tell(["Kafka's own topics, {0}: {1}", counted(internal.partitionCount, 'partition'), internalProblems]);
 }
 
 /** Problems of partitions, the worst first; undefined for none. */
@@ -151,8 +151,8 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, tell, isTi
       return paint.good(tell(['alive']));
     case 'silent': {
       if (sessionLeftMs === null) return paint.warning(tell(['silent, session held']));
-      const left = secondsText(sessionLeftMs);
-      return paint.warning(tell([isTight ? 'alive for {0}' : 'alive, session ends in {0}', left]));
+      const remaining = secondsText(sessionLeftMs);
+      return paint.warning(tell([isTight ? 'alive for {0}' : 'alive, session ends in {0}', remaining]));
     }
     case 'joining':
       return paint.warning(tell(['joining']));
@@ -191,10 +191,10 @@ function* partitionLines({ brokers, partitions, partitionCount }: ClusterOvervie
     return;
   }
   if (partitions.length > 0) yield* partitionTable(partitions, brokers, canvas);
-  const left = partitionCount - partitions.length;
-  if (left > 0)
+  const remaining = partitionCount - partitions.length;
+  if (remaining > 0)
     yield tell([
       partitions.length > 0 ? '... and {0} more (--all lists them)' : '{0} more (--all lists them)',
-      counted(left, 'partition'),
+      counted(remaining, 'partition'),
     ]);
 }

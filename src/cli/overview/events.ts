@@ -7,17 +7,14 @@ import { english, type Tell } from '../../text/phrase';
 import { timeText } from '../../text/timeText';
 import type { Canvas } from './canvas';
 
-/**
- * An event. If `count` is greater than 1, it stands for that many similar events of one cause, and is the first of
- * them.
- */
+/** An event. If `count` is greater than 1, it is the first of `count` similar events with the same cause. */
 export interface EventOverview extends ClusterEvent {
   readonly count: number;
-  /** The cause in words, such as "by kafka-lab broker kill 1". */
+  /** The cause as text, such as "by kafka-lab broker kill 1". */
   readonly why: string;
 }
 
-/** An event with its cause in words. */
+/** An event with its cause as text. */
 export function eventOverview({ first, count }: EventGroup, tell: Tell = english): EventOverview {
   const { offset, timeMs, cause, kind, node, subject, what, isr } = first;
   const why = tell === english ? causeText(cause) : tell(causePhrase(cause));
@@ -37,20 +34,20 @@ export function lastEvents(
   return view.events.lastGroups(count, undefined, untilOffset, tell).map((group) => eventOverview(group, tell));
 }
 
-/** Events as lines. After the events of one cause follows a line with its time and the cause. */
+/** Events as lines. Events with the same cause are followed by one line with the time and the cause. */
 export function* eventLines(events: Iterable<EventOverview>, { paint, tell, columns }: Canvas): Iterable<string> {
-  const broken = (text: string) => (columns === undefined ? [text] : wrapped(text, columns - 2));
+  const wrap = (text: string) => (columns === undefined ? [text] : wrapped(text, columns - 2));
   let last: EventOverview | undefined;
-  const causeOfLast = function* () {
-    if (last) for (const line of broken(`${timeText(last.timeMs)} ${last.why}`)) yield paint.faint(`    ${line}`);
+  const lastCauseLines = function* () {
+    if (last) for (const line of wrap(`${timeText(last.timeMs)} ${last.why}`)) yield paint.faint(`    ${line}`);
   };
   for (const event of events) {
-    if (event.cause.id !== last?.cause.id) yield* causeOfLast();
-    for (const [at, line] of broken(whatText(event, tell)).entries())
+    if (event.cause.id !== last?.cause.id) yield* lastCauseLines();
+    for (const [at, line] of wrap(whatText(event, tell)).entries())
       yield (at === 0 ? '' : '  ') + colourOf(event, paint)(line);
     last = event;
   }
-  yield* causeOfLast();
+  yield* lastCauseLines();
 }
 
 /** An event on one line, followed by its time and cause. */
@@ -59,17 +56,17 @@ export function eventLine(event: EventOverview, { paint, tell }: Pick<Canvas, 'p
 }
 
 function whatText({ count, subject, what }: EventOverview, tell: Tell): string {
-  const one = `${subject}: ${what}`;
-  return count === 1 ? one : tell(['{0} similar events, such as {1}', count, one]);
+  const text = `${subject}: ${what}`;
+  return count === 1 ? text : tell(['{0} similar events, such as {1}', count, text]);
 }
 
 /** Whether an event is a problem: records may be lost, or a partition has no leader. */
-export function isTrouble({ kind }: ClusterEvent): boolean {
+export function isProblem({ kind }: ClusterEvent): boolean {
   return ['offline', 'unclean-election', 'loss', 'refusal'].includes(kind);
 }
 
 function colourOf(event: EventOverview, paint: Paint): (text: string) => string {
-  if (isTrouble(event)) return paint.bad;
+  if (isProblem(event)) return paint.bad;
   if (event.kind === 'election' || event.kind === 'controller') return paint.warning;
   return (text) => text;
 }

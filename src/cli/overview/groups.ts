@@ -1,7 +1,7 @@
 import { type GroupState, stateOf } from '../../coordinators/groups';
 import { type Group, groupsIn } from '../../coordinators/loadedGroups';
 import { leaderLog } from '../../log/read';
-import { isServed } from '../../log/replication';
+import { hasActiveLeader } from '../../log/replication';
 import type { Partition } from '../../model/cluster';
 import { findPartition } from '../../model/findPartition';
 import { emptyLog, type ReplicaLog } from '../../model/log';
@@ -37,7 +37,7 @@ export function groupOverviews(view: ClusterView): readonly GroupOverview[] {
   return view
     .partitions(topic)
     .flatMap((partition) => {
-      const isAnswering = isServed(view, partition);
+      const isAnswering = hasActiveLeader(view, partition);
       const log = isAnswering ? leaderLog(view, partition) : latestLog(view, partition);
       const coordinator = isAnswering ? partition.leader : null;
       return [...groupsIn(view, partition, undefined, log).values()].map((group) => ({
@@ -72,9 +72,9 @@ function latestLog(view: ClusterView, partition: Partition): ReplicaLog {
 function offsetsOf(view: ClusterView, group: Group): GroupOverview['offsets'] {
   return [...group.offsets.values()]
     .flatMap(({ topic, partition, offset }) => {
-      const read = findPartition(view, { topic, partition });
-      if (!read) return [];
-      return [{ topic, partition, offset, lag: Math.max(0, leaderLog(view, read).highWatermark - offset) }];
+      const state = findPartition(view, { topic, partition });
+      if (!state) return [];
+      return [{ topic, partition, offset, lag: Math.max(0, leaderLog(view, state).highWatermark - offset) }];
     })
     .sort(byTopicPartition);
 }

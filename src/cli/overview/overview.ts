@@ -1,6 +1,6 @@
 import { isSameVoter, voters } from '../../cluster/kraft/quorum';
 import { type ClusterNode, noLeader } from '../../model/cluster';
-import type { LastingFault } from '../../model/faults';
+import type { ActiveFault } from '../../model/faults';
 import { isBroker, isController } from '../../model/liveness';
 import { controllerPort } from '../../model/ports';
 import type { StoredCluster } from '../../model/storedCluster';
@@ -15,9 +15,9 @@ import { overviewPartitions, type PartitionCounts, type PartitionOverview, type 
 import { type StaleLeader, staleLeaders } from './staleLeaders';
 
 /**
- * An overview of the cluster at one moment. It is plain data that JSON can hold. `kafka-lab status` prints it as text
- * (`overviewLines` in draw.ts) or with `--format json`. `watch` and the web page draw the same object repeatedly. Times
- * are cluster time in ms since the epoch.
+ * An overview of the cluster at one moment. It is plain data that can be serialized as JSON. `kafka-lab status` prints
+ * it as text (`overviewLines` in draw.ts) or with `--format json`. `watch` and the web page draw the same object
+ * repeatedly. Times are cluster time in ms since the epoch.
  */
 export interface ClusterOverview extends PartitionCounts {
   readonly profile: string;
@@ -47,10 +47,10 @@ export interface ClusterOverview extends PartitionCounts {
   /** Counts of Kafka's own topics, if they are not in scope. */
   readonly internal: PartitionCounts;
   /** Active faults that the user caused (`kafka-lab fault`, `replication stepwise`). */
-  readonly faults: readonly LastingFault[];
+  readonly faults: readonly ActiveFault[];
   /** Brokers that still lead listed partitions although another leader was elected. Missing if there are none. */
   readonly staleLeaders?: readonly StaleLeader[];
-  /** Advertised addresses that do not lead to their broker. Missing if there are none. */
+  /** Advertised addresses at which their broker cannot be reached. Missing if there are none. */
   readonly wrongAddresses?: readonly (WrongAddress & { readonly text: string })[];
   /** Consumer groups by id, including those without a coordinator. */
   readonly groups: readonly GroupOverview[];
@@ -62,7 +62,7 @@ export interface ClusterOverview extends PartitionCounts {
 export interface OverviewScope extends PartitionScope {
   /** Number of latest events; none by default. */
   readonly events?: number;
-  /** Puts events into words; in English by default. */
+  /** Translates the texts of events. The default is English. */
   readonly tell?: Tell;
 }
 
@@ -75,10 +75,10 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
   const { roles, ...partitions } = overviewPartitions(view, scope);
   const { id, epoch } = view.activeController();
   const nodes = view.nodes();
-  const voting = voters(view);
+  const quorumVoters = voters(view);
   const stale = staleLeaders(view, partitions.partitions);
   const { tell = english } = scope;
-  const wrong = wrongAddresses(view, clientPlace()).map((each) => ({ ...each, text: tell(each.text) }));
+  const badAddresses = wrongAddresses(view, clientPlace()).map((each) => ({ ...each, text: tell(each.text) }));
   return {
     profile: view.profile.id,
     kafkaVersion: view.profile.kafkaVersion,
@@ -92,11 +92,11 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
       id: node.id,
       address: `${node.host}:${controllerPort(node)}`,
       process: node.process,
-      votes: voting.some((voter) => isSameVoter(voter, node)),
+      votes: quorumVoters.some((voter) => isSameVoter(voter, node)),
     })),
     ...partitions,
     faults: view.faults().filter(({ kind }) => kind !== 'wrong-address'),
-    ...(wrong.length > 0 && { wrongAddresses: wrong }),
+    ...(badAddresses.length > 0 && { wrongAddresses: badAddresses }),
     ...(stale.length > 0 && { staleLeaders: stale }),
     groups: groupOverviews(view),
     events: scope.events === undefined ? [] : lastEvents(view, scope.events, scope.tell),

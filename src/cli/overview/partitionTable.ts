@@ -13,7 +13,7 @@ export function partitionTable(
   const { paint, tell, columns, isTight } = canvas;
   const hasElr = partitions.some(({ elr }) => elr.length > 0);
   const hasRecords = partitions.some(({ logs }) => logs.length > 0);
-  const silent = new Set(brokers.filter(({ state }) => state === 'silent').map(({ id }) => id));
+  const silentIds = new Set(brokers.filter(({ state }) => state === 'silent').map(({ id }) => id));
   const head: readonly Phrase[] = [
     ['Partition'],
     ['Leader'],
@@ -26,7 +26,7 @@ export function partitionTable(
   const rows = function* () {
     for (const each of partitions) {
       const log = each.logs.find(({ broker }) => broker === each.leader);
-      const offset = (known: number | undefined) => (each.leader === null ? '-' : String(known ?? 0));
+      const offset = (value: number | undefined) => (each.leader === null ? '-' : String(value ?? 0));
       yield [
         `${each.topic}-${each.partition}`,
         each.leader === null ? paint.bad(tell(['none'])) : String(each.leader),
@@ -34,18 +34,18 @@ export function partitionTable(
         each.isr.join() || '-',
         ...(hasElr ? [each.elr.join() || '-'] : []),
         ...(hasRecords ? [offset(log?.endOffset), offset(log?.highWatermark)] : []),
-        problemsText(each, silent, canvas),
+        problemsText(each, silentIds, canvas),
       ];
     }
   };
   return tableLines(paint, head.map(tell), rows, columns);
 }
 
-/** Problems of a partition, the worst first. A tight table shows only the worst one. */
-function problemsText(partition: PartitionOverview, silent: ReadonlySet<number>, canvas: Canvas): string {
+/** Problems of a partition, the worst first. A narrow table shows only the worst one. */
+function problemsText(partition: PartitionOverview, silentIds: ReadonlySet<number>, canvas: Canvas): string {
   const { paint, tell, isTight } = canvas;
   const { offline, underMinIsr, underReplicated, notPreferred, lostRecords, isr, minIsr, replicas, leader } = partition;
-  const isSilent = !offline && leader !== null && silent.has(leader);
+  const isSilent = !offline && leader !== null && silentIds.has(leader);
   const texts: readonly Phrase[] = [
     ...(offline ? [leader === null ? (['offline'] as const) : (['offline: {0} is gone', leader] as const)] : []),
     ...(isSilent ? [['leader {0} does not answer', leader] as const] : []),

@@ -5,8 +5,8 @@ import { aliveBrokerIds } from '../../model/liveness';
 import { emptyLog, type ReplicaLog } from '../../model/log';
 import type { StoredCluster } from '../../model/storedCluster';
 import { isInternalTopic } from '../../model/topicNames';
-import { KnownTopics } from './knownTopics';
 import { Roles } from './roles';
+import { TopicCache } from './topicCache';
 
 /** The possible problems of a partition. */
 const partitionProblems = ['offline', 'underMinIsr', 'underReplicated', 'notPreferred'] as const;
@@ -43,7 +43,7 @@ export interface PartitionOverview {
   readonly underReplicated: boolean;
   /** The leader is not the first replica. */
   readonly notPreferred: boolean;
-  /** Acknowledged records that are lost: no log that counts contains them. */
+  /** Acknowledged records that are lost: the present or future leader does not have them. */
   readonly lostRecords: number;
   /** The log of each replica, in the order of `replicas`. Empty if nothing was written. */
   readonly logs: readonly LogOverview[];
@@ -59,8 +59,8 @@ export interface PartitionScope {
   readonly mostPartitions?: number;
   /** Sort only by name, and not the worst first. */
   readonly byName?: boolean;
-  /** Results of an earlier overview with the same scope, without the topics that may have changed since. */
-  readonly known?: KnownTopics<TopicPartitions>;
+  /** Cached results of an earlier overview with the same scope. Topics that may have changed are not in it. */
+  readonly known?: TopicCache<TopicPartitions>;
 }
 
 /** The overview of one topic's partitions. */
@@ -81,21 +81,22 @@ interface Partitions extends PartitionCounts {
 /** Reads all partitions, and keeps the listed ones. */
 export function overviewPartitions(view: StoredCluster, scope: PartitionScope): Partitions {
   const { hasTopic = (name) => !isInternalTopic(name), mostPartitions = Number.POSITIVE_INFINITY } = scope;
-  const { known = new KnownTopics<TopicPartitions>() } = scope;
+  const { known = new TopicCache<TopicPartitions>() } = scope;
   const [counts, internal] = [new Counts(), new Counts()];
   const roles = new Roles();
   const facts = factsOf(view);
-  const kept: PartitionOverview[][] = byRank();
+  const listedByRank: PartitionOverview[][] = emptyRankLists();
   for (const topic of view.topics()) {
     const isInScope = hasTopic(topic.name);
-    const found = known.of(topic, () => lookThrough(view, topic, facts, isInScope ? scope : undefined));
-    if (isInScope) counts.addTopic(found.counts);
-    else if (isInternalTopic(topic.name)) internal.addTopic(found.counts);
-    roles.addAll(found.roles);
-    for (const [rank, partitions] of found.kept.entries())
-      for (const partition of partitions) if (kept[rank]!.length < mostPartitions) kept[rank]!.push(partition);
+    const result = known.of(topic, () => scanTopic(view, topic, facts, isInScope ? scope : undefined));
+    if (isInScope) counts.addTopic(result.counts);
+    else if (isInternalTopic(topic.name)) internal.addTopic(result.counts);
+    roles.addAll(result.roles);
+    for (const [rank, partitions] of result.kept.entries())
+      for (const partition of partitions)
+        if (listedByRank[rank]!.length < mostPartitions) listedByRank[rank]!.push(partition);
   }
-  const partitions = kept.flat();
+  const partitions = listedByRank.flat();
   return {
     ...counts,
     partitions: partitions.length > mostPartitions ? partitions.slice(0, mostPartitions) : partitions,
@@ -122,7 +123,7 @@ function factsOf(view: StoredCluster): Facts {
 }
 
 /** Reads the partitions of a topic. @param scope selects those that are listed; undefined for none */
-function lookThrough(
+function scanTopic(
   view: StoredCluster,
   topic: Topic,
   facts: Facts,
@@ -131,7 +132,7 @@ function lookThrough(
   const { onlyProblems = false, mostPartitions = Number.POSITIVE_INFINITY, byName = false } = scope ?? {};
   const counts = new Counts();
   const roles = new Roles();
-  const kept = byRank();
+  const listedByRank = emptyRankLists();
   const minIsr = minInsyncReplicas(view, topic.name);
   counts.topicCount++;
   for (const texts of view.partitionTexts(topic)) {
@@ -139,20 +140,20 @@ function lookThrough(
     roles.add(partition.leader, partition.isr, partition.replicas);
     counts.add(partition);
     const rank = rankOf(partition);
-    if (!scope || (rank === nothingWrong && onlyProblems)) continue;
-    const place = kept[byName ? 0 : rank]!;
-    if (place.length < mostPartitions) place.push(partition);
+    if (!scope || (rank === healthyRank && onlyProblems)) continue;
+    const list = listedByRank[byName ? 0 : rank]!;
+    if (list.length < mostPartitions) list.push(partition);
   }
-  return { counts, roles, kept };
+  return { counts, roles, kept: listedByRank };
 }
 
-const nothingWrong = 5;
-const byRank = (): PartitionOverview[][] => Array.from({ length: nothingWrong + 1 }, () => []);
+const healthyRank = 5;
+const emptyRankLists = (): PartitionOverview[][] => Array.from({ length: healthyRank + 1 }, () => []);
 
 /** The rank of a partition's worst problem: 0 for the worst. */
 function rankOf({ offline, underMinIsr, lostRecords, underReplicated, notPreferred }: PartitionOverview): number {
   const rank = [offline, underMinIsr, lostRecords > 0, underReplicated, notPreferred].indexOf(true);
-  return rank < 0 ? nothingWrong : rank;
+  return rank < 0 ? healthyRank : rank;
 }
 
 class Counts implements PartitionCounts {
@@ -187,7 +188,7 @@ function partitionOverview(
   const offline = !alive.has(texts.leader);
   const { partition, leader, leaderEpoch } = texts;
   const hasLogs = withLogs.size > 0 && withLogs.has(`${topic.topicId}-${partition}`);
-  const isHere = (id: number) => alive.has(id) && !view.isOffline({ topicKey: topic.key, partition }, id);
+  const isOnline = (id: number) => alive.has(id) && !view.isOffline({ topicKey: topic.key, partition }, id);
   const logs = hasLogs ? view.replicaLogs({ topicKey: topic.key, partition }) : undefined;
   return {
     topic: topic.name,
@@ -196,7 +197,7 @@ function partitionOverview(
     leaderEpoch,
     replicas,
     isr,
-    offlineReplicas: replicas.every(isHere) ? noReplicas : replicas.filter((id) => !isHere(id)),
+    offlineReplicas: replicas.every(isOnline) ? noReplicas : replicas.filter((id) => !isOnline(id)),
     elr: ids.of(texts.elr),
     minIsr,
     offline,

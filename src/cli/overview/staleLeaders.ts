@@ -3,7 +3,7 @@ import type { ClusterView } from '../../model/turn';
 import type { Phrase } from '../../text/phrase';
 import type { PartitionOverview } from './partitions';
 
-type Placed = Pick<PartitionOverview, 'topic' | 'partition' | 'leader' | 'replicas'>;
+type PartitionInfo = Pick<PartitionOverview, 'topic' | 'partition' | 'leader' | 'replicas'>;
 
 /** A broker that still acts as the leader of a partition, because it does not know that another broker was elected. */
 export interface StaleLeader {
@@ -14,19 +14,23 @@ export interface StaleLeader {
   readonly leaderEpoch: number;
 }
 
-/** Most partitions that a message names. */
-const namedPartitions = 3;
+/** The maximum number of partitions that a message lists. */
+const maxListed = 3;
 
-/** Finds brokers that still lead some of these partitions beside the elected leader. Only cut links cause that. */
-export function staleLeaders(view: ClusterView, partitions: readonly Placed[]): readonly StaleLeader[] {
+/**
+ * Finds brokers that still lead some of these partitions although another leader was elected. Only cut links cause
+ * that.
+ */
+export function staleLeaders(view: ClusterView, partitions: readonly PartitionInfo[]): readonly StaleLeader[] {
   if (view.cuts().length === 0) return [];
-  const cutOff = view.nodes().filter((node) => node.newsCutSinceMs !== undefined && isSameIncarnation(node));
-  return cutOff.flatMap(({ id }) =>
+  const isolatedBrokers = view.nodes().filter((node) => node.newsCutSinceMs !== undefined && isSameIncarnation(node));
+  return isolatedBrokers.flatMap(({ id }) =>
     partitions.flatMap(({ topic, partition, leader, replicas }) => {
-      const known = view.topic(topic);
-      const present = leader !== id && replicas.includes(id) && known ? view.partition(known, partition) : undefined;
-      const believed = present && view.partitionKnownTo(id, present);
-      return believed?.leader === id ? [{ broker: id, topic, partition, leaderEpoch: believed.leaderEpoch }] : [];
+      const topicState = view.topic(topic);
+      const current =
+        leader !== id && replicas.includes(id) && topicState ? view.partition(topicState, partition) : undefined;
+      const brokerView = current && view.partitionKnownTo(id, current);
+      return brokerView?.leader === id ? [{ broker: id, topic, partition, leaderEpoch: brokerView.leaderEpoch }] : [];
     }),
   );
 }
@@ -35,9 +39,9 @@ export function staleLeaders(view: ClusterView, partitions: readonly Placed[]): 
 export function staleLeaderTexts(leaders: readonly StaleLeader[]): readonly Phrase[] {
   return [...new Set(leaders.map(({ broker }) => broker))].map((id) => {
     const names = leaders.filter(({ broker }) => broker === id).map(({ topic, partition }) => `${topic}-${partition}`);
-    const named = names.slice(0, namedPartitions).join(', ');
-    const more = names.length - namedPartitions;
-    const all: Phrase = more > 0 ? ['{0} and {1} more', named, more] : named;
+    const nameList = names.slice(0, maxListed).join(', ');
+    const more = names.length - maxListed;
+    const all: Phrase = more > 0 ? ['{0} and {1} more', nameList, more] : nameList;
     return ['Two leaders: broker {0} still leads {1}, because it has not heard of the election', id, all];
   });
 }

@@ -3,15 +3,17 @@ import { timeText } from '../../text/timeText';
 import type { BrokerOverview } from './brokers';
 import type { ClusterOverview } from './overview';
 
-const mostAddresses = 3;
+const maxAddresses = 3;
 
-/** Clients notice the broker's silence, although the cluster has not noticed it yet. */
-const isFelt = ({ state, leaders, inSync }: BrokerOverview): boolean =>
+/** Whether clients wait for this broker: it does not answer, but the cluster still considers it alive. */
+const blocksClients = ({ state, leaders, inSync }: BrokerOverview): boolean =>
   state === 'silent' && (leaders > 0 || inSync > 0);
 
 /** Whether clients wait for a broker that does not answer, does not fetch, or has a wrong address. */
-export function isWaitedFor(overview: ClusterOverview): boolean {
-  return overview.brokers.some(isFelt) || slowInSync(overview).length > 0 || overview.wrongAddresses !== undefined;
+export function areClientsBlocked(overview: ClusterOverview): boolean {
+  return (
+    overview.brokers.some(blocksClients) || slowInSync(overview).length > 0 || overview.wrongAddresses !== undefined
+  );
 }
 
 /** Slow followers that their leaders have not removed from the ISR yet. */
@@ -23,11 +25,11 @@ function slowInSync({ brokers, faults }: ClusterOverview): readonly BrokerOvervi
 /** What clients wait for, and until when: wrong addresses, brokers that do not answer, and coordinators of groups. */
 export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
   const { brokers, groups, nowMs, wrongAddresses = [] } = overview;
-  const more = wrongAddresses.length - mostAddresses;
+  const more = wrongAddresses.length - maxAddresses;
   return [
-    ...wrongAddresses.slice(0, mostAddresses).map(({ text }) => text),
+    ...wrongAddresses.slice(0, maxAddresses).map(({ text }) => text),
     ...(more > 0 ? [['More wrong addresses: {0}', more] as const] : []),
-    ...brokers.filter(isFelt).flatMap((broker) => [...brokerTexts(broker, nowMs)]),
+    ...brokers.filter(blocksClients).flatMap((broker) => [...brokerTexts(broker, nowMs)]),
     ...slowInSync(overview).map(
       ({ id, inSync, leaders }): Phrase => [
         'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.',
@@ -54,12 +56,12 @@ function* brokerTexts({ id, leaders, inSync, sessionLeftMs }: BrokerOverview, no
         ];
   if (leaders > 0)
     yield ['Broker {0} does not answer. Clients of {1} wait for a new leader. {2}', id, partitions(leaders), until];
-  const follows = inSync - leaders;
-  if (follows > 0)
+  const followerCount = inSync - leaders;
+  if (followerCount > 0)
     yield [
       'Broker {0} does not answer, but is in the ISR of {1}. Writes with acks=all wait there. {2}',
       id,
-      partitions(follows),
+      partitions(followerCount),
       until,
     ];
 }

@@ -11,6 +11,7 @@ export interface ActionAnswer {
   /** As a user would type it. */
   readonly command: string;
   readonly text: string;
+  /** The command succeeded. */
   readonly isDone: boolean;
 }
 
@@ -38,7 +39,11 @@ const commands: Readonly<Record<string, (id: number, bootstrap: string) => strin
  * Runs a button's command in this process. Returns undefined if no button has this action.
  * @param bootstrap address of a running broker
  */
-export async function act(context: CliContext, action: unknown, bootstrap: string): Promise<ActionAnswer | undefined> {
+export async function runAction(
+  context: CliContext,
+  action: unknown,
+  bootstrap: string,
+): Promise<ActionAnswer | undefined> {
   const { name, id = 0 } = (action ?? {}) as Partial<PageAction>;
   if (typeof name !== 'string' || !Object.hasOwn(commands, name) || !Number.isSafeInteger(id) || id < 0)
     return undefined;

@@ -6,9 +6,9 @@ import type { PastCluster, StoredCluster } from '../../model/storedCluster';
 import type { LogTail, TailLine } from '../../nodeLogs/logTail';
 import { causePhrase, causeText } from '../../story/causeText';
 import { english, type Tell } from '../../text/phrase';
-import { type EventOverview, eventOverview, isTrouble } from '../overview/events';
-import { KnownTopics } from '../overview/knownTopics';
+import { type EventOverview, eventOverview, isProblem } from '../overview/events';
 import type { TopicPartitions } from '../overview/partitions';
+import { TopicCache } from '../overview/topicCache';
 import { type Scene, type ScenePartition, sceneOf } from './scene';
 
 /** The cluster after one event. */
@@ -22,7 +22,7 @@ export interface Frame {
   readonly weight: 'trouble' | 'change' | 'quiet';
   /** The latest records that the event added to the KRaft quorum's log. */
   readonly metadata: readonly MetadataEntry[];
-  /** The last important lines that nodes logged since the frame before. */
+  /** The last important lines that nodes logged since the previous frame. */
   readonly logLines: readonly TailLine[];
   readonly scene: Omit<Scene, 'partitions'>;
   /** The partitions, as indices into the list of all partitions that the film's parts have sent. */
@@ -39,33 +39,33 @@ export interface FilmPart {
   readonly isLast: boolean;
 }
 
-const decisive: readonly EventOverview['kind'][] = ['election', 'controller', 'node', 'isr'];
+const changeKinds: readonly EventOverview['kind'][] = ['election', 'controller', 'node', 'isr'];
 
 function weightOf(events: readonly EventOverview[]): Frame['weight'] {
-  if (events.some(isTrouble)) return 'trouble';
-  return events.some(({ kind }) => decisive.includes(kind)) ? 'change' : 'quiet';
+  if (events.some(isProblem)) return 'trouble';
+  return events.some(({ kind }) => changeKinds.includes(kind)) ? 'change' : 'quiet';
 }
 
-/** Most metadata records that are shown for one moment. */
-const mostMetadata = 12;
+/** The maximum number of metadata records that are shown for one moment. */
+const maxMetadata = 12;
 
 /** Turns a cluster's history into frames. Each call of `next` continues with what has happened since. */
 export class Film {
   private past: PastCluster | undefined;
   /** Indices of partitions, by their JSON text. */
-  private numbers = new Map<string, number>();
+  private indices = new Map<string, number>();
   private lastText = '';
   /** Events that no frame shows yet, by the ids of their causes. `lastEvent` is the last row that was read. */
   private readonly events = new Map<number, readonly EventGroup[]>();
   private lastEvent = 0;
   private metadataLog = new MetadataLogReader();
-  private known = new KnownTopics<TopicPartitions>();
-  private counted = new KnownTopics<PartitionCounts>();
+  private overviewCache = new TopicCache<TopicPartitions>();
+  private countCache = new TopicCache<PartitionCounts>();
   private logLines: readonly TailLine[] = [];
 
   /**
    * @param hasTopic selects the topics that are shown; by default all except Kafka's own
-   * @param tell puts events into words
+   * @param tell translates the texts of events
    */
   constructor(
     private readonly hasTopic?: (name: string) => boolean,
@@ -75,20 +75,20 @@ export class Film {
 
   /**
    * Returns the history since the last call.
-   * @param isEnough called after each frame: if it returns true, the next call continues from there
+   * @param shouldPause is called after each frame. If it returns true, this call ends, and the next one continues there
    */
-  next(view: StoredCluster, isEnough: () => boolean = () => false): FilmPart {
+  next(view: StoredCluster, shouldPause: () => boolean = () => false): FilmPart {
     const isFirst = !this.past?.isPastOf(view);
     if (isFirst) {
       this.past?.close();
       this.past = view.replayFromStart();
-      this.numbers = new Map();
+      this.indices = new Map();
       this.lastText = '';
       this.events.clear();
       this.lastEvent = 0;
       this.metadataLog = new MetadataLogReader();
-      this.known = new KnownTopics();
-      this.counted = new KnownTopics();
+      this.overviewCache = new TopicCache();
+      this.countCache = new TopicCache();
     }
     const { lastRow, byCause } = view.events.after(this.lastEvent, this.tell);
     this.lastEvent = lastRow;
@@ -97,19 +97,23 @@ export class Film {
     const partitions: ScenePartition[] = [];
     const frames: Frame[] = [];
     let metadata: MetadataEntry[] = [];
-    const scope = { known: this.known, counted: this.counted, ...(this.hasTopic && { hasTopic: this.hasTopic }) };
-    const see = (entry: HistoryEntry) => {
-      this.known.note(entry.record);
-      this.counted.note(entry.record);
-      const found = this.metadataLog.read(entry);
-      if (found.length > 0) metadata = [...metadata, ...found].slice(-mostMetadata);
+    const scope = {
+      known: this.overviewCache,
+      counted: this.countCache,
+      ...(this.hasTopic && { hasTopic: this.hasTopic }),
     };
-    for (const { offset, timeMs, cause } of past.moments(view, see)) {
-      const { partitions: shown, ...scene } = sceneOf(past.view, scope, offset);
+    const onRecord = (entry: HistoryEntry) => {
+      this.overviewCache.invalidate(entry.record);
+      this.countCache.invalidate(entry.record);
+      const found = this.metadataLog.read(entry);
+      if (found.length > 0) metadata = [...metadata, ...found].slice(-maxMetadata);
+    };
+    for (const { offset, timeMs, cause } of past.moments(view, onRecord)) {
+      const { partitions: scenePartitions, ...scene } = sceneOf(past.view, scope, offset);
       const events = (this.events.get(cause.id) ?? []).map((group) => eventOverview(group, this.tell));
       this.events.delete(cause.id);
-      const numbers = shown.map((partition) => this.numberOf(partition, partitions));
-      const text = JSON.stringify([{ ...scene, nowMs: 0 }, numbers]);
+      const indices = scenePartitions.map((partition) => this.indexOf(partition, partitions));
+      const text = JSON.stringify([{ ...scene, nowMs: 0 }, indices]);
       const shownLines = this.logLines;
       this.logLines = this.logs?.at(view, offset) ?? [];
       const logLines = this.logLines.filter((line) => !shownLines.includes(line));
@@ -122,11 +126,11 @@ export class Film {
           metadata,
           logLines,
           scene,
-          partitions: numbers,
+          partitions: indices,
         });
       metadata = [];
       this.lastText = text;
-      if (isEnough()) return { isFirst, partitions, frames, isLast: false };
+      if (shouldPause()) return { isFirst, partitions, frames, isLast: false };
     }
     return { isFirst, partitions, frames, isLast: true };
   }
@@ -135,11 +139,11 @@ export class Film {
     this.past?.close();
   }
 
-  private numberOf(partition: ScenePartition, added: ScenePartition[]): number {
+  private indexOf(partition: ScenePartition, added: ScenePartition[]): number {
     const text = JSON.stringify(partition);
-    let number = this.numbers.get(text);
+    let number = this.indices.get(text);
     if (number === undefined) {
-      this.numbers.set(text, (number = this.numbers.size));
+      this.indices.set(text, (number = this.indices.size));
       added.push(partition);
     }
     return number;

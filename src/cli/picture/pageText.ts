@@ -28,7 +28,7 @@ export function pageCode(installedAt: string): PageCode {
  * The whole page as HTML.
  * @param head further lines for its head
  * @param nonce allows the script and style in the content security policy
- * @param data the address for requests, or the whole history
+ * @param data the options of a live page, or the whole history
  */
 export function pageText({ script, style }: PageCode, head: string, nonce: string, data: PageStart): string {
   // JSON may write "<" as an escape. So no text in the data can end the script element.

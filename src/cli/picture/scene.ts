@@ -6,9 +6,9 @@ import type { StoredCluster } from '../../model/storedCluster';
 import type { TailLine } from '../../nodeLogs/logTail';
 import { byTopicPartition } from '../../protocol/topicPartition';
 import { type Alert, alertsOf } from '../overview/alerts';
-import type { KnownTopics } from '../overview/knownTopics';
 import { type ClusterOverview, clusterOverview } from '../overview/overview';
 import type { PartitionOverview, PartitionScope } from '../overview/partitions';
+import type { TopicCache } from '../overview/topicCache';
 
 /** A record as the page draws it. */
 export interface SceneRecord {
@@ -32,40 +32,41 @@ export interface ScenePartition extends PartitionOverview {
 export interface Scene extends Omit<ClusterOverview, 'partitions'> {
   readonly partitions: readonly ScenePartition[];
   readonly alerts: readonly Alert[];
-  /** Only in the present, because nodes also log between two frames. */
+  /** Set only in the current scene, because nodes also log between two frames. */
   readonly logLines?: readonly TailLine[];
   /** The first znodes with their data. Empty if the cluster has no ZooKeeper, or if ZooKeeper does not answer. */
   readonly znodes: readonly { readonly path: string; readonly data: string | null }[];
 }
 
-/** Most partitions on a page, the worst first. */
-const mostPartitions = 120;
+/** The maximum number of partitions on the page. Those with the worst problems are chosen. */
+const maxPartitions = 120;
 /**
- * Most records of a topic that are drawn one by one. If there are more, the page shows only the offsets of the logs.
+ * The maximum number of a topic's records that are drawn one by one. If there are more, the page shows only the offsets
+ * of the logs.
  */
-const mostRecords = 400;
-const shownValue = 24;
-const mostZnodes = 24;
+const maxRecords = 400;
+const maxValueBytes = 24;
+const maxZnodes = 24;
 
 const utf8 = new TextDecoder();
 
 /**
  * The cluster at a moment.
- * @param scope the topics that are shown (by default all except Kafka's own), and known results for them
+ * @param scope the topics that are shown (by default all except Kafka's own), and cached results for them
  * @param lastOffset offset in the history: records that were written later are left out
  */
 export function sceneOf(
   view: StoredCluster,
-  scope: Pick<PartitionScope, 'hasTopic' | 'known'> & { readonly counted?: KnownTopics<PartitionCounts> } = {},
+  scope: Pick<PartitionScope, 'hasTopic' | 'known'> & { readonly counted?: TopicCache<PartitionCounts> } = {},
   lastOffset = Number.MAX_SAFE_INTEGER,
 ): Scene {
-  const overview = clusterOverview(view, { mostPartitions, ...scope });
-  const written = new Map<string, number>();
+  const overview = clusterOverview(view, { mostPartitions: maxPartitions, ...scope });
+  const recordCounts = new Map<string, number>();
   for (const { topic, logs } of overview.partitions)
-    written.set(topic, (written.get(topic) ?? 0) + Math.max(0, ...logs.map(({ endOffset }) => endOffset)));
+    recordCounts.set(topic, (recordCounts.get(topic) ?? 0) + Math.max(0, ...logs.map(({ endOffset }) => endOffset)));
   const records = new Map<string, SceneRecord[]>();
-  for (const [topic, count] of written)
-    if (count > 0 && count <= mostRecords) addRecords(view, topic, lastOffset, records);
+  for (const [topic, count] of recordCounts)
+    if (count > 0 && count <= maxRecords) addRecords(view, topic, lastOffset, records);
   const partitions = overview.partitions.map((partition) => ({
     ...partition,
     records: records.get(`${partition.topic}-${partition.partition}`) ?? [],
@@ -79,41 +80,41 @@ export function sceneOf(
   };
 }
 
-/** The znodes about leaders and running brokers. Configurations and the like are left out. */
+/** The znodes about leaders and running brokers. Others, such as configurations, are left out. */
 const shownZnodes = ['/controller', '/controller_epoch', '/brokers/ids', '/brokers/topics'];
 
 function znodesOf(view: StoredCluster): Scene['znodes'] {
-  const found: Scene['znodes'][number][] = [];
+  const result: Scene['znodes'][number][] = [];
   const add = (path: string): void => {
-    const znode = found.length < mostZnodes ? znodeAt(view, path) : undefined;
+    const znode = result.length < maxZnodes ? znodeAt(view, path) : undefined;
     if (!znode) return;
     const children = [...znode.children()].sort();
     // Parents such as /brokers/topics/T/partitions have no data, so they get no line.
-    if (znode.data) found.push({ path, data: znode.data });
+    if (znode.data) result.push({ path, data: znode.data });
     for (const child of children) add(`${path}/${child}`);
   };
   for (const path of shownZnodes) add(path);
-  return found;
+  return result;
 }
 
-function addRecords(view: StoredCluster, name: string, lastOffset: number, found: Map<string, SceneRecord[]>): void {
+function addRecords(view: StoredCluster, name: string, lastOffset: number, result: Map<string, SceneRecord[]>): void {
   const topic = view.topic(name);
   if (!topic) return;
   try {
     for (const { partition, batch, record, heldBy, fate } of view.ledger.fates(topic)) {
       if (batch.record > lastOffset) continue;
-      const place = `${name}-${partition.partition}`;
-      const known = found.get(place);
-      const one = {
+      const key = `${name}-${partition.partition}`;
+      const list = result.get(key);
+      const sceneRecord = {
         offset: record.offset,
         epoch: batch.leaderEpoch,
-        value: record.value && utf8.decode(record.value.subarray(0, shownValue)),
+        value: record.value && utf8.decode(record.value.subarray(0, maxValueBytes)),
         fate,
         heldBy,
         acknowledged: batch.isAcknowledged,
       };
-      if (known) known.push(one);
-      else found.set(place, [one]);
+      if (list) list.push(sceneRecord);
+      else result.set(key, [sceneRecord]);
     }
   } catch (error) {
     // Large or damaged batches are shown only by their offsets.

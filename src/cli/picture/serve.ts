@@ -1,13 +1,13 @@
 import { dueEvents } from '../../due/dueEvents';
 import { LogTail } from '../../nodeLogs/logTail';
-import { fileMark } from '../../runtime/fileMark';
+import { fileFingerprint } from '../../runtime/fileFingerprint';
 import { WakeUp } from '../../runtime/wakeUp';
 import { tellIn } from '../../text/language';
 import { type PageEvent, PageServer } from '../../web/server';
 import { type CliContext, CliRefusal } from '../context';
-import { languageHere } from '../language';
+import { userLanguage } from '../language';
 import { sleepUntilChange } from '../sleepUntilChange';
-import { act } from './actions';
+import { runAction } from './actions';
 import { Film, type FilmPart } from './film';
 import { pageCode, pageText } from './pageText';
 import { type Scene, sceneOf } from './scene';
@@ -20,10 +20,10 @@ export interface PageOptions {
   readonly hasTopic?: (name: string) => boolean;
 }
 
-/** Pause between two reads while the page still gets the past, ms. */
+/** Pause between two reads while the page is still receiving the history, ms. */
 const pauseMs = 100;
-/** Longest real time that one read may spend on the past, ms. */
-const tellingMs = 40;
+/** Longest real time that one read may spend on replaying the history, ms. */
+const replayBudgetMs = 40;
 
 /**
  * Serves the page until the user ends the command. The cluster's file is open only while it is read, so that other
@@ -32,30 +32,30 @@ const tellingMs = 40;
  */
 export async function servePage(context: CliContext, options: PageOptions): Promise<void> {
   const code = pageCode(context.installedAt);
-  const language = languageHere(context);
+  const language = userLanguage(context);
   const logs = new LogTail(context.installedAt);
   const film = new Film(options.hasTopic, tellIn(language), logs);
-  /** The past that was sent so far, for pages that open later. */
-  let told: FilmPart[] = [];
+  /** The history that was sent so far, for pages that open later. */
+  let sentParts: FilmPart[] = [];
   let scene: Scene | undefined;
   /** Real time of the next event that happens by itself, ms. */
   let dueMs = Number.POSITIVE_INFINITY;
   let isActing = false;
   const wakeUp = new WakeUp();
-  const present = (): PageEvent => ({ name: 'present', data: scene ?? null });
-  const look = (): boolean => {
+  const currentScene = (): PageEvent => ({ name: 'present', data: scene ?? null });
+  const refresh = (): boolean => {
     try {
       return context.at(context.path, (session) =>
         session.read((view) => {
           scene = { ...sceneOf(view, options.hasTopic ? { hasTopic: options.hasTopic } : {}), logLines: logs.at(view) };
           const next = scene.clockMode === 'live' ? dueEvents(view)[0] : undefined;
           dueMs = next ? context.wallClock() + Math.max(0, next.atMs - view.nowMs) : Number.POSITIVE_INFINITY;
-          server.send(present());
-          const untilMs = context.wallClock() + tellingMs;
+          server.send(currentScene());
+          const untilMs = context.wallClock() + replayBudgetMs;
           const part = film.next(view, () => context.wallClock() > untilMs);
-          if (part.isFirst) told = [];
+          if (part.isFirst) sentParts = [];
           if (part.frames.length > 0 || part.isFirst) {
-            told.push(part);
+            sentParts.push(part);
             server.send({ name: 'past', data: part });
           }
           return part.isLast;
@@ -66,21 +66,21 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
       if (scene) context.err(error instanceof Error ? error.message : String(error));
       scene = undefined;
       dueMs = Number.POSITIVE_INFINITY;
-      server.send(present());
+      server.send(currentScene());
       return true;
     }
   };
   const server = new PageServer({
     page: (nonce) => pageText(code, '', nonce, { kind: 'live', canAct: !options.readOnly, language }),
-    greeting: () => [present(), ...told.map((data) => ({ name: 'past', data }))],
+    greeting: () => [currentScene(), ...sentParts.map((data) => ({ name: 'past', data }))],
     act: options.readOnly
       ? undefined
       : async (action) => {
           if (isActing) return undefined;
           isActing = true;
           try {
-            const living = scene?.brokers.find(({ state }) => state === 'alive') ?? scene?.brokers[0];
-            return await act(context, action, living?.address ?? 'localhost:9092');
+            const broker = scene?.brokers.find(({ state }) => state === 'alive') ?? scene?.brokers[0];
+            return await runAction(context, action, broker?.address ?? 'localhost:9092');
           } finally {
             isActing = false;
           }
@@ -89,22 +89,22 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
   const address = await server.start(options.port).catch((error: NodeJS.ErrnoException) => {
     throw new CliRefusal(`Port ${options.port} can't be opened: ${error.code ?? error.message}`);
   });
-  look();
+  refresh();
   context.out(`The cluster as a page: ${address}`);
   context.out('Ctrl-C ends it.');
   try {
-    let seen = '';
-    let isTold = false;
-    const sleeps = async (): Promise<boolean> => {
-      if (!isTold) return (await context.pause(pauseMs)) === 'slept';
+    let lastMark = '';
+    let isHistorySent = false;
+    const sleep = async (): Promise<boolean> => {
+      if (!isHistorySent) return (await context.pause(pauseMs)) === 'slept';
       return sleepUntilChange(context, wakeUp, scene && context.path, dueMs - context.wallClock());
     };
-    while (await sleeps()) {
+    while (await sleep()) {
       if (isActing) continue;
-      const mark = fileMark(context.path);
-      if (mark === seen && isTold && context.wallClock() < dueMs) continue;
-      isTold = look();
-      seen = mark;
+      const mark = fileFingerprint(context.path);
+      if (mark === lastMark && isHistorySent && context.wallClock() < dueMs) continue;
+      isHistorySent = refresh();
+      lastMark = mark;
     }
   } finally {
     wakeUp.stop();

@@ -1,16 +1,16 @@
 import { timeText } from '../../text/timeText';
-import type { Stretch, Timeline } from './timeline';
+import type { Period, Timeline } from './timeline';
 
 /** Sizes in units of the picture's view box. A slide is 1600 wide. */
 const width = 1600;
 const margin = 30;
-const names = 190;
-const lane = 26;
+const labelWidth = 190;
+const laneHeight = 26;
 const gap = 22;
-const head = 60;
-const line = 30;
+const headerHeight = 60;
+const lineHeight = 30;
 /** Characters of a cause that fit on a line. */
-const causeLetters = 110;
+const maxCauseLength = 110;
 
 const style =
   'text{font:20px system-ui,"Noto Sans",sans-serif;fill:#1b2130}.small{font-size:16px;fill:#5f6779}' +
@@ -22,38 +22,38 @@ const style =
  * have equal distances, because a cluster's time jumps. The text below explains each moment.
  */
 export function timelineSvg({ moments, partitions }: Timeline): string {
-  const step = (width - 2 * margin - names) / Math.max(1, moments.length);
-  const x = (moment: number) => margin + names + moment * step;
+  const step = (width - 2 * margin - labelWidth) / Math.max(1, moments.length);
+  const x = (moment: number) => margin + labelWidth + moment * step;
   const parts: string[] = [];
-  let y = head;
-  for (const [name, stretches] of partitions) {
-    const replicas = [...new Set(stretches.flatMap((each) => each.replicas))].sort((one, other) => one - other);
+  let y = headerHeight;
+  for (const [name, periods] of partitions) {
+    const replicas = [...new Set(periods.flatMap((each) => each.replicas))].sort((one, other) => one - other);
     parts.push(text(margin, y + 19, name, 'name'));
     for (const broker of replicas) {
-      parts.push(text(margin + names - 14, y + 19, String(broker), 'small', 'end'));
-      for (const [at, stretch] of stretches.entries()) {
-        const isNew = stretches[at - 1]?.leader !== stretch.leader;
-        parts.push(bar(stretch, broker, x(stretch.from), x(stretch.to), y, isNew));
+      parts.push(text(margin + labelWidth - 14, y + 19, String(broker), 'small', 'end'));
+      for (const [at, period] of periods.entries()) {
+        const isNew = periods[at - 1]?.leader !== period.leader;
+        parts.push(bar(period, broker, x(period.from), x(period.to), y, isNew));
       }
-      y += lane;
+      y += laneHeight;
     }
     y += gap;
   }
-  const foot = y;
+  const bottom = y;
   const numbers = moments.map((_, at) => {
-    const rule = `<path class="moment" d="M${round(x(at))} ${head - 12}V${foot - gap + 6}"/>`;
-    return rule + text(x(at) + 3, head - 18, String(at + 1), 'small');
+    const rule = `<path class="moment" d="M${round(x(at))} ${headerHeight - 12}V${bottom - gap + 6}"/>`;
+    return rule + text(x(at) + 3, headerHeight - 18, String(at + 1), 'small');
   });
-  y += line;
+  y += lineHeight;
   for (const [at, { timeMs, why }] of moments.entries()) {
-    const cause = why.length > causeLetters ? `${why.slice(0, causeLetters)}...` : why;
+    const cause = why.length > maxCauseLength ? `${why.slice(0, maxCauseLength)}...` : why;
     parts.push(text(margin, y, `${at + 1}`, 'name'), text(margin + 45, y, `${timeText(timeMs)}  ${cause}`));
-    y += line;
+    y += lineHeight;
   }
   parts.push(
     text(margin, y, 'Dark: leads. Light: in sync. Grey: out of sync. Red: leads, and nobody reaches it.', 'small'),
   );
-  y += line;
+  y += lineHeight;
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${y}" role="img">` +
     `<title>Leaders and ISRs over time</title><style>${style}</style>` +
@@ -63,25 +63,25 @@ export function timelineSvg({ moments, partitions }: Timeline): string {
 }
 
 function bar(
-  { leader, isr, replicas, offline }: Stretch,
+  { leader, isr, replicas, offline }: Period,
   broker: number,
   from: number,
   to: number,
   y: number,
-  isNamed: boolean,
+  hasLabel: boolean,
 ): string {
   if (!replicas.includes(broker)) return '';
   const leads = leader === broker;
-  const look = leads ? (offline ? 'off' : 'lead') : isr.includes(broker) ? 'sync' : 'out';
+  const cssClass = leads ? (offline ? 'off' : 'lead') : isr.includes(broker) ? 'sync' : 'out';
   const [top, height] = leads ? [2, 22] : [8, 10];
-  const place = `x="${round(from)}" y="${y + top}" width="${round(to - from)}" height="${height}"`;
-  const rect = `<rect class="${look}" ${place}/>`;
-  return leads && isNamed && to - from > 70 ? rect + text(from + 8, y + 19, 'leader', 'on') : rect;
+  const geometry = `x="${round(from)}" y="${y + top}" width="${round(to - from)}" height="${height}"`;
+  const rect = `<rect class="${cssClass}" ${geometry}/>`;
+  return leads && hasLabel && to - from > 70 ? rect + text(from + 8, y + 19, 'leader', 'on') : rect;
 }
 
-function text(x: number, y: number, words: string, look = '', anchor = 'start'): string {
-  const safe = words.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-  return `<text x="${round(x)}" y="${y}" class="${look}" text-anchor="${anchor}">${safe}</text>`;
+function text(x: number, y: number, content: string, cssClass = '', anchor = 'start'): string {
+  const escaped = content.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  return `<text x="${round(x)}" y="${y}" class="${cssClass}" text-anchor="${anchor}">${escaped}</text>`;
 }
 
 function round(value: number): string {

@@ -6,7 +6,7 @@ import type { FilmPart, Frame } from './film';
 import type { ScenePartition } from './scene';
 
 /** A partition's leader and ISR between two moments. */
-export interface Stretch extends Pick<ScenePartition, 'leader' | 'isr' | 'replicas' | 'offline'> {
+export interface Period extends Pick<ScenePartition, 'leader' | 'isr' | 'replicas' | 'offline'> {
   /** Indices of the first moment, and of the moment after the last one. */
   readonly from: number;
   readonly to: number;
@@ -16,34 +16,40 @@ export interface Stretch extends Pick<ScenePartition, 'leader' | 'isr' | 'replic
 export interface Timeline {
   readonly moments: readonly Pick<Frame, 'timeMs' | 'why'>[];
   /** By partition, such as "orders-0". */
-  readonly partitions: ReadonlyMap<string, readonly Stretch[]>;
+  readonly partitions: ReadonlyMap<string, readonly Period[]>;
 }
 
 /** Makes the timeline of a complete history. */
 export function timelineOf({ frames, partitions }: FilmPart): Timeline {
   const moments: Frame[] = [];
-  const found = new Map<string, Stretch[]>();
-  let before = '';
+  const byPartition = new Map<string, Period[]>();
+  let lastState = '';
   for (const frame of frames) {
-    const shown = frame.partitions.map((number) => partitions[number]!);
-    if (shown.length === 0) continue;
-    const states = shown.map(({ topic, partition, leader, isr, offline }) => [topic, partition, leader, isr, offline]);
+    const framePartitions = frame.partitions.map((number) => partitions[number]!);
+    if (framePartitions.length === 0) continue;
+    const states = framePartitions.map(({ topic, partition, leader, isr, offline }) => [
+      topic,
+      partition,
+      leader,
+      isr,
+      offline,
+    ]);
     const state = JSON.stringify([states, frame.scene.brokers.map(({ process }) => process)]);
-    if (state === before) continue;
-    before = state;
+    if (state === lastState) continue;
+    lastState = state;
     const at = moments.push(frame) - 1;
-    for (const { topic, partition, leader, isr, replicas, offline } of shown) {
+    for (const { topic, partition, leader, isr, replicas, offline } of framePartitions) {
       const name = `${topic}-${partition}`;
-      const stretches = found.get(name) ?? [];
-      found.set(name, stretches);
-      const last = stretches.at(-1);
+      const periods = byPartition.get(name) ?? [];
+      byPartition.set(name, periods);
+      const last = periods.at(-1);
       const isSame =
         last?.to === at && last.leader === leader && last.offline === offline && `${last.isr}` === `${isr}`;
-      if (isSame) stretches[stretches.length - 1] = { ...last, replicas, to: at + 1 };
-      else stretches.push({ leader, isr, replicas, offline, from: at, to: at + 1 });
+      if (isSame) periods[periods.length - 1] = { ...last, replicas, to: at + 1 };
+      else periods.push({ leader, isr, replicas, offline, from: at, to: at + 1 });
     }
   }
-  return { moments, partitions: found };
+  return { moments, partitions: byPartition };
 }
 
 const head: readonly Phrase[] = [['Partition'], ['From'], ['Leader'], ['ISR'], ['Why']];
@@ -51,8 +57,8 @@ const head: readonly Phrase[] = [['Partition'], ['From'], ['Leader'], ['ISR'], [
 /** The timeline as a table for a terminal, with a row and a reason for each change of a partition. */
 export function timelineLines({ moments, partitions }: Timeline, { paint, tell, columns }: Canvas): Iterable<string> {
   const rows = function* () {
-    for (const [name, stretches] of partitions)
-      for (const [index, { from, leader, isr, offline }] of stretches.entries())
+    for (const [name, periods] of partitions)
+      for (const [index, { from, leader, isr, offline }] of periods.entries())
         yield [
           index === 0 ? name : '',
           timeText(moments[from]!.timeMs),

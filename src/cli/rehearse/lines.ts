@@ -8,15 +8,15 @@ import { countsOf } from './ranking';
 import type { Loss, RollingRestart } from './trials';
 
 /** Lines of a table that are printed without `--all`. */
-const listedAtMost = 60;
-/** Ranges of partition numbers that one line names. */
-const rangesAtMost = 8;
+const maxRows = 60;
+/** The maximum number of partition ranges in one line. */
+const maxRanges = 8;
 
 /** Partitions of a topic that have the same outage. */
-type Alike = readonly [Outage, ...Outage[]];
+type OutageGroup = readonly [Outage, ...Outage[]];
 
 /** What happens if brokers die: a summary, then a table, the worst first. */
-export function* lossLines(loss: Loss, canvas: Canvas, isWhole: boolean): Iterable<string> {
+export function* lossLines(loss: Loss, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { brokers, hasController, outages } = loss;
   const { paint, tell } = canvas;
   const { offline, belowMinIsr, waiting, interrupted, lostRecords } = countsOf(outages);
@@ -49,36 +49,39 @@ export function* lossLines(loss: Loss, canvas: Canvas, isWhole: boolean): Iterab
       : []),
     ...(outages.length === 0 ? [paint.good(tell(['No partition is interrupted']))] : []),
   ];
-  for (const text of texts) yield* folded(text, canvas);
+  for (const text of texts) yield* wrapText(text, canvas);
   if (outages.length === 0) return;
   yield '';
   const head: readonly Phrase[] = [['Topic'], ['Partitions'], ['Without a leader'], ['Next leader'], ['Problem']];
-  const rows = alikeOutages(outages).map((alike) => [
-    alike[0].topic,
-    numbersText(alike, canvas),
-    durationText(alike[0].withoutLeaderMs, canvas),
-    [...new Set(alike.flatMap(({ nextLeader }) => nextLeader ?? []))].sort((one, other) => one - other).join(', ') ||
+  const rows = groupOutages(outages).map((group) => [
+    group[0].topic,
+    numbersText(group, canvas),
+    durationText(group[0].withoutLeaderMs, canvas),
+    [...new Set(group.flatMap(({ nextLeader }) => nextLeader ?? []))].sort((one, other) => one - other).join(', ') ||
       '-',
-    problemText(alike, canvas),
+    problemText(group, canvas),
   ]);
-  yield* limitedTable(head, rows, canvas, isWhole);
+  yield* limitedTable(head, rows, canvas, showAll);
 }
 
 /** What is interrupted while the brokers restart one after another. */
-export function* restartLines(rolling: RollingRestart, canvas: Canvas, isWhole: boolean): Iterable<string> {
+export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint, tell } = canvas;
-  const { restarts, waitedMs, startFirst, hasBetterOrder } = rolling;
+  const { restarts, waitedMs, startFirst, hasBetterOrder } = result;
   if (waitedMs > 0)
-    yield* folded(
+    yield* wrapText(
       tell(['The restarts begin after {0}, when the throttled replicas have caught up', spanText(waitedMs)]),
       canvas,
     );
-  const calm = restarts.filter(({ outages }) => outages.length === 0).map(({ broker }) => broker);
-  if (calm.length > 0)
-    yield* folded(paint.good(tell(['Nothing is interrupted by the restart of: {0}', calm.join(', ')])), canvas);
+  const harmlessIds = restarts.filter(({ outages }) => outages.length === 0).map(({ broker }) => broker);
+  if (harmlessIds.length > 0)
+    yield* wrapText(
+      paint.good(tell(['Nothing is interrupted by the restart of: {0}', harmlessIds.join(', ')])),
+      canvas,
+    );
   for (const { broker, outages } of restarts)
     if (outages.length > 0)
-      yield* folded(
+      yield* wrapText(
         paint.warning(tell(['Restart of broker {0}: {1} interrupted', broker, counted(outages.length, 'partition')])),
         canvas,
       );
@@ -105,19 +108,19 @@ export function* restartLines(rolling: RollingRestart, canvas: Canvas, isWhole: 
       ? [tell(['Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order'])]
       : []),
   ];
-  for (const text of advice) yield* folded(text, canvas);
+  for (const text of advice) yield* wrapText(text, canvas);
   const longestMs = Math.max(...restarts.map(({ durationMs }) => durationMs));
-  yield* folded(
+  yield* wrapText(
     tell(['A restart takes up to {0} here. If yours takes longer, so do the interruptions.', secondsText(longestMs)]),
     canvas,
   );
   const rows = restarts.flatMap(({ broker, outages }) =>
-    alikeOutages(outages).map((alike) => [
+    groupOutages(outages).map((group) => [
       String(broker),
-      alike[0].topic,
-      numbersText(alike, canvas),
-      durationText(alike[0].withoutLeaderMs, canvas),
-      durationText(alike[0].belowMinIsrMs, canvas),
+      group[0].topic,
+      numbersText(group, canvas),
+      durationText(group[0].withoutLeaderMs, canvas),
+      durationText(group[0].belowMinIsrMs, canvas),
     ]),
   );
   if (rows.length === 0) return;
@@ -129,30 +132,31 @@ export function* restartLines(rolling: RollingRestart, canvas: Canvas, isWhole: 
     ['Without a leader'],
     ['Below min.insync.replicas'],
   ];
-  yield* limitedTable(head, rows, canvas, isWhole);
+  yield* limitedTable(head, rows, canvas, showAll);
 }
 
 /** A sentence in lines that fit the terminal. */
-export function folded(text: string, { columns }: Canvas): Iterable<string> {
+export function wrapText(text: string, { columns }: Canvas): Iterable<string> {
   return columns === undefined ? [text] : wrapped(text, columns);
 }
 
-/** A table. Without `isWhole` it has only the first rows of a long list. */
+/** A table. Without `showAll` it has only the first rows of a long list. */
 export function* limitedTable(
   head: readonly Phrase[],
   rows: readonly (readonly string[])[],
   { paint, tell, columns }: Canvas,
-  isWhole: boolean,
+  showAll: boolean,
 ): Iterable<string> {
-  const listed = isWhole ? rows : rows.slice(0, listedAtMost);
-  yield* tableLines(paint, head.map(tell), () => listed, columns);
-  const left = rows.length - listed.length;
-  if (left > 0) yield tell(['... and {0} more (--all lists them)', left === 1 ? ['1 line'] : ['{0} lines', left]]);
+  const shownRows = showAll ? rows : rows.slice(0, maxRows);
+  yield* tableLines(paint, head.map(tell), () => shownRows, columns);
+  const omittedCount = rows.length - shownRows.length;
+  if (omittedCount > 0)
+    yield tell(['... and {0} more (--all lists them)', omittedCount === 1 ? ['1 line'] : ['{0} lines', omittedCount]]);
 }
 
-/** Puts partitions of a topic together that have the same outage, in the order of the first of each. */
-function alikeOutages(outages: readonly Outage[]): readonly Alike[] {
-  const found = new Map<string, [Outage, ...Outage[]]>();
+/** Groups the partitions of a topic that have the same outage. The groups keep the order of the input. */
+function groupOutages(outages: readonly Outage[]): readonly OutageGroup[] {
+  const groups = new Map<string, [Outage, ...Outage[]]>();
   for (const outage of outages) {
     const { topic, withoutLeaderMs, belowMinIsrMs, isrSize, waitsForDead, lostRecords } = outage;
     const key = [
@@ -164,25 +168,25 @@ function alikeOutages(outages: readonly Outage[]): readonly Alike[] {
       lostRecords > 0,
       outage.hasUncleanElection,
     ].join(' ');
-    const alike = found.get(key);
-    if (alike) alike.push(outage);
-    else found.set(key, [outage]);
+    const group = groups.get(key);
+    if (group) group.push(outage);
+    else groups.set(key, [outage]);
   }
-  return [...found.values()];
+  return [...groups.values()];
 }
 
-/** "0-2, 5": the numbers of partitions. Of many ranges only the first ones are named. */
-function numbersText(alike: Alike, { tell }: Canvas): string {
+/** "0-2, 5": the numbers of partitions. If there are many ranges, only the first ones are listed. */
+function numbersText(group: OutageGroup, { tell }: Canvas): string {
   const ranges: [first: number, last: number][] = [];
-  for (const number of alike.map(({ partition }) => partition).sort((one, other) => one - other)) {
+  for (const number of group.map(({ partition }) => partition).sort((one, other) => one - other)) {
     const range = ranges.at(-1);
     if (range?.[1] === number - 1) range[1] = number;
     else ranges.push([number, number]);
   }
-  const named = ranges.slice(0, rangesAtMost);
-  const text = named.map(([first, last]) => (first === last ? String(first) : `${first}-${last}`)).join(', ');
-  const left = alike.length - named.reduce((sum, [first, last]) => sum + last - first + 1, 0);
-  return left > 0 ? `${text} ${tell(['... {0} more', left])}` : text;
+  const shownRanges = ranges.slice(0, maxRanges);
+  const text = shownRanges.map(([first, last]) => (first === last ? String(first) : `${first}-${last}`)).join(', ');
+  const omittedCount = group.length - shownRanges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  return omittedCount > 0 ? `${text} ${tell(['... {0} more', omittedCount])}` : text;
 }
 
 function durationText(ms: number | null, { paint, tell }: Canvas): string {
@@ -190,9 +194,9 @@ function durationText(ms: number | null, { paint, tell }: Canvas): string {
   return ms === 0 ? '-' : paint.warning(spanText(ms));
 }
 
-function problemText(alike: Alike, { paint, tell }: Canvas): string {
-  const [{ withoutLeaderMs, belowMinIsrMs, isrSize, minIsr, waitsForDead, hasUncleanElection }] = alike;
-  const lost = alike.reduce((sum, { lostRecords }) => sum + lostRecords, 0);
+function problemText(group: OutageGroup, { paint, tell }: Canvas): string {
+  const [{ withoutLeaderMs, belowMinIsrMs, isrSize, minIsr, waitsForDead, hasUncleanElection }] = group;
+  const lost = group.reduce((sum, { lostRecords }) => sum + lostRecords, 0);
   const texts: readonly Phrase[] = [
     ...(withoutLeaderMs === null ? [['offline'] as const] : []),
     ...(lost > 0 ? [['acknowledged records lost: {0}', lost] as const] : []),
@@ -217,7 +221,7 @@ function uncleanTexts(outages: readonly Outage[], { paint, tell }: Canvas): read
 export function orderLines({ restarts }: RollingRestart, canvas: Canvas): Iterable<string> {
   const ids = restarts.map(({ broker }) => broker).join(', ');
   const isSafe = restarts.every(({ outages, staysBehind }) => outages.length === 0 && !staysBehind);
-  return folded(
+  return wrapText(
     canvas.paint.heading(
       canvas.tell([isSafe ? 'A safe order: {0}' : 'No safe order was found. The best one: {0}', ids]),
     ),

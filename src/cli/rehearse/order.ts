@@ -3,14 +3,14 @@ import { noLeader } from '../../model/cluster';
 import type { ClusterView } from '../../model/turn';
 
 /** A partition with replicas outside its ISR. */
-interface Shrunk {
+interface ShrunkIsr {
   readonly isr: readonly number[];
   readonly outside: readonly number[];
   readonly minIsr: number;
 }
 
-/** The partitions that one more replica in the ISR may protect from a restart. */
-export function shrunkPartitions(view: ClusterView): readonly Shrunk[] {
+/** Under-replicated partitions whose ISR is at or below its minimum size. A restart can interrupt them. */
+export function shrunkPartitions(view: ClusterView): readonly ShrunkIsr[] {
   return view.topics().flatMap((topic) =>
     view.partitions(topic).flatMap((partition) => {
       const { leader, replicas, isr } = partition;
@@ -24,11 +24,10 @@ export function shrunkPartitions(view: ClusterView): readonly Shrunk[] {
 /**
  * An order of restarts that interrupts few partitions. A lagging broker returns to its ISRs with its restart, so it
  * comes before the brokers that these partitions depend on. Restarts only add to ISRs. So if an order without avoidable
- * interruptions exists, always taking a harmless broker finds it. The controller comes as late as possible, so that it
- * moves only once.
+ * interruptions exists, a greedy search finds it. The controller comes as late as possible, so that it moves only once.
  */
 export function safeOrder(
-  shrunk: readonly Shrunk[],
+  shrunkIsrs: readonly ShrunkIsr[],
   brokers: readonly number[],
   controller: number,
 ): readonly number[] {
@@ -36,11 +35,11 @@ export function safeOrder(
   const restarted = new Set<number>();
   while (waiting.size > 0) {
     const harm = new Map<number, number>();
-    for (const { isr, outside, minIsr } of shrunk) {
+    for (const { isr, outside, minIsr } of shrunkIsrs) {
       const inSync = isr.length + outside.filter((id) => restarted.has(id)).length;
       if ((inSync !== 1 && inSync !== minIsr) || !outside.some((id) => waiting.has(id))) continue;
       // One offline partition is worse than any number below min.insync.replicas.
-      for (const id of isr) harm.set(id, (harm.get(id) ?? 0) + (inSync === 1 ? shrunk.length : 1));
+      for (const id of isr) harm.set(id, (harm.get(id) ?? 0) + (inSync === 1 ? shrunkIsrs.length : 1));
     }
     const next = [...waiting].reduce((best, id) => ((harm.get(id) ?? 0) < (harm.get(best) ?? 0) ? id : best));
     waiting.delete(next);

@@ -5,13 +5,13 @@ import type { PartitionChangeRecord } from '../../model/records';
 import type { StoredCluster } from '../../model/storedCluster';
 import { brokerIdList } from '../../protocol/fields';
 
-/** What a partition went through. Times are cluster time in ms: 0 for never, null if it lasts. */
+/** The outage of a partition. Durations are in ms of cluster time: 0 if it did not happen, null if it has not ended. */
 export interface Outage {
   readonly topic: string;
   readonly partition: number;
   readonly withoutLeaderMs: number | null;
   readonly belowMinIsrMs: number | null;
-  /** The first leader after the time without one; null if there was no such time, or it lasts. */
+  /** The first leader after the partition was offline; null if it was never offline, or is still offline. */
   readonly nextLeader: number | null;
   readonly isrSize: number;
   readonly minIsr: number;
@@ -30,7 +30,7 @@ class Stopwatch {
 
   constructor(private wasWrong: boolean) {}
 
-  note(isWrong: boolean, nowMs: number): void {
+  update(isWrong: boolean, nowMs: number): void {
     if (isWrong) {
       if (!this.wasWrong) this.sinceMs ??= nowMs;
       return;
@@ -52,8 +52,9 @@ class Stopwatch {
   }
 }
 
-interface Watched {
+interface TrackedPartition {
   readonly topic: string;
+  /** The key of this partition in the ledger's counts of lost records. */
   readonly lostKey: string;
   readonly partition: number;
   readonly minIsr: number;
@@ -72,17 +73,17 @@ interface Watched {
 }
 
 /**
- * Follows all partitions from the moment at which it is made, and finds those that were without a leader, below
+ * Tracks all partitions from the creation of this object. It finds those that were without a leader, below
  * min.insync.replicas, or lost records. Its source is the history, so the times are those of the simulation.
  */
 export class Outages {
-  private readonly partitions = new Map<string, Watched>();
-  private readonly byBroker = new Map<number, Watched[]>();
+  private readonly partitions = new Map<string, TrackedPartition>();
+  private readonly byBroker = new Map<number, TrackedPartition[]>();
   private readonly serving: Set<number>;
   /** Brokers that died since the beginning and have not returned. */
-  private readonly died = new Set<number>();
-  /** Partitions that something happened to since the last answer. Only these are looked at. */
-  private readonly touched = new Set<Watched>();
+  private readonly deadIds = new Set<number>();
+  /** Partitions that changed since the last call of `collectNew`. Only these are checked. */
+  private readonly touched = new Set<TrackedPartition>();
   private lostBefore: ReadonlyMap<string, number>;
   private firstOffset: number;
 
@@ -98,43 +99,43 @@ export class Outages {
     for (const topic of view.topics()) {
       for (const { partition, leader, replicas, isr } of view.partitionTexts(topic)) {
         const inSync = brokerIdList(isr);
-        const holders = brokerIdList(replicas);
-        const minIsr = neededIsr(view, topic.name, leader, holders.length);
-        const watched: Watched = {
+        const replicaIds = brokerIdList(replicas);
+        const minIsr = neededIsr(view, topic.name, leader, replicaIds.length);
+        const state: TrackedPartition = {
           topic: topic.name,
           lostKey: `${topic.key}-${partition}`,
           partition,
           minIsr,
           leader,
-          replicas: holders,
+          replicas: replicaIds,
           isr: inSync,
-          lagging: this.serving.has(leader) ? holders.filter((id) => idle.has(id) && !inSync.includes(id)) : [],
+          lagging: this.serving.has(leader) ? replicaIds.filter((id) => idle.has(id) && !inSync.includes(id)) : [],
           nextLeader: null,
           withoutLeader: new Stopwatch(!this.serving.has(leader)),
           belowMinIsr: new Stopwatch(inSync.length < minIsr),
           hasUncleanElection: false,
         };
-        this.partitions.set(`${topic.topicId}-${partition}`, watched);
-        for (const id of holders) this.byBroker.get(id)?.push(watched);
+        this.partitions.set(`${topic.topicId}-${partition}`, state);
+        for (const id of replicaIds) this.byBroker.get(id)?.push(state);
       }
     }
   }
 
-  /** The outages since the last answer, or since the beginning. */
-  found(view: StoredCluster): readonly Outage[] {
-    for (const entry of view.past.records({ firstOffset: this.firstOffset })) this.take(entry);
+  /** The outages since the last call, or since the beginning. */
+  collectNew(view: StoredCluster): readonly Outage[] {
+    for (const entry of view.past.records({ firstOffset: this.firstOffset })) this.apply(entry);
     const lostNow = view.ledger.lostCounts();
     const outages: Outage[] = [];
-    for (const watched of this.touched) {
-      const { topic, partition, lostKey, minIsr, isr, nextLeader, hasUncleanElection } = watched;
-      const withoutLeaderMs = watched.withoutLeader.ms;
-      const belowMinIsrMs = watched.belowMinIsr.ms;
+    for (const state of this.touched) {
+      const { topic, partition, lostKey, minIsr, isr, nextLeader, hasUncleanElection } = state;
+      const withoutLeaderMs = state.withoutLeader.ms;
+      const belowMinIsrMs = state.belowMinIsr.ms;
       const lost = Math.max(0, (lostNow.get(lostKey) ?? 0) - (this.lostBefore.get(lostKey) ?? 0));
-      watched.withoutLeader.restart();
-      watched.belowMinIsr.restart();
-      watched.nextLeader = null;
-      watched.hasUncleanElection = false;
-      const waitsForDead = withoutLeaderMs !== null && isr.some((id) => this.died.has(id));
+      state.withoutLeader.restart();
+      state.belowMinIsr.restart();
+      state.nextLeader = null;
+      state.hasUncleanElection = false;
+      const waitsForDead = withoutLeaderMs !== null && isr.some((id) => this.deadIds.has(id));
       if (withoutLeaderMs === 0 && belowMinIsrMs === 0 && lost === 0 && !waitsForDead && !hasUncleanElection) continue;
       outages.push({
         topic,
@@ -162,16 +163,16 @@ export class Outages {
     );
   }
 
-  private take({ record, timeMs }: HistoryEntry): void {
+  private apply({ record, timeMs }: HistoryEntry): void {
     if (record.type === 'PartitionChangeRecord') this.change(record, timeMs);
     else if (record.type === 'NodeProcessRecord') {
-      const [from, to] = record.process === 'running' ? [this.died, this.serving] : [this.serving, this.died];
+      const [from, to] = record.process === 'running' ? [this.deadIds, this.serving] : [this.serving, this.deadIds];
       from.delete(record.id);
       to.add(record.id);
-      for (const watched of this.byBroker.get(record.id) ?? []) {
-        watched.lagging = watched.lagging.filter((id) => id !== record.id);
-        if (watched.isr.includes(record.id)) this.touched.add(watched);
-        if (watched.leader === record.id) this.noteLeader(watched, timeMs);
+      for (const state of this.byBroker.get(record.id) ?? []) {
+        state.lagging = state.lagging.filter((id) => id !== record.id);
+        if (state.isr.includes(record.id)) this.touched.add(state);
+        if (state.leader === record.id) this.trackLeader(state, timeMs);
       }
     }
   }
@@ -180,23 +181,23 @@ export class Outages {
     { topicId, partitionId, leader, replicas, isr, unclean }: PartitionChangeRecord,
     timeMs: number,
   ): void {
-    const watched = this.partitions.get(`${topicId}-${partitionId}`);
-    if (!watched) return;
+    const state = this.partitions.get(`${topicId}-${partitionId}`);
+    if (!state) return;
     if (unclean) {
-      watched.hasUncleanElection = true;
-      watched.lagging = [];
+      state.hasUncleanElection = true;
+      state.lagging = [];
     }
-    watched.replicas = replicas ?? watched.replicas;
-    watched.leader = leader ?? watched.leader;
-    watched.isr = isr?.filter((id) => !watched.lagging.includes(id)) ?? watched.isr;
-    watched.belowMinIsr.note(watched.isr.length < watched.minIsr, timeMs);
-    this.noteLeader(watched, timeMs);
+    state.replicas = replicas ?? state.replicas;
+    state.leader = leader ?? state.leader;
+    state.isr = isr?.filter((id) => !state.lagging.includes(id)) ?? state.isr;
+    state.belowMinIsr.update(state.isr.length < state.minIsr, timeMs);
+    this.trackLeader(state, timeMs);
   }
 
-  private noteLeader(watched: Watched, timeMs: number): void {
-    this.touched.add(watched);
-    const isLed = this.serving.has(watched.leader) && watched.isr.length > 0;
-    if (isLed && watched.withoutLeader.ms === null) watched.nextLeader ??= watched.leader;
-    watched.withoutLeader.note(!isLed, timeMs);
+  private trackLeader(state: TrackedPartition, timeMs: number): void {
+    this.touched.add(state);
+    const hasLeader = this.serving.has(state.leader) && state.isr.length > 0;
+    if (hasLeader && state.withoutLeader.ms === null) state.nextLeader ??= state.leader;
+    state.withoutLeader.update(!hasLeader, timeMs);
   }
 }

@@ -8,7 +8,7 @@ export interface OutageCounts {
   readonly belowMinIsr: number;
   /** They have a leader, but writes with acks=all time out: a dead broker stays in the ISR without a controller. */
   readonly waiting: number;
-  /** Only for a time without a leader or below min.insync.replicas. */
+  /** Temporarily without a leader or below min.insync.replicas. */
   readonly interrupted: number;
   /** Acknowledged records that were lost, in all partitions. */
   readonly lostRecords: number;

@@ -1,17 +1,17 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseOrders, type ReassignmentOrder } from '../../cluster/zookeeper/reassignmentZnode';
+import { parseReassignments, type ZnodeReassignment } from '../../cluster/zookeeper/reassignmentZnode';
 import { missingBytes } from '../../log/replicationThrottle';
 import { noLeader, type Partition } from '../../model/cluster';
 import { minInsyncReplicas } from '../../model/effectiveConfig';
 import { findPartition } from '../../model/findPartition';
-import { isUninformed } from '../../model/linkedNodes';
+import { hasStaleMetadata } from '../../model/linkedNodes';
 import { servingBrokerIds } from '../../model/liveness';
 import { bootstrapServer } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
 import { partitionText } from '../../protocol/topicPartition';
-import { clusterIn } from '../../runtime/clusterPlace';
-import { keepCluster } from '../../runtime/keptClusters';
+import { clusterIn } from '../../runtime/clusterPaths';
+import { saveCluster } from '../../runtime/savedClusters';
 import { inScratchFolder } from '../../runtime/scratchFolder';
 import { Reachability } from '../../story/reachability';
 import { type CliContext, CliRefusal } from '../context';
@@ -25,18 +25,18 @@ interface Traffic {
 }
 
 /** What a plan does to one partition. */
-export interface Move extends ReassignmentOrder {
+export interface Move extends ZnodeReassignment {
   readonly replicasBefore: readonly number[];
   readonly leaderBefore: number;
   readonly leader: number;
-  /** Of all new replicas together. */
+  /** The total bytes that the new replicas must copy. */
   readonly bytes: number;
   readonly isComplete: boolean;
   /** The brokers that an incomplete move waits for. */
   readonly waitsFor: readonly number[];
   /** The plan gives the partition fewer replicas than min.insync.replicas. */
   readonly isBelowMinIsr: boolean;
-  /** The replicas share racks more than before. */
+  /** The replicas are in fewer racks than before. */
   readonly losesRack: boolean;
 }
 
@@ -59,7 +59,7 @@ export interface ReassignOptions {
 }
 
 /**
- * Lets kafka-reassign-partitions execute a plan on a temporary copy, so that it is checked as by the real tool.
+ * Lets kafka-reassign-partitions execute a plan on a temporary copy, so that the tool validates the plan.
  * @throws CliRefusal with the tool's message if it refuses the plan
  */
 export function reassign(context: CliContext, file: string, options: ReassignOptions): Promise<Reassignment> {
@@ -68,11 +68,14 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
   return inScratchFolder('trial', async (folder) => {
     const path = clusterIn(folder);
     const planFile = join(folder, 'plan.json');
-    keepCluster(context.path, path, context.wallClock);
+    saveCluster(context.path, path, context.wallClock);
     writeFileSync(planFile, plan);
     const { server, starts, brokers } = context.at(path, (session) => {
       session.setClockMode('manual');
-      return session.read((view) => ({ server: reachableServer(view), ...workOf(view, parseOrders(plan.toString())) }));
+      return session.read((view) => ({
+        server: reachableServer(view),
+        ...planTraffic(view, parseReassignments(plan.toString())),
+      }));
     });
     const { exitCode, texts } = await context.answer({
       folder,
@@ -126,13 +129,13 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
 function reachableServer(view: ClusterView): string {
   const reachability = new Reachability(view);
   const broker = reachability.brokers.find(
-    (each) => !isUninformed(view, each.id) && !reachability.whyNot('here', each),
+    (each) => !hasStaleMetadata(view, each.id) && !reachability.whyUnreachable('here', each),
   );
   return broker ? `${broker.host}:${broker.port}` : bootstrapServer(view);
 }
 
-interface Start {
-  readonly order: ReassignmentOrder;
+interface PlannedMove {
+  readonly order: ZnodeReassignment;
   readonly before: Partition;
   readonly bytes: number;
 }
@@ -142,12 +145,12 @@ function loadOf({ sentBytes, receivedBytes }: Traffic): number {
   return Math.max(sentBytes, receivedBytes);
 }
 
-function workOf(view: ClusterView, orders: readonly ReassignmentOrder[]) {
+function planTraffic(view: ClusterView, orders: readonly ZnodeReassignment[]) {
   const traffic = new Map<number, Traffic>();
   const serving = servingBrokerIds(view);
   const trafficOf = (broker: number) =>
     traffic.get(broker) ?? traffic.set(broker, { broker, sentBytes: 0, receivedBytes: 0 }).get(broker)!;
-  const count = (partition: Partition, targets: readonly number[]) => {
+  const addTraffic = (partition: Partition, targets: readonly number[]) => {
     let sum = 0;
     for (const id of targets) {
       const bytes = serving.has(id) && !partition.isr.includes(id) ? missingBytes(view, partition, id) : 0;
@@ -158,25 +161,25 @@ function workOf(view: ClusterView, orders: readonly ReassignmentOrder[]) {
     }
     return sum;
   };
-  const starts = orders.flatMap((order): Start[] => {
+  const starts = orders.flatMap((order): PlannedMove[] => {
     const before = findPartition(view, order);
-    return before ? [{ order, before, bytes: count(before, order.replicas) }] : [];
+    return before ? [{ order, before, bytes: addTraffic(before, order.replicas) }] : [];
   });
   const planned = new Set(orders.map(partitionText));
   for (const running of [...view.reassigningPartitions()].flat())
-    if (!planned.has(partitionText(running))) count(running, running.addingReplicas);
+    if (!planned.has(partitionText(running))) addTraffic(running, running.addingReplicas);
   return {
     starts,
     brokers: [...traffic.values()].sort((one, other) => loadOf(other) - loadOf(one) || one.broker - other.broker),
   };
 }
 
-function moveOf(view: ClusterView, { order, before, bytes }: Start): Move {
+function moveOf(view: ClusterView, { order, before, bytes }: PlannedMove): Move {
   const { replicas, leader, isr, addingReplicas } = findPartition(view, order) ?? before;
   const isComplete = replicas.join() === order.replicas.join() && addingReplicas.length === 0;
   const replicasBefore = before.replicas.filter((id) => !before.addingReplicas.includes(id));
-  const needed = leader === noLeader ? replicasBefore : order.replicas.filter((id) => !isr.includes(id));
-  // A broker without a known rack may be alone in one.
+  const neededBrokers = leader === noLeader ? replicasBefore : order.replicas.filter((id) => !isr.includes(id));
+  // A broker without a known rack counts as a separate rack.
   const racks = (ids: readonly number[]) => new Set(ids.map((id) => view.node(id)?.rack ?? id)).size;
   return {
     ...order,
@@ -185,7 +188,7 @@ function moveOf(view: ClusterView, { order, before, bytes }: Start): Move {
     leader,
     bytes,
     isComplete,
-    waitsFor: isComplete ? [] : needed,
+    waitsFor: isComplete ? [] : neededBrokers,
     isBelowMinIsr: order.replicas.length < minInsyncReplicas(view, order.topic),
     losesRack: racks(order.replicas) < Math.min(racks(replicasBefore), order.replicas.length),
   };

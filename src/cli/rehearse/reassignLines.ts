@@ -2,35 +2,35 @@ import { noLeader } from '../../model/cluster';
 import { partitionText } from '../../protocol/topicPartition';
 import { counted, type Phrase } from '../../text/phrase';
 import type { Canvas } from '../overview/canvas';
-import { folded, limitedTable, spanText } from './lines';
+import { limitedTable, spanText, wrapText } from './lines';
 import type { Move, Reassignment } from './reassign';
 
 /** What a plan does: a summary, the traffic of the brokers, and the partitions, those with a problem first. */
-export function* reassignLines(result: Reassignment, canvas: Canvas, isWhole: boolean): Iterable<string> {
+export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint, tell } = canvas;
   const { brokers, partitions, isComplete } = result;
   const stuck = partitions.filter((move) => !move.isComplete).length;
   const bytes = sizeText(partitions.reduce((sum, move) => sum + move.bytes, 0));
-  const troubled = partitions.filter((move) => problemsOf(move).length > 0);
+  const problemMoves = partitions.filter((move) => problemsOf(move).length > 0);
   const texts = isComplete
     ? [
         paint.good(tell(['The plan completes: {0}, {1} to copy', counted(partitions.length, 'partition'), bytes])),
         tell(durationOf(result)),
-        ...(troubled.length > 0
-          ? [paint.warning(tell(['{0} less safe afterwards', counted(troubled.length, 'partition')]))]
+        ...(problemMoves.length > 0
+          ? [paint.warning(tell(['{0} less safe afterwards', counted(problemMoves.length, 'partition')]))]
           : []),
       ]
     : [paint.bad(tell(['The plan does not complete: {0} stuck', counted(stuck, 'partition')]))];
-  for (const text of texts) yield* folded(text, canvas);
+  for (const text of texts) yield* wrapText(text, canvas);
   if (brokers.length > 0) {
     yield '';
     const rows = brokers.map((each) => [String(each.broker), sizeText(each.sentBytes), sizeText(each.receivedBytes)]);
-    yield* limitedTable([['Broker'], ['Sends'], ['Receives']], rows, canvas, isWhole);
+    yield* limitedTable([['Broker'], ['Sends'], ['Receives']], rows, canvas, showAll);
   }
   yield '';
   const change = (...states: readonly (string | number)[]) =>
     [...new Set(states)].map((each) => (each === noLeader ? '-' : each)).join(' -> ');
-  const rows = [...new Set([...troubled, ...partitions])].map((move) => [
+  const rows = [...new Set([...problemMoves, ...partitions])].map((move) => [
     partitionText(move),
     change(move.replicasBefore.join(), move.replicas.join()),
     change(move.leaderBefore, move.leader),
@@ -39,7 +39,7 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, isWhole: bo
       .map((problem) => paint.bad(tell(problem)))
       .join(', ') || '-',
   ]);
-  yield* limitedTable([['Partition'], ['Replicas'], ['Leader'], ['To copy'], ['Problem']], rows, canvas, isWhole);
+  yield* limitedTable([['Partition'], ['Replicas'], ['Leader'], ['To copy'], ['Problem']], rows, canvas, showAll);
 }
 
 function durationOf({ brokers: [busiest], throttle, durationMs }: Reassignment): Phrase {
@@ -62,7 +62,7 @@ function problemsOf({ isComplete, waitsFor, isBelowMinIsr, losesRack }: Move): r
   return problems;
 }
 
-/** "1.5 GB". The units are decimal, because people write throttles so. */
+/** "1.5 GB". The units are decimal, because throttles are usually decimal numbers. */
 function sizeText(bytes: number): string {
   const power = Math.min(Math.floor((String(bytes).length - 1) / 3), 4);
   return power === 0 ? `${bytes} B` : `${(bytes / 1000 ** power).toFixed(1)} ${'kMGT'[power - 1]}B`;

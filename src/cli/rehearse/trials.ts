@@ -32,21 +32,21 @@ export interface RollingRestart {
   readonly restarts: readonly Restart[];
   /** Cluster time (ms) before the first restart, in which throttled replicas caught up. */
   readonly waitedMs: number;
-  /** Dead brokers with replicas of partitions that cannot spare another one. */
+  /** Dead brokers with replicas of partitions that must not lose another replica. */
   readonly startFirst: readonly number[];
   /** A broker restarts before a lagging one that could have replaced it. */
   readonly hasBetterOrder: boolean;
 }
 
-/** Kills brokers at the same time, and lets everything happen that follows. @throws CliRefusal for an unknown id */
+/** Kills brokers at the same time, and waits until the cluster has settled. @throws CliRefusal for an unknown id */
 export function loseBrokers(session: ClusterSession, cause: CommandCause, brokers: readonly number[]): Loss {
-  const watched = session.read((view) => new Outages(view));
+  const tracker = session.read((view) => new Outages(view));
   changeNodes(session, cause, 'broker', brokers, killNode);
   session.settle();
   return session.read((view) => ({
     brokers,
     hasController: view.controller.isAvailable(view),
-    outages: worstFirst(watched.found(view)),
+    outages: worstFirst(tracker.collectNew(view)),
   }));
 }
 
@@ -62,25 +62,25 @@ export function restartBrokers(
   const running = session.read((view) => view.nodes().filter((node) => isBroker(node) && node.process === 'running'));
   if (running.length === 0) throw new CliRefusal('No broker is running. Start one: kafka-lab broker start 1');
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);
-  const askedMs = session.presentTimeMs;
-  // What an earlier death still changes is no effect of the restarts.
+  const beginMs = session.presentTimeMs;
+  // Settle first, so that the effects of earlier failures are not counted for the restarts.
   session.settle();
   if (!session.read((view) => view.controller.quorum.hasMajority(view)))
     throw new CliRefusal(['No controller is active, so a restarted broker cannot return. See: kafka-lab status']);
-  const watched = session.read((view) => new Outages(view));
+  const tracker = session.read((view) => new Outages(view));
   const waitedMs = running.some(({ throttledSinceMs }) => throttledSinceMs !== null)
-    ? session.presentTimeMs - askedMs
+    ? session.presentTimeMs - beginMs
     : 0;
-  const shrunk = session.read(shrunkPartitions);
-  const chosen =
+  const shrunkIsrs = session.read(shrunkPartitions);
+  const restartOrder =
     order === 'safe'
       ? safeOrder(
-          shrunk,
+          shrunkIsrs,
           ids,
           session.read((view) => view.activeController().id),
         )
       : (order ?? ids);
-  const restarts = chosen.map((broker) => {
+  const restarts = restartOrder.map((broker) => {
     const { leaders, startMs } = session.read((view) => ({
       leaders: leadsPartitions(view, broker) ? [broker] : [],
       startMs: view.nowMs,
@@ -92,15 +92,15 @@ export function restartBrokers(
     return session.read((view) => ({
       broker,
       durationMs: view.nowMs - startMs,
-      outages: worstFirst(watched.found(view)),
-      staysBehind: watched.isBehind(broker),
+      outages: worstFirst(tracker.collectNew(view)),
+      staysBehind: tracker.isBehind(broker),
     }));
   });
-  const missed = [...new Set(shrunk.flatMap(({ outside }) => outside))];
+  const outOfSyncIds = [...new Set(shrunkIsrs.flatMap(({ outside }) => outside))];
   return {
     restarts,
     waitedMs,
-    startFirst: missed.filter((id) => !ids.includes(id)).sort((one, other) => one - other),
-    hasBetterOrder: order !== 'safe' && safeOrder(shrunk, chosen, noLeader).join() !== chosen.join(),
+    startFirst: outOfSyncIds.filter((id) => !ids.includes(id)).sort((one, other) => one - other),
+    hasBetterOrder: order !== 'safe' && safeOrder(shrunkIsrs, restartOrder, noLeader).join() !== restartOrder.join(),
   };
 }

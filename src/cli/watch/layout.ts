@@ -6,9 +6,9 @@ import type { Canvas } from '../overview/canvas';
 import { brokerTable, groupTable, headTexts } from '../overview/draw';
 import { type EventOverview, eventLine, eventLines } from '../overview/events';
 import { partitionTable } from '../overview/partitionTable';
-import type { Found } from './look';
-import type { PastPlace } from './past';
-import type { Wishes } from './wishes';
+import type { HistoryPosition } from './past';
+import type { ScreenData } from './screenData';
+import type { ViewOptions } from './viewOptions';
 
 /** A screen's size, in characters. */
 export interface Size {
@@ -17,53 +17,53 @@ export interface Size {
 }
 
 /** The colours and the language of texts. */
-export type Ink = Pick<Canvas, 'paint' | 'tell'>;
+export type TextStyle = Pick<Canvas, 'paint' | 'tell'>;
 
 /** The cluster as it is drawn. */
-type Seen = Pick<Found, 'overview' | 'place' | 'alerts' | 'logLines'>;
+type Content = Pick<ScreenData, 'overview' | 'place' | 'alerts' | 'logLines'>;
 
 /** A part of the screen. */
 interface Part {
   /** All its lines. */
   readonly lines: readonly string[];
-  /** Its share of the room if the parts together need more than there is. */
+  /** Its fraction of the height, if the parts do not all fit on the screen. */
   readonly share: number;
   /** Returns fewer lines: the most important rows, and the number of the others. */
-  readonly within: (room: number) => readonly string[];
+  readonly within: (height: number) => readonly string[];
 }
 
 /** From this width on, an event fits on one line. */
 const wideColumns = 120;
-/** Below this width, tables leave out what the user can guess. */
-const tightColumns = 100;
+/** Below this width, tables leave out the less important columns. */
+const narrowColumns = 100;
 /** From this height on, an empty line separates the parts. */
-const airyRows = 30;
-/** Least height of a table: its head, one row, and the line with the number of the others. */
-const leastRoom = 3;
+const tallRows = 30;
+/** Minimum height of a table: its head, one row, and the line with the number of the others. */
+const minHeight = 3;
 
 /**
  * Draws the cluster as a whole screen, with the keys in the last line. If there is not enough room, parts get shorter,
  * and the least important ones disappear.
  */
-export function screenLines(seen: Seen, wishes: Wishes, ink: Ink, size: Size): readonly string[] {
+export function screenLines(content: Content, options: ViewOptions, style: TextStyle, size: Size): readonly string[] {
   const { columns, rows } = size;
-  const head = headLines(seen, ink, size);
-  const gap = rows >= airyRows ? 1 : 0;
-  const room = rows - 1 - head.length;
-  const parts = partsOf(seen, wishes.above, { ...ink, columns, isTight: columns < tightColumns });
-  const rooms = roomsFor(parts, room, gap);
+  const head = headLines(content, style, size);
+  const gap = rows >= tallRows ? 1 : 0;
+  const height = rows - 1 - head.length;
+  const parts = partsOf(content, options.above, { ...style, columns, isTight: columns < narrowColumns });
+  const heights = partHeights(parts, height, gap);
   const lines = parts.flatMap((part, at) => {
-    const own = rooms[at]!;
-    if (own === 0) return [];
-    return [...Array<string>(gap).fill(''), ...(part.lines.length <= own ? part.lines : part.within(own))];
+    const lineCount = heights[at]!;
+    if (lineCount === 0) return [];
+    return [...Array<string>(gap).fill(''), ...(part.lines.length <= lineCount ? part.lines : part.within(lineCount))];
   });
   const body = [...head, ...lines].slice(0, Math.max(0, rows - 1));
   const rest = Array<string>(Math.max(0, rows - 1 - body.length)).fill('');
-  return [...body, ...rest, footLine(wishes, seen.place, ink)];
+  return [...body, ...rest, footLine(options, content.place, style)];
 }
 
 /** The parts from top to bottom: brokers, partitions, groups, events, log lines. */
-function partsOf({ overview, logLines }: Seen, above: number, canvas: Canvas): readonly Part[] {
+function partsOf({ overview, logLines }: Content, above: number, canvas: Canvas): readonly Part[] {
   const { brokers, partitions, partitionCount, groups, events } = overview;
   const table = <T>(
     items: readonly T[],
@@ -72,24 +72,29 @@ function partsOf({ overview, logLines }: Seen, above: number, canvas: Canvas): r
     all = items.length,
     first = items,
   ): Part => ({
-    lines: all === 0 ? [] : withRest([...draw(items)], all - items.length, canvas),
+    lines: all === 0 ? [] : withMoreLine([...draw(items)], all - items.length, canvas),
     share,
-    within: (room) => firstOf(first, draw, room, all, canvas),
+    within: (height) => firstOf(first, draw, height, all, canvas),
   });
-  const troubledFirst = brokers.toSorted((one, other) => Number(isWell(one)) - Number(isWell(other)));
+  const unhealthyFirst = brokers.toSorted((one, other) => Number(isHealthy(one)) - Number(isHealthy(other)));
   return [
-    table(brokers, (some) => brokerTable(some, canvas), 0.2, brokers.length, troubledFirst),
+    table(brokers, (subset) => brokerTable(subset, canvas), 0.2, brokers.length, unhealthyFirst),
     partitionCount === 0
       ? { lines: [canvas.tell(['No topics yet.'])], share: 0, within: () => [] }
-      : table(partitions, (some) => partitionTable(some, brokers, canvas), 0.4, Math.max(0, partitionCount - above)),
-    table(groups, (some) => groupTable(some, canvas), 0.15),
+      : table(
+          partitions,
+          (subset) => partitionTable(subset, brokers, canvas),
+          0.4,
+          Math.max(0, partitionCount - above),
+        ),
+    table(groups, (subset) => groupTable(subset, canvas), 0.15),
     eventPart(events, canvas),
     logPart(logLines, canvas),
   ];
 }
 
 /** The last important lines of all nodes' logs, each with its node. */
-function logPart(logLines: Seen['logLines'], { paint, tell }: Canvas): Part {
+function logPart(logLines: Content['logLines'], { paint, tell }: Canvas): Part {
   const lines = logLines.map(({ timeMs, node, level, message }) => {
     const painted = level === 'INFO' ? level : paint.bad(level);
     return `${paint.faint(timeText(timeMs).slice(11, 19))} ${String(node).padStart(3)} ${painted} ${message}`;
@@ -98,27 +103,27 @@ function logPart(logLines: Seen['logLines'], { paint, tell }: Canvas): Part {
   return {
     lines: lines.length === 0 ? [] : [heading, ...lines],
     share: 0.15,
-    within: (room) => [heading, ...lines.slice(1 - room)],
+    within: (height) => [heading, ...lines.slice(1 - height)],
   };
 }
 
-function isWell({ state, process }: BrokerOverview): boolean {
+function isHealthy({ state, process }: BrokerOverview): boolean {
   return state === 'alive' && process === 'running';
 }
 
 /** The latest events, the last one at the end. */
 function eventPart(events: readonly EventOverview[], canvas: Canvas): Part {
   const { paint, tell, columns = 0 } = canvas;
-  const draw = (some: readonly EventOverview[]) => [
+  const draw = (subset: readonly EventOverview[]) => [
     paint.heading(tell(['What happened last'])),
-    ...(columns >= wideColumns ? some.map((event) => eventLine(event, canvas)) : eventLines(some, canvas)),
+    ...(columns >= wideColumns ? subset.map((event) => eventLine(event, canvas)) : eventLines(subset, canvas)),
   ];
-  const within = (room: number) => {
-    for (let from = Math.max(0, events.length - room + 1); from < events.length; from++) {
+  const within = (height: number) => {
+    for (let from = Math.max(0, events.length - height + 1); from < events.length; from++) {
       const lines = draw(events.slice(from));
-      if (lines.length <= room) return lines;
+      if (lines.length <= height) return lines;
     }
-    return draw(events.slice(-1)).slice(0, room);
+    return draw(events.slice(-1)).slice(0, height);
   };
   return { lines: events.length === 0 ? [] : draw(events), share: 0.25, within };
 }
@@ -127,18 +132,18 @@ function eventPart(events: readonly EventOverview[], canvas: Canvas): Part {
 function firstOf<T>(
   items: readonly T[],
   draw: (items: readonly T[]) => Iterable<string>,
-  room: number,
+  height: number,
   all: number,
-  ink: Ink,
+  style: TextStyle,
 ): readonly string[] {
-  for (let count = Math.min(items.length, room - 1); count > 1; count--) {
-    const lines = withRest([...draw(items.slice(0, count))], all - count, ink);
-    if (lines.length <= room) return lines;
+  for (let count = Math.min(items.length, height - 1); count > 1; count--) {
+    const lines = withMoreLine([...draw(items.slice(0, count))], all - count, style);
+    if (lines.length <= height) return lines;
   }
-  return withRest([...draw(items.slice(0, 1))].slice(0, room - 1), all - 1, ink);
+  return withMoreLine([...draw(items.slice(0, 1))].slice(0, height - 1), all - 1, style);
 }
 
-function withRest(lines: readonly string[], rest: number, { paint, tell }: Ink): readonly string[] {
+function withMoreLine(lines: readonly string[], rest: number, { paint, tell }: TextStyle): readonly string[] {
   return rest > 0 ? [...lines, paint.faint(tell(['... {0} more', rest]))] : lines;
 }
 
@@ -146,31 +151,36 @@ function withRest(lines: readonly string[], rest: number, { paint, tell }: Ink):
 const byImportance = [4, 2, 3, 0, 1] as const;
 
 /** How many lines each part gets, 0 for none. */
-function roomsFor(parts: readonly Part[], room: number, gap: number): readonly number[] {
+function partHeights(parts: readonly Part[], height: number, gap: number): readonly number[] {
   const needs = parts.map(({ lines }) => lines.length);
   const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each + (each > 0 ? gap : 0), 0);
-  const least = needs.map((need) => Math.min(need, leastRoom));
-  for (const at of byImportance) if (sum(least) > room) least[at] = 0;
-  const rooms = least.map((own, at) =>
-    own === 0 ? 0 : Math.max(own, Math.min(needs[at]!, Math.floor(parts[at]!.share * room))),
+  const minimums = needs.map((need) => Math.min(need, minHeight));
+  for (const at of byImportance) if (sum(minimums) > height) minimums[at] = 0;
+  const heights = minimums.map((lineCount, at) =>
+    lineCount === 0 ? 0 : Math.max(lineCount, Math.min(needs[at]!, Math.floor(parts[at]!.share * height))),
   );
-  for (const at of byImportance) rooms[at]! -= Math.min(rooms[at]! - least[at]!, Math.max(0, sum(rooms) - room));
+  for (const at of byImportance)
+    heights[at]! -= Math.min(heights[at]! - minimums[at]!, Math.max(0, sum(heights) - height));
   for (const at of byImportance.toReversed())
-    if (rooms[at]! > 0) rooms[at]! += Math.min(needs[at]! - rooms[at]!, Math.max(0, room - sum(rooms)));
-  return rooms;
+    if (heights[at]! > 0) heights[at]! += Math.min(needs[at]! - heights[at]!, Math.max(0, height - sum(heights)));
+  return heights;
 }
 
 /**
  * Texts about the whole cluster, as many on a line as fit. If there are too many lines, the first ones are left out.
  */
-export function headLines({ overview, place, alerts }: Seen, ink: Ink, { columns, rows }: Size): readonly string[] {
+export function headLines(
+  { overview, place, alerts }: Content,
+  style: TextStyle,
+  { columns, rows }: Size,
+): readonly string[] {
   const lines: string[] = [];
-  // A low screen has room only for the alerts that fire.
+  // A screen with few rows shows only the alerts that fire.
   const alertTexts = alerts.flatMap(({ name, value, isFiring }) => {
-    if (isFiring) return [ink.paint.bad(ink.tell(['ALERT {0} {1}', name, value]))];
-    return rows >= airyRows ? [ink.paint.faint(`${name} ${value}`)] : [];
+    if (isFiring) return [style.paint.bad(style.tell(['ALERT {0} {1}', name, value]))];
+    return rows >= tallRows ? [style.paint.faint(`${name} ${value}`)] : [];
   });
-  for (const text of [...headTexts(overview, ink, place !== undefined), ...alertTexts]) {
+  for (const text of [...headTexts(overview, style, place !== undefined), ...alertTexts]) {
     const last = lines.at(-1);
     if (last !== undefined && columnsOf(last) + columnsOf(text) + 3 <= columns)
       lines[lines.length - 1] = `${last}   ${text}`;
@@ -181,9 +191,9 @@ export function headLines({ overview, place, alerts }: Seen, ink: Ink, { columns
 
 /** The user's choices, and the keys. */
 function footLine(
-  { isTyping, topic, byName, above }: Wishes,
-  place: PastPlace | undefined,
-  { paint, tell }: Ink,
+  { isTyping, topic, byName, above }: ViewOptions,
+  place: HistoryPosition | undefined,
+  { paint, tell }: TextStyle,
 ): string {
   if (isTyping) return tell(['Topics with: {0}_', topic]);
   const texts: readonly Phrase[] = [

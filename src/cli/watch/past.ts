@@ -1,7 +1,7 @@
 import type { PastCluster, StoredCluster } from '../../model/storedCluster';
 
 /** The moment of the past that the user looks at. */
-export interface PastPlace {
+export interface HistoryPosition {
   /** The last offset of the history that is included. */
   readonly offset: number;
   /** The number of this step, from 1. */
@@ -10,34 +10,36 @@ export interface PastPlace {
 }
 
 /**
- * Goes `by` steps through the history; a negative number goes back. Returns undefined if that leads to the present.
+ * Goes `by` steps through the history; a negative number goes back. Returns undefined if it reaches the present.
  * @param from offset in the history; undefined for the present
  */
-export function placeFrom(view: StoredCluster, from: number | undefined, by: number): PastPlace | undefined {
+export function moveInHistory(view: StoredCluster, from: number | undefined, by: number): HistoryPosition | undefined {
   const steps = view.past.steps();
   const last = steps.length - 1;
   const found = from === undefined ? -1 : steps.findIndex(({ lastOffset }) => lastOffset >= from);
-  const stood = found < 0 ? last : found;
-  const at = Math.max(0, stood + by);
-  if (last < 0 || (at >= last && by > 0)) return undefined;
-  const offset = by === 0 && from !== undefined ? from : steps[at]!.lastOffset;
-  return { offset, step: at + 1, steps: steps.length };
+  const startIndex = found < 0 ? last : found;
+  const targetIndex = Math.max(0, startIndex + by);
+  if (last < 0 || (targetIndex >= last && by > 0)) return undefined;
+  const offset = by === 0 && from !== undefined ? from : steps[targetIndex]!.lastOffset;
+  return { offset, step: targetIndex + 1, steps: steps.length };
 }
 
-/** The cluster at earlier moments. It continues from the last one if it can. */
-export class Past {
+/**
+ * The cluster at earlier moments. To show a later moment, it continues the previous replay instead of starting again.
+ */
+export class HistoryReplay {
   private cluster: PastCluster | undefined;
-  private reached = -1;
+  private replayedOffset = -1;
 
   /** The cluster after the record at an offset. */
   at(source: StoredCluster, offset: number): StoredCluster {
-    if (!this.cluster?.isPastOf(source) || this.reached > offset) {
+    if (!this.cluster?.isPastOf(source) || this.replayedOffset > offset) {
       this.close();
       this.cluster = source.replayFromStart();
     }
-    if (this.reached < offset)
+    if (this.replayedOffset < offset)
       for (const moment of this.cluster.moments(source, () => undefined)) {
-        this.reached = moment.offset;
+        this.replayedOffset = moment.offset;
         if (moment.offset >= offset) break;
       }
     return this.cluster.view;
@@ -46,6 +48,6 @@ export class Past {
   close(): void {
     this.cluster?.close();
     this.cluster = undefined;
-    this.reached = -1;
+    this.replayedOffset = -1;
   }
 }

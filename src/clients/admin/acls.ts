@@ -1,6 +1,7 @@
 import type { AclFilter } from '../../protocol/messages/security';
 import type { AclBinding, AclEntry, AclResource } from '../../protocol/security';
-import { type AdminClient, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
+import { throwFailure } from '../callFailures';
 
 const anyEntry = { principalFilter: null, hostFilter: null, operation: 'ANY', permissionType: 'ANY' } as const;
 

@@ -1,7 +1,8 @@
 import { javaHashOrder, javaStringHash, quotaEntityHash } from '../../jvm/hashOrder';
 import type { ComponentData } from '../../protocol/messages/configs';
-import { type AdminClient, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
+import { throwFailure } from '../callFailures';
 
 /**
  * The entity of a quota (org.apache.kafka.common.quota.ClientQuotaEntity). The types are 'user', 'client-id' and 'ip'.

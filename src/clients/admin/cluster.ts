@@ -1,17 +1,18 @@
 import type { DescribeClusterResponse } from '../../protocol/messages/metadata';
-import { type AdminClient, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
 import { logAs } from '../bootstrap';
+import { throwFailure } from '../callFailures';
 import { exceptionOf } from '../exceptions';
 
 /**
  * Errors of unregisterBroker that the admin client does not log: the node does not offer the request, or no controller
  * could decide.
  */
-const unlogged: ReadonlySet<string> = new Set(['NONE', 'UNSUPPORTED_VERSION', 'REQUEST_TIMED_OUT']);
+const unloggedErrors: ReadonlySet<string> = new Set(['NONE', 'UNSUPPORTED_VERSION', 'REQUEST_TIMED_OUT']);
 
 /**
- * Admin.describeCluster: the cluster's id and its live brokers, and fenced ones on request. A client of controllers
- * gets the controllers.
+ * Admin.describeCluster: the cluster's id and its live brokers, and fenced ones on request. A client that is connected
+ * to controllers gets the controllers.
  * @throws CallFailed
  */
 export function describeCluster(admin: AdminClient, includeFencedBrokers = false): DescribeClusterResponse {
@@ -22,12 +23,12 @@ export function describeCluster(admin: AdminClient, includeFencedBrokers = false
 }
 
 /**
- * Admin.unregisterBroker: removes the registration of a lost broker. The client also logs an error.
+ * Admin.unregisterBroker: removes the registration of a lost broker. If this fails, the client also logs the error.
  * @throws CallFailed
  */
 export function unregisterBroker(admin: AdminClient, brokerId: number): void {
   const answer = admin.call('unregisterBroker', 'UnregisterBroker', { brokerId });
-  if (!unlogged.has(answer.errorCode)) {
+  if (!unloggedErrors.has(answer.errorCode)) {
     const message = `Unregister broker request for broker ID ${brokerId} failed: ${exceptionOf(answer).message}`;
     const logger = 'org.apache.kafka.clients.admin.KafkaAdminClient';
     logAs(admin.identity, 'ERROR', message, logger);

@@ -1,12 +1,13 @@
 import type { ConfigResourceType } from '../../protocol/fields';
 import type { ConfigResource, DescribeConfigsResult } from '../../protocol/messages/configs';
-import { type AdminClient, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
+import { throwFailure } from '../callFailures';
 
 /**
- * Admin.describeConfigs. Calls `visit` for each resource, in the given order, so that a big cluster is never in memory
- * as a whole. A broker's configurations come from that broker, so pass only one broker.
- * @throws CallFailed without an answer; the error of a single resource is in its result
+ * Admin.describeConfigs. `visit` iterates over the resources in the given order, so the results are never all in
+ * memory. A broker's configurations come from that broker, so pass only one broker.
+ * @throws CallFailed if no answer arrives; the error of a single resource is in its result
  */
 export function describeConfigs<T>(
   admin: AdminClient,
@@ -18,8 +19,8 @@ export function describeConfigs<T>(
     resources: resources.map((resource) => ({ ...resource, configurationKeys: null })),
     includeSynonyms: true,
   };
-  const limits = { ...options, ...nodeOf(resources[0]) };
-  return admin.call('describeConfigs', 'DescribeConfigs', request, limits, ({ results }) => visit(results));
+  const callOptions = { ...options, ...nodeOf(resources[0]) };
+  return admin.call('describeConfigs', 'DescribeConfigs', request, callOptions, ({ results }) => visit(results));
 }
 
 /**
@@ -39,14 +40,14 @@ export function incrementalAlterConfigs(
     value,
   }));
   const request = { resources: [{ ...resource, configs }], validateOnly: false };
-  const limits = { ...options, ...nodeOf(resource) };
-  const { responses } = admin.call('incrementalAlterConfigs', 'IncrementalAlterConfigs', request, limits);
+  const callOptions = { ...options, ...nodeOf(resource) };
+  const { responses } = admin.call('incrementalAlterConfigs', 'IncrementalAlterConfigs', request, callOptions);
   throwFailure(responses[0]);
 }
 
 /**
  * Admin.alterConfigs of one resource. Tools up to 3.9 use it for brokers. It removes all configurations that it does
- * not name.
+ * not list.
  * @throws CallFailed
  */
 export function alterConfigs(
@@ -55,8 +56,8 @@ export function alterConfigs(
   configs: ReadonlyMap<string, string>,
   options: CallOptions = {},
 ): void {
-  const named = Array.from(configs, ([name, value]) => ({ name, value }));
-  const request = { resources: [{ ...resource, configs: named }], validateOnly: false };
+  const entries = Array.from(configs, ([name, value]) => ({ name, value }));
+  const request = { resources: [{ ...resource, configs: entries }], validateOnly: false };
   const { responses } = admin.call('alterConfigs', 'AlterConfigs', request, { ...options, ...nodeOf(resource) });
   throwFailure(responses[0]);
 }

@@ -1,17 +1,18 @@
 import { type ErrorCode, type Failure, failure } from '../../protocol/errors';
 import type { CoordinatorType } from '../../protocol/fields';
 import type { Coordinator } from '../../protocol/messages/groups';
-import { type AdminClient, BrokerLeft, CallFailed } from '../adminClient';
+import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
+import { BrokerLeft, CallFailed } from '../callFailures';
 import { timeoutException } from '../exceptions';
-import { Patience } from '../patience';
+import { RetryDeadline } from '../retryDeadline';
 import { clientVersions } from '../versions';
 
 /** The options of a call to one broker. */
 export type BrokerCall = CallOptions & { readonly nodeId: number };
 
-/** After these errors the client asks the coordinator again, or its successor (CoordinatorStrategy). */
-const passingErrors: ReadonlySet<ErrorCode> = new Set([
+/** After these errors the client looks up the coordinator again and retries (CoordinatorStrategy). */
+const retriableErrors: ReadonlySet<ErrorCode> = new Set([
   'COORDINATOR_LOAD_IN_PROGRESS',
   'COORDINATOR_NOT_AVAILABLE',
   'NOT_COORDINATOR',
@@ -37,7 +38,7 @@ export function findCoordinator(
 /**
  * Sends a request to the coordinator of a group or a transactional id. If the coordinator is loading or has changed, it
  * is looked up again until the client's timeout.
- * @param ask sends the request to one broker; its limit is the remaining time
+ * @param ask sends the request to one broker; its timeout is the remaining time
  * @returns the answer, or why there is no coordinator
  * @throws CallFailed
  */
@@ -48,18 +49,18 @@ export function askCoordinator<T>(
   key: string,
   ask: (options: BrokerCall) => T | Failure,
 ): T | Failure {
-  const patience = new Patience(admin.environment.clock, admin.timeoutMs);
+  const deadline = new RetryDeadline(admin.environment.clock, admin.timeoutMs);
   for (let retries = 0; ; retries++) {
     const { errorCode, nodeId } = findCoordinator(admin, method, keyType, key);
     if (errorCode !== 'NONE') return failure(errorCode);
-    const answer = unlessLeft(() => ask({ nodeId, timeoutMs: patience.leftMs, findsSuccessor: true }));
-    if (answer !== undefined && !passingErrors.has(errorOf(answer))) return answer;
-    if (!patience.pause(admin.backoffMs(retries))) throw timedOut(admin, method);
+    const answer = unlessBrokerLeft(() => ask({ nodeId, timeoutMs: deadline.leftMs, findsSuccessor: true }));
+    if (answer !== undefined && !retriableErrors.has(errorOf(answer))) return answer;
+    if (!deadline.pause(admin.backoffMs(retries))) throw timedOut(admin, method);
   }
 }
 
 /** A broker's answer; undefined if the broker left the cluster before the request. */
-export function unlessLeft<T>(ask: () => T): T | undefined {
+export function unlessBrokerLeft<T>(ask: () => T): T | undefined {
   try {
     return ask();
   } catch (error) {

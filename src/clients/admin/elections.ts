@@ -2,13 +2,14 @@ import { type Failure, failure } from '../../protocol/errors';
 import type { ElectionType } from '../../protocol/fields';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
-import { type AdminClient, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
+import { throwFailure } from '../callFailures';
 
 /** The result of one partition's election. */
 export interface PartitionElection extends TopicPartition, Failure {}
 
 /**
- * Admin.electLeaders. Null stands for all partitions, and then the result leaves out those that need no election.
+ * Admin.electLeaders. Null means all partitions, and then the result leaves out those that need no election.
  * @param timeoutMs how long the tool waits, ms
  * @throws CallFailed
  */

@@ -1,8 +1,9 @@
 import { type ErrorCode, failure } from '../../protocol/errors';
 import type { MetadataResponseBroker } from '../../protocol/messages/metadata';
-import { type AdminClient, BrokerLeft, CallFailed } from '../adminClient';
+import type { AdminClient } from '../adminClient';
+import { BrokerLeft, CallFailed } from '../callFailures';
 import { exceptionOf, type JavaException } from '../exceptions';
-import { Patience } from '../patience';
+import { RetryDeadline } from '../retryDeadline';
 import type { BrokerCall } from './coordinators';
 
 /** The answer of one of several brokers, or the error of its call. */
@@ -21,11 +22,11 @@ export function askEach<T extends { readonly errorCode: ErrorCode }>(
   brokers: readonly MetadataResponseBroker[],
   ask: (options: BrokerCall) => T,
 ): readonly BrokerAnswer<T>[] {
-  const patience = new Patience(admin.environment.clock, admin.timeoutMs);
+  const deadline = new RetryDeadline(admin.environment.clock, admin.timeoutMs);
   const answers = new Map<MetadataResponseBroker, BrokerAnswer<T>>();
-  const take = (broker: MetadataResponseBroker) => {
+  const askBroker = (broker: MetadataResponseBroker) => {
     try {
-      const answer = askUntilLoaded(admin, patience, () => ask({ nodeId: broker.nodeId, timeoutMs: patience.leftMs }));
+      const answer = askUntilLoaded(admin, deadline, () => ask({ nodeId: broker.nodeId, timeoutMs: deadline.leftMs }));
       const isRefused = answer.errorCode !== 'NONE';
       answers.set(broker, isRefused ? { broker, thrown: exceptionOf(failure(answer.errorCode)) } : { broker, answer });
     } catch (error) {
@@ -39,19 +40,19 @@ export function askEach<T extends { readonly errorCode: ErrorCode }>(
       answers.set(broker, { broker, thrown: error.thrown });
     }
   };
-  const silent = brokers.filter((broker) => !admin.reaches(broker));
-  for (const broker of brokers) if (!silent.includes(broker)) take(broker);
-  for (const broker of silent) take(broker);
+  const silentBrokers = brokers.filter((broker) => !admin.canReach(broker));
+  for (const broker of brokers) if (!silentBrokers.includes(broker)) askBroker(broker);
+  for (const broker of silentBrokers) askBroker(broker);
   return brokers.map((broker) => answers.get(broker)!);
 }
 
 function askUntilLoaded<T extends { readonly errorCode: ErrorCode }>(
   admin: AdminClient,
-  patience: Patience,
+  deadline: RetryDeadline,
   ask: () => T,
 ): T {
   for (let retries = 0; ; retries++) {
     const answer = ask();
-    if (answer.errorCode !== 'COORDINATOR_LOAD_IN_PROGRESS' || !patience.pause(admin.backoffMs(retries))) return answer;
+    if (answer.errorCode !== 'COORDINATOR_LOAD_IN_PROGRESS' || !deadline.pause(admin.backoffMs(retries))) return answer;
   }
 }

@@ -1,6 +1,7 @@
 import { type Failure, noError } from '../../protocol/errors';
 import type { UpgradeType } from '../../protocol/fields';
-import { type AdminClient, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
+import { throwFailure } from '../callFailures';
 
 /**
  * The features that nodes support and that the cluster has finalized (org.apache.kafka.clients.admin.FeatureMetadata),
@@ -20,7 +21,7 @@ export interface FeatureUpdate {
   readonly type: UpgradeType;
 }
 
-/** Admin.describeFeatures, from any node or a certain one. @throws CallFailed */
+/** Admin.describeFeatures, from any node or the given one. @throws CallFailed */
 export function describeFeatures(admin: AdminClient, nodeId?: number): FeatureMetadata {
   const options = nodeId === undefined ? {} : { nodeId };
   const answer = admin.call('describeFeatures', 'ApiVersions', {}, options);
@@ -35,7 +36,7 @@ export function describeFeatures(admin: AdminClient, nodeId?: number): FeatureMe
 
 /**
  * Admin.updateFeatures, with a result for each feature. An error of the whole request becomes the result of each.
- * @throws CallFailed without an answer
+ * @throws CallFailed if no answer arrives
  */
 export function updateFeatures(
   admin: AdminClient,
@@ -49,9 +50,11 @@ export function updateFeatures(
     upgradeType: type,
   }));
   const request = { timeoutMs: admin.timeoutMs, featureUpdates, validateOnly };
-  const { results = [], ...all } = admin.call('updateFeatures', 'UpdateFeatures', request);
+  const { results = [], ...requestStatus } = admin.call('updateFeatures', 'UpdateFeatures', request);
   const byName = new Map<string, Failure>(results.map((result) => [result.feature, result]));
   return new Map(
-    updates.map(({ name }) => [name, all.errorCode === 'NONE' ? (byName.get(name) ?? noError) : all] as const),
+    updates.map(
+      ({ name }) => [name, requestStatus.errorCode === 'NONE' ? (byName.get(name) ?? noError) : requestStatus] as const,
+    ),
   );
 }

@@ -4,7 +4,8 @@ import type { MemberPartitions } from '../../protocol/messages/consumerGroups';
 import type { DescribedGroup } from '../../protocol/messages/groups';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
-import { type AdminClient, CallFailed } from '../adminClient';
+import type { AdminClient } from '../adminClient';
+import { CallFailed } from '../callFailures';
 import { nodeText } from '../nodeText';
 import { clientVersions } from '../versions';
 import { askCoordinator, type BrokerCall } from './coordinators';
@@ -37,7 +38,7 @@ export interface MemberDescription {
   readonly target: readonly TopicPartition[];
   /** Its epoch in a group of the consumer protocol, otherwise null. */
   readonly epoch: number | null;
-  /** In such a group: whether the member uses the consumer protocol; null if not known. */
+  /** In a group of the consumer protocol: whether the member uses the consumer protocol; null if not known. */
   readonly upgraded: boolean | null;
 }
 
@@ -95,11 +96,11 @@ export function listGroups(admin: AdminClient): readonly GroupListing[] {
 }
 
 /** Whether a group has consumers or only committed offsets. Groups of Kafka Connect, for example, do not count. */
-const isOfConsumers = (protocolType: string) => protocolType === 'consumer' || protocolType === '';
+const isConsumerType = (protocolType: string) => protocolType === 'consumer' || protocolType === '';
 
 /** Admin.listConsumerGroups. @throws CallFailed */
 export function listConsumerGroups(admin: AdminClient): readonly GroupListing[] {
-  return listGroups(admin).filter(({ protocol }) => isOfConsumers(protocol));
+  return listGroups(admin).filter(({ protocol }) => isConsumerType(protocol));
 }
 
 /**
@@ -113,15 +114,15 @@ export function describeGroup(admin: AdminClient, group: string): GroupDescripti
     const request = { groups: [group], includeAuthorizedOperations: false };
     const [described] = admin.call('describeConsumerGroups', 'DescribeGroups', request, options).groups;
     if (!described) return failure('UNKNOWN_SERVER_ERROR');
-    if (isOfConsumers(described.protocolType)) return descriptionOf(described, options.nodeId);
+    if (isConsumerType(described.protocolType)) return descriptionOf(described, options.nodeId);
     const message = `GroupId ${group} is not a consumer group (${described.protocolType}).`;
     throw new CallFailed({ exception: 'java.lang.IllegalArgumentException', message });
   });
 }
 
 /**
- * The group as one of the consumer protocol, which later clients request first (DescribeConsumerGroupsHandler).
- * Undefined or an error if it is not one.
+ * Describes a group that uses the consumer protocol. Newer clients try this first (DescribeConsumerGroupsHandler).
+ * Returns undefined or an error for other groups.
  */
 function describeConsumerGroup(
   admin: AdminClient,
@@ -204,7 +205,7 @@ export function deleteGroup(admin: AdminClient, group: string): Failure {
 }
 
 /**
- * Admin.deleteConsumerGroupOffsets: a result for each partition, in their order, or the error of all.
+ * Admin.deleteConsumerGroupOffsets: a result for each partition, in their order, or one error for the whole request.
  * @throws CallFailed
  */
 export function deleteGroupOffsets(
@@ -212,9 +213,9 @@ export function deleteGroupOffsets(
   group: string,
   partitions: readonly TopicPartition[],
 ): readonly Failure[] | Failure {
-  const topics = perTopic(partitions, ({ partition }) => ({ partitionIndex: partition })).map(([name, asked]) => ({
+  const topics = perTopic(partitions, ({ partition }) => ({ partitionIndex: partition })).map(([name, requested]) => ({
     name,
-    partitions: asked,
+    partitions: requested,
   }));
   return askCoordinator(admin, 'deleteConsumerGroupOffsets', 'group', group, (options) => {
     const answer = admin.call('deleteConsumerGroupOffsets', 'OffsetDelete', { groupId: group, topics }, options);

@@ -2,11 +2,11 @@ import { type Failure, failure } from '../../protocol/errors';
 import { perKey } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import type { AdminClient } from '../adminClient';
-import { drivenCall } from '../callNames';
+import { driverCallName } from '../callNames';
 import { type JavaException, timeoutException } from '../exceptions';
-import { Patience } from '../patience';
+import { RetryDeadline } from '../retryDeadline';
 import { clientVersions } from '../versions';
-import { type BrokerCall, unlessLeft } from './coordinators';
+import { type BrokerCall, unlessBrokerLeft } from './coordinators';
 import { outcomeOf } from './outcomes';
 
 /** Leaders of these topics' partitions, by "topic-partition": broker id, or -1. @throws CallFailed */
@@ -26,12 +26,12 @@ export function partitionLeaders(
 }
 
 /**
- * The error of an admin client that reaches its timeout while it looks up leaders. The number of attempts in it is
- * random.
+ * The error of an admin client that reaches its timeout while it looks up leaders. In Kafka the number of attempts
+ * varies. Here it is constant.
  */
 export function lookupTimeout({ environment }: AdminClient, callName: string): JavaException {
   const { nowMs } = environment.clock;
-  const call = drivenCall(callName, 'Metadata');
+  const call = driverCallName(callName, 'Metadata');
   return timeoutException(
     `Call(callName=${call}, deadlineMs=${nowMs - 1}, tries=63, nextAllowedTryMs=${nowMs + 1000}) ` +
       `timed out at ${nowMs} after 63 attempt(s)`,
@@ -48,10 +48,10 @@ export function askLeaders<P extends TopicPartition, R>(
   admin: AdminClient,
   callName: string,
   partitions: readonly P[],
-  ask: (options: BrokerCall, led: readonly P[]) => readonly R[],
-  isSecondLook = false,
+  ask: (options: BrokerCall, leaderPartitions: readonly P[]) => readonly R[],
+  isRetry = false,
 ): readonly (R | Failure)[] {
-  const patience = new Patience(admin.environment.clock, admin.timeoutMs);
+  const deadline = new RetryDeadline(admin.environment.clock, admin.timeoutMs);
   const leaders = outcomeOf(() =>
     partitionLeaders(admin, callName, [...new Set(partitions.map(({ topic }) => topic))]),
   );
@@ -63,29 +63,30 @@ export function askLeaders<P extends TopicPartition, R>(
     ([, partition]) => leaderOf(partition),
     ([index]) => index,
   );
-  const take = (leader: number, indexes: readonly number[]) => {
-    const led = indexes.map((index) => partitions[index]!);
-    const options = { nodeId: leader, timeoutMs: patience.leftMs, findsSuccessor: true };
-    const answered =
-      outcomeOf(() => unlessLeft(() => ask(options, led))) ??
+  const askLeader = (leader: number, indexes: readonly number[]) => {
+    const leaderPartitions = indexes.map((index) => partitions[index]!);
+    const options = { nodeId: leader, timeoutMs: deadline.leftMs, findsSuccessor: true };
+    const results =
+      outcomeOf(() => unlessBrokerLeft(() => ask(options, leaderPartitions))) ??
       // The leader has left the cluster meanwhile, so there may be a new one.
-      (isSecondLook ? failure('LEADER_NOT_AVAILABLE') : askLeaders(admin, callName, led, ask, true));
-    for (const [at, index] of indexes.entries()) answers[index] = 'errorCode' in answered ? answered : answered[at]!;
+      (isRetry ? failure('LEADER_NOT_AVAILABLE') : askLeaders(admin, callName, leaderPartitions, ask, true));
+    for (const [position, index] of indexes.entries())
+      answers[index] = 'errorCode' in results ? results : results[position]!;
   };
-  const silent: (() => void)[] = [];
+  const callsToSilentLeaders: (() => void)[] = [];
   for (const [leader, indexes] of byLeader) {
     if (leader === undefined) continue;
     if (leader < 0) for (const index of indexes) answers[index] = failure('LEADER_NOT_AVAILABLE');
-    else if (admin.serves(leader)) take(leader, indexes);
-    else silent.push(() => take(leader, indexes));
+    else if (admin.isBrokerReachable(leader)) askLeader(leader, indexes);
+    else callsToSilentLeaders.push(() => askLeader(leader, indexes));
   }
   // The requests are sent at the same time, so all silent leaders together cost only one timeout.
-  for (const wait of silent) wait();
+  for (const call of callsToSilentLeaders) call();
   return answers;
 }
 
 /** Errors after which a leader is looked up again. After other errors the partition has failed. */
-export const isLookedUpAgain: ReadonlySet<string> = new Set([
+export const leaderLookupErrors: ReadonlySet<string> = new Set([
   'UNKNOWN_TOPIC_OR_PARTITION',
   'LEADER_NOT_AVAILABLE',
   'NOT_LEADER_OR_FOLLOWER',
@@ -96,30 +97,30 @@ export const isLookedUpAgain: ReadonlySet<string> = new Set([
  * client's timeout (AdminApiDriver). So a leader that is elected meanwhile still answers.
  * @throws CallFailed
  */
-export function askLeadersPatiently<P extends TopicPartition, R extends Pick<Failure, 'errorCode'>>(
+export function askLeadersWithRetries<P extends TopicPartition, R extends Pick<Failure, 'errorCode'>>(
   admin: AdminClient,
   callName: string,
   partitions: readonly P[],
-  ask: (options: BrokerCall, led: readonly P[]) => readonly R[],
+  ask: (options: BrokerCall, leaderPartitions: readonly P[]) => readonly R[],
 ): readonly (R | Failure)[] {
   const answers = [...askLeaders(admin, callName, partitions, ask)];
   const { clock, profile } = admin.environment;
   if (!clientVersions[profile.toolVersion].looksUpLeadersAgain) return answers;
-  const patience = new Patience(clock, admin.timeoutMs);
-  const open = () => [...answers.keys()].filter((index) => isLookedUpAgain.has(answers[index]!.errorCode));
-  for (let indexes = open(); indexes.length > 0; indexes = open()) {
-    if (!patience.pauseUntilChange()) {
+  const deadline = new RetryDeadline(clock, admin.timeoutMs);
+  const indexesToRetry = () => [...answers.keys()].filter((index) => leaderLookupErrors.has(answers[index]!.errorCode));
+  for (let indexes = indexesToRetry(); indexes.length > 0; indexes = indexesToRetry()) {
+    if (!deadline.pauseUntilChange()) {
       const failed = failure('REQUEST_TIMED_OUT', lookupTimeout(admin, callName).message);
       for (const index of indexes) answers[index] = failed;
       break;
     }
-    const again = askLeaders(
+    const retryResults = askLeaders(
       admin,
       callName,
       indexes.map((index) => partitions[index]!),
       ask,
     );
-    for (const [at, index] of indexes.entries()) answers[index] = again[at]!;
+    for (const [position, index] of indexes.entries()) answers[index] = retryResults[position]!;
   }
   return answers;
 }

@@ -31,7 +31,7 @@ export interface ReplicaMove extends TopicPartition {
 
 /** Admin.describeLogDirs of one broker, for all its directories. @throws CallFailed */
 export function describeLogDirs(admin: AdminClient, nodeId: number): readonly LogDirDescription[] {
-  return ask(admin, 'describeLogDirs', nodeId, null);
+  return requestLogDirs(admin, 'describeLogDirs', nodeId, null);
 }
 
 /**
@@ -44,15 +44,15 @@ export function describeReplicaLogDirs(
   partitions: readonly TopicPartition[],
 ): readonly LogDirDescription[] {
   const topics = perTopic(partitions, ({ partition }) => partition);
-  return ask(
+  return requestLogDirs(
     admin,
     'describeReplicaLogDirs',
     nodeId,
-    topics.map(([topic, asked]) => ({ topic, partitions: asked })),
+    topics.map(([topic, indexes]) => ({ topic, partitions: indexes })),
   );
 }
 
-function ask(
+function requestLogDirs(
   admin: AdminClient,
   callName: string,
   nodeId: number,

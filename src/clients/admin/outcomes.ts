@@ -1,8 +1,8 @@
 import { type ErrorCode, type Failure, failure } from '../../protocol/errors';
-import { CallFailed } from '../adminClient';
+import { CallFailed } from '../callFailures';
 
 /** Errors that the client itself detects, by exception. */
-const own: ReadonlyMap<string, ErrorCode> = new Map([
+const clientSideErrors: ReadonlyMap<string, ErrorCode> = new Map([
   ['org.apache.kafka.common.errors.TimeoutException', 'REQUEST_TIMED_OUT'],
   ['org.apache.kafka.common.errors.UnsupportedVersionException', 'UNSUPPORTED_VERSION'],
 ]);
@@ -15,7 +15,7 @@ export function outcomeOf<T>(call: () => T): T | Failure {
   try {
     return call();
   } catch (error) {
-    const errorCode = error instanceof CallFailed ? own.get(error.thrown.exception) : undefined;
+    const errorCode = error instanceof CallFailed ? clientSideErrors.get(error.thrown.exception) : undefined;
     if (errorCode === undefined) throw error;
     return failure(errorCode, (error as CallFailed).thrown.message);
   }

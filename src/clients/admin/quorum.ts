@@ -1,6 +1,7 @@
 import type { Uuid } from '../../protocol/fields';
 import type { DescribeQuorumPartitionData, Listener } from '../../protocol/messages/quorum';
-import { type AdminClient, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
+import { throwFailure } from '../callFailures';
 
 /**
  * The leader's view of the metadata log, with the voters' listeners by node

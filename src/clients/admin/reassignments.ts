@@ -2,7 +2,8 @@ import type { Failure } from '../../protocol/errors';
 import { brokerIdList } from '../../protocol/fields';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
-import { type AdminClient, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
+import { throwFailure } from '../callFailures';
 
 /** A current reassignment (org.apache.kafka.clients.admin.PartitionReassignment). */
 export interface OngoingReassignment extends TopicPartition {

@@ -1,18 +1,18 @@
 import type { Failure } from '../../protocol/errors';
 import { failure } from '../../protocol/errors';
-import { type IsolationLevel, type OffsetPlace, offsetTimestamps } from '../../protocol/fields';
+import { type IsolationLevel, offsetTimestamps, type SpecialOffset } from '../../protocol/fields';
 import { perTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import type { AdminClient } from '../adminClient';
 import { logAs } from '../bootstrap';
-import { Patience } from '../patience';
+import { RetryDeadline } from '../retryDeadline';
 import { clientVersions } from '../versions';
-import { askLeaders, askLeadersPatiently, messageOf } from './leaders';
+import { askLeaders, askLeadersWithRetries, messageOf } from './leaders';
 
 /**
  * A position in the log, or the first record at or after a timestamp, ms (org.apache.kafka.clients.admin.OffsetSpec).
  */
-export type OffsetSpec = OffsetPlace | number;
+export type OffsetSpec = SpecialOffset | number;
 
 /** The offset for a spec in a partition's log; -1 if no record is that recent. */
 export interface ListedOffset extends TopicPartition, Failure {
@@ -32,7 +32,7 @@ export interface DeletedRecords extends TopicPartition, Failure {
 }
 
 /** Errors that need no log line, because the deletion is tried again. */
-const isUnremarkable: ReadonlySet<string> = new Set([
+const unloggedErrors: ReadonlySet<string> = new Set([
   'NONE',
   'NOT_LEADER_OR_FOLLOWER',
   'UNKNOWN_TOPIC_OR_PARTITION',
@@ -40,9 +40,10 @@ const isUnremarkable: ReadonlySet<string> = new Set([
 ]);
 
 /** DeleteRecordsHandler.handlePartitionError */
-function logFailed({ environment, identity }: AdminClient, place: string, errorCode: string): void {
+function logFailedDeletion({ environment, identity }: AdminClient, partitionName: string, errorCode: string): void {
   if (!clientVersions[environment.profile.toolVersion].logsFailedDeletions) return;
-  const message = `DeleteRecords request for topic partition ${place} failed due to an unexpected error ${errorCode}`;
+  const message =
+    `DeleteRecords request for topic partition ${partitionName} failed due to an unexpected ` + `error ${errorCode}`;
   const logger = 'org.apache.kafka.clients.admin.internals.DeleteRecordsHandler';
   logAs(identity, 'ERROR', message, logger);
 }
@@ -64,7 +65,7 @@ export function listOffsets(
 ): readonly ListedOffset[] {
   const { clock, profile } = admin.environment;
   const { looksUpLeadersAgain, noNodeTimeout, callName } = clientVersions[profile.toolVersion];
-  const patience = new Patience(clock, admin.timeoutMs);
+  const patience = new RetryDeadline(clock, admin.timeoutMs);
   const lags = ({ errorCode }: Failure) => errorCode === 'OFFSET_NOT_AVAILABLE';
   let listed = listOnce(admin, partitions, isolationLevel);
   while (looksUpLeadersAgain && listed.some(lags)) {
@@ -84,18 +85,18 @@ function listOnce(
   partitions: readonly AskedOffset[],
   isolationLevel: IsolationLevel,
 ): ListedOffset[] {
-  const answers = askLeaders(admin, 'listOffsets', partitions, (options, led) => {
-    const topics = perTopic(led, ({ partition, at }) => ({
+  const answers = askLeaders(admin, 'listOffsets', partitions, (options, leaderPartitions) => {
+    const topics = perTopic(leaderPartitions, ({ partition, at }) => ({
       partitionIndex: partition,
       timestamp: typeof at === 'number' ? at : offsetTimestamps[at],
-    })).map(([name, asked]) => ({ name, partitions: asked }));
+    })).map(([name, requested]) => ({ name, partitions: requested }));
     const response = admin.call('listOffsets', 'ListOffsets', { replicaId: -1, isolationLevel, topics }, options);
     const found = new Map(
       response.topics.flatMap(({ name, partitions: listed }) =>
         listed.map((each) => [`${name}-${each.partitionIndex}`, each] as const),
       ),
     );
-    return led.map(({ topic, partition }) => found.get(`${topic}-${partition}`)!);
+    return leaderPartitions.map(({ topic, partition }) => found.get(`${topic}-${partition}`)!);
   });
   return answers.map((answer, index) => {
     const { topic, partition } = partitions[index]!;
@@ -113,11 +114,11 @@ function listOnce(
 
 /** Admin.deleteRecords, on the leaders. @throws CallFailed */
 export function deleteRecords(admin: AdminClient, deletions: readonly RecordsToDelete[]): readonly DeletedRecords[] {
-  const answers = askLeadersPatiently(admin, 'deleteRecords', deletions, (options, led) => {
-    const topics = perTopic(led, ({ partition, beforeOffset }) => ({
+  const answers = askLeadersWithRetries(admin, 'deleteRecords', deletions, (options, leaderPartitions) => {
+    const topics = perTopic(leaderPartitions, ({ partition, beforeOffset }) => ({
       partitionIndex: partition,
       offset: beforeOffset,
-    })).map(([name, asked]) => ({ name, partitions: asked }));
+    })).map(([name, requested]) => ({ name, partitions: requested }));
     // A client that does not try again reports the broker's timeout, which ends before its own.
     const { looksUpLeadersAgain } = clientVersions[admin.environment.profile.toolVersion];
     const timeoutMs = looksUpLeadersAgain ? requestTimeoutMs : admin.settings.requestTimeoutMs;
@@ -128,9 +129,9 @@ export function deleteRecords(admin: AdminClient, deletions: readonly RecordsToD
         partitions.map((each) => [`${name}-${each.partitionIndex}`, each] as const),
       ),
     );
-    return led.map(({ topic, partition }) => {
+    return leaderPartitions.map(({ topic, partition }) => {
       const result = found.get(`${topic}-${partition}`)!;
-      if (!isUnremarkable.has(result.errorCode)) logFailed(admin, `${topic}-${partition}`, result.errorCode);
+      if (!unloggedErrors.has(result.errorCode)) logFailedDeletion(admin, `${topic}-${partition}`, result.errorCode);
       return result;
     });
   });

@@ -4,8 +4,9 @@ import type {
   ScramCredentialUpsertion,
 } from '../../protocol/messages/security';
 import type { ScramMechanism } from '../../protocol/security';
-import { type AdminClient, CallFailed, throwFailure } from '../adminClient';
+import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
+import { CallFailed, throwFailure } from '../callFailures';
 import type { ClientChance } from '../environment';
 
 /** A new password for a mechanism, with the number of hash iterations. */
@@ -41,14 +42,16 @@ export function alterUserScramCredentials(
   passwords: readonly NewPassword[],
   options: CallOptions = {},
 ): void {
-  const isEmpty = passwords.some(({ password }) => password === '');
-  const upsertions = isEmpty ? [] : passwords.map((each) => salted(user, each, admin.environment.chance));
-  const deletions: readonly ScramCredentialDeletion[] = isEmpty
+  const hasEmptyPassword = passwords.some(({ password }) => password === '');
+  const upsertions = hasEmptyPassword
+    ? []
+    : passwords.map((each) => saltedCredential(user, each, admin.environment.chance));
+  const deletions: readonly ScramCredentialDeletion[] = hasEmptyPassword
     ? []
     : deleted.map((mechanism) => ({ name: user, mechanism }));
   const request = { deletions, upsertions };
   const { results } = admin.call('alterUserScramCredentials', 'AlterUserScramCredentials', request, options);
-  if (isEmpty)
+  if (hasEmptyPassword)
     throw new CallFailed({
       exception: 'org.apache.kafka.common.errors.UnacceptableCredentialException',
       message: 'Password must not be empty',
@@ -59,7 +62,7 @@ export function alterUserScramCredentials(
 const digests = { 'SCRAM-SHA-256': ['sha256', 32], 'SCRAM-SHA-512': ['sha512', 64] } as const;
 
 /** A salted and hashed password, ready to be sent (ScramFormatter.saltedPassword). The default salt is random. */
-export function salted(
+export function saltedCredential(
   name: string,
   { mechanism, iterations, password }: NewPassword,
   chance: ClientChance,

@@ -2,7 +2,7 @@ import { type Failure, failure } from '../../protocol/errors';
 import { type BrokerIds, type Uuid, zeroUuid } from '../../protocol/fields';
 import type { MetadataResponseBroker } from '../../protocol/messages/metadata';
 import type { AdminClient } from '../adminClient';
-import { CallFailed } from '../adminClient';
+import { CallFailed } from '../callFailures';
 import { exceptionOf } from '../exceptions';
 
 /** A topic in a list (org.apache.kafka.clients.admin.TopicListing). */
@@ -32,17 +32,17 @@ export interface PartitionDescription {
   readonly lastKnownElr: BrokerIds | null;
 }
 
-/** A topic to create (org.apache.kafka.clients.admin.NewTopic). The cluster decides about undefined fields. */
+/** A topic to create (org.apache.kafka.clients.admin.NewTopic). Undefined fields get the cluster's defaults. */
 export interface NewTopic {
   readonly name: string;
   readonly partitions: number | undefined;
   readonly replicationFactor: number | undefined;
-  /** Manual replicas of partitions 0, 1, ..., instead of the two counts. */
+  /** Manually assigned replicas of partitions 0, 1, ..., instead of the two counts. */
   readonly assignments: readonly (readonly number[])[] | undefined;
   readonly configs: ReadonlyMap<string, string>;
 }
 
-/** The new number of a topic's partitions, with manual replicas for the new ones if they are given. */
+/** The new number of a topic's partitions, and optionally the replicas of the new partitions. */
 export interface NewPartitions {
   readonly name: string;
   readonly count: number;
@@ -68,8 +68,8 @@ export function describeNodes(admin: AdminClient, method = 'listNodes'): readonl
 }
 
 /**
- * Admin.describeTopics. Calls `visit` for each topic, in the order of the given names, so that a big cluster is never
- * in memory as a whole.
+ * Admin.describeTopics. `visit` iterates over the topics in the order of `names`, so the results are never all in
+ * memory.
  * @throws CallFailed
  */
 export function describeTopics<T>(
@@ -78,10 +78,12 @@ export function describeTopics<T>(
   visit: (topics: Iterable<TopicDescription>) => T,
 ): T {
   const request = { topics: names.map((name) => ({ name })) };
-  return admin.call('describeTopics', 'DescribeTopicPartitions', request, {}, ({ topics }) => visit(described(topics)));
+  return admin.call('describeTopics', 'DescribeTopicPartitions', request, {}, ({ topics }) =>
+    visit(toDescriptions(topics)),
+  );
 }
 
-function* described(
+function* toDescriptions(
   topics: Iterable<import('../../protocol/messages/metadata').DescribeTopicPartitionsResponseTopic>,
 ): Iterable<TopicDescription> {
   for (const { errorCode, name, topicId = zeroUuid, isInternal = false, partitions } of topics) {
@@ -110,14 +112,17 @@ export function createTopic(admin: AdminClient, topic: NewTopic): Failure {
     throw new CallFailed(
       exceptionOf(failure('INVALID_TOPIC_EXCEPTION', "The given topic name '' cannot be represented in a request.")),
     );
-  const created = {
+  const requestTopic = {
     name,
     numPartitions: partitions,
     replicationFactor,
     assignments: assignments.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds })),
     configs: Array.from(configs, ([config, value]) => ({ name: config, value })),
   };
-  const { topics } = admin.call('createTopics', 'CreateTopics', { topics: [created], timeoutMs: requestTimeoutMs });
+  const { topics } = admin.call('createTopics', 'CreateTopics', {
+    topics: [requestTopic],
+    timeoutMs: requestTimeoutMs,
+  });
   return topics[0] ?? failure('UNKNOWN_SERVER_ERROR');
 }
 

@@ -2,12 +2,13 @@ import { type Failure, failure } from '../../protocol/errors';
 import type { ProducerState, TransactionState } from '../../protocol/messages/transactions';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import { logLine } from '../../text/logLine';
-import { type AdminClient, CallFailed } from '../adminClient';
+import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
+import { CallFailed } from '../callFailures';
 import { exceptionOf, throwableText } from '../exceptions';
 import { askCoordinator } from './coordinators';
 import { askEach } from './everyBroker';
-import { askLeadersPatiently, messageOf } from './leaders';
+import { askLeadersWithRetries, messageOf } from './leaders';
 import { describeNodes } from './topics';
 
 /** A transaction with its coordinator's id. */
@@ -76,25 +77,27 @@ export function describeTransaction(
 }
 
 /**
- * Admin.describeProducers of one partition, from its leader or a certain broker. Returns the producers or the error.
+ * Admin.describeProducers of one partition, from its leader or the given broker. Returns the producers or the error.
  * @throws CallFailed
  */
 export function describeProducers(
   admin: AdminClient,
-  place: TopicPartition,
+  topicPartition: TopicPartition,
   brokerId?: number,
 ): readonly ProducerState[] | Failure {
   const ask = (options: CallOptions) => {
-    const topics = [{ name: place.topic, partitionIndexes: [place.partition] }];
+    const topics = [{ name: topicPartition.topic, partitionIndexes: [topicPartition.partition] }];
     const response = admin.call('describeProducers', 'DescribeProducers', { topics }, options);
     return response.topics.flatMap(({ partitions }) => partitions);
   };
   const [answer] =
-    brokerId === undefined ? askLeadersPatiently(admin, 'describeProducers', [place], ask) : ask({ nodeId: brokerId });
+    brokerId === undefined
+      ? askLeadersWithRetries(admin, 'describeProducers', [topicPartition], ask)
+      : ask({ nodeId: brokerId });
   if (answer && 'activeProducers' in answer && answer.errorCode === 'NONE') return answer.activeProducers;
   if (brokerId === undefined || answer!.errorCode !== 'NOT_LEADER_OR_FOLLOWER')
     return failure(answer!.errorCode, messageOf(answer!));
-  const name = `${place.topic}-${place.partition}`;
+  const name = `${topicPartition.topic}-${topicPartition.partition}`;
   logNoReplica(admin, name, brokerId);
   return failure(
     answer!.errorCode,
@@ -103,10 +106,10 @@ export function describeProducers(
 }
 
 /** DescribeProducersHandler.handlePartitionError */
-function logNoReplica({ environment, identity }: AdminClient, place: string, brokerId: number): void {
+function logNoReplica({ environment, identity }: AdminClient, partitionName: string, brokerId: number): void {
   const message =
-    `${identity.prefix}Not leader error in \`DescribeProducers\` response for partition ${place} for brokerId ` +
-    `${brokerId} set in options`;
+    `${identity.prefix}Not leader error in \`DescribeProducers\` response for partition ${partitionName} ` +
+    `for brokerId ${brokerId} set in options`;
   const logger = 'org.apache.kafka.clients.admin.internals.DescribeProducersHandler';
   environment.log(logLine(environment.clock.nowMs, 'ERROR', message, logger));
   environment.log(throwableText(exceptionOf(failure('NOT_LEADER_OR_FOLLOWER'))));
@@ -114,7 +117,7 @@ function logNoReplica({ environment, identity }: AdminClient, place: string, bro
 
 /** Admin.abortTransaction: the partition's leader writes the end marker. @throws CallFailed */
 export function abortTransaction(admin: AdminClient, spec: AbortTransactionSpec): Failure {
-  const [answer] = askLeadersPatiently(admin, 'abortTransaction', [spec], (options) => {
+  const [answer] = askLeadersWithRetries(admin, 'abortTransaction', [spec], (options) => {
     const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = spec;
     const topics = [{ name: topic, partitionIndexes: [partition] }];
     const marker = { producerId, producerEpoch, coordinatorEpoch, transactionResult: false, topics };

@@ -37,20 +37,23 @@ export interface Assignor {
 }
 
 /** An empty list of partitions for each member. */
-export function nobodyHasAnything(subscriptions: Subscriptions): Map<string, TopicPartition[]> {
+export function emptyAssignment(subscriptions: Subscriptions): Map<string, TopicPartition[]> {
   return new Map([...subscriptions.keys()].map((memberId) => [memberId, []]));
 }
 
 /** Member ids in the order of AbstractPartitionAssignor.MemberInfo: static members first, by their names. */
 export function sortedMembers(subscriptions: Subscriptions): readonly string[] {
   const isStatic = ([, { groupInstanceId }]: readonly [string, MemberSubscription]) => groupInstanceId !== null;
-  const names = (members: readonly (readonly [string, MemberSubscription])[]) =>
+  const idsSortedByName = (members: readonly (readonly [string, MemberSubscription])[]) =>
     members
       .map(([memberId, { groupInstanceId }]) => ({ memberId, name: groupInstanceId ?? memberId }))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ memberId }) => memberId);
   const members = [...subscriptions];
-  return [...names(members.filter(isStatic)), ...names(members.filter((member) => !isStatic(member)))];
+  return [
+    ...idsSortedByName(members.filter(isStatic)),
+    ...idsSortedByName(members.filter((member) => !isStatic(member))),
+  ];
 }
 
 /** All topics that members subscribed to, in the order of a Java set. */

@@ -20,8 +20,8 @@ export function assignorClasses({ toolVersion }: Profile): ReadonlyMap<string, A
 }
 
 /**
- * The assignors in partition.assignment.strategy, or the release's defaults. A class that the release does not have
- * fails the consumer's construction (ConsumerPartitionAssignor.getAssignorInstances).
+ * The assignors in partition.assignment.strategy, or the release's defaults. The consumer's constructor fails if the
+ * release does not have one of the classes (ConsumerPartitionAssignor.getAssignorInstances).
  */
 export function readAssignors(
   text: string | undefined,
@@ -31,22 +31,22 @@ export function readAssignors(
   const { defaultAssignors, repeatedAssignors } = clientVersions[profile.toolVersion];
   if (text === undefined)
     return defaultAssignors.flatMap((name) => [...classes.values()].filter((each) => each.name === name));
-  const given = text.trim() === '' ? [] : text.trim().split(/\s*,\s*/);
-  const isDistinct = repeatedAssignors === 'left-out';
-  if (isDistinct && given.includes('')) return { thrown: emptyName };
-  const named = (isDistinct ? [...new Set(given)] : given).map((name) => classes.get(name));
-  const known = named.filter((assignor) => assignor !== undefined);
-  const isRefused = repeatedAssignors === 'refused' && new Set(known).size < known.length;
-  return isRefused || known.length < named.length ? { thrown: notConstructed } : known;
+  const classNames = text.trim() === '' ? [] : text.trim().split(/\s*,\s*/);
+  const removesDuplicates = repeatedAssignors === 'left-out';
+  if (removesDuplicates && classNames.includes('')) return { thrown: emptyNameError };
+  const requested = (removesDuplicates ? [...new Set(classNames)] : classNames).map((name) => classes.get(name));
+  const assignors = requested.filter((assignor) => assignor !== undefined);
+  const isRefused = repeatedAssignors === 'refused' && new Set(assignors).size < assignors.length;
+  return isRefused || assignors.length < requested.length ? { thrown: constructionError } : assignors;
 }
 
-const emptyName: JavaException = {
+const emptyNameError: JavaException = {
   exception: 'org.apache.kafka.common.config.ConfigException',
   message: "Configuration 'partition.assignment.strategy' values must not be empty.",
 };
 
-/** The exception's cause says what is wrong with the class. */
-const notConstructed: JavaException = {
+/** Kafka adds a cause with the details. This object has only the outer exception. */
+const constructionError: JavaException = {
   exception: 'org.apache.kafka.common.KafkaException',
   message: 'Failed to construct kafka consumer',
 };

@@ -1,4 +1,4 @@
-import { type Assignor, nobodyHasAnything, sortedMembers, subscribedTopics } from './assignor';
+import { type Assignor, emptyAssignment, sortedMembers, subscribedTopics } from './assignor';
 
 /** RangeAssignor: members get consecutive partitions of each topic, in the order of the members. */
 export const rangeAssignor: Assignor = {
@@ -6,15 +6,15 @@ export const rangeAssignor: Assignor = {
   isCooperative: false,
   userData: () => null,
   assign: (subscriptions, partitionCounts) => {
-    const assignment = nobodyHasAnything(subscriptions);
+    const assignment = emptyAssignment(subscriptions);
     const sorted = sortedMembers(subscriptions);
     for (const topic of subscribedTopics(subscriptions)) {
       const count = partitionCounts.get(topic) ?? 0;
       const members = sorted.filter((memberId) => subscriptions.get(memberId)!.topics.includes(topic));
-      const [each, extra] = [Math.floor(count / members.length), count % members.length];
+      const [perMember, extra] = [Math.floor(count / members.length), count % members.length];
       for (const [index, memberId] of members.entries()) {
-        const first = each * index + Math.min(index, extra);
-        const end = first + each + (index < extra ? 1 : 0);
+        const first = perMember * index + Math.min(index, extra);
+        const end = first + perMember + (index < extra ? 1 : 0);
         for (let partition = first; partition < end; partition++) assignment.get(memberId)!.push({ topic, partition });
       }
     }

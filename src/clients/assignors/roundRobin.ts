@@ -1,4 +1,4 @@
-import { type Assignor, nobodyHasAnything, sortedMembers, subscribedTopics } from './assignor';
+import { type Assignor, emptyAssignment, sortedMembers, subscribedTopics } from './assignor';
 
 /** RoundRobinAssignor: members get the partitions of all topics one by one, in turn. */
 export const roundRobinAssignor: Assignor = {
@@ -6,7 +6,7 @@ export const roundRobinAssignor: Assignor = {
   isCooperative: false,
   userData: () => null,
   assign: (subscriptions, partitionCounts) => {
-    const assignment = nobodyHasAnything(subscriptions);
+    const assignment = emptyAssignment(subscriptions);
     const members = sortedMembers(subscriptions);
     let next = 0;
     for (const topic of [...subscribedTopics(subscriptions)].sort()) {

@@ -3,10 +3,10 @@ import type { TopicPartition } from '../../protocol/topicPartition';
 import { warnOfStaticBackoff } from '../backoffWarning';
 import { resolveBootstrap, setupTimeoutOf } from '../bootstrap';
 import { ClusterMetadata } from '../cluster';
-import { missingInstance, type Properties } from '../configDef';
+import { missingClassError, type Properties } from '../configDef';
 import type { ClientEnvironment } from '../environment';
 import type { JavaException } from '../exceptions';
-import { Patience } from '../patience';
+import { RetryDeadline } from '../retryDeadline';
 import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
 import { ConsumerProtocolMembership } from './consumerProtocolMembership';
@@ -21,18 +21,18 @@ import { type ConsumedRecord, Fetcher } from './fetcher';
 import type { GroupCoordinatorClient } from './groupCoordinatorClient';
 import { GroupMembership } from './membership';
 import { OffsetFetcher } from './offsetFetcher';
-import { type OffsetToCommit, offsetsOf, outOfRange, type Position, position } from './position';
+import { newPosition, type OffsetToCommit, offsetsOf, outOfRangeError, type Position } from './position';
 import type { RebalanceListener } from './rebalanceListener';
 import { type Subscription, TopicMetadata } from './topicMetadata';
 
-const reachLimitMs = 60_000;
+const bootstrapTimeoutMs = 60_000;
 /** How long a closing consumer tries to commit, ms (DEFAULT_CLOSE_TIMEOUT_MS). */
-const closeLimitMs = 30_000;
+const closeTimeoutMs = 30_000;
 
-/** org.apache.kafka.clients.consumer.KafkaConsumer of the classic protocol. */
+/** org.apache.kafka.clients.consumer.KafkaConsumer, with either group protocol. */
 export class ConsumerClient {
   private positions: readonly Position[] = [];
-  private committedMs: number;
+  private lastCommitMs: number;
   private committedState = '';
   private readonly metadata: TopicMetadata;
   private readonly membership: GroupCoordinatorClient;
@@ -40,7 +40,7 @@ export class ConsumerClient {
   private readonly offsets: OffsetFetcher;
   listener: RebalanceListener | undefined;
   /** The generation of the last assignment that the listener got. */
-  private heard = -1;
+  private notifiedGeneration = -1;
 
   private constructor(
     private readonly environment: ClientEnvironment,
@@ -49,13 +49,13 @@ export class ConsumerClient {
     private readonly subscription: Subscription,
     group: string,
   ) {
-    this.committedMs = environment.clock.nowMs;
+    this.lastCommitMs = environment.clock.nowMs;
     this.metadata = new TopicMetadata(cluster, settings);
     const Membership = settings.protocol === 'consumer' ? ConsumerProtocolMembership : GroupMembership;
     this.membership = new Membership(group, cluster, this.metadata, settings);
     this.fetcher = new Fetcher(cluster, settings);
     this.offsets = new OffsetFetcher(cluster, this.metadata, settings);
-    if (subscription.kind === 'partition') this.positions = [position(subscription, subscription.offset)];
+    if (subscription.kind === 'partition') this.positions = [newPosition(subscription, subscription.offset)];
   }
 
   /** Creates a consumer. Returns its construction error for invalid settings or a list without a usable address. */
@@ -67,8 +67,8 @@ export class ConsumerClient {
     const settings = readConsumerSettings(properties, environment.profile);
     if ('thrown' in settings) return settings;
     warnOfStaticBackoff(environment, properties);
-    const missing = emptyGroupProblem(properties, environment) ?? missingInstance(properties, 'consumer');
-    if (missing) return { thrown: missing };
+    const configError = emptyGroupProblem(properties, environment) ?? missingClassError(properties, 'consumer');
+    if (configError) return { thrown: configError };
     const list = properties.get('bootstrap.servers') ?? '';
     const addresses = resolveBootstrap(environment, list, 'Failed to construct kafka consumer');
     if ('thrown' in addresses) return addresses;
@@ -88,25 +88,25 @@ export class ConsumerClient {
     const { clock } = this.environment;
     const fetched = this.fetcher.next(this.positions);
     if (fetched) return fetched;
-    const patience = new Patience(clock, timeoutMs);
-    if (clock.nowMs - this.committedMs >= this.settings.autoCommitIntervalMs) this.commit();
+    const deadline = new RetryDeadline(clock, timeoutMs);
+    if (clock.nowMs - this.lastCommitMs >= this.settings.autoCommitIntervalMs) this.autoCommit();
     for (;;) {
-      const { leftMs } = patience;
-      const connection = this.cluster.bootstrap(Math.min(leftMs, reachLimitMs));
+      const { leftMs } = deadline;
+      const connection = this.cluster.bootstrap(Math.min(leftMs, bootstrapTimeoutMs));
       if (connection && this.prepare(connection, leftMs)) {
-        const hasFetched = this.fetch(connection, patience.leftMs);
+        const hasFetched = this.fetch(connection, deadline.leftMs);
         const record = this.fetcher.next(this.positions);
         if (record) return record;
         // The fetch only had control records or aborted ones, so there may be more after them.
         if (hasFetched) continue;
       }
-      if (!patience.pauseUntilChange()) return undefined;
+      if (!deadline.pauseUntilChange()) return undefined;
     }
   }
 
   /**
-   * Returns to the first fetched record that was not handed out. It only sets the offset, not the leader epoch, as
-   * kafka-console-consumer does before it ends (ConsumerWrapper.resetUnconsumedOffsets).
+   * Seeks back to the first fetched record that `poll` has not returned. It only sets the offset, not the leader epoch,
+   * as kafka-console-consumer does before it ends (ConsumerWrapper.resetUnconsumedOffsets).
    */
   seekToUnconsumed(): void {
     this.fetcher.seekToUnconsumed(this.positions);
@@ -114,7 +114,7 @@ export class ConsumerClient {
 
   /** Commits the consumed offsets if auto-commit is on, and leaves the group. */
   close(): void {
-    const limitMs = Math.min(closeLimitMs, this.settings.requestTimeoutMs);
+    const limitMs = Math.min(closeTimeoutMs, this.settings.requestTimeoutMs);
     if (this.settings.commits) this.commitSync(undefined, limitMs);
     this.membership.leave();
   }
@@ -124,21 +124,21 @@ export class ConsumerClient {
    * @param limitMs how long to try again if the coordinator or its replicas are missing
    */
   commitSync(consumed: readonly OffsetToCommit[] = offsetsOf(this.positions), limitMs = 0): boolean {
-    this.committedMs = this.environment.clock.nowMs;
+    this.lastCommitMs = this.environment.clock.nowMs;
     const state = JSON.stringify(consumed);
     if (consumed.length === 0 || state === this.committedState) return true;
-    const patience = new Patience(this.environment.clock, limitMs);
+    const deadline = new RetryDeadline(this.environment.clock, limitMs);
     for (;;) {
       const connection = this.cluster.anyNode();
       const outcome =
         connection && this.membership.findCoordinator(connection) ? this.membership.commit(consumed) : 'retriable';
       if (outcome === 'committed') this.committedState = state;
-      if (outcome !== 'retriable' || limitMs === 0 || !patience.pause(100)) return outcome === 'committed';
+      if (outcome !== 'retriable' || limitMs === 0 || !deadline.pause(100)) return outcome === 'committed';
     }
   }
 
   /** Like `commitSync`, but only if enable.auto.commit is on. */
-  private commit(): void {
+  private autoCommit(): void {
     if (this.settings.commits) this.commitSync();
   }
 
@@ -146,67 +146,67 @@ export class ConsumerClient {
   private prepare(connection: NodeConnection, limitMs: number): boolean {
     if (this.subscription.kind !== 'partition') {
       const topics = this.metadata.subscribed(connection, this.subscription);
-      this.checkCluster();
+      this.throwIfRefused();
       if (!this.membership.findCoordinator(connection)) return false;
       const assignment = this.membership.partitions(connection, topics, limitMs, () => {
-        this.commit();
+        this.autoCommit();
         this.listener?.revoked(this.positions);
         // With a pattern, the consumer looks for new topics before it rejoins.
         if (this.subscription.kind === 'pattern') this.metadata.expire();
       });
       if (!assignment) return false;
-      this.take(assignment);
-      if (this.membership.generation !== this.heard) this.listener?.assigned(assignment);
-      this.heard = this.membership.generation;
+      this.applyAssignment(assignment);
+      if (this.membership.generation !== this.notifiedGeneration) this.listener?.assigned(assignment);
+      this.notifiedGeneration = this.membership.generation;
     }
     this.metadata.forgetLeaders();
-    this.offsets.findStart(connection, this.positions, () => this.membership.committed(this.positions));
-    this.checkCluster();
+    this.offsets.findStartOffsets(connection, this.positions, () => this.membership.committed(this.positions));
+    this.throwIfRefused();
     return true;
   }
 
-  private checkCluster(): void {
+  private throwIfRefused(): void {
     if (this.cluster.refusal) throw new ConsumerFailure(this.cluster.refusal);
   }
 
   /** Starts to read these partitions. */
-  private take(assignment: readonly TopicPartition[]): void {
-    const same = (a: TopicPartition, b: TopicPartition) => a.topic === b.topic && a.partition === b.partition;
-    const kept = this.positions.filter((each) => assignment.some((name) => same(name, each)));
-    const added = assignment.filter((name) => !kept.some((each) => same(name, each)));
-    if (added.length > 0 || kept.length < this.positions.length)
-      this.positions = [...kept, ...added.map((name) => position(name, 'committed'))];
+  private applyAssignment(assignment: readonly TopicPartition[]): void {
+    const isSame = (a: TopicPartition, b: TopicPartition) => a.topic === b.topic && a.partition === b.partition;
+    const keptPositions = this.positions.filter((each) => assignment.some((name) => isSame(name, each)));
+    const added = assignment.filter((name) => !keptPositions.some((each) => isSame(name, each)));
+    if (added.length > 0 || keptPositions.length < this.positions.length)
+      this.positions = [...keptPositions, ...added.map((name) => newPosition(name, 'committed'))];
   }
 
   /**
-   * The broker from which to read a partition, if it answers. It is the replica that the leader named, if that is
+   * The broker from which to read a partition, if it answers. It is the replica that the leader recommended, if that is
    * online, otherwise the leader (AbstractFetch.selectReadReplica).
    */
-  private replicaToRead(connection: NodeConnection, at: Position): number | undefined {
-    const { topic, partition, preferredReplica } = at;
+  private replicaToRead(connection: NodeConnection, position: Position): number | undefined {
+    const { topic, partition, preferredReplica } = position;
     if (preferredReplica && this.environment.clock.nowMs <= preferredReplica.untilMs) {
       const { nodeId } = preferredReplica;
       if (this.metadata.isOnline(connection, topic, partition, nodeId)) return this.cluster.node(nodeId)?.nodeId;
     }
-    at.preferredReplica = undefined;
+    position.preferredReplica = undefined;
     return this.metadata.leader(connection, topic, partition)?.nodeId;
   }
 
   /**
-   * Fetches records. If an offset is not in the log, the reset policy decides where to continue. Returns whether data
-   * came.
+   * Fetches records. If an offset is not in the log, the reset policy decides where to continue. Returns whether it got
+   * any data.
    */
   private fetch(connection: NodeConnection, limitMs: number): boolean {
-    const nodeOf = (at: Position) => this.replicaToRead(connection, at);
+    const nodeOf = (position: Position) => this.replicaToRead(connection, position);
     for (let round = 0; round < 2; round++) {
       if (round > 0) this.metadata.forgetLeaders();
       this.offsets.validate(connection, this.positions);
-      const lost = this.fetcher.fetch(this.positions, nodeOf, limitMs);
-      if (lost.length === 0) break;
-      for (const at of lost) {
+      const outOfRangePositions = this.fetcher.fetch(this.positions, nodeOf, limitMs);
+      if (outOfRangePositions.length === 0) break;
+      for (const position of outOfRangePositions) {
         if (this.settings.reset === 'none')
-          throw new ConsumerFailure(outOfRange(at, clientVersions[this.environment.profile.toolVersion]));
-        this.offsets.reset(connection, at, this.settings.reset);
+          throw new ConsumerFailure(outOfRangeError(position, clientVersions[this.environment.profile.toolVersion]));
+        this.offsets.reset(connection, position, this.settings.reset);
       }
     }
     return this.positions.some(({ records }) => records !== undefined);

@@ -10,11 +10,11 @@ import { exceptionOf } from '../exceptions';
 import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
-import { GroupCoordinatorClient, passingErrors } from './groupCoordinatorClient';
+import { GroupCoordinatorClient, retriableErrors } from './groupCoordinatorClient';
 import type { TopicMetadata } from './topicMetadata';
 
-/** The most answers in a row. No change of a group needs that many. */
-const mostRounds = 20;
+/** The maximum number of heartbeats in one call. No change of a group needs that many. */
+const maxHeartbeats = 20;
 
 /**
  * A consumer's membership in a group of the consumer protocol (KIP-848,
@@ -23,8 +23,8 @@ const mostRounds = 20;
  */
 export class ConsumerProtocolMembership extends GroupCoordinatorClient {
   /** The last subscription and partitions that the coordinator got, so that heartbeats only report changes. */
-  private toldTopics: string | undefined;
-  private toldOwned: string | undefined;
+  private sentTopics: string | undefined;
+  private sentOwned: string | undefined;
 
   constructor(group: string, cluster: ClusterMetadata, metadata: TopicMetadata, settings: ConsumerSettings) {
     super(group, cluster, metadata, settings);
@@ -33,7 +33,7 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
   }
 
   /**
-   * The consumer's present partitions. It waits for no other member. Partitions that others must release first come
+   * The consumer's current partitions. It waits for no other member. Partitions that others must release first come
    * with a later heartbeat.
    */
   override partitions(
@@ -42,20 +42,20 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
     _limitMs: number,
     beforeRejoin: () => void,
   ): readonly TopicPartition[] | undefined {
-    for (let round = 0; round < mostRounds; round++) {
-      const answer = this.beat(topics);
+    for (let round = 0; round < maxHeartbeats; round++) {
+      const answer = this.sendHeartbeat(topics);
       if (!answer) return undefined;
       if (answer.errorCode === 'UNKNOWN_MEMBER_ID' || answer.errorCode === 'FENCED_MEMBER_EPOCH') {
         this.forgetMembership();
         continue;
       }
-      if (passingErrors.has(answer.errorCode)) return undefined;
-      if (answer.errorCode !== 'NONE') throw this.fatal(failure(answer.errorCode, answer.errorMessage));
+      if (retriableErrors.has(answer.errorCode)) return undefined;
+      if (answer.errorCode !== 'NONE') throw this.fatalError(failure(answer.errorCode, answer.errorMessage));
       this.generation = answer.memberEpoch;
       if (!answer.assignment) return this.owned;
-      const given = this.named(answer.assignment.topicPartitions);
-      if (!this.keepsAllIn(given)) beforeRejoin();
-      this.owned = given;
+      const assigned = this.withTopicNames(answer.assignment.topicPartitions);
+      if (!this.keepsAllPartitions(assigned)) beforeRejoin();
+      this.owned = assigned;
     }
     return this.owned;
   }
@@ -73,12 +73,12 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
     this.generation = -1;
   }
 
-  private beat(topics: readonly string[]) {
+  private sendHeartbeat(topics: readonly string[]) {
     const isJoin = this.generation <= 0;
     const owned = this.owned.map(({ topic, partition }) => `${topic}-${partition}`).join();
     const subscribed = topics.join();
-    const [saysTopics, saysOwned] = [isJoin || subscribed !== this.toldTopics, isJoin || owned !== this.toldOwned];
-    [this.toldTopics, this.toldOwned] = [subscribed, owned];
+    const [sendsTopics, sendsOwned] = [isJoin || subscribed !== this.sentTopics, isJoin || owned !== this.sentOwned];
+    [this.sentTopics, this.sentOwned] = [subscribed, owned];
     return this.ask('ConsumerGroupHeartbeat', {
       groupId: this.group,
       memberId: this.memberId,
@@ -91,19 +91,19 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
             subscribedTopicRegex: '',
           }
         : {}),
-      subscribedTopicNames: saysTopics ? topics : null,
-      topicPartitions: saysOwned ? this.numbered() : null,
+      subscribedTopicNames: sendsTopics ? topics : null,
+      topicPartitions: sendsOwned ? this.ownedByTopicId() : null,
     });
   }
 
-  private numbered(): readonly HeartbeatTopicPartitions[] {
+  private ownedByTopicId(): readonly HeartbeatTopicPartitions[] {
     return perTopic(this.owned, ({ partition }) => partition).flatMap(([topic, partitions]) => {
       const topicId = this.metadata.idOf(topic);
       return topicId === undefined ? [] : [{ topicId, partitions }];
     });
   }
 
-  private named(topics: readonly HeartbeatTopicPartitions[]): readonly TopicPartition[] {
+  private withTopicNames(topics: readonly HeartbeatTopicPartitions[]): readonly TopicPartition[] {
     return topics.flatMap(({ topicId, partitions }) => {
       const topic = this.metadata.nameOf(topicId);
       return topic === undefined ? [] : partitions.map((partition) => ({ topic, partition }));
@@ -111,17 +111,18 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
   }
 
   /**
-   * The error if the coordinator refuses the member for good (ConsumerHeartbeatRequestManager.handleSpecificFailure).
+   * The error if the coordinator refuses the member permanently
+   * (ConsumerHeartbeatRequestManager.handleSpecificFailure).
    */
-  private fatal(refused: Failure): ConsumerFailure {
+  private fatalError(refusal: Failure): ConsumerFailure {
     const { identity } = this.cluster;
     const { request, manager, membership, state, unsupported } =
       clientVersions[identity.environment.profile.toolVersion].heartbeats;
-    const isUnsupported = refused.errorCode === 'UNSUPPORTED_VERSION' && unsupported !== undefined;
-    const thrown = exceptionOf(isUnsupported ? failure(refused.errorCode, unsupported) : refused);
+    const isUnsupported = refusal.errorCode === 'UNSUPPORTED_VERSION' && unsupported !== undefined;
+    const thrown = exceptionOf(isUnsupported ? failure(refusal.errorCode, unsupported) : refusal);
     const log = (message: string, logger: string) =>
       logAs(identity, 'ERROR', message, `org.apache.kafka.clients.consumer.internals.${logger}`);
-    const reason = isUnsupported ? 'unsupported version response on broker side' : refused.errorCode;
+    const reason = isUnsupported ? 'unsupported version response on broker side' : refusal.errorCode;
     log(`${request} failed due to ${reason}: ${thrown.message}`, manager);
     log(`Member ${this.memberId} with epoch ${Math.max(0, this.generation)} transitioned to ${state}`, membership);
     return new ConsumerFailure(thrown);

@@ -19,6 +19,7 @@ export type StartAt = 'committed' | OffsetReset | number;
 export interface ConsumerSettings {
   readonly isolation: IsolationLevel;
   readonly reset: OffsetReset;
+  /** enable.auto.commit */
   readonly commits: boolean;
   readonly autoCommitIntervalMs: number;
   readonly sessionTimeoutMs: number;
@@ -46,14 +47,14 @@ export interface ConsumerSettings {
   readonly protocol: 'classic' | 'consumer';
   /** group.remote.assignor: the requested assignor on the broker; null for the broker's default. */
   readonly remoteAssignor: string | null;
-  /** partition.assignment.strategy, best first. */
+  /** partition.assignment.strategy, in order of preference. */
   readonly assignors: readonly Assignor[];
   /** The version of ConsumerProtocolSubscription that the consumer writes. */
   readonly subscriptionVersion: number;
 }
 
-/** Settings that the other protocol does not allow (ConsumerConfig.checkUnsupportedConfigsPostProcess). */
-const settingsOfOther = {
+/** For each protocol, the settings that it does not allow (ConsumerConfig.checkUnsupportedConfigsPostProcess). */
+const unsupportedSettings = {
   classic: ['group.remote.assignor'],
   consumer: ['partition.assignment.strategy', 'heartbeat.interval.ms', 'session.timeout.ms'],
 } as const;
@@ -73,10 +74,10 @@ export function readConsumerSettings(
 
 function read(properties: Properties, profile: Profile): ConsumerSettings | { readonly thrown: JavaException } {
   const version = clientVersions[profile.toolVersion];
-  const invalid = (name: string, value: string, why: string) => ({
+  const invalid = (name: string, value: string, reason: string) => ({
     thrown: {
       exception: 'org.apache.kafka.common.config.ConfigException',
-      message: `Invalid value ${value} for configuration ${name}: ${why}`,
+      message: `Invalid value ${value} for configuration ${name}: ${reason}`,
     },
   });
   const isolation = properties.get('isolation.level') ?? 'read_uncommitted';
@@ -95,9 +96,9 @@ function read(properties: Properties, profile: Profile): ConsumerSettings | { re
       properties.get('group.protocol') ?? '',
       'String must be one of (case insensitive): CONSUMER, CLASSIC',
     );
-  // In the preview, only settings that a classic consumer can't have are checked.
+  // While the consumer protocol is a preview, Kafka checks only the settings of classic consumers.
   const isChecked = version.groupProtocols === 'both' || protocol === 'classic';
-  const unusable = settingsOfOther[protocol].filter((name) => Boolean(properties.get(name)?.trim()));
+  const unusable = unsupportedSettings[protocol].filter((name) => Boolean(properties.get(name)?.trim()));
   if (version.groupProtocols !== 'classic' && isChecked && unusable.length > 0)
     return {
       thrown: {
@@ -107,7 +108,7 @@ function read(properties: Properties, profile: Profile): ConsumerSettings | { re
     };
   const assignors = readAssignors(properties.get('partition.assignment.strategy'), profile);
   if ('thrown' in assignors) return assignors;
-  const number = (name: string, fallback: number, least = 0) => readNumber(properties, name, fallback, 'INT', least);
+  const number = (name: string, fallback: number, min = 0) => readNumber(properties, name, fallback, 'INT', min);
   number('max.poll.records', 500, 1);
   return {
     isolation,

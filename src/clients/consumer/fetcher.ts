@@ -21,8 +21,8 @@ export class Fetcher {
   ) {}
 
   /**
-   * Fetches for positions without remaining records. Waits for the first data, at most limitMs (ms). If a leader names
-   * a closer replica, or a follower does not have the offset, it asks the other node at once.
+   * Fetches for positions without remaining records. Waits for the first data, at most limitMs (ms). If a leader
+   * redirects to a closer replica, or a follower does not have the offset, it asks the other node immediately.
    * @param nodeOf the id of the broker from which to read a partition, if that broker answers
    * @returns positions whose offset is not in the leader's log
    */
@@ -44,19 +44,24 @@ export class Fetcher {
     nodeOf: (position: Position) => number | undefined,
     limitMs: number,
   ): { readonly lost: readonly Position[]; readonly isSentElsewhere: boolean } {
-    const wanted = positions.filter(({ offset, isInDoubt, records }) => offset !== undefined && !isInDoubt && !records);
-    const byNode = perKey(wanted, nodeOf, (position) => position);
-    const replicas = wanted.map(({ preferredReplica }) => preferredReplica);
-    const sent = byNode.flatMap(([node, read]) =>
-      node === undefined ? [] : this.send(node, read, Math.min(limitMs, this.settings.fetchMaxWaitMs)),
+    const fetchable = positions.filter(
+      ({ offset, isInDoubt, records }) => offset !== undefined && !isInDoubt && !records,
+    );
+    const byNode = perKey(fetchable, nodeOf, (position) => position);
+    const replicasBefore = fetchable.map(({ preferredReplica }) => preferredReplica);
+    const sent = byNode.flatMap(([node, nodePositions]) =>
+      node === undefined ? [] : this.send(node, nodePositions, Math.min(limitMs, this.settings.fetchMaxWaitMs)),
     );
     if (sent.length > 0 && sent.every(({ request }) => request.state === 'waiting'))
       this.cluster.identity.environment.network.poll(
         sent.map(({ request }) => request),
         limitMs,
       );
-    const lost = sent.flatMap(({ led, request }) => this.take(led, request));
-    return { lost, isSentElsewhere: wanted.some((position, index) => position.preferredReplica !== replicas[index]) };
+    const outOfRange = sent.flatMap(({ led, request }) => this.handleResponse(led, request));
+    return {
+      lost: outOfRange,
+      isSentElsewhere: fetchable.some((position, index) => position.preferredReplica !== replicasBefore[index]),
+    };
   }
 
   /** The next fetched record, in the order of the positions. */
@@ -71,8 +76,8 @@ export class Fetcher {
   }
 
   /**
-   * Returns to the first fetched record that was not handed out, by its offset only. Control records after the last
-   * returned record, such as a transaction's end marker, stay consumed.
+   * Seeks back to the first fetched record that `next` has not returned. It restores the offset, not the leader epoch.
+   * Control records after the last returned record, such as a transaction's end marker, still count as consumed.
    */
   seekToUnconsumed(positions: readonly Position[]): void {
     for (const position of positions) {
@@ -82,7 +87,7 @@ export class Fetcher {
     }
   }
 
-  private send(nodeId: number, led: readonly Position[], maxWaitMs: number) {
+  private send(nodeId: number, positions: readonly Position[], maxWaitMs: number) {
     const node = this.cluster.node(nodeId);
     if (!node) return [];
     const { isolation, fetchMinBytes, fetchMaxBytes, partitionMaxBytes, requestTimeoutMs, clientRack } = this.settings;
@@ -92,7 +97,7 @@ export class Fetcher {
       maxBytes: fetchMaxBytes,
       isolationLevel: isolation,
       rackId: clientRack,
-      topics: perTopic(led, ({ partition, offset, currentLeader }) => ({
+      topics: perTopic(positions, ({ partition, offset, currentLeader }) => ({
         partition,
         currentLeaderEpoch: currentLeader?.epoch ?? -1,
         fetchOffset: offset ?? 0,
@@ -107,31 +112,34 @@ export class Fetcher {
       (response) => response,
     );
     if (sent.state === 'disconnected') this.cluster.disconnect(nodeId);
-    return [{ led, request: sent }];
+    return [{ led: positions, request: sent }];
   }
 
-  private take(led: readonly Position[], { state, value }: InFlight<FetchResponse>): readonly Position[] {
-    const lost: Position[] = [];
-    if (state === 'disconnected') for (const position of led) position.preferredReplica = undefined;
-    const asked = new Map(led.map((position) => [`${position.topic}-${position.partition}`, position]));
+  private handleResponse(
+    positions: readonly Position[],
+    { state, value }: InFlight<FetchResponse>,
+  ): readonly Position[] {
+    const outOfRange: Position[] = [];
+    if (state === 'disconnected') for (const position of positions) position.preferredReplica = undefined;
+    const positionsByName = new Map(positions.map((position) => [`${position.topic}-${position.partition}`, position]));
     for (const { topic, partitions } of value?.responses ?? []) {
       for (const data of partitions) {
-        const position = asked.get(`${topic}-${data.partitionIndex}`);
+        const position = positionsByName.get(`${topic}-${data.partitionIndex}`);
         if (!position) continue;
         const isFollower = position.preferredReplica !== undefined;
         if (data.errorCode !== 'NONE') position.preferredReplica = undefined;
         if (data.errorCode === 'OFFSET_OUT_OF_RANGE') {
-          if (!isFollower) lost.push(position);
+          if (!isFollower) outOfRange.push(position);
         } else if (data.errorCode !== 'NONE') this.cluster.staleCount++;
-        else if ((data.preferredReadReplica ?? -1) >= 0) this.prefer(position, data.preferredReadReplica!);
-        else if (data.records && data.records.length > 0) position.records = this.readable(position, data);
+        else if ((data.preferredReadReplica ?? -1) >= 0) this.setPreferredReplica(position, data.preferredReadReplica!);
+        else if (data.records && data.records.length > 0) position.records = this.readableRecords(position, data);
       }
     }
-    return lost;
+    return outOfRange;
   }
 
   /** Remembers the preferred replica for metadata.max.age.ms. Then the consumer asks the leader again. */
-  private prefer(position: Position, nodeId: number): void {
+  private setPreferredReplica(position: Position, nodeId: number): void {
     const { nowMs } = this.cluster.identity.environment.clock;
     position.preferredReplica = { nodeId, untilMs: nowMs + this.settings.metadataMaxAgeMs };
   }
@@ -140,17 +148,17 @@ export class Fetcher {
    * Records from the position on, without control records and, with read_committed, without aborted ones.
    * @throws ConsumerFailure when the fetched data is damaged
    */
-  private *readable(position: Position, data: PartitionData): Generator<LogRecord, undefined> {
+  private *readableRecords(position: Position, data: PartitionData): Generator<LogRecord, undefined> {
     try {
-      yield* this.decoded(position, data);
+      yield* this.decodePartition(position, data);
     } catch (error) {
-      if (error instanceof CorruptBatchError) throw new ConsumerFailure(cannotGoOn(position));
+      if (error instanceof CorruptBatchError) throw new ConsumerFailure(corruptRecordError(position));
       throw error;
     }
     return undefined;
   }
 
-  private *decoded(position: Position, { records, abortedTransactions }: PartitionData): Iterable<LogRecord> {
+  private *decodePartition(position: Position, { records, abortedTransactions }: PartitionData): Iterable<LogRecord> {
     const aborted = [...(abortedTransactions ?? [])].sort((a, b) => a.firstOffset - b.firstOffset);
     const abortedProducers = new Set<number>();
     for (const batch of decodeBatches(records!, this.settings.checksCrcs)) {
@@ -158,14 +166,14 @@ export class Fetcher {
         abortedProducers.add(aborted.shift()!.producerId);
       if (batch.isControl) abortedProducers.delete(batch.producerId);
       else if (!(batch.isTransactional && abortedProducers.has(batch.producerId))) yield* recordsFrom(position, batch);
-      // Without checksums, a damaged batch may have an end before its start. The position must move on nevertheless.
+      // Without checksums, a damaged batch may have an end before its start. The position must still advance.
       position.offset = Math.max(position.offset ?? 0, batch.baseOffset + 1, batch.lastOffset + 1);
       position.leaderEpoch = batch.leaderEpoch;
     }
   }
 }
 
-/** Whether there is another readable record. Errors of damaged data are left to the next poll. */
+/** Whether there is another readable record. If the data is damaged, the next poll reports the error. */
 function hasNext(records: Iterator<LogRecord>): boolean {
   try {
     return !records.next().done;
@@ -176,7 +184,7 @@ function hasNext(records: Iterator<LogRecord>): boolean {
 }
 
 /** CompletedFetch.fetchRecords */
-function cannotGoOn({ topic, partition }: TopicPartition): JavaException {
+function corruptRecordError({ topic, partition }: TopicPartition): JavaException {
   return {
     exception: 'org.apache.kafka.common.KafkaException',
     message:

@@ -12,7 +12,7 @@ import type { OffsetToCommit } from './position';
 import type { TopicMetadata } from './topicMetadata';
 
 /** Errors after which a consumer looks for its coordinator again. */
-export const passingErrors: ReadonlySet<ErrorCode> = new Set([
+export const retriableErrors: ReadonlySet<ErrorCode> = new Set([
   'COORDINATOR_NOT_AVAILABLE',
   'COORDINATOR_LOAD_IN_PROGRESS',
   'NOT_COORDINATOR',
@@ -93,10 +93,10 @@ export abstract class GroupCoordinatorClient {
     for (const { name, partitions } of answer.topics)
       for (const { partitionIndex, errorCode } of partitions) {
         if (errorCode === 'NONE') continue;
-        if (!passingErrors.has(errorCode)) return 'refused';
+        if (!retriableErrors.has(errorCode)) return 'refused';
         const { offset } = offsets.find(({ topic, partition }) => topic === name && partition === partitionIndex)!;
-        const why = exceptionOf(failure(errorCode)).message;
-        const message = `Offset commit failed on partition ${name}-${partitionIndex} at offset ${offset}: ${why}`;
+        const reason = exceptionOf(failure(errorCode)).message;
+        const message = `Offset commit failed on partition ${name}-${partitionIndex} at offset ${offset}: ${reason}`;
         if (this.settings.protocol !== 'consumer')
           logAs(
             this.cluster.identity,
@@ -109,9 +109,11 @@ export abstract class GroupCoordinatorClient {
     return 'committed';
   }
 
-  /** The group's committed offsets. Undefined if the coordinator does not answer, or if one is about to change. */
-  committed(wanted: readonly TopicPartition[]): readonly CommittedOffset[] | undefined {
-    const topics = perTopic(wanted, ({ partition }) => partition).map(([name, partitionIndexes]) => ({
+  /**
+   * The group's committed offsets. Undefined if the coordinator does not answer, or if an offset is about to change.
+   */
+  committed(requested: readonly TopicPartition[]): readonly CommittedOffset[] | undefined {
+    const topics = perTopic(requested, ({ partition }) => partition).map(([name, partitionIndexes]) => ({
       name,
       partitionIndexes,
     }));
@@ -125,10 +127,10 @@ export abstract class GroupCoordinatorClient {
     return found.filter(({ committedOffset }) => committedOffset >= 0);
   }
 
-  /** Whether the new assignment includes all present partitions. */
-  protected keepsAllIn(given: readonly TopicPartition[]): boolean {
-    return this.owned.every((had) =>
-      given.some(({ topic, partition }) => topic === had.topic && partition === had.partition),
+  /** Whether the new assignment includes all current partitions. */
+  protected keepsAllPartitions(assignment: readonly TopicPartition[]): boolean {
+    return this.owned.every((owned) =>
+      assignment.some(({ topic, partition }) => topic === owned.topic && partition === owned.partition),
     );
   }
 

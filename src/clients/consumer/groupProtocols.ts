@@ -8,7 +8,7 @@ import type { TopicPartition } from '../../protocol/topicPartition';
 import { type Assignor, type LastAssignment, type PartitionCounts, subscribedTopics } from '../assignors/assignor';
 
 /** The data of a joining member. */
-export interface Joining {
+export interface JoinState {
   readonly topics: readonly string[];
   /** The partitions that it keeps during the rebalance. */
   readonly owned: readonly TopicPartition[];
@@ -21,13 +21,13 @@ export interface Joining {
 /** The member's assignors with their subscriptions (ConsumerCoordinator.metadata). */
 export function offeredProtocols(
   assignors: readonly Assignor[],
-  { topics, owned, generation, last }: Joining,
+  { topics, owned, generation, last }: JoinState,
   version: number,
 ): readonly JoinGroupRequestProtocol[] {
   return assignors.map((assignor) => {
     const userData = assignor.userData(last.get(assignor.name));
-    const said = { topics, userData, ownedPartitions: owned, generation: generation < 0 ? null : generation };
-    return { name: assignor.name, metadata: encodeSubscription(said, version) };
+    const subscription = { topics, userData, ownedPartitions: owned, generation: generation < 0 ? null : generation };
+    return { name: assignor.name, metadata: encodeSubscription(subscription, version) };
   });
 }
 

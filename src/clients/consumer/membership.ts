@@ -21,12 +21,12 @@ export class GroupMembership extends GroupCoordinatorClient {
   private mustJoin = true;
   /** This member's last assignment by each assignor. */
   private readonly last = new Map<string, LastAssignment>();
-  private joining: InFlight<Response<'JoinGroup'>> | undefined;
-  private syncing: InFlight<Response<'SyncGroup'>> | undefined;
+  private pendingJoin: InFlight<Response<'JoinGroup'>> | undefined;
+  private pendingSync: InFlight<Response<'SyncGroup'>> | undefined;
   /** The topics of its subscription when it joined. */
   private topics: readonly string[] = [];
-  /** The topics' numbers of partitions at the last assignment, if this member made it; otherwise undefined. */
-  private shared: string | undefined;
+  /** The topics' partition counts at the last assignment. Undefined if this member was not the group's leader. */
+  private countsAtAssignment: string | undefined;
 
   /**
    * The member's partitions of these topics. Undefined during a rebalance, except for cooperative members, which keep
@@ -42,18 +42,18 @@ export class GroupMembership extends GroupCoordinatorClient {
   ): readonly TopicPartition[] | undefined {
     const { clock } = this.cluster.identity.environment;
     const untilMs = clock.nowMs + limitMs;
-    const left = () => Math.max(0, untilMs - clock.nowMs);
+    const remainingMs = () => Math.max(0, untilMs - clock.nowMs);
     if (!this.mustJoin && this.mustRejoin(connection, topics)) {
       beforeRejoin();
       this.mustJoin = true;
       this.owned = this.isCooperative ? this.owned.filter(({ topic }) => topics.includes(topic)) : [];
     }
     for (let round = 0; this.mustJoin && round < 100; round++) {
-      const meanwhile = this.owned.length > 0 ? this.owned : undefined;
-      const limit = () => (meanwhile ? 0 : left());
-      if (!this.joining && !this.syncing) this.sendJoin(topics);
-      if (this.joining && !this.takeJoin(connection, limit())) return meanwhile;
-      if (this.syncing && !this.takeSync(limit())) return meanwhile;
+      const keptPartitions = this.owned.length > 0 ? this.owned : undefined;
+      const limit = () => (keptPartitions ? 0 : remainingMs());
+      if (!this.pendingJoin && !this.pendingSync) this.sendJoin(topics);
+      if (this.pendingJoin && !this.handleJoinResponse(connection, limit())) return keptPartitions;
+      if (this.pendingSync && !this.handleSyncResponse(limit())) return keptPartitions;
     }
     return this.mustJoin ? undefined : this.owned;
   }
@@ -75,17 +75,17 @@ export class GroupMembership extends GroupCoordinatorClient {
    * leader reacts to new partitions.
    */
   private mustRejoin(connection: NodeConnection, topics: readonly string[]): boolean {
-    const beat = this.ask('Heartbeat', {
+    const heartbeat = this.ask('Heartbeat', {
       groupId: this.group,
       generationId: this.generation,
       memberId: this.memberId,
       groupInstanceId: this.settings.groupInstanceId,
     });
-    if (beat?.errorCode === 'UNKNOWN_MEMBER_ID') this.forgetMembership();
-    if (beat?.errorCode === 'FENCED_INSTANCE_ID') throw this.refused(beat.errorCode);
-    if (beat && beat.errorCode !== 'NONE') return true;
+    if (heartbeat?.errorCode === 'UNKNOWN_MEMBER_ID') this.forgetMembership();
+    if (heartbeat?.errorCode === 'FENCED_INSTANCE_ID') throw this.fatalError(heartbeat.errorCode);
+    if (heartbeat && heartbeat.errorCode !== 'NONE') return true;
     if (topics.join() !== this.topics.join()) return true;
-    return this.shared !== undefined && this.shared !== this.countsOf(connection);
+    return this.countsAtAssignment !== undefined && this.countsAtAssignment !== this.countsOf(connection);
   }
 
   /** The member gets a new id when it rejoins. */
@@ -102,7 +102,7 @@ export class GroupMembership extends GroupCoordinatorClient {
     this.topics = topics;
     const { owned, generation, last } = this;
     const { assignors } = this.settings;
-    this.joining = this.send('JoinGroup', {
+    this.pendingJoin = this.send('JoinGroup', {
       groupId: this.group,
       memberId: this.memberId,
       groupInstanceId: this.settings.groupInstanceId,
@@ -113,16 +113,16 @@ export class GroupMembership extends GroupCoordinatorClient {
     });
   }
 
-  /** Whether the join was answered, even with an error. */
-  private takeJoin(connection: NodeConnection, limitMs: number): boolean {
-    const joined = this.answered(this.joining, limitMs);
+  /** Returns false if the member must wait for a later poll before it can continue. */
+  private handleJoinResponse(connection: NodeConnection, limitMs: number): boolean {
+    const joined = this.awaitResponse(this.pendingJoin, limitMs);
     if (joined === 'waiting') return false;
-    this.joining = undefined;
+    this.pendingJoin = undefined;
     if (!joined) return false;
     if (joined.errorCode === 'MEMBER_ID_REQUIRED') this.memberId = joined.memberId;
     else if (joined.errorCode === 'UNKNOWN_MEMBER_ID') this.forgetMembership();
     else if (joined.errorCode === 'NONE') this.sendSync(connection, joined);
-    else if (fatalErrors.has(joined.errorCode)) throw this.refusedJoin(joined.errorCode);
+    else if (fatalErrors.has(joined.errorCode)) throw this.fatalJoinError(joined.errorCode);
     else return joined.errorCode === 'REBALANCE_IN_PROGRESS';
     return true;
   }
@@ -131,8 +131,8 @@ export class GroupMembership extends GroupCoordinatorClient {
     this.memberId = joined.memberId;
     this.generation = joined.generationId ?? -1;
     const isLeader = joined.leader === joined.memberId;
-    this.shared = isLeader ? this.countsOf(connection) : undefined;
-    this.syncing = this.send('SyncGroup', {
+    this.countsAtAssignment = isLeader ? this.countsOf(connection) : undefined;
+    this.pendingSync = this.send('SyncGroup', {
       groupId: this.group,
       generationId: this.generation,
       memberId: this.memberId,
@@ -154,48 +154,49 @@ export class GroupMembership extends GroupCoordinatorClient {
     );
   }
 
-  private takeSync(limitMs: number): boolean {
+  /** Returns false if the member must wait for a later poll before it can continue. */
+  private handleSyncResponse(limitMs: number): boolean {
     const { clock } = this.cluster.identity.environment;
     const sinceMs = clock.nowMs;
     // The leader does not wait for other members, only for the coordinator's replicas.
-    const isLeader = this.shared !== undefined;
-    const synced = this.answered(this.syncing, isLeader ? this.settings.requestTimeoutMs : limitMs);
+    const isLeader = this.countsAtAssignment !== undefined;
+    const synced = this.awaitResponse(this.pendingSync, isLeader ? this.settings.requestTimeoutMs : limitMs);
     if (synced === 'waiting') return false;
-    this.syncing = undefined;
+    this.pendingSync = undefined;
     if (!synced) return false;
     if (synced.errorCode === 'NONE')
-      this.takeAssignment(decodeAssignment(synced.assignment), synced.protocolName ?? '');
+      this.applyAssignment(decodeAssignment(synced.assignment), synced.protocolName ?? '');
     else if (synced.errorCode === 'UNKNOWN_MEMBER_ID') this.forgetMembership();
-    // The generation was not replicated in time, so the member rejoins at once.
+    // The generation was not replicated in time, so the member rejoins immediately.
     if (synced.errorCode === 'COORDINATOR_NOT_AVAILABLE') return clock.nowMs > sinceMs;
     return synced.errorCode !== 'NOT_COORDINATOR';
   }
 
   /** A cooperative member that lost partitions rejoins, so that other members can get them. */
-  private takeAssignment(assigned: readonly TopicPartition[], protocolName: string): void {
-    this.mustJoin = !this.keepsAllIn(assigned);
+  private applyAssignment(assigned: readonly TopicPartition[], protocolName: string): void {
+    this.mustJoin = !this.keepsAllPartitions(assigned);
     this.last.set(protocolName, { partitions: assigned, generation: this.generation });
     this.owned = [...assigned].sort(byTopicPartition);
   }
 
   /** A fatal error of a join is also logged. */
-  private refusedJoin(errorCode: ErrorCode): ConsumerFailure {
-    const refused = this.refused(errorCode);
+  private fatalJoinError(errorCode: ErrorCode): ConsumerFailure {
+    const fatalError = this.fatalError(errorCode);
     if (errorCode !== 'FENCED_INSTANCE_ID') {
-      const message = `JoinGroup failed due to fatal error: ${refused.thrown.message}`;
+      const message = `JoinGroup failed due to fatal error: ${fatalError.thrown.message}`;
       const { memberLogger } = clientVersions[this.cluster.identity.environment.profile.toolVersion];
       const logger = `org.apache.kafka.clients.consumer.internals.${memberLogger}`;
       logAs(this.cluster.identity, 'ERROR', message, logger);
     }
-    return refused;
+    return fatalError;
   }
 
-  private refused(errorCode: ErrorCode): ConsumerFailure {
+  private fatalError(errorCode: ErrorCode): ConsumerFailure {
     const { errorTexts } = clientVersions[this.cluster.identity.environment.profile.toolVersion];
     return new ConsumerFailure(exceptionOf(failure(errorCode, errorTexts[errorCode])));
   }
 
-  private answered<T>(request: InFlight<T> | undefined, limitMs: number): T | 'waiting' | undefined {
+  private awaitResponse<T>(request: InFlight<T> | undefined, limitMs: number): T | 'waiting' | undefined {
     if (!request) return undefined;
     if (request.state === 'waiting') this.cluster.identity.environment.network.poll([request], limitMs);
     return request.state === 'waiting' ? 'waiting' : request.value;

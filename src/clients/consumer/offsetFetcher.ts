@@ -9,7 +9,7 @@ import type { ConsumerSettings, OffsetReset } from './consumerSettings';
 import type { CommittedOffset } from './groupCoordinatorClient';
 import { type Position, positionText, seek } from './position';
 import type { TopicMetadata } from './topicMetadata';
-import { divergingText, type Truncation, truncated } from './truncation';
+import { divergingText, type Truncation, truncationError } from './truncation';
 
 /**
  * org.apache.kafka.clients.consumer.internals.OffsetFetcher: finds a consumer's start offsets, and checks whether a new
@@ -31,44 +31,47 @@ export class OffsetFetcher {
    * @param committed asks the group's coordinator; undefined if that does not answer
    * @throws ConsumerFailure when there is neither an offset nor a reset policy
    */
-  findStart(
+  findStartOffsets(
     connection: NodeConnection,
     positions: readonly Position[],
     committed: () => readonly CommittedOffset[] | undefined,
   ): void {
-    const unknown = positions.filter(({ offset }) => offset === undefined);
-    if (unknown.length === 0) return;
-    const asksGroup = unknown.some(({ startAt }) => startAt === 'committed');
+    const withoutOffset = positions.filter(({ offset }) => offset === undefined);
+    if (withoutOffset.length === 0) return;
+    const asksGroup = withoutOffset.some(({ startAt }) => startAt === 'committed');
     const found = asksGroup ? committed() : [];
     if (!found) return;
-    for (const at of unknown) {
-      const { topic, partition, startAt } = at;
+    for (const position of withoutOffset) {
+      const { topic, partition, startAt } = position;
       if (typeof startAt === 'number') {
-        seek(at, startAt);
+        seek(position, startAt);
         continue;
       }
-      const known =
+      const commit =
         startAt === 'committed' ? found.find((one) => one.topic === topic && one.partition === partition) : undefined;
-      if (known) seek(at, known.committedOffset, known.committedLeaderEpoch);
-      else this.reset(connection, at, startAt === 'committed' ? this.settings.reset : startAt);
+      if (commit) seek(position, commit.committedOffset, commit.committedLeaderEpoch);
+      else this.reset(connection, position, startAt === 'committed' ? this.settings.reset : startAt);
     }
   }
 
-  /** Gets the offset for a reset policy from the partition's leader. @throws ConsumerFailure when there is none */
-  reset(connection: NodeConnection, at: Position, to: OffsetReset): void {
-    const { topic, partition } = at;
-    at.offset = undefined;
-    at.startAt = to;
-    if (to === 'none')
+  /**
+   * Gets the offset for a reset policy from the partition's leader. @throws ConsumerFailure if the reset policy is
+   * 'none'
+   */
+  reset(connection: NodeConnection, position: Position, policy: OffsetReset): void {
+    const { topic, partition } = position;
+    position.offset = undefined;
+    position.startAt = policy;
+    if (policy === 'none')
       throw new ConsumerFailure({
         exception: 'org.apache.kafka.clients.consumer.NoOffsetForPartitionException',
         message: `Undefined offset with no reset policy for partitions: [${topic}-${partition}]`,
       });
     const { nowMs } = this.cluster.identity.environment.clock;
-    const timestamp = typeof to === 'string' ? offsetTimestamps[to] : nowMs - to.beforeMs;
+    const timestamp = typeof policy === 'string' ? offsetTimestamps[policy] : nowMs - policy.beforeMs;
     const leader = this.metadata.leader(connection, topic, partition);
-    const listed = leader && this.listOffset(leader, at, timestamp);
-    if (listed?.errorCode === 'NONE' && (listed.offset ?? -1) >= 0) seek(at, listed.offset!);
+    const listed = leader && this.listOffset(leader, position, timestamp);
+    if (listed?.errorCode === 'NONE' && (listed.offset ?? -1) >= 0) seek(position, listed.offset!);
   }
 
   private listOffset(leader: ConnectedNode, { topic, partition }: Position, timestamp: number) {
@@ -84,77 +87,84 @@ export class OffsetFetcher {
    * @throws ConsumerFailure when records were truncated and there is no reset policy
    */
   validate(connection: NodeConnection, positions: readonly Position[]): void {
-    for (const at of positions) {
-      if (at.offset === undefined) continue;
-      const leader = this.metadata.leaderAndEpoch(connection, at.topic, at.partition);
-      const before = at.currentLeader;
-      if (!leader || (leader.leader.nodeId === before?.leader.nodeId && leader.epoch === before.epoch)) continue;
-      at.currentLeader = leader;
-      at.preferredReplica = undefined;
-      at.isInDoubt = at.leaderEpoch >= 0 && leader.epoch >= 0;
+    for (const position of positions) {
+      if (position.offset === undefined) continue;
+      const leader = this.metadata.leaderAndEpoch(connection, position.topic, position.partition);
+      const previousLeader = position.currentLeader;
+      if (!leader || (leader.leader.nodeId === previousLeader?.leader.nodeId && leader.epoch === previousLeader.epoch))
+        continue;
+      position.currentLeader = leader;
+      position.preferredReplica = undefined;
+      position.isInDoubt = position.leaderEpoch >= 0 && leader.epoch >= 0;
     }
-    const inDoubt = positions.filter(({ offset, isInDoubt }) => offset !== undefined && isInDoubt);
+    const toValidate = positions.filter(({ offset, isInDoubt }) => offset !== undefined && isInDoubt);
     const byLeader = perKey(
-      inDoubt,
+      toValidate,
       ({ currentLeader }) => currentLeader!.leader.nodeId,
-      (at) => at,
+      (position) => position,
     );
-    const truncations = byLeader.flatMap(([leader, led]) => this.compare(connection, leader, led));
-    if (truncations.length > 0) throw new ConsumerFailure(truncated(truncations, this.version));
+    const truncations = byLeader.flatMap(([leader, leaderPositions]) =>
+      this.validateAtLeader(connection, leader, leaderPositions),
+    );
+    if (truncations.length > 0) throw new ConsumerFailure(truncationError(truncations, this.version));
   }
 
-  /** Asks one leader. Positions without an answer stay in doubt. */
-  private compare(connection: NodeConnection, leader: number, led: readonly Position[]): readonly Truncation[] {
+  /** Asks one leader. Positions without an answer still need validation. */
+  private validateAtLeader(
+    connection: NodeConnection,
+    leader: number,
+    leaderPositions: readonly Position[],
+  ): readonly Truncation[] {
     const node = this.cluster.node(leader);
     if (!node) return [];
-    const topics = perTopic(led, ({ partition, leaderEpoch, currentLeader }) => ({
+    const topics = perTopic(leaderPositions, ({ partition, leaderEpoch, currentLeader }) => ({
       partition,
       leaderEpoch,
       currentLeaderEpoch: currentLeader!.epoch,
     })).map(([topic, partitions]) => ({ topic, partitions }));
     const request = { replicaId: -1, topics };
-    const asked = this.cluster.ask(node.connection, 'OffsetForLeaderEpoch', request, this.settings.requestTimeoutMs);
-    if (asked.state === 'disconnected') this.cluster.disconnect(leader);
+    const inFlight = this.cluster.ask(node.connection, 'OffsetForLeaderEpoch', request, this.settings.requestTimeoutMs);
+    if (inFlight.state === 'disconnected') this.cluster.disconnect(leader);
     const ends = new Map(
-      asked.value?.topics.flatMap(({ topic, partitions }) =>
+      inFlight.value?.topics.flatMap(({ topic, partitions }) =>
         partitions.map((end) => [`${topic}-${end.partition}`, end] as const),
       ),
     );
-    return led.flatMap((at) => {
-      const end = ends.get(`${at.topic}-${at.partition}`);
+    return leaderPositions.flatMap((position) => {
+      const end = ends.get(`${position.topic}-${position.partition}`);
       if (end?.errorCode !== 'NONE') return [];
-      return this.takeEnd(connection, at, end.endOffset ?? -1, end.leaderEpoch ?? -1);
+      return this.completeValidation(connection, position, end.endOffset ?? -1, end.leaderEpoch ?? -1);
     });
   }
 
   /** SubscriptionState.maybeCompleteValidation */
-  private takeEnd(
+  private completeValidation(
     connection: NodeConnection,
-    at: Position,
+    position: Position,
     endOffset: number,
     leaderEpoch: number,
   ): readonly Truncation[] {
     const isKnown = endOffset >= 0 && leaderEpoch >= 0;
-    if (isKnown && endOffset >= at.offset!) {
-      at.isInDoubt = false;
+    if (isKnown && endOffset >= position.offset!) {
+      position.isInDoubt = false;
       return [];
     }
     if (this.settings.reset === 'none') {
       const diverging = isKnown ? { offset: endOffset, leaderEpoch } : undefined;
-      this.warnOfTruncation(at, diverging);
-      return [{ at, diverging }];
+      this.warnOfTruncation(position, diverging);
+      return [{ at: position, diverging }];
     }
-    at.isInDoubt = false;
-    if (isKnown) Object.assign(at, { offset: endOffset, leaderEpoch });
-    else this.reset(connection, at, this.settings.reset);
+    position.isInDoubt = false;
+    if (isKnown) Object.assign(position, { offset: endOffset, leaderEpoch });
+    else this.reset(connection, position, this.settings.reset);
     return [];
   }
 
-  private warnOfTruncation(at: Position, diverging: Truncation['diverging']): void {
+  private warnOfTruncation(position: Position, diverging: Truncation['diverging']): void {
     const end = diverging ? ` (the end offset from the broker is ${divergingText(diverging)})` : '';
     const message =
-      `Truncation detected for partition ${at.topic}-${at.partition} at offset ${positionText(at, this.version)}` +
-      `${end}, but no reset policy is set`;
+      `Truncation detected for partition ${position.topic}-${position.partition} at offset ` +
+      `${positionText(position, this.version)}${end}, but no reset policy is set`;
     logAs(this.cluster.identity, 'WARN', message, 'org.apache.kafka.clients.consumer.internals.SubscriptionState');
   }
 }

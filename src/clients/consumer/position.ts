@@ -26,7 +26,10 @@ export interface Position extends TopicPartition {
   leaderEpoch: number;
   /** The leader for which the offset is valid; undefined until metadata has one. */
   currentLeader: LeaderAndEpoch | undefined;
-  /** A new leader may have truncated the log before the offset. The consumer must ask it before the next fetch. */
+  /**
+   * Whether the position needs validation. A new leader may have truncated the log before the offset. The consumer must
+   * ask it before the next fetch.
+   */
   isInDoubt: boolean;
   /** The follower to which the leader has redirected the consumer (KIP-392), until this cluster time (ms). */
   preferredReplica: { readonly nodeId: number; readonly untilMs: number } | undefined;
@@ -36,7 +39,7 @@ export interface Position extends TopicPartition {
 }
 
 /** The position in a partition before the first read. */
-export function position({ topic, partition }: TopicPartition, startAt: StartAt): Position {
+export function newPosition({ topic, partition }: TopicPartition, startAt: StartAt): Position {
   return {
     topic,
     partition,
@@ -51,8 +54,8 @@ export function position({ topic, partition }: TopicPartition, startAt: StartAt)
 }
 
 /** Sets the offset of the next record, and the leader epoch of the record before it (-1 if not known). */
-export function seek(at: Position, offset: number, leaderEpoch = -1): void {
-  Object.assign(at, { offset, leaderEpoch, currentLeader: undefined });
+export function seek(current: Position, offset: number, leaderEpoch = -1): void {
+  Object.assign(current, { offset, leaderEpoch, currentLeader: undefined });
 }
 
 /** The offsets of these positions, for a commit. */
@@ -66,20 +69,22 @@ export function offsetsOf(positions: readonly Position[]): readonly OffsetToComm
 export function positionText({ offset, leaderEpoch, currentLeader }: Position, version: ClientVersion): string {
   const leader = currentLeader ? `Optional[${nodeText(currentLeader.leader, version)}]` : 'Optional.empty';
   return (
-    `FetchPosition{offset=${offset}, offsetEpoch=${optional(leaderEpoch)}, ` +
+    `FetchPosition{offset=${offset}, offsetEpoch=${optionalText(leaderEpoch)}, ` +
     `currentLeader=LeaderAndEpoch{leader=${leader}, epoch=${currentLeader?.epoch ?? 'absent'}}}`
   );
 }
 
 /** The exception of a consumer without a reset policy whose offset is not in the log. */
-export function outOfRange(at: Position, version: ClientVersion): JavaException {
+export function outOfRangeError(current: Position, version: ClientVersion): JavaException {
   return {
     exception: 'org.apache.kafka.clients.consumer.OffsetOutOfRangeException',
-    message: `Fetch position ${positionText(at, version)} is out of range for partition ${at.topic}-${at.partition}`,
+    message:
+      `Fetch position ${positionText(current, version)} is out of range for partition ` +
+      `${current.topic}-${current.partition}`,
   };
 }
 
-/** A leader epoch like a printed Java Optional. -1 is an empty one. */
-export function optional(epoch: number): string {
+/** Formats a leader epoch as a Java Optional. -1 gives Optional.empty. */
+export function optionalText(epoch: number): string {
   return epoch < 0 ? 'Optional.empty' : `Optional[${epoch}]`;
 }

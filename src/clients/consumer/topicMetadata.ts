@@ -1,7 +1,7 @@
 import { brokerIdList } from '../../protocol/fields';
 import type { MetadataResponsePartition, MetadataResponseTopic } from '../../protocol/messages/metadata';
 import type { NodeConnection } from '../../protocol/network';
-import { logAs, networkClient } from '../bootstrap';
+import { logAs, networkClientLogger } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../cluster';
 import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
@@ -25,11 +25,11 @@ export type Subscription =
 
 /** A consumer's metadata about topics (org.apache.kafka.clients.consumer.internals.ConsumerMetadata). */
 export class TopicMetadata {
-  private warnedOf = '';
+  private lastLoggedErrors = '';
   private correlationId = 2;
   private topics = new Map<string, MetadataResponseTopic>();
   /** The cluster time (ms) of the last complete metadata; undefined if it must be read again. */
-  private toldMs: number | undefined;
+  private lastRefreshMs: number | undefined;
   private staleCount = 0;
   /** Partitions with their leaders, by topic and number, since the last refresh. */
   private readonly leaders = new Map<string, ReadonlyMap<number, MetadataResponsePartition>>();
@@ -46,11 +46,11 @@ export class TopicMetadata {
    */
   subscribed(connection: NodeConnection, subscription: TopicSubscription): readonly string[] {
     const { nowMs } = this.cluster.identity.environment.clock;
-    const isFresh = this.toldMs !== undefined && nowMs - this.toldMs < this.settings.metadataMaxAgeMs;
+    const isFresh = this.lastRefreshMs !== undefined && nowMs - this.lastRefreshMs < this.settings.metadataMaxAgeMs;
     if (isFresh && this.staleCount === this.cluster.staleCount) return [...this.topics.keys()];
     this.staleCount = this.cluster.staleCount;
     const isByName = subscription.kind === 'topics';
-    const names = isByName ? subscription.topics : this.matching(connection, subscription.matches);
+    const names = isByName ? subscription.topics : this.matchingTopics(connection, subscription.matches);
     for (let attempt = 0; ; attempt++) {
       const answers = this.cluster.topics(
         connection,
@@ -60,15 +60,15 @@ export class TopicMetadata {
       );
       const failed = answers.filter(({ errorCode }) => errorCode !== 'NONE');
       const errors = failed.map(({ name, errorCode }) => `${name}=${errorCode}`).join(', ');
-      if (errors !== '' && errors !== this.warnedOf) this.warnOfMetadata(errors);
-      this.refuseInvalid(failed);
-      const changed = errors !== this.warnedOf;
-      this.warnedOf = errors;
+      if (errors !== '' && errors !== this.lastLoggedErrors) this.warnOfMetadata(errors);
+      this.throwIfInvalid(failed);
+      const changed = errors !== this.lastLoggedErrors;
+      this.lastLoggedErrors = errors;
       // A topic that was just created appears in the next response.
       if (errors === '' || !changed || attempt === 2) {
-        const known = answers.filter(({ errorCode }) => errorCode === 'NONE');
-        this.topics = new Map(known.map((topic) => [topic.name ?? '', topic]));
-        this.toldMs = errors === '' ? nowMs : undefined;
+        const knownTopics = answers.filter(({ errorCode }) => errorCode === 'NONE');
+        this.topics = new Map(knownTopics.map((topic) => [topic.name ?? '', topic]));
+        this.lastRefreshMs = errors === '' ? nowMs : undefined;
         return [...this.topics.keys()];
       }
     }
@@ -76,7 +76,7 @@ export class TopicMetadata {
 
   /** Marks the metadata as old, so that it is read again. */
   expire(): void {
-    this.toldMs = undefined;
+    this.lastRefreshMs = undefined;
   }
 
   /** The id of a subscribed topic. `nameOf` is the reverse. */
@@ -90,17 +90,15 @@ export class TopicMetadata {
     return found;
   }
 
-  /**
-   * The number of partitions of each topic, as far as known. For topics outside its subscription it reads the metadata.
-   */
+  /** The number of partitions of each existing topic. For topics outside its subscription it reads the metadata. */
   partitionCounts(connection: NodeConnection, names: readonly string[]): ReadonlyMap<string, number> {
     const others = names.filter((name) => !this.topics.has(name));
     const answers =
       others.length > 0 ? this.cluster.topics(connection, others, false, this.settings.requestTimeoutMs) : [];
-    const known = new Map([...answers.map((topic) => [topic.name ?? '', topic] as const), ...this.topics]);
+    const knownTopics = new Map([...answers.map((topic) => [topic.name ?? '', topic] as const), ...this.topics]);
     return new Map(
       names.flatMap((name) => {
-        const topic = known.get(name);
+        const topic = knownTopics.get(name);
         return topic?.errorCode === 'NONE' ? [[name, topic.partitions.length] as const] : [];
       }),
     );
@@ -121,17 +119,17 @@ export class TopicMetadata {
 
   /** Whether a broker has an online replica of a partition (Cluster.nodeIfOnline). */
   isOnline(connection: NodeConnection, topic: string, partition: number, nodeId: number): boolean {
-    const told = this.partition(connection, topic, partition);
-    if (!told || !this.cluster.described(nodeId)) return false;
-    const isOffline = brokerIdList(told.offlineReplicas ?? '').includes(nodeId);
-    return brokerIdList(told.replicaNodes).includes(nodeId) && !isOffline;
+    const described = this.partition(connection, topic, partition);
+    if (!described || !this.cluster.findNode(nodeId)) return false;
+    const isOffline = brokerIdList(described.offlineReplicas ?? '').includes(nodeId);
+    return brokerIdList(described.replicaNodes).includes(nodeId) && !isOffline;
   }
 
   /** The leader of a partition in the metadata, even if it does not answer; undefined if there is none. */
   leaderAndEpoch(connection: NodeConnection, topic: string, partition: number): LeaderAndEpoch | undefined {
-    const told = this.partition(connection, topic, partition);
-    const leader = told && this.cluster.described(told.leaderId);
-    return leader && { leader, epoch: told.leaderEpoch ?? -1 };
+    const described = this.partition(connection, topic, partition);
+    const leader = described && this.cluster.findNode(described.leaderId);
+    return leader && { leader, epoch: described.leaderEpoch ?? -1 };
   }
 
   private partition(
@@ -148,15 +146,15 @@ export class TopicMetadata {
     return partitions.get(partition);
   }
 
-  private matching(connection: NodeConnection, matches: (topic: string) => boolean): readonly string[] {
-    const asked = this.cluster.ask(
+  private matchingTopics(connection: NodeConnection, matches: (topic: string) => boolean): readonly string[] {
+    const inFlight = this.cluster.ask(
       connection,
       'Metadata',
       { topics: null },
       this.settings.requestTimeoutMs,
       ({ topics }) => Array.from(topics, ({ name, isInternal = false }) => ({ name: name ?? '', isInternal })),
     );
-    const names = asked.value ?? [];
+    const names = inFlight.value ?? [];
     const { skipsInternalTopics } = this.settings;
     return names
       .filter(({ name, isInternal }) => !(skipsInternalTopics && isInternal) && matches(name))
@@ -169,11 +167,11 @@ export class TopicMetadata {
       this.cluster.identity,
       'WARN',
       `${metadataIssue} with correlation id ${this.correlationId++} : {${errors}}`,
-      networkClient,
+      networkClientLogger,
     );
   }
 
-  private refuseInvalid(failed: readonly MetadataResponseTopic[]): void {
+  private throwIfInvalid(failed: readonly MetadataResponseTopic[]): void {
     const invalid = failed.filter(({ errorCode }) => errorCode === 'INVALID_TOPIC_EXCEPTION').map(({ name }) => name);
     if (invalid.length === 0) return;
     const names = invalid.join(', ');

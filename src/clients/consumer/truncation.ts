@@ -1,42 +1,45 @@
 import { javaHashOrder, topicPartitionHash } from '../../jvm/hashOrder';
 import type { JavaException } from '../exceptions';
 import type { ClientVersion } from '../versions';
-import { optional, type Position } from './position';
+import { optionalText, type Position } from './position';
 
 /** A position beyond the end of the leader's log, after a truncation (SubscriptionState.LogTruncation). */
 export interface Truncation {
   readonly at: Position;
   /** The first different offset and the last epoch before it; undefined if the leader does not know them. */
-  readonly diverging: Diverging | undefined;
+  readonly diverging: DivergentOffset | undefined;
 }
 
-export interface Diverging {
+export interface DivergentOffset {
   readonly offset: number;
   readonly leaderEpoch: number;
 }
 
 /** OffsetAndMetadata.toString, without metadata */
-export function divergingText({ offset, leaderEpoch }: Diverging): string {
+export function divergingText({ offset, leaderEpoch }: DivergentOffset): string {
   return `OffsetAndMetadata{offset=${offset}, leaderEpoch=${leaderEpoch}, metadata=''}`;
 }
 
 /** org.apache.kafka.clients.consumer.LogTruncationException */
-export function truncated(truncations: readonly Truncation[], { listsTruncations }: ClientVersion): JavaException {
+export function truncationError(
+  truncations: readonly Truncation[],
+  { listsTruncations }: ClientVersion,
+): JavaException {
   const exception = 'org.apache.kafka.clients.consumer.LogTruncationException';
   if (listsTruncations)
     return { exception, message: `Detected truncated partitions: [${truncations.map(truncationText).join(', ')}]` };
-  const known = javaHashOrder(
+  const offsetTexts = javaHashOrder(
     truncations.filter(({ diverging }) => diverging),
     ({ at }) => topicPartitionHash(at.topic, at.partition),
   ).map(({ at, diverging }) => `${at.topic}-${at.partition}=${divergingText(diverging!)}`);
-  return { exception, message: `Truncated partitions detected with divergent offsets {${known.join(', ')}}` };
+  return { exception, message: `Truncated partitions detected with divergent offsets {${offsetTexts.join(', ')}}` };
 }
 
 /** LogTruncation.toString */
 function truncationText({ at, diverging }: Truncation): string {
   const end = diverging
-    ? `divergentOffset=${diverging.offset}, divergentEpoch=${optional(diverging.leaderEpoch)}`
+    ? `divergentOffset=${diverging.offset}, divergentEpoch=${optionalText(diverging.leaderEpoch)}`
     : 'divergentOffset=unknown, divergentEpoch=unknown';
-  const place = `${at.topic}-${at.partition}, fetchOffset=${at.offset}`;
-  return `(partition=${place}, fetchEpoch=${optional(at.leaderEpoch)}, ${end})`;
+  const positionText = `${at.topic}-${at.partition}, fetchOffset=${at.offset}`;
+  return `(partition=${positionText}, fetchEpoch=${optionalText(at.leaderEpoch)}, ${end})`;
 }

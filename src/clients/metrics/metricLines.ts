@@ -9,29 +9,29 @@ export interface MetricGroup {
   readonly values: Readonly<Record<string, number | string>>;
 }
 
-/** Averages and maxima of events that never happen to a client that only runs for a moment. */
-const ofNothing = /^(?:reauthentication|partition-lost|heartbeat-response)/;
+/** These averages and maxima are NaN, because their events never happen in a short run. */
+const unsampledMetrics = /^(?:reauthentication|partition-lost|heartbeat-response)/;
 
 /**
- * A release's metrics of a group after a short use of the client. No time has passed, and network traffic is not
+ * The values of a metric group after a short run of the client. No time has passed, and network traffic is not
  * measured.
  */
-export function touched(names: MetricNames, version?: Profile['toolVersion']): Readonly<Record<string, number>> {
-  const only = version === undefined ? '' : (names.only?.[version] ?? '');
-  const each = `${names.all} ${only}`.split(/\s+/).filter((name) => name !== '');
-  return Object.fromEntries(each.map((name) => [name, ofNothing.test(name) ? Number.NaN : 0]));
+export function initialMetrics(names: MetricNames, version?: Profile['toolVersion']): Readonly<Record<string, number>> {
+  const releaseNames = version === undefined ? '' : (names.only?.[version] ?? '');
+  const allNames = `${names.all} ${releaseNames}`.split(/\s+/).filter((name) => name !== '');
+  return Object.fromEntries(allNames.map((name) => [name, unsampledMetrics.test(name) ? Number.NaN : 0]));
 }
 
 /**
  * A client's metrics for its connections to these nodes. -1 is the first node of the bootstrap list. Its response times
  * are not measured.
  */
-export function ofNodes(group: string, nodeIds: readonly number[]): readonly MetricGroup[] {
+export function nodeMetricGroups(group: string, nodeIds: readonly number[]): readonly MetricGroup[] {
   const latency = { 'request-latency-avg': Number.NaN, 'request-latency-max': Number.NaN };
   return [-1, ...nodeIds].map((id) => ({
     group,
     tags: `node-id=node-${id}`,
-    values: { ...touched(nodeMetrics), ...(id < 0 && latency) },
+    values: { ...initialMetrics(nodeMetrics), ...(id < 0 && latency) },
   }));
 }
 
@@ -44,17 +44,17 @@ export function metricLines(
   groups: readonly MetricGroup[],
 ): readonly string[] {
   const { id, startMs, profile } = client;
-  const about = { 'commit-id': profile.commit, 'start-time-ms': String(startMs) };
+  const appInfo = { 'commit-id': profile.commit, 'start-time-ms': String(startMs) };
   const count = groups.reduce((sum, { values }) => sum + Object.keys(values).length, 4);
   const all = [
     ...groups,
-    { group: 'app-info', values: { ...about, version: profile.kafkaVersion } },
+    { group: 'app-info', values: { ...appInfo, version: profile.kafkaVersion } },
     { group: 'kafka-metrics-count', values: { count } },
   ].flatMap(({ group, tags, values }: MetricGroup) =>
     Object.entries(values).map(([name, value]) => {
-      const tagged = tags === undefined ? '' : `, ${tags}`;
+      const tagSuffix = tags === undefined ? '' : `, ${tags}`;
       const text = typeof value === 'string' || Number.isNaN(value) ? String(value) : value.toFixed(3);
-      return [`${group}:${name}:{client-id=${id}${tagged}}`, text] as const;
+      return [`${group}:${name}:{client-id=${id}${tagSuffix}}`, text] as const;
     }),
   );
   const width = Math.max(...all.map(([name]) => name.length));

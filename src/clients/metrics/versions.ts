@@ -1,7 +1,8 @@
 import { byRelease, type Release } from '../../profiles/releases';
 
 /**
- * The names of a group's metrics, separated by white space: those of all releases, and further ones of single releases.
+ * The names of a group's metrics, separated by white space. Every release has those in `all`. `only` has the additional
+ * names of each release.
  */
 export interface MetricNames {
   readonly all: string;

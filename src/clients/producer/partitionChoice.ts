@@ -11,9 +11,9 @@ interface Record {
 }
 
 /** Chooses the partition of each record (org.apache.kafka.clients.producer.Partitioner, BuiltInPartitioner). */
-export class PartitionChoice {
+export class PartitionChooser {
   private readonly sticky = new Map<string, number>();
-  /** How many records of a topic were distributed in turn. */
+  /** How many records of a topic were distributed round robin. */
   private readonly counts = new Map<string, number>();
 
   constructor(
@@ -21,14 +21,14 @@ export class PartitionChoice {
     private readonly partitioner: Partitioner,
   ) {}
 
-  /** Whether a record stays with its topic's present partition until a batch is full. */
+  /** Whether a record goes to its topic's sticky partition, which changes when a batch is full. */
   isSticky({ partition, key }: Record): boolean {
     if (partition !== undefined || this.partitioner === 'round-robin') return false;
     return key === null || this.partitioner === 'sticky';
   }
 
   /** The topic's next records without keys go to another partition. */
-  moveOn(topic: string): void {
+  switchPartition(topic: string): void {
     this.sticky.delete(topic);
   }
 
@@ -36,34 +36,34 @@ export class PartitionChoice {
   of(record: Record, partitions: readonly PartitionLeader[], isOpen?: (partition: number) => boolean): number {
     const { topic, partition, key } = record;
     if (partition !== undefined) return partition;
-    if (this.partitioner === 'round-robin') return this.nextInTurn(topic, partitions, isOpen);
+    if (this.partitioner === 'round-robin') return this.nextRoundRobin(topic, partitions, isOpen);
     return key === null || this.isSticky(record)
       ? this.stickyPartition(topic, partitions)
       : partitionOfKey(key, partitions.length);
   }
 
-  private nextInTurn(
+  private nextRoundRobin(
     topic: string,
     partitions: readonly PartitionLeader[],
     isOpen: ((partition: number) => boolean) | undefined,
   ): number {
-    const among = available(partitions);
+    const candidates = available(partitions);
     const { leavesOutPartitions } = producerVersions[this.environment.profile.toolVersion];
     const count = this.counts.get(topic) ?? 0;
-    const chosen = (at: number) => among[at % among.length]!.partition;
-    if (!isOpen) return chosen(count);
-    const isAskedAgain = leavesOutPartitions && !isOpen(chosen(count));
-    this.counts.set(topic, count + (isAskedAgain ? 2 : 1));
-    return chosen(isAskedAgain ? count + 1 : count);
+    const partitionAt = (index: number) => candidates[index % candidates.length]!.partition;
+    if (!isOpen) return partitionAt(count);
+    const skipsPartition = leavesOutPartitions && !isOpen(partitionAt(count));
+    this.counts.set(topic, count + (skipsPartition ? 2 : 1));
+    return partitionAt(skipsPartition ? count + 1 : count);
   }
 
   /** A random partition with a leader, which is kept until a batch is full (KIP-480, KIP-794). */
   private stickyPartition(topic: string, partitions: readonly PartitionLeader[]): number {
-    const known = this.sticky.get(topic);
-    if (known !== undefined) return known;
-    const among = available(partitions);
-    const index = among.length === 1 ? 0 : this.environment.chance.nextInt(among.length);
-    const chosen = among[index]!.partition;
+    const current = this.sticky.get(topic);
+    if (current !== undefined) return current;
+    const candidates = available(partitions);
+    const index = candidates.length === 1 ? 0 : this.environment.chance.nextInt(candidates.length);
+    const chosen = candidates[index]!.partition;
     this.sticky.set(topic, chosen);
     return chosen;
   }
@@ -71,6 +71,6 @@ export class PartitionChoice {
 
 /** Partitions with a leader, or all if none has one. */
 function available(partitions: readonly PartitionLeader[]): readonly PartitionLeader[] {
-  const led = partitions.filter(({ leader }) => leader >= 0);
-  return led.length > 0 ? led : partitions;
+  const withLeader = partitions.filter(({ leader }) => leader >= 0);
+  return withLeader.length > 0 ? withLeader : partitions;
 }

@@ -8,7 +8,7 @@ import type { ProducerSettings } from './producerSettings';
  * Encodes a batch as its producer sends it.
  * @param identity undefined if the producer is not idempotent; then baseSequence is -1
  */
-export function encodeBuilt(
+export function encodeProducerBatch(
   builder: BatchBuilder,
   identity: ProducerIdentity | undefined,
   baseSequence: number,

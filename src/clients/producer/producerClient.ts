@@ -1,20 +1,20 @@
 import type { ProducerIdentity } from '../../protocol/fields';
-import { type Header, serializedSize } from '../../protocol/records';
+import type { Header } from '../../protocol/recordFields';
+import { serializedSize } from '../../protocol/recordFields';
 import { logLine } from '../../text/logLine';
 import { warnOfStaticBackoff } from '../backoffWarning';
 import { resolveBootstrap, setupTimeoutOf } from '../bootstrap';
 import { ClusterMetadata } from '../cluster';
-import { missingInstance, type Properties } from '../configDef';
+import { missingClassError, type Properties } from '../configDef';
 import type { ClientEnvironment } from '../environment';
 import type { JavaException } from '../exceptions';
 import { clientVersions } from '../versions';
-import { PartitionChoice } from './partitionChoice';
+import { PartitionChooser } from './partitionChoice';
+import { nextEpoch } from './producerEpoch';
 import { type PartitionLeader, ProducerMetadata } from './producerMetadata';
 import { type ProducerSettings, readProducerSettings } from './producerSettings';
 import { finishBatch, newBatch, type ReadyBatch, type SendCallback } from './readyBatch';
 import { Sender } from './sender';
-
-const greatestEpoch = 32767;
 
 /** A record to write. Without a partition, its key or a random number decides. */
 export interface ProducerRecord {
@@ -44,7 +44,7 @@ export interface Transaction extends ProducerIdentity {
  */
 export class ProducerClient {
   private readonly open = new Map<string, OpenBatch>();
-  private readonly partitions: PartitionChoice;
+  private readonly partitions: PartitionChooser;
   private readonly sender: Sender;
   private identity: ProducerIdentity | undefined;
   private transaction: Transaction | undefined;
@@ -62,10 +62,10 @@ export class ProducerClient {
     this.sender = new Sender(
       metadata,
       settings,
-      () => this.identify(),
+      () => this.ensureIdentity(),
       () => (this.identity = this.identity && nextEpoch(this.identity)),
     );
-    this.partitions = new PartitionChoice(environment, settings.partitioner);
+    this.partitions = new PartitionChooser(environment, settings.partitioner);
   }
 
   /** Creates a producer. Returns its construction error for invalid settings or a list without a usable address. */
@@ -79,8 +79,8 @@ export class ProducerClient {
     const warn = (message: string, logger: string) =>
       environment.log(logLine(environment.clock.nowMs, 'WARN', message, `org.apache.kafka.clients.producer.${logger}`));
     if (settings.idempotenceWarning !== undefined) warn(settings.idempotenceWarning, 'ProducerConfig');
-    const missing = missingInstance(properties, 'producer');
-    if (missing) return { thrown: missing };
+    const classError = missingClassError(properties, 'producer');
+    if (classError) return { thrown: classError };
     const list = properties.get('bootstrap.servers') ?? '';
     const addresses = resolveBootstrap(environment, list, 'Failed to construct kafka producer');
     if ('thrown' in addresses) return addresses;
@@ -88,10 +88,10 @@ export class ProducerClient {
     const transactional = transactionalId === undefined ? '' : `, transactionalId=${transactionalId}`;
     const prefix = `[Producer clientId=${clientId}${transactional}] `;
     if (settings.raisesDeliveryTimeout) {
-      const told =
+      const warning =
         'delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms. ' +
         `Setting it to ${settings.deliveryTimeoutMs}.`;
-      warn(prefix + told, 'KafkaProducer');
+      warn(prefix + warning, 'KafkaProducer');
     }
     const setupTimeoutMs = setupTimeoutOf(properties);
     const cluster = new ClusterMetadata({ environment, addresses, clientId, prefix, setupTimeoutMs });
@@ -102,48 +102,51 @@ export class ProducerClient {
    * Adds a record to its partition's batch. The callback gets errors, now or after the batch was sent. Returns the
    * exception that the call itself throws.
    */
-  send(record: ProducerRecord, told: SendCallback): JavaException | undefined {
+  send(record: ProducerRecord, onCompletion: SendCallback): JavaException | undefined {
     const { transaction } = this;
     const callback: SendCallback = (thrown, written) => {
       if (thrown) transaction?.noteFailure(thrown);
-      told(thrown, written);
+      onCompletion(thrown, written);
     };
     const partitions = this.metadata.partitionsOf(record.topic);
     if ('thrown' in partitions) return void callback(partitions.thrown);
     const size = serializedSize(record.key, record.value, record.headers);
-    const tooLarge = this.tooLarge(size);
-    if (tooLarge) return void callback(tooLarge);
+    const sizeError = this.sizeError(size);
+    if (sizeError) return void callback(sizeError);
     const { keepsUntimelyRecords } = clientVersions[this.environment.profile.toolVersion];
-    const untimely = this.untimely(record, partitions);
-    const thrown = (keepsUntimelyRecords ? undefined : untimely) ?? this.noBuffer(size);
+    const noTransactionError = this.noTransactionError(record, partitions);
+    const thrown = (keepsUntimelyRecords ? undefined : noTransactionError) ?? this.bufferError(size);
     if (thrown) return thrown;
     this.add(record, partitions, callback);
-    return untimely;
+    return noTransactionError;
   }
 
   /**
    * A transactional producer must begin a transaction first (TransactionManager.maybeAddPartition,
    * failIfNotReadyForSend).
    */
-  private untimely(record: ProducerRecord, partitions: readonly PartitionLeader[]): JavaException | undefined {
+  private noTransactionError(
+    record: ProducerRecord,
+    partitions: readonly PartitionLeader[],
+  ): JavaException | undefined {
     if (this.settings.transactionalId === undefined || this.transaction) return undefined;
-    const place = `${record.topic}-${this.partitions.of(record, partitions)}`;
+    const partitionName = `${record.topic}-${this.partitions.of(record, partitions)}`;
     const { untimelySend } = clientVersions[this.environment.profile.toolVersion];
-    return { exception: 'java.lang.IllegalStateException', message: untimelySend(place) };
+    return { exception: 'java.lang.IllegalStateException', message: untimelySend(partitionName) };
   }
 
-  /** BufferPool.allocate: the producer reserves a whole batch's memory at once. */
-  private noBuffer(size: number): JavaException | undefined {
+  /** BufferPool.allocate: the producer reserves a whole batch's memory in one piece. */
+  private bufferError(size: number): JavaException | undefined {
     const { batchSize, bufferMemory } = this.settings;
-    const wanted = Math.max(batchSize, size);
-    if (wanted <= bufferMemory) return undefined;
+    const neededBytes = Math.max(batchSize, size);
+    if (neededBytes <= bufferMemory) return undefined;
     const limit = `a hard limit of ${bufferMemory} on memory allocations`;
-    const message = `Attempt to allocate ${wanted} bytes, but there is ${limit}.`;
+    const message = `Attempt to allocate ${neededBytes} bytes, but there is ${limit}.`;
     return { exception: 'java.lang.IllegalArgumentException', message };
   }
 
   /** KafkaProducer.ensureValidRecordSize */
-  private tooLarge(size: number): JavaException | undefined {
+  private sizeError(size: number): JavaException | undefined {
     const { maxRequestSize, bufferMemory } = this.settings;
     if (size <= Math.min(maxRequestSize, bufferMemory)) return undefined;
     const limit =
@@ -157,7 +160,7 @@ export class ProducerClient {
   }
 
   /** The next records belong to this transaction. */
-  use(transaction: Transaction, isNewEpoch: boolean): void {
+  useTransaction(transaction: Transaction, isNewEpoch: boolean): void {
     this.transaction = transaction;
     this.identity = transaction;
     if (isNewEpoch) this.sender.resetSequences();
@@ -165,7 +168,7 @@ export class ProducerClient {
 
   /** Sends all batches and waits for the answers. */
   flush(): void {
-    for (const [place, batch] of this.open) this.sendBatch(place, batch);
+    for (const [partitionName, batch] of this.open) this.sendBatch(partitionName, batch);
     this.sender.finish();
   }
 
@@ -173,17 +176,17 @@ export class ProducerClient {
    * Sends batches that have waited for linger.ms, or all of them, and handles open requests. No time passes.
    * @returns whether nothing is left to do
    */
-  poll(lingers = true): boolean {
+  poll(respectsLinger = true): boolean {
     const { nowMs } = this.environment.clock;
-    for (const [place, batch] of this.open)
-      if (!lingers || nowMs - batch.createdMs >= this.settings.lingerMs) this.sendBatch(place, batch);
+    for (const [partitionName, batch] of this.open)
+      if (!respectsLinger || nowMs - batch.createdMs >= this.settings.lingerMs) this.sendBatch(partitionName, batch);
     this.sender.run();
     return this.open.size === 0 && this.sender.isIdle;
   }
 
   /** Waits for the next attempt, if there is nothing else to wait for. */
-  passBackoff(): void {
-    this.sender.passBackoff();
+  waitForBackoff(): void {
+    this.sender.waitForBackoff();
   }
 
   /** Drops all unsent records, as for an aborted transaction. */
@@ -197,36 +200,36 @@ export class ProducerClient {
     const { nowMs } = this.environment.clock;
     const isOpen = (chosen: number) => this.open.has(`${topic}-${chosen}`);
     const partition = this.partitions.of(record, partitions, isOpen);
-    const place = `${topic}-${partition}`;
-    const open = this.open.get(place);
+    const partitionName = `${topic}-${partition}`;
+    const open = this.open.get(partitionName);
     if (open?.builder.add(record.timestampMs ?? nowMs, key, value, headers)) {
       open.callbacks.push(callback);
       return;
     }
     if (open) {
-      this.sendBatch(place, open);
+      this.sendBatch(partitionName, open);
       if (this.partitions.isSticky(record)) {
         // After a full batch, records without keys move on to another partition.
-        this.partitions.moveOn(topic);
+        this.partitions.switchPartition(topic);
         return this.add(record, partitions, callback);
       }
     }
     const builder = newBatch(this.settings.batchSize, this.settings.compression);
     builder.add(record.timestampMs ?? nowMs, key, value, headers);
-    this.open.set(place, { topic, partition, builder, callbacks: [callback], createdMs: nowMs });
+    this.open.set(partitionName, { topic, partition, builder, callbacks: [callback], createdMs: nowMs });
   }
 
-  private sendBatch(place: string, batch: OpenBatch): void {
-    this.open.delete(place);
-    const refused = this.transaction?.addPartition(batch.topic, batch.partition);
-    if (refused) return finishBatch(batch, () => refused);
+  private sendBatch(partitionName: string, batch: OpenBatch): void {
+    this.open.delete(partitionName);
+    const addError = this.transaction?.addPartition(batch.topic, batch.partition);
+    if (addError) return finishBatch(batch, () => addError);
     this.sender.add(batch);
     if (this.waits || this.sender.count * this.settings.batchSize > this.settings.bufferMemory) this.sender.finish();
     else this.sender.run();
   }
 
   /** An idempotent producer asks any node for its id. A transactional one has its id already. */
-  private identify(): ProducerIdentity | 'none' | undefined {
+  private ensureIdentity(): ProducerIdentity | 'none' | undefined {
     if (this.settings.isIdempotent && this.settings.transactionalId === undefined)
       this.identity ??= this.initProducerId();
     return this.settings.isIdempotent ? this.identity : 'none';
@@ -242,9 +245,4 @@ export class ProducerClient {
       ? { producerId: answer.producerId ?? -1, producerEpoch: answer.producerEpoch }
       : undefined;
   }
-}
-
-/** TransactionManager.bumpIdempotentProducerEpoch. After the last epoch the producer needs a new id. */
-function nextEpoch({ producerId, producerEpoch }: ProducerIdentity): ProducerIdentity | undefined {
-  return producerEpoch === greatestEpoch ? undefined : { producerId, producerEpoch: producerEpoch + 1 };
 }

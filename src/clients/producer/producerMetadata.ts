@@ -1,8 +1,8 @@
 import type { NodeConnection } from '../../protocol/network';
-import { answers, logAs, networkClient } from '../bootstrap';
+import { isAnswering, logAs, networkClientLogger } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../cluster';
 import { type JavaException, timeoutException } from '../exceptions';
-import { Patience } from '../patience';
+import { RetryDeadline } from '../retryDeadline';
 import { clientVersions } from '../versions';
 
 /** The pause before the next metadata request, ms (retry.backoff.ms). */
@@ -21,9 +21,12 @@ export interface PartitionLeader {
 export class ProducerMetadata {
   private readonly topics = new Map<string, readonly PartitionLeader[]>();
   /** Topics whose names brokers have refused. The producer does not ask for them again. */
-  private readonly invalid = new Set<string>();
+  private readonly invalidTopics = new Set<string>();
   private readonly leaders = new Map<string, ConnectedNode>();
-  /** The node that first described a topic. The producer believes it until a leader fails, even if it is outdated. */
+  /**
+   * The node that first described a topic. The producer uses this node's metadata until a leader fails, even if the
+   * metadata is outdated.
+   */
   private source: NodeConnection | undefined;
 
   constructor(
@@ -36,9 +39,9 @@ export class ProducerMetadata {
   partitionsOf(topic: string): readonly PartitionLeader[] | { readonly thrown: JavaException } {
     const known = this.topics.get(topic);
     if (known) return known;
-    if (this.invalid.has(topic)) return { thrown: { exception: invalidTopic, message: topic } };
+    if (this.invalidTopics.has(topic)) return { thrown: { exception: invalidTopic, message: topic } };
     const { clock } = this.cluster.identity.environment;
-    const patience = new Patience(clock, this.maxBlockMs);
+    const deadline = new RetryDeadline(clock, this.maxBlockMs);
     const timedOut = () => ({
       thrown: timeoutException(`Topic ${topic} not present in metadata after ${this.maxBlockMs} ms.`),
     });
@@ -48,7 +51,7 @@ export class ProducerMetadata {
     for (;;) {
       const { correlationId } = this.cluster;
       const [answer] = this.cluster.topics(connection, [topic], true, this.requestTimeoutMs);
-      if (answer?.errorCode === 'NONE') return this.learn(topic, answer.partitions);
+      if (answer?.errorCode === 'NONE') return this.cachePartitions(topic, answer.partitions);
       if (this.cluster.refusal) return { thrown: this.cluster.refusal };
       const error = answer?.errorCode ?? 'UNKNOWN_TOPIC_OR_PARTITION';
       const { metadataIssue } = clientVersions[this.cluster.identity.environment.profile.toolVersion];
@@ -56,41 +59,41 @@ export class ProducerMetadata {
         this.cluster.identity,
         'WARN',
         `${metadataIssue} with correlation id ${correlationId} : {${topic}=${error}}`,
-        networkClient,
+        networkClientLogger,
       );
-      if (error === 'INVALID_TOPIC_EXCEPTION') return this.refuse(topic);
-      if (!patience.pause(metadataBackoffMs)) return timedOut();
+      if (error === 'INVALID_TOPIC_EXCEPTION') return this.markInvalid(topic);
+      if (!deadline.pause(metadataBackoffMs)) return timedOut();
     }
   }
 
   /** The connection to a partition's leader, if it answers now. */
   leaderOf(topic: string, partition: number): ConnectedNode | undefined {
-    const place = `${topic}-${partition}`;
-    const known = this.leaders.get(place) ?? this.findLeader(topic, partition);
-    if (known) this.leaders.set(place, known);
+    const partitionName = `${topic}-${partition}`;
+    const known = this.leaders.get(partitionName) ?? this.findLeader(topic, partition);
+    if (known) this.leaders.set(partitionName, known);
     else this.source = undefined;
     return known;
   }
 
   /** Forgets a leader that does not answer or no longer leads, so that the metadata is read again. */
   forgetLeader(topic: string, partition: number): void {
-    const place = `${topic}-${partition}`;
-    const leader = this.leaders.get(place);
+    const partitionName = `${topic}-${partition}`;
+    const leader = this.leaders.get(partitionName);
     if (leader) this.cluster.disconnect(leader.nodeId);
-    this.leaders.delete(place);
+    this.leaders.delete(partitionName);
     this.source = undefined;
   }
 
   private findLeader(topic: string, partition: number): ConnectedNode | undefined {
     const { source, cluster } = this;
-    const connection = source && answers(cluster.identity, source) ? source : cluster.anyNode();
+    const connection = source && isAnswering(cluster.identity, source) ? source : cluster.anyNode();
     const [answer] = connection ? this.cluster.topics(connection, [topic], false, this.requestTimeoutMs) : [];
-    if (answer?.errorCode === 'NONE') this.learn(topic, answer.partitions);
+    if (answer?.errorCode === 'NONE') this.cachePartitions(topic, answer.partitions);
     const leader = this.topics.get(topic)?.find((each) => each.partition === partition)?.leader ?? -1;
     return leader < 0 ? undefined : this.cluster.node(leader);
   }
 
-  private learn(
+  private cachePartitions(
     topic: string,
     partitions: readonly { readonly partitionIndex: number; readonly leaderId: number }[],
   ): readonly PartitionLeader[] {
@@ -99,8 +102,8 @@ export class ProducerMetadata {
     return known;
   }
 
-  private refuse(topic: string): { readonly thrown: JavaException } {
-    this.invalid.add(topic);
+  private markInvalid(topic: string): { readonly thrown: JavaException } {
+    this.invalidTopics.add(topic);
     logAs(
       this.cluster.identity,
       'ERROR',

@@ -1,7 +1,7 @@
 import type { Profile } from '../../profiles/profile';
 import { codecNumber, compressionTypes } from '../../protocol/compression';
 import type { Acks } from '../../protocol/fields';
-import { ConfigRefused, checkPartitioner, checkWord, type Properties, readFlag, readNumber } from '../configDef';
+import { ConfigRefused, checkOneOf, checkPartitioner, type Properties, readFlag, readNumber } from '../configDef';
 import { type JavaException, throwableText } from '../exceptions';
 import { clientVersions } from '../versions';
 import { producerVersions } from './versions';
@@ -16,8 +16,9 @@ const inFlightSetting = 'max.in.flight.requests.per.connection';
 class ConstructionRefused extends ConfigRefused {}
 
 /**
- * How records without a partition are distributed. `by-key`: by their keys; records without keys stay with one
- * partition until a batch is full. `sticky`: as if no record had a key. `round-robin`: in turn.
+ * How records without a partition are distributed. `by-key`: by their keys; records without keys go to the same
+ * partition until a batch is full. `sticky`: as if no record had a key. `round-robin`: each record goes to the next
+ * partition.
  */
 export type Partitioner = 'by-key' | 'sticky' | 'round-robin';
 
@@ -27,7 +28,7 @@ export interface ProducerSettings {
   readonly acks: Acks;
   readonly retries: number;
   readonly isIdempotent: boolean;
-  /** The warning if the default of enable.idempotence was dropped, because more requests may be in flight. */
+  /** The warning if the producer disabled idempotence because more than 5 requests may be in flight. */
   readonly idempotenceWarning: string | undefined;
   readonly transactionalId: string | undefined;
   readonly transactionTimeoutMs: number;
@@ -70,16 +71,16 @@ export function readProducerSettings(
 
 function read(properties: Properties, toolVersion: Profile['toolVersion']): ProducerSettings {
   const { idempotentByDefault, looksUpCompression, limitsBackoff } = clientVersions[toolVersion];
-  const number = (name: string, fallback: number, type: 'INT' | 'LONG' = 'INT', least = 0) =>
-    readNumber(properties, name, fallback, type, least);
+  const number = (name: string, fallback: number, type: 'INT' | 'LONG' = 'INT', minimum = 0) =>
+    readNumber(properties, name, fallback, type, minimum);
   const isTransactional = properties.has('transactional.id');
   const wantsIdempotence = readFlag(properties, 'enable.idempotence', idempotentByDefault || isTransactional);
   const acksText = properties.get('acks')?.trim() ?? (wantsIdempotence ? 'all' : '1');
-  checkWord(properties, 'acks', ['all', '-1', '0', '1']);
+  checkOneOf(properties, 'acks', ['all', '-1', '0', '1']);
   const acks = acksText === 'all' ? -1 : (Number(acksText) as Acks);
   const retries = number('retries', int32Max);
   checkPartitioner(properties);
-  if (!looksUpCompression) checkWord(properties, 'compression.type', compressionTypes);
+  if (!looksUpCompression) checkOneOf(properties, 'compression.type', compressionTypes);
   const compression = properties.get('compression.type')?.trim() ?? 'none';
   if (!(compressionTypes as readonly string[]).includes(compression))
     throw new ConstructionRefused(`Unknown compression name: ${compression}`, 'java.lang.IllegalArgumentException');
@@ -103,19 +104,19 @@ function read(properties: Properties, toolVersion: Profile['toolVersion']): Prod
     compression: codecNumber(compression),
   };
   const inFlight = number(inFlightSetting, 5, 'INT', 1);
-  const outcome = idempotence(properties, toolVersion, { enabled: wantsIdempotence, retries, acks, inFlight });
+  const outcome = resolveIdempotence(properties, toolVersion, { enabled: wantsIdempotence, retries, acks, inFlight });
   const idempotenceWarning =
     outcome === 'given-up'
       ? `Idempotence will be disabled because ${inFlightSetting} is set to ${inFlight}, which is greater than 5. ` +
         'Please note that in v4.0.0 and onward, this will become an error.'
       : undefined;
-  const least = Math.min(settings.lingerMs + settings.requestTimeoutMs, int32Max);
-  if (settings.deliveryTimeoutMs < least && properties.has('delivery.timeout.ms'))
+  const minimum = Math.min(settings.lingerMs + settings.requestTimeoutMs, int32Max);
+  if (settings.deliveryTimeoutMs < minimum && properties.has('delivery.timeout.ms'))
     throw new ConstructionRefused(
       'delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms',
     );
-  const raisesDeliveryTimeout = settings.deliveryTimeoutMs < least;
-  const deliveryTimeoutMs = raisesDeliveryTimeout ? least : settings.deliveryTimeoutMs;
+  const raisesDeliveryTimeout = settings.deliveryTimeoutMs < minimum;
+  const deliveryTimeoutMs = raisesDeliveryTimeout ? minimum : settings.deliveryTimeoutMs;
   return { ...settings, isIdempotent: outcome === true, idempotenceWarning, deliveryTimeoutMs, raisesDeliveryTimeout };
 }
 
@@ -130,10 +131,10 @@ function partitionerOf(properties: Properties, toolVersion: Profile['toolVersion
 
 /**
  * ProducerConfig.postProcessAndValidateIdempotenceConfigs (in 2.8 maybeOverrideAcksAndRetries and
- * configureInflightRequests). If idempotence was requested, a conflicting setting is an error. If it is only the
- * default, it is dropped. Returns `given-up` if the producer must warn of that.
+ * configureInflightRequests). If idempotence was requested, a conflicting setting is an error. If idempotence is only
+ * the default, a conflict disables it. Returns `given-up` if the producer must warn of that.
  */
-function idempotence(
+function resolveIdempotence(
   properties: Properties,
   toolVersion: Profile['toolVersion'],
   {
@@ -144,10 +145,10 @@ function idempotence(
   }: Readonly<Record<'retries' | 'acks' | 'inFlight', number>> & { enabled: boolean },
 ): boolean | 'given-up' {
   const { idempotentByDefault, refusesInFlight } = clientVersions[toolVersion];
-  const isAsked = !idempotentByDefault || properties.has('enable.idempotence');
+  const isExplicit = !idempotentByDefault || properties.has('enable.idempotence');
   let outcome: boolean | 'given-up' = enabled;
-  const refuse = (why: string) => {
-    if (isAsked) throw new ConfigRefused(why);
+  const refuse = (message: string) => {
+    if (isExplicit) throw new ConfigRefused(message);
     outcome = false;
   };
   if (enabled && retries === 0) refuse('Must set retries to non-zero when using the idempotent producer.');
@@ -158,9 +159,9 @@ function idempotence(
       throw new ConfigRefused(
         `To use the idempotent producer, ${inFlightSetting} must be set to at most 5. Current value is ${inFlight}.`,
       );
-    const why = `Must set ${inFlightSetting} to at most 5 to use the idempotent producer.`;
-    if (refusesInFlight === 'constructor') throw new ConstructionRefused(why);
-    refuse(why);
+    const message = `Must set ${inFlightSetting} to at most 5 to use the idempotent producer.`;
+    if (refusesInFlight === 'constructor') throw new ConstructionRefused(message);
+    refuse(message);
     outcome = 'given-up';
   }
   if (outcome !== true && properties.has('transactional.id'))

@@ -1,7 +1,7 @@
 import { decodeBatches } from '../../protocol/recordBatch';
 import { BatchBuilder, decodeRecords } from '../../protocol/records';
 import type { JavaException } from '../exceptions';
-import type { Undelivered } from './refusedBatch';
+import type { RecordErrorLookup } from './refusedBatch';
 
 /**
  * The position of a written record; the offset is -1 if the producer does not know it
@@ -20,7 +20,7 @@ export interface ReadyBatch {
   readonly topic: string;
   readonly partition: number;
   readonly builder: BatchBuilder;
-  /** The start of the batch (cluster time, ms). */
+  /** When the batch was created (cluster time, ms). */
   readonly createdMs: number;
   /** The callback of each record. */
   readonly callbacks: readonly SendCallback[];
@@ -32,8 +32,9 @@ export interface ReadyBatch {
 const estimationFactor = Math.fround(1.05);
 
 /**
- * Starts a new batch. If it will be compressed, it gets 5 % less room, because data that does not compress grows. The
- * better estimates after earlier batches are not simulated, because they depend on the speed of the sender's thread.
+ * Starts a new batch. If it will be compressed, its capacity is 5 % smaller, because data that does not compress grows.
+ * The better estimates after earlier batches are not simulated, because they depend on the speed of the sender's
+ * thread.
  * @param compression the codec's number
  */
 export function newBatch(batchSize: number, compression: number): BatchBuilder {
@@ -41,10 +42,10 @@ export function newBatch(batchSize: number, compression: number): BatchBuilder {
 }
 
 /** Calls the callback of each record: with its offset, or with the error. */
-export function finishBatch(batch: ReadyBatch, undelivered: Undelivered | undefined, baseOffset = -1): void {
+export function finishBatch(batch: ReadyBatch, errorOfRecord: RecordErrorLookup | undefined, baseOffset = -1): void {
   const { partition, callbacks } = batch;
   for (const [index, callback] of callbacks.entries())
-    if (undelivered) callback(undelivered(index));
+    if (errorOfRecord) callback(errorOfRecord(index));
     else callback(undefined, { partition, offset: baseOffset < 0 ? -1 : baseOffset + index });
 }
 
@@ -55,12 +56,12 @@ export function finishBatch(batch: ReadyBatch, undelivered: Undelivered | undefi
  */
 export function splitBatch(batch: ReadyBatch, bytes: Uint8Array, partBytes: number): readonly ReadyBatch[] {
   const parts: { readonly builder: BatchBuilder; readonly callbacks: SendCallback[] }[] = [];
-  const sent = Array.from(decodeBatches(bytes, false));
-  const records = sent.flatMap((each) => Array.from(decodeRecords(each)));
+  const sentBatches = Array.from(decodeBatches(bytes, false));
+  const records = sentBatches.flatMap((each) => Array.from(decodeRecords(each)));
   for (const [index, { timestampMs, key, value, headers }] of records.entries()) {
     let part = parts.at(-1);
     if (!part?.builder.add(timestampMs, key, value, headers)) {
-      part = { builder: newBatch(partBytes, sent[0]!.compression), callbacks: [] };
+      part = { builder: newBatch(partBytes, sentBatches[0]!.compression), callbacks: [] };
       part.builder.add(timestampMs, key, value, headers);
       parts.push(part);
     }

@@ -5,7 +5,7 @@ import { exceptionOf, type JavaException } from '../exceptions';
 import { type ClientVersion, clientVersions } from '../versions';
 
 /** Errors after which a producer looks up the partition's leader (InvalidMetadataException) and retries. */
-export const doubtsLeader: ReadonlySet<string> = new Set([
+export const staleLeaderErrors: ReadonlySet<string> = new Set([
   'NOT_LEADER_OR_FOLLOWER',
   'UNKNOWN_TOPIC_OR_PARTITION',
   'UNKNOWN_TOPIC_ID',
@@ -17,8 +17,8 @@ export const doubtsLeader: ReadonlySet<string> = new Set([
 ]);
 
 /** Errors after which a producer retries the batch (RetriableException). */
-export const retriable: ReadonlySet<string> = new Set([
-  ...doubtsLeader,
+export const retriableErrors: ReadonlySet<string> = new Set([
+  ...staleLeaderErrors,
   'CONCURRENT_TRANSACTIONS',
   'CORRUPT_MESSAGE',
   'NOT_ENOUGH_REPLICAS',
@@ -27,38 +27,41 @@ export const retriable: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Errors of a gap between the producer's batches and those in the leader's log. An idempotent producer raises its epoch
- * and retries (TransactionManager.canRetry). A transactional one must abort.
+ * Errors that report a gap between the producer's batches and those in the leader's log. An idempotent producer raises
+ * its epoch and retries (TransactionManager.canRetry). A transactional one must abort.
  */
-export const tellsOfGap: ReadonlySet<string> = new Set(['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNKNOWN_PRODUCER_ID']);
+export const sequenceGapErrors: ReadonlySet<string> = new Set(['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNKNOWN_PRODUCER_ID']);
 
 /** A broker's answer to a batch, with the errors of single records. */
-export type Refused = Failure & Partial<Pick<PartitionProduceResponse, 'recordErrors' | 'baseOffset'>>;
+export type BatchResult = Failure & Partial<Pick<PartitionProduceResponse, 'recordErrors' | 'baseOffset'>>;
 
 /** The error of each record in a batch that was not written. */
-export type Undelivered = (recordIndex: number) => JavaException;
+export type RecordErrorLookup = (recordIndex: number) => JavaException;
 
 /** Sender.failBatch. Since 3.x each record gets its own error. */
-export function undelivered({ recordErrors = [], ...failed }: Refused, version: Profile['toolVersion']): Undelivered {
-  const whole = exceptionOf(failed);
-  if (recordErrors.length === 0 || !clientVersions[version].tellsRecordErrors) return () => whole;
+export function recordErrorLookup(
+  { recordErrors = [], ...failed }: BatchResult,
+  version: Profile['toolVersion'],
+): RecordErrorLookup {
+  const batchException = exceptionOf(failed);
+  if (recordErrors.length === 0 || !clientVersions[version].tellsRecordErrors) return () => batchException;
   return (recordIndex) => {
-    const own = recordErrors.find(({ batchIndex }) => batchIndex === recordIndex);
-    if (!own)
+    const recordError = recordErrors.find(({ batchIndex }) => batchIndex === recordIndex);
+    if (!recordError)
       return {
         exception: 'org.apache.kafka.common.KafkaException',
         message: 'Failed to append record because it was part of a batch which had one more more invalid records',
       };
     // With several errors, only the messages say which record has which error.
     const errorCode = recordErrors.length === 1 ? failed.errorCode : 'INVALID_RECORD';
-    return exceptionOf(failure(errorCode, own.batchIndexErrorMessage ?? failed.errorMessage));
+    return exceptionOf(failure(errorCode, recordError.batchIndexErrorMessage ?? failed.errorMessage));
   };
 }
 
 /** The error if the connection closed, or if the producer closed it because no answer came in time. */
-export function lostAnswer({ tellsTimeouts }: ClientVersion, state: string, nodeId: number): Failure {
-  const lost = `Disconnected from node ${nodeId}`;
+export function disconnectError({ tellsTimeouts }: ClientVersion, state: string, nodeId: number): Failure {
+  const message = `Disconnected from node ${nodeId}`;
   return state === 'disconnected' || !tellsTimeouts
-    ? failure('NETWORK_EXCEPTION', lost)
-    : failure('REQUEST_TIMED_OUT', `${lost} due to timeout`);
+    ? failure('NETWORK_EXCEPTION', message)
+    : failure('REQUEST_TIMED_OUT', `${message} due to timeout`);
 }

@@ -3,14 +3,21 @@ import { type Failure, noError } from '../../protocol/errors';
 import type { ProducerIdentity } from '../../protocol/fields';
 import type { InFlight } from '../../protocol/network';
 import { exponentialBackoffMs } from '../backoff';
-import { Patience, pauseBeforeLastMs } from '../patience';
+import { boundedPauseMs, RetryDeadline } from '../retryDeadline';
 import { type ClientVersion, clientVersions } from '../versions';
 import { type Delivery, expire, splitDelivery } from './delivery';
-import { encodeBuilt } from './producedBatch';
+import { encodeProducerBatch } from './producedBatch';
 import type { ProducerMetadata } from './producerMetadata';
 import type { ProducerSettings } from './producerSettings';
 import { finishBatch, type ReadyBatch } from './readyBatch';
-import { doubtsLeader, lostAnswer, type Refused, retriable, tellsOfGap, undelivered } from './refusedBatch';
+import {
+  type BatchResult,
+  disconnectError,
+  recordErrorLookup,
+  retriableErrors,
+  sequenceGapErrors,
+  staleLeaderErrors,
+} from './refusedBatch';
 import { warnOfOldMetadata, warnOfRetry, warnOfSplit } from './retryWarnings';
 
 /**
@@ -22,9 +29,9 @@ export class Sender {
   private readonly queues = new Map<string, Delivery[]>();
   /**
    * Requests with acks=0 that a frozen process has not read. It reads them when it continues. If it dies, the producer
-   * does not learn of it.
+   * gets no error.
    */
-  private unread: InFlight<Refused>[] = [];
+  private unread: InFlight<BatchResult>[] = [];
 
   /**
    * @param identify the producer's identity; undefined if no node can give it one now
@@ -56,12 +63,12 @@ export class Sender {
 
   /** Adds a batch. `run` or `finish` sends it. */
   add(batch: ReadyBatch): void {
-    const place = `${batch.topic}-${batch.partition}`;
+    const queueKey = `${batch.topic}-${batch.partition}`;
     const deadlineMs = batch.createdMs + this.settings.deliveryTimeoutMs;
     const delivery = { batch, deadlineMs, attempts: 0, notBeforeMs: 0 };
-    const queue = this.queues.get(place);
+    const queue = this.queues.get(queueKey);
     if (queue) queue.push(delivery);
-    else this.queues.set(place, [delivery]);
+    else this.queues.set(queueKey, [delivery]);
   }
 
   /** Drops all unfinished batches. */
@@ -73,9 +80,9 @@ export class Sender {
   run(): void {
     if (this.unread.length > 0) this.metadata.cluster.identity.environment.network.poll(this.unread, 0);
     this.unread = this.unread.filter(({ state }) => state === 'waiting');
-    for (const [place, queue] of this.queues) {
-      while (queue[0] && this.isOver(queue[0])) queue.shift();
-      if (queue.length === 0) this.queues.delete(place);
+    for (const [queueKey, queue] of this.queues) {
+      while (queue[0] && this.tryComplete(queue[0])) queue.shift();
+      if (queue.length === 0) this.queues.delete(queueKey);
     }
   }
 
@@ -83,7 +90,7 @@ export class Sender {
   finish(): void {
     this.run();
     if (this.isIdle) return;
-    const patience = new Patience(this.metadata.cluster.identity.environment.clock, longestDurationMs);
+    const patience = new RetryDeadline(this.metadata.cluster.identity.environment.clock, longestDurationMs);
     while (!this.isIdle) {
       patience.pauseUntilChange(this.leftMs());
       this.run();
@@ -91,7 +98,7 @@ export class Sender {
   }
 
   /** Waits for the next attempt, if there is nothing else to wait for. */
-  passBackoff(): void {
+  waitForBackoff(): void {
     const { clock } = this.metadata.cluster.identity.environment;
     for (let backoffMs = this.backoffMs(); backoffMs > 0; backoffMs = this.backoffMs()) {
       clock.sleep(backoffMs);
@@ -116,47 +123,47 @@ export class Sender {
   }
 
   /** Handles a batch as far as possible now. Returns whether it is finished, written or not. */
-  private isOver(delivery: Delivery): boolean {
+  private tryComplete(delivery: Delivery): boolean {
     const { environment } = this.metadata.cluster.identity;
     const { clock, profile } = environment;
-    const isLate = () => clock.nowMs >= delivery.deadlineMs;
+    const isExpired = () => clock.nowMs >= delivery.deadlineMs;
     for (;;) {
       if (!delivery.request) {
         if (clock.nowMs < delivery.notBeforeMs) return false;
-        if (delivery.neverFits || (delivery.refusal && isLate())) return expire(environment, delivery);
-        if (!this.send(delivery)) return isLate() && expire(environment, delivery);
+        if (delivery.neverFits || (delivery.refusal && isExpired())) return expire(environment, delivery);
+        if (!this.send(delivery)) return isExpired() && expire(environment, delivery);
       }
-      const failed = this.outcomeOf(delivery);
-      if (failed === 'waiting') return isLate() && expire(environment, delivery);
-      if (failed === 'not-sent') continue;
-      if (failed.errorCode === 'NONE' || this.settings.acks === 0) {
-        finishBatch(delivery.batch, undefined, this.settings.acks === 0 ? -1 : failed.baseOffset);
+      const result = this.outcomeOf(delivery);
+      if (result === 'waiting') return isExpired() && expire(environment, delivery);
+      if (result === 'not-sent') continue;
+      if (result.errorCode === 'NONE' || this.settings.acks === 0) {
+        finishBatch(delivery.batch, undefined, this.settings.acks === 0 ? -1 : result.baseOffset);
         return true;
       }
-      if (failed.errorCode === 'MESSAGE_TOO_LARGE' && delivery.batch.builder.recordCount > 1) {
-        this.split(delivery, failed);
+      if (result.errorCode === 'MESSAGE_TOO_LARGE' && delivery.batch.builder.recordCount > 1) {
+        this.split(delivery, result);
         return true;
       }
-      if (this.isGivenUp(delivery, failed)) {
-        finishBatch(delivery.batch, undelivered(failed, profile.toolVersion));
+      if (this.retryOrGiveUp(delivery, result)) {
+        finishBatch(delivery.batch, recordErrorLookup(result, profile.toolVersion));
         const { topic, partition } = delivery.batch;
-        warnOfOldMetadata(this.metadata.cluster.identity, failed, `${topic}-${partition}`);
+        warnOfOldMetadata(this.metadata.cluster.identity, result, `${topic}-${partition}`);
         return true;
       }
     }
   }
 
   /** Replaces a batch that was too large by its parts, which reuse its sequence numbers. */
-  private split(delivery: Delivery, failed: Refused): void {
+  private split(delivery: Delivery, result: BatchResult): void {
     const { topic, partition, builder } = delivery.batch;
-    const place = `${topic}-${partition}`;
+    const queueKey = `${topic}-${partition}`;
     const { cluster } = this.metadata;
-    warnOfSplit(cluster, failed, place, this.settings.retries - delivery.attempts);
+    warnOfSplit(cluster, result, queueKey, this.settings.retries - delivery.attempts);
     const { halvesSplitBatches } = clientVersions[cluster.identity.environment.profile.toolVersion];
-    const known = this.sequences.get(place);
-    if (known !== undefined) this.sequences.set(place, known - builder.recordCount);
+    const sequence = this.sequences.get(queueKey);
+    if (sequence !== undefined) this.sequences.set(queueKey, sequence - builder.recordCount);
     // The batch itself is still first in the queue. The caller removes it.
-    this.queues.get(place)!.splice(1, 0, ...splitDelivery(delivery, this.settings.batchSize, halvesSplitBatches));
+    this.queues.get(queueKey)!.splice(1, 0, ...splitDelivery(delivery, this.settings.batchSize, halvesSplitBatches));
   }
 
   /** Sends a batch to its partition's leader. Returns false if there is no leader or no producer id yet. */
@@ -180,12 +187,12 @@ export class Sender {
   }
 
   /** The result of the sent batch. */
-  private outcomeOf(delivery: Delivery): Refused | 'waiting' | 'not-sent' {
+  private outcomeOf(delivery: Delivery): BatchResult | 'waiting' | 'not-sent' {
     const { topic, partition } = delivery.batch;
     const { answer, leader, untilMs } = delivery.request!;
     const { network, clock } = this.metadata.cluster.identity.environment;
-    const isNew = answer.state !== 'waiting';
-    if (!isNew) network.poll([answer], 0);
+    const wasCompleted = answer.state !== 'waiting';
+    if (!wasCompleted) network.poll([answer], 0);
     if (answer.state === 'waiting' && this.settings.acks === 0) {
       this.unread.push(answer);
       delete delivery.request;
@@ -195,39 +202,37 @@ export class Sender {
     delete delivery.request;
     const isTooLate =
       this.versions.timesOutFirst && clock.nowMs >= untilMs && answer.value?.errorCode === 'REQUEST_TIMED_OUT';
-    const failed = (!isTooLate && answer.value) || lostAnswer(this.versions, answer.state, leader.nodeId);
-    if (doubtsLeader.has(failed.errorCode)) this.metadata.forgetLeader(topic, partition);
-    // The connection had closed before this request. A client notices that at once.
-    if (isNew && answer.state === 'disconnected' && !this.metadata.cluster.node(leader.nodeId)) return 'not-sent';
-    return failed;
+    const result = (!isTooLate && answer.value) || disconnectError(this.versions, answer.state, leader.nodeId);
+    if (staleLeaderErrors.has(result.errorCode)) this.metadata.forgetLeader(topic, partition);
+    // The connection had closed before this request. A client notices that immediately.
+    if (wasCompleted && answer.state === 'disconnected' && !this.metadata.cluster.node(leader.nodeId))
+      return 'not-sent';
+    return result;
   }
 
-  /** Notes an error and the time of the next attempt. Returns true if the batch cannot be retried. */
-  private isGivenUp(delivery: Delivery, failed: Failure): boolean {
+  /** Stores the error and the time of the next attempt. Returns true if the batch cannot be retried. */
+  private retryOrGiveUp(delivery: Delivery, result: Failure): boolean {
     const { clock } = this.metadata.cluster.identity.environment;
     const { retries, retryBackoffMs, retryBackoffMaxMs, isIdempotent, transactionalId } = this.settings;
     const { topic, partition } = delivery.batch;
-    const left = retries - delivery.attempts - 1;
+    const retriesLeft = retries - delivery.attempts - 1;
     const leftMs = delivery.deadlineMs - clock.nowMs;
-    const hasGap = isIdempotent && transactionalId === undefined && tellsOfGap.has(failed.errorCode);
-    if ((!hasGap && !retriable.has(failed.errorCode)) || left < 0 || leftMs <= 0) return true;
-    if (hasGap) this.beginAnew(`${topic}-${partition}`);
-    warnOfRetry(this.metadata.cluster, failed, `${topic}-${partition}`, left);
+    const hasGap = isIdempotent && transactionalId === undefined && sequenceGapErrors.has(result.errorCode);
+    if ((!hasGap && !retriableErrors.has(result.errorCode)) || retriesLeft < 0 || leftMs <= 0) return true;
+    if (hasGap) this.startNewEpoch(`${topic}-${partition}`);
+    warnOfRetry(this.metadata.cluster, result, `${topic}-${partition}`, retriesLeft);
     delivery.attempts++;
-    delivery.refusal = failed;
+    delivery.refusal = result;
     const backoffMs = exponentialBackoffMs(retryBackoffMs, retryBackoffMaxMs, delivery.attempts - 1);
-    delivery.notBeforeMs = clock.nowMs + pauseBeforeLastMs(backoffMs, delivery.attempts, leftMs);
+    delivery.notBeforeMs = clock.nowMs + boundedPauseMs(backoffMs, delivery.attempts, leftMs);
     return false;
   }
 
-  /**
-   * Starts a new epoch, in which sequence numbers begin at 0. This partition's unfinished batches must be encoded
-   * again.
-   */
-  private beginAnew(place: string): void {
+  /** In a new epoch, sequence numbers begin at 0. So the partition's unfinished batches must be encoded again. */
+  private startNewEpoch(queueKey: string): void {
     this.raiseEpoch();
     this.resetSequences();
-    for (const delivery of this.queues.get(place) ?? []) delete delivery.bytes;
+    for (const delivery of this.queues.get(queueKey) ?? []) delete delivery.bytes;
   }
 
   private get versions(): ClientVersion {
@@ -235,9 +240,9 @@ export class Sender {
   }
 
   private encode({ topic, partition, builder }: ReadyBatch, identity: ProducerIdentity | undefined): Uint8Array {
-    const place = `${topic}-${partition}`;
-    const baseSequence = identity ? (this.sequences.get(place) ?? 0) : -1;
-    if (identity) this.sequences.set(place, (baseSequence + builder.recordCount) % 2 ** 31);
-    return encodeBuilt(builder, identity, baseSequence, this.settings);
+    const queueKey = `${topic}-${partition}`;
+    const baseSequence = identity ? (this.sequences.get(queueKey) ?? 0) : -1;
+    if (identity) this.sequences.set(queueKey, (baseSequence + builder.recordCount) % 2 ** 31);
+    return encodeProducerBatch(builder, identity, baseSequence, this.settings);
   }
 }

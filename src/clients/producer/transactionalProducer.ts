@@ -3,20 +3,20 @@ import type { ProducerIdentity } from '../../protocol/fields';
 import type { ApiName, Request, Response } from '../../protocol/messages';
 import type { ConnectedNode } from '../cluster';
 import { exceptionOf, type JavaException, timeoutException } from '../exceptions';
-import { Patience } from '../patience';
+import { RetryDeadline } from '../retryDeadline';
 import { clientVersions } from '../versions';
 import type { ProducerClient } from './producerClient';
 
 /** Errors after which a producer retries. */
-const retriable: ReadonlySet<string> = new Set([
+const retriableErrors: ReadonlySet<string> = new Set([
   'COORDINATOR_NOT_AVAILABLE',
   'COORDINATOR_LOAD_IN_PROGRESS',
   'CONCURRENT_TRANSACTIONS',
   'NOT_COORDINATOR',
 ]);
-const abortable = 'org.apache.kafka.common.KafkaException';
+const kafkaException = 'org.apache.kafka.common.KafkaException';
 /** After these errors the producer cannot know whether the leader has the batch, so it needs a new epoch. */
-const leavesDoubt = /\.(OutOfOrderSequence|UnknownProducerId|Timeout)Exception$/;
+const epochBumpErrors = /\.(OutOfOrderSequence|UnknownProducerId|Timeout)Exception$/;
 
 type Outcome<T> = { readonly value: T } | { readonly thrown: JavaException };
 
@@ -27,7 +27,7 @@ type Outcome<T> = { readonly value: T } | { readonly thrown: JavaException };
 export class TransactionalProducer {
   private identity: ProducerIdentity | undefined;
   private coordinator: ConnectedNode | undefined;
-  private readonly added = new Set<string>();
+  private readonly addedPartitions = new Set<string>();
   /** A write of the open transaction has failed, so it can only be aborted. */
   private failure: JavaException | undefined;
 
@@ -41,21 +41,21 @@ export class TransactionalProducer {
     return this.identity;
   }
 
-  /** initTransactions @param before the previous identity, if the producer continues after an error (KIP-360) */
-  init(before?: ProducerIdentity): JavaException | undefined {
+  /** initTransactions @param previous the previous identity, if the producer continues after an error (KIP-360) */
+  init(previous?: ProducerIdentity): JavaException | undefined {
     const { transactionalId } = this;
     const { transactionTimeoutMs } = this.producer.settings;
-    const request = { transactionalId, transactionTimeoutMs, ...before };
-    const answer = this.await('InitProducerId', request, 'InitProducerId', ({ errorCode }) => errorCode);
+    const request = { transactionalId, transactionTimeoutMs, ...previous };
+    const answer = this.askWithRetries('InitProducerId', request, 'InitProducerId', ({ errorCode }) => errorCode);
     if ('thrown' in answer) return answer.thrown;
     const { producerId = -1, producerEpoch } = answer.value;
-    this.become({ producerId, producerEpoch });
+    this.useIdentity({ producerId, producerEpoch });
     return undefined;
   }
 
   /** Continues with an identity that a producer had before. */
   resumeAs(identity: ProducerIdentity): void {
-    this.become(identity);
+    this.useIdentity(identity);
   }
 
   /** commitTransaction and abortTransaction. A commit first sends all waiting records, an abort drops them. */
@@ -63,36 +63,44 @@ export class TransactionalProducer {
     if (outcome === 'commit') this.producer.flush();
     else this.producer.discard();
     if (outcome === 'commit' && this.failure)
-      return { exception: abortable, message: `Cannot execute transactional method because we are in an error state` };
-    const isInDoubt = this.failure !== undefined && leavesDoubt.test(this.failure.exception);
+      return {
+        exception: kafkaException,
+        message: `Cannot execute transactional method because we are in an error state`,
+      };
+    const needsNewEpoch = this.failure !== undefined && epochBumpErrors.test(this.failure.exception);
     this.failure = undefined;
-    if (this.added.size === 0 || !this.identity) return undefined;
+    if (this.addedPartitions.size === 0 || !this.identity) return undefined;
     const { transactionalId, identity } = this;
     const request = { transactionalId, ...identity, committed: outcome === 'commit' };
-    const answer = this.await('EndTxn', request, `EndTxn(${outcome === 'commit'})`, ({ errorCode }) => errorCode);
+    const answer = this.askWithRetries(
+      'EndTxn',
+      request,
+      `EndTxn(${outcome === 'commit'})`,
+      ({ errorCode }) => errorCode,
+    );
     if ('thrown' in answer) return answer.thrown;
-    // Before transaction version 2 (KIP-890) the response has no producer id, and the identity stays.
+    // Before transaction version 2 (KIP-890) the response has no producer id, and the identity does not change.
     const { producerId = -1, producerEpoch = -1 } = answer.value;
-    if (isInDoubt && producerId < 0) return this.init(identity);
-    this.become(producerId < 0 ? identity : { producerId, producerEpoch });
+    if (needsNewEpoch && producerId < 0) return this.init(identity);
+    this.useIdentity(producerId < 0 ? identity : { producerId, producerEpoch });
     return undefined;
   }
 
-  private become(identity: ProducerIdentity): void {
+  private useIdentity(identity: ProducerIdentity): void {
     const isNew =
       identity.producerEpoch !== this.identity?.producerEpoch || identity.producerId !== this.identity.producerId;
     this.identity = identity;
-    this.added.clear();
+    this.addedPartitions.clear();
     const addPartition = (topic: string, partition: number) => this.addPartition(topic, partition);
     const noteFailure = (thrown: JavaException) => {
       this.failure ??= thrown;
     };
-    this.producer.use({ ...identity, addPartition, noteFailure }, isNew);
+    this.producer.useTransaction({ ...identity, addPartition, noteFailure }, isNew);
   }
 
   private addPartition(topic: string, partition: number): JavaException | undefined {
-    const place = `${topic}-${partition}`;
-    if (this.added.has(place) || !this.identity) return undefined;
+    const partitionName = `${topic}-${partition}`;
+    if (this.addedPartitions.has(partitionName) || !this.identity) return undefined;
     const { producerId, producerEpoch } = this.identity;
     const transaction = {
       transactionalId: this.transactionalId,
@@ -100,7 +108,7 @@ export class TransactionalProducer {
       producerEpoch,
       topics: [{ name: topic, partitions: [partition] }],
     };
-    const answer = this.await(
+    const answer = this.askWithRetries(
       'AddPartitionsToTxn',
       { transactions: [transaction] },
       'AddPartitionsToTxn',
@@ -110,31 +118,31 @@ export class TransactionalProducer {
       this.failure = answer.thrown;
       return answer.thrown;
     }
-    this.added.add(place);
+    this.addedPartitions.add(partitionName);
     return undefined;
   }
 
   /**
-   * Sends a request to the coordinator, with retries while it is not ready, at most max.block.ms. `what` is the step's
-   * name in the timeout's message.
+   * Sends a request to the coordinator, with retries while it is not ready, at most max.block.ms. `stepName` is the
+   * step's name in the timeout's message.
    */
-  private await<A extends ApiName>(
+  private askWithRetries<A extends ApiName>(
     apiKey: A,
     request: Request<A>,
-    what: string,
+    stepName: string,
     errorOf: (response: Response<A>) => Failure['errorCode'] | undefined,
   ): Outcome<Response<A>> {
     const { environment, settings } = this.producer;
-    const patience = new Patience(environment.clock, settings.maxBlockMs);
+    const deadline = new RetryDeadline(environment.clock, settings.maxBlockMs);
     for (;;) {
       const answer = this.ask(apiKey, request);
       const errorCode = 'failed' in answer ? answer.failed : (errorOf(answer.value) ?? 'NONE');
       if (errorCode === 'NONE' && 'value' in answer) return { value: answer.value };
-      if (!retriable.has(errorCode)) return { thrown: exceptionOf(failure(errorCode)) };
+      if (!retriableErrors.has(errorCode)) return { thrown: exceptionOf(failure(errorCode)) };
       this.coordinator = undefined;
-      if (patience.pause(settings.retryBackoffMs)) continue;
+      if (deadline.pause(settings.retryBackoffMs)) continue;
       const { transactionTimeout } = clientVersions[environment.profile.toolVersion];
-      return { thrown: timeoutException(transactionTimeout(settings.maxBlockMs, what)) };
+      return { thrown: timeoutException(transactionTimeout(settings.maxBlockMs, stepName)) };
     }
   }
 

@@ -64,8 +64,8 @@ export function overriddenConfigs(base: ConfigTexts, ...layers: readonly ConfigT
 }
 
 /**
- * The texts of a broker's `KafkaConfig`. Dynamic defaults override server.properties, and the broker's own dynamic
- * configurations override both.
+ * The unparsed values of a broker's `KafkaConfig`. Dynamic defaults override server.properties, and the broker's own
+ * dynamic configurations override both.
  */
 export function effectiveConfigs({ staticConfigs, defaultConfigs, brokerConfigs }: BrokerConfigState): ConfigTexts {
   return overriddenConfigs(staticConfigs, defaultConfigs, brokerConfigs);

@@ -32,7 +32,7 @@ export function checkBrokerConfigs(catalog: ConfigCatalog, texts: ConfigTexts): 
 }
 
 /**
- * 4.3 can change the group coordinator's intervals of a running broker, but only within the bounds in
+ * In Kafka 4.3 the group coordinator's intervals can change while the broker runs, but only within the bounds in
  * server.properties.
  */
 function checkAssignmentIntervals(catalog: ConfigCatalog, valueOf: ValueOf): ConfigFailure | undefined {

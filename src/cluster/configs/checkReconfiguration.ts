@@ -121,7 +121,7 @@ function checkNetworkThreads(catalog: ConfigCatalog, { before, after }: Change):
   return undefined;
 }
 
-/** `DynamicThreadPool`, in the order of the map with a broker's values. */
+/** `DynamicThreadPool`. Checks the pools in the order of the Java HashMap of all broker configurations. */
 function checkPools(
   catalog: ConfigCatalog,
   pools: readonly string[],
@@ -161,7 +161,7 @@ function checkCleanerThreads(before: number, after: number): ConfigFailure | und
 function checkLocalRetention(catalog: ConfigCatalog, texts: ConfigTexts): ConfigFailure | undefined {
   const valueOf = (name: string): bigint =>
     name === 'log.retention.ms'
-      ? retentionMs((broker) => brokerValue(catalog, texts, broker))
+      ? retentionMs((key) => brokerValue(catalog, texts, key))
       : (brokerValue(catalog, texts, name) as bigint);
   return (
     checkLocalLimit(valueOf, 'log.local.retention.ms', 'log.retention.ms') ??

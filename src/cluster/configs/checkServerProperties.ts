@@ -6,8 +6,8 @@ import { type ConfigFailure, illegalArgument, requirementFailed } from './config
 import type { ConfigTexts } from './configValue';
 
 /**
- * The errors for which a broker does not start. These are the ones of `checkBrokerConfigs`, and contradictions between
- * values that cannot change while it runs (KafkaConfig.validateValues, GroupCoordinatorConfig).
+ * The errors that prevent the start of a broker: the errors of `checkBrokerConfigs`, and contradictions between values
+ * that cannot change while it runs (KafkaConfig.validateValues, GroupCoordinatorConfig).
  * @param texts the lines of server.properties
  */
 export function checkServerProperties(catalog: ConfigCatalog, texts: ConfigTexts): ConfigFailure | undefined {
@@ -61,11 +61,11 @@ function checkGroups(catalog: ConfigCatalog, texts: ConfigTexts): ConfigFailure 
   for (const protocol of ['consumer', 'share', 'streams']) {
     const group = `group.${protocol}`;
     if (!catalog.broker.has(`${group}.min.heartbeat.interval.ms`)) continue;
-    for (const what of ['heartbeat.interval.ms', 'session.timeout.ms']) {
-      const [name, least, most] = [`${group}.${what}`, `${group}.min.${what}`, `${group}.max.${what}`] as const;
-      for (const each of [most, name])
-        if (valueOf(each) < valueOf(least)) return illegalArgument(`${each} must be greater than ${orEqual} ${least}`);
-      if (valueOf(name) > valueOf(most)) return illegalArgument(`${name} must be less than ${orEqual} ${most}`);
+    for (const suffix of ['heartbeat.interval.ms', 'session.timeout.ms']) {
+      const [name, min, max] = [`${group}.${suffix}`, `${group}.min.${suffix}`, `${group}.max.${suffix}`] as const;
+      for (const each of [max, name])
+        if (valueOf(each) < valueOf(min)) return illegalArgument(`${each} must be greater than ${orEqual} ${min}`);
+      if (valueOf(name) > valueOf(max)) return illegalArgument(`${name} must be less than ${orEqual} ${max}`);
     }
     const [interval, timeout] = [`${group}.heartbeat.interval.ms`, `${group}.session.timeout.ms`];
     if (comparesHeartbeats && valueOf(interval) >= valueOf(timeout))

@@ -30,8 +30,8 @@ export function checkTopicConfigsAtController(
   if (!catalog.rules.checksOverridesWithBroker) return checkTopicConfigs(catalog, overrides);
   const combined = new Map([...topicDefaults(catalog, controllerTexts), ...overrides]);
   const { failure, valueOf } = checkNamesAndValues(catalog, overrides, combined);
-  const failed = failure ?? checkCompactionLag(valueOf);
-  if (failed !== undefined || catalog.rules.remoteStorage === undefined) return failed;
+  const firstFailure = failure ?? checkCompactionLag(valueOf);
+  if (firstFailure !== undefined || catalog.rules.remoteStorage === undefined) return firstFailure;
   const { cleanupPolicies, canBeLeft } = catalog.rules.remoteStorage;
   if (!canBeLeft && (valueOf('remote.log.delete.on.disable') === true || valueOf('remote.log.copy.disable') === true)) {
     return invalidConfiguration(
@@ -40,7 +40,7 @@ export function checkTopicConfigsAtController(
   }
   if (valueOf('remote.storage.enable') !== true) {
     const wasEnabled = canBeLeft && existing.get('remote.storage.enable')?.toLowerCase() === 'true';
-    return wasEnabled && valueOf('remote.log.delete.on.disable') !== true ? leavesRemoteData : undefined;
+    return wasEnabled && valueOf('remote.log.delete.on.disable') !== true ? remoteDataError : undefined;
   }
   if (brokerValue(catalog, controllerTexts, 'remote.log.storage.system.enable') !== true) {
     return configException(
@@ -52,7 +52,7 @@ export function checkTopicConfigsAtController(
 
 type ValueOf = (name: string) => ConfigValue;
 
-const leavesRemoteData = invalidConfiguration(
+const remoteDataError = invalidConfiguration(
   'It is invalid to disable remote storage without deleting remote data. ' +
     'If you want to keep the remote data and turn to read only, ' +
     'please set `remote.storage.enable=true,remote.log.copy.disable=true`. ' +
@@ -62,10 +62,10 @@ const leavesRemoteData = invalidConfiguration(
 
 function checkNamesAndValues(
   catalog: ConfigCatalog,
-  named: ConfigTexts,
+  overrides: ConfigTexts,
   texts: ConfigTexts,
 ): { failure?: ConfigFailure; valueOf: ValueOf } {
-  const unknown = javaHashMapOrder([...named.keys()]).find((name) => !catalog.topic.has(name));
+  const unknown = javaHashMapOrder([...overrides.keys()]).find((name) => !catalog.topic.has(name));
   const none: ValueOf = () => null;
   if (unknown !== undefined)
     return { failure: invalidConfiguration(`Unknown topic config name: ${unknown}`), valueOf: none };
@@ -104,7 +104,7 @@ function checkRemotePolicy(
   }
 }
 
-/** Local retention must not exceed the topic's retention. -2 stands for the topic's own value. */
+/** Local retention must not exceed the topic's retention. -2 means the same value as the topic's retention. */
 function checkLocalRetention(valueOf: ValueOf): ConfigFailure | undefined {
   return (
     checkLocalLimit(valueOf, 'local.retention.bytes', 'retention.bytes') ??
@@ -113,17 +113,17 @@ function checkLocalRetention(valueOf: ValueOf): ConfigFailure | undefined {
 }
 
 /**
- * A limit of tiered storage's local part must not exceed that of the whole topic. -2 stands for the topic's own value,
- * -1 for no limit.
+ * With tiered storage, a local retention limit must not exceed the total limit. -2 means the same value as the total
+ * limit, and -1 means no limit.
  */
-export function checkLocalLimit(valueOf: ValueOf, localName: string, wholeName: string): ConfigFailure | undefined {
-  const whole = valueOf(wholeName) as bigint;
+export function checkLocalLimit(valueOf: ValueOf, localName: string, totalName: string): ConfigFailure | undefined {
+  const total = valueOf(totalName) as bigint;
   const local = valueOf(localName) as bigint;
-  if (whole <= -1n || local === -2n) return undefined;
+  if (total <= -1n || local === -2n) return undefined;
   if (local === -1n)
-    return invalidValue(localName, '-1', `Value must not be -1 as ${wholeName} value is set as ${whole}.`);
-  if (local > whole)
-    return invalidValue(localName, String(local), `Value must not be more than ${wholeName} property value: ${whole}`);
+    return invalidValue(localName, '-1', `Value must not be -1 as ${totalName} value is set as ${total}.`);
+  if (local > total)
+    return invalidValue(localName, String(local), `Value must not be more than ${totalName} property value: ${total}`);
   return undefined;
 }
 

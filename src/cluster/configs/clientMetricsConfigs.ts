@@ -18,8 +18,8 @@ const minIntervalMs = 100;
 const maxIntervalMs = 3_600_000;
 
 /**
- * Checks the configurations of a client metrics subscription (`ClientMetricsConfigs.validate`, KIP-714). A cluster
- * without subscriptions refuses them all.
+ * Checks the configurations of a client metrics subscription (`ClientMetricsConfigs.validate`, KIP-714). A cluster that
+ * does not support subscriptions refuses every request.
  * @param texts all configurations of the subscription after the change
  */
 export function validateClientMetrics(
@@ -43,9 +43,9 @@ export function validateClientMetrics(
   );
 }
 
-function checkInterval(text: string | undefined, isTrimmed: boolean): Failure | undefined {
+function checkInterval(text: string | undefined, trims: boolean): Failure | undefined {
   if (text === undefined) return undefined;
-  const interval = parseJavaInt(isTrimmed ? text.trim() : text);
+  const interval = parseJavaInt(trims ? text.trim() : text);
   if (interval.kind === 'error') return failure('UNKNOWN_SERVER_ERROR');
   if (interval.value >= minIntervalMs && interval.value <= maxIntervalMs) return undefined;
   return failure(
@@ -55,9 +55,9 @@ function checkInterval(text: string | undefined, isTrimmed: boolean): Failure | 
   );
 }
 
-function checkMatch(text: string | undefined, isTrimmed: boolean): Failure | undefined {
-  if (text === undefined || (isTrimmed && text.trim() === '')) return undefined;
-  const patterns = isTrimmed ? text.trim().split(/\s*,\s*/) : text.split(',');
+function checkMatch(text: string | undefined, trims: boolean): Failure | undefined {
+  if (text === undefined || (trims && text.trim() === '')) return undefined;
+  const patterns = trims ? text.trim().split(/\s*,\s*/) : text.split(',');
   const wrong = patterns.find((pattern) => !isMatchPattern(pattern));
   return wrong === undefined ? undefined : failure('INVALID_CONFIG', `Illegal client matching pattern: ${wrong}`);
 }

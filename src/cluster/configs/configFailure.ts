@@ -6,7 +6,7 @@ export interface ConfigFailure {
 }
 
 const configExceptionClass = 'org.apache.kafka.common.config.ConfigException';
-const foreseenClasses = new Set([
+const clientErrorClasses = new Set([
   configExceptionClass,
   'java.lang.IllegalArgumentException',
   'java.lang.NumberFormatException',
@@ -40,6 +40,6 @@ export function requirementFailed(message: string): ConfigFailure {
 }
 
 /** Exceptions that Kafka's older request handlers report as the client's mistake. */
-export function isForeseen(failure: ConfigFailure): boolean {
-  return foreseenClasses.has(failure.exceptionClass);
+export function isClientError(failure: ConfigFailure): boolean {
+  return clientErrorClasses.has(failure.exceptionClass);
 }

@@ -3,7 +3,7 @@ import type { ConfigDefinition, ConfigTable } from '../../profiles/configs/confi
 import { type ConfigValue, checkConfigValue } from './checkConfigValue';
 import { type ConfigFailure, invalidValue } from './configFailure';
 
-/** Texts by name, from server.properties or dynamic configurations. */
+/** Unparsed values by name, from server.properties or dynamic configurations. */
 export type ConfigTexts = ReadonlyMap<string, string>;
 
 type ParsedConfig =
@@ -11,7 +11,7 @@ type ParsedConfig =
   | { readonly kind: 'failure'; readonly failure: ConfigFailure };
 
 const value = (parsed: ConfigValue): ParsedConfig => ({ kind: 'value', value: parsed });
-const failure = (failed: ConfigFailure): ParsedConfig => ({ kind: 'failure', failure: failed });
+const failure = (error: ConfigFailure): ParsedConfig => ({ kind: 'failure', failure: error });
 
 /**
  * Whether a class may exist. Classes cannot be loaded here, so all names of Kafka's and Java's classes are accepted.
@@ -57,9 +57,9 @@ export function parseConfig(definition: ConfigDefinition, text: string | undefin
   const parsed = raw === null ? value(null) : parseConfigType(definition, raw);
   // The defaults are valid, so they need no check.
   if (parsed.kind === 'failure' || text === undefined) return parsed;
-  const checked = definition.validator?.kind === 'distinctList' ? withoutRepetitions(parsed.value) : parsed.value;
-  const failed = checkConfigValue(definition, checked);
-  return failed === undefined ? value(checked) : failure(failed);
+  const normalized = definition.validator?.kind === 'distinctList' ? withoutRepetitions(parsed.value) : parsed.value;
+  const error = checkConfigValue(definition, normalized);
+  return error === undefined ? value(normalized) : failure(error);
 }
 
 /** Since 4.1 a broker removes duplicates and logs a warning. Earlier releases refuse them. */

@@ -30,7 +30,7 @@ function definitionOf(catalog: ConfigCatalog, name: string): ConfigDefinition | 
 }
 
 /**
- * `ConfigHelper.describeConfigs` for the asked broker, in the order of its response.
+ * `ConfigHelper.describeConfigs` for the broker that gets the request, in the order of its response.
  * @param wasReconfigured whether a dynamic configuration has changed this broker since it started, even if it was
  * removed again
  */
@@ -75,7 +75,7 @@ function describe(
   return describedConfig(name, isSensitive ? null : valueText(catalog, definition, name, text), synonyms, isSensitive);
 }
 
-/** The parsed value if the broker knows the name itself. If it only knows a synonym, the text unchanged. */
+/** The parsed value if the broker knows the name itself. If it only knows a synonym, the text is returned unchanged. */
 function valueText(
   catalog: ConfigCatalog,
   definition: ConfigDefinition,

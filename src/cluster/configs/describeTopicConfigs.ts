@@ -8,7 +8,7 @@ import { topicDefaults } from './topicDefaults';
 /**
  * `ConfigHelper.describeConfigs` for topics. The parts that all topics share are computed only once, because a listing
  * may have many topics.
- * @param state the configurations of the asked broker
+ * @param state the configurations of the broker that gets the request
  * @returns a function that returns a topic's entries from its overrides, in the order of the response
  */
 export function topicConfigDescriber(
@@ -18,9 +18,9 @@ export function topicConfigDescriber(
   const fromBroker = topicDefaults(catalog, effectiveConfigs(state));
   const inherited = new Map<string, DescribedConfig>();
   for (const definition of catalog.topic.values()) inherited.set(definition.name, describeInherited(definition));
-  const shown = [...catalog.topic.values()].filter(({ isInternal }) => !isInternal).map(({ name }) => name);
-  const ordered = responseOrder(catalog.rules, shown, []);
-  const unchanged = ordered.map((name) => inherited.get(name)!);
+  const publicNames = [...catalog.topic.values()].filter(({ isInternal }) => !isInternal).map(({ name }) => name);
+  const orderedNames = responseOrder(catalog.rules, publicNames, []);
+  const defaultEntries = orderedNames.map((name) => inherited.get(name)!);
 
   function describeInherited(definition: ConfigDefinition): DescribedConfig {
     const { name, brokerName } = definition;
@@ -38,17 +38,17 @@ export function topicConfigDescriber(
     if (definition === undefined) {
       return describedConfig(name, null, [{ name, value: null, source: 'DYNAMIC_TOPIC_CONFIG' }], true);
     }
-    const below = inherited.get(name)!;
-    if (text === undefined) return below;
+    const defaultEntry = inherited.get(name)!;
+    if (text === undefined) return defaultEntry;
     const parsed = parseConfig(definition, text);
     const value = parsed.kind === 'value' ? configText(definition, parsed.value) : text;
-    return describedConfig(name, value, [{ name, value, source: 'DYNAMIC_TOPIC_CONFIG' }, ...below.synonyms]);
+    return describedConfig(name, value, [{ name, value, source: 'DYNAMIC_TOPIC_CONFIG' }, ...defaultEntry.synonyms]);
   }
 
   return (overrides) => {
-    if (overrides.size === 0) return unchanged;
-    const others = [...overrides.keys()].filter((name) => !shown.includes(name));
-    const names = others.length === 0 ? ordered : responseOrder(catalog.rules, shown, others);
+    if (overrides.size === 0) return defaultEntries;
+    const others = [...overrides.keys()].filter((name) => !publicNames.includes(name));
+    const names = others.length === 0 ? orderedNames : responseOrder(catalog.rules, publicNames, others);
     return names.map((name) => describe(name, overrides.get(name)));
   };
 }

@@ -59,8 +59,8 @@ export function brokerSynonymsOf(
 }
 
 /**
- * The order of configurations in a broker's response. Tools that do not sort put them into a hash map, where this order
- * decides between entries of the same bucket.
+ * The order of configurations in a broker's response. Some tools put them into a hash map and do not sort them. Entries
+ * in the same bucket then keep this order.
  * @param defined names that the release defines, in its order
  * @param others further names that are set
  */

@@ -7,10 +7,10 @@ import { type ConfigTexts, configText, parseConfig, parseConfigs } from './confi
 import { brokerSynonymsOf, type ConfigSynonym, type DescribedConfig, describedConfig } from './describedConfig';
 
 /**
- * In the order of their checks. "consumer.x" must be between the broker's "group.consumer.min.x" and
- * "group.consumer.max.x".
+ * Configurations that have bounds, in the order in which Kafka checks them. "consumer.x" must be between the broker's
+ * "group.consumer.min.x" and "group.consumer.max.x".
  */
-const bounded: readonly string[] = [
+const boundedConfigs: readonly string[] = [
   'consumer.heartbeat.interval.ms',
   'consumer.session.timeout.ms',
   'consumer.assignment.interval.ms',
@@ -49,7 +49,7 @@ export function validateGroupConfigs(
   if (parsed.kind === 'failure') return invalid(parsed.failure.message);
   const valueOf = (name: string): number => parsed.values.get(name) as number;
   const brokerLimit = (name: string): number => brokerValue(catalog, controllerTexts, name) as number;
-  for (const name of bounded.filter((each) => table.has(each))) {
+  for (const name of boundedConfigs.filter((each) => table.has(each))) {
     const [protocol, ...rest] = name.split('.');
     const min = `group.${protocol}.min.${rest.join('.')}`;
     const max = irregularMaximums.get(name) ?? `group.${protocol}.max.${rest.join('.')}`;
@@ -92,14 +92,14 @@ export function describeGroupConfigs(
       return describedConfig(name, value, [
         { name, value, source: texts.has(name) ? 'DYNAMIC_GROUP_CONFIG' : 'DEFAULT_CONFIG' },
       ]);
-    const below: readonly ConfigSynonym[] =
+    const defaultSynonyms: readonly ConfigSynonym[] =
       definition.brokerName === undefined
         ? [{ name, value: definition.defaultValue, source: 'DEFAULT_CONFIG' }]
         : brokerSynonymsOf(catalog, state, definition.brokerName, [definition.brokerName], false);
     return describedConfig(
       name,
       value,
-      texts.has(name) ? [{ name, value, source: 'DYNAMIC_GROUP_CONFIG' }, ...below] : below,
+      texts.has(name) ? [{ name, value, source: 'DYNAMIC_GROUP_CONFIG' }, ...defaultSynonyms] : defaultSynonyms,
     );
   });
 }

@@ -7,7 +7,7 @@ import type { ConfigValue } from './checkConfigValue';
 import { type ConfigFailure, configException, illegalArgument, requirementFailed } from './configFailure';
 import type { ConfigTexts } from './configValue';
 
-/** In the order of their ids. */
+/** The security protocols, in the order of their ids. */
 export const securityProtocols: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 
 interface Endpoint {
@@ -54,34 +54,34 @@ function listenerProtocols(catalog: ConfigCatalog, texts: ConfigTexts): Parsed<R
 function parseEndpoints(
   value: ConfigValue,
   protocols: ReadonlyMap<string, string>,
-  portsDiffer: boolean,
+  needsUniquePorts: boolean,
 ): Parsed<readonly Endpoint[]> {
   const items =
     typeof value === 'string'
       ? value.split(/\s*,\s*/).filter((item) => item !== '')
       : ((value ?? []) as readonly string[]);
-  const shown = typeof value === 'string' ? value : `[${items.join(', ')}]`;
-  const wrong = (reason: string): Parsed<never> =>
-    failed(illegalArgument(`Error creating broker listeners from '${shown}': ${reason}`));
+  const valueText = typeof value === 'string' ? value : `[${items.join(', ')}]`;
+  const parseError = (reason: string): Parsed<never> =>
+    failed(illegalArgument(`Error creating broker listeners from '${valueText}': ${reason}`));
   const endpoints: Endpoint[] = [];
   for (const item of items) {
     const match = /^(.*):\/\/\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0-9]+)$/.exec(item);
     const port = match && parseJavaInt(match[3]!);
-    if (!match || !port) return wrong(`Unable to parse ${item} to a broker endpoint`);
-    if (port.kind === 'error') return wrong(port.message);
+    if (!match || !port) return parseError(`Unable to parse ${item} to a broker endpoint`);
+    if (port.kind === 'error') return parseError(port.message);
     const listener = match[1]!.toUpperCase();
-    if (!protocols.has(listener)) return wrong(`No security protocol defined for listener ${listener}`);
+    if (!protocols.has(listener)) return parseError(`No security protocol defined for listener ${listener}`);
     endpoints.push({ listener, host: match[2]!, port: port.value });
   }
   // In 4.x the value is a list, and its checks run inside the same try block as the parsing.
-  const clash = (reason: string): Parsed<never> =>
-    typeof value === 'string' ? failed(requirementFailed(reason)) : wrong(reason);
+  const duplicateError = (reason: string): Parsed<never> =>
+    typeof value === 'string' ? failed(requirementFailed(reason)) : parseError(reason);
   const ports = endpoints.map(({ port }) => port).filter((port) => port !== 0);
   if (new Set(endpoints.map(({ listener }) => listener)).size < endpoints.length) {
-    return clash(`Each listener must have a different name, listeners: ${shown}`);
+    return duplicateError(`Each listener must have a different name, listeners: ${valueText}`);
   }
-  if (portsDiffer && new Set(ports).size < ports.length)
-    return clash(`Each listener must have a different port, listeners: ${shown}`);
+  if (needsUniquePorts && new Set(ports).size < ports.length)
+    return duplicateError(`Each listener must have a different port, listeners: ${valueText}`);
   return { kind: 'value', value: endpoints };
 }
 
@@ -116,8 +116,8 @@ function checkAdvertised(
   listeners: readonly Endpoint[],
   interBroker: string,
 ): ConfigFailure | undefined {
-  const advertisedNames = setOf(advertised);
-  const names = setOf(listeners);
+  const advertisedNames = listenerSet(advertised);
+  const names = listenerSet(listeners);
   if (!advertisedNames.includes(interBroker)) {
     return requirementFailed(
       'inter.broker.listener.name must be a listener name defined in advertised.listeners. ' +
@@ -145,13 +145,15 @@ export function checkListenerChange(
   before: ConfigTexts,
   after: ConfigTexts,
 ): ConfigFailure | undefined {
-  const was = listenerProtocols(catalog, before);
-  const is = listenerProtocols(catalog, after);
-  if (was.kind === 'failure' || is.kind === 'failure') return undefined;
-  const kept = listenerNames(catalog, after).filter((name) => listenerNames(catalog, before).includes(name));
-  const moved = kept.find((name) => was.value.get(name) !== is.value.get(name));
-  if (moved !== undefined)
-    return configException(`Security protocol cannot be updated for existing listener ListenerName(${moved})`);
+  const oldProtocols = listenerProtocols(catalog, before);
+  const newProtocols = listenerProtocols(catalog, after);
+  if (oldProtocols.kind === 'failure' || newProtocols.kind === 'failure') return undefined;
+  const keptListeners = listenerNames(catalog, after).filter((name) => listenerNames(catalog, before).includes(name));
+  const changedListener = keptListeners.find((name) => oldProtocols.value.get(name) !== newProtocols.value.get(name));
+  if (changedListener !== undefined)
+    return configException(
+      `Security protocol cannot be updated for existing listener ListenerName(${changedListener})`,
+    );
   if (catalog.rules.fixesAdvertisedListeners && advertisedText(catalog, before) !== advertisedText(catalog, after)) {
     return configException('Advertised listeners cannot be altered when using a Raft-based metadata quorum.');
   }
@@ -181,6 +183,6 @@ function namesOf(value: ConfigValue): readonly string[] {
   return items.map((item) => item.trim().toUpperCase()).filter((item) => item !== '');
 }
 
-function setOf(endpoints: readonly Endpoint[]): readonly string[] {
+function listenerSet(endpoints: readonly Endpoint[]): readonly string[] {
   return scalaSetOrder([...new Set(endpoints.map(({ listener }) => listener))], javaStringHash);
 }

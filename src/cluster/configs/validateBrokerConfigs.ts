@@ -6,7 +6,7 @@ import { type Failure, failure } from '../../protocol/errors';
 import { type BrokerConfigState, effectiveConfigs, overriddenConfigs } from './brokerConfigState';
 import { checkBrokerConfigs } from './checkBrokerConfigs';
 import { checkReconfiguration } from './checkReconfiguration';
-import { type ConfigFailure, configException, isForeseen } from './configFailure';
+import { type ConfigFailure, configException, isClientError } from './configFailure';
 import { type ConfigTexts, parseConfig } from './configValue';
 import { withoutListenerPrefix } from './describeBrokerConfigs';
 import { changedTexts, refusal, refuseLongValue } from './validateTopicConfigs';
@@ -17,17 +17,16 @@ export interface BrokerConfigChange {
   readonly brokerId: number | undefined;
   /** New values; null removes one. */
   readonly changes: ReadonlyMap<string, string | null>;
-  /**
-   * The configurations of the asked broker. It is the one that changes or, for the cluster-wide default, any broker.
-   */
+  /** The configurations of the broker that gets the request: `brokerId`, or any broker for the cluster-wide default. */
   readonly state: BrokerConfigState;
   /** Eligible leader replicas are enabled (KIP-966). */
   readonly hasElr: boolean;
 }
 
 /**
- * Checks a change of a broker's dynamic configurations or of the cluster-wide default. First the asked broker checks it
- * (`DynamicBrokerConfig.validate`), then the controller or ZooKeeper's broker that stores it.
+ * Checks a change of a broker's dynamic configurations or of the cluster-wide default. First the broker that gets the
+ * request checks it (`DynamicBrokerConfig.validate`), then the node that stores it: the KRaft controller, or a broker
+ * in ZooKeeper mode.
  */
 export function validateBrokerConfigs(catalog: ConfigCatalog, change: BrokerConfigChange): Failure | undefined {
   const { brokerId, changes, state, hasElr } = change;
@@ -60,7 +59,7 @@ export function checkDynamicBrokerConfigs(
 }
 
 function brokerRefusal({ rules }: ConfigCatalog, problem: ConfigFailure, brokerId: number | undefined): Failure {
-  if (!isForeseen(problem) && rules.unforeseenRefusal === 'unknown-server-error')
+  if (!isClientError(problem) && rules.unforeseenRefusal === 'unknown-server-error')
     return failure('UNKNOWN_SERVER_ERROR');
   return refusal(rules.brokerRefusal, problem, 'BROKER', brokerId === undefined ? '' : String(brokerId));
 }
@@ -75,14 +74,15 @@ function checkNamesAndTypes(
 ): ConfigFailure | undefined {
   const dynamic = new Set(catalog.dynamicBroker.names);
   const names = javaHashMapOrder([...proposed.keys()]);
-  const fixed = names.filter((name) => catalog.broker.has(name) && !dynamic.has(name));
-  if (fixed.length > 0) return configException(`Cannot update these configs dynamically: ${setText(catalog, fixed)}`);
+  const staticNames = names.filter((name) => catalog.broker.has(name) && !dynamic.has(name));
+  if (staticNames.length > 0)
+    return configException(`Cannot update these configs dynamically: ${formatSet(catalog, staticNames)}`);
   const forListeners = names.filter((name) => dynamicSecurityNames.includes(name));
   if (forListeners.length > 0) {
     const text =
       catalog.rules.setText === 'scala'
         ? `HashSet(${scalaMutableOrder(forListeners, javaStringHash).join(', ')})`
-        : setText(catalog, forListeners);
+        : formatSet(catalog, forListeners);
     return configException(
       `These security configs can be dynamically updated only per-listener using the listener prefix: ${text}`,
     );
@@ -98,11 +98,12 @@ function checkNamesAndTypes(
   ];
   if (perBroker.length === 0) return undefined;
   return configException(
-    `Cannot update these configs at default cluster level, broker id must be specified: ${setText(catalog, perBroker)}`,
+    `Cannot update these configs at default cluster level, broker id must be specified: ` +
+      `${formatSet(catalog, perBroker)}`,
   );
 }
 
-function setText({ rules }: ConfigCatalog, names: readonly string[]): string {
+function formatSet({ rules }: ConfigCatalog, names: readonly string[]): string {
   return rules.setText === 'scala' ? scalaSetText(scalaSetOrder(names, javaStringHash)) : `[${names.join(', ')}]`;
 }
 
@@ -110,11 +111,11 @@ function setText({ rules }: ConfigCatalog, names: readonly string[]): string {
 function checkTypes(catalog: ConfigCatalog, proposed: ConfigTexts): ConfigFailure | undefined {
   const { names, checkOrder } = catalog.dynamicBroker;
   const texts = new Map([...proposed].map(([name, text]) => [withoutListenerPrefix(name) ?? name, text]));
-  const given = names.filter((name) => texts.has(name));
-  // Scala's map contains all names. Their number decides about the order.
+  const proposedNames = names.filter((name) => texts.has(name));
+  // Sort all names, not only the proposed ones, because the order of Scala's map depends on its size.
   const ordered =
-    checkOrder === 'as-listed' || given.length < 2
-      ? given
+    checkOrder === 'as-listed' || proposedNames.length < 2
+      ? proposedNames
       : scalaMutableOrder(names, javaStringHash).filter((name) => texts.has(name));
   for (const definition of catalog.throttles.values()) {
     const parsed = parseConfig(definition, texts.get(definition.name));

@@ -30,7 +30,7 @@ export function isResolvableIp(text: string): boolean {
   if (text.includes(':')) return /^\[?[0-9a-fA-F:.]+(?:%[\w.-]+)?\]?$/.test(text);
   if (!/^\d+(?:\.\d+){0,3}$/.test(text)) return false;
   const parts = text.split('.').map(Number);
-  // The last part may fill all remaining bytes of the four.
+  // An IPv4 address has four bytes. If it has fewer parts, the last part fills the remaining bytes.
   return parts.every((part, index) => part < (index < parts.length - 1 ? 256 : 256 ** (5 - parts.length)));
 }
 
@@ -50,7 +50,7 @@ export function validateQuotas(
   const table = tableFor(catalog, entity);
   switch (catalog.rules.quotaValues) {
     case 'whole':
-      return validateWhole(table, changes);
+      return validateIntegers(table, changes);
     case 'positive':
       return validatePositive(table, changes);
   }
@@ -67,7 +67,7 @@ function unknownKey(name: string): Failure {
   return failure('INVALID_REQUEST', `Invalid configuration key ${name}`);
 }
 
-function validateWhole(table: ConfigTable, changes: ReadonlyMap<string, number | null>): Failure | undefined {
+function validateIntegers(table: ConfigTable, changes: ReadonlyMap<string, number | null>): Failure | undefined {
   for (const [name, value] of changes) {
     if (value === null) continue;
     const definition = table.get(name);
@@ -75,8 +75,8 @@ function validateWhole(table: ConfigTable, changes: ReadonlyMap<string, number |
     if (definition.type === 'STRING') return failure('UNKNOWN_SERVER_ERROR');
     if (definition.type === 'DOUBLE') continue;
     const max = definition.type === 'INT' ? javaIntMax : Number(javaLongMax);
-    const whole = Math.max(Math.min(Math.trunc(value + tolerance), max), -max - 1);
-    if (Math.abs(whole - value) > tolerance)
+    const integer = Math.max(Math.min(Math.trunc(value + tolerance), max), -max - 1);
+    if (Math.abs(integer - value) > tolerance)
       return failure('INVALID_REQUEST', `Configuration ${name} must be a ${definition.type} value`);
   }
   return undefined;

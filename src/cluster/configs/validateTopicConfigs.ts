@@ -1,7 +1,7 @@
 import type { ConfigCatalog } from '../../profiles/configs/configCatalog';
 import { type Failure, failure } from '../../protocol/errors';
 import { checkTopicConfigsAtController } from './checkTopicConfigs';
-import { type ConfigFailure, isForeseen } from './configFailure';
+import { type ConfigFailure, isClientError } from './configFailure';
 import type { ConfigTexts } from './configValue';
 
 const tooLong = (max: number): Failure =>
@@ -49,14 +49,14 @@ export interface TopicConfigChange {
 export function validateTopicConfigs(catalog: ConfigCatalog, change: TopicConfigChange): Failure | undefined {
   const { topic, current, changes, controllerTexts } = change;
   const overrides = changedTexts(current, changes);
-  const long = refuseLongValue(
+  const lengthError = refuseLongValue(
     catalog,
     [...changes.values()].filter((text) => text !== null),
   );
-  if (long !== undefined) return long;
+  if (lengthError !== undefined) return lengthError;
   const problem = checkTopicConfigsAtController(catalog, overrides, current, controllerTexts);
   if (problem === undefined) return undefined;
-  return isForeseen(problem)
+  return isClientError(problem)
     ? refusal(catalog.rules.topicRefusal, problem, 'TOPIC', topic)
     : failure('INVALID_CONFIG', problem.message);
 }
@@ -72,7 +72,7 @@ export function duplicateKeysRefusal({ rules }: ConfigCatalog, names: readonly s
   );
 }
 
-/** The texts after a change; null removes one. */
+/** The configurations after a change. A null value removes a configuration. */
 export function changedTexts(current: ConfigTexts, changes: ReadonlyMap<string, string | null>): ConfigTexts {
   const texts = new Map(current);
   for (const [name, text] of changes) {
@@ -82,7 +82,7 @@ export function changedTexts(current: ConfigTexts, changes: ReadonlyMap<string, 
   return texts;
 }
 
-/** The controller's answer for a failure. Some answers name the resource first. */
+/** The controller's answer for a failure. Some messages start with the name of the resource. */
 export function refusal(
   { error, namesResource }: { error: 'INVALID_REQUEST' | 'INVALID_CONFIG'; namesResource: boolean },
   { message }: ConfigFailure,

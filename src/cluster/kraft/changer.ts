@@ -8,18 +8,18 @@ import { isElrEnabled } from './features';
 import { changePartition, type PartitionChangeRules, type PartitionTarget } from './partitionChange';
 
 /** Changes partitions like a KRaft controller. Data that all changes need is read only once. */
-export interface Changer {
+export interface PartitionChanger {
   /** Changes a partition to the target. Returns false if nothing changed. */
   (partition: Partition, target: PartitionTarget): boolean;
   allowedElection(partition: Partition): 'unclean' | 'online';
 }
 
 /** Creates a changer. It reads the live brokers and each topic's settings only once. */
-export function changer(turn: Turn, brokerToRemove?: number): Changer {
+export function partitionChanger(turn: Turn, brokerToRemove?: number): PartitionChanger {
   const alive = aliveBrokerIds(turn);
   if (brokerToRemove !== undefined) alive.delete(brokerToRemove);
   const { epoch } = turn.activeController();
-  const hasFailures = turn.nodes().some(({ id }) => turn.failedDirs(id).size > 0);
+  const hasFailedDirs = turn.nodes().some(({ id }) => turn.failedDirs(id).size > 0);
   const rulesByTopic = new Map<string, PartitionChangeRules>();
   const unclean = new Map<string, boolean>();
   const rules = {
@@ -30,15 +30,19 @@ export function changer(turn: Turn, brokerToRemove?: number): Changer {
     controllerEpoch: epoch,
   };
   const rulesFor = (topic: string): PartitionChangeRules => {
-    let ofTopic = rulesByTopic.get(topic);
-    if (!ofTopic)
-      rulesByTopic.set(topic, (ofTopic = { ...rules, minIsr: rules.hasElr ? effectiveMinIsr(turn, topic) : 0 }));
-    return ofTopic;
+    let topicRules = rulesByTopic.get(topic);
+    if (!topicRules)
+      rulesByTopic.set(topic, (topicRules = { ...rules, minIsr: rules.hasElr ? effectiveMinIsr(turn, topic) : 0 }));
+    return topicRules;
   };
   const change = (partition: Partition, target: PartitionTarget): boolean => {
-    const ofTopic = rulesFor(partition.topic);
+    const topicRules = rulesFor(partition.topic);
     const isAcceptableLeader = (id: number) => alive.has(id) && !turn.isOffline(partition, id);
-    const record = changePartition(partition, target, hasFailures ? { ...ofTopic, isAcceptableLeader } : ofTopic);
+    const record = changePartition(
+      partition,
+      target,
+      hasFailedDirs ? { ...topicRules, isAcceptableLeader } : topicRules,
+    );
     if (!record) return false;
     turn.emit(record, partition);
     noteLaggards(
@@ -67,16 +71,16 @@ export function cleanUpLastIncarnation(turn: Turn, { id, uncleanShutdown }: Clus
 }
 
 /** Updates the partitions with an unregistered broker in their ELR. As in Kafka, the broker can remain there. */
-export function forgetEligible(turn: Turn, brokerId: number): void {
-  const change = changer(turn, brokerId);
-  forEach(turn.partitionsOnBroker(brokerId), (partition) => {
+export function updateElrsOf(turn: Turn, brokerId: number): void {
+  const change = partitionChanger(turn, brokerId);
+  forEachPartition(turn.partitionsOnBroker(brokerId), (partition) => {
     if (partition.elr.includes(brokerId)) change(partition, { election: change.allowedElection(partition) });
   });
 }
 
 /**
  * Removes a broker from every ISR.
- * @param unclean its own id if it may have lost acknowledged records
+ * @param unclean [brokerId] if the broker may have lost acknowledged records, otherwise empty
  * @param isLost selects the lost replicas of a live broker
  */
 export function removeFromIsrs(
@@ -85,8 +89,8 @@ export function removeFromIsrs(
   unclean: readonly number[],
   isLost?: (partition: Partition) => boolean,
 ): void {
-  const change = changer(turn, isLost ? undefined : brokerId);
-  forEach(turn.partitionsOnBroker(brokerId, unclean.length > 0 ? undefined : 'in-sync'), (partition) => {
+  const change = partitionChanger(turn, isLost ? undefined : brokerId);
+  forEachPartition(turn.partitionsOnBroker(brokerId, unclean.length > 0 ? undefined : 'in-sync'), (partition) => {
     if (isLost && !isLost(partition)) return;
     if (!partition.isr.includes(brokerId) && !partition.elr.includes(brokerId)) return;
     change(partition, {
@@ -105,6 +109,6 @@ function effectiveMinIsr(turn: Turn, name: string): number {
 }
 
 /** Visits partitions page by page. `visit` may change them. */
-export function forEach(pages: PartitionPages, visit: (partition: Partition) => void): void {
+export function forEachPartition(pages: PartitionPages, visit: (partition: Partition) => void): void {
   for (const page of pages) for (const partition of page) visit(partition);
 }

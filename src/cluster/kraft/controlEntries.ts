@@ -14,10 +14,10 @@ const controlRecords: Readonly<Record<string, (view: ClusterView, entry: Metadat
     const leaderId = Number(fields.leaderId);
     const ids = votersAt(view, timeMs);
     const granting = [leaderId, ...ids.filter((id) => id !== leaderId)].slice(0, Math.floor(ids.length / 2) + 1);
-    const named = (each: readonly number[]) => each.map((voterId) => ({ voterId }));
+    const toVoters = (each: readonly number[]) => each.map((voterId) => ({ voterId }));
     return [
       'LEADER_CHANGE',
-      encodeMessage(leaderChange, { leaderId, voters: named(ids), grantingVoters: named(granting) }),
+      encodeMessage(leaderChange, { leaderId, voters: toVoters(ids), grantingVoters: toVoters(granting) }),
     ];
   },
   FeatureLevelRecord: (_, { fields }) => [
@@ -32,10 +32,13 @@ const controlRecords: Readonly<Record<string, (view: ClusterView, entry: Metadat
   ],
 };
 
-/** Whether an entry of the metadata log is a control record. kraft.version is one if voters may change. */
+/**
+ * Whether an entry of the metadata log is a control record. The kraft.version entry is a control record if the quorum
+ * is dynamic.
+ */
 export function isControlEntry(view: ClusterView, { type, fields, offset }: MetadataEntry): boolean {
   if (type === 'FeatureLevelRecord')
-    // 3.9 only writes it at the beginning of a quorum, after the leader's message.
+    // Kafka 3.9 writes it only at the start of the log, after the LeaderChangeMessage.
     return (
       fields.name === 'kraft.version' &&
       view.quorumVoters() !== null &&
@@ -44,7 +47,7 @@ export function isControlEntry(view: ClusterView, { type, fields, offset }: Meta
   return type in controlRecords;
 }
 
-/** Converts such an entry to a control record. */
+/** Converts an entry to a control record. `isControlEntry` must be true for it. */
 export function controlRecordOf(view: ClusterView, entry: MetadataEntry): ControlRecord {
   return controlRecords[entry.type]!(view, entry);
 }
@@ -59,7 +62,7 @@ function votersAt(view: ClusterView, atMs: number): readonly number[] {
   return (found ?? voters(view)).map(({ id }) => id);
 }
 
-/** A voter as in the record. */
+/** A voter as a VotersRecord stores it. */
 interface VoterKey {
   readonly voterId: number;
   readonly voterDirectoryId: string;

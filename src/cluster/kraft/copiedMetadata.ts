@@ -14,7 +14,7 @@ export class CopiedMetadata {
   }
 
   /** Adds the cluster's next record. It replaces the earlier records that it changes or ends. */
-  note(record: ClusterRecord): void {
+  add(record: ClusterRecord): void {
     switch (record.type) {
       case 'RegisterBrokerRecord':
         return this.set('brokers', String(record.brokerId), record);
@@ -53,9 +53,9 @@ export class CopiedMetadata {
     }
   }
 
-  private set(about: string, key: string, record: ClusterRecord | null): void {
-    const group = this.groups.get(about) ?? new Map<string, ClusterRecord>();
-    this.groups.set(about, group);
+  private set(resource: string, key: string, record: ClusterRecord | null): void {
+    const group = this.groups.get(resource) ?? new Map<string, ClusterRecord>();
+    this.groups.set(resource, group);
     if (record) group.set(key, record);
     else group.delete(key);
   }

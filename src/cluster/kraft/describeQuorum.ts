@@ -48,8 +48,8 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
     const cutMs = unlinkedSinceMs(view, node.id, leaderId);
     if (node.process === 'running' && cutMs === undefined)
       return { ...replica, logEndOffset: endOffset, lastFetchMs: fetchedMs, lastCaughtUpMs: fetchedMs };
-    const silentMs = node.process === 'running' && cutMs !== undefined ? cutMs : node.processSinceMs;
-    const endedMs = isSameVoter(node, view.node(node.id)!) ? silentMs : lostMs(view, node);
+    const silentSinceMs = node.process === 'running' && cutMs !== undefined ? cutMs : node.processSinceMs;
+    const endedMs = isSameVoter(node, view.node(node.id)!) ? silentSinceMs : voterEndedMs(view, node);
     if (endedMs <= sinceMs) return { ...replica, logEndOffset: -1, lastFetchMs: null, lastCaughtUpMs: null };
     const lastFetchMs = lastNoOpMs(view, endedMs);
     return {
@@ -59,28 +59,30 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
       lastCaughtUpMs: Math.max(sinceMs, lastFetchMs - fetchWaitMs),
     };
   };
-  const all = voters(view);
-  const observes = ({ process, processSinceMs }: ClusterNode) =>
+  const allVoters = voters(view);
+  const hasObserverSession = ({ process, processSinceMs }: ClusterNode) =>
     process === 'running' || (processSinceMs > sinceMs && processSinceMs + observerSessionMs > view.nowMs);
   return {
     leaderId,
     leaderEpoch,
     highWatermark: endOffset,
-    voters: all.map((node) => state(node, isDynamic ? node.directoryId : zeroUuid)),
+    voters: allVoters.map((node) => state(node, isDynamic ? node.directoryId : zeroUuid)),
     // Brokers with ZooKeeper do not fetch the metadata log, even during a migration.
     observers: view
       .nodes()
       .filter(
         (node) =>
-          view.controller.quorum.holdsMetadata && !all.some((voter) => isSameVoter(voter, node)) && observes(node),
+          view.controller.quorum.holdsMetadata &&
+          !allVoters.some((voter) => isSameVoter(voter, node)) &&
+          hasObserverSession(node),
       )
       .map((node) => state(node, node.directoryId)),
-    nodes: all.map((node) => ({ id: node.id, host: node.host, port: controllerPort(node) })),
+    nodes: allVoters.map((node) => ({ id: node.id, host: node.host, port: controllerPort(node) })),
   };
 }
 
 /** The time (ms) at which a voter's process ended, if its controller came back with another disk. */
-function lostMs(view: ClusterView, { id, directoryId }: ClusterNode): number {
+function voterEndedMs(view: ClusterView, { id, directoryId }: ClusterNode): number {
   let endedMs = 0;
   let foundMs: number | undefined;
   for (const { record } of view.history(['NodeProcessRecord', 'NodeConfigRecord'])) {

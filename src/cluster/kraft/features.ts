@@ -18,7 +18,7 @@ export function isElrEnabled(view: ClusterView): boolean {
   return view.profile.hasElr && view.features().has('eligible.leader.replicas.version');
 }
 
-/** KIP-853: the metadata log has the voters with their directory ids, instead of each node's configuration. */
+/** KIP-853: the voters and their directory ids are stored in the metadata log, not in each node's configuration. */
 export function isDynamicQuorum(view: ClusterView): boolean {
   return view.quorumVoters() !== null;
 }
@@ -30,8 +30,8 @@ export const kraftFeatures: FeatureControl = {
 };
 
 /**
- * Changes finalized features (FeatureControlManager.updateFeatures). Returns the error of each refused feature. In
- * releases that apply either all updates or none, it is the first error for all.
+ * Changes finalized features (FeatureControlManager.updateFeatures). Returns the error of each refused feature. Some
+ * releases apply either all updates or none. They return the first error for every feature.
  */
 function updateFeatures(
   turn: Turn,
@@ -58,9 +58,9 @@ function updateFeatures(
   }
   if (validateOnly) return errors;
   // kraft.version is written to the log only if it changes.
-  const isSaid = ({ name, featureLevel }: FeatureLevel) =>
+  const isUnchanged = ({ name, featureLevel }: FeatureLevel) =>
     name === kraftVersion && turn.profile.canMakeQuorumDynamic && turn.features().get(name) === featureLevel;
-  for (const record of records) if (!isSaid(record)) turn.emit(record);
+  for (const record of records) if (!isUnchanged(record)) turn.emit(record);
   // From now on the metadata log has the voters.
   if (turn.profile.canMakeQuorumDynamic && !isDynamicQuorum(turn) && turn.features().get(kraftVersion))
     turn.emit(votersRecord(voters(turn)));
@@ -83,9 +83,9 @@ function updateFeature(turn: Turn, { name, level, type }: FeatureUpdate): Featur
   if (name === metadataVersion) return updateMetadataVersion(turn, current, level, type);
   if (name === kraftVersion && turn.profile.canMakeQuorumDynamic && level < current)
     return invalid("Can't downgrade the version of this feature.");
-  const missing = turn.profile.featureDependencies[`${name}=${level}`];
-  if (missing && (turn.features().get(metadataVersion) ?? 0) < missing)
-    return invalid(`${name} could not be set to ${level} because it depends on ${metadataVersion} level ${missing}`);
+  const minLevel = turn.profile.featureDependencies[`${name}=${level}`];
+  if (minLevel && (turn.features().get(metadataVersion) ?? 0) < minLevel)
+    return invalid(`${name} could not be set to ${level} because it depends on ${metadataVersion} level ${minLevel}`);
   return { type: 'FeatureLevelRecord', name, featureLevel: level };
 }
 
@@ -106,9 +106,9 @@ function updateMetadataVersion(turn: Turn, current: number, level: number, type:
   const isLossy = metadataVersions(profile).some(
     (version) => version.changesMetadata && version.level > level && version.level <= current,
   );
-  const least = profile.oldestSettableMetadataVersion;
-  if (level < least) {
-    const { name } = metadataVersions(profile).find((version) => version.level === least)!;
+  const oldestLevel = profile.oldestSettableMetadataVersion;
+  if (level < oldestLevel) {
+    const { name } = metadataVersions(profile).find((version) => version.level === oldestLevel)!;
     return failure(
       'INVALID_UPDATE_VERSION',
       `Invalid metadata.version ${level}. Unable to set a metadata.version less than ${name}`,

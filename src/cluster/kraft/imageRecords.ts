@@ -11,13 +11,13 @@ import type { MessageFields } from '../../protocol/flexibleMessage';
 import type { MetadataImage, TopicImage } from '../../protocol/metadataImage';
 import type { MetadataRecord } from '../../protocol/metadataRecords';
 
-/** Most maps of an image are created anew with each change, with the size of the one before. */
-const noRoom = 1;
+/** Kafka recreates most maps of an image at each change, with the previous size. So they have no spare capacity. */
+const minCapacity = 1;
 
 /**
  * The records of an image (MetadataImage.write, and the same method of its parts), in the order of Java's maps. For
- * types of configurations and SCRAM mechanisms, Java's order follows random hash codes. Here the former are sorted by
- * type and name, the latter by their first use.
+ * types of configurations and SCRAM mechanisms, Java's order follows random hash codes. Here configurations are sorted
+ * by type and name, and mechanisms by their first use.
  */
 export function* imageRecords(image: MetadataImage, profile: Profile): Iterable<MetadataRecord> {
   const record = (type: string, fields: MessageFields): MetadataRecord => {
@@ -27,24 +27,24 @@ export function* imageRecords(image: MetadataImage, profile: Profile): Iterable<
   // metadata.version comes first, because it defines the format of the records after it.
   yield level('metadata.version');
   const features = [...image.features.keys()].filter((name) => name !== 'metadata.version');
-  for (const name of javaHashMapOrder(features, noRoom)) yield level(name);
+  for (const name of javaHashMapOrder(features, minCapacity)) yield level(name);
   if (profile.migration) yield record('ZkMigrationStateRecord', { zkMigrationState: 0 });
-  for (const id of javaIntHashSetOrder([...image.brokers.keys()], noRoom)) {
-    const registration = record('RegisterBrokerRecord', withFeatures(image.brokers.get(id)!));
+  for (const id of javaIntHashSetOrder([...image.brokers.keys()], minCapacity)) {
+    const registration = record('RegisterBrokerRecord', withSortedFeatures(image.brokers.get(id)!));
     // A broker's first heartbeat lists the directories that accept no new replicas. The list is empty.
     yield registration.version < 4
       ? registration
       : { ...registration, fields: { ...registration.fields, cordonedLogDirs: [] } };
   }
-  for (const id of javaIntHashSetOrder([...image.controllers.keys()], noRoom))
+  for (const id of javaIntHashSetOrder([...image.controllers.keys()], minCapacity))
     yield record('RegisterControllerRecord', image.controllers.get(id)!);
   for (const topic of [...image.topics.values()].sort((a, b) => uuidHash(a.id) - uuidHash(b.id)))
     for (const [type, fields] of topicRecords(topic)) yield record(type, fields);
   for (const { values, ...resource } of resourcesOf(image))
-    for (const name of javaHashMapOrder([...values.keys()], noRoom))
+    for (const name of javaHashMapOrder([...values.keys()], minCapacity))
       yield record('ConfigRecord', { ...resource, name, value: values.get(name)! });
   for (const { entity, values } of quotasOf(image))
-    for (const key of javaHashMapOrder([...values.keys()], noRoom))
+    for (const key of javaHashMapOrder([...values.keys()], minCapacity))
       yield record('ClientQuotaRecord', { entity, key, value: values.get(key)!, remove: false });
   const { nextProducerId } = image;
   if (nextProducerId >= 0) yield record('ProducerIdsRecord', { brokerId: -1, brokerEpoch: -1, nextProducerId });
@@ -54,8 +54,8 @@ export function* imageRecords(image: MetadataImage, profile: Profile): Iterable<
     for (const name of javaHashMapOrder([...users.keys()])) yield record('UserScramCredentialRecord', users.get(name)!);
 }
 
-/** The features of a registration are in a copied map. */
-function withFeatures(broker: MessageFields): MessageFields {
+/** Sorts the features of a registration in the order of a copied Java map. */
+function withSortedFeatures(broker: MessageFields): MessageFields {
   const features = new Map((broker.features as readonly MessageFields[]).map((each) => [String(each.name), each]));
   const names = javaHashMapOrder([...features.keys()], javaMapCopyCapacity(features.size));
   return { ...broker, features: names.map((name) => features.get(name)!) };
@@ -65,8 +65,12 @@ function* topicRecords({ name, id, partitions }: TopicImage): Iterable<readonly 
   yield ['TopicRecord', { name, topicId: id }];
   for (const number of javaIntHashSetOrder([...partitions.keys()])) {
     const { eligibleLeaderReplicas, lastKnownElr, ...partition } = partitions.get(number)!;
-    const filled = (list: MessageFields[string] | undefined) => (Array.isArray(list) && list.length > 0 ? list : null);
-    const elr = { eligibleLeaderReplicas: filled(eligibleLeaderReplicas), lastKnownElr: filled(lastKnownElr) };
+    const nullIfEmpty = (list: MessageFields[string] | undefined) =>
+      Array.isArray(list) && list.length > 0 ? list : null;
+    const elr = {
+      eligibleLeaderReplicas: nullIfEmpty(eligibleLeaderReplicas),
+      lastKnownElr: nullIfEmpty(lastKnownElr),
+    };
     yield ['PartitionRecord', { ...partition, ...elr }];
   }
 }
@@ -86,5 +90,5 @@ function quotasOf({ quotas }: MetadataImage) {
   });
   const hash = ({ entity }: (typeof all)[number]) =>
     quotaEntityHash(Object.fromEntries(entity.map(({ entityType, entityName }) => [entityType, entityName])));
-  return javaHashOrder(all, hash, noRoom);
+  return javaHashOrder(all, hash, minCapacity);
 }

@@ -1,6 +1,6 @@
 import type { Controller } from '../../model/turn';
-import { kraftBirth } from './birth';
 import { kraftFeatures } from './features';
+import { kraftInitialRecords } from './initialRecords';
 import { kraftPartitions } from './partitions';
 import { hasQuorum, kraftQuorum, lastLeaderAnswers } from './quorum';
 import { forcedElection, noteRepair } from './rejoinedVoter';
@@ -26,5 +26,5 @@ export const kraftController: Controller = {
   // ZooKeeper gets every change until the migration is final, but brokers in KRaft mode have no sessions there.
   znodes: { isUp: (view) => view.migration().phase === 'brokers-in-kraft', haveSessions: false, areFollowed: false },
   users: kraftUsers,
-  birth: kraftBirth,
+  birth: kraftInitialRecords,
 };

@@ -6,10 +6,10 @@ import { controlRecordOf, isControlEntry } from './controlEntries';
 import { metadataEndOffset, noOpIntervalMs } from './metadataLog';
 import { controlBatch, quorumBatch } from './quorumBatch';
 import { type MetadataEntry, readMetadataLog } from './readMetadataLog';
-import { wholeRecord } from './wholeRecords';
+import { toMetadataRecord } from './toMetadataRecord';
 
-/** An idle quorum writes two NoOpRecords a second. At most this many in a row are listed. */
-const mostNoOps = 1000;
+/** An idle quorum writes two NoOpRecords a second. This is the limit for consecutive NoOpRecords in a listing. */
+const maxNoOps = 1000;
 
 type Fields = MetadataEntry['fields'];
 
@@ -20,7 +20,7 @@ export interface MetadataBatch extends RecordBatch {
 }
 
 /** Records that start an operation of the controller. Later records at the same time belong to it. */
-const beginsOperation: ReadonlySet<string> = new Set([
+const operationStarts: ReadonlySet<string> = new Set([
   'LeaderChangeMessage',
   'RegisterControllerRecord',
   'RegisterBrokerRecord',
@@ -35,7 +35,7 @@ const beginsOperation: ReadonlySet<string> = new Set([
 export function* metadataBatches(view: ClusterView, untilMs = view.nowMs): Iterable<MetadataBatch> {
   const entries = readMetadataLog(view);
   const brokerEpochs = new Map<Fields[string], Fields[string]>();
-  let next = 0;
+  let nextOffset = 0;
   let epoch = 0;
   let lastMs = 0;
   let operation: MetadataEntry[] = [];
@@ -46,16 +46,16 @@ export function* metadataBatches(view: ClusterView, untilMs = view.nowMs): Itera
   for (const entry of entries) {
     if (entry.timeMs > untilMs) break;
     const [first] = operation;
-    const follows =
+    const continuesBatch =
       first &&
       isControlEntry(view, first) === isControlEntry(view, entry) &&
       first.timeMs === entry.timeMs &&
-      entry.offset === next;
+      entry.offset === nextOffset;
     // Voters change one at a time, so each change is an operation.
-    const isAnother = entry.type === 'VotersRecord' && operation.at(-1)?.type === entry.type;
-    if (!follows || isAnother || beginsOperation.has(entry.type)) yield* flush();
-    yield* noOps(view, { ...entry, epoch }, next);
-    next = entry.offset + 1;
+    const isNextVoterChange = entry.type === 'VotersRecord' && operation.at(-1)?.type === entry.type;
+    if (!continuesBatch || isNextVoterChange || operationStarts.has(entry.type)) yield* flush();
+    yield* noOps(view, { ...entry, epoch }, nextOffset);
+    nextOffset = entry.offset + 1;
     epoch = entry.epoch;
     lastMs = entry.timeMs;
     const { brokerId = null } = entry.fields;
@@ -64,18 +64,18 @@ export function* metadataBatches(view: ClusterView, untilMs = view.nowMs): Itera
     operation.push(brokerEpoch === undefined ? entry : { ...entry, fields: { ...entry.fields, brokerEpoch } });
   }
   yield* flush();
-  const isWhole = untilMs >= view.nowMs;
-  const offset = isWhole ? metadataEndOffset(view) : next + Math.floor((untilMs - lastMs) / noOpIntervalMs);
-  yield* noOps(view, { offset, timeMs: untilMs, epoch }, next);
+  const isUpToNow = untilMs >= view.nowMs;
+  const offset = isUpToNow ? metadataEndOffset(view) : nextOffset + Math.floor((untilMs - lastMs) / noOpIntervalMs);
+  yield* noOps(view, { offset, timeMs: untilMs, epoch }, nextOffset);
 }
 
-/** The records before an entry that the history does not have. */
+/** Creates the NoOpRecords before an entry. The history does not store them. */
 function* noOps(
   view: ClusterView,
   { offset, timeMs, epoch }: Pick<MetadataEntry, 'offset' | 'timeMs' | 'epoch'>,
   from: number,
 ): Iterable<MetadataBatch> {
-  const first = Math.max(from, offset - mostNoOps);
+  const first = Math.max(from, offset - maxNoOps);
   for (let at = first; at < offset; at++) {
     const writtenMs = timeMs - (offset - at) * noOpIntervalMs;
     const batch = batchOf(view, [{ offset: at, epoch, timeMs: writtenMs, type: 'NoOpRecord', fields: {} }]);
@@ -87,7 +87,7 @@ function batchOf(view: ClusterView, entries: readonly MetadataEntry[]): RecordBa
   const first = entries[0]!;
   if (isControlEntry(view, first)) return controlBatch(first, ...entries.map((entry) => controlRecordOf(view, entry)));
   const builder = new BatchBuilder(Number.MAX_SAFE_INTEGER);
-  for (const entry of entries) builder.add(entry.timeMs, null, encodeMetadataRecord(wholeRecord(view, entry)));
+  for (const entry of entries) builder.add(entry.timeMs, null, encodeMetadataRecord(toMetadataRecord(view, entry)));
   return quorumBatch({
     baseOffset: first.offset,
     leaderEpoch: first.epoch,

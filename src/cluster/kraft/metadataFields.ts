@@ -18,7 +18,7 @@ export function constantName(name: string): string {
   return name.toUpperCase().replaceAll('-', '_');
 }
 
-function asItIs({ type: _, ...fields }: ClusterRecord): MetadataFields {
+function allFields({ type: _, ...fields }: ClusterRecord): MetadataFields {
   return fields as MetadataFields;
 }
 
@@ -28,8 +28,8 @@ function asItIs({ type: _, ...fields }: ClusterRecord): MetadataFields {
  */
 export const metadataFields: RecordReaders<[], MetadataFields> = {
   ...nothing('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord'),
-  RegisterBrokerRecord: asItIs,
-  UnregisterBrokerRecord: asItIs,
+  RegisterBrokerRecord: allFields,
+  UnregisterBrokerRecord: allFields,
   BrokerRegistrationChangeRecord: (record) => {
     const { brokerId, fenced, inControlledShutdown } = record;
     // 1 fences, -1 unfences, 0 changes nothing.
@@ -40,9 +40,9 @@ export const metadataFields: RecordReaders<[], MetadataFields> = {
     };
   },
   ...nothing('BrokerCatchUpRecord', 'ThrottledFetchRecord', 'ControllerChangeRecord'),
-  RegisterControllerRecord: asItIs,
-  ClearElrRecord: asItIs,
-  FeatureLevelRecord: asItIs,
+  RegisterControllerRecord: allFields,
+  ClearElrRecord: allFields,
+  FeatureLevelRecord: allFields,
   LeaderImbalanceRecord: 'nothing',
   TopicRecord: (record) => {
     return { name: record.name, topicId: record.topicId };
@@ -103,12 +103,12 @@ export const metadataFields: RecordReaders<[], MetadataFields> = {
   ...nothing('TransactionStateRecord', 'GroupMetadataRecord', 'GroupHeartbeatRecord', 'AssignReplicasToDirsRecord'),
   ...nothing('FormatDirectoryRecord'),
   VotersRecord: ({ voters }) => {
-    const named = voters.map(({ id, directoryId }) => ({ voterId: id, voterDirectoryId: directoryId }));
-    return { voters: JSON.stringify(named) };
+    const voterKeys = voters.map(({ id, directoryId }) => ({ voterId: id, voterDirectoryId: directoryId }));
+    return { voters: JSON.stringify(voterKeys) };
   },
   LogDirsLostRecord: 'nothing',
   FaultRecord: 'nothing',
-  ProducerIdsRecord: asItIs,
+  ProducerIdsRecord: allFields,
   ...nothing('ProducerIdRecord', 'ZnodeRecord', 'NodeConfigRecord', 'MigrationRecord', 'ControllerFencedRecord'),
   ClientQuotaRecord: (record) => {
     return {
@@ -119,14 +119,14 @@ export const metadataFields: RecordReaders<[], MetadataFields> = {
     };
   },
   UserScramCredentialRecord: (record) => {
-    return { ...asItIs(record), mechanism: scramMechanisms[record.mechanism] };
+    return { ...allFields(record), mechanism: scramMechanisms[record.mechanism] };
   },
   RemoveUserScramCredentialRecord: (record) => {
     return { name: record.name, mechanism: scramMechanisms[record.mechanism] };
   },
   AccessControlEntryRecord: (record) => {
     return {
-      ...asItIs(record),
+      ...allFields(record),
       resourceType: aclResourceTypes[record.resourceType],
       patternType: patternTypes[record.patternType],
       operation: aclOperations[record.operation],

@@ -3,7 +3,7 @@ import { logDirsOf, metadataDirOf } from '../../model/logDirs';
 import type { ClusterView } from '../../model/turn';
 import { metaPropertiesOf } from '../metaProperties';
 import { type MetadataBatch, metadataBatches } from './metadataBatches';
-import { bootstrapFile, lastHeardMs, snapshotFile, snapshotFileName, snapshotsOf } from './snapshots';
+import { bootstrapFile, fetchedUntilMs, snapshotFile, snapshotFileName, snapshotsOf } from './snapshots';
 
 const firstSegment = '00000000000000000000.log';
 const bootstrapName = 'bootstrap.checkpoint';
@@ -18,14 +18,17 @@ export function metadataPaths(view: ClusterView, node: ClusterNode): readonly st
   return [`${dir}/${bootstrapName}`, ...names.map((name) => `${dir}/__cluster_metadata-0/${name}`)];
 }
 
-/** The batches of such a file. The log ends where the node's process ended. Undefined if there is no such file. */
+/**
+ * The batches of a file from `metadataPaths`. The log ends where the node's process ended. Undefined if there is no
+ * such file.
+ */
 export function metadataFile(view: ClusterView, path: string): Iterable<MetadataBatch> | undefined {
   const [, dir = '', folder, name = ''] = /^(.*?)\/(__cluster_metadata-0\/)?([^/]+)$/.exec(path) ?? [];
-  const isThere = folder ? (node: ClusterNode) => metadataDirOf(node) === dir : hasDir(dir);
-  const node = view.nodes().find(isThere);
+  const ownsDir = folder ? (node: ClusterNode) => metadataDirOf(node) === dir : hasDir(dir);
+  const node = view.nodes().find(ownsDir);
   if (!node || !view.controller.quorum.holdsMetadata || !metaPropertiesOf(view, dir)) return undefined;
   if (!folder) return name === bootstrapName ? bootstrapFile(view) : undefined;
-  if (name === firstSegment) return metadataBatches(view, lastHeardMs(view, node));
+  if (name === firstSegment) return metadataBatches(view, fetchedUntilMs(view, node));
   const snapshot = snapshotsOf(view, node).find((each) => snapshotFileName(each) === name);
   return snapshot && snapshotFile(view, snapshot);
 }

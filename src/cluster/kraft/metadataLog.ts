@@ -1,17 +1,17 @@
 import type { ActiveController } from '../../model/cluster';
-import { type RecordType, readTypes } from '../../model/records';
+import { handledTypes, type RecordType } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import { metadataFields } from './metadataFields';
 
 /** Types of the records in __cluster_metadata. */
-export const metadataRecordTypes: ReadonlySet<RecordType> = new Set(readTypes(metadataFields));
+export const metadataRecordTypes: ReadonlySet<RecordType> = new Set(handledTypes(metadataFields));
 
 /** metadata.max.idle.interval.ms: the interval at which an idle active controller writes a NoOpRecord. */
 export const noOpIntervalMs = 500;
 
 /**
- * The number of records up to now that the metadata log has and this history does not. They take offsets, so offsets
- * grow with time as in a real log.
+ * Counts the records of the metadata log that the cluster's history does not store, such as NoOpRecords. They use
+ * offsets, so offsets grow with time as in a real log.
  */
 export function unlistedRecords(
   { unlisted, sinceMs, lostSinceMs }: Pick<ActiveController, 'unlisted' | 'sinceMs' | 'lostSinceMs'>,

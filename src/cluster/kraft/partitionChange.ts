@@ -41,13 +41,13 @@ export function changePartition(
   target: PartitionTarget,
   rules: PartitionChangeRules,
 ): PartitionChangeRecord | undefined {
-  const wanted: Assignment = {
+  const requested: Assignment = {
     isr: target.isr ?? partition.isr,
     replicas: target.replicas ?? partition.replicas,
     adding: target.addingReplicas ?? partition.addingReplicas,
     removing: target.removingReplicas ?? partition.removingReplicas,
   };
-  const plan = completeReassignment(wanted, rules.reassignmentCompletion);
+  const plan = completeReassignment(requested, rules.reassignmentCompletion);
   let isr = plan.isr;
   let { elr, lastKnownElr } = rules.hasElr
     ? eligibleReplicas(partition, isr, target.uncleanShutdownReplicas ?? [], rules.minIsr)
@@ -68,7 +68,7 @@ export function changePartition(
       recovering = true;
     }
   }
-  // The replicas have lost a member. The new epoch tells the followers to stop fetching.
+  // A replica was removed. The new epoch tells the followers to stop fetching.
   if (leader === undefined && !partition.replicas.every((id) => plan.replicas.includes(id))) leader = partition.leader;
   if (uncleanIsr || !rules.hasElr) {
     elr = [];
@@ -80,7 +80,7 @@ export function changePartition(
   if (leader === undefined && shrinks && rules.shrinkStartsEpoch) leader = partition.leader;
   const newLastKnownElr = rules.hasElr ? lastKnownLeader(partition, leader) : lastKnownElr;
 
-  const fields: Changed = {};
+  const fields: ChangedFields = {};
   if (newIsr) fields.isr = newIsr;
   if (leader !== undefined) fields.leader = leader;
   if (!same(plan.replicas, partition.replicas)) fields.replicas = plan.replicas;
@@ -102,8 +102,8 @@ export function changePartition(
   };
 }
 
-/** The fields of a change while it is built. It is mutable, because many changes are created at once. */
-type Changed = {
+/** The fields of a change while it is built. It is mutable, for speed, because one turn can create many changes. */
+type ChangedFields = {
   -readonly [K in keyof Omit<
     PartitionChangeRecord,
     'type' | 'topicId' | 'partitionId' | 'leaderEpoch' | 'partitionEpoch' | 'controllerEpoch'
@@ -127,14 +127,15 @@ function completeReassignment(plan: Assignment, completion: Profile['reassignmen
   const replicas = plan.replicas.filter((id) => !plan.removing.includes(id));
   if (plan.removing.length > 0 && (isr.length === 0 || replicas.length === 0)) return plan;
   const shrinks = plan.adding.length < plan.removing.length;
-  const done = (ids: readonly number[]) => ids.every((id) => isr.includes(id));
-  const isDone = completion === 'all-in-sync' ? done(replicas) : done(plan.adding) && (!shrinks || done(replicas));
+  const areInSync = (ids: readonly number[]) => ids.every((id) => isr.includes(id));
+  const isDone =
+    completion === 'all-in-sync' ? areInSync(replicas) : areInSync(plan.adding) && (!shrinks || areInSync(replicas));
   return isDone ? { isr, replicas, adding: [], removing: [] } : plan;
 }
 
 /**
- * KIP-966: a replica that leaves a too small ISR without data loss stays eligible. java.util.HashSet returns small ids
- * in ascending order.
+ * KIP-966: if the ISR is below its minimum, a replica that left it without data loss stays eligible. java.util.HashSet
+ * returns small ids in ascending order.
  */
 function eligibleReplicas(partition: Partition, isr: readonly number[], unclean: readonly number[], minIsr: number) {
   if (isr.length >= minIsr) return { elr: [], lastKnownElr: [] };
@@ -143,7 +144,10 @@ function eligibleReplicas(partition: Partition, isr: readonly number[], unclean:
   return { elr, lastKnownElr: partition.lastKnownElr };
 }
 
-/** Remembers the last leader of a partition without one. It may lead again if no replica is eligible any more. */
+/**
+ * Remembers the last leader of a partition that has no leader now. It may lead again if no replica is eligible any
+ * more.
+ */
 function lastKnownLeader(partition: Partition, leader: number | undefined): readonly number[] {
   if (leader === noLeader && partition.lastKnownElr.length === 0) return [partition.leader];
   if (leader !== undefined && leader >= 0) return [];
@@ -167,13 +171,13 @@ function elect(
   const first = replicas[0];
   if (election === 'preferred' && first !== undefined && isValid(first)) return { leader: first, unclean: false };
   if (isValid(partition.leader)) return { leader: partition.leader, unclean: false };
-  const safe = replicas.find(isValid);
-  if (safe !== undefined) return { leader: safe, unclean: false };
+  const safeLeader = replicas.find(isValid);
+  if (safeLeader !== undefined) return { leader: safeLeader, unclean: false };
   const [last] = partition.lastKnownElr;
   const onlyLastIsKnown = rules.hasElr && isr.length === 0 && elr.length === 0 && partition.lastKnownElr.length === 1;
   if (onlyLastIsKnown && last !== undefined && rules.isAcceptableLeader(last)) return { leader: last, unclean: true };
-  const alive = election === 'unclean' ? replicas.find(rules.isAcceptableLeader) : undefined;
-  return alive === undefined ? { leader: noLeader, unclean: false } : { leader: alive, unclean: true };
+  const liveReplica = election === 'unclean' ? replicas.find(rules.isAcceptableLeader) : undefined;
+  return liveReplica === undefined ? { leader: noLeader, unclean: false } : { leader: liveReplica, unclean: true };
 }
 
 function same(a: readonly number[], b: readonly number[]): boolean {

@@ -4,7 +4,7 @@ import { controllerProfile } from '../../model/controllerProfile';
 import type { PartitionControl } from '../../model/turn';
 import { failure } from '../../protocol/errors';
 import { newPartitions } from '../newPartitions';
-import { changer, forEach, removeFromIsrs } from './changer';
+import { forEachPartition, partitionChanger, removeFromIsrs } from './changer';
 import { cancelReassignment, startReassignment } from './reassignment';
 
 /** QuorumController.MAX_ELECTIONS_PER_IMBALANCE. */
@@ -19,9 +19,10 @@ export const kraftPartitions: PartitionControl = {
   },
 
   elect(turn, partition, type) {
-    const needless = type === 'preferred' ? partition.leader === partition.replicas[0] : partition.leader !== noLeader;
-    if (needless) return failure('ELECTION_NOT_NEEDED');
-    if (changer(turn)(partition, { election: type })) return undefined;
+    const isNotNeeded =
+      type === 'preferred' ? partition.leader === partition.replicas[0] : partition.leader !== noLeader;
+    if (isNotNeeded) return failure('ELECTION_NOT_NEEDED');
+    if (partitionChanger(turn)(partition, { election: type })) return undefined;
     const { words } = controllerProfile(turn);
     return type === 'preferred'
       ? failure(
@@ -35,9 +36,9 @@ export const kraftPartitions: PartitionControl = {
   },
 
   balance(turn) {
-    const change = changer(turn);
+    const change = partitionChanger(turn);
     let elections = 0;
-    forEach(turn.partitionsAwayFromPreferred(), (partition) => {
+    forEachPartition(turn.partitionsAwayFromPreferred(), (partition) => {
       if (elections < maxElectionsPerImbalance && change(partition, { election: 'preferred' })) elections++;
     });
   },
@@ -51,26 +52,26 @@ export const kraftPartitions: PartitionControl = {
   },
 
   electUnclean(turn, topic) {
-    const change = changer(turn);
-    forEach(turn.partitionsWithoutLeader(), (partition) => {
+    const change = partitionChanger(turn);
+    forEachPartition(turn.partitionsWithoutLeader(), (partition) => {
       if (topic !== undefined && partition.topic !== topic) return;
       if (change.allowedElection(partition) === 'unclean') change(partition, { election: 'unclean' });
     });
   },
 
   reassign(turn, partition, replicas, allowsReplicationFactorChange) {
-    const change = changer(turn);
+    const change = partitionChanger(turn);
     if (replicas === null) return cancelReassignment(partition, change);
     return startReassignment(turn, partition, replicas, allowsReplicationFactorChange, change);
   },
 
-  // LocalReplicaChanges: a HashMap that got the replicas of each topic in one step.
+  // The order of the HashMap in LocalReplicaChanges. Kafka adds all replicas of a topic to it in one step.
   orderOfMaking: (replicas) => javaTopicPartitionOrder(replicas, javaMapCopyCapacity(replicas.length)),
 
   loseReplicas: (turn, brokerId, isLost) => removeFromIsrs(turn, brokerId, [], isLost),
 
   isrWriter(turn) {
-    const change = changer(turn);
+    const change = partitionChanger(turn);
     return (partition, isr) => {
       change(partition, { isr, recovering: false, election: change.allowedElection(partition) });
     };

@@ -1,12 +1,12 @@
 import type { DueCause } from '../../model/causes';
 import { type ActiveController, type ClusterNode, noLeader } from '../../model/cluster';
-import { controllerConfig } from '../../model/effectiveConfig';
 import { isController } from '../../model/liveness';
 import type { QuorumVoter, VotersRecord } from '../../model/storage';
 import type { ClusterView, QuorumControl, Turn } from '../../model/turn';
 import { registerControllers } from './controllerRegistrations';
 import { unlistedRecords } from './metadataLog';
 import { bestCandidates, hasPossibleLeader, isFollowedByMajority } from './quorumLinks';
+import { checkQuorumTimeoutMs, fetchTimeoutConfig, fetchTimeoutMs } from './quorumTimeouts';
 
 /** The cause of the election of another controller. */
 export function electionCause(view: ClusterView): DueCause {
@@ -14,12 +14,13 @@ export function electionCause(view: ClusterView): DueCause {
   return { kind: 'due', rule: 'controller-lost', config };
 }
 
-const fetchTimeoutConfig = 'controller.quorum.fetch.timeout.ms';
-
-/** The time from the start of a controller's process until it takes part, ms. */
+/** The time from the start of a controller's process until it can vote, ms. */
 const startUpMs = 1000;
-/** The average length of a round with only one candidate, ms: election timeout, its random part, and backoff. */
-export const lonelyRoundMs = 2000;
+/**
+ * The average duration of an election in which a voter gets only its own vote, ms: election timeout, its random part,
+ * and backoff.
+ */
+export const failedElectionMs = 2000;
 
 /** The quorum of a KRaft cluster (org.apache.kafka.raft.KafkaRaftClient). */
 export const kraftQuorum: Omit<QuorumControl, 'noteRepair'> = {
@@ -35,7 +36,7 @@ export const kraftQuorum: Omit<QuorumControl, 'noteRepair'> = {
   },
   noteProcess(turn, node) {
     if (!isController(node)) return;
-    noteQuorum(turn);
+    updateQuorum(turn);
     if (isRunning(turn.node(node.id)!) && hasQuorum(turn)) registerControllers(turn);
   },
   forgetLastLeader,
@@ -68,14 +69,14 @@ export function votersRecord(all: readonly QuorumVoter[]): VotersRecord {
   return { type: 'VotersRecord', voters: keys.sort((a, b) => a.id - b.id) };
 }
 
-/** Changes the set of voters. Majorities count in the new set at once. A leader outside it resigns. */
+/** Changes the set of voters. The new set decides the majority immediately. A leader that is not in it resigns. */
 export function changeVoters(turn: Turn, next: readonly QuorumVoter[]): void {
   turn.emit(votersRecord(next));
-  if (next.some(({ id }) => id === turn.activeController().id)) noteQuorum(turn);
+  if (next.some(({ id }) => id === turn.activeController().id)) updateQuorum(turn);
   else resign(turn);
 }
 
-/** More than half of the voters run and reach a common one. */
+/** More than half of the voters are running and can reach the same voter. */
 export function hasMajority(view: ClusterView): boolean {
   return hasPossibleLeader(view, voters(view));
 }
@@ -96,10 +97,10 @@ export function lastLeaderAnswers(view: ClusterView): boolean {
 }
 
 /**
- * The leader that controllers name to clients. If there is none, voters with pre-vote (KIP-996) keep the epoch of the
- * last leader, so clients try to connect to it in vain. Without pre-vote they name none.
+ * The leader that controllers report to clients. If there is none, voters with pre-vote (KIP-996) keep the epoch of the
+ * last leader, so clients try to connect to it and fail. Without pre-vote, voters report no leader.
  */
-export function leaderThatIsLookedFor(view: ClusterView): number {
+export function reportedLeader(view: ClusterView): number {
   if (hasQuorum(view)) return view.activeController().id;
   if (!view.profile.hasPreVote) return noLeader;
   const dead = voters(view).filter(({ process }) => process === 'killed' || process === 'stopped');
@@ -113,9 +114,9 @@ function nextElectionMs(view: ClusterView): number | null {
   if (hasQuorum(view) || !hasMajority(view)) return null;
   const lostMs = active.lostSinceMs ?? 0;
   const startedMs = lastStartMs(view);
-  const isHeard = lastLeaderAnswers(view) && isFollowedByMajority(view, voters(view), active.id);
-  const silenceMs = isHeard ? checkQuorumTimeoutMs(view) : fetchTimeoutMs(view);
-  return Math.max(lostMs + silenceMs, startedMs > lostMs ? startedMs + startUpMs : 0);
+  const isReachable = lastLeaderAnswers(view) && isFollowedByMajority(view, voters(view), active.id);
+  const timeoutMs = isReachable ? checkQuorumTimeoutMs(view) : fetchTimeoutMs(view);
+  return Math.max(lostMs + timeoutMs, startedMs > lostMs ? startedMs + startUpMs : 0);
 }
 
 /**
@@ -126,41 +127,42 @@ function nextElectionMs(view: ClusterView): number | null {
 function electLeader(turn: Turn): void {
   if (!hasMajority(turn)) return;
   const active = turn.activeController();
-  const candidates = completeVoters(turn, active);
+  const candidates = upToDateVoters(turn, active);
   const winner = turn.profile.electionWinner === 'lowest-id' ? candidates[0] : candidates.at(-1);
   if (!winner) return;
-  const stayed = candidates.filter((voter) => ranThrough(voter, active));
-  const epoch = active.epoch + 1 + (stayed.length > 1 ? 1 : 0) + lonelyRounds(turn, active);
-  takeOffice(turn, winner.id, epoch);
+  const survivors = candidates.filter((voter) => keptRunning(voter, active));
+  const epoch = active.epoch + 1 + (survivors.length > 1 ? 1 : 0) + failedElections(turn, active);
+  becomeLeader(turn, winner.id, epoch);
 }
 
 /**
- * A leader that shuts down cleanly names its successor (EndQuorumEpoch), which is elected at once with the next epoch.
+ * A leader that shuts down cleanly names its successor (EndQuorumEpoch), which is elected immediately with the next
+ * epoch.
  */
 export function handOver(turn: Turn): void {
   const active = turn.activeController();
-  const [successor] = completeVoters(turn, active);
-  if (hasMajority(turn) && successor) takeOffice(turn, successor.id, active.epoch + 1);
+  const [successor] = upToDateVoters(turn, active);
+  if (hasMajority(turn) && successor) becomeLeader(turn, successor.id, active.epoch + 1);
 }
 
 /** A leader with an internal error, such as full memory, becomes a follower. Another controller gets the next epoch. */
 export function resign(turn: Turn): void {
   const active = turn.activeController();
-  const complete = completeVoters(turn, active);
-  const successor = complete.find(({ id }) => id !== active.id) ?? complete[0];
-  if (successor) takeOffice(turn, successor.id, active.epoch + 1);
+  const candidates = upToDateVoters(turn, active);
+  const successor = candidates.find(({ id }) => id !== active.id) ?? candidates[0];
+  if (successor) becomeLeader(turn, successor.id, active.epoch + 1);
 }
 
-/** Notes that the leader or its majority is lost, or has returned in time. */
-function noteQuorum(turn: Turn): void {
+/** Records that the leader or its majority is lost, or has returned in time. */
+function updateQuorum(turn: Turn): void {
   const active = turn.activeController();
   const leader = turn.node(active.id);
   const isGone = leader === undefined || leader.process === 'killed' || leader.process === 'stopped';
-  const stands = !isGone && isRunning(leader) && isFollowedByMajority(turn, voters(turn), active.id);
+  const isHealthy = !isGone && isRunning(leader) && isFollowedByMajority(turn, voters(turn), active.id);
   const unlisted = unlistedRecords(active, turn.nowMs);
   const { epoch } = active;
   if (active.lostSinceMs === null) {
-    if (!stands)
+    if (!isHealthy)
       turn.emit({
         type: 'ControllerChangeRecord',
         controllerId: isGone ? noLeader : active.id,
@@ -178,7 +180,7 @@ function noteQuorum(turn: Turn): void {
       lostSinceMs: active.lostSinceMs,
       unlisted,
     });
-  } else if (stands && turn.nowMs < active.lostSinceMs + checkQuorumTimeoutMs(turn)) {
+  } else if (isHealthy && turn.nowMs < active.lostSinceMs + checkQuorumTimeoutMs(turn)) {
     turn.emit({ type: 'ControllerChangeRecord', controllerId: active.id, epoch, sinceMs: turn.nowMs, unlisted });
   }
 }
@@ -197,7 +199,7 @@ function forgetLastLeader(turn: Turn): void {
 }
 
 /** A voter becomes the leader with this epoch. */
-export function takeOffice(turn: Turn, controllerId: number, epoch: number): void {
+export function becomeLeader(turn: Turn, controllerId: number, epoch: number): void {
   // The leader's first record is a LeaderChangeMessage.
   const unlisted = unlistedRecords(turn.activeController(), turn.nowMs) + 1;
   turn.emit({ type: 'ControllerChangeRecord', controllerId, epoch, sinceMs: turn.nowMs, unlisted });
@@ -208,21 +210,25 @@ export function takeOffice(turn: Turn, controllerId: number, epoch: number): voi
  * Running voters with the longest log, by id. These are the ones that ran when the quorum was lost, otherwise those
  * that stopped last.
  */
-export function completeVoters(view: ClusterView, active: ActiveController): readonly ClusterNode[] {
-  const logMs = (voter: ClusterNode) => (ranThrough(voter, active) ? Number.POSITIVE_INFINITY : voter.lastContactMs);
+export function upToDateVoters(view: ClusterView, active: ActiveController): readonly ClusterNode[] {
+  const logEndMs = (voter: ClusterNode) =>
+    keptRunning(voter, active) ? Number.POSITIVE_INFINITY : voter.lastContactMs;
   const all = voters(view);
-  const isPossible = ({ id }: ClusterNode) => view.cuts().length === 0 || isFollowedByMajority(view, all, id);
-  const running = all.filter((voter) => isRunning(voter) && isPossible(voter));
-  return bestCandidates(view, all, running, logMs);
+  const canWin = ({ id }: ClusterNode) => view.cuts().length === 0 || isFollowedByMajority(view, all, id);
+  const running = all.filter((voter) => isRunning(voter) && canWin(voter));
+  return bestCandidates(view, all, running, logEndMs);
 }
 
-function ranThrough(voter: ClusterNode, { lostSinceMs }: ActiveController): boolean {
+function keptRunning(voter: ClusterNode, { lostSinceMs }: ActiveController): boolean {
   return lostSinceMs === null || (voter.processSinceMs <= lostSinceMs && voter.lastContactMs < lostSinceMs);
 }
 
-function lonelyRounds(view: ClusterView, active: ActiveController): number {
+function failedElections(view: ClusterView, active: ActiveController): number {
   if (view.profile.hasPreVote || active.lostSinceMs === null) return 0;
-  return Math.max(0, Math.floor((lastStartMs(view) - active.lostSinceMs - checkQuorumTimeoutMs(view)) / lonelyRoundMs));
+  return Math.max(
+    0,
+    Math.floor((lastStartMs(view) - active.lostSinceMs - checkQuorumTimeoutMs(view)) / failedElectionMs),
+  );
 }
 
 /** The time (ms) at which the last of the running voters started. */
@@ -232,16 +238,6 @@ function lastStartMs(view: ClusterView): number {
       .filter(isRunning)
       .map((voter) => voter.processSinceMs),
   );
-}
-
-/** controller.quorum.fetch.timeout.ms: after this time without its leader, a follower calls an election. */
-export function fetchTimeoutMs(view: ClusterView): number {
-  return Number(controllerConfig(view, fetchTimeoutConfig));
-}
-
-/** A leader resigns after this time without fetches from a majority (LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR). */
-export function checkQuorumTimeoutMs(view: ClusterView): number {
-  return fetchTimeoutMs(view) * 1.5;
 }
 
 function isRunning(node: ClusterNode): boolean {

@@ -11,7 +11,7 @@ type QuorumBatch = Pick<
 
 /** A batch of __cluster_metadata or of one of its snapshots. */
 export function quorumBatch(batch: QuorumBatch): RecordBatch {
-  const whole = {
+  const allFields = {
     ...batch,
     lastOffset: batch.baseOffset + batch.recordCount - 1,
     compression: 0,
@@ -20,7 +20,7 @@ export function quorumBatch(batch: QuorumBatch): RecordBatch {
     producerEpoch: -1,
     baseSequence: -1,
   };
-  return { ...whole, checksum: batchChecksum(whole) };
+  return { ...allFields, checksum: batchChecksum(allFields) };
 }
 
 /** A control record: the bytes of its message, without the version. */

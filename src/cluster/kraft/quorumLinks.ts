@@ -2,7 +2,7 @@ import type { ClusterNode } from '../../model/cluster';
 import { isLinked } from '../../model/linkedNodes';
 import type { ClusterView } from '../../model/turn';
 
-/** More than half of the voters run and can fetch from this one, itself included. */
+/** More than half of the voters run and can fetch from `leaderId`. The leader counts too. */
 export function isFollowedByMajority(view: ClusterView, voters: readonly ClusterNode[], leaderId: number): boolean {
   const followers = voters.filter(({ id, process }) => process === 'running' && isLinked(view, id, leaderId));
   return followers.length > voters.length / 2;
@@ -14,8 +14,8 @@ export function hasPossibleLeader(view: ClusterView, voters: readonly ClusterNod
 }
 
 /**
- * The candidates with the longest log, and among them those with the fewest cut links. A voter behind a cut link may
- * have missed records of the last leader.
+ * The candidates with the longest log, and among them those with the fewest cut links. A voter with a cut link may have
+ * missed records of the last leader.
  */
 export function bestCandidates(
   view: ClusterView,
@@ -23,10 +23,10 @@ export function bestCandidates(
   candidates: readonly ClusterNode[],
   logLength: (voter: ClusterNode) => number,
 ): readonly ClusterNode[] {
-  const links = ({ id }: ClusterNode): number =>
+  const linkCount = ({ id }: ClusterNode): number =>
     voters.filter((other) => isLinked(view, other.id, id) && isLinked(view, id, other.id)).length;
-  return [logLength, links].reduce((left, measure) => {
-    const best = Math.max(...left.map(measure));
-    return left.filter((voter) => measure(voter) === best);
+  return [logLength, linkCount].reduce((remaining, measure) => {
+    const best = Math.max(...remaining.map(measure));
+    return remaining.filter((voter) => measure(voter) === best);
   }, candidates);
 }

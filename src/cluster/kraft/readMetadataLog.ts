@@ -17,14 +17,15 @@ export interface MetadataEntry {
 }
 
 /** A record of the cluster's history, with its time. */
-interface Written {
+interface TimedRecord {
   readonly timeMs: number;
   readonly record: ClusterRecord;
 }
 
 /**
- * Builds the metadata log from the cluster's history. Other records are left out, and NoOpRecords take their offsets.
- * If the cluster went to KRaft, back to ZooKeeper and to KRaft again, this is the log of the last quorum.
+ * Builds the metadata log from the cluster's history. Records that are not metadata are skipped. Gaps in the offsets
+ * represent NoOpRecords. If the cluster went to KRaft, back to ZooKeeper and to KRaft again, this is the log of the
+ * last quorum.
  */
 export function* readMetadataLog(view: ClusterView): Iterable<MetadataEntry> {
   const firstOffset = quorumBeginsAt(view);
@@ -51,29 +52,29 @@ export function quorumBeginsAt(view: ClusterView): number {
 export class MetadataLogReader {
   private index = 0;
   private epoch = 0;
-  private isBorn = false;
+  private isBootstrapped = false;
   /** There is no metadata log while a broker is the controller. */
   private isInZooKeeper = true;
   /** The records that a quorum would copy from ZooKeeper; undefined if the cluster began with a quorum. */
   private copied: CopiedMetadata | undefined = new CopiedMetadata();
-  private office: { unlisted: number; sinceMs: number; lostSinceMs: number | null } = {
+  private term: { unlisted: number; sinceMs: number; lostSinceMs: number | null } = {
     unlisted: 0,
     sinceMs: 0,
     lostSinceMs: 0,
   };
 
   /** The entries of the metadata log for the cluster's next record; none if the log does not have it. */
-  read({ timeMs, record }: Written): readonly MetadataEntry[] {
+  read({ timeMs, record }: TimedRecord): readonly MetadataEntry[] {
     if (record.type === 'ControllerChangeRecord') return this.changeLeader(record, timeMs);
     const fields = readRecord(metadataFields, record);
     if (!fields) return [];
-    this.copied?.note(record);
+    this.copied?.add(record);
     const index = this.index++;
     if (this.isInZooKeeper) return [];
-    this.isBorn ||= record.type === 'RegisterControllerRecord';
+    this.isBootstrapped ||= record.type === 'RegisterControllerRecord';
     // BootstrapMetadata is the first thing that a new quorum's leader writes.
-    const writtenMs = this.isBorn ? timeMs : Math.min(timeMs, this.office.sinceMs);
-    const offset = index + unlistedRecords(this.office, writtenMs);
+    const writtenMs = this.isBootstrapped ? timeMs : Math.min(timeMs, this.term.sinceMs);
+    const offset = index + unlistedRecords(this.term, writtenMs);
     return [{ offset, epoch: this.epoch, timeMs: writtenMs, type: record.type, fields }];
   }
 
@@ -83,7 +84,7 @@ export class MetadataLogReader {
     const wasInZooKeeper = this.isInZooKeeper;
     // Only the quorum's leader has a count of unlisted records.
     this.isInZooKeeper = unlisted === undefined;
-    this.office = { unlisted: unlisted ?? 0, sinceMs, lostSinceMs };
+    this.term = { unlisted: unlisted ?? 0, sinceMs, lostSinceMs };
     this.epoch = epoch;
     if (unlisted === undefined || !isElected) return [];
     const timeMs = Math.min(loggedMs, sinceMs);
@@ -96,7 +97,7 @@ export class MetadataLogReader {
       this.copied = undefined;
       return [{ ...leader, offset }];
     }
-    this.isBorn = true;
+    this.isBootstrapped = true;
     return [
       // The quorum had a leader before, which waited for the brokers.
       { ...leader, offset: 0, epoch: 1, timeMs: timeMs - (offset - 1) * noOpIntervalMs },
@@ -110,8 +111,8 @@ export class MetadataLogReader {
 }
 
 /** The number of records that a quorum's first leader would copy from ZooKeeper now. */
-export function countCopied(view: ClusterView): number {
+export function countRecordsToCopy(view: ClusterView): number {
   const copied = new CopiedMetadata();
-  for (const { record } of view.history([...metadataRecordTypes])) copied.note(record);
+  for (const { record } of view.history([...metadataRecordTypes])) copied.add(record);
   return [...copied.records()].length;
 }

@@ -2,13 +2,13 @@ import type { Partition } from '../../model/cluster';
 import { registeredBrokerIds } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 import { type Failure, failure } from '../../protocol/errors';
-import type { Changer } from './changer';
+import type { PartitionChanger } from './changer';
 import { replicaListProblem } from './replicaLists';
 
 /**
  * Adds the new replicas and marks the old ones for removal (ReplicationControlManager.changePartitionReassignment,
- * PartitionReassignmentReplicas). `changePartition` completes the reassignment once the ISR allows it, or at once if
- * there are no new replicas. As in Kafka, new and old are relative to all present replicas, even during another
+ * PartitionReassignmentReplicas). `changePartition` completes the reassignment once the ISR allows it, or immediately
+ * if there are no new replicas. As in Kafka, new and old are relative to all present replicas, even during another
  * reassignment, and an empty list changes nothing.
  */
 export function startReassignment(
@@ -16,7 +16,7 @@ export function startReassignment(
   partition: Partition,
   target: readonly number[],
   allowsReplicationFactorChange: boolean,
-  change: Changer,
+  change: PartitionChanger,
 ): Failure | undefined {
   const problem =
     replicaListProblem(target, registeredBrokerIds(turn)) ??
@@ -33,7 +33,7 @@ export function startReassignment(
 }
 
 /** Removes the added replicas, also from the ISR (cancelPartitionReassignment, PartitionReassignmentRevert). */
-export function cancelReassignment(partition: Partition, change: Changer): Failure | undefined {
+export function cancelReassignment(partition: Partition, change: PartitionChanger): Failure | undefined {
   const { addingReplicas, removingReplicas } = partition;
   if (addingReplicas.length === 0 && removingReplicas.length === 0) return failure('NO_REASSIGNMENT_IN_PROGRESS');
   const replicas = partition.replicas.filter((id) => !addingReplicas.includes(id));
@@ -57,7 +57,7 @@ export function cancelReassignment(partition: Partition, change: Changer): Failu
   return undefined;
 }
 
-/** KIP-860. A current reassignment counts as complete. */
+/** KIP-860. If a reassignment is running, its target gives the current replication factor. */
 function replicationFactorProblem(
   { replicas, removingReplicas }: Partition,
   target: readonly number[],

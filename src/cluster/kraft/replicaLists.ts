@@ -1,17 +1,17 @@
 import { type Failure, failure } from '../../protocol/errors';
 
 /**
- * The error of one partition's manual replicas (ReplicationControlManager.validateManualPartitionAssignment, which
- * checks the ids in ascending order).
+ * Checks the manually assigned replicas of one partition (ReplicationControlManager.validateManualPartitionAssignment,
+ * which checks the ids in ascending order).
  */
 export function replicaListProblem(replicas: readonly number[], registered: ReadonlySet<number>): Failure | undefined {
   const refuse = (what: string) => failure('INVALID_REPLICA_ASSIGNMENT', `The manual partition assignment ${what}`);
   if (replicas.length === 0) return refuse('includes an empty replica list.');
-  let before: number | undefined;
+  let previousId: number | undefined;
   for (const id of [...replicas].sort((a, b) => a - b)) {
     if (!registered.has(id)) return refuse(`includes broker ${id}, but no such broker is registered.`);
-    if (id === before) return refuse(`includes the broker ${id} more than once.`);
-    before = id;
+    if (id === previousId) return refuse(`includes the broker ${id} more than once.`);
+    previousId = id;
   }
   return undefined;
 }

@@ -4,7 +4,7 @@ import { isAlive, isBroker, isHeartbeating } from '../../model/liveness';
 import type { ClusterView, SessionControl, Turn } from '../../model/turn';
 import { failure } from '../../protocol/errors';
 import { brokerStartUpMs, setProcess } from '../processes';
-import { changer, cleanUpLastIncarnation, forEach, forgetEligible, removeFromIsrs } from './changer';
+import { cleanUpLastIncarnation, forEachPartition, partitionChanger, removeFromIsrs, updateElrsOf } from './changer';
 import { metadataEndOffset } from './metadataLog';
 import { handOver, hasQuorum } from './quorum';
 
@@ -32,13 +32,13 @@ export const kraftSessions: SessionControl = {
 
   startProblem: () => undefined,
 
-  open: (turn, broker) => admit(turn, broker, () => metadataEndOffset(turn)),
+  open: (turn, broker) => registerAndUnfence(turn, broker, () => metadataEndOffset(turn)),
 
   end: fence,
 
   shutDown(turn, node) {
     const wasLeader = turn.activeController().id === node.id;
-    if (isBroker(node)) leave(turn, node);
+    if (isBroker(node)) controlledShutdown(turn, node);
     setProcess(turn, node, 'stopped');
     if (wasLeader) handOver(turn);
   },
@@ -73,14 +73,14 @@ export const kraftSessions: SessionControl = {
  * Registers a broker if its process is new, and unfences it. Partitions without a leader may get one.
  * @param brokerEpoch the epoch for a new registration
  */
-export function admit(turn: Turn, broker: ClusterNode, brokerEpoch: () => number): void {
+export function registerAndUnfence(turn: Turn, broker: ClusterNode, brokerEpoch: () => number): void {
   if (!broker.incarnationRegistered) {
     cleanUpLastIncarnation(turn, broker);
     turn.emit({ type: 'RegisterBrokerRecord', brokerId: broker.id, brokerEpoch: brokerEpoch(), fenced: true });
   }
   turn.emit({ type: 'BrokerRegistrationChangeRecord', brokerId: broker.id, fenced: false });
-  const change = changer(turn);
-  forEach(turn.partitionsWithoutLeader(), (partition) =>
+  const change = partitionChanger(turn);
+  forEachPartition(turn.partitionsWithoutLeader(), (partition) =>
     change(partition, { election: change.allowedElection(partition) }),
   );
 }
@@ -102,10 +102,10 @@ function registrationMs(view: ClusterView, broker: ClusterNode): number {
  * During a controlled shutdown the controller moves the broker's leaders to other brokers, then fences it. If no
  * controller is available, or controlled.shutdown.enable is false, the broker just stops its heartbeats.
  */
-function leave(turn: Turn, node: ClusterNode): void {
-  const isAsked = brokerConfig(turn, node, 'controlled.shutdown.enable') === 'true' && hasQuorum(turn);
-  if (!isAsked || !isAlive(node)) return;
-  if (leads(turn, node.id)) {
+function controlledShutdown(turn: Turn, node: ClusterNode): void {
+  const isControlled = brokerConfig(turn, node, 'controlled.shutdown.enable') === 'true' && hasQuorum(turn);
+  if (!isControlled || !isAlive(node)) return;
+  if (leadsAnyPartition(turn, node.id)) {
     turn.emit({ type: 'BrokerRegistrationChangeRecord', brokerId: node.id, fenced: false, inControlledShutdown: true });
     removeFromIsrs(turn, node.id, []);
   }
@@ -121,15 +121,15 @@ function fence(turn: Turn, node: ClusterNode): void {
 
 /**
  * ReplicationControlManager.handleBrokerUnregistered: removes the broker from every ISR, updates the partitions with
- * the broker in their ELR, and removes its registration. A running process does not learn of this.
+ * the broker in their ELR, and removes its registration. A running process is not notified.
  */
 function unregister(turn: Turn, node: ClusterNode): void {
   removeFromIsrs(turn, node.id, []);
-  forgetEligible(turn, node.id);
+  updateElrsOf(turn, node.id);
   turn.emit({ type: 'UnregisterBrokerRecord', brokerId: node.id });
 }
 
-function leads(turn: Turn, brokerId: number): boolean {
+function leadsAnyPartition(turn: Turn, brokerId: number): boolean {
   for (const _ of turn.partitionsOnBroker(brokerId, 'leader')) return true;
   return false;
 }

@@ -4,10 +4,10 @@ import { batchOverheadBytes, type RecordBatch } from '../../protocol/recordBatch
 import { BatchBuilder } from '../../protocol/records';
 import { type ControlRecord, controlBatch, quorumBatch } from './quorumBatch';
 
-/** RaftSnapshotWriter writes lists of this many records, and never splits one. */
-const recordsAtOnce = 1024;
+/** RaftSnapshotWriter writes records in lists of this size, and never splits a list. */
+const recordsPerList = 1024;
 /** KafkaRaftClient.MAX_BATCH_SIZE_BYTES */
-const mostBytes = 8 * 1024 * 1024;
+const maxBatchBytes = 8 * 1024 * 1024;
 
 /** The header and footer of a snapshot. */
 export interface SnapshotFrame {
@@ -41,30 +41,30 @@ export function* snapshotBatches(frame: SnapshotFrame, records: Iterable<Metadat
     offset += recordCount;
     [lists, size, recordCount] = [[], 0, 0];
   };
-  let isWaiting = true;
+  let mustFlush = true;
   for (const values of listsOf(records)) {
-    let bytes = encoded(values, timeMs, recordCount);
-    if (recordCount > 0 && batchOverheadBytes + size + bytes.length > mostBytes) {
+    let bytes = encodeList(values, timeMs, recordCount);
+    if (recordCount > 0 && batchOverheadBytes + size + bytes.length > maxBatchBytes) {
       yield* flush();
-      bytes = encoded(values, timeMs, 0);
-      isWaiting = true;
+      bytes = encodeList(values, timeMs, 0);
+      mustFlush = true;
     }
     lists.push(bytes);
     size += bytes.length;
     recordCount += values.length;
-    if (isWaiting) yield* flush();
-    isWaiting = false;
+    if (mustFlush) yield* flush();
+    mustFlush = false;
   }
   yield* flush();
   yield controlBatch({ offset, epoch, timeMs }, ['SNAPSHOT_FOOTER', encodeMessage({}, {})]);
 }
 
-/** The bytes of the records, in the lists that are written at once. */
+/** The bytes of the records, grouped into the lists that are written together. */
 function* listsOf(records: Iterable<MetadataRecord>): Iterable<readonly Uint8Array[]> {
   let list: Uint8Array[] = [];
   for (const record of records) {
     list.push(encodeMetadataRecord(record));
-    if (list.length < recordsAtOnce) continue;
+    if (list.length < recordsPerList) continue;
     yield list;
     list = [];
   }
@@ -72,7 +72,7 @@ function* listsOf(records: Iterable<MetadataRecord>): Iterable<readonly Uint8Arr
 }
 
 /** Encodes records. `before` is the number of earlier records in their batch. */
-function encoded(values: readonly Uint8Array[], timeMs: number, before: number): Uint8Array {
+function encodeList(values: readonly Uint8Array[], timeMs: number, before: number): Uint8Array {
   const builder = new BatchBuilder(Number.MAX_SAFE_INTEGER);
   for (const [index, value] of values.entries()) builder.add(timeMs, null, value, undefined, before + index);
   return builder.records();

@@ -11,9 +11,9 @@ import { isSameVoter } from './quorum';
 import type { ControlRecord } from './quorumBatch';
 import { quorumBeginsAt, readMetadataLog } from './readMetadataLog';
 import { snapshotBatches } from './snapshotBatches';
-import { wholeRecord } from './wholeRecords';
+import { toMetadataRecord } from './toMetadataRecord';
 
-/** A snapshot of the metadata log, with the facts in its file's name. */
+/** A snapshot of the metadata log, whose file name contains the offset and the epoch. */
 export interface MetadataSnapshot {
   /** The snapshot has the state before this offset. */
   readonly offset: number;
@@ -23,8 +23,8 @@ export interface MetadataSnapshot {
   readonly timeMs: number;
 }
 
-/** The most snapshots of a node. In Kafka metadata.max.retention.bytes deletes older ones earlier. */
-const mostKept = 1000;
+/** The maximum number of snapshots of a node. In Kafka metadata.max.retention.bytes deletes older ones earlier. */
+const maxSnapshots = 1000;
 
 /**
  * A node's snapshots of the metadata log, oldest first. The node writes one with the first record after
@@ -37,22 +37,22 @@ export function snapshotsOf(view: ClusterView, node: ClusterNode): readonly Meta
   const intervalMs = Math.ceil(config('metadata.log.max.snapshot.interval.ms') / noOpIntervalMs) * noOpIntervalMs;
   if (!view.controller.quorum.holdsMetadata || intervalMs === 0) return [];
   const retentionMs = config('metadata.max.retention.ms');
-  const keptMs = Math.min(retentionMs < 0 ? Number.POSITIVE_INFINITY : retentionMs, mostKept * intervalMs);
-  const keptFromMs = lastHeardMs(view, node) - keptMs;
-  const found: MetadataSnapshot[] = [...firstSnapshot(view, node)];
-  for (const { startedMs, fromMs, untilMs, office } of stretchesOf(view, node)) {
-    const dueMs = Math.max(Math.max(startedMs, found.at(-1)?.timeMs ?? 0) + intervalMs, fromMs);
+  const maxAgeMs = Math.min(retentionMs < 0 ? Number.POSITIVE_INFINITY : retentionMs, maxSnapshots * intervalMs);
+  const keptFromMs = fetchedUntilMs(view, node) - maxAgeMs;
+  const snapshots: MetadataSnapshot[] = [...firstSnapshot(view, node)];
+  for (const { startedMs, fromMs, untilMs, office } of periodsOf(view, node)) {
+    const dueMs = Math.max(Math.max(startedMs, snapshots.at(-1)?.timeMs ?? 0) + intervalMs, fromMs);
     const firstMs = office.sinceMs + Math.ceil((dueMs - office.sinceMs) / noOpIntervalMs) * noOpIntervalMs;
     // Of the deleted snapshots only the newest matters.
-    const gone = Math.max(0, Math.floor((Math.min(keptFromMs, untilMs) - firstMs) / intervalMs));
-    for (let timeMs = firstMs + gone * intervalMs; timeMs <= untilMs; timeMs += intervalMs) {
+    const deletedCount = Math.max(0, Math.floor((Math.min(keptFromMs, untilMs) - firstMs) / intervalMs));
+    for (let timeMs = firstMs + deletedCount * intervalMs; timeMs <= untilMs; timeMs += intervalMs) {
       // Records in the same millisecond come after the NoOpRecord.
       const offset = view.countRecords(metadataRecordTypes, timeMs - 1) + unlistedRecords(office, timeMs);
-      found.push({ offset, epoch: office.epoch, timeMs });
+      snapshots.push({ offset, epoch: office.epoch, timeMs });
     }
   }
-  const newest = found.at(-1);
-  return found.filter((snapshot) => snapshot === newest || snapshot.timeMs >= keptFromMs);
+  const newest = snapshots.at(-1);
+  return snapshots.filter((snapshot) => snapshot === newest || snapshot.timeMs >= keptFromMs);
 }
 
 /**
@@ -71,23 +71,24 @@ function* firstSnapshot(view: ClusterView, node: ClusterNode): Iterable<Metadata
 }
 
 /** A period (ms) in which a node ran and the quorum had one leader. */
-interface Stretch {
+interface Period {
   /** The start of the node's process. */
   readonly startedMs: number;
   readonly fromMs: number;
   readonly untilMs: number;
+  /** The term of the quorum's leader. */
   readonly office: Pick<ActiveController, 'epoch' | 'sinceMs' | 'lostSinceMs' | 'unlisted'>;
 }
 
-function* stretchesOf(view: ClusterView, node: ClusterNode): Iterable<Stretch> {
+function* periodsOf(view: ClusterView, node: ClusterNode): Iterable<Period> {
   let startedMs: number | undefined;
   // The log begins only after ZooKeeper is no longer the store of the metadata.
-  let bornMs: number | undefined;
-  let office: Stretch['office'] | undefined;
+  let logStartMs: number | undefined;
+  let office: Period['office'] | undefined;
   let fromMs = 0;
-  const upTo = function* (untilMs: number): Iterable<Stretch> {
-    if (office?.lostSinceMs === null && startedMs !== undefined && bornMs !== undefined)
-      yield { startedMs: Math.max(startedMs, bornMs), fromMs, untilMs, office };
+  const periodUntil = function* (untilMs: number): Iterable<Period> {
+    if (office?.lostSinceMs === null && startedMs !== undefined && logStartMs !== undefined)
+      yield { startedMs: Math.max(startedMs, logStartMs), fromMs, untilMs, office };
   };
   const firstOffset = quorumBeginsAt(view);
   const types: readonly RecordType[] = [
@@ -101,23 +102,23 @@ function* stretchesOf(view: ClusterView, node: ClusterNode): Iterable<Stretch> {
       // An earlier node had the same id.
       if (record.id === node.id) startedMs = undefined;
     } else if (offset < firstOffset && record.type !== 'NodeProcessRecord') continue;
-    else if (record.type === 'RegisterControllerRecord') bornMs ??= timeMs;
+    else if (record.type === 'RegisterControllerRecord') logStartMs ??= timeMs;
     else if (record.type === 'ControllerChangeRecord') {
-      yield* upTo(timeMs);
+      yield* periodUntil(timeMs);
       const { epoch, sinceMs, lostSinceMs = null, unlisted = 0 } = record;
       office = { epoch, sinceMs, lostSinceMs, unlisted };
-      // A leader's first record is only about itself.
+      // A leader's first record is its LeaderChangeMessage, which triggers no snapshot.
       fromMs = timeMs + 1;
     } else if (record.type === 'NodeProcessRecord' && record.id === node.id) {
-      yield* upTo(timeMs);
+      yield* periodUntil(timeMs);
       startedMs = hasProcess(record) ? (startedMs ?? record.sinceMs) : undefined;
     }
   }
-  yield* upTo(lastHeardMs(view, node));
+  yield* periodUntil(fetchedUntilMs(view, node));
 }
 
 /** The time (ms) until which a node received the metadata log: now, or the end of its process. */
-export function lastHeardMs(view: ClusterView, node: ClusterNode): number {
+export function fetchedUntilMs(view: ClusterView, node: ClusterNode): number {
   return hasProcess(node) ? view.nowMs : node.processSinceMs;
 }
 
@@ -134,7 +135,7 @@ export function snapshotFile(view: ClusterView, { offset, epoch, timeMs }: Metad
     const isControl = isControlEntry(view, entry);
     // The first leader of a dynamic quorum writes the initial control records to the log again.
     if (entry.offset >= offset && !(offset === 0 && isControl)) break;
-    if (!isControl) image.replay(wholeRecord(view, entry));
+    if (!isControl) image.replay(toMetadataRecord(view, entry));
     else if (entry.type !== 'LeaderChangeMessage') quorum.set(entry.type, controlRecordOf(view, entry));
   }
   const frame = { epoch, timeMs, lastContainedMs: timeMs, quorum: [...quorum.values()] };
@@ -149,6 +150,6 @@ export function bootstrapFile(view: ClusterView): Iterable<RecordBatch> {
     if (entry.type === 'FeatureLevelRecord' && !isControlEntry(view, entry)) features.push(entry);
   }
   const { timeMs = view.nowMs } = features[0] ?? {};
-  const records = features.map((entry) => wholeRecord(view, entry));
+  const records = features.map((entry) => toMetadataRecord(view, entry));
   return snapshotBatches({ epoch: 0, timeMs, lastContainedMs: 0 }, records);
 }

@@ -38,9 +38,9 @@ export const kraftTopics: TopicControl = {
     return isOverloaded;
   },
 
-  newReplicas(turn, byHand, partitions, replicationFactor) {
-    if (byHand) return manualProblem(turn, byHand, undefined, 0) ?? { ok: byHand };
-    const outcome = place(turn, partitions, replicationFactor);
+  newReplicas(turn, manual, partitions, replicationFactor) {
+    if (manual) return checkManualReplicas(turn, manual, undefined, 0) ?? { ok: manual };
+    const outcome = placeReplicas(turn, partitions, replicationFactor);
     return 'errorCode' in outcome && outcome.errorMessage !== null
       ? failure(
           outcome.errorCode,
@@ -51,12 +51,12 @@ export const kraftTopics: TopicControl = {
 
   growthProblem: () => undefined,
 
-  addedReplicas(turn, byHand, existing, added) {
+  addedReplicas(turn, manual, existing, added) {
     const replicationFactor = existing[0]!.replicas.length;
-    if (!byHand) return place(turn, added, replicationFactor);
-    if (byHand.length !== added)
-      return failure('INVALID_REPLICA_ASSIGNMENT', controllerProfile(turn).words.assignmentCount(added, byHand.length));
-    return manualProblem(turn, byHand, replicationFactor, existing.length) ?? { ok: byHand };
+    if (!manual) return placeReplicas(turn, added, replicationFactor);
+    if (manual.length !== added)
+      return failure('INVALID_REPLICA_ASSIGNMENT', controllerProfile(turn).words.assignmentCount(added, manual.length));
+    return checkManualReplicas(turn, manual, replicationFactor, existing.length) ?? { ok: manual };
   },
 
   delete(turn, topic) {
@@ -71,7 +71,11 @@ export const kraftTopics: TopicControl = {
 };
 
 /** Places replicas on registered brokers. Fenced ones come last. */
-function place(turn: Turn, partitions: number, replicationFactor: number): { readonly ok: Assignments } | Failure {
+function placeReplicas(
+  turn: Turn,
+  partitions: number,
+  replicationFactor: number,
+): { readonly ok: Assignments } | Failure {
   const { words } = controllerProfile(turn);
   const brokers = turn
     .nodes()
@@ -84,10 +88,10 @@ function place(turn: Turn, partitions: number, replicationFactor: number): { rea
 }
 
 /**
- * The controller's check of manual replicas. The tools check more before they send the request.
+ * The controller's check of manually assigned replicas. The tools check more before they send the request.
  * @param firstPartition number of the first list's partition
  */
-function manualProblem(
+function checkManualReplicas(
   turn: Turn,
   assignments: Assignments,
   expectedReplicas: number | undefined,
@@ -108,8 +112,8 @@ function manualProblem(
       );
     }
     if (!replicas.some((id) => alive.has(id))) {
-      const which = `in the manual partition assignment for partition ${firstPartition + index}`;
-      return refuse(`All brokers specified ${which} are fenced or in controlled shutdown.`);
+      const location = `in the manual partition assignment for partition ${firstPartition + index}`;
+      return refuse(`All brokers specified ${location} are fenced or in controlled shutdown.`);
     }
   }
   return undefined;

@@ -1,18 +1,18 @@
 import { javaHashMapOrder, javaHashOrder, javaStringHash, quotaEntityHash } from '../../jvm/hashOrder';
 import type { ClusterState } from '../../model/clusterState';
 import type { RecordOf } from '../../model/records';
-import type { ToldQuotas, UserControl } from '../../model/users';
+import type { DescribedQuotas, UserControl } from '../../model/users';
 
 /** Users and quotas in the metadata log (ScramControlManager, ScramImage, ClientQuotasImage). */
 export const kraftUsers: UserControl = {
   altersUsersOnce: true,
-  // The order of a map by an enumeration's random hash codes. This one was recorded.
+  // In Kafka this order depends on the random hash codes of an enum. We use the order of our recording.
   mechanisms: ['SCRAM-SHA-512', 'SCRAM-SHA-256'],
   userOrder: (names) => javaHashMapOrder(names),
-  quotas: (state, isAsked) => quotasByImages(state).filter(({ entity }) => isAsked(entity)),
+  quotas: (state, matches) => quotasInImageOrder(state).filter(({ entity }) => matches(entity)),
 };
 
-/** A Java map whose table has the size of the previous map's. */
+/** A Java map whose initial capacity is the size of the previous map. */
 type Image<T> = ReadonlyMap<string, T>;
 
 /**
@@ -34,7 +34,7 @@ function nextImage<T>(before: Image<T>, changes: Image<T | null>, hash: (key: st
 
 const entityHash = (text: string) => quotaEntityHash(JSON.parse(text) as Record<string, string | null>);
 
-function quotasByImages(state: ClusterState): ToldQuotas {
+function quotasInImageOrder(state: ClusterState): DescribedQuotas {
   let image: Image<Image<number>> = new Map();
   let request: RecordOf<'ClientQuotaRecord'>[] = [];
   const apply = (): void => {
@@ -52,11 +52,11 @@ function quotasByImages(state: ClusterState): ToldQuotas {
     image = nextImage(image, changed, entityHash);
     request = [];
   };
-  let latest: number | undefined;
+  let lastCause: number | undefined;
   for (const { record, cause } of state.history(['ClientQuotaRecord'])) {
     if (record.type !== 'ClientQuotaRecord') continue;
-    if (cause !== latest) apply();
-    latest = cause;
+    if (cause !== lastCause) apply();
+    lastCause = cause;
     request.push(record);
   }
   apply();

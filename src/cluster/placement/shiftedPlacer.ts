@@ -16,10 +16,10 @@ export interface ShiftStart {
 
 /**
  * The replica placement of ZooKeeper clusters and of kafka-reassign-partitions --generate
- * (AdminUtils.assignReplicasToBrokers). First replicas go round the brokers from a random start. Followers have a
- * distance that grows with each full round. With racks, neighbours in the round have different racks, and no rack is
- * used twice before all are used. Requires replicationFactor <= brokers.length, and a rack for every broker or for
- * none.
+ * (AdminUtils.assignReplicasToBrokers). First replicas are assigned round-robin from a random start. The distance from
+ * the first replica to the followers grows after each full round. With racks, neighbours in the round have different
+ * racks, and no rack is used twice before all are used. Requires replicationFactor <= brokers.length, and a rack for
+ * every broker or for none.
  */
 export function placeShifted(
   brokers: readonly RackedBroker[],
@@ -29,11 +29,11 @@ export function placeShifted(
   start?: ShiftStart,
 ): number[][] {
   const byId = [...brokers].sort((a, b) => a.id - b.id);
-  const racked = byId.every((broker) => broker.rack !== null);
-  const circle = racked ? alternateRacks(byId) : byId.map(({ id }) => id);
+  const isRackAware = byId.every((broker) => broker.rack !== null);
+  const brokerOrder = isRackAware ? alternateRacks(byId) : byId.map(({ id }) => id);
   const rackOf = new Map(byId.map(({ id, rack }) => [id, rack]));
   const racks = new Set(rackOf.values()).size;
-  const size = circle.length;
+  const size = brokerOrder.length;
   const startIndex = start?.startIndex ?? chance.nextInt(size);
   let shift = start ? start.startIndex : chance.nextInt(size);
   const first = Math.max(0, start?.startPartition ?? 0);
@@ -42,16 +42,16 @@ export function placeShifted(
   for (let partition = first; partition < first + partitions; partition++) {
     if (partition > 0 && partition % size === 0) shift++;
     const leaderIndex = (partition + startIndex) % size;
-    const leader = circle[leaderIndex]!;
+    const leader = brokerOrder[leaderIndex]!;
     const replicas = [leader];
-    if (!racked) {
+    if (!isRackAware) {
       for (let follower = 0; follower < replicationFactor - 1; follower++)
-        replicas.push(circle[followerIndex(leaderIndex, shift, follower, size)]!);
+        replicas.push(brokerOrder[followerIndex(leaderIndex, shift, follower, size)]!);
     } else {
       const usedRacks = new Set([rackOf.get(leader)]);
       let step = 0;
       while (replicas.length < replicationFactor) {
-        const candidate = circle[followerIndex(leaderIndex, shift * racks, step++, size)]!;
+        const candidate = brokerOrder[followerIndex(leaderIndex, shift * racks, step++, size)]!;
         const rackIsFree = !usedRacks.has(rackOf.get(candidate)) || usedRacks.size === racks;
         const brokerIsFree = !replicas.includes(candidate);
         if (!rackIsFree || !brokerIsFree) continue;
@@ -75,8 +75,8 @@ function alternateRacks(brokers: readonly RackedBroker[]): number[] {
   for (const { id, rack } of brokers) byRack.set(rack!, [...(byRack.get(rack!) ?? []), id]);
   const racks = [...byRack.keys()].sort();
   const result: number[] = [];
-  for (let turn = 0; result.length < brokers.length; turn++) {
-    const id = byRack.get(racks[turn % racks.length]!)!.shift();
+  for (let step = 0; result.length < brokers.length; step++) {
+    const id = byRack.get(racks[step % racks.length]!)!.shift();
     if (id !== undefined) result.push(id);
   }
   return result;

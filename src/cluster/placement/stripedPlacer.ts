@@ -38,10 +38,10 @@ class BrokerCircle {
 }
 
 /**
- * KRaft's replica placement (org.apache.kafka.metadata.placement.StripedReplicaPlacer). Leaders and followers go round
- * the racks and their brokers. The leader is never a fenced broker. After as many partitions as there are unfenced
- * brokers, the circles are shuffled. Requires 1 <= replicationFactor <= brokers.length and at least one unfenced
- * broker. The caller must check this.
+ * KRaft's replica placement (org.apache.kafka.metadata.placement.StripedReplicaPlacer). Leaders and followers are
+ * assigned round-robin over the racks and their brokers. The leader is never a fenced broker. After as many partitions
+ * as there are unfenced brokers, the circles are shuffled. Requires 1 <= replicationFactor <= brokers.length and at
+ * least one unfenced broker. The caller must check this.
  */
 export function placeStriped(
   brokers: readonly PlacementBroker[],
@@ -51,12 +51,12 @@ export function placeStriped(
 ): number[][] {
   const racks = [...new Set(brokers.map((broker) => broker.rack))].sort(byJavaOrder);
   const circles = new Map(
-    drawOrder(racks).map((rack) => {
-      const of = (fenced: boolean) =>
+    rackHashOrder(racks).map((rack) => {
+      const circleOf = (fenced: boolean) =>
         new BrokerCircle(
           brokers.filter((broker) => broker.rack === rack && broker.fenced === fenced).map(({ id }) => id),
         );
-      return [rack, { fenced: of(true), unfenced: of(false) }];
+      return [rack, { fenced: circleOf(true), unfenced: circleOf(false) }];
     }),
   );
   for (const circle of circles.values()) {
@@ -86,10 +86,10 @@ export function placeStriped(
     }
     const replicas = [leader];
     let rack = offset;
-    let skip = leaderRack; // the leader's rack has had its turn once
+    let rackToSkip = leaderRack; // the leader's rack has had its turn once
     while (replicas.length < replicationFactor) {
       let follower: number | undefined;
-      if (rack === skip) skip = -1;
+      if (rack === rackToSkip) rackToSkip = -1;
       else follower = circleAt(rack).unfenced.next(round) ?? circleAt(rack).fenced.next(round);
       rack = (rack + 1) % racks.length;
       if (follower !== undefined) replicas.push(follower);
@@ -105,9 +105,9 @@ export function placeStriped(
 function shuffle<T>(items: T[], chance: Chance): void {
   for (let last = items.length; last > 1; last--) {
     const other = chance.nextInt(last);
-    const kept = items[last - 1] as T;
+    const swapped = items[last - 1] as T;
     items[last - 1] = items[other] as T;
-    items[other] = kept;
+    items[other] = swapped;
   }
 }
 
@@ -118,6 +118,6 @@ function byJavaOrder(a: string | null, b: string | null): number {
 }
 
 /** The order in which racks get their random starts: that of a HashMap<Optional<String>, Rack>. */
-function drawOrder(racks: readonly (string | null)[]): readonly (string | null)[] {
+function rackHashOrder(racks: readonly (string | null)[]): readonly (string | null)[] {
   return javaHashOrder(racks, (rack) => (rack === null ? 0 : javaStringHash(rack)));
 }

@@ -13,7 +13,12 @@ const stores = {
 } as const;
 
 /** Top-level znodes of authorizers. */
-export const aclTops = ['kafka-acl', 'kafka-acl-changes', 'kafka-acl-extended', 'kafka-acl-extended-changes'] as const;
+export const aclRootNames = [
+  'kafka-acl',
+  'kafka-acl-changes',
+  'kafka-acl-extended',
+  'kafka-acl-extended-changes',
+] as const;
 
 /** The name in znodes: "TRANSACTIONAL_ID" becomes TransactionalId (SecurityUtils.resourceTypeName, operationName). */
 function camelCase(constant: string): string {
@@ -36,10 +41,10 @@ export function aclZnode(
   view: ClusterView,
   path: string,
 ): { readonly data: string | null; readonly children: readonly string[] } | undefined {
-  const ofBrokers = authorizerPaths(view);
+  const brokerPaths = authorizerPaths(view);
   // kafka-acls creates these paths too, with its own authorizer.
-  const byHand = view.userZnodes().flatMap((znode) => (znode.path.startsWith('/kafka-acl') ? [znode.path] : []));
-  const paths = ofBrokers.length > 0 ? ofBrokers : byHand;
+  const userPaths = view.userZnodes().flatMap((znode) => (znode.path.startsWith('/kafka-acl') ? [znode.path] : []));
+  const paths = brokerPaths.length > 0 ? brokerPaths : userPaths;
   if (paths.length === 0) return undefined;
   const notifications = new Map<string, string>();
   const resources = new Map<string, AclEntry[]>();
@@ -48,16 +53,16 @@ export function aclZnode(
   const entries = resources.get(path);
   const data = notifications.get(path) ?? (entries ? aclJson(entries, view.profile.znodes.aclFields) : null);
   if (data === null && !paths.includes(path)) return undefined;
-  const below = [...paths, ...resources.keys(), ...notifications.keys()].filter(
+  const childPaths = [...paths, ...resources.keys(), ...notifications.keys()].filter(
     (other) => other.startsWith(`${path}/`) && !other.includes('/', path.length + 1),
   );
-  return { data, children: [...new Set(below)].map((other) => other.slice(path.length + 1)) };
+  return { data, children: [...new Set(childPaths)].map((other) => other.slice(path.length + 1)) };
 }
 
-/** Present notifications, with their texts. */
+/** The texts of the existing notifications, by path. */
 function aclNotifications(view: ClusterView): ReadonlyMap<string, string> {
   const writes = new AclWrites();
-  const kept = new Map<string, string>();
+  const texts = new Map<string, string>();
   for (const { record, cause, timeMs } of view.history([
     'AccessControlEntryRecord',
     'RemoveAccessControlEntryRecord',
@@ -65,11 +70,11 @@ function aclNotifications(view: ClusterView): ReadonlyMap<string, string> {
     const change = record as AclChange;
     for (const { kind, path } of writes.writes(change, { cause, zxid: 0, timeMs })) {
       if (!path.includes('-changes/')) continue;
-      if (kind === 'create') kept.set(path, aclChangeText(change));
-      else kept.delete(path);
+      if (kind === 'create') texts.set(path, aclChangeText(change));
+      else texts.delete(path);
     }
   }
-  return kept;
+  return texts;
 }
 
 /** The persistent paths that an authorizer creates at its start (KafkaZkClient.createAclPaths). */
@@ -119,7 +124,7 @@ export class AclWrites {
     PREFIXED: new Notifications(`${stores.PREFIXED.changes}/acl_changes_`),
   };
   /** The request and the resource of the last write. */
-  private written = '';
+  private lastWriteKey = '';
 
   /** One request's changes of a resource are one write, with one notification for the brokers. */
   *writes(
@@ -127,15 +132,15 @@ export class AclWrites {
     { cause, zxid, timeMs }: { readonly cause: number; readonly zxid: number; readonly timeMs: number },
   ): Iterable<ZnodeWrite> {
     const path = aclPath(record);
-    const known = this.entries.get(path) ?? new Set();
-    this.entries.set(path, known);
-    const isNew = known.size === 0;
-    if (record.type === 'AccessControlEntryRecord') known.add(record.id);
-    else known.delete(record.id);
+    const entryIds = this.entries.get(path) ?? new Set();
+    this.entries.set(path, entryIds);
+    const isNew = entryIds.size === 0;
+    if (record.type === 'AccessControlEntryRecord') entryIds.add(record.id);
+    else entryIds.delete(record.id);
     const key = `${cause} ${path}`;
-    const isSameWrite = key === this.written;
-    this.written = key;
-    if (known.size === 0) yield { kind: 'delete', path, zxid, timeMs };
+    const isSameWrite = key === this.lastWriteKey;
+    this.lastWriteKey = key;
+    if (entryIds.size === 0) yield { kind: 'delete', path, zxid, timeMs };
     else if (!isSameWrite) yield { kind: isNew ? 'create' : 'set', path, zxid, timeMs };
     const store = record.patternType === 'LITERAL' ? 'LITERAL' : 'PREFIXED';
     if (!isSameWrite) yield* this.notifications[store].notify(zxid + 1, timeMs);

@@ -1,45 +1,45 @@
 import { parseJson } from '../../jvm/jackson';
 import { jackson210 } from '../../jvm/jacksonRelease';
 import { controllerConfig } from '../../model/effectiveConfig';
-import { findKeptPartition } from '../../model/findPartition';
+import { findUndeletedPartition } from '../../model/findPartition';
 import type { Turn } from '../../model/turn';
 import type { TopicPartition } from '../../protocol/topicPartition';
-import { followOrder } from './reassignment';
-import { dropOrders, reassignmentOrders, reassignmentZnode } from './reassignmentZnode';
-import { writer } from './writer';
+import { reassignUnchecked } from './reassignment';
+import { dropReassignments, reassignmentZnode, znodeReassignments } from './reassignmentZnode';
+import { partitionWriter } from './writer';
 
 /**
- * Follows the requests under /admin that were written while there was no controller. A new controller checks for them
+ * Processes the requests under /admin that were written while there was no controller. A new controller checks for them
  * (KafkaController.onControllerFailover).
  */
-export function followPendingOrders(turn: Turn): void {
+export function processAdminZnodes(turn: Turn): void {
   for (const { path, data } of turn.userZnodes()) {
     if (path === '/admin/preferred_replica_election') electPreferredByZnode(turn, data);
     else if (path === reassignmentZnode) reassignByZnode(turn);
-    else if (path.startsWith('/admin/delete_topics/')) askForDeletion(turn, path);
+    else if (path.startsWith('/admin/delete_topics/')) deleteTopicByZnode(turn, path);
   }
 }
 
 /**
- * /admin/preferred_replica_election: holds the elections that the JSON names and deletes the znode
+ * /admin/preferred_replica_election: runs elections for the partitions in the JSON and deletes the znode
  * (KafkaController.processReplicaLeaderElection, ZkTriggered).
  */
 export function electPreferredByZnode(turn: Turn, data: string | null): void {
   if (!turn.controller.isAvailable(turn)) return;
   for (const name of electionPartitions(data ?? '')) {
-    const partition = findKeptPartition(turn, name);
+    const partition = findUndeletedPartition(turn, name);
     if (partition) turn.controller.partitions.elect(turn, partition, 'preferred');
   }
   turn.emit({ type: 'ZnodeRecord', change: 'delete', path: '/admin/preferred_replica_election' });
 }
 
-/** Follows /admin/reassign_partitions. Partitions that do not exist or are being deleted are removed from it. */
+/** Processes /admin/reassign_partitions. Partitions that do not exist or are being deleted are removed from it. */
 export function reassignByZnode(turn: Turn): void {
   if (!turn.controller.isAvailable(turn)) return;
-  for (const { replicas, ...name } of reassignmentOrders(turn) ?? []) {
-    const partition = findKeptPartition(turn, name);
-    if (partition && replicas.length > 0) followOrder(turn, writer(turn), partition, replicas);
-    else dropOrders(turn, (order) => order.topic === name.topic && order.partition === name.partition);
+  for (const { replicas, ...name } of znodeReassignments(turn) ?? []) {
+    const partition = findUndeletedPartition(turn, name);
+    if (partition && replicas.length > 0) reassignUnchecked(turn, partitionWriter(turn), partition, replicas);
+    else dropReassignments(turn, (order) => order.topic === name.topic && order.partition === name.partition);
   }
 }
 
@@ -47,7 +47,7 @@ export function reassignByZnode(turn: Turn): void {
  * /admin/delete_topics/T: the controller deletes the topic. If the topic does not exist or delete.topic.enable is
  * false, it only deletes the znode.
  */
-export function askForDeletion(turn: Turn, path: string): void {
+export function deleteTopicByZnode(turn: Turn, path: string): void {
   if (!turn.controller.isAvailable(turn)) return;
   const topic = turn.topic(path.slice('/admin/delete_topics/'.length));
   turn.emit({ type: 'ZnodeRecord', change: 'delete', path });

@@ -5,7 +5,7 @@ import { type Failure, failure } from '../../protocol/errors';
 
 /** The bytes for partitions in a topic's znode: jute.maxbuffer without the rest of the text. */
 const maxAssignmentBytes = 0xfffff - 300;
-/** How many partitions with one replica, such as `"12345":[1],`, fit into it. */
+/** How many partitions with one replica, such as `"12345":[1],`, fit into a topic's znode. */
 const maxPartitions = 88_000;
 
 /** ZkAdminManager.createPartitions: the check for brokers that are not in ZooKeeper comes before all others. */
@@ -40,17 +40,17 @@ export function addedAssignmentProblem(
         `Duplicate brokers not allowed in replica assignment: ${list} for partition id ${first + index}.`,
       );
     if (!replicas.every((id) => alive.has(id))) {
-      const known = `Specified brokers: ${list}, available brokers: ${[...alive].join(', ')}.`;
+      const details = `Specified brokers: ${list}, available brokers: ${[...alive].join(', ')}.`;
       return failure(
         'BROKER_NOT_AVAILABLE',
-        `Some brokers specified for partition id ${first + index} are not available. ${known}`,
+        `Some brokers specified for partition id ${first + index} are not available. ${details}`,
       );
     }
   }
-  const wrong = [...assignments.entries()].filter(([, replicas]) => replicas.length !== replicationFactor);
-  if (wrong.length === 0) return undefined;
-  const partitions = wrong.map(([index]) => first + index).join(', ');
-  const factors = wrong.map(([, replicas]) => replicas.length).join(', ');
+  const mismatches = [...assignments.entries()].filter(([, replicas]) => replicas.length !== replicationFactor);
+  if (mismatches.length === 0) return undefined;
+  const partitions = mismatches.map(([index]) => first + index).join(', ');
+  const factors = mismatches.map(([, replicas]) => replicas.length).join(', ');
   const before = `partition 0 has ${replicationFactor}`;
   const after = `partitions [${partitions}] have replication factors [${factors}], respectively.`;
   return failure(
@@ -87,7 +87,7 @@ function gapProblem(count: number): Failure | undefined {
  */
 export function placeNew(partitions: number, place: () => Assignments): Assignments {
   if (gapProblem(partitions)) return new Array(partitions);
-  requirePlace(partitions);
+  requireCountFits(partitions);
   return place();
 }
 
@@ -95,19 +95,21 @@ export function placeNew(partitions: number, place: () => Assignments): Assignme
  * @param partitions all partitions of a topic, old and new
  * @throws LimitReached if they cannot fit into a znode
  */
-export function requirePlace(partitions: number): void {
-  if (partitions > maxPartitions) throw noRoom();
+export function requireCountFits(partitions: number): void {
+  if (partitions > maxPartitions) throw znodeTooLarge();
 }
 
 /** @throws LimitReached if all partitions of a topic, old and new, do not fit into a znode */
-export function requireRoom(assignments: Iterable<readonly [partition: number, replicas: readonly number[]]>): void {
+export function requireBytesFit(
+  assignments: Iterable<readonly [partition: number, replicas: readonly number[]]>,
+): void {
   let bytes = 0;
   for (const [partition, replicas] of assignments) bytes += `"${partition}":[${replicas}],`.length;
-  if (bytes > maxAssignmentBytes) throw noRoom();
+  if (bytes > maxAssignmentBytes) throw znodeTooLarge();
 }
 
 /** ZooKeeper closes the connection if a request exceeds jute.maxbuffer, and Kafka retries for ever. */
-function noRoom(): LimitReached {
+function znodeTooLarge(): LimitReached {
   return new LimitReached(
     'So many partitions of one topic do not fit into a znode of 1 MB (jute.maxbuffer), and Kafka would try to write ' +
       'it ' +

@@ -13,7 +13,10 @@ export function configEntityPath(type: ConfigResourceType, name: string): string
   return type === 'broker' ? `brokers/${name === '' ? defaultEntity : name}` : undefined;
 }
 
-/** "users/ann/clients/app", "clients/app", "ips/10.0.0.1" (ZkAdminManager.alterClientQuotas). */
+/**
+ * The path of a quota below /config: "users/ann/clients/app", "clients/app", "ips/10.0.0.1"
+ * (ZkAdminManager.alterClientQuotas).
+ */
 export function quotaEntityPath(entity: Readonly<Record<string, string | null>>): string | undefined {
   const name = (type: string) => {
     const value = entity[type];

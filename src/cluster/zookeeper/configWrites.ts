@@ -12,9 +12,9 @@ export type ConfigChange = Extract<
 /** Converts changes of configurations and quotas to writes below /config. */
 export class ConfigWrites {
   /** Entities that have a znode. */
-  private readonly configured = new Set<string>();
+  private readonly entities = new Set<string>();
   /** The request and the entity of the last write. */
-  private written = '';
+  private lastWriteKey = '';
   private readonly notifications = new Notifications('/config/changes/config_change_');
 
   /** One request's changes of a resource are one write, with one notification for the brokers. */
@@ -23,15 +23,15 @@ export class ConfigWrites {
     if (entity === undefined) return;
     const isTopic = entity.startsWith('topics/');
     const key = `${cause} ${entity}`;
-    if (key === this.written) return;
-    this.written = key;
-    const isNew = !isTopic && !this.configured.has(entity);
-    this.configured.add(entity);
+    if (key === this.lastWriteKey) return;
+    this.lastWriteKey = key;
+    const isNew = !isTopic && !this.entities.has(entity);
+    this.entities.add(entity);
     for (const parent of isNew && entity.includes('/clients/')
       ? [entity.slice(0, entity.indexOf('/clients/')), entity.slice(0, entity.lastIndexOf('/'))]
       : []) {
-      if (this.configured.has(parent)) continue;
-      this.configured.add(parent);
+      if (this.entities.has(parent)) continue;
+      this.entities.add(parent);
       yield { kind: 'create', path: `/config/${parent}`, zxid: zxid - 1, timeMs };
     }
     yield { kind: isNew ? 'create' : 'set', path: `/config/${entity}`, zxid, timeMs };

@@ -2,22 +2,24 @@ import { noLeader, type Partition, type Topic } from '../../model/cluster';
 import { servingBrokerIds } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 import { isBeingReassigned } from './reassignment';
-import { type Writer, writer } from './writer';
+import { type PartitionWriter, partitionWriter } from './writer';
 
 /**
  * TopicDeletionManager: deletes a marked topic once every broker with one of its replicas has deleted it, and no
  * reassignment of the topic is left.
  */
 export function resumeDeletions(turn: Turn): void {
-  const state = writer(turn);
-  const answering = servingBrokerIds(turn);
+  const stateWriter = partitionWriter(turn);
+  const servingIds = servingBrokerIds(turn);
   for (const topic of turn.deletingTopics()) {
     const partitions = turn.partitions(topic);
     if (partitions.some(isBeingReassigned)) continue;
     if (
-      partitions.some((partition) => partition.replicas.some((id) => !state.lives(partition, id) || !answering.has(id)))
+      partitions.some((partition) =>
+        partition.replicas.some((id) => !stateWriter.lives(partition, id) || !servingIds.has(id)),
+      )
     ) {
-      for (const partition of partitions) takeOffline(turn, state, partition);
+      for (const partition of partitions) takeOffline(turn, stateWriter, partition);
       continue;
     }
     removeTopic(turn, topic);
@@ -35,10 +37,10 @@ export function removeTopic(turn: Turn, { topicId, name: resourceName }: Topic):
  * The deletion takes the live replicas offline, in the order of their brokers (onPartitionDeletion). They leave the
  * ISR, except for the last one.
  */
-function takeOffline(turn: Turn, state: Writer, partition: Partition): void {
+function takeOffline(turn: Turn, stateWriter: PartitionWriter, partition: Partition): void {
   for (const id of [...partition.replicas].sort((a, b) => a - b)) {
-    const present = turn.partitionById(partition.topicId, partition.partition)!;
-    const isLeft = present.isr.length === 1 && present.leader === noLeader;
-    if (state.lives(partition, id) && !isLeft) state.removeFromIsr(present, id);
+    const current = turn.partitionById(partition.topicId, partition.partition)!;
+    const isAlreadyOffline = current.isr.length === 1 && current.leader === noLeader;
+    if (stateWriter.lives(partition, id) && !isAlreadyOffline) stateWriter.removeFromIsr(current, id);
   }
 }

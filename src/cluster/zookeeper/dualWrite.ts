@@ -3,7 +3,7 @@ import type { ClusterView, Controller, SessionControl } from '../../model/turn';
 import { kraftController } from '../kraft/kraftController';
 import { kraftPartitions } from '../kraft/partitions';
 import { kraftQuorum } from '../kraft/quorum';
-import { admit, kraftSessions } from '../kraft/sessions';
+import { kraftSessions, registerAndUnfence } from '../kraft/sessions';
 import { znodeEndMs, znodeProblem } from './sessions';
 import { zooKeeperController } from './zooKeeperController';
 import { zxidOf } from './zxids';
@@ -17,12 +17,12 @@ const sessions: SessionControl = {
     broker.registered && broker.uncleanShutdown && znodeEndMs(view, broker) > view.nowMs
       ? znodeProblem(view, broker)
       : undefined,
-  open: (turn, broker) => admit(turn, broker, () => zxidOf(turn.nextOffset())),
+  open: (turn, broker) => registerAndUnfence(turn, broker, () => zxidOf(turn.nextOffset())),
 };
 
 /**
- * The KRaft controller while it writes to both sides (KIP-866). It follows KRaft's rules, but its brokers still run in
- * ZooKeeper mode.
+ * The KRaft controller while it writes to both the metadata log and ZooKeeper (KIP-866). It follows KRaft's rules, but
+ * its brokers still run in ZooKeeper mode.
  */
 export const dualWriteController: Controller = {
   ...kraftController,

@@ -4,23 +4,24 @@ import type { MigrationPhase } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import type { Profile } from '../../profiles/profile';
 import { metadataEndOffset, unlistedRecords } from '../kraft/metadataLog';
-import { countCopied } from '../kraft/readMetadataLog';
-import { controllerPlaces, filled, newDirectoryId, nodeUp, votersText } from '../newNodes';
+import { countRecordsToCopy } from '../kraft/readMetadataLog';
+import { controllerIdsAndPorts, fillPlaceholders, newDirectoryId, runningNodeRecords, votersText } from '../newNodes';
+import { electController } from './controllerElection';
 import { removeTopic } from './deletions';
 import { kraftHasTakenOver, leaderWhileMigrating, migrationPhases } from './migrationState';
-import { electController } from './office';
 import { zxidOf } from './zxids';
 
 const controllerCount = 3;
 
 /** Phase 1: three controllers that know ZooKeeper's address start and wait for the brokers. */
 export function provisionControllers(turn: Turn, kraft: Profile): void {
-  const controllers = controllerPlaces(controllerCount);
+  const controllers = controllerIdsAndPorts(controllerCount);
   const voters = votersText(controllers);
   for (const controller of controllers) {
-    const properties = { ...filled(kraft.controllerProperties, controller, voters), ...migrationProperties };
+    const properties = { ...fillPlaceholders(kraft.controllerProperties, controller, voters), ...migrationProperties };
     const directoryId = newDirectoryId(turn.chance, kraft);
-    for (const record of nodeUp(controller, 'controller', properties, turn.nowMs, directoryId)) turn.emit(record);
+    for (const record of runningNodeRecords(controller, 'controller', properties, turn.nowMs, directoryId))
+      turn.emit(record);
   }
 }
 
@@ -43,7 +44,7 @@ export function leaveZooKeeper(turn: Turn, controller: ClusterNode): void {
 export function takeOver(turn: Turn, controllerId: number): void {
   for (const topic of turn.deletingTopics()) removeTopic(turn, topic);
   // The quorum's log continues, so its length must be read before the phase changes.
-  const unlisted = unlistedRecords(leaderWhileMigrating(turn), turn.nowMs) + 1 + countCopied(turn);
+  const unlisted = unlistedRecords(leaderWhileMigrating(turn), turn.nowMs) + 1 + countRecordsToCopy(turn);
   const epoch = turn.activeController().epoch + 1;
   turn.emit({ type: 'ControllerChangeRecord', controllerId, epoch, sinceMs: turn.nowMs, unlisted });
   enterPhase(turn, 'dual-write');
@@ -75,7 +76,7 @@ export function registerInZooKeeper(turn: Turn): void {
   }
 }
 
-/** A broker's server.properties while both the quorum and ZooKeeper are in use (phase 2). */
+/** Changes a broker's server.properties so that both the quorum and ZooKeeper are in use (phase 2). */
 export function enterMigrationMode(turn: Turn, broker: ClusterNode): void {
   const protocols = broker.properties['listener.security.protocol.map'] ?? 'PLAINTEXT:PLAINTEXT';
   const added = {
@@ -89,7 +90,7 @@ export function enterMigrationMode(turn: Turn, broker: ClusterNode): void {
   turn.emit({ type: 'NodeConfigRecord', id: broker.id, properties: { ...broker.properties, ...added } });
 }
 
-/** A broker's server.properties in KRaft mode (phase 4). */
+/** Changes a broker's server.properties to KRaft mode (phase 4). */
 export function enterKraft(turn: Turn, broker: ClusterNode): void {
   const {
     'broker.id': id,
@@ -131,8 +132,8 @@ export function leaveMigration(turn: Turn, broker: ClusterNode, zooKeeper: Profi
 }
 
 /**
- * The records in the quorum's log after the last broker has changed to KRaft: the brokers' registrations and the
- * release's features.
+ * Writes the records that the quorum's log gets after the last broker has changed to KRaft: the brokers' registrations
+ * and the release's features.
  */
 export function registerWithQuorum(turn: Turn): void {
   for (const [name, { initial }] of Object.entries(turn.profile.features))
@@ -152,6 +153,6 @@ export function registerWithQuorum(turn: Turn): void {
 
 /** Sets the phase of the migration. */
 export function enterPhase(turn: Turn, phase: MigrationPhase): void {
-  const wrote = migrationPhases.indexOf(phase) >= migrationPhases.indexOf('dual-write');
-  turn.emit({ type: 'MigrationRecord', phase, metadataOffset: wrote ? metadataEndOffset(turn) : -1 });
+  const hasMetadataLog = migrationPhases.indexOf(phase) >= migrationPhases.indexOf('dual-write');
+  turn.emit({ type: 'MigrationRecord', phase, metadataOffset: hasMetadataLog ? metadataEndOffset(turn) : -1 });
 }

@@ -14,7 +14,7 @@ export const migrationPhases: readonly MigrationPhase[] = [
   'finalised',
 ];
 
-/** A KRaft controller has taken /controller and writes every change to both sides. */
+/** A KRaft controller has taken /controller and writes every change to both the metadata log and ZooKeeper. */
 export function kraftHasTakenOver(view: ClusterView): boolean {
   const { phase } = view.migration();
   return phase === 'dual-write' || phase === 'brokers-in-kraft';

@@ -5,17 +5,17 @@ import { controllerConfig } from '../../model/effectiveConfig';
 import type { PartitionControl } from '../../model/turn';
 import { failure } from '../../protocol/errors';
 import { newPartitions } from '../newPartitions';
-import { requireRoom } from './assignments';
+import { requireBytesFit } from './assignments';
 import { resumeDeletions } from './deletions';
 import {
+  advanceReassignment,
   cancelReassignment,
-  carryOut,
   hasReassignment,
   isBeingReassigned,
   isInSync,
   startReassignment,
 } from './reassignment';
-import { electOffline, loseReplicas, writer } from './writer';
+import { electOffline, loseReplicas, partitionWriter } from './writer';
 
 /**
  * The time until the controller's first check of the leaders' balance, ms. It is 5 s in KafkaController
@@ -25,35 +25,35 @@ import { electOffline, loseReplicas, writer } from './writer';
 const firstBalanceDelayMs = 2000;
 
 /**
- * The decisions about partitions of a controller that is a broker (kafka.controller.KafkaController and its two state
+ * How the controller in ZooKeeper mode changes partitions (kafka.controller.KafkaController and its two state
  * machines).
  */
 export const zooKeeperPartitions: PartitionControl = {
   mayLackReplicas: true,
   knowsDirs: false,
   start(turn, topic, assignments) {
-    const known = turn.topic(topic.name);
-    const before = known ? turn.partitions(known) : [];
-    requireRoom([...before.map(({ partition, replicas }) => [partition, replicas] as const), ...assignments]);
+    const existingTopic = turn.topic(topic.name);
+    const before = existingTopic ? turn.partitions(existingTopic) : [];
+    requireBytesFit([...before.map(({ partition, replicas }) => [partition, replicas] as const), ...assignments]);
     // Without a live replica the partition has no state in ZooKeeper yet. The first state will have epochs of 0.
     const epochOf = (isr: readonly number[]) => (isr.length === 0 ? -1 : 0);
     for (const record of newPartitions(turn, topic, assignments, epochOf)) turn.emit(record);
   },
 
   elect(turn, partition, type) {
-    const state = writer(turn);
+    const stateWriter = partitionWriter(turn);
     const { words } = turn.profile;
     if (type === 'preferred') {
       if (partition.leader === partition.replicas[0]) return failure('ELECTION_NOT_NEEDED');
-      if (state.electPreferred(partition)) return undefined;
+      if (stateWriter.electPreferred(partition)) return undefined;
       return failure(
         'PREFERRED_LEADER_NOT_AVAILABLE',
         words.preferredLeaderUnavailable(partition.topic, partition.partition),
       );
     }
-    if (partition.leader !== noLeader && state.lives(partition, partition.leader))
+    if (partition.leader !== noLeader && stateWriter.lives(partition, partition.leader))
       return failure('ELECTION_NOT_NEEDED');
-    if (state.electOnline(partition, true)) return undefined;
+    if (stateWriter.electOnline(partition, true)) return undefined;
     return failure(
       'ELIGIBLE_LEADERS_NOT_AVAILABLE',
       words.eligibleLeadersUnavailable(partition.topic, partition.partition),
@@ -62,21 +62,21 @@ export const zooKeeperPartitions: PartitionControl = {
 
   balance(turn) {
     if (turn.profile.reassignmentStopsRebalance && hasReassignment(turn)) return;
-    const state = writer(turn);
+    const stateWriter = partitionWriter(turn);
     const limit = Number(controllerConfig(turn, 'leader.imbalance.per.broker.percentage')) / 100;
-    const preferredBy = new Map<number, { total: number; away: Partition[] }>();
+    const byPreferredLeader = new Map<number, { total: number; away: Partition[] }>();
     for (const topic of turn.topics()) {
       if (topic.deleting) continue;
       for (const partition of turn.partitions(topic)) {
         const broker = partition.replicas[0]!;
-        const share = preferredBy.get(broker) ?? { total: 0, away: [] };
-        share.total++;
-        if (partition.leader !== broker) share.away.push(partition);
-        preferredBy.set(broker, share);
+        const stats = byPreferredLeader.get(broker) ?? { total: 0, away: [] };
+        stats.total++;
+        if (partition.leader !== broker) stats.away.push(partition);
+        byPreferredLeader.set(broker, stats);
       }
     }
-    for (const { total, away } of preferredBy.values()) {
-      if (away.length / total > limit) away.forEach(state.electPreferred);
+    for (const { total, away } of byPreferredLeader.values()) {
+      if (away.length / total > limit) away.forEach(stateWriter.electPreferred);
     }
   },
 
@@ -112,18 +112,18 @@ export const zooKeeperPartitions: PartitionControl = {
       );
       const changed = { ...partition, isr };
       if (!isBeingReassigned(changed) || !isInSync(changed)) return;
-      carryOut(turn, writer(turn), changed, changed);
+      advanceReassignment(turn, partitionWriter(turn), changed, changed);
       resumeDeletions(turn);
       hasResumedDeletions = true;
     };
   },
 
   reassign(turn, partition, replicas) {
-    const state = writer(turn);
+    const stateWriter = partitionWriter(turn);
     const problem =
       replicas === null
-        ? cancelReassignment(turn, state, partition)
-        : startReassignment(turn, state, partition, replicas);
+        ? cancelReassignment(turn, stateWriter, partition)
+        : startReassignment(turn, stateWriter, partition, replicas);
     if (!problem) resumeDeletions(turn);
     return problem;
   },

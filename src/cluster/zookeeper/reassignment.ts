@@ -1,79 +1,97 @@
 import { noLeader, type Partition } from '../../model/cluster';
 import type { ClusterView, Turn } from '../../model/turn';
 import { type Failure, failure } from '../../protocol/errors';
-import { dropOrders } from './reassignmentZnode';
-import type { Writer } from './writer';
+import { dropReassignments } from './reassignmentZnode';
+import type { PartitionWriter } from './writer';
 
 /** kafka.controller.ReplicaAssignment: a partition's part of the topic's znode. */
 type Assignment = Pick<Partition, 'replicas' | 'addingReplicas' | 'removingReplicas'>;
 
-/** KafkaController.processApiPartitionReassignment with target replicas. They come first during the reassignment. */
+/**
+ * KafkaController.processApiPartitionReassignment with target replicas. During the reassignment they are first in the
+ * replica list.
+ */
 export function startReassignment(
   turn: Turn,
-  state: Writer,
+  stateWriter: PartitionWriter,
   partition: Partition,
   target: readonly number[],
 ): Failure | undefined {
-  const problem = targetProblem(state, partition, target);
+  const problem = targetProblem(stateWriter, partition, target);
   if (problem) return problem;
-  dropOrders(turn, (order) => order.topic === partition.topic && order.partition === partition.partition);
-  followOrder(turn, state, partition, target);
+  dropReassignments(turn, (request) => request.topic === partition.topic && request.partition === partition.partition);
+  reassignUnchecked(turn, stateWriter, partition, target);
   return undefined;
 }
 
 /**
  * Like `startReassignment`, without checks, for a request in the controller's znode (processZkPartitionReassignment).
  */
-export function followOrder(turn: Turn, state: Writer, partition: Partition, target: readonly number[]): void {
-  carryOut(turn, state, partition, assignmentTo(partition, target));
+export function reassignUnchecked(
+  turn: Turn,
+  stateWriter: PartitionWriter,
+  partition: Partition,
+  target: readonly number[],
+): void {
+  advanceReassignment(turn, stateWriter, partition, assignmentTo(partition, target));
 }
 
 /** Returns to the old replicas, in their present order, because the original one is no longer known. */
-export function cancelReassignment(turn: Turn, state: Writer, partition: Partition): Failure | undefined {
+export function cancelReassignment(
+  turn: Turn,
+  stateWriter: PartitionWriter,
+  partition: Partition,
+): Failure | undefined {
   if (!isBeingReassigned(partition)) return failure('NO_REASSIGNMENT_IN_PROGRESS');
-  dropOrders(turn, (order) => order.topic === partition.topic && order.partition === partition.partition);
-  carryOut(turn, state, partition, assignmentTo(partition, originReplicas(partition)));
+  dropReassignments(turn, (request) => request.topic === partition.topic && request.partition === partition.partition);
+  advanceReassignment(turn, stateWriter, partition, assignmentTo(partition, originReplicas(partition)));
   return undefined;
 }
 
 /** Continues reassignments after a broker has returned or the controller has changed (maybeResumeReassignments). */
 export function resumeReassignments(
   turn: Turn,
-  state: Writer,
-  isConcerned: (targetReplicas: readonly number[]) => boolean,
+  stateWriter: PartitionWriter,
+  isAffected: (targetReplicas: readonly number[]) => boolean,
 ): void {
   for (const page of turn.reassigningPartitions()) {
     for (const partition of page)
-      if (isConcerned(targetReplicas(partition))) carryOut(turn, state, partition, partition);
+      if (isAffected(targetReplicas(partition))) advanceReassignment(turn, stateWriter, partition, partition);
   }
 }
 
 /**
- * KafkaController.onPartitionReassignment, with its steps. U: the topic's znode gets the old and new replicas. Replicas
- * that a replaced reassignment was adding are removed. A: until all target replicas are in sync, a new leader epoch
- * informs the brokers of the new replicas. B: then the leader moves if necessary, the old replicas leave the ISR one by
- * one, and finally the znode gets only the target replicas.
+ * KafkaController.onPartitionReassignment, with its phases U, A and B. U: the topic's znode gets the old and new
+ * replicas. Replicas that a replaced reassignment was adding are removed. A: until all target replicas are in sync, a
+ * new leader epoch informs the brokers of the new replicas. B: then the leader moves if necessary, the old replicas
+ * leave the ISR one by one, and finally the znode gets only the target replicas.
  */
-export function carryOut(turn: Turn, state: Writer, partition: Partition, assignment: Assignment): void {
-  const present = (): Partition => turn.partitionById(partition.topicId, partition.partition)!;
+export function advanceReassignment(
+  turn: Turn,
+  stateWriter: PartitionWriter,
+  partition: Partition,
+  assignment: Assignment,
+): void {
+  const current = (): Partition => turn.partitionById(partition.topicId, partition.partition)!;
   if (!isSame(partition, assignment)) {
     writeAssignment(turn, partition, assignment);
-    for (const id of partition.replicas) if (!assignment.replicas.includes(id)) state.removeFromIsr(present(), id);
+    for (const id of partition.replicas)
+      if (!assignment.replicas.includes(id)) stateWriter.removeFromIsr(current(), id);
   }
-  if (!isInSync(present())) {
-    state.write(present(), {});
+  if (!isInSync(current())) {
+    stateWriter.write(current(), {});
     return;
   }
   const target = targetReplicas(assignment);
-  moveLeader(state, present(), target);
-  for (const id of assignment.removingReplicas) state.removeFromIsr(present(), id);
-  writeAssignment(turn, present(), { replicas: target, addingReplicas: [], removingReplicas: [] });
-  dropOrders(
+  moveLeader(stateWriter, current(), target);
+  for (const id of assignment.removingReplicas) stateWriter.removeFromIsr(current(), id);
+  writeAssignment(turn, current(), { replicas: target, addingReplicas: [], removingReplicas: [] });
+  dropReassignments(
     turn,
-    (order) =>
-      order.topic === partition.topic &&
-      order.partition === partition.partition &&
-      order.replicas.join() === target.join(),
+    (request) =>
+      request.topic === partition.topic &&
+      request.partition === partition.partition &&
+      request.replicas.join() === target.join(),
   );
 }
 
@@ -93,11 +111,12 @@ export function hasReassignment(view: ClusterView): boolean {
   return false;
 }
 
-/** ReassignPartitionLeaderElectionStrategy. The epoch grows even if the leader stays. */
-function moveLeader(state: Writer, partition: Partition, target: readonly number[]): void {
-  if (target.includes(partition.leader) && state.lives(partition, partition.leader)) return state.write(partition, {});
-  const leader = target.find((id) => state.lives(partition, id) && partition.isr.includes(id));
-  if (leader !== undefined) state.write(partition, { leader });
+/** ReassignPartitionLeaderElectionStrategy. The epoch grows even if the leader does not change. */
+function moveLeader(stateWriter: PartitionWriter, partition: Partition, target: readonly number[]): void {
+  if (target.includes(partition.leader) && stateWriter.lives(partition, partition.leader))
+    return stateWriter.write(partition, {});
+  const leader = target.find((id) => stateWriter.lives(partition, id) && partition.isr.includes(id));
+  if (leader !== undefined) stateWriter.write(partition, { leader });
 }
 
 function writeAssignment(
@@ -142,7 +161,11 @@ function targetReplicas({ replicas, removingReplicas }: Assignment): readonly nu
 }
 
 /** KafkaController.validateReplicas */
-function targetProblem(state: Writer, partition: Partition, target: readonly number[]): Failure | undefined {
+function targetProblem(
+  stateWriter: PartitionWriter,
+  partition: Partition,
+  target: readonly number[],
+): Failure | undefined {
   const refuse = (message: string) => failure('INVALID_REPLICA_ASSIGNMENT', message);
   const list = `ArrayBuffer(${target.join(', ')})`;
   if (target.length === 0) return refuse('Empty replica list specified in partition reassignment.');
@@ -150,10 +173,11 @@ function targetProblem(state: Writer, partition: Partition, target: readonly num
     return refuse(`Duplicate replica ids in partition reassignment replica list: ${list}`);
   if (target.some((id) => id <= noLeader)) return refuse(`Invalid broker id in replica list: ${list}`);
   const { addingReplicas } = assignmentTo(partition, target);
-  if (addingReplicas.every((id) => state.alive.has(id))) return undefined;
+  if (addingReplicas.every((id) => stateWriter.alive.has(id))) return undefined;
   return refuse(
     'Replica assignment has brokers that are not alive. ' +
-      `Replica list: ArrayBuffer(${addingReplicas.join(', ')}), live broker list: Set(${[...state.alive].join(', ')})`,
+      `Replica list: ArrayBuffer(${addingReplicas.join(', ')}), live broker list: ` +
+      `Set(${[...stateWriter.alive].join(', ')})`,
   );
 }
 

@@ -4,10 +4,10 @@ import { isAlive } from '../../model/liveness';
 import type { ClusterView, SessionControl, Turn } from '../../model/turn';
 import { failure } from '../../protocol/errors';
 import { brokerStartUpMs, setProcess } from '../processes';
+import { becomeController, electController, syncWithZooKeeper } from './controllerElection';
 import { resumeDeletions } from './deletions';
-import { electController, takeOffice, takeStock } from './office';
 import { resumeReassignments } from './reassignment';
-import { electOffline, loseReplicas, writer } from './writer';
+import { electOffline, loseReplicas, partitionWriter } from './writer';
 import { zxidOf } from './zxids';
 
 /**
@@ -29,40 +29,41 @@ export const zooKeeperSessions: SessionControl = {
   open(turn, broker) {
     const brokerEpoch = zxidOf(turn.nextOffset());
     turn.emit({ type: 'RegisterBrokerRecord', brokerId: broker.id, brokerEpoch, fenced: false });
-    if (turn.activeController().id === noLeader) takeOffice(turn, broker.id);
+    if (turn.activeController().id === noLeader) becomeController(turn, broker.id);
     if (!turn.controller.isAvailable(turn)) return;
     electOffline(turn);
-    resumeReassignments(turn, writer(turn), (target) => target.includes(broker.id));
+    resumeReassignments(turn, partitionWriter(turn), (target) => target.includes(broker.id));
     resumeDeletions(turn);
   },
 
-  end,
+  end: endSession,
 
   shutDown(turn, node) {
-    const handsOver =
+    const isControlled =
       isAlive(node) &&
       brokerConfig(turn, node, 'controlled.shutdown.enable') === 'true' &&
       turn.controller.isAvailable(turn);
-    if (handsOver) handLeadersOver(turn, node);
+    if (isControlled) controlledShutdown(turn, node);
     setProcess(turn, node, 'stopped');
-    end(turn, turn.node(node.id)!);
+    endSession(turn, turn.node(node.id)!);
   },
 
   shutdownEndMs: (view) => view.nowMs,
 
-  // A controller that was frozen past its session still sends requests. Brokers that know a later epoch refuse them.
+  // A controller that was frozen until its session expired still sends requests. Brokers that know a later epoch refuse
+  // them.
   wake(turn, node) {
     const { id, epoch } = turn.activeController();
-    if (id === node.id) return takeStock(turn);
-    // The broker now deletes replicas as it was told to while it was frozen.
+    if (id === node.id) return syncWithZooKeeper(turn);
+    // The broker now handles the requests to delete replicas that arrived while it was frozen.
     if (turn.controller.isAvailable(turn)) resumeDeletions(turn);
-    const held = heldEpoch(turn, node);
-    if (held !== undefined && held < epoch)
-      turn.emit({ type: 'ControllerFencedRecord', brokerId: node.id, epoch: held, currentEpoch: epoch });
+    const oldEpoch = lastControllerEpoch(turn, node);
+    if (oldEpoch !== undefined && oldEpoch < epoch)
+      turn.emit({ type: 'ControllerFencedRecord', brokerId: node.id, epoch: oldEpoch, currentEpoch: epoch });
   },
 
   forget(turn, broker) {
-    end(turn, broker);
+    endSession(turn, broker);
     return undefined;
   },
 
@@ -74,17 +75,20 @@ export function znodeEndMs(view: ClusterView, broker: ClusterNode): number {
   return broker.lastContactMs + brokerConfigMs(view, broker, 'zookeeper.session.timeout.ms');
 }
 
-/** Why a broker cannot start while the znode of its previous process still exists, in kafka-lab's words. */
+/** kafka-lab's own error message for a broker that starts while the znode of its previous process still exists. */
 export function znodeProblem(view: ClusterView, broker: ClusterNode): string {
-  const leftS = Math.ceil((znodeEndMs(view, broker) - view.nowMs) / 1000);
-  const holder = `its old session still holds /brokers/ids/${broker.id} in ZooKeeper (NodeExists)`;
-  return `broker ${broker.id} cannot start: ${holder}. It expires in ${leftS} s: kafka-lab clock advance ${leftS}s`;
+  const remainingS = Math.ceil((znodeEndMs(view, broker) - view.nowMs) / 1000);
+  const reason = `its old session still holds /brokers/ids/${broker.id} in ZooKeeper (NodeExists)`;
+  return (
+    `broker ${broker.id} cannot start: ${reason}. It expires in ${remainingS} s: kafka-lab clock ` +
+    `advance ${remainingS}s`
+  );
 }
 
 /**
  * Ends a broker's session and removes its znodes. If /controller was one of them, the brokers elect another controller.
  */
-function end(turn: Turn, { id, registered }: ClusterNode): void {
+function endSession(turn: Turn, { id, registered }: ClusterNode): void {
   if (!registered) return;
   turn.emit({ type: 'UnregisterBrokerRecord', brokerId: id });
   if (turn.activeController().id === id) electController(turn);
@@ -98,28 +102,29 @@ export function deleteRegistration(turn: Turn, brokerId: number): void {
 }
 
 /** KIP-143, controlled shutdown: leaders move to other brokers, then the broker leaves the ISRs. */
-function handLeadersOver(turn: Turn, broker: ClusterNode): void {
-  const state = writer(turn);
-  state.forEachOn(broker.id, 'in-sync', (partition) => {
+function controlledShutdown(turn: Turn, broker: ClusterNode): void {
+  const stateWriter = partitionWriter(turn);
+  stateWriter.forEachOn(broker.id, 'in-sync', (partition) => {
     if (partition.replicas.length === 1) return;
     const isr = partition.isr.filter((id) => id !== broker.id);
     if (partition.leader === broker.id) {
       const leader = partition.replicas.find(
-        (id) => id !== broker.id && isr.includes(id) && state.lives(partition, id),
+        (id) => id !== broker.id && isr.includes(id) && stateWriter.lives(partition, id),
       );
-      if (leader !== undefined) state.write(partition, { leader, isr: isr.filter((id) => state.lives(partition, id)) });
+      if (leader !== undefined)
+        stateWriter.write(partition, { leader, isr: isr.filter((id) => stateWriter.lives(partition, id)) });
     } else if (isr.length > 0) {
-      state.write(partition, { isr });
+      stateWriter.write(partition, { isr });
     }
   });
 }
 
 /** The controller epoch of a broker that was controller when it became silent; undefined if it was not. */
-export function heldEpoch(view: ClusterView, node: ClusterNode): number | undefined {
-  let held: number | undefined;
+export function lastControllerEpoch(view: ClusterView, node: ClusterNode): number | undefined {
+  let oldEpoch: number | undefined;
   for (const { record, timeMs } of view.history(['ControllerChangeRecord'])) {
     if (timeMs > node.lastContactMs || record.type !== 'ControllerChangeRecord') break;
-    held = record.controllerId === node.id ? record.epoch : undefined;
+    oldEpoch = record.controllerId === node.id ? record.epoch : undefined;
   }
-  return held;
+  return oldEpoch;
 }

@@ -6,7 +6,7 @@ import {
   addedAssignmentProblem,
   newAssignmentProblem,
   placeNew,
-  requirePlace,
+  requireCountFits,
   unknownBrokersProblem,
 } from './assignments';
 import { resumeDeletions } from './deletions';
@@ -28,13 +28,13 @@ export const zooKeeperTopics: TopicControl = {
   recordsPerRequest: Number.POSITIVE_INFINITY,
   isOverloaded: () => false,
 
-  newReplicas(turn, byHand, partitions, replicationFactor) {
+  newReplicas(turn, manual, partitions, replicationFactor) {
     // Manual replicas are accepted unchanged, even on brokers that do not exist.
-    if (byHand) return { ok: byHand };
+    if (manual) return { ok: manual };
     const racks = liveBrokers(turn).map(({ rack }) => rack);
     if (replicationFactor <= racks.length && racks.includes(null) && racks.some((rack) => rack !== null))
       return failure('UNKNOWN_SERVER_ERROR');
-    return place(turn, partitions, replicationFactor);
+    return placeReplicas(turn, partitions, replicationFactor);
   },
 
   growthProblem: ({ name }, existing) =>
@@ -42,21 +42,21 @@ export const zooKeeperTopics: TopicControl = {
       ? failure('REASSIGNMENT_IN_PROGRESS', `A partition reassignment is in progress for the topic '${name}'.`)
       : undefined,
 
-  addedReplicas(turn, byHand, existing, added) {
+  addedReplicas(turn, manual, existing, added) {
     const first = existing[0]!;
-    if (byHand) {
+    if (manual) {
       const alive = aliveBrokerIds(turn);
-      const unknown = unknownBrokersProblem(byHand, alive);
+      const unknown = unknownBrokersProblem(manual, alive);
       if (unknown) return unknown;
-      if (byHand.length !== added)
-        return failure('INVALID_REPLICA_ASSIGNMENT', turn.profile.words.assignmentCount(added, byHand.length));
-      return addedAssignmentProblem(byHand, existing.length, first.replicas.length, alive) ?? { ok: byHand };
+      if (manual.length !== added)
+        return failure('INVALID_REPLICA_ASSIGNMENT', turn.profile.words.assignmentCount(added, manual.length));
+      return addedAssignmentProblem(manual, existing.length, first.replicas.length, alive) ?? { ok: manual };
     }
     const startIndex = Math.max(
       0,
       liveBrokers(turn).findIndex(({ id }) => id >= first.replicas[0]!),
     );
-    return place(turn, added, first.replicas.length, { startIndex, startPartition: existing.length });
+    return placeReplicas(turn, added, first.replicas.length, { startIndex, startPartition: existing.length });
   },
 
   delete(turn, topic) {
@@ -64,8 +64,8 @@ export const zooKeeperTopics: TopicControl = {
     resumeDeletions(turn);
   },
 
-  // The controller only sends partitions that have a leader and an ISR, which need at least one live replica. As
-  // recorded, other topics are not listed.
+  // The controller only sends partitions that have a leader and an ISR, which need at least one live replica. In the
+  // recordings, a topic without such a partition is not listed.
   unannounced(view) {
     const found = new Map<string, Set<number>>();
     for (const page of view.partitionsWithoutLeader()) {
@@ -85,7 +85,7 @@ function liveBrokers(view: ClusterView) {
   return view.nodes().filter((node) => isBroker(node) && isAlive(node));
 }
 
-function place(
+function placeReplicas(
   turn: Turn,
   partitions: number,
   replicationFactor: number,
@@ -97,8 +97,8 @@ function place(
   if (replicationFactor > brokers.length)
     return failure('INVALID_REPLICATION_FACTOR', turn.profile.words.tooFewBrokers(replicationFactor, brokers.length));
   if (partitions > maxPlacedPartitions) return failure('UNKNOWN_SERVER_ERROR');
-  const placed = () => placeShifted(brokers, partitions, replicationFactor, turn.chance, start);
-  if (!start) return { ok: placeNew(partitions, placed) };
-  requirePlace(start.startPartition + partitions);
-  return { ok: placed() };
+  const runPlacer = () => placeShifted(brokers, partitions, replicationFactor, turn.chance, start);
+  if (!start) return { ok: placeNew(partitions, runPlacer) };
+  requireCountFits(start.startPartition + partitions);
+  return { ok: runPlacer() };
 }

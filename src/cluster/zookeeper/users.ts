@@ -9,9 +9,9 @@ import { perKey } from '../../protocol/perTopic';
 export const zooKeeperUsers: UserControl = {
   altersUsersOnce: false,
   mechanisms: ['SCRAM-SHA-256', 'SCRAM-SHA-512'],
-  userOrder: (names, areAll) => (areAll ? [...names].sort() : names),
-  quotas: (state, isAsked) =>
-    scalaSetOrder(asFound(state.clientQuotas().filter(({ entity }) => isAsked(entity))), ({ entity }) =>
+  userOrder: (names, isAllUsers) => (isAllUsers ? [...names].sort() : names),
+  quotas: (state, matches) =>
+    scalaSetOrder(inReadOrder(state.clientQuotas().filter(({ entity }) => matches(entity))), ({ entity }) =>
       quotaEntityHash(entity),
     ).map(({ entity, values }) => ({
       entity,
@@ -24,13 +24,13 @@ export const zooKeeperUsers: UserControl = {
 /** Entity types of quotas, in the order in which a broker reads them. */
 const kinds = ['user', 'client-id', 'client-id,user', 'ip'];
 /** The initial capacity of ZooKeeper's set of a znode's children. */
-const childrenRoom = 8;
+const childrenCapacity = 8;
 
 /**
  * Quotas in the order in which a broker reads them under /config. ZooKeeper returns children in the order of a Java
  * HashSet.
  */
-function asFound<T extends { readonly entity: QuotaEntity }>(quotas: readonly T[]): readonly T[] {
+function inReadOrder<T extends { readonly entity: QuotaEntity }>(quotas: readonly T[]): readonly T[] {
   const kindOf = ({ entity }: T) => Object.keys(entity).sort().join();
   const byKind = new Map(perKey(quotas, kindOf, (quota) => quota));
   return kinds.flatMap((kind) => {
@@ -45,10 +45,10 @@ function asFound<T extends { readonly entity: QuotaEntity }>(quotas: readonly T[
 function inChildOrder<T>(items: T[], nameOf: (item: T) => string | null): T[] {
   const children = perKey(
     items,
-    (item) => defaulted(nameOf(item)),
+    (item) => znodeName(nameOf(item)),
     (item) => item,
   );
-  return javaHashOrder(children, ([name]) => javaStringHash(name), childrenRoom).flatMap(([, found]) => found);
+  return javaHashOrder(children, ([name]) => javaStringHash(name), childrenCapacity).flatMap(([, found]) => found);
 }
 
-const defaulted = (name: string | null) => (name === null ? '<default>' : sanitized(name));
+const znodeName = (name: string | null) => (name === null ? '<default>' : sanitized(name));

@@ -5,14 +5,14 @@ import { aliveBrokerIds, noteLaggards } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 
 /** Changes partitions like ZooKeeper's controller. Data that all changes need is read only once. */
-export interface Writer {
+export interface PartitionWriter {
   readonly alive: ReadonlySet<number>;
   /** Whether a broker is alive, and the directory with the replica works. */
   lives(partition: Partition, brokerId: number): boolean;
   /** Writes a LeaderAndIsr. Every write by the controller starts a new leader epoch. */
   write(
     partition: Partition,
-    to: { readonly leader?: number; readonly isr?: readonly number[]; readonly unclean?: boolean },
+    change: { readonly leader?: number; readonly isr?: readonly number[]; readonly unclean?: boolean },
   ): void;
   /**
    * OfflinePartitionLeaderElectionStrategy: elects the first replica in the assignment that is alive and in sync. If
@@ -26,26 +26,26 @@ export interface Writer {
    * leadership.
    */
   removeFromIsr(partition: Partition, brokerId: number): void;
-  /** Partitions with a replica on the broker, except those of topics that wait for deletion. */
+  /** Visits the partitions with a replica on the broker, except those of topics that wait for deletion. */
   forEachOn(brokerId: number, role: ReplicaRole, visit: (partition: Partition) => void): void;
 }
 
 /** Creates a writer. It reads the live brokers and topics in deletion only once. */
-export function writer(turn: Turn): Writer {
+export function partitionWriter(turn: Turn): PartitionWriter {
   const alive = aliveBrokerIds(turn);
   const { epoch } = turn.activeController();
-  const deleting = new Set(turn.deletingTopics().map(({ key }) => key));
-  const lives: Writer['lives'] = (partition, id) => alive.has(id) && !turn.isOffline(partition, id);
+  const deletingTopics = new Set(turn.deletingTopics().map(({ key }) => key));
+  const lives: PartitionWriter['lives'] = (partition, id) => alive.has(id) && !turn.isOffline(partition, id);
   const marksRecovery = turn.profile.znodes.hasLeaderRecoveryState;
-  const write: Writer['write'] = (partition, to) => {
-    noteLaggards(turn, alive, to.leader ?? partition.leader, partition.replicas, to.isr ?? partition.isr);
+  const write: PartitionWriter['write'] = (partition, change) => {
+    noteLaggards(turn, alive, change.leader ?? partition.leader, partition.replicas, change.isr ?? partition.isr);
     turn.emit(
       {
         type: 'PartitionChangeRecord',
         topicId: partition.topicId,
         partitionId: partition.partition,
-        ...to,
-        ...(to.unclean && marksRecovery && { recovering: true }),
+        ...change,
+        ...(change.unclean && marksRecovery && { recovering: true }),
         leaderEpoch: partition.leaderEpoch + 1,
         partitionEpoch: partition.partitionEpoch + 1,
         controllerEpoch: epoch,
@@ -59,13 +59,13 @@ export function writer(turn: Turn): Writer {
     write,
     electOnline(partition, unclean = uncleanElectionEnabled(turn, partition.topic)) {
       const neverStarted = partition.isr.length === 0;
-      const safe = partition.replicas.find(
+      const safeLeader = partition.replicas.find(
         (id) => lives(partition, id) && (neverStarted || partition.isr.includes(id)),
       );
-      const leader = safe ?? (unclean ? partition.replicas.find((id) => lives(partition, id)) : undefined);
+      const leader = safeLeader ?? (unclean ? partition.replicas.find((id) => lives(partition, id)) : undefined);
       if (leader === undefined) return false;
       if (neverStarted) write(partition, { leader, isr: partition.replicas.filter((id) => lives(partition, id)) });
-      else if (safe === undefined) write(partition, { leader, isr: [leader], unclean: true });
+      else if (safeLeader === undefined) write(partition, { leader, isr: [leader], unclean: true });
       else write(partition, { leader, isr: partition.isr.filter((id) => lives(partition, id)) });
       return true;
     },
@@ -78,15 +78,15 @@ export function writer(turn: Turn): Writer {
     removeFromIsr(partition, brokerId) {
       if (!partition.isr.includes(brokerId)) return;
       const leads = partition.leader === brokerId;
-      const alone = partition.isr.length === 1;
+      const isLastInIsr = partition.isr.length === 1;
       write(partition, {
         ...(leads && { leader: noLeader }),
-        isr: alone ? partition.isr : partition.isr.filter((id) => id !== brokerId),
+        isr: isLastInIsr ? partition.isr : partition.isr.filter((id) => id !== brokerId),
       });
     },
     forEachOn(brokerId, role, visit) {
       for (const page of turn.partitionsOnBroker(brokerId, role))
-        for (const partition of page) if (!deleting.has(partition.topicKey)) visit(partition);
+        for (const partition of page) if (!deletingTopics.has(partition.topicKey)) visit(partition);
     },
   };
 }
@@ -101,9 +101,9 @@ export function loseReplicas(
   brokerId: number,
   isLost: (partition: Partition) => boolean = () => true,
 ): void {
-  const state = writer(turn);
-  state.forEachOn(brokerId, 'leader', (partition) => {
-    if (isLost(partition)) state.electOnline(partition);
+  const stateWriter = partitionWriter(turn);
+  stateWriter.forEachOn(brokerId, 'leader', (partition) => {
+    if (isLost(partition)) stateWriter.electOnline(partition);
   });
   removeReplicas(turn, brokerId, isLost);
 }
@@ -114,20 +114,20 @@ export function removeReplicas(
   brokerId: number,
   isLost: (partition: Partition) => boolean = () => true,
 ): void {
-  const state = writer(turn);
-  state.forEachOn(brokerId, 'in-sync', (partition) => {
-    if (isLost(partition)) state.removeFromIsr(partition, brokerId);
+  const stateWriter = partitionWriter(turn);
+  stateWriter.forEachOn(brokerId, 'in-sync', (partition) => {
+    if (isLost(partition)) stateWriter.removeFromIsr(partition, brokerId);
   });
 }
 
 /** PartitionStateMachine.triggerOnlinePartitionStateChange: tries to elect a leader for every partition without one. */
 export function electOffline(turn: Turn, topic?: string): void {
-  const state = writer(turn);
-  const deleting = new Set(turn.deletingTopics().map(({ name }) => name));
+  const stateWriter = partitionWriter(turn);
+  const deletingTopics = new Set(turn.deletingTopics().map(({ name }) => name));
   for (const page of turn.partitionsWithoutLeader()) {
     for (const partition of page) {
-      if (deleting.has(partition.topic) || (topic !== undefined && partition.topic !== topic)) continue;
-      state.electOnline(partition);
+      if (deletingTopics.has(partition.topic) || (topic !== undefined && partition.topic !== topic)) continue;
+      stateWriter.electOnline(partition);
     }
   }
 }

@@ -3,13 +3,13 @@ import type { ClusterView, Turn } from '../../model/turn';
 import type { Identity, ZnodeError, ZnodeOutcome } from '../../model/znode';
 import type { ZnodeAcl } from '../../model/znodeRecord';
 import { resign } from '../kraft/quorum';
-import { askForDeletion, electPreferredByZnode, reassignByZnode } from './adminZnodes';
-import { electController } from './office';
+import { deleteTopicByZnode, electPreferredByZnode, reassignByZnode } from './adminZnodes';
+import { electController } from './controllerElection';
 import { reassignmentZnode } from './reassignmentZnode';
 import { deleteRegistration } from './sessions';
 import { parentPath } from './znodePaths';
-import { isAllowed, keptAcl, znodeAcl } from './znodeRights';
-import { childrenEverMade, znodeStat } from './znodeStat';
+import { isAllowed, normalizeAcl, znodeAcl } from './znodeRights';
+import { createdChildCount, znodeStat } from './znodeStat';
 import { isEphemeral, isKafkasZnode, znodeAt } from './znodeTree';
 import { shellSession } from './zxids';
 
@@ -20,30 +20,33 @@ export interface NewZnode {
   readonly isSequential: boolean;
   /** Its access control list. Null allows everything to everyone. */
   readonly acl: readonly ZnodeAcl[] | null;
-  /** The session of an ephemeral znode: its id, if it has one already, and its end if the client stays silent. */
+  /**
+   * The session of an ephemeral znode: its id, if it has one already, and the time at which it expires without
+   * heartbeats.
+   */
   readonly session: { readonly id: string | undefined; readonly expiresMs: number } | null;
 }
 
 const failed = (error: ZnodeError): { failed: ZnodeError } => ({ failed: error });
 
-/** Creates a znode. Returns its path and session. Kafka's controller follows znodes under /admin as requests. */
+/** Creates a znode. Returns its path and session. Kafka's controller treats znodes under /admin as requests. */
 export function createZnode(
   turn: Turn,
-  { path: asked, data, isSequential, acl, session }: NewZnode,
-  who: readonly Identity[],
+  { path: requestedPath, data, isSequential, acl, session }: NewZnode,
+  identities: readonly Identity[],
 ): ZnodeOutcome<{ path: string; session: string | null }> {
-  const parent = parentPath(asked);
-  const kept = acl && keptAcl(acl, who);
-  if (kept === undefined) return failed('InvalidACL');
-  if (asked !== '/' && !znodeAt(turn, parent)) return failed('NoNode');
-  if (!isAllowed(turn, parent, ['c'], who)) return failed('NoAuth');
-  const path = isSequential ? asked + String(childrenEverMade(turn, parent)).padStart(10, '0') : asked;
+  const parent = parentPath(requestedPath);
+  const storedAcl = acl && normalizeAcl(acl, identities);
+  if (storedAcl === undefined) return failed('InvalidACL');
+  if (requestedPath !== '/' && !znodeAt(turn, parent)) return failed('NoNode');
+  if (!isAllowed(turn, parent, ['c'], identities)) return failed('NoAuth');
+  const path = isSequential ? requestedPath + String(createdChildCount(turn, parent)).padStart(10, '0') : requestedPath;
   if (znodeAt(turn, path)) return failed('NodeExists');
   if (isEphemeral(turn, parent)) return failed('NoChildrenForEphemerals');
   const id = session && (session.id ?? shellSession(turn.nextOffset()));
-  // A deletion that starts at once creates this znode itself.
-  const isFollowed = turn.controller.znodes.areFollowed;
-  if (!isFollowed || !startsDeletion(turn, path)) {
+  // A deletion that starts immediately creates this znode itself.
+  const isWatched = turn.controller.znodes.areFollowed;
+  if (!isWatched || !tryStartDeletion(turn, path)) {
     turn.emit({
       type: 'ZnodeRecord',
       change: 'create',
@@ -51,11 +54,11 @@ export function createZnode(
       data,
       session: session && { id: id!, expiresMs: session.expiresMs },
     });
-    if (kept) writeAcl(turn, path, kept, 0);
-    if (!isFollowed) return { ok: { path, session: id } };
+    if (storedAcl) writeAcl(turn, path, storedAcl, 0);
+    if (!isWatched) return { ok: { path, session: id } };
     if (path === '/admin/preferred_replica_election') electPreferredByZnode(turn, data);
     else if (path === reassignmentZnode) reassignByZnode(turn);
-    else if (parent === '/admin/delete_topics') askForDeletion(turn, path);
+    else if (parent === '/admin/delete_topics') deleteTopicByZnode(turn, path);
   }
   return { ok: { path, session: id } };
 }
@@ -66,42 +69,42 @@ export function setZnode(
   path: string,
   data: string,
   version: number | undefined,
-  who: readonly Identity[],
+  identities: readonly Identity[],
 ): ZnodeOutcome<undefined> {
-  const problem = changeProblem(turn, path, version, () => isAllowed(turn, path, ['w'], who));
+  const problem = changeProblem(turn, path, version, () => isAllowed(turn, path, ['w'], identities));
   if (problem) return failed(problem);
   if (isKafkasZnode(turn, path)) return failed('NotSimulated');
   turn.emit({ type: 'ZnodeRecord', change: 'set', path, data });
   return { ok: undefined };
 }
 
-/** Deletes a znode. Without /controller the brokers elect another controller at once. */
+/** Deletes a znode. Without /controller the brokers elect another controller immediately. */
 export function deleteZnode(
   turn: Turn,
   path: string,
   version: number | undefined,
-  who: readonly Identity[],
+  identities: readonly Identity[],
 ): ZnodeOutcome<undefined> {
   if (path === '/' || path === '/zookeeper') return failed('BadArguments');
-  const problem = changeProblem(turn, path, version, () => isAllowed(turn, parentPath(path), ['d'], who));
+  const problem = changeProblem(turn, path, version, () => isAllowed(turn, parentPath(path), ['d'], identities));
   if (problem) return failed(problem);
   if (znodeAt(turn, path)!.children().length > 0) return failed('NotEmpty');
   const { areFollowed, haveSessions } = turn.controller.znodes;
   const [, brokerId] = /^\/brokers\/ids\/(\d+)$/.exec(path) ?? [];
   const [, topicName] = /^\/admin\/delete_topics\/(.+)$/.exec(path) ?? [];
-  const marked = topicName === undefined ? undefined : turn.topic(topicName);
+  const topicToDelete = topicName === undefined ? undefined : turn.topic(topicName);
   if (path === '/controller' && areFollowed) electController(turn, turn.activeController().id);
   else if (path === '/controller' && haveSessions) resign(turn);
   else if (brokerId !== undefined && areFollowed) deleteRegistration(turn, Number(brokerId));
-  else if (marked?.markedForDeletion)
-    turn.emit({ type: 'TopicDeletionRecord', topicId: marked.topicId, mark: 'removed' });
+  else if (topicToDelete?.markedForDeletion)
+    turn.emit({ type: 'TopicDeletionRecord', topicId: topicToDelete.topicId, mark: 'removed' });
   else if (isKafkasZnode(turn, path)) return failed('NotSimulated');
   else turn.emit({ type: 'ZnodeRecord', change: 'delete', path });
   return { ok: undefined };
 }
 
 /**
- * Sets a znode's access control list. What it forbids to Kafka's own clients is not simulated.
+ * Sets a znode's access control list. The simulation does not apply the list to Kafka's own ZooKeeper clients.
  * @param version the list's required version; undefined for any
  */
 export function setZnodeAcl(
@@ -109,15 +112,15 @@ export function setZnodeAcl(
   path: string,
   acl: readonly ZnodeAcl[],
   version: number | undefined,
-  who: readonly Identity[],
+  identities: readonly Identity[],
 ): ZnodeOutcome<undefined> {
-  const kept = keptAcl(acl, who);
-  if (!kept) return failed('InvalidACL');
+  const storedAcl = normalizeAcl(acl, identities);
+  if (!storedAcl) return failed('InvalidACL');
   if (!znodeAt(turn, path)) return failed('NoNode');
-  if (!isAllowed(turn, path, ['a'], who)) return failed('NoAuth');
-  const before = znodeAcl(turn, path).version;
-  if (version !== undefined && version !== -1 && version !== before) return failed('BadVersion');
-  writeAcl(turn, path, kept, before + 1);
+  if (!isAllowed(turn, path, ['a'], identities)) return failed('NoAuth');
+  const aclVersion = znodeAcl(turn, path).version;
+  if (version !== undefined && version !== -1 && version !== aclVersion) return failed('BadVersion');
+  writeAcl(turn, path, storedAcl, aclVersion + 1);
   return { ok: undefined };
 }
 
@@ -129,10 +132,10 @@ function writeAcl(turn: Turn, path: string, acl: readonly ZnodeAcl[], version: n
 /** Deletes the ephemeral znodes of shells whose session has ended. */
 export function endShellSessions(
   turn: Turn,
-  isOver: (znode: { readonly session: string; readonly expiresMs: number }) => boolean,
+  hasEnded: (znode: { readonly session: string; readonly expiresMs: number }) => boolean,
 ): void {
   for (const { path, session, expiresMs } of turn.userZnodes()) {
-    if (session !== null && expiresMs !== null && isOver({ session, expiresMs }))
+    if (session !== null && expiresMs !== null && hasEnded({ session, expiresMs }))
       turn.emit({ type: 'ZnodeRecord', change: 'delete', path });
   }
 }
@@ -151,7 +154,7 @@ function changeProblem(
     : undefined;
 }
 
-function startsDeletion(turn: Turn, path: string): boolean {
+function tryStartDeletion(turn: Turn, path: string): boolean {
   const name = parentPath(path) === '/admin/delete_topics' ? path.slice('/admin/delete_topics/'.length) : undefined;
   const topic = name === undefined ? undefined : turn.topic(name);
   if (!topic || !turn.controller.isAvailable(turn) || controllerConfig(turn, 'delete.topic.enable') !== 'true')

@@ -10,20 +10,20 @@ const firstCapacity = 8;
  * A znode's children in ZooKeeper's order: by hash bucket, and within a bucket by creation. The table's size follows
  * the largest number of children so far, because it never shrinks.
  */
-export function handedOutChildren(view: ClusterView, path: string): readonly string[] {
+export function orderedChildren(view: ClusterView, path: string): readonly string[] {
   const children = znodeAt(view, path)?.children() ?? [];
-  const below = path === '/' ? '/' : `${path}/`;
-  const made = new Set<string>();
-  let most = children.length;
+  const prefix = path === '/' ? '/' : `${path}/`;
+  const createdNames = new Set<string>();
+  let maxChildren = children.length;
   for (const write of znodeWrites(view, false)) {
-    if (!write.path.startsWith(below) || write.path.includes('/', below.length)) continue;
-    const name = write.path.slice(below.length);
-    if (write.kind === 'create') made.add(name);
-    else if (write.kind === 'delete') made.delete(name);
-    most = Math.max(most, made.size);
+    if (!write.path.startsWith(prefix) || write.path.includes('/', prefix.length)) continue;
+    const name = write.path.slice(prefix.length);
+    if (write.kind === 'create') createdNames.add(name);
+    else if (write.kind === 'delete') createdNames.delete(name);
+    maxChildren = Math.max(maxChildren, createdNames.size);
   }
   let capacity = firstCapacity;
-  while (most > capacity * 0.75) capacity *= 2;
-  const there = new Set(children);
-  return javaHashMapOrder([...[...made].filter((name) => there.has(name)), ...children], capacity);
+  while (maxChildren > capacity * 0.75) capacity *= 2;
+  const currentNames = new Set(children);
+  return javaHashMapOrder([...[...createdNames].filter((name) => currentNames.has(name)), ...children], capacity);
 }

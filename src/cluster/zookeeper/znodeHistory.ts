@@ -1,15 +1,15 @@
-import { type RecordType, readTypes } from '../../model/records';
+import { handledTypes, type RecordType } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import { authorizerPaths } from './aclZnodes';
-import { WriteFold } from './writeFold';
 import type { ZnodeWrite } from './znodeWrite';
+import { ZnodeWriteConverter } from './znodeWriteConverter';
 
 /** All writes to ZooKeeper so far. `withPartitions` includes those to partitions' znodes. */
 export function* znodeWrites(view: ClusterView, withPartitions: boolean): Iterable<ZnodeWrite> {
-  const fold = new WriteFold(authorizerPaths(view));
-  const types = readTypes(fold.readers);
-  for (const logged of view.history(withPartitions ? types : types.filter((type) => !partitionTypes.has(type))))
-    yield* fold.writes(logged);
+  const converter = new ZnodeWriteConverter(authorizerPaths(view));
+  const types = handledTypes(converter.readers);
+  for (const entry of view.history(withPartitions ? types : types.filter((type) => !partitionTypes.has(type))))
+    yield* converter.writes(entry);
 }
 
 const partitionTypes: ReadonlySet<RecordType> = new Set<RecordType>(['PartitionRecord', 'PartitionChangeRecord']);
@@ -24,17 +24,17 @@ export function configZnodes(view: ClusterView): {
 } {
   const entities = new Set<string>();
   const notifications = new Map<string, string>();
-  let changed = '';
+  let lastEntity = '';
   for (const { kind, path } of znodeWrites(view, false)) {
     if (!path.startsWith('/config/') || kind === 'setAcl') continue;
     if (path.startsWith('/config/changes/')) {
-      if (kind === 'create') notifications.set(path, changed);
+      if (kind === 'create') notifications.set(path, lastEntity);
       else notifications.delete(path);
     } else if (kind === 'delete') {
       entities.delete(path);
     } else if (path.indexOf('/', '/config/'.length) > 0) {
       entities.add(path);
-      changed = path.slice('/config/'.length);
+      lastEntity = path.slice('/config/'.length);
     }
   }
   return { entities, notifications };

@@ -13,18 +13,21 @@ import { producerIdBlockSize } from '../producerIdBlocks';
 
 type Fields = Readonly<Record<string, Encodable>>;
 
-const ordered = (fields: Fields, keys: readonly string[]): string =>
+const jsonInOrder = (fields: Fields, keys: readonly string[]): string =>
   jacksonText(new Map(keys.map((key) => [key, fields[key]!])));
 
-/** An immutable Scala Map. */
-const mapText = (fields: Fields) => ordered(fields, scalaSetOrder(Object.keys(fields), javaStringHash));
-
-/** A mutable.Map that was created with `sized` entries and then got the others one by one. */
-const mutableMapText = (fields: Fields, sized: number) =>
-  ordered(fields, scalaMutableOrder(Object.keys(fields), javaStringHash, Math.floor((sized + 1) / 0.75)));
+/** JSON in the order of an immutable Scala Map. */
+const mapText = (fields: Fields) => jsonInOrder(fields, scalaSetOrder(Object.keys(fields), javaStringHash));
 
 /**
- * @param kraftControllerEpoch the epoch of a KRaft controller that has replaced the brokers' (KIP-866); -1 for a broker
+ * JSON in the order of a mutable.Map that was created with `initialSize` entries and then got the others one by one.
+ */
+const mutableMapText = (fields: Fields, initialSize: number) =>
+  jsonInOrder(fields, scalaMutableOrder(Object.keys(fields), javaStringHash, Math.floor((initialSize + 1) / 0.75)));
+
+/**
+ * @param kraftControllerEpoch the epoch of a KRaft controller that has taken over during a migration (KIP-866); -1 for
+ * a broker
  */
 export function controllerJson(profile: Profile, controller: ActiveController, kraftControllerEpoch: number): string {
   const fields = {
@@ -39,15 +42,15 @@ export function controllerJson(profile: Profile, controller: ActiveController, k
 export function brokerJson(view: ClusterView, broker: ClusterNode, registeredMs: number): string {
   const lines = new Addresses(view).linesOf(broker);
   const { advertised } = listenersIn(lines, broker.container);
-  const plain = advertised.find(({ name }) => protocolOf(lines, name) === 'PLAINTEXT');
+  const plaintext = advertised.find(({ name }) => protocolOf(lines, name) === 'PLAINTEXT');
   const names = scalaSetOrder(
     advertised.map(({ name }) => name),
     javaStringHash,
   );
   const fields = {
     version: 5,
-    host: plain?.host ?? null,
-    port: plain?.port ?? -1,
+    host: plaintext?.host ?? null,
+    port: plaintext?.port ?? -1,
     endpoints: advertised.map(endpointText),
     jmx_port: -1,
     timestamp: String(registeredMs),

@@ -16,16 +16,16 @@ export function quotaStats(
   path: string,
   znodeAt: (view: ClusterView, path: string) => CountedZnode | undefined,
 ): string | undefined {
-  const [, limited] = statsPath.exec(path) ?? [];
-  if (limited === undefined) return undefined;
+  const [, limitedPath] = statsPath.exec(path) ?? [];
+  if (limitedPath === undefined) return undefined;
   let [count, bytes] = [0, 0];
-  for (const found = [limited]; found.length > 0; ) {
-    const each = found.pop()!;
-    const znode = znodeAt(view, each);
+  for (const toVisit = [limitedPath]; toVisit.length > 0; ) {
+    const current = toVisit.pop()!;
+    const znode = znodeAt(view, current);
     if (!znode) continue;
     count++;
     bytes += Buffer.byteLength(znode.data ?? '');
-    found.push(...znode.children().map((child) => `${each}/${child}`));
+    toVisit.push(...znode.children().map((child) => `${current}/${child}`));
   }
   return `count=${count},bytes=${bytes}`;
 }

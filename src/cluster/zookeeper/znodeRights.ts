@@ -7,17 +7,17 @@ import { znodeAt } from './znodeTree';
 /** A letter of ZnodeAcl's permissions. */
 export type Permission = 'c' | 'd' | 'r' | 'w' | 'a';
 
-const open: readonly ZnodeAcl[] = [{ scheme: 'world', id: 'anyone', permissions: 'cdrwa' }];
-const readable: readonly ZnodeAcl[] = [{ scheme: 'world', id: 'anyone', permissions: 'r' }];
+const openAcl: readonly ZnodeAcl[] = [{ scheme: 'world', id: 'anyone', permissions: 'cdrwa' }];
+const readOnlyAcl: readonly ZnodeAcl[] = [{ scheme: 'world', id: 'anyone', permissions: 'r' }];
 
 /** A znode's access control list, and how often it was set. The default allows everything to everyone. */
 export function znodeAcl(
   view: ClusterView,
   path: string,
 ): { readonly acl: readonly ZnodeAcl[]; readonly version: number } {
-  const given = view.znodeAcl(path);
-  if (given && given.czxid === znodeStat(view, path, znodeAt(view, path)!).czxid) return given;
-  return { acl: path === '/zookeeper/config' ? readable : open, version: 0 };
+  const storedAcl = view.znodeAcl(path);
+  if (storedAcl && storedAcl.czxid === znodeStat(view, path, znodeAt(view, path)!).czxid) return storedAcl;
+  return { acl: path === '/zookeeper/config' ? readOnlyAcl : openAcl, version: 0 };
 }
 
 /** Whether one of these identities has one of these permissions (PrepRequestProcessor.checkACL). */
@@ -25,7 +25,7 @@ export function isAllowed(
   view: ClusterView,
   path: string,
   permissions: readonly Permission[],
-  who: readonly Identity[],
+  identities: readonly Identity[],
 ): boolean {
   // Most znodes have no list of their own and need no further check.
   if (view.znodeAcl(path) === undefined && path !== '/zookeeper/config') return true;
@@ -33,7 +33,7 @@ export function isAllowed(
     (entry) =>
       permissions.some((permission) => entry.permissions.includes(permission)) &&
       ((entry.scheme === 'world' && entry.id === 'anyone') ||
-        who.some(({ scheme, id }) => scheme === entry.scheme && matches(scheme, id, entry.id))),
+        identities.some(({ scheme, id }) => scheme === entry.scheme && matches(scheme, id, entry.id))),
   );
 }
 
@@ -41,14 +41,19 @@ export function isAllowed(
  * The stored form of a list (PrepRequestProcessor.fixupACL). "auth" is replaced by the client's authenticated
  * identities. Undefined if the list is invalid.
  */
-export function keptAcl(asked: readonly ZnodeAcl[], who: readonly Identity[]): readonly ZnodeAcl[] | undefined {
-  const unique = asked.filter((entry, index) => asked.findIndex((other) => isSame(entry, other)) === index);
-  const kept = unique.flatMap((entry) => {
+export function normalizeAcl(
+  acl: readonly ZnodeAcl[],
+  identities: readonly Identity[],
+): readonly ZnodeAcl[] | undefined {
+  const unique = acl.filter((entry, index) => acl.findIndex((other) => isSame(entry, other)) === index);
+  const entries = unique.flatMap((entry) => {
     if (entry.scheme !== 'auth') return isValid(entry) ? [entry] : [null];
-    const proved = who.filter(({ scheme }) => scheme !== 'ip');
-    return proved.length === 0 ? [null] : proved.map((each) => ({ ...each, permissions: entry.permissions }));
+    const authenticated = identities.filter(({ scheme }) => scheme !== 'ip');
+    return authenticated.length === 0
+      ? [null]
+      : authenticated.map((each) => ({ ...each, permissions: entry.permissions }));
   });
-  return kept.length === 0 || kept.includes(null) ? undefined : (kept as readonly ZnodeAcl[]);
+  return entries.length === 0 || entries.includes(null) ? undefined : (entries as readonly ZnodeAcl[]);
 }
 
 const isSame = (a: ZnodeAcl, b: ZnodeAcl) => a.scheme === b.scheme && a.id === b.id && a.permissions === b.permissions;
@@ -60,9 +65,9 @@ function isValid({ scheme, id }: Identity): boolean {
   return scheme === 'ip' && addressBits(id) !== undefined;
 }
 
-function matches(scheme: string, id: string, wanted: string): boolean {
-  if (scheme !== 'ip') return id === wanted;
-  const bits = addressBits(wanted);
+function matches(scheme: string, id: string, pattern: string): boolean {
+  if (scheme !== 'ip') return id === pattern;
+  const bits = addressBits(pattern);
   return bits !== undefined && addressBits(id)?.startsWith(bits) === true;
 }
 

@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../model/turn';
 import type { ZnodeStat } from '../../model/znode';
+import type { Znode } from './znodeContent';
 import { znodeWrites } from './znodeHistory';
-import type { Znode } from './znodeTree';
 
 /** The first child versions of ZooKeeper's own znodes. They start below zero. */
 const builtInCversion: Readonly<Record<string, number>> = {
@@ -17,10 +17,10 @@ export function znodeStat(view: ClusterView, path: string, znode: Znode): ZnodeS
   let modified = { zxid: 0, timeMs: 0 };
   let pzxid = 0;
   let version = 0;
-  // ZooKeeper sets this znode's first list itself, and does not count that.
+  // ZooKeeper sets this znode's first ACL itself, and does not count that.
   let aclVersion = path === '/zookeeper/config' ? -1 : 0;
   let cversion = builtInCversion[path] ?? 0;
-  const below = path === '/' ? '/' : `${path}/`;
+  const prefix = path === '/' ? '/' : `${path}/`;
   for (const write of znodeWrites(view, path === '/brokers/topics' || path.startsWith('/brokers/topics/'))) {
     if (write.path === path) {
       if (write.kind === 'create') {
@@ -37,8 +37,8 @@ export function znodeStat(view: ClusterView, path: string, znode: Znode): ZnodeS
     } else if (
       write.kind !== 'set' &&
       write.kind !== 'setAcl' &&
-      write.path.startsWith(below) &&
-      !write.path.includes('/', below.length)
+      write.path.startsWith(prefix) &&
+      !write.path.includes('/', prefix.length)
     ) {
       pzxid = write.zxid;
       cversion++;
@@ -60,12 +60,13 @@ export function znodeStat(view: ClusterView, path: string, znode: Znode): ZnodeS
 }
 
 /** How many children a znode has ever had. The next sequential znode gets this number. */
-export function childrenEverMade(view: ClusterView, parent: string): number {
-  const below = parent === '/' ? '/' : `${parent}/`;
-  let made = 0;
+export function createdChildCount(view: ClusterView, parent: string): number {
+  const prefix = parent === '/' ? '/' : `${parent}/`;
+  let count = 0;
   for (const write of znodeWrites(view, false)) {
-    if (write.path === parent && write.kind === 'create') made = 0;
-    else if (write.kind === 'create' && write.path.startsWith(below) && !write.path.includes('/', below.length)) made++;
+    if (write.path === parent && write.kind === 'create') count = 0;
+    else if (write.kind === 'create' && write.path.startsWith(prefix) && !write.path.includes('/', prefix.length))
+      count++;
   }
-  return made;
+  return count;
 }

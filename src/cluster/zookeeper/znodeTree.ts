@@ -4,9 +4,11 @@ import { isAlive, isBroker } from '../../model/liveness';
 import type { ClusterView } from '../../model/turn';
 import { claimedBlocks, producerIdBlockSize } from '../producerIdBlocks';
 import { credentialText } from '../scram';
-import { aclTops, aclZnode } from './aclZnodes';
+import { aclRootNames, aclZnode } from './aclZnodes';
 import { configEntityPath, quotaEntityPath } from './configPaths';
 import { kraftControllerEpoch } from './migrationState';
+import type { Znode } from './znodeContent';
+import { folder, leaf } from './znodeContent';
 import { configZnodes } from './znodeHistory';
 import {
   brokerJson,
@@ -23,30 +25,23 @@ import {
 import { quotaStats } from './znodeQuotas';
 import { offsetOf } from './zxids';
 
-/** A znode as ZooKeeper shows it. Its children have no order. */
-export interface Znode {
-  readonly data: string | null;
-  readonly children: () => readonly string[];
-}
-
-const leaf = (data: string | null): Znode => ({ data, children: () => [] });
-const folder = (children: () => readonly string[], data: string | null = null): Znode => ({ data, children });
-
 /**
  * A znode of the tree that a Kafka cluster has in ZooKeeper, computed from the cluster's state (kafka.zk.ZkData), or
  * one that a user made. Undefined if there is none. `path` must be valid and absolute.
  */
 export function znodeAt(view: ClusterView, path: string): Znode | undefined {
   const users = view.userZnodes();
-  const own = users.find((znode) => znode.path === path);
-  const kafkas = kafkaZnode(view, path === '/' ? [] : path.slice(1).split('/'));
-  const znode = kafkas ?? (own && leaf(quotaStats(view, path, znodeAt) ?? own.data));
+  const userZnode = users.find((znode) => znode.path === path);
+  const fromKafka = kafkaZnode(view, path === '/' ? [] : path.slice(1).split('/'));
+  const znode = fromKafka ?? (userZnode && leaf(quotaStats(view, path, znodeAt) ?? userZnode.data));
   if (!znode) return undefined;
-  const below = path === '/' ? '/' : `${path}/`;
-  const made = users
-    .filter((user) => user.path.startsWith(below) && !user.path.includes('/', below.length))
-    .map((user) => user.path.slice(below.length));
-  return made.length === 0 ? znode : { data: znode.data, children: () => [...new Set([...znode.children(), ...made])] };
+  const prefix = path === '/' ? '/' : `${path}/`;
+  const userChildren = users
+    .filter((user) => user.path.startsWith(prefix) && !user.path.includes('/', prefix.length))
+    .map((user) => user.path.slice(prefix.length));
+  return userChildren.length === 0
+    ? znode
+    : { data: znode.data, children: () => [...new Set([...znode.children(), ...userChildren])] };
 }
 
 /** Whether the znode belongs to Kafka, and not to a user. */
@@ -65,24 +60,26 @@ export function isEphemeral(view: ClusterView, path: string): boolean {
 
 function kafkaZnode(view: ClusterView, segments: readonly string[]): Znode | undefined {
   const [first, ...rest] = segments;
-  if (first === undefined) return folder(() => Object.keys(tops).filter((name) => tops[name]!(view, [])), '');
-  return Object.hasOwn(tops, first) ? tops[first]!(view, rest) : undefined;
+  if (first === undefined) return folder(() => Object.keys(topLevel).filter((name) => topLevel[name]!(view, [])), '');
+  return Object.hasOwn(topLevel, first) ? topLevel[first]!(view, rest) : undefined;
 }
 
-type Find = (view: ClusterView, segments: readonly string[]) => Znode | undefined;
+type Finder = (view: ClusterView, segments: readonly string[]) => Znode | undefined;
 
-/** A znode without children of Kafka. */
-const single =
-  (data: (view: ClusterView) => string | null): Find =>
+/** Finds a znode under which Kafka creates no children. */
+const leafFinder =
+  (data: (view: ClusterView) => string | null): Finder =>
   (view, segments) =>
     segments.length === 0 ? leaf(data(view)) : undefined;
 
-const tops: Readonly<Record<string, Find>> = {
-  admin: (view, segments) => fixed({ delete_topics: deleteTopics }, null)(view, segments),
-  brokers: (view, segments) => fixed({ ids: brokerIds, seqid: single(() => null), topics }, null)(view, segments),
-  cluster: (view, segments) => fixed({ id: single(() => clusterIdJson(view.clusterId)) }, null)(view, segments),
+const topLevel: Readonly<Record<string, Finder>> = {
+  admin: (view, segments) => fixedFolder({ delete_topics: deleteTopics }, null)(view, segments),
+  brokers: (view, segments) =>
+    fixedFolder({ ids: brokerIds, seqid: leafFinder(() => null), topics }, null)(view, segments),
+  cluster: (view, segments) =>
+    fixedFolder({ id: leafFinder(() => clusterIdJson(view.clusterId)) }, null)(view, segments),
   config: (view, segments) =>
-    fixed(
+    fixedFolder(
       {
         brokers: entities('brokers'),
         changes,
@@ -93,45 +90,49 @@ const tops: Readonly<Record<string, Find>> = {
       },
       null,
     )(view, segments),
-  consumers: single(() => null),
+  consumers: leafFinder(() => null),
   controller: (view, segments) =>
     view.activeController().id === noLeader
       ? undefined
-      : single(() => controllerJson(view.profile, view.activeController(), kraftControllerEpoch(view)))(view, segments),
-  controller_epoch: single((view) => String(view.activeController().epoch)),
-  feature: single((view) => featureJson(view.profile)),
-  isr_change_notification: single(() => null),
-  latest_producer_id_block: single(lastBlock),
-  ...Object.fromEntries(aclTops.map((name) => [name, accessLists(`/${name}`)])),
-  log_dir_event_notification: single(() => null),
+      : leafFinder(() => controllerJson(view.profile, view.activeController(), kraftControllerEpoch(view)))(
+          view,
+          segments,
+        ),
+  controller_epoch: leafFinder((view) => String(view.activeController().epoch)),
+  feature: leafFinder((view) => featureJson(view.profile)),
+  isr_change_notification: leafFinder(() => null),
+  latest_producer_id_block: leafFinder(lastBlock),
+  ...Object.fromEntries(aclRootNames.map((name) => [name, accessLists(`/${name}`)])),
+  log_dir_event_notification: leafFinder(() => null),
   migration: (view, segments) => {
     const { phase, metadataOffset } = view.migration();
     if (phase === 'not-started') return undefined;
     const epoch = kraftControllerEpoch(view);
-    return single(() => migrationJson(epoch < 0 ? -1 : view.activeController().id, epoch, metadataOffset))(
+    return leafFinder(() => migrationJson(epoch < 0 ? -1 : view.activeController().id, epoch, metadataOffset))(
       view,
       segments,
     );
   },
-  zookeeper: (view, segments) => fixed({ config: single(() => ''), quota: single(() => '') }, '')(view, segments),
+  zookeeper: (view, segments) =>
+    fixedFolder({ config: leafFinder(() => ''), quota: leafFinder(() => '') }, '')(view, segments),
 };
 
 /** The access control lists below one of an authorizer's paths. */
-function accessLists(top: string): Find {
+function accessLists(top: string): Finder {
   return (view, segments) => {
     const found = aclZnode(view, [top, ...segments].join('/'));
     return found && folder(() => found.children, found.data);
   };
 }
 
-function fixed(children: Readonly<Record<string, Find>>, data: string | null): Find {
+function fixedFolder(children: Readonly<Record<string, Finder>>, data: string | null): Finder {
   return (view, [first, ...rest]) => {
     if (first === undefined) return folder(() => Object.keys(children), data);
     return Object.hasOwn(children, first) ? children[first]!(view, rest) : undefined;
   };
 }
 
-const deleteTopics: Find = (view, [name, ...rest]) => {
+const deleteTopics: Finder = (view, [name, ...rest]) => {
   if (name === undefined)
     return folder(() =>
       view.deletingTopics().flatMap(({ name, markedForDeletion }) => (markedForDeletion ? [name] : [])),
@@ -142,7 +143,7 @@ const deleteTopics: Find = (view, [name, ...rest]) => {
 /** Whether the broker has its ephemeral znode. */
 const hasZnode = (view: ClusterView, broker: ClusterNode) => isAlive(broker) && view.controller.znodes.haveSessions;
 
-const brokerIds: Find = (view, [id, ...rest]) => {
+const brokerIds: Finder = (view, [id, ...rest]) => {
   if (id === undefined)
     return folder(() =>
       view
@@ -155,7 +156,7 @@ const brokerIds: Find = (view, [id, ...rest]) => {
   return leaf(brokerJson(view, node, view.recordTimeMs(offsetOf(node.brokerEpoch)) ?? view.nowMs));
 };
 
-const topics: Find = (view, [name, ...rest]) => {
+const topics: Finder = (view, [name, ...rest]) => {
   if (name === undefined) return folder(() => view.topics().map((topic) => topic.name));
   const topic = view.topic(name);
   return topic && topicZnode(view, topic, rest);
@@ -189,7 +190,7 @@ function topicZnode(
 }
 
 /** Znodes of configurations below /config/TYPE. Users have znodes of their clients below them. */
-function entities(type: 'brokers' | 'clients' | 'ips' | 'topics' | 'users'): Find {
+function entities(type: 'brokers' | 'clients' | 'ips' | 'topics' | 'users'): Finder {
   return (view, segments) => {
     if (type === 'topics') {
       const [name, ...rest] = segments;
@@ -197,14 +198,14 @@ function entities(type: 'brokers' | 'clients' | 'ips' | 'topics' | 'users'): Fin
       return rest.length === 0 && view.topic(name) ? leaf(configJson(view.configs('topic', name))) : undefined;
     }
     const path = ['/config', type, ...segments].join('/');
-    const { entities: known } = configZnodes(view);
-    const below = [...known]
+    const { entities: knownPaths } = configZnodes(view);
+    const childNames = [...knownPaths]
       .filter((other) => other.startsWith(`${path}/`))
       .map((other) => other.slice(path.length + 1).split('/')[0]!);
     const isTypesFolder = segments.length === 0;
-    if (!isTypesFolder && !known.has(path)) return undefined;
+    if (!isTypesFolder && !knownPaths.has(path)) return undefined;
     return folder(
-      () => [...new Set(below)],
+      () => [...new Set(childNames)],
       isTypesFolder || path.endsWith('/clients') ? null : configJson(settings(view, path.slice('/config/'.length))),
     );
   };
@@ -224,7 +225,7 @@ function settings(view: ClusterView, entity: string): ReadonlyMap<string, string
   return new Map([...quotas, ...credentials]);
 }
 
-const changes: Find = (view, [name, ...rest]) => {
+const changes: Finder = (view, [name, ...rest]) => {
   const { notifications } = configZnodes(view);
   if (name === undefined)
     return folder(() => [...notifications.keys()].map((path) => path.slice(path.lastIndexOf('/') + 1)));
@@ -232,14 +233,14 @@ const changes: Find = (view, [name, ...rest]) => {
   return entity === undefined || rest.length > 0 ? undefined : leaf(configChangeJson(entity));
 };
 
-/** The broker that claimed the last block of producer ids, at its start or when it needed one. */
+/** The JSON of the last block of producer ids. A broker claims a block at its start or when it needs one. */
 function lastBlock(view: ClusterView): string | null {
   if (view.profile.znodes.producerIdBlocks === 'at-start') {
     const claims = claimedBlocks(view);
     return claims.length === 0 ? null : producerIdBlockJson(claims.length - 1, claims.at(-1)!);
   }
   const blocks = Math.ceil(view.nextProducerId() / producerIdBlockSize);
-  const taken = [...view.history(['ProducerIdsRecord'])].at(-1)?.record;
-  const brokerId = taken?.type === 'ProducerIdsRecord' ? taken.brokerId : undefined;
+  const lastClaim = [...view.history(['ProducerIdsRecord'])].at(-1)?.record;
+  const brokerId = lastClaim?.type === 'ProducerIdsRecord' ? lastClaim.brokerId : undefined;
   return blocks === 0 ? null : producerIdBlockJson(blocks - 1, brokerId ?? view.nodes().find(isBroker)?.id ?? noLeader);
 }

@@ -1,6 +1,6 @@
 import type { Controller, FeatureControl, QuorumControl } from '../../model/turn';
 import { failure } from '../../protocol/errors';
-import { zooKeeperBirth } from './birth';
+import { zooKeeperInitialRecords } from './initialRecords';
 import { leaderWhileMigrating } from './migrationState';
 import { zooKeeperPartitions } from './partitions';
 import { zooKeeperSessions } from './sessions';
@@ -50,5 +50,5 @@ export const zooKeeperController: Controller = {
   features,
   znodes: { isUp: () => true, haveSessions: true, areFollowed: true },
   users: zooKeeperUsers,
-  birth: zooKeeperBirth,
+  birth: zooKeeperInitialRecords,
 };

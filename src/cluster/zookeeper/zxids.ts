@@ -14,7 +14,7 @@ export function zxidOf(offset: number): number {
   return 0x15 + 2 * offset;
 }
 
-/** The record whose write has this zxid. */
+/** The history offset of the record whose write has this zxid. */
 export function offsetOf(zxid: number): number {
   return (zxid - 0x15) / 2;
 }

@@ -11,13 +11,13 @@ export interface Aspect<S> {
   readonly argument?: 'required' | 'optional';
   /** The name of the value, such as "leader of orders-0". */
   says(subject: S, argument: string): Phrase;
-  /** What the value is of is a plural, such as "replicas of orders-0". */
+  /** The name of the value is a plural, such as "replicas of orders-0". */
   readonly isPlural?: true;
-  /** A whole sentence for a value of which only some or none is wanted. */
+  /** A whole sentence for checks with the pattern "some" or "none". */
   sentence?(subject: S, value: Value): Phrase;
   /** @throws Missing */
   read(view: StoredCluster, subject: S, argument: string): Value;
-  /** Reads the value from a real cluster. Not set if clients cannot see it. @throws Missing, Untold */
+  /** Reads the value from a real cluster. Not set if clients cannot see it. @throws Missing, ValueUnavailable */
   ask?(cluster: RealView, subject: S, argument: string): Promise<Value>;
   /** Why the value does not match the pattern. */
   why?(view: StoredCluster, subject: S, pattern: Pattern, argument: string): readonly Phrase[];
@@ -25,7 +25,7 @@ export interface Aspect<S> {
   absence?(view: StoredCluster | undefined, subject: S): Missing;
 }
 
-/** The aspects of one kind of subject. `states` are words for an aspect and its value in one: "broker 2 stopped". */
+/** The aspects of one kind of subject. `states` are shortcuts for an aspect and its value: "broker 2 stopped". */
 export interface SubjectKind<S> {
   readonly aspects: Readonly<Record<string, Aspect<S>>>;
   readonly states: Readonly<Record<string, { readonly aspect: string; readonly value: string }>>;

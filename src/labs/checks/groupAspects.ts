@@ -6,13 +6,15 @@ import type { StoredCluster } from '../../model/storedCluster';
 import type { Phrase } from '../../text/phrase';
 import { existenceStates, type SubjectKind } from './aspect';
 import { Missing } from './missing';
-import type { Committed, RealGroup, RealView } from './realView';
+import type { RealCommit, RealGroup, RealView } from './realView';
 
 const noGroup = (id: string) =>
   new Missing(['there is no group {0}', id], [['no consumer has joined it or committed an offset']]);
 
-const noOffset = (id: string, place: string): Phrase =>
-  place === '' ? ['group {0} has committed no offset', id] : ['group {0} has committed no offset of {1}', id, place];
+const noOffset = (id: string, partitionName: string): Phrase =>
+  partitionName === ''
+    ? ['group {0} has committed no offset', id]
+    : ['group {0} has committed no offset of {1}', id, partitionName];
 
 function groupOf(view: StoredCluster, id: string): Group {
   const group = findGroup(view, id);
@@ -24,9 +26,9 @@ function groupOf(view: StoredCluster, id: string): Group {
  * The lag of a group: the records between its committed offset and the high watermark. It is the lag in one partition,
  * or in all that the group has committed.
  */
-function lagOf(view: StoredCluster, id: string, place: string): number {
-  const offsets = [...groupOf(view, id).offsets].filter(([at]) => place === '' || at === place);
-  if (offsets.length === 0) throw new Missing(noOffset(id, place));
+function lagOf(view: StoredCluster, id: string, partitionName: string): number {
+  const offsets = [...groupOf(view, id).offsets].filter(([key]) => partitionName === '' || key === partitionName);
+  if (offsets.length === 0) throw new Missing(noOffset(id, partitionName));
   let lag = 0;
   for (const [, committed] of offsets) {
     const partition = findPartition(view, committed);
@@ -42,12 +44,12 @@ async function realGroupOf(cluster: RealView, id: string): Promise<RealGroup> {
 }
 
 /** The offsets that a group of a real cluster has committed, in one partition or in all. There is at least one. */
-async function committedOf(cluster: RealView, id: string, place: string): Promise<readonly Committed[]> {
+async function committedOf(cluster: RealView, id: string, partitionName: string): Promise<readonly RealCommit[]> {
   await realGroupOf(cluster, id);
-  const offsets = [...(await cluster.committed(id))].flatMap(([at, committed]) =>
-    place === '' || at === place ? [committed] : [],
+  const offsets = [...(await cluster.committed(id))].flatMap(([key, committed]) =>
+    partitionName === '' || key === partitionName ? [committed] : [],
   );
-  if (offsets.length === 0) throw new Missing(noOffset(id, place));
+  if (offsets.length === 0) throw new Missing(noOffset(id, partitionName));
   return offsets;
 }
 
@@ -84,22 +86,23 @@ export const groupChecks: SubjectKind<string> = {
     offset: {
       kind: 'number',
       argument: 'required',
-      says: (id, place) => ['offset of {0} in group {1}', place, id],
-      read: (view, id, place) => {
-        const committed = groupOf(view, id).offsets.get(place);
-        if (!committed) throw new Missing(noOffset(id, place));
+      says: (id, partitionName) => ['offset of {0} in group {1}', partitionName, id],
+      read: (view, id, partitionName) => {
+        const committed = groupOf(view, id).offsets.get(partitionName);
+        if (!committed) throw new Missing(noOffset(id, partitionName));
         return committed.offset;
       },
-      ask: async (cluster, id, place) => (await committedOf(cluster, id, place))[0]!.offset,
+      ask: async (cluster, id, partitionName) => (await committedOf(cluster, id, partitionName))[0]!.offset,
     },
     lag: {
       kind: 'number',
       argument: 'optional',
-      says: (id, place) => (place === '' ? ['lag of group {0}', id] : ['lag of group {0} at {1}', id, place]),
+      says: (id, partitionName) =>
+        partitionName === '' ? ['lag of group {0}', id] : ['lag of group {0} at {1}', id, partitionName],
       read: lagOf,
-      ask: async (cluster, id, place) => {
+      ask: async (cluster, id, partitionName) => {
         let lag = 0;
-        for (const committed of await committedOf(cluster, id, place))
+        for (const committed of await committedOf(cluster, id, partitionName))
           lag += Math.max(0, (await cluster.offset(committed, 'high watermark')) - committed.offset);
         return lag;
       },

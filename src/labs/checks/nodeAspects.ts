@@ -10,7 +10,7 @@ import type { Phrase } from '../../text/phrase';
 import type { SubjectKind } from './aspect';
 import { Missing } from './missing';
 import { realConfig } from './realView';
-import { troubleOf, troublesOf } from './reasons';
+import { nodeProblem, nodeProblems } from './reasons';
 
 function brokerOf(view: StoredCluster, id: number): ClusterNode {
   const node = view.node(id);
@@ -20,8 +20,8 @@ function brokerOf(view: StoredCluster, id: number): ClusterNode {
 
 /** Why a broker is in its state: the last event about it. */
 function why(view: StoredCluster, id: number): readonly Phrase[] {
-  const trouble = troubleOf(view, id);
-  if (trouble !== undefined) return [trouble];
+  const problem = nodeProblem(view, id);
+  if (problem !== undefined) return [problem];
   const cause = view.events.lastOfNode(id)?.cause;
   return cause ? [['the last change came {0}', causePhrase(cause)]] : [];
 }
@@ -32,14 +32,14 @@ function sessionOf(node: ClusterNode): string {
   return node.registered ? 'fenced' : 'gone';
 }
 
-function brokersThat(view: StoredCluster, holds: (node: ClusterNode) => boolean): readonly number[] {
-  return view.nodes().flatMap((node) => (isBroker(node) && holds(node) ? [node.id] : []));
+function brokerIdsWhere(view: StoredCluster, matches: (node: ClusterNode) => boolean): readonly number[] {
+  return view.nodes().flatMap((node) => (isBroker(node) && matches(node) ? [node.id] : []));
 }
 
-function whyUnreachable(view: StoredCluster, named: string, broker: ClusterNode): Phrase | undefined {
-  const place = clientPlaces.find((each) => each === named);
-  if (!place) throw new Missing(['{0} is not here, inside or outside', named]);
-  return new Reachability(view).whyNot(place, broker);
+function whyUnreachable(view: StoredCluster, placeName: string, broker: ClusterNode): Phrase | undefined {
+  const place = clientPlaces.find((each) => each === placeName);
+  if (!place) throw new Missing(['{0} is not here, inside or outside', placeName]);
+  return new Reachability(view).whyUnreachable(place, broker);
 }
 
 const processStates = Object.fromEntries(
@@ -58,7 +58,7 @@ export const nodeChecks: SubjectKind<number> = {
         return node.process;
       },
       ask: (cluster, id) => cluster.process(id),
-      why: (view, id) => troublesOf(view, [id]),
+      why: (view, id) => nodeProblems(view, [id]),
     },
   },
   states: processStates,
@@ -128,11 +128,11 @@ export const brokersChecks: SubjectKind<undefined> = {
       kind: 'ids',
       isPlural: true,
       says: () => ['running brokers'],
-      read: (view) => brokersThat(view, ({ process }) => process === 'running'),
+      read: (view) => brokerIdsWhere(view, ({ process }) => process === 'running'),
       ask: async (cluster) => {
-        const known = await cluster.brokers();
-        const processes = await Promise.all(known.map((id) => cluster.process(id)));
-        return known.filter((_, index) => processes[index] === 'running');
+        const brokerIds = await cluster.brokers();
+        const processes = await Promise.all(brokerIds.map((id) => cluster.process(id)));
+        return brokerIds.filter((_, index) => processes[index] === 'running');
       },
     },
     'reachable-from': {
@@ -140,7 +140,7 @@ export const brokersChecks: SubjectKind<undefined> = {
       isPlural: true,
       argument: 'required',
       says: (_, place) => ['brokers that can be reached from {0}', place],
-      read: (view, _, place) => brokersThat(view, (broker) => !whyUnreachable(view, place, broker)),
+      read: (view, _, place) => brokerIdsWhere(view, (broker) => !whyUnreachable(view, place, broker)),
       why: (view, _, _pattern, place) =>
         view.nodes().flatMap((node): Phrase[] => {
           const reason = isBroker(node) && whyUnreachable(view, place, node);
@@ -151,11 +151,11 @@ export const brokersChecks: SubjectKind<undefined> = {
       kind: 'ids',
       isPlural: true,
       says: () => ['brokers with an active session'],
-      read: (view) => brokersThat(view, isAlive),
+      read: (view) => brokerIdsWhere(view, isAlive),
       ask: (cluster) => cluster.aliveBrokers(),
       why: (view) => {
-        const silent = brokersThat(view, (node) => !isAlive(node));
-        return troublesOf(view, silent);
+        const deadIds = brokerIdsWhere(view, (node) => !isAlive(node));
+        return nodeProblems(view, deadIds);
       },
     },
   },
@@ -173,7 +173,7 @@ export const controllerChecks: SubjectKind<undefined> = {
         return id === noLeader ? null : id;
       },
       ask: (cluster) => cluster.controller(),
-      why: (view) => troublesOf(view),
+      why: (view) => nodeProblems(view),
     },
     epoch: {
       kind: 'number',
@@ -185,7 +185,7 @@ export const controllerChecks: SubjectKind<undefined> = {
       says: () => ['the controller'],
       read: (view) => (view.controller.isAvailable(view) ? 'available' : 'not available'),
       ask: async (cluster) => ((await cluster.controller()) === null ? 'not available' : 'available'),
-      why: (view) => troublesOf(view),
+      why: (view) => nodeProblems(view),
     },
   },
   states: { available: { aspect: 'answers', value: 'available' } },

@@ -8,9 +8,9 @@ import { partitionText, type TopicPartition } from '../../protocol/topicPartitio
 import { counted, type Phrase } from '../../text/phrase';
 import type { Aspect, SubjectKind } from './aspect';
 import { Missing } from './missing';
-import { type Value, type ValueKind, wantedIds } from './pattern';
+import { requiredIds, type Value, type ValueKind } from './pattern';
 import type { RealPartition, RealView } from './realView';
-import { missingTopic, troubleOf, troublesOf, whyInSync, whyLeading, whyNotLeading, whyOutOfSync } from './reasons';
+import { missingTopic, nodeProblem, nodeProblems, whyInSync, whyLeading, whyNotLeading, whyOutOfSync } from './reasons';
 
 type PartitionAspect = Aspect<TopicPartition>;
 
@@ -61,19 +61,19 @@ function aspect(
   kind: ValueKind,
   title: Title,
   read: (partition: RealPartition) => Value,
-  why?: (view: StoredCluster, partition: Partition, wanted: readonly number[]) => readonly Phrase[],
+  why?: (view: StoredCluster, partition: Partition, expectedIds: readonly number[]) => readonly Phrase[],
 ): PartitionAspect {
   return {
     ...stateAspect(kind, title, read),
     ask: async (cluster, name) => read(await realPartitionOf(cluster, name)),
-    ...(why && { why: (view, name, pattern) => why(view, partitionOf(view, name), wantedIds(pattern)) }),
+    ...(why && { why: (view, name, pattern) => why(view, partitionOf(view, name), requiredIds(pattern)) }),
   };
 }
 
 /** An aspect of the leader's log, or of a broker's log: "orders-0 log-end of 2". */
 function logAspect(
   title: LogTitle,
-  place: Parameters<RealView['offset']>[1],
+  position: Parameters<RealView['offset']>[1],
   read: (log: ReplicaLog) => number,
 ): PartitionAspect {
   return {
@@ -92,7 +92,7 @@ function logAspect(
     },
     ask: async (cluster, name, broker) => {
       await realPartitionOf(cluster, name);
-      return broker === '' ? cluster.offset(name, place) : cluster.offset(name, place, Number(broker));
+      return broker === '' ? cluster.offset(name, position) : cluster.offset(name, position, Number(broker));
     },
   };
 }
@@ -104,10 +104,10 @@ function isOffline(view: StoredCluster, { leader }: Partition): boolean {
 /** Why a partition has no running leader. */
 function whyOffline(view: StoredCluster, partition: Partition): readonly Phrase[] {
   if (partition.leader !== noLeader)
-    return [troubleOf(view, partition.leader) ?? ['broker {0} leads it', partition.leader]];
-  const mayLead = [...new Set([...partition.isr, ...partition.elr])];
-  if (mayLead.length === 0) return [];
-  return [...troublesOf(view, mayLead), ['only {0} may lead it', mayLead.join()]];
+    return [nodeProblem(view, partition.leader) ?? ['broker {0} leads it', partition.leader]];
+  const candidates = [...new Set([...partition.isr, ...partition.elr])];
+  if (candidates.length === 0) return [];
+  return [...nodeProblems(view, candidates), ['only {0} may lead it', candidates.join()]];
 }
 
 /** The aspects of a partition. */
@@ -127,11 +127,13 @@ export const partitionChecks: SubjectKind<TopicPartition> = {
       'ids',
       'ISR',
       ({ isr }) => isr,
-      (view, partition, wanted) => {
-        const outside = (wanted.length > 0 ? wanted : partition.replicas).filter((id) => !partition.isr.includes(id));
-        if (outside.length > 0) return whyOutOfSync(view, partition, outside);
-        const tooMany = partition.isr.filter((id) => !wanted.includes(id));
-        return whyInSync(view, tooMany);
+      (view, partition, expectedIds) => {
+        const missingIds = (expectedIds.length > 0 ? expectedIds : partition.replicas).filter(
+          (id) => !partition.isr.includes(id),
+        );
+        if (missingIds.length > 0) return whyOutOfSync(view, partition, missingIds);
+        const extraIds = partition.isr.filter((id) => !expectedIds.includes(id));
+        return whyInSync(view, extraIds);
       },
     ),
     elr: aspect('ids', 'ELR', ({ elr }) => elr),

@@ -14,27 +14,28 @@ export interface Pattern {
 const wholeNumber = /^\d{1,15}$/;
 const idList = /^\d+(?:,\d+)*$/;
 
-const takes: Readonly<Record<ValueKind, { readonly says: string; readonly words: readonly Pattern['word'][] }>> = {
-  number: { says: 'a number', words: ['is', 'not', 'at least', 'at most', 'some', 'none'] },
-  id: { says: 'an id', words: ['is', 'not', 'some', 'none'] },
-  ids: {
-    says: 'ids such as 1,2,3',
-    words: ['is', 'not', 'at least', 'at most', 'some', 'none', 'with', 'without'],
-  },
-  list: {
-    says: 'ids in their order, such as 1,2,3',
-    words: ['is', 'not', 'at least', 'at most', 'some', 'none', 'with', 'without'],
-  },
-  text: { says: 'a text', words: ['is', 'not', 'some', 'none', 'with', 'without'] },
-  state: { says: 'a state', words: ['is', 'not'] },
-};
+const syntaxByKind: Readonly<Record<ValueKind, { readonly says: string; readonly words: readonly Pattern['word'][] }>> =
+  {
+    number: { says: 'a number', words: ['is', 'not', 'at least', 'at most', 'some', 'none'] },
+    id: { says: 'an id', words: ['is', 'not', 'some', 'none'] },
+    ids: {
+      says: 'ids such as 1,2,3',
+      words: ['is', 'not', 'at least', 'at most', 'some', 'none', 'with', 'without'],
+    },
+    list: {
+      says: 'ids in their order, such as 1,2,3',
+      words: ['is', 'not', 'at least', 'at most', 'some', 'none', 'with', 'without'],
+    },
+    text: { says: 'a text', words: ['is', 'not', 'some', 'none', 'with', 'without'] },
+    state: { says: 'a state', words: ['is', 'not'] },
+  };
 
 /**
  * Reads a pattern: `2`, `2 or 3`, `not 2`, `at least 2`, `at most 5`, `some`, `none`, `with 1,2`, `without 3`.
  * @returns the error in `problem` if it is wrong
  */
 export function parsePattern(text: string, kind: ValueKind): Pattern | { readonly problem: string } {
-  const { says, words } = takes[kind];
+  const { says, words } = syntaxByKind[kind];
   const [, word = 'is', rest = ''] =
     /^(not|at least|at most|some|none|with|without)?(?:^|\s+|$)(.*)$/s.exec(text) ?? [];
   const pattern: Pattern = {
@@ -47,20 +48,21 @@ export function parsePattern(text: string, kind: ValueKind): Pattern | { readonl
   if (!words.includes(pattern.word)) return { problem: `"${pattern.word}" does not go with ${says}` };
   if (needsValue === (pattern.values.length === 0))
     return { problem: needsValue ? `${says} is missing` : `nothing stands behind "${pattern.word}"` };
-  const shape = isCount || kind === 'number' || kind === 'id' ? wholeNumber : idList;
-  const wrong = kind === 'text' || kind === 'state' ? undefined : pattern.values.find((value) => !shape.test(value));
-  return wrong === undefined ? pattern : { problem: `"${wrong}" is not ${isCount ? 'a number' : says}` };
+  const format = isCount || kind === 'number' || kind === 'id' ? wholeNumber : idList;
+  const invalidValue =
+    kind === 'text' || kind === 'state' ? undefined : pattern.values.find((value) => !format.test(value));
+  return invalidValue === undefined ? pattern : { problem: `"${invalidValue}" is not ${isCount ? 'a number' : says}` };
 }
 
 /** Whether a value matches a pattern. */
-export function fits(value: Value, { word, values }: Pattern, kind: ValueKind): boolean {
-  const isNothing = value === null || value === 0 || value === '' || (Array.isArray(value) && value.length === 0);
+export function matchesPattern(value: Value, { word, values }: Pattern, kind: ValueKind): boolean {
+  const isEmpty = value === null || value === 0 || value === '' || (Array.isArray(value) && value.length === 0);
   const amount = Array.isArray(value) ? value.length : Number(value);
   switch (word) {
     case 'some':
-      return !isNothing;
+      return !isEmpty;
     case 'none':
-      return isNothing;
+      return isEmpty;
     case 'at least':
       return amount >= Number(values[0]);
     case 'at most':
@@ -87,7 +89,7 @@ export function valueText(value: Value): string {
 }
 
 /** The ids that a pattern requires. */
-export function wantedIds({ word, values }: Pattern): readonly number[] {
+export function requiredIds({ word, values }: Pattern): readonly number[] {
   return word === 'is' || word === 'with' ? values.flatMap((each) => (idList.test(each) ? idsOf(each) : [])) : [];
 }
 

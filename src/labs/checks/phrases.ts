@@ -28,17 +28,17 @@ function valuePhrase(value: Value, kind: ValueKind): Phrase {
 }
 
 /** What a pattern demands, as the words after "should". */
-function demand({ word, values }: Pattern, kind: ValueKind): Phrase {
+function expectation({ word, values }: Pattern, kind: ValueKind): Phrase {
   if (word === 'some') return kind === 'number' ? ['be at least {0}', 1] : ['not be none'];
   if (word === 'none') return kind === 'number' ? ['be {0}', 0] : ['be none'];
   const all = values.map((each) => valuePhrase(each, kind)).reduce((one, other): Phrase => ['{0} or {1}', one, other]);
   if ((kind === 'ids' || kind === 'list') && (word === 'at least' || word === 'at most'))
     return [`have ${word} {0}`, counted(Number(values[0]), 'broker')];
   if (kind === 'ids' && word === 'is' && String(values[0]).includes(',')) return ['be {0} in any order', all];
-  return [kind === 'state' && word === 'is' ? 'be {0} now' : demands[word], all];
+  return [kind === 'state' && word === 'is' ? 'be {0} now' : expectations[word], all];
 }
 
-const demands = {
+const expectations = {
   is: 'be {0}',
   not: 'not be {0}',
   with: 'include {0}',
@@ -55,7 +55,7 @@ export function comparison(
   kind: ValueKind,
   { holds, isPlural }: { readonly holds: boolean; readonly isPlural: boolean },
 ): Phrase {
-  const is = valuePhrase(value, kind);
-  const present: Phrase = [isPlural ? '{0} are {1}' : '{0} is {1}', title, is];
-  return holds ? present : ['{0}, but should {1}', present, demand(pattern, kind)];
+  const actual = valuePhrase(value, kind);
+  const statement: Phrase = [isPlural ? '{0} are {1}' : '{0} is {1}', title, actual];
+  return holds ? statement : ['{0}, but should {1}', statement, expectation(pattern, kind)];
 }

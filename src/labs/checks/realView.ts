@@ -9,7 +9,7 @@ export type RealPartition = Pick<
 >;
 
 /** The offset that a group has committed in a partition. */
-export interface Committed extends TopicPartition {
+export interface RealCommit extends TopicPartition {
   readonly offset: number;
 }
 
@@ -19,17 +19,17 @@ export interface RealGroup {
   readonly members: number;
 }
 
-/** A real cluster cannot answer this, or not now, so the check is skipped. The message gives the reason. */
-export class Untold extends Error {}
+/** A real cluster cannot provide this value at the moment, so the check is skipped. The message gives the reason. */
+export class ValueUnavailable extends Error {}
 
 /**
  * A real cluster as its clients see it. Checks read it as they read the StateView of a simulated cluster. Every method
- * may throw Untold.
+ * may throw ValueUnavailable.
  */
 export interface RealView {
   /** Names of all topics except internal ones. */
   topics(): Promise<readonly string[]>;
-  /** In their order; undefined if there is no such topic. */
+  /** The partitions, sorted by number; undefined if there is no such topic. */
   partitions(topic: string): Promise<readonly RealPartition[] | undefined>;
   /** Ids of all brokers that the cluster had when the lab began. */
   brokers(): Promise<readonly number[]>;
@@ -44,7 +44,7 @@ export interface RealView {
   /** Undefined if there is no such group. */
   group(id: string): Promise<RealGroup | undefined>;
   /** The offsets that a group has committed, by partitions such as "orders-0". */
-  committed(id: string): Promise<ReadonlyMap<string, Committed>>;
+  committed(id: string): Promise<ReadonlyMap<string, RealCommit>>;
   /**
    * "running", "stopped", "killed" or "paused". The cluster does not know how a process ended, but the lab that ended
    * it does.

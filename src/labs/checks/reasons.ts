@@ -1,15 +1,17 @@
-import { dirsWith } from '../../cluster/fullDisks';
+import { dirsWithFault } from '../../cluster/fullDisks';
 import { noLeader, type Partition } from '../../model/cluster';
 import { topicConfig } from '../../model/effectiveConfig';
 import { isAlive, isHeartbeating } from '../../model/liveness';
 import type { RecordCause } from '../../model/records';
 import type { StoredCluster } from '../../model/storedCluster';
+import { nodePhrase } from '../../story/basicEvents';
 import { causePhrase, commandOrReason } from '../../story/causeText';
-import { nodePhrase } from '../../story/told';
 import type { Phrase } from '../../text/phrase';
 import { Missing } from './missing';
 
-/** A command changes a leader or an ISR only indirectly, so "by" would mislead. */
+/**
+ * A command changes a leader or an ISR only indirectly, so the text says "after the command" and not "by the command".
+ */
 const afterCause = (cause: RecordCause): Phrase =>
   cause.kind === 'command' ? ['after the command {0}', commandOrReason(cause)] : causePhrase(cause);
 
@@ -22,12 +24,12 @@ export function missingTopic(view: StoredCluster | undefined, name: string): Mis
 }
 
 /** Why a node cannot serve: "broker 3 was stopped by kafka-lab broker stop 3"; undefined if it can. */
-export function troubleOf(view: StoredCluster, id: number): Phrase | undefined {
+export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined {
   const node = view.node(id);
   if (!node) return ['there is no broker {0}', id];
   const subject = nodePhrase(node.role, id);
   const cause = view.events.lastOfNode(id)?.cause;
-  if (node.process !== 'running' && dirsWith(view, 'full-disk', node).length > 0)
+  if (node.process !== 'running' && dirsWithFault(view, 'full-disk', node).length > 0)
     return ['{0} has a full disk (kafka-lab fault clear {1})', subject, id];
   if (node.process !== 'running')
     return cause?.kind === 'command'
@@ -38,11 +40,11 @@ export function troubleOf(view: StoredCluster, id: number): Phrase | undefined {
   return ['{0} runs, but the cluster does not see it yet', subject];
 }
 
-/** Why nodes cannot serve, for each one that cannot. Without `ids`, all nodes are examined. */
-export function troublesOf(view: StoredCluster, ids?: readonly number[]): readonly Phrase[] {
+/** The reason for each node that cannot serve. Without `ids`, all nodes are examined. */
+export function nodeProblems(view: StoredCluster, ids?: readonly number[]): readonly Phrase[] {
   return (ids ?? view.nodes().map(({ id }) => id))
-    .map((id) => troubleOf(view, id))
-    .filter((trouble) => trouble !== undefined);
+    .map((id) => nodeProblem(view, id))
+    .filter((problem) => problem !== undefined);
 }
 
 /** Why brokers are not in a partition's ISR, one reason for each broker. */
@@ -50,13 +52,13 @@ export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: rea
   return ids.map((id): Phrase => {
     if (!partition.replicas.includes(id))
       return ['broker {0} has no replica (the replicas are {1})', id, partition.replicas.join()];
-    const trouble = troubleOf(view, id);
-    if (trouble !== undefined) return trouble;
-    const left = changeWithout(view, partition, id);
-    const since: Phrase = left
-      ? ['broker {0} left the ISR {1}', id, afterCause(left)]
+    const problem = nodeProblem(view, id);
+    if (problem !== undefined) return problem;
+    const removalCause = causeOfIsrRemoval(view, partition, id);
+    const reason: Phrase = removalCause
+      ? ['broker {0} left the ISR {1}', id, afterCause(removalCause)]
       : ['broker {0} has not joined the ISR', id];
-    return view.node(id)?.catchUpSinceMs === null ? since : ['{0}, and is catching up (kafka-lab settle)', since];
+    return view.node(id)?.catchUpSinceMs === null ? reason : ['{0}, and is catching up (kafka-lab settle)', reason];
   });
 }
 
@@ -64,8 +66,8 @@ export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: rea
 export function whyInSync(view: StoredCluster, ids: readonly number[]): readonly Phrase[] {
   return ids.map(
     (id) =>
-      unnoticed(view, id) ??
-      troubleOf(view, id) ?? ['broker {0} runs, and the leader has not removed it from the ISR', id],
+      undetectedFailure(view, id) ??
+      nodeProblem(view, id) ?? ['broker {0} runs, and the leader has not removed it from the ISR', id],
   );
 }
 
@@ -73,30 +75,30 @@ export function whyInSync(view: StoredCluster, ids: readonly number[]): readonly
  * Says that a broker's process does not run, but its session has not expired, so it still leads its partitions.
  * Undefined if that is not the case.
  */
-function unnoticed(view: StoredCluster, id: number): Phrase | undefined {
+function undetectedFailure(view: StoredCluster, id: number): Phrase | undefined {
   const node = view.node(id);
-  const trouble = node && node.process !== 'running' && isAlive(node) ? troubleOf(view, id) : undefined;
-  return trouble && ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', trouble];
+  const problem = node && node.process !== 'running' && isAlive(node) ? nodeProblem(view, id) : undefined;
+  return problem && ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', problem];
 }
 
 /** Why a broker does not lead a partition. */
 export function whyNotLeading(view: StoredCluster, partition: Partition, id: number): readonly Phrase[] {
-  const isCandidate = partition.leader === noLeader && partition.replicas.includes(id) && !troubleOf(view, id);
+  const isCandidate = partition.leader === noLeader && partition.replicas.includes(id) && !nodeProblem(view, id);
   if (isCandidate && topicConfig(view, partition.topic, 'unclean.leader.election.enable') === 'true')
     return [['unclean election is enabled, but the controller has not checked yet (kafka-lab clock advance 5m)']];
   if (!partition.isr.includes(id))
     return whyOutOfSync(view, partition, [id]).map((why): Phrase => ['{0}, so a clean election cannot choose it', why]);
-  const trouble = troubleOf(view, id);
-  if (trouble !== undefined) return [trouble];
-  if (id === partition.replicas[0] && !troubleOf(view, partition.leader))
+  const problem = nodeProblem(view, id);
+  if (problem !== undefined) return [problem];
+  if (id === partition.replicas[0] && !nodeProblem(view, partition.leader))
     return [['broker {0} is in sync again, but no preferred election has run since then', id]];
   return whyLeading(view, partition);
 }
 
 /** Why a partition's leader leads it. */
 export function whyLeading(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  const trouble = unnoticed(view, partition.leader);
-  if (trouble !== undefined) return [trouble];
+  const problem = undetectedFailure(view, partition.leader);
+  if (problem !== undefined) return [problem];
   const cause = lastElection(view, partition);
   if (cause?.kind === 'command' && cause.words.includes('--create') && partition.leader !== noLeader)
     return [['broker {0} has been the leader since the topic was created', partition.leader]];
@@ -108,27 +110,27 @@ export function whyLeading(view: StoredCluster, partition: Partition): readonly 
 /** The cause of the last change of a partition's leader. */
 export function lastElection(view: StoredCluster, { topic, topicId, partition }: Partition): RecordCause | undefined {
   let cause: RecordCause | undefined;
-  for (const { record, cause: by } of view.past.recordsOfTopic(topic, partition)) {
+  for (const { record, cause: recordCause } of view.past.recordsOfTopic(topic, partition)) {
     if (!('partitionId' in record) || record.topicId !== topicId || record.partitionId !== partition) continue;
     if (record.type === 'PartitionRecord' || (record.type === 'PartitionChangeRecord' && record.leader !== undefined))
-      cause = by;
+      cause = recordCause;
   }
   return cause;
 }
 
 /** The cause of the last change that removed a broker from a partition's ISR; undefined if there is none. */
-function changeWithout(
+function causeOfIsrRemoval(
   view: StoredCluster,
   { topic, topicId, partition }: Partition,
   id: number,
 ): RecordCause | undefined {
   let cause: RecordCause | undefined;
-  let isIn = false;
-  for (const { record, cause: by } of view.past.recordsOfTopic(topic, partition)) {
+  let isInIsr = false;
+  for (const { record, cause: recordCause } of view.past.recordsOfTopic(topic, partition)) {
     if (record.type !== 'PartitionRecord' && record.type !== 'PartitionChangeRecord') continue;
     if (record.topicId !== topicId || record.partitionId !== partition || record.isr === undefined) continue;
-    if (isIn && !record.isr.includes(id)) cause = by;
-    isIn = record.isr.includes(id);
+    if (isInIsr && !record.isr.includes(id)) cause = recordCause;
+    isInIsr = record.isr.includes(id);
   }
   return cause;
 }

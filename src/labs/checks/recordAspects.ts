@@ -1,5 +1,5 @@
 import type { Topic } from '../../model/cluster';
-import type { Judged } from '../../model/ledger';
+import type { RecordWithFate } from '../../model/ledger';
 import { DamagedRecords } from '../../model/ledger';
 import type { StoredCluster } from '../../model/storedCluster';
 import { isInternalTopic } from '../../model/topicNames';
@@ -10,12 +10,12 @@ import { Missing } from './missing';
 import { missingTopic } from './reasons';
 
 /** Selects records: those of a partition, of a topic, or of all topics except internal ones. */
-export interface RecordsOf {
+export interface RecordScope {
   readonly topic: string | undefined;
   readonly partition: number | undefined;
 }
 
-function topicsOf(view: StoredCluster, { topic: name }: RecordsOf): readonly Topic[] {
+function topicsOf(view: StoredCluster, { topic: name }: RecordScope): readonly Topic[] {
   if (name === undefined) return view.topics().filter((each) => !isInternalTopic(each.name));
   const topic = view.topic(name);
   if (!topic) throw missingTopic(view, name);
@@ -23,11 +23,11 @@ function topicsOf(view: StoredCluster, { topic: name }: RecordsOf): readonly Top
 }
 
 /** @throws Missing if the records are damaged */
-function* written(view: StoredCluster, of: RecordsOf): Iterable<Judged> {
+function* writtenRecords(view: StoredCluster, scope: RecordScope): Iterable<RecordWithFate> {
   try {
-    for (const topic of topicsOf(view, of))
-      for (const judged of view.ledger.fates(topic))
-        if (of.partition === undefined || judged.partition.partition === of.partition) yield judged;
+    for (const topic of topicsOf(view, scope))
+      for (const entry of view.ledger.fates(topic))
+        if (scope.partition === undefined || entry.partition.partition === scope.partition) yield entry;
   } catch (error) {
     if (!(error instanceof DamagedRecords)) throw error;
     throw new Missing(['{0} is damaged at offset {1}', error.partition, error.offset], [error.message]);
@@ -35,7 +35,7 @@ function* written(view: StoredCluster, of: RecordsOf): Iterable<Judged> {
 }
 
 /** The record is in the leader's log. While there is no leader, it is in the log of a replica that may lead. */
-const isThere = ({ fate }: Judged) => fate === 'committed' || fate === 'waiting' || fate === 'aborted';
+const isInLog = ({ fate }: RecordWithFate) => fate === 'committed' || fate === 'waiting' || fate === 'aborted';
 
 type Title =
   | 'are there'
@@ -44,30 +44,30 @@ type Title =
   | 'were acknowledged'
   | 'were lost after an acknowledgement';
 
-function counting(title: Title, counts: (record: Judged) => boolean): Aspect<RecordsOf> {
+function countAspect(title: Title, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
   return {
     kind: 'number',
-    says: (of) => [`number of records{0} that ${title}`, nameOf(of)],
-    read(view, of) {
+    says: (scope) => [`number of records{0} that ${title}`, nameOf(scope)],
+    read(view, scope) {
       let count = 0;
-      for (const record of written(view, of)) if (counts(record)) count++;
+      for (const record of writtenRecords(view, scope)) if (matches(record)) count++;
       return count;
     },
   };
 }
 
-function nameOf({ topic, partition }: RecordsOf): Phrase {
+function nameOf({ topic, partition }: RecordScope): Phrase {
   if (topic === undefined) return '';
   return [' of {0}', partition === undefined ? topic : `${topic}-${partition}`];
 }
 
 /** The number of records that repeat the key and value of an earlier record in the same partition. */
-function duplicates(view: StoredCluster, of: RecordsOf): number {
+function duplicates(view: StoredCluster, scope: RecordScope): number {
   const seen = new Set<string>();
   let count = 0;
-  for (const judged of written(view, of)) {
-    if (!isThere(judged)) continue;
-    const { partition, record } = judged;
+  for (const entry of writtenRecords(view, scope)) {
+    if (!isInLog(entry)) continue;
+    const { partition, record } = entry;
     const text = [partition.topic, partition.partition, hex(record.key), hex(record.value)].join(' ');
     if (seen.has(text)) count++;
     seen.add(text);
@@ -76,11 +76,11 @@ function duplicates(view: StoredCluster, of: RecordsOf): number {
 }
 
 /** The number of records that leaders refused, and that were not written later either. */
-function refusedCount(view: StoredCluster, of: RecordsOf): number {
+function refusedCount(view: StoredCluster, scope: RecordScope): number {
   let count = 0;
-  for (const topic of topicsOf(view, of))
+  for (const topic of topicsOf(view, scope))
     for (const { refusal } of view.ledger.refusedWrites(topic))
-      if (of.partition === undefined || refusal.partitionId === of.partition) count++;
+      if (scope.partition === undefined || refusal.partitionId === scope.partition) count++;
   return count;
 }
 
@@ -89,10 +89,10 @@ function hex(bytes: Uint8Array | null): string {
 }
 
 /** The aspects of records. */
-export const recordChecks: SubjectKind<RecordsOf> = {
+export const recordChecks: SubjectKind<RecordScope> = {
   aspects: {
     count: {
-      ...counting('are there', isThere),
+      ...countAspect('are there', isInLog),
       // This counts offsets. To leave out offsets without a record, a client would have to read the whole log.
       ask: async (cluster, { topic, partition }) => {
         let count = 0;
@@ -108,21 +108,21 @@ export const recordChecks: SubjectKind<RecordsOf> = {
         return count;
       },
     },
-    written: counting('were written', () => true),
-    waiting: counting('are not committed yet', ({ fate }) => fate === 'waiting'),
+    written: countAspect('were written', () => true),
+    waiting: countAspect('are not committed yet', ({ fate }) => fate === 'waiting'),
     refused: {
       kind: 'number',
-      says: (of) => ['number of records{0} that were refused', nameOf(of)],
+      says: (scope) => ['number of records{0} that were refused', nameOf(scope)],
       read: refusedCount,
     },
-    acknowledged: counting('were acknowledged', ({ batch }) => batch.isAcknowledged),
+    acknowledged: countAspect('were acknowledged', ({ batch }) => batch.isAcknowledged),
     lost: {
-      ...counting('were lost after an acknowledgement', ({ fate }) => fate === 'lost'),
-      why: (view, of) => {
-        const by = [...written(view, of)].flatMap(({ lostBy }) => (lostBy ? [lostBy] : []));
+      ...countAspect('were lost after an acknowledgement', ({ fate }) => fate === 'lost'),
+      why: (view, scope) => {
+        const losses = [...writtenRecords(view, scope)].flatMap(({ lostBy }) => (lostBy ? [lostBy] : []));
         return [
           ...new Map(
-            by.map(({ record, what, cause }): [number, Phrase] => [
+            losses.map(({ record, what, cause }): [number, Phrase] => [
               record,
               ['{0} ({1})', what, commandOrReason(cause)],
             ]),
@@ -132,7 +132,7 @@ export const recordChecks: SubjectKind<RecordsOf> = {
     },
     duplicated: {
       kind: 'number',
-      says: (of) => ['number of records{0} that are there twice', nameOf(of)],
+      says: (scope) => ['number of records{0} that are there twice', nameOf(scope)],
       read: duplicates,
     },
   },

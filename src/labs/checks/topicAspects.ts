@@ -23,45 +23,48 @@ async function realTopicOf(cluster: RealView, name: string): Promise<readonly Re
 }
 
 /** Facts that decide whether a partition is counted. */
-interface Bounds {
+interface CountContext {
   readonly alive: ReadonlySet<number>;
   readonly minIsr: number;
 }
 
-/** Most partitions whose reasons are examined, and most reasons that are printed. */
-const lookedAt = 20;
-const mostReasons = 3;
+/** Limits for the partitions that are examined, and for the reasons that are printed. */
+const maxPartitions = 20;
+const maxReasons = 3;
 
 /** Why replicas of a topic are not in sync. A reason for many partitions is given once. */
-function whoIsMissing(view: StoredCluster, topic: Topic): readonly Phrase[] {
+function outOfSyncReasons(view: StoredCluster, topic: Topic): readonly Phrase[] {
   const reasons = new Map<string, Phrase>();
-  const short = view.partitions(topic).filter(({ isr, replicas }) => isr.length < replicas.length);
-  for (const partition of short.slice(0, lookedAt)) {
+  const underReplicated = view.partitions(topic).filter(({ isr, replicas }) => isr.length < replicas.length);
+  for (const partition of underReplicated.slice(0, maxPartitions)) {
     const missing = partition.replicas.filter((id) => !partition.isr.includes(id));
     for (const why of whyOutOfSync(view, partition, missing)) reasons.set(english(why), why);
   }
-  return [...reasons.values()].slice(0, mostReasons);
+  return [...reasons.values()].slice(0, maxReasons);
 }
 
 type Title = 'partitions' | 'offline partitions' | 'under-replicated partitions' | 'partitions under min ISR';
 
 /** An aspect that counts partitions. Clients can count them as well. */
-function counting(title: Title, counts: (partition: RealPartition, bounds: Bounds) => boolean): Aspect<string> {
+function countAspect(
+  title: Title,
+  matches: (partition: RealPartition, context: CountContext) => boolean,
+): Aspect<string> {
   return {
     kind: 'number',
     says: (name) => [`number of ${title} of topic {0}`, name],
     read: (view, name) => {
       const topic = topicOf(view, name);
-      const bounds = { alive: aliveBrokerIds(view), minIsr: minInsyncReplicas(view, topic.name) };
-      return view.partitions(topic).filter((partition) => counts(partition, bounds)).length;
+      const context = { alive: aliveBrokerIds(view), minIsr: minInsyncReplicas(view, topic.name) };
+      return view.partitions(topic).filter((partition) => matches(partition, context)).length;
     },
     ask: async (cluster, name) => {
       const partitions = await realTopicOf(cluster, name);
       const minIsr = Number(await cluster.config('topic', name, 'min.insync.replicas'));
-      const bounds = { alive: new Set(await cluster.aliveBrokers()), minIsr };
-      return partitions.filter((partition) => counts(partition, bounds)).length;
+      const context = { alive: new Set(await cluster.aliveBrokers()), minIsr };
+      return partitions.filter((partition) => matches(partition, context)).length;
     },
-    ...(title !== 'partitions' && { why: (view, name) => whoIsMissing(view, topicOf(view, name)) }),
+    ...(title !== 'partitions' && { why: (view, name) => outOfSyncReasons(view, topicOf(view, name)) }),
   };
 }
 
@@ -78,16 +81,16 @@ export const topicChecks: SubjectKind<string> = {
       ask: async (cluster, name) => ((await cluster.partitions(name)) ? 'there' : 'gone'),
       absence: missingTopic,
     },
-    partitions: counting('partitions', () => true),
+    partitions: countAspect('partitions', () => true),
     'replication-factor': {
       kind: 'number',
       says: (name) => ['replication factor of topic {0}', name],
       read: (view, name) => view.partitions(topicOf(view, name))[0]?.replicas.length ?? 0,
       ask: async (cluster, name) => (await realTopicOf(cluster, name))[0]?.replicas.length ?? 0,
     },
-    offline: counting('offline partitions', ({ leader }, { alive }) => !alive.has(leader)),
-    'under-replicated': counting('under-replicated partitions', ({ isr, replicas }) => isr.length < replicas.length),
-    'under-min-isr': counting('partitions under min ISR', ({ isr }, { minIsr }) => isr.length < minIsr),
+    offline: countAspect('offline partitions', ({ leader }, { alive }) => !alive.has(leader)),
+    'under-replicated': countAspect('under-replicated partitions', ({ isr, replicas }) => isr.length < replicas.length),
+    'under-min-isr': countAspect('partitions under min ISR', ({ isr }, { minIsr }) => isr.length < minIsr),
     config: {
       kind: 'text',
       argument: 'required',

@@ -1,4 +1,5 @@
-import { type Znode, znodeAt } from '../../cluster/zookeeper/znodeTree';
+import type { Znode } from '../../cluster/zookeeper/znodeContent';
+import { znodeAt } from '../../cluster/zookeeper/znodeTree';
 import type { StoredCluster } from '../../model/storedCluster';
 import { existenceStates, type SubjectKind } from './aspect';
 import { Missing } from './missing';
@@ -10,7 +11,7 @@ function znodeOf(view: StoredCluster, path: string): Znode | undefined {
 
 const noZnode = (path: string) => new Missing(['there is no znode {0}', path]);
 
-function existing(view: StoredCluster, path: string): Znode {
+function requireZnode(view: StoredCluster, path: string): Znode {
   const znode = znodeOf(view, path);
   if (!znode) throw noZnode(path);
   return znode;
@@ -28,12 +29,12 @@ export const znodeChecks: SubjectKind<string> = {
     data: {
       kind: 'text',
       says: (path) => ['data of znode {0}', path],
-      read: (view, path) => existing(view, path).data,
+      read: (view, path) => requireZnode(view, path).data,
     },
     children: {
       kind: 'text',
       says: (path) => ['children of znode {0}', path],
-      read: (view, path) => [...existing(view, path).children()].sort().join(),
+      read: (view, path) => [...requireZnode(view, path).children()].sort().join(),
     },
   },
   states: existenceStates,

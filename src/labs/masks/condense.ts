@@ -6,21 +6,24 @@ const usageOption = /^\s?(--?[a-zA-Z][\w.-]*)/;
 const isUsageBody = (line: string) => line.trim() === '' || /^[ \t-]/.test(line);
 
 /** A warning without its time and request number, which differ each time. */
-const warningShape = (line: string) => line.replace(/^\[[^\]]*\]/, '').replace(/correlation id \d+/, 'N');
+const normalizedWarning = (line: string) => line.replace(/^\[[^\]]*\]/, '').replace(/correlation id \d+/, 'N');
 
 /**
  * Shortens one stream of an answer for a recording. It leaves out stack traces. A usage text becomes `<usage>` with the
- * names of its options, because its sentences belong to the release. If a warning is repeated, only the first two stay.
+ * names of its options, because its wording is specific to the release. If a warning is repeated, only the first two
+ * are kept.
  */
 export function condense(lines: readonly string[]): string[] {
-  const kept: string[] = [];
+  const result: string[] = [];
   for (const line of withoutUsageTexts(lines).filter((each) => !stackFrame.test(each))) {
-    const before = kept.slice(-2);
+    const lastTwo = result.slice(-2);
     const isRepeated =
-      before.length === 2 && line.includes('WARN') && before.every((each) => warningShape(each) === warningShape(line));
-    if (!isRepeated) kept.push(line);
+      lastTwo.length === 2 &&
+      line.includes('WARN') &&
+      lastTwo.every((each) => normalizedWarning(each) === normalizedWarning(line));
+    if (!isRepeated) result.push(line);
   }
-  return kept;
+  return result;
 }
 
 function withoutUsageTexts(lines: readonly string[]): string[] {

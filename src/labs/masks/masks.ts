@@ -1,8 +1,8 @@
-import { zeroUuid } from '../../protocol/fields';
-import { metadataLog, observers } from './quorum';
+import { maskMetadataOffsets, sortObservers } from './quorum';
+import type { RandomIds } from './randomIds';
 import { isTable, tableCells } from './tables';
 
-/** What is random in an answer because of the commands before it. */
+/** The parts of a command's output that are random because of earlier commands. */
 export interface Chance {
   readonly command: string;
   readonly exitCode: number | 'timeout' | null;
@@ -15,24 +15,6 @@ export interface Chance {
   readonly ids: RandomIds;
 }
 
-/** Ids that are not random: the zero id, and the cluster id that the recorder gives to every KRaft cluster. */
-const fixedIds: ReadonlySet<string> = new Set([zeroUuid, 'MkU3OEVBNTcwNTJENDM2Qg']);
-
-/**
- * Replaces random ids by numbers, in the order of their first appearance. So two runs match if equal ids are at equal
- * places.
- */
-export class RandomIds {
-  private readonly names = new Map<string, string>();
-
-  /** Returns a name with the same length as the id, so that the columns of a table do not move. */
-  name(id: string): string {
-    if (fixedIds.has(id)) return id;
-    if (!this.names.has(id)) this.names.set(id, `id${this.names.size + 1}`.padEnd(id.length, '_'));
-    return this.names.get(id)!;
-  }
-}
-
 /**
  * One thing that is different in each answer of a real cluster. Text without a mask is compared exactly, in its order.
  */
@@ -41,6 +23,7 @@ interface Mask {
   /** The commands whose answers contain it; all by default. */
   readonly in?: RegExp;
   readonly pattern: RegExp;
+  /** The replacement. */
   readonly by: string;
 }
 
@@ -114,7 +97,7 @@ const maskedColumns: ReadonlyMap<string, string> = new Map([
  * Java's UUIDs, and Kafka's ids of 22 characters. Kafka's ids are recognised by the name before them. Without a name,
  * they must contain a digit or a dash, which words of that length do not.
  */
-const drawnIds = new RegExp(
+const randomIdPattern = new RegExp(
   [
     String.raw`\b[\da-f]{8}-[\da-f]{4}-[\da-f]{4}-[\da-f]{4}-[\da-f]{12}\b`,
     String.raw`(?<=(?:TopicId: |"topic_id":"|topicId=|"id":"|directoryId": "|directoryId=))[\w-]{22}(?![\w-])`,
@@ -122,27 +105,27 @@ const drawnIds = new RegExp(
   ].join('|'),
   'g',
 );
-const network = /WARN .*\(org\.apache\.kafka\.clients\.NetworkClient\)$/;
+const networkWarning = /WARN .*\(org\.apache\.kafka\.clients\.NetworkClient\)$/;
 const racyNetwork = /metadata response|fetching metadata|disconnected/;
 /** A command with a single server address. It cannot choose another broker for its first connection. */
 const oneServer = /--(?:bootstrap-(?:server|controller)|broker-list) [\w.:]+(?: |$)/;
 const javaSets = /Valid (?:states|types) are|following (?:options|scenarios)/;
 
 /** The lines of one stream, with their random parts masked. */
-export function comparable(lines: readonly string[], chance: Chance): string[] {
+export function maskOutput(lines: readonly string[], chance: Chance): string[] {
   let out = withoutConnectionEvent(lines, chance.command)
     .filter((line) => !isRacy(line, chance))
     .map((line) => maskedLine(line, chance));
-  if (/kafka-metadata-quorum/.test(chance.command)) out = metadataLog(observers(out));
-  if (/kafka-storage/.test(chance.command)) out = formattedByName(out);
+  if (/kafka-metadata-quorum/.test(chance.command)) out = maskMetadataOffsets(sortObservers(out));
+  if (/kafka-storage/.test(chance.command)) out = sortFormattingLines(out);
   if (/kafka-log-dirs/.test(chance.command)) out = out.map(directoriesByName);
   if (/kafka-acls/.test(chance.command)) out = aclsByResource(out);
   if (/kafka-transactions/.test(chance.command) && isTable(out)) out = withMaskedColumns(out);
-  return withoutRepetitions(out.map((line) => line.replace(drawnIds, (id) => chance.ids.name(id))));
+  return withoutRepetitions(out.map((line) => line.replace(randomIdPattern, (id) => chance.ids.name(id))));
 }
 
 /** Sorts the lines about formatted directories, because their order depends on the paths. */
-function formattedByName(lines: readonly string[]): string[] {
+function sortFormattingLines(lines: readonly string[]): string[] {
   const isFormatted = (line: string) => line.startsWith('Formatting ');
   return [...lines.filter((line) => !isFormatted(line)), ...lines.filter(isFormatted).sort()];
 }
@@ -162,19 +145,19 @@ function directoriesByName(line: string): string {
  */
 function aclsByResource(lines: readonly string[]): string[] {
   let resource = '';
-  const placed = lines.map((line) => {
+  const prefixedLines = lines.map((line) => {
     if (/ACLs for resource/.test(line)) resource = line;
     return /^ ?\t\(/.test(line) ? `${resource} ${line.trim()}` : line;
   });
-  return placed.sort();
+  return prefixedLines.sort();
 }
 
 /**
  * Whether a warning of the network client is random. It is random which broker of a list a client tries first, and how
- * often. A command that succeeds may not have met a dead broker.
+ * often. A command that succeeds may not have contacted a dead broker.
  */
 function isRacy(line: string, { exitCode }: Chance): boolean {
-  return network.test(line) && (exitCode === 0 || racyNetwork.test(line));
+  return networkWarning.test(line) && (exitCode === 0 || racyNetwork.test(line));
 }
 
 function maskedLine(line: string, chance: Chance): string {
@@ -182,7 +165,7 @@ function maskedLine(line: string, chance: Chance): string {
   for (const mask of masks) {
     if (mask.in === undefined || mask.in.test(chance.command)) text = text.replace(mask.pattern, mask.by);
   }
-  if (network.test(text) && !(text.includes('node -1 ') && oneServer.test(chance.command)))
+  if (networkWarning.test(text) && !(text.includes('node -1 ') && oneServer.test(chance.command)))
     text = text.replace(/node -?\d+ \(([\w.]+)\/127\.0\.0\.1:\d+\)/, 'node N ($1/127.0.0.1:N)');
   // The order of Java's immutable sets is different in each JVM.
   if (javaSets.test(text))
@@ -195,11 +178,11 @@ function maskedLine(line: string, chance: Chance): string {
   if (chance.isrOrder)
     text = text.replace(/Isr: ([\d,]*)/g, (_, ids: string) => `Isr: {${ids.split(',').sort().join()}}`);
   const topic = /Topic: ([^\t]+)\t/.exec(text)?.[1];
-  return topic !== undefined && chance.atRandom.has(topic) ? withPlacesOnly(text) : text;
+  return topic !== undefined && chance.atRandom.has(topic) ? maskPlacement(text) : text;
 }
 
-/** Masks replicas that were placed at random. Only their number stays, and the fact that one of them leads. */
-function withPlacesOnly(line: string): string {
+/** Masks replicas that were placed at random. The result shows only their count, and that there is a leader. */
+function maskPlacement(line: string): string {
   return line.replace(/((?:Leader|Replicas|Isr): )([\d,]+)/g, (_, name: string, ids: string) =>
     name.startsWith('Leader') ? `${name}one` : `${name}${ids.split(',').length} of them`,
   );
@@ -232,17 +215,19 @@ function withMaskedColumns(lines: readonly string[]): string[] {
 }
 
 /**
- * Removes repeated warnings, because their number is random. If a warning counts down, the first two stay, as in
+ * Removes repeated warnings, because their number is random. If a warning counts down, the first two are kept, as in
  * recordings.
  */
 function withoutRepetitions(lines: readonly string[]): string[] {
-  const kept: string[] = [];
-  const shape = (line: string) => line.replace(/\d+ attempts left/, 'N attempts left');
+  const result: string[] = [];
+  const normalize = (line: string) => line.replace(/\d+ attempts left/, 'N attempts left');
   for (const line of lines) {
-    const isSaid = /WARN|ERROR/.test(line) && kept.at(-1) === line;
-    const isCounted =
-      line.includes('WARN') && kept.length > 1 && kept.slice(-2).every((each) => shape(each) === shape(line));
-    if (!isSaid && !isCounted) kept.push(line);
+    const isDuplicate = /WARN|ERROR/.test(line) && result.at(-1) === line;
+    const isCountdown =
+      line.includes('WARN') &&
+      result.length > 1 &&
+      result.slice(-2).every((each) => normalize(each) === normalize(line));
+    if (!isDuplicate && !isCountdown) result.push(line);
   }
-  return kept;
+  return result;
 }

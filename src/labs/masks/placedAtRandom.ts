@@ -1,26 +1,26 @@
 /** A command and the lines of its standard output. */
-interface Answered {
+interface CommandOutput {
   readonly text: string;
   readonly out: readonly string[];
 }
 
 /** Topics whose replicas Kafka placed at random: they were created without an assignment, or by Kafka itself. */
-export function topicsPlacedAtRandom(commands: readonly Answered[]): ReadonlySet<string> {
-  const named = (pattern: RegExp, wanted: (text: string) => boolean) =>
-    commands.filter(({ text }) => wanted(text)).flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);
-  const assigned = (text: string) => text.includes('--replica-assignment');
-  const created = named(/--topic (\S+)/, (text) => /--create\b/.test(text) && !assigned(text));
-  const explicit = new Set(named(/--topic (\S+)/, (text) => /--create\b/.test(text) && assigned(text)));
-  const grown = named(
+export function topicsPlacedAtRandom(commands: readonly CommandOutput[]): ReadonlySet<string> {
+  const topicsIn = (pattern: RegExp, matches: (text: string) => boolean) =>
+    commands.filter(({ text }) => matches(text)).flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);
+  const hasAssignment = (text: string) => text.includes('--replica-assignment');
+  const created = topicsIn(/--topic (\S+)/, (text) => /--create\b/.test(text) && !hasAssignment(text));
+  const assignedTopics = new Set(topicsIn(/--topic (\S+)/, (text) => /--create\b/.test(text) && hasAssignment(text)));
+  const extendedTopics = topicsIn(
     /--topic '?([\w.-]+)/,
-    (text) => text.includes('--alter') && text.includes('--partitions') && !assigned(text),
+    (text) => text.includes('--alter') && text.includes('--partitions') && !hasAssignment(text),
   );
-  const seen = commands.flatMap(({ out }) =>
+  const describedTopics = commands.flatMap(({ out }) =>
     out.flatMap((line) => [...line.matchAll(/Topic: ([^\t]+)\t/g)].map((match) => match[1]!)),
   );
   return new Set([
-    ...created.filter((topic) => !explicit.has(topic)),
-    ...seen.filter((topic) => !explicit.has(topic)),
-    ...grown,
+    ...created.filter((topic) => !assignedTopics.has(topic)),
+    ...describedTopics.filter((topic) => !assignedTopics.has(topic)),
+    ...extendedTopics,
   ]);
 }

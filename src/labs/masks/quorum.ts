@@ -2,17 +2,17 @@ import { isTable, tableCells } from './tables';
 
 /**
  * Masks the random offsets in answers of kafka-metadata-quorum: the metadata log grows by itself, and with each
- * election. Three facts are not random and stay: which nodes have the whole log, which ones are behind, and for which
- * ones nothing is known (-1).
+ * election. Three facts are not random and are kept: which nodes have the whole log, which ones are behind, and for
+ * which ones nothing is known (-1).
  */
-export function metadataLog(lines: readonly string[]): string[] {
+export function maskMetadataOffsets(lines: readonly string[]): string[] {
   const status = /^HighWatermark: +(\d+)$/m.exec(lines.join('\n'))?.[1];
   if (status !== undefined) return lines.map((line) => statusLine(line, Number(status)));
   return isTable(lines) ? replicationTable(lines) : [...lines];
 }
 
 /** An offset or a lag, compared with the end of the log. 0 and -1 stay as they are. */
-function place(offset: number, end: number): string {
+function maskOffset(offset: number, end: number): string {
   if (offset <= 0) return String(offset);
   if (offset === end) return 'END';
   return offset === end + 1 ? 'END+1' : 'N';
@@ -22,7 +22,7 @@ function statusLine(line: string, highWatermark: number): string {
   return (
     line
       .replace(/^((?:HighWatermark|MaxFollowerLag): +)(-?\d+)$/, (_, name: string, offset: string) => {
-        return name + place(Number(offset), highWatermark);
+        return name + maskOffset(Number(offset), highWatermark);
       })
       // The epoch also counts elections that no voter won. The time since a follower's last fetch is random as well.
       .replace(/^(LeaderEpoch: +)\d+$/, '$1N')
@@ -35,8 +35,8 @@ function replicationTable(lines: readonly string[]): string[] {
   const [head, ...rows] = lines.map((line) => tableCells(line).map(([cell]) => cell));
   const end = Math.max(...rows.map((row) => Number(row[head!.indexOf('LogEndOffset')])));
   const masked = (cell: string, name: string): string => {
-    // A broker catches up within a fetch or has just started, so that its offset is behind and its lag is not 0.
-    if (name === 'LogEndOffset' || name === 'Lag') return place(Number(cell), end);
+    // A broker may lag by a random amount between two fetches, or just after its start.
+    if (name === 'LogEndOffset' || name === 'Lag') return maskOffset(Number(cell), end);
     return name.endsWith('Timestamp') ? cell.replace(/^\d+ ms ago$/, 'N ms ago') : cell;
   };
   return [head!, ...rows.map((row) => row.map((cell, column) => masked(cell, head![column]!)))].map((row) =>
@@ -45,13 +45,13 @@ function replicationTable(lines: readonly string[]): string[] {
 }
 
 /** Sorts observers by id. Kafka prints them in the order of a Java map, which depends on their random directory ids. */
-export function observers(lines: readonly string[]): string[] {
+export function sortObservers(lines: readonly string[]): string[] {
   const rows = lines.filter((line) => /\tObserver *\t$/.test(line)).sort();
   return lines.map((line) => {
     if (/\tObserver *\t$/.test(line)) return rows.shift()!;
     const list = /^(CurrentObservers: +\[)(.*)(\])$/.exec(line);
     if (list === null) return line;
-    const each = list[2]!.match(/\{[^}]*\}|[^,\s]+/g) ?? [];
-    return list[1] + each.sort().join(', ') + list[3];
+    const entries = list[2]!.match(/\{[^}]*\}|[^,\s]+/g) ?? [];
+    return list[1] + entries.sort().join(', ') + list[3];
   });
 }

@@ -1,7 +1,7 @@
 import type * as Library from '@platformatic/kafka';
 import type { Address } from '../../protocol/network';
-import { Untold } from '../checks/realView';
-import { RealTrouble } from './trouble';
+import { ValueUnavailable } from '../checks/realView';
+import { RealClusterError } from './realClusterError';
 
 type Kafka = typeof Library;
 
@@ -13,7 +13,7 @@ interface Api<A extends unknown[], R> {
 }
 
 /** Timeouts, ms. They are short, because labs stop and start brokers. */
-const patience = { connectTimeout: 2000, requestTimeout: 5000 } as const;
+const timeouts = { connectTimeout: 2000, requestTimeout: 5000 } as const;
 
 /**
  * Sends requests to a real cluster through @platformatic/kafka. It sends single requests, because that client's own
@@ -23,7 +23,7 @@ export class BrokerRequests {
   /** By id, as the cluster reported them at the beginning. */
   readonly addresses = new Map<number, Address>();
   private readonly versions = new Map<number, { readonly minVersion: number; readonly maxVersion: number }>();
-  private answering: Address | undefined;
+  private lastGoodAddress: Address | undefined;
 
   private constructor(
     /** The client library, with its requests. */
@@ -33,13 +33,15 @@ export class BrokerRequests {
 
   /**
    * @param bootstrap such as "localhost:9092,localhost:9093"
-   * @throws RealTrouble if the client is not installed, or if no broker answers
+   * @throws RealClusterError if the client is not installed, or if no broker answers
    */
   static async connect(bootstrap: string): Promise<BrokerRequests> {
     const requests = new BrokerRequests(await clientLibrary(), bootstrap.split(',').map(addressOf));
-    const { apiKeys } = await requests.anywhere([requests.kafka.apiVersionsV3.api], 'kafka-lab', '0').catch((error) => {
-      throw new RealTrouble(`No broker of a real cluster answers at ${bootstrap}: ${(error as Error).message}`);
-    });
+    const { apiKeys } = await requests
+      .sendToAny([requests.kafka.apiVersionsV3.api], 'kafka-lab', '0')
+      .catch((error) => {
+        throw new RealClusterError(`No broker of a real cluster answers at ${bootstrap}: ${(error as Error).message}`);
+      });
     for (const api of apiKeys) requests.versions.set(api.apiKey, api);
     for (const { nodeId, host, port } of (await requests.metadata([])).brokers)
       requests.addresses.set(nodeId, { host, port });
@@ -47,38 +49,38 @@ export class BrokerRequests {
   }
 
   /** Whether the cluster supports a request, by its API key. */
-  isAnswered(key: number): boolean {
+  supportsApi(key: number): boolean {
     return this.versions.has(key);
   }
 
   /** Metadata that every broker has: the brokers that are alive, and these topics (null for all). */
   metadata(topics: string[] | null): Promise<Library.metadataV12.MetadataResponse> {
-    return this.anywhere([this.kafka.metadataV12.api, this.kafka.metadataV11.api], topics, false, false);
+    return this.sendToAny([this.kafka.metadataV12.api, this.kafka.metadataV11.api], topics, false, false);
   }
 
-  /** Asks one broker. @throws Untold if it does not answer */
-  async at<A extends unknown[], R>(id: number, apis: readonly Api<A, R>[], ...args: A): Promise<R> {
+  /** Asks one broker. @throws ValueUnavailable if it does not answer */
+  async sendTo<A extends unknown[], R>(id: number, apis: readonly Api<A, R>[], ...args: A): Promise<R> {
     const address = this.addresses.get(id);
-    if (!address) throw new Untold(`there is no broker ${id}`);
+    if (!address) throw new ValueUnavailable(`there is no broker ${id}`);
     try {
       return await this.send(address, apis, ...args);
     } catch (error) {
-      if (error instanceof Untold) throw error;
-      throw new Untold(`broker ${id} does not answer, and only it knows`);
+      if (error instanceof ValueUnavailable) throw error;
+      throw new ValueUnavailable(`broker ${id} does not answer, and only it knows`);
     }
   }
 
   /** Asks the first broker that answers. @throws the error of the last broker if none answers */
-  async anywhere<A extends unknown[], R>(apis: readonly Api<A, R>[], ...args: A): Promise<R> {
+  async sendToAny<A extends unknown[], R>(apis: readonly Api<A, R>[], ...args: A): Promise<R> {
     const others = this.addresses.size > 0 ? [...this.addresses.values()] : this.bootstrap;
     let failure: unknown;
-    for (const address of new Set([...(this.answering ? [this.answering] : []), ...others]))
+    for (const address of new Set([...(this.lastGoodAddress ? [this.lastGoodAddress] : []), ...others]))
       try {
         const answer = await this.send(address, apis, ...args);
-        this.answering = address;
+        this.lastGoodAddress = address;
         return answer;
       } catch (error) {
-        if (error instanceof Untold) throw error;
+        if (error instanceof ValueUnavailable) throw error;
         failure = error;
       }
     throw failure;
@@ -86,7 +88,7 @@ export class BrokerRequests {
 
   /** Whether a process answers at this address. */
   async isListening(address: Address): Promise<boolean> {
-    return this.connected(address, async () => true).catch(() => false);
+    return this.withConnection(address, async () => true).catch(() => false);
   }
 
   /**
@@ -97,20 +99,20 @@ export class BrokerRequests {
       const range = this.versions.get(key);
       return this.versions.size === 0 || (range && version >= range.minVersion && version <= range.maxVersion);
     });
-    if (!api) throw new Untold('the client and this release have no request for it in common');
+    if (!api) throw new ValueUnavailable('the client and this release have no request for it in common');
     try {
-      return await this.connected(address, (connection) => api.async(connection, ...args));
+      return await this.withConnection(address, (connection) => api.async(connection, ...args));
     } catch (error) {
       if (error instanceof this.kafka.ResponseError && 'response' in error) return error.response as R;
       throw error;
     }
   }
 
-  private async connected<R>(
+  private async withConnection<R>(
     { host, port }: Address,
     action: (connection: Library.Connection) => Promise<R>,
   ): Promise<R> {
-    const connection = new this.kafka.Connection('kafka-lab', patience);
+    const connection = new this.kafka.Connection('kafka-lab', timeouts);
     connection.on('error', () => undefined);
     try {
       await connection.connect(host, port);
@@ -123,20 +125,20 @@ export class BrokerRequests {
 
 function addressOf(text: string): Address {
   const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(text.trim());
-  if (!match) throw new RealTrouble(`--real takes brokers such as localhost:9092, not ${text}`);
+  if (!match) throw new RealClusterError(`--real takes brokers such as localhost:9092, not ${text}`);
   return { host: match[1] ?? match[2]!, port: Number(match[3]) };
 }
 
-/** Loads the client, which is not in the bundles. @throws RealTrouble if it is missing, or Node is too old */
+/** Loads the client, which is not in the bundles. @throws RealClusterError if it is missing, or Node is too old */
 export async function clientLibrary(): Promise<Kafka> {
   try {
     return await import('@platformatic/kafka');
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'ERR_REQUIRE_ESM')
-      throw new RealTrouble('The client for real clusters needs Node 20.19, 22.12 or newer');
+      throw new RealClusterError('The client for real clusters needs Node 20.19, 22.12 or newer');
     if (code !== 'MODULE_NOT_FOUND' || !message.includes("'@platformatic/kafka'")) throw error;
-    throw new RealTrouble(
+    throw new RealClusterError(
       'A real cluster is asked through @platformatic/kafka, which is not installed. Install it beside kafka-lab: ' +
         'npm install @platformatic/kafka',
     );

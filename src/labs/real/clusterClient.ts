@@ -1,13 +1,19 @@
 import type * as Library from '@platformatic/kafka';
 import { resourceTypes } from '../../protocol/fields';
 import type { TopicPartition } from '../../protocol/topicPartition';
-import { type Committed, type RealGroup, type RealPartition, type RealView, Untold } from '../checks/realView';
+import {
+  type RealCommit,
+  type RealGroup,
+  type RealPartition,
+  type RealView,
+  ValueUnavailable,
+} from '../checks/realView';
 import { BrokerRequests } from './brokerRequests';
 
 const describeQuorumKey = 55;
 /** With this replica id a follower answers too, from its own log (ListOffsetsRequest.DEBUGGING_REPLICA_ID). */
-const debuggingReplica = -2;
-const consumer = -1;
+const debuggingReplicaId = -2;
+const consumerReplicaId = -1;
 
 /** A real cluster, as @platformatic/kafka sees it. */
 export class ClusterClient implements RealView {
@@ -18,7 +24,7 @@ export class ClusterClient implements RealView {
 
   /**
    * @param bootstrap such as "localhost:9092,localhost:9093"
-   * @throws RealTrouble if the client is not installed, or if no broker answers
+   * @throws RealClusterError if the client is not installed, or if no broker answers
    */
   static async connect(bootstrap: string): Promise<ClusterClient> {
     return new ClusterClient(await BrokerRequests.connect(bootstrap));
@@ -26,7 +32,7 @@ export class ClusterClient implements RealView {
 
   /** Whether the cluster has a KRaft quorum. */
   get hasQuorum(): boolean {
-    return this.requests.isAnswered(describeQuorumKey);
+    return this.requests.supportsApi(describeQuorumKey);
   }
 
   /** The addresses of all brokers, as tools expect them. */
@@ -47,8 +53,8 @@ export class ClusterClient implements RealView {
 
   async partitions(topic: string): Promise<readonly RealPartition[] | undefined> {
     const { describeTopicPartitionsV0 } = this.requests.kafka;
-    const { topics } = this.requests.isAnswered(describeTopicPartitionsV0.api.key)
-      ? await this.requests.anywhere([describeTopicPartitionsV0.api], [{ name: topic }], 2000)
+    const { topics } = this.requests.supportsApi(describeTopicPartitionsV0.api.key)
+      ? await this.requests.sendToAny([describeTopicPartitionsV0.api], [{ name: topic }], 2000)
       : await this.requests.metadata([topic]);
     const found = topics.find(({ name }) => name === topic);
     if (!found || found.partitions.length === 0) return undefined;
@@ -59,7 +65,7 @@ export class ClusterClient implements RealView {
         leaderEpoch: partition.leaderEpoch,
         replicas: partition.replicaNodes,
         isr: partition.isrNodes,
-        ...eligible(partition),
+        ...elrOf(partition),
       }))
       .sort((one, other) => one.partition - other.partition);
   }
@@ -73,10 +79,10 @@ export class ClusterClient implements RealView {
   }
 
   async controller(): Promise<number | null> {
-    // With KRaft, metadata names any broker as the controller, because clients do not need the real one.
+    // With KRaft, metadata reports a random broker as the controller, because clients do not need the real one.
     const id = this.hasQuorum
       ? (
-          await this.requests.anywhere(
+          await this.requests.sendToAny(
             [this.requests.kafka.describeQuorumV2.api],
             [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }],
           )
@@ -88,45 +94,49 @@ export class ClusterClient implements RealView {
   async config(kind: 'topic' | 'broker', name: string, config: string): Promise<string | undefined> {
     const { describeConfigsV4, describeConfigsV2 } = this.requests.kafka;
     const apis = [describeConfigsV4.api, describeConfigsV2.api];
-    const wanted = [{ resourceType: resourceTypes[kind], resourceName: name, configurationKeys: [config] }];
+    const query = [{ resourceType: resourceTypes[kind], resourceName: name, configurationKeys: [config] }];
     const { results } =
       kind === 'broker'
-        ? await this.requests.at(Number(name), apis, wanted, false, false)
-        : await this.requests.anywhere(apis, wanted, false, false);
+        ? await this.requests.sendTo(Number(name), apis, query, false, false)
+        : await this.requests.sendToAny(apis, query, false, false);
     const found = results[0]?.configs.find((each) => each.name === config);
     return found && (found.value ?? '');
   }
 
   async offset(
     { topic, partition }: TopicPartition,
-    place: 'start' | 'high watermark' | 'end',
+    position: 'start' | 'high watermark' | 'end',
     broker?: number,
   ): Promise<number> {
-    if (place === 'high watermark' && broker !== undefined) throw new Untold('only a leader tells its high watermark');
+    if (position === 'high watermark' && broker !== undefined)
+      throw new ValueUnavailable('only a leader tells its high watermark');
     const leader = broker ?? (await this.partitions(topic))?.[partition]?.leader ?? -1;
-    if (leader < 0) throw new Untold(`nobody leads ${topic}-${partition}, so nobody tells its offsets`);
+    if (leader < 0) throw new ValueUnavailable(`nobody leads ${topic}-${partition}, so nobody tells its offsets`);
     const { listOffsetsV8, listOffsetsV6, listOffsetsV5 } = this.requests.kafka;
-    const { topics } = await this.requests.at(
+    const { topics } = await this.requests.sendTo(
       leader,
       [listOffsetsV8.api, listOffsetsV6.api, listOffsetsV5.api],
-      place === 'high watermark' ? consumer : debuggingReplica,
+      position === 'high watermark' ? consumerReplicaId : debuggingReplicaId,
       0,
       [
         {
           name: topic,
-          partitions: [{ partitionIndex: partition, currentLeaderEpoch: -1, timestamp: place === 'start' ? -2n : -1n }],
+          partitions: [
+            { partitionIndex: partition, currentLeaderEpoch: -1, timestamp: position === 'start' ? -2n : -1n },
+          ],
         },
       ],
     );
-    const told = topics[0]?.partitions[0];
-    if (told?.errorCode !== 0) throw new Untold(`broker ${leader} does not tell offsets of ${topic}-${partition}`);
-    return Number(told.offset);
+    const result = topics[0]?.partitions[0];
+    if (result?.errorCode !== 0)
+      throw new ValueUnavailable(`broker ${leader} does not tell offsets of ${topic}-${partition}`);
+    return Number(result.offset);
   }
 
   async group(id: string): Promise<RealGroup | undefined> {
-    const found = await this.coordinated(id);
+    const found = await this.findGroup(id);
     if (!found) return undefined;
-    const { groups } = await this.requests.at(
+    const { groups } = await this.requests.sendTo(
       found.coordinator,
       [this.requests.kafka.describeGroupsV5.api],
       [id],
@@ -135,12 +145,17 @@ export class ClusterClient implements RealView {
     return { state: found.state, members: groups[0]?.members.length ?? 0 };
   }
 
-  async committed(id: string): Promise<ReadonlyMap<string, Committed>> {
-    const found = await this.coordinated(id);
+  async committed(id: string): Promise<ReadonlyMap<string, RealCommit>> {
+    const found = await this.findGroup(id);
     if (!found) return new Map();
     const { offsetFetchV9, offsetFetchV8 } = this.requests.kafka;
-    const wanted = [{ groupId: id, memberId: null, memberEpoch: -1, topics: null }];
-    const { groups } = await this.requests.at(found.coordinator, [offsetFetchV9.api, offsetFetchV8.api], wanted, false);
+    const query = [{ groupId: id, memberId: null, memberEpoch: -1, topics: null }];
+    const { groups } = await this.requests.sendTo(
+      found.coordinator,
+      [offsetFetchV9.api, offsetFetchV8.api],
+      query,
+      false,
+    );
     return new Map(
       (groups[0]?.topics ?? []).flatMap(({ name: topic, partitions }) =>
         partitions.map(({ partitionIndex: partition, committedOffset }) => [
@@ -163,10 +178,10 @@ export class ClusterClient implements RealView {
     return (await this.process(id)) === 'running' ? 'alive' : 'silent';
   }
 
-  /** Deletes those of the topics that exist. */
+  /** Deletes the topics. Missing topics are ignored. */
   async deleteTopics(names: readonly string[]): Promise<void> {
-    // With KRaft, metadata names any broker as the controller, and each broker forwards the request.
-    await this.requests.at(
+    // With KRaft, metadata reports a random broker as the controller, and each broker forwards the request.
+    await this.requests.sendTo(
       (await this.requests.metadata([])).controllerId,
       [this.requests.kafka.deleteTopicsV6.api],
       names.map((name) => ({ name })),
@@ -175,10 +190,10 @@ export class ClusterClient implements RealView {
   }
 
   /** The coordinator and the state of a group. Each broker lists only the groups that it coordinates. */
-  private async coordinated(id: string): Promise<{ readonly coordinator: number; readonly state: string } | undefined> {
+  private async findGroup(id: string): Promise<{ readonly coordinator: number; readonly state: string } | undefined> {
     const { listGroupsV5, listGroupsV4 } = this.requests.kafka;
     for (const coordinator of await this.aliveBrokers()) {
-      const { groups } = await this.requests.at(coordinator, [listGroupsV5.api, listGroupsV4.api], [], []);
+      const { groups } = await this.requests.sendTo(coordinator, [listGroupsV5.api, listGroupsV4.api], [], []);
       const found = groups.find(({ groupId }) => groupId === id);
       if (found) return { coordinator, state: found.groupState };
     }
@@ -187,7 +202,7 @@ export class ClusterClient implements RealView {
 }
 
 /** The ELR of a partition. Releases before KIP-966 have none. */
-function eligible(partition: object): Pick<RealPartition, 'elr' | 'lastKnownElr'> {
+function elrOf(partition: object): Pick<RealPartition, 'elr' | 'lastKnownElr'> {
   const { eligibleLeaderReplicas, lastKnownElr } =
     partition as Partial<Library.describeTopicPartitionsV0.DescribeTopicPartitionsResponsePartition>;
   return { elr: eligibleLeaderReplicas ?? [], lastKnownElr: lastKnownElr ?? [] };

@@ -2,7 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'no
 import { join, resolve } from 'node:path';
 import { runProgram } from '../../runtime/program';
 import { quoted } from '../../text/shell';
-import { RealTrouble } from './trouble';
+import { RealClusterError } from './realClusterError';
 
 /** A folder with the official tools, as in a download of Apache Kafka. */
 export interface KafkaHome {
@@ -11,19 +11,19 @@ export interface KafkaHome {
   readonly version: string;
 }
 
-/** @throws RealTrouble if the folder has no official tools */
+/** @throws RealClusterError if the folder has no official tools */
 export function kafkaHomeAt(path: string): KafkaHome {
   const [bin, libs] = [resolve(path, 'bin'), resolve(path, 'libs')];
   if (!existsSync(join(bin, 'kafka-topics.sh')))
-    throw new RealTrouble(`${path} is no home of Apache Kafka: it has no bin/kafka-topics.sh`);
+    throw new RealClusterError(`${path} is no home of Apache Kafka: it has no bin/kafka-topics.sh`);
   const jars = existsSync(libs) ? readdirSync(libs) : [];
   const version = jars.map((name) => /^kafka-clients-(\d[\w.-]*)\.jar$/.exec(name)?.[1]).find(Boolean);
   if (version === undefined)
-    throw new RealTrouble(`${path} is no home of Apache Kafka: it has no libs/kafka-clients-VERSION.jar`);
+    throw new RealClusterError(`${path} is no home of Apache Kafka: it has no libs/kafka-clients-VERSION.jar`);
   return { bin, version };
 }
 
-/** Writes records with the official console producer. @throws RealTrouble if the producer fails */
+/** Writes records with the official console producer. @throws RealClusterError if the producer fails */
 export async function writeRecords(
   { bin }: KafkaHome,
   bootstrap: string,
@@ -33,7 +33,7 @@ export async function writeRecords(
   if (acks !== undefined) argv.push('--request-required-acks', acks);
   const lines = values.map((value) => `${value}\n`).join('');
   const exitCode = await runProgram(join(bin, 'kafka-console-producer.sh'), argv, lines);
-  if (exitCode !== 0) throw new RealTrouble(`exit code ${exitCode} of the console producer, writing to ${topic}`);
+  if (exitCode !== 0) throw new RealClusterError(`exit code ${exitCode} of the console producer, writing to ${topic}`);
 }
 
 /** Writes a command for each official tool into a folder, with and without `.sh`. */
@@ -41,7 +41,7 @@ export function linkTools({ bin }: KafkaHome, folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   for (const name of readdirSync(bin).filter((each) => each.endsWith('.sh')))
     for (const link of [name, name.slice(0, -'.sh'.length)]) {
-      // Links do not work: the tools look for each other in the folder of the name that called them.
+      // Links do not work: the tools look for each other in the folder of $0, which would be the link's folder.
       writeFileSync(join(folder, link), `#!/bin/sh\nexec ${quoted(join(bin, name))} "$@"\n`);
       chmodSync(join(folder, link), 0o700);
     }

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseDuration } from '../../model/time';
 import type { ToolAnswer, ToolCall } from '../../runtime/commandShell';
-import { type Check, judgeReal } from '../checks/check';
+import { type Check, evaluateReal } from '../checks/check';
 import type { RealView } from '../checks/realView';
 import type { ClusterClient } from './clusterClient';
 
@@ -24,7 +24,8 @@ const faults: Readonly<Record<string, Fault>> = {
 };
 
 /** Functions that do on a real cluster what the simulation does by itself. */
-export interface Hands {
+export interface ClusterActions {
+  /** Causes a fault at a node. */
   readonly carryOut: (fault: Fault, id: number) => Promise<void>;
   readonly write: (records: {
     readonly topic: string;
@@ -34,22 +35,22 @@ export interface Hands {
 }
 
 /** The action that ends each state. */
-const waysBack = { stopped: 'start', killed: 'start', paused: 'resume' } as const;
+const recoveries = { stopped: 'start', killed: 'start', paused: 'resume' } as const;
 
 /**
- * Longest time that a cluster gets to notice a stop or a start, and to settle, ms. It is the longest of its own
- * intervals.
+ * How long to wait (ms) until a cluster notices a stop or a start, and until it settles. The second value is the
+ * cluster's longest check interval.
  */
-const followMs = 60_000;
-const settleMs = 300_000;
+const noticeTimeoutMs = 60_000;
+const settleTimeoutMs = 300_000;
 /** Extra time, ms: ZooKeeper ends sessions only at its next tick, and the machine may be busy. */
-const lateMs = 10_000;
+const marginMs = 10_000;
 /** Longer waits are skipped, ms. */
 const longestWaitMs = 600_000;
-const betweenLooksMs = 500;
+const pollMs = 500;
 
 /** The records that `kafka-lab produce` writes. Undefined if the command does more than write. */
-function recordsOf(argv: readonly string[]): Parameters<Hands['write']>[0] | undefined {
+function recordsOf(argv: readonly string[]): Parameters<ClusterActions['write']>[0] | undefined {
   const [name, ...rest] = argv;
   const at = rest.indexOf('--acks');
   const [, acks] = at < 0 ? [] : rest.splice(at, 2);
@@ -66,11 +67,11 @@ export function faultsIn(commands: readonly string[]): readonly Fault[] {
 }
 
 /**
- * Replaces `kafka-lab` when a lab is played on a real cluster. Faults are caused by `hands`. If the lab moves the
- * clock, this waits in real time. Commands that only the simulation has are skipped.
+ * Replaces `kafka-lab` when a lab runs on a real cluster. Faults are caused by `actions`. If the lab moves the clock,
+ * this waits in real time. Commands that only the simulation has are skipped.
  */
 export class SimulatedCommands {
-  /** The checks of the current step. Waiting ends as soon as they hold. */
+  /** The checks of the current step. Waiting ends as soon as they pass. */
   goal: readonly Check[] = [];
   /** Commands that were skipped. */
   readonly passedOver: string[] = [];
@@ -78,11 +79,11 @@ export class SimulatedCommands {
   isIsrOrderChance = false;
   /** The error of a command. The shell that called the command gets only the exit code. */
   trouble: unknown;
-  private readonly slow = new Set<number>();
+  private readonly slowFollowers = new Set<number>();
 
   constructor(
     private readonly cluster: RealView & Pick<ClusterClient, 'ended'>,
-    private readonly hands: Hands,
+    private readonly actions: ClusterActions,
     private readonly now: () => number,
   ) {}
 
@@ -90,13 +91,13 @@ export class SimulatedCommands {
     const words = argv.filter((word) => !word.startsWith('-'));
     const fault = faults[words.slice(0, 2).join(' ')];
     const waitMs =
-      words[0] === 'settle' ? settleMs : words[1] === 'advance' ? parseDuration(words[2] ?? '') : undefined;
+      words[0] === 'settle' ? settleTimeoutMs : words[1] === 'advance' ? parseDuration(words[2] ?? '') : undefined;
     const records = recordsOf(argv);
     try {
-      if (records) await this.hands.write(records);
+      if (records) await this.actions.write(records);
       else if (fault !== undefined) await this.doFault(fault, words.slice(2).map(Number));
       else if (waitMs !== undefined && waitMs <= longestWaitMs)
-        await this.until(() => this.isReached(this.goal), waitMs + lateMs);
+        await this.waitUntil(() => this.checksPass(this.goal), waitMs + marginMs);
       else this.passedOver.push(['kafka-lab', ...argv].join(' '));
     } catch (error) {
       this.trouble = error;
@@ -106,53 +107,54 @@ export class SimulatedCommands {
 
   /** Ends the faults that the lab did not end itself. */
   async restore(): Promise<void> {
-    for (const [id, state] of [...this.cluster.ended]) await this.doFault(waysBack[state], [id]);
-    await this.doFault('clear', [...this.slow]);
+    for (const [id, state] of [...this.cluster.ended]) await this.doFault(recoveries[state], [id]);
+    await this.doFault('clear', [...this.slowFollowers]);
   }
 
-  /** Whether all checks hold that a real cluster can answer. */
-  async isReached(checks: readonly Check[]): Promise<boolean> {
-    const verdicts = await Promise.all(checks.map((check) => judgeReal(this.cluster, check)));
-    const told = verdicts.flatMap((verdict) => ('untold' in verdict ? [] : [verdict]));
-    return told.length > 0 && told.every(({ holds }) => holds);
+  /** Whether all checks pass. Checks that a real cluster cannot answer are ignored. */
+  async checksPass(checks: readonly Check[]): Promise<boolean> {
+    const verdicts = await Promise.all(checks.map((check) => evaluateReal(this.cluster, check)));
+    const results = verdicts.flatMap((verdict) => ('untold' in verdict ? [] : [verdict]));
+    return results.length > 0 && results.every(({ holds }) => holds);
   }
 
-  /** Waits until `isSo` returns true, for at most `withinMs`. */
-  async until(isSo: () => Promise<boolean>, withinMs = followMs): Promise<void> {
-    for (const end = this.now() + withinMs; this.now() < end; await pause(betweenLooksMs))
-      // While brokers stop and start, a request may find none.
-      if (await isSo().catch(() => false)) return;
+  /** Waits until `condition` returns true, for at most `withinMs`. */
+  async waitUntil(condition: () => Promise<boolean>, withinMs = noticeTimeoutMs): Promise<void> {
+    for (const end = this.now() + withinMs; this.now() < end; await pause(pollMs))
+      // While brokers stop and start, a request may reach no broker.
+      if (await condition().catch(() => false)) return;
   }
 
-  private async doFault(fault: Fault, named: readonly number[]): Promise<void> {
-    const ids = fault === 'clear' && named.length === 0 ? [...this.slow] : named;
+  private async doFault(fault: Fault, nodeIds: readonly number[]): Promise<void> {
+    const ids = fault === 'clear' && nodeIds.length === 0 ? [...this.slowFollowers] : nodeIds;
     this.isIsrOrderChance ||= fault === 'start' && ids.length > 1;
     const { ended } = this.cluster;
     for (const id of ids) {
-      await this.hands.carryOut(fault, id);
+      await this.actions.carryOut(fault, id);
       if (fault === 'stop') ended.set(id, 'stopped');
       else if (fault === 'kill') ended.set(id, 'killed');
       else if (fault === 'pause') ended.set(id, 'paused');
       else if (fault === 'start' || fault === 'resume') ended.delete(id);
-      else if (fault === 'slow-follower') this.slow.add(id);
-      else if (fault === 'clear') this.slow.delete(id);
+      else if (fault === 'slow-follower') this.slowFollowers.add(id);
+      else if (fault === 'clear') this.slowFollowers.delete(id);
     }
-    if (fault === 'stop') await this.until(async () => !(await this.areAlive(ids, 'some')));
-    if (fault === 'start') await this.until(async () => (await this.areAlive(ids, 'every')) && this.haveCaughtUp(ids));
+    if (fault === 'stop') await this.waitUntil(async () => !(await this.areAlive(ids, 'some')));
+    if (fault === 'start')
+      await this.waitUntil(async () => (await this.areAlive(ids, 'every')) && this.haveCaughtUp(ids));
   }
 
   /** Whether brokers are alive. Controllers are left out, because clients cannot see them. */
   private async areAlive(ids: readonly number[], how: 'some' | 'every'): Promise<boolean> {
-    const [known, alive] = [await this.cluster.brokers(), await this.cluster.aliveBrokers()];
-    return ids.filter((id) => known.includes(id))[how]((id) => alive.includes(id));
+    const [brokerIds, alive] = [await this.cluster.brokers(), await this.cluster.aliveBrokers()];
+    return ids.filter((id) => brokerIds.includes(id))[how]((id) => alive.includes(id));
   }
 
   /** Whether brokers are in the ISRs of all their partitions that have a leader. */
   private async haveCaughtUp(ids: readonly number[]): Promise<boolean> {
-    const following = ids.filter((id) => !this.slow.has(id));
+    const fetchingIds = ids.filter((id) => !this.slowFollowers.has(id));
     for (const topic of await this.cluster.topics())
       for (const { leader, replicas, isr } of (await this.cluster.partitions(topic)) ?? [])
-        if (leader >= 0 && following.some((id) => replicas.includes(id) && !isr.includes(id))) return false;
+        if (leader >= 0 && fetchingIds.some((id) => replicas.includes(id) && !isr.includes(id))) return false;
     return true;
   }
 }

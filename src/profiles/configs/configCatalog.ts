@@ -24,7 +24,7 @@ import { topicConfigs39 } from './topicConfigs39';
 export interface ConfigCatalog {
   readonly topic: ConfigTable;
   readonly broker: ConfigTable;
-  /** Configurations that only exist as dynamic ones of a broker. */
+  /** Broker configurations that can only be set dynamically. */
   readonly throttles: ConfigTable;
   readonly dynamicBroker: DynamicBrokerConfigs;
   /** Undefined if there are no such subscriptions: before 3.7, and with ZooKeeper. */
@@ -79,8 +79,8 @@ const catalogs = new Map<ProfileId, ConfigCatalog>();
 
 /** The profile's catalog. Its tables are built on first use, because most commands need none. */
 export function configCatalog(id: ProfileId): ConfigCatalog {
-  const known = catalogs.get(id);
-  if (known !== undefined) return known;
+  const cached = catalogs.get(id);
+  if (cached !== undefined) return cached;
   const { topic, broker, dynamicBroker, clientMetrics, group, userQuotas } = sources[id];
   const catalog: ConfigCatalog = {
     topic: configTable(topic()),

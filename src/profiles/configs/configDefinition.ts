@@ -77,9 +77,9 @@ export interface RowChanges {
 export function changeRows(rows: readonly ConfigRow[], changes: RowChanges): readonly ConfigRow[] {
   const removed = new Set(changes.removed);
   const changed = new Map(changes.changed?.map((row) => [row[0], row]));
-  const kept = rows.filter(([name]) => !removed.has(name));
+  const remainingRows = rows.filter(([name]) => !removed.has(name));
   return [
-    ...kept.flatMap((row) => [changed.get(row[0]) ?? row, ...(changes.after?.[row[0]] ?? [])]),
+    ...remainingRows.flatMap((row) => [changed.get(row[0]) ?? row, ...(changes.after?.[row[0]] ?? [])]),
     ...(changes.added ?? []),
   ];
 }
@@ -97,7 +97,7 @@ export const throttledReplicas: ConfigValidator = { kind: 'throttledReplicas' };
 /** `NonEmptyString`. */
 export const nonEmpty: ConfigValidator = { kind: 'nonEmpty' };
 
-/** A list of these values or, without arguments, of any. */
+/** A list that may contain only these values. Without arguments, any value is allowed. */
 export function distinctList(...values: readonly string[]): ConfigValidator {
   return { kind: 'distinctList', values, isEmptyAllowed: true, isNullAllowed: false };
 }

@@ -40,8 +40,8 @@ export interface ConfigRules {
   /** Whether a missing topic is reported before its configurations are checked (ZooKeeper) or after (KRaft). */
   readonly looksForTopicFirst: boolean;
   /**
-   * A topic's overrides are checked together with the broker's values of missing ones. Before 3.6 they were checked
-   * alone.
+   * A topic's overrides are checked together with the broker's values for the other settings. Before 3.6 they were
+   * checked alone.
    */
   readonly checksOverridesWithBroker: boolean;
   /**
@@ -83,7 +83,7 @@ export interface ConfigRules {
    * instead.
    */
   readonly timestampBoundsYield: boolean;
-  /** Valid quota values: whole numbers for whole types (ZooKeeper), or also positive (KRaft). */
+  /** Valid quota values: integer types need integers (ZooKeeper). With KRaft, values must also be positive. */
   readonly quotaValues: 'whole' | 'positive';
   /** Entities of quotas are checked as names of znodes, so IPv6 addresses are invalid. */
   readonly namesQuotasAsZnodes: boolean;

@@ -11,11 +11,11 @@ export interface DynamicBrokerConfigs {
    * mutable map.
    */
   readonly checkOrder: 'as-listed' | 'scala-map';
-  /** The ones that cannot have a cluster-wide default. */
+  /** The configurations that cannot have a cluster-wide default. */
   readonly perBroker: ReadonlySet<string>;
 }
 
-/** Configurations that only exist as dynamic ones. */
+/** Configurations that can only be set dynamically. */
 export const throttleRows: readonly ConfigRow[] = [
   ['leader.replication.throttled.rate', 'LONG', '9223372036854775807', atLeast(0)],
   ['follower.replication.throttled.rate', 'LONG', '9223372036854775807', atLeast(0)],

@@ -7,7 +7,7 @@ import {
   aclResourceTypes,
   type PatternType,
 } from '../../protocol/security';
-import type { HashPlaces, Places } from './versions';
+import type { HashPositions, Positions } from './versions';
 
 /**
  * Hash codes of enum constants. They decide the order of sets and maps of access control lists. Permissions and
@@ -25,12 +25,12 @@ export interface ConstantHashes {
  * @param permissions positions of the permission types in the hash sequence
  * @param patterns positions of the pattern types
  */
-export function constantHashes({ resources, operations }: HashPlaces, permissions: Places, patterns: Places) {
-  const byFirstUse = <T extends string>([first, step]: Places) => {
-    const asked: T[] = [];
+export function constantHashes({ resources, operations }: HashPositions, permissions: Positions, patterns: Positions) {
+  const byFirstUse = <T extends string>([first, step]: Positions) => {
+    const usedConstants: T[] = [];
     return (constant: T) => {
-      if (!asked.includes(constant)) asked.push(constant);
-      return identityHash(first + asked.indexOf(constant) * step);
+      if (!usedConstants.includes(constant)) usedConstants.push(constant);
+      return identityHash(first + usedConstants.indexOf(constant) * step);
     };
   };
   return {

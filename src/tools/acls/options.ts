@@ -17,8 +17,8 @@ export interface ResourceAcls extends AclResource {
   readonly entries: readonly AclEntry[];
 }
 
-/** A resource with the sets of entries that the options name. The tool merges these sets. */
-export interface AskedAcls extends AclResource {
+/** A resource with the sets of entries from the command line. The tool merges these sets. */
+export interface RequestedAcls extends AclResource {
   readonly sets: readonly (readonly AclEntry[])[];
 }
 
@@ -31,7 +31,7 @@ export interface AclsOptions {
   /** The authorizer class that runs within the tool, instead of a server. */
   readonly authorizer: { readonly className: string; readonly properties: ReadonlyMap<string, string> } | undefined;
   /** The resources to list, without entries. An empty list means all. */
-  readonly resources: readonly AskedAcls[];
+  readonly resources: readonly RequestedAcls[];
   /** The principals whose entries are listed. An empty list means all. */
   readonly principals: readonly string[];
   readonly force: boolean;
@@ -50,8 +50,8 @@ const operationsByName = new Map<string, AclOperation>(
 
 function readPrincipals(line: Line, option: OptionName): readonly string[] {
   return unique(
-    line.texts(option).map((given) => {
-      const principal = given.trim();
+    line.texts(option).map((text) => {
+      const principal = text.trim();
       if (!principal.includes(':'))
         line.illegalArgument(`expected a string in format principalType:principalName but got ${principal}`);
       return principal;
@@ -80,70 +80,70 @@ function entriesFor(line: Line, operations: readonly AclOperation[]): readonly A
 const cluster: AclResource = { resourceType: 'CLUSTER', resourceName: 'kafka-cluster', patternType: 'LITERAL' };
 
 function readResources(line: Line, patternType: PatternType): readonly AclResource[] {
-  const named = (resourceType: AclResourceType, option: OptionName): readonly AclResource[] =>
+  const resourcesOf = (resourceType: AclResourceType, option: OptionName): readonly AclResource[] =>
     unique(line.texts(option).map((name) => name.trim())).map((resourceName) => {
       return { resourceType, resourceName, patternType };
     });
   return [
-    ...named('TOPIC', 'topic'),
+    ...resourcesOf('TOPIC', 'topic'),
     ...(patternType === 'LITERAL' && line.count('cluster', 'idempotent') > 0 ? [cluster] : []),
-    ...named('GROUP', 'group'),
-    ...named('TRANSACTIONAL_ID', 'transactional-id'),
-    ...named('DELEGATION_TOKEN', 'delegation-token'),
-    ...(line.has('user-principal') ? named('USER', 'user-principal') : []),
+    ...resourcesOf('GROUP', 'group'),
+    ...resourcesOf('TRANSACTIONAL_ID', 'transactional-id'),
+    ...resourcesOf('DELEGATION_TOKEN', 'delegation-token'),
+    ...(line.has('user-principal') ? resourcesOf('USER', 'user-principal') : []),
   ];
 }
 
 /** The entries for each resource: from single options, or all that --producer or --consumer needs. */
-function readAcls(line: Line, rules: AclsVersion, patternType: PatternType): readonly AskedAcls[] {
+function readAcls(line: Line, rules: AclsVersion, patternType: PatternType): readonly RequestedAcls[] {
   const resources = readResources(line, patternType);
   if (resources.length === 0)
     line.usage(
       'You must provide at least one resource: --topic <topic> or --cluster or --group <group> or --delegation-token ' +
         '<Delegation Token ID>',
     );
-  const acls = line.count('producer', 'consumer') > 0 ? readNeeds(line, resources) : readByHand(line, resources);
+  const acls = line.count('producer', 'consumer') > 0 ? readRoleAcls(line, resources) : readExplicit(line, resources);
   for (const { resourceType, sets } of acls) {
-    const known = rules.operations[resourceType] ?? [];
-    if (sets.flat().some(({ operation }) => !known.includes(operation)))
-      line.usage(`ResourceType ${resourceType} only supports operations ${rules.operationsText(known)}`);
+    const supported = rules.operations[resourceType] ?? [];
+    if (sets.flat().some(({ operation }) => !supported.includes(operation)))
+      line.usage(`ResourceType ${resourceType} only supports operations ${rules.operationsText(supported)}`);
   }
   return acls;
 }
 
-function readByHand(line: Line, resources: readonly AclResource[]): readonly AskedAcls[] {
+function readExplicit(line: Line, resources: readonly AclResource[]): readonly RequestedAcls[] {
   const operations = line.texts('operation').map((name) => {
-    const given = name.trim();
-    return operationsByName.get(given) ?? operationsByName.get(given.toUpperCase()) ?? ('UNKNOWN' as AclOperation);
+    const text = name.trim();
+    return operationsByName.get(text) ?? operationsByName.get(text.toUpperCase()) ?? ('UNKNOWN' as AclOperation);
   });
   const set = entriesFor(line, unique(operations));
   return resources.map((resource) => ({ ...resource, sets: set.length === 0 ? [] : [set] }));
 }
 
-type Needs = Readonly<Partial<Record<AclResourceType, readonly AclOperation[]>>>;
-const producerNeeds: Needs = {
+type RoleOperations = Readonly<Partial<Record<AclResourceType, readonly AclOperation[]>>>;
+const producerOperations: RoleOperations = {
   TOPIC: ['WRITE', 'DESCRIBE', 'CREATE'],
   TRANSACTIONAL_ID: ['WRITE', 'DESCRIBE'],
   CLUSTER: ['IDEMPOTENT_WRITE'],
 };
-const consumerNeeds: Needs = { TOPIC: ['READ', 'DESCRIBE'], GROUP: ['READ'] };
+const consumerOperations: RoleOperations = { TOPIC: ['READ', 'DESCRIBE'], GROUP: ['READ'] };
 
 /** The entries for --producer and --consumer. If both are given, the topic has the consumer's entries first. */
-function readNeeds(line: Line, resources: readonly AclResource[]): readonly AskedAcls[] {
+function readRoleAcls(line: Line, resources: readonly AclResource[]): readonly RequestedAcls[] {
   const found: { readonly resource: AclResource; readonly sets: (readonly AclEntry[])[] }[] = [];
-  const read = (needs: Needs): void => {
-    for (const resourceType of Object.keys(needs) as AclResourceType[]) {
+  const read = (operations: RoleOperations): void => {
+    for (const resourceType of Object.keys(operations) as AclResourceType[]) {
       if (resourceType === 'CLUSTER' && !line.has('idempotent')) continue;
-      const set = entriesFor(line, needs[resourceType]!);
+      const set = entriesFor(line, operations[resourceType]!);
       for (const resource of resources.filter((each) => each.resourceType === resourceType)) {
-        const known = found.find((each) => each.resource === resource);
-        if (known) known.sets.unshift(set);
+        const existing = found.find((each) => each.resource === resource);
+        if (existing) existing.sets.unshift(set);
         else found.push({ resource, sets: set.length === 0 ? [] : [set] });
       }
     }
   };
-  if (line.has('producer')) read(producerNeeds);
-  if (line.has('consumer')) read(consumerNeeds);
+  if (line.has('producer')) read(producerOperations);
+  if (line.has('consumer')) read(consumerOperations);
   return found.map(({ resource, sets }) => ({ ...resource, sets }));
 }
 

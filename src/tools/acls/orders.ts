@@ -2,7 +2,7 @@ import { javaStringHash } from '../../jvm/hashOrder';
 import { scalaMutableOrder, scalaSetOrder } from '../../jvm/scalaOrder';
 import type { AclBinding, AclEntry, AclResource } from '../../protocol/security';
 import { type ConstantHashes, constantHashes } from './constantHashes';
-import type { AclsOptions, AskedAcls, ResourceAcls } from './options';
+import type { AclsOptions, RequestedAcls, ResourceAcls } from './options';
 import type { AclsVersion } from './versions';
 
 /**
@@ -10,8 +10,8 @@ import type { AclsVersion } from './versions';
  * on the hash codes of enum constants (see constantHashes).
  */
 export interface AclOrders {
-  /** Orders the resources and entries that the options name. */
-  asked(resources: readonly AskedAcls[]): readonly ResourceAcls[];
+  /** Orders the resources and entries from the command line. */
+  asked(resources: readonly RequestedAcls[]): readonly ResourceAcls[];
   /** Orders the printed entries, which the tool collects in a set. */
   lines(lines: readonly string[]): readonly string[];
   /** Groups the entries of an answer by resource. */
@@ -59,34 +59,34 @@ function union(sets: readonly (readonly AclEntry[])[]): readonly AclEntry[] {
 }
 
 function byResource(acls: readonly AclBinding[]): readonly ResourceAcls[] {
-  const found = new Map<string, ResourceAcls & { readonly entries: AclEntry[] }>();
+  const groups = new Map<string, ResourceAcls & { readonly entries: AclEntry[] }>();
   for (const { resourceType, resourceName, patternType, ...entry } of acls) {
     const key = `${patternType} ${resourceType} ${resourceName}`;
-    const known = found.get(key) ?? { resourceType, resourceName, patternType, entries: [] };
-    found.set(key, known);
-    if (!known.entries.some((other) => isSame(other, entry))) known.entries.push(entry);
+    const group = groups.get(key) ?? { resourceType, resourceName, patternType, entries: [] };
+    groups.set(key, group);
+    if (!group.entries.some((other) => isSame(other, entry))) group.entries.push(entry);
   }
-  return [...found.values()];
+  return [...groups.values()];
 }
 
 /** The orders up to 3.9: the tool collects items in a mutable set or map and then copies them to an immutable one. */
 function scalaOrders(hashes: ConstantHashes): AclOrders {
-  const [ofEntry, ofResource] = [entryHash(hashes), resourceHash(hashes)];
-  const collected = <T>(items: readonly T[], hash: (item: T) => number) =>
+  const [hashEntry, hashResource] = [entryHash(hashes), resourceHash(hashes)];
+  const inCopyOrder = <T>(items: readonly T[], hash: (item: T) => number) =>
     scalaSetOrder(scalaMutableOrder(items, hash), hash);
   return {
     asked: (resources) =>
       scalaSetOrder(
         resources.map(({ sets, ...resource }) => {
-          const entries = union(sets.map((set) => collected(set, ofEntry)));
-          return { ...resource, entries: scalaSetOrder(entries, ofEntry) };
+          const entries = union(sets.map((set) => inCopyOrder(set, hashEntry)));
+          return { ...resource, entries: scalaSetOrder(entries, hashEntry) };
         }),
-        ofResource,
+        hashResource,
       ),
     lines: (lines) => scalaSetOrder(lines, javaStringHash),
     listed: (acls) =>
-      collected(byResource(acls), ofResource).map(({ entries, ...resource }) => {
-        return { ...resource, entries: scalaSetOrder(entries, ofEntry) };
+      inCopyOrder(byResource(acls), hashResource).map(({ entries, ...resource }) => {
+        return { ...resource, entries: scalaSetOrder(entries, hashEntry) };
       }),
   };
 }

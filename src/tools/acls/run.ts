@@ -93,19 +93,19 @@ function remove(session: Session, { entries, ...resource }: ResourceAcls): void 
 function isConfirmed(session: Session, question: string): boolean {
   const { context, version } = session;
   context.out(question);
-  const nothing = (call: string, source: string) =>
+  const nullPointer = (call: string, source: string) =>
     new Thrown({
       exception: 'java.lang.NullPointerException',
       message: `Cannot invoke "${call}" because the return value of "${source}" is null`,
     });
   if (version.asksConsole && !context.isTerminal)
-    throw nothing('java.io.Console.readLine()', 'java.lang.System.console()');
+    throw nullPointer('java.io.Console.readLine()', 'java.lang.System.console()');
   session.answers ??=
     Buffer.from(readInput(context).bytes)
       .toString()
       .match(/.*\r?\n|.+/g) ?? [];
   const answer = session.answers.shift()?.replace(/\r?\n$/, '');
-  if (answer === undefined) throw nothing('String.equalsIgnoreCase(String)', 'scala.io.StdIn$.readLine()');
+  if (answer === undefined) throw nullPointer('String.equalsIgnoreCase(String)', 'scala.io.StdIn$.readLine()');
   return answer.toLowerCase() === 'y';
 }
 

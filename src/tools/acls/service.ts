@@ -4,8 +4,8 @@ import { exceptionOf } from '../../clients/exceptions';
 import { connectToZooKeeper } from '../../clients/zooKeeperConnection';
 import type { AclFilter } from '../../protocol/messages/security';
 import type { AclBinding } from '../../protocol/security';
-import { openEitherAdmin } from '../adminSession';
-import { get } from '../futureCalls';
+import { openAdminFor } from '../adminSession';
+import { futureGet } from '../futureCalls';
 import { orThrow, Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { AclsOptions } from './options';
@@ -20,7 +20,7 @@ export interface AclService {
   delete(filters: readonly AclFilter[]): void;
 }
 
-/** Opens the service that the options name. @throws Thrown if it does not answer */
+/** Opens the service that the options select. @throws Thrown if it does not answer */
 export function openService(context: ToolContext, options: AclsOptions): AclService {
   return options.authorizer === undefined
     ? adminService(context, options)
@@ -28,28 +28,29 @@ export function openService(context: ToolContext, options: AclsOptions): AclServ
 }
 
 function adminService(context: ToolContext, options: AclsOptions): AclService {
-  const admin = openEitherAdmin(context, options);
+  const admin = openAdminFor(context, options);
   return {
-    describe: (filter) => get(() => describeAcls(admin, filter)),
+    describe: (filter) => futureGet(() => describeAcls(admin, filter)),
     create(acls) {
-      get(() => createAcls(admin, acls));
+      futureGet(() => createAcls(admin, acls));
       return [];
     },
-    delete: (filters) => get(() => deleteAcls(admin, filters)),
+    delete: (filters) => futureGet(() => deleteAcls(admin, filters)),
   };
 }
 
 /** Authorizer classes of the release. Other classes cannot be loaded. */
-const known = new Set(['kafka.security.authorizer.AclAuthorizer']);
+const authorizerClasses = new Set(['kafka.security.authorizer.AclAuthorizer']);
 
-const noPath = 'java.lang.IllegalArgumentException: Path must not end with / character';
+const invalidPathMessage = 'java.lang.IllegalArgumentException: Path must not end with / character';
 
 /** AclCommand.AuthorizerService: runs an AclAuthorizer within the tool. */
 function authorizerService(
   context: ToolContext,
   { className, properties }: NonNullable<AclsOptions['authorizer']>,
 ): AclService {
-  if (!known.has(className)) throw new Thrown({ exception: 'java.lang.ClassNotFoundException', message: className });
+  if (!authorizerClasses.has(className))
+    throw new Thrown({ exception: 'java.lang.ClassNotFoundException', message: className });
   const connectString = properties.get('authorizer.zookeeper.url') ?? properties.get('zookeeper.connect');
   if (connectString === undefined)
     throw new Thrown({
@@ -64,7 +65,10 @@ function authorizerService(
     create(acls) {
       // A resource without a name has no valid znode path.
       if (acls.some(({ resourceName }) => resourceName === ''))
-        return acls.map(() => ({ exception: 'org.apache.kafka.common.errors.ApiException', message: noPath }));
+        return acls.map(() => ({
+          exception: 'org.apache.kafka.common.errors.ApiException',
+          message: invalidPathMessage,
+        }));
       const results = zooKeeper.addToAccessLists(acls);
       return results.filter(({ errorCode }) => errorCode !== 'NONE').map(exceptionOf);
     },

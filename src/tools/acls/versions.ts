@@ -59,7 +59,7 @@ export type OptionName = Option['name'];
 type Operations = Readonly<Partial<Record<AclResourceType, readonly AclOperation[]>>>;
 
 /** The position of the first constant in the sequence of jvm/identityHash, and the distance between constants. */
-export type Places = readonly [first: number, step: number];
+export type Positions = readonly [first: number, step: number];
 
 /** Properties of the command line that influence when the tool's JVM assigns hash codes. */
 export interface HashingOptions {
@@ -73,26 +73,26 @@ export interface HashingOptions {
  * Positions of a release's constants in the sequence of jvm/identityHash, measured in its JVM (JDK 17,
  * -XX:+UseSerialGC).
  */
-export interface HashPlaces {
+export interface HashPositions {
   /** Position of the constant number 0. The others follow by number. */
   readonly resources: number;
   readonly operations: number;
   /** Positions of the permission types, which are first used when entries are merged. */
-  readonly permissions: (options: HashingOptions) => Places;
+  readonly permissions: (options: HashingOptions) => Positions;
   /** Positions of the pattern types, which are first used when resources are listed. */
-  readonly patterns: (options: HashingOptions) => Places;
+  readonly patterns: (options: HashingOptions) => Positions;
 }
 
-type Given = HashingOptions['given'];
-const hasAny = (given: Given, ...names: readonly OptionName[]) => names.some((name) => given.has(name));
+type OptionCounts = HashingOptions['given'];
+const hasAny = (given: OptionCounts, ...names: readonly OptionName[]) => names.some((name) => given.has(name));
 /** Chooses a position by the number of hosts: none, one, several, or several hosts with several principals. */
-const byHosts = (given: Given, places: readonly [number, number, number, number]): number => {
-  const most = (...names: readonly OptionName[]) => Math.max(...names.map((name) => given.get(name) ?? 0));
-  const hosts = most('allow-host', 'deny-host');
-  return places[hosts < 2 ? hosts : most('allow-principal', 'deny-principal') < 2 ? 2 : 3]!;
+const byHosts = (given: OptionCounts, positions: readonly [number, number, number, number]): number => {
+  const maxCount = (...names: readonly OptionName[]) => Math.max(...names.map((name) => given.get(name) ?? 0));
+  const hosts = maxCount('allow-host', 'deny-host');
+  return positions[hosts < 2 ? hosts : maxCount('allow-principal', 'deny-principal') < 2 ? 2 : 3]!;
 };
 
-const places28: HashPlaces = {
+const positions28: HashPositions = {
   resources: 2349,
   operations: 2400,
   permissions({ given }) {
@@ -108,7 +108,7 @@ const places28: HashPlaces = {
   },
 };
 
-const places39: HashPlaces = {
+const positions39: HashPositions = {
   resources: 1856,
   operations: 1866,
   permissions({ given }) {
@@ -136,7 +136,7 @@ export interface AclsVersion {
   /** The tool first reads the existing entries, and adds only missing ones. */
   readonly looksBeforeItAdds: boolean;
   /** Undefined if the positions are not known. The entries then keep their order of creation. */
-  readonly hashPlaces: HashPlaces | undefined;
+  readonly hashPlaces: HashPositions | undefined;
   /** The tool reads answers only from a terminal. Earlier releases read standard input. */
   readonly asksConsole: boolean;
 }
@@ -176,10 +176,10 @@ export const versions = factsByRelease<AclsVersion>({
     authorizerWarning: undefined,
     operations: operations28,
     operationsText: (operations) =>
-      scalaSetOrder(operations, (each) => identityHash(places28.operations + aclOperations[each])).join(),
+      scalaSetOrder(operations, (each) => identityHash(positions28.operations + aclOperations[each])).join(),
     listsAfterChange: true,
     looksBeforeItAdds: false,
-    hashPlaces: places28,
+    hashPlaces: positions28,
     asksConsole: false,
   },
   '3.9': {
@@ -190,13 +190,13 @@ export const versions = factsByRelease<AclsVersion>({
     operations: operations39,
     // Scala adds ALL to a Java set. Their names form another set (AclCommand.validateOperation).
     operationsText(operations) {
-      const hash = (operation: AclOperation) => identityHash(places39.operations + aclOperations[operation]);
-      const named = operations.filter((operation) => operation !== 'ALL');
-      const supported = scalaSetOrder([...javaHashOrder(named, hash), 'ALL'], hash);
+      const hash = (operation: AclOperation) => identityHash(positions39.operations + aclOperations[operation]);
+      const withoutAll = operations.filter((operation) => operation !== 'ALL');
+      const supported = scalaSetOrder([...javaHashOrder(withoutAll, hash), 'ALL'], hash);
       return scalaSetOrder(supported.map(operationName), javaStringHash).join(', ');
     },
     listsAfterChange: false,
-    hashPlaces: places39,
+    hashPlaces: positions39,
   },
   '4.1': {
     options: laterOptions,

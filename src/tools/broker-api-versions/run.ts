@@ -27,10 +27,10 @@ function run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApi
   const client = open(context, bootstrapServer, commandConfig);
   const brokers = client.findAllBrokers();
   if (!brokers) {
-    const tried = client.bootstrapNodes
+    const triedNodes = client.bootstrapNodes
       .map((node) => nodeText(node, clientVersions[context.profile.toolVersion]))
       .join(', ');
-    const nodes = versions[context.profile.toolVersion].isScala ? `List(${tried})` : `[${tried}]`;
+    const nodes = versions[context.profile.toolVersion].isScala ? `List(${triedNodes})` : `[${triedNodes}]`;
     throw new Thrown({
       exception: 'java.lang.RuntimeException',
       message: `Request METADATA failed on brokers ${nodes}`,
@@ -38,13 +38,13 @@ function run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApi
   }
   if (brokers.length === 0)
     throw new LimitReached('the metadata of this broker lists no brokers. The real tool waits until it lists one');
-  const known = apiVersions(context.profile.id);
+  const clientApis = apiVersions(context.profile.id);
   for (const broker of javaHashOrder(brokers, nodeHash)) {
-    const offered = client.apiVersions(broker);
+    const brokerApis = client.apiVersions(broker);
     const answer =
-      'exception' in offered
-        ? `ERROR: ${throwableText(offered)}`
-        : `(\n${known.map((api) => `\t${apiText(api, offered)}`).join(',\n')}\n)`;
+      'exception' in brokerApis
+        ? `ERROR: ${throwableText(brokerApis)}`
+        : `(\n${clientApis.map((api) => `\t${apiText(api, brokerApis)}`).join(',\n')}\n)`;
     context.out(`${nodeText(broker, clientVersions[context.profile.toolVersion])} -> ${answer}`);
   }
 }
@@ -61,8 +61,8 @@ function open(context: ToolContext, bootstrapServer: string, commandConfig: stri
  * NodeApiVersions.toString. Lists every request that the client knows. The client supports the same versions as a
  * broker of its release.
  */
-function apiText({ name, key }: KnownApi, offered: readonly ApiVersion[]): string {
-  const range = offered.find(({ apiKey }) => apiKey === key);
+function apiText({ name, key }: KnownApi, brokerApis: readonly ApiVersion[]): string {
+  const range = brokerApis.find(({ apiKey }) => apiKey === key);
   if (!range) return `${name}(${key}): UNSUPPORTED`;
   const { minVersion: min, maxVersion: max } = range;
   return `${name}(${key}): ${min === max ? min : `${min} to ${max}`} [usable: ${max}]`;

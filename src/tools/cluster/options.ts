@@ -1,6 +1,6 @@
 import { parseArgparseTool } from '../../parsing/argparseTool';
+import type { ReadFile } from '../../parsing/optionsReader';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
-import type { ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import { versions } from './versions';
 
@@ -16,8 +16,8 @@ export interface ClusterOptions {
 }
 
 /**
- * Reads the arguments of kafka-cluster (ClusterTool). It also reads the properties file, which may name the servers in
- * 2.8.
+ * Reads the arguments of kafka-cluster (ClusterTool). It also reads the properties file, which may contain the
+ * bootstrap servers in 2.8.
  */
 export function parseClusterOptions(
   argv: readonly string[],

@@ -31,6 +31,6 @@ export function endpointTable(nodes: readonly DescribeClusterBroker[], endpointT
   ];
 }
 
-function widest(texts: readonly string[], otherwise: number): number {
-  return texts.length === 0 ? otherwise : Math.max(...texts.map(({ length }) => length));
+function widest(texts: readonly string[], defaultWidth: number): number {
+  return texts.length === 0 ? defaultWidth : Math.max(...texts.map(({ length }) => length));
 }

@@ -1,8 +1,9 @@
 import { describeCluster, unregisterBroker } from '../../clients/admin/cluster';
-import { type AdminClient, CallFailed } from '../../clients/adminClient';
-import { openEitherAdmin } from '../adminSession';
+import type { AdminClient } from '../../clients/adminClient';
+import { CallFailed } from '../../clients/callFailures';
+import { openAdminFor } from '../adminSession';
 import { failUncaught } from '../failures';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
 import { type ClusterOptions, parseClusterOptions } from './options';
@@ -15,18 +16,18 @@ export const cluster: Tool = (context) => {
 };
 
 function run(context: ToolContext, options: ClusterOptions): void {
-  const admin = openEitherAdmin(context, options);
+  const admin = openAdminFor(context, options);
   switch (options.command) {
     case 'cluster-id':
-      context.out(`Cluster ID: ${get(() => describeCluster(admin)).clusterId}`);
+      context.out(`Cluster ID: ${futureGet(() => describeCluster(admin)).clusterId}`);
       return;
     case 'list-endpoints': {
-      const { brokers } = get(() => describeCluster(admin, options.includeFencedBrokers));
+      const { brokers } = futureGet(() => describeCluster(admin, options.includeFencedBrokers));
       for (const line of endpointTable(brokers, admin.asksControllers ? 'controller' : 'broker')) context.out(line);
       return;
     }
     case 'unregister':
-      get(() => unregister(context, admin, options.brokerId ?? 0));
+      futureGet(() => unregister(context, admin, options.brokerId ?? 0));
   }
 }
 

@@ -2,7 +2,7 @@ import { alterConfigs, incrementalAlterConfigs } from '../../clients/admin/confi
 import type { AdminClient } from '../../clients/adminClient';
 import { javaStringHash } from '../../jvm/hashOrder';
 import { scalaSetOrder, scalaSetText } from '../../jvm/scalaOrder';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import { invalidConfiguration } from '../javaExceptions';
 import { loadProperties } from '../loadProperties';
 import { Thrown } from '../thrown';
@@ -58,11 +58,11 @@ function alterResource(context: ToolContext, admin: AdminClient, change: Change)
 
 function alterIncrementally(admin: AdminClient, { type, name, added, deleted }: Change): void {
   const changes = [...added, ...deleted.map((key) => [key, null] as const)];
-  get(() => incrementalAlterConfigs(admin, configResource(type, name), changes, alterLimits));
+  futureGet(() => incrementalAlterConfigs(admin, configResource(type, name), changes, alterLimits));
 }
 
-function requireKnown(names: readonly string[], present: readonly ConfigEntry[], what: string): void {
-  const unknown = names.filter((name) => !present.some((entry) => entry.name === name));
+function requireKnown(names: readonly string[], entries: readonly ConfigEntry[], what: string): void {
+  const unknown = names.filter((name) => !entries.some((entry) => entry.name === name));
   if (unknown.length > 0) throw new Thrown(invalidConfiguration(`Invalid ${what}(s): ${unknown.join()}`));
 }
 
@@ -75,17 +75,17 @@ function replaceBrokerConfigs(admin: AdminClient, change: Change, old: readonly 
   const all = new Map<string, string | null>([...old.map((entry) => [entry.name, entry.value] as const), ...added]);
   for (const key of deleted) all.delete(key);
   const configs = new Map<string, string>();
-  const secret: string[] = [];
+  const sensitiveNames: string[] = [];
   for (const [key, value] of all) {
-    if (value === null) secret.push(key);
+    if (value === null) sensitiveNames.push(key);
     else configs.set(key, value);
   }
-  if (secret.length > 0) {
-    const set = scalaSetText(scalaSetOrder(secret, javaStringHash));
+  if (sensitiveNames.length > 0) {
+    const set = scalaSetText(scalaSetOrder(sensitiveNames, javaStringHash));
     const message = `All sensitive broker config entries must be specified for --alter, missing entries: ${set}`;
     throw new Thrown(invalidConfiguration(message));
   }
-  get(() => alterConfigs(admin, configResource(type, name), configs, alterLimits));
+  futureGet(() => alterConfigs(admin, configResource(type, name), configs, alterLimits));
 }
 
 /** The configurations from --add-config or --add-config-file. @throws Thrown if the file cannot be read */

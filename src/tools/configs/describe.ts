@@ -5,7 +5,7 @@ import { listTopics } from '../../clients/admin/topics';
 import type { AdminClient } from '../../clients/adminClient';
 import { javaHashMapOrder, javaStringHash } from '../../jvm/hashOrder';
 import { scalaSetOrder } from '../../jvm/scalaOrder';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import type { ToolContext } from '../tool';
 import type { ConfigsOptions } from './options';
 import { quotaTypes } from './quotaNames';
@@ -21,15 +21,16 @@ export function describe(context: ToolContext, admin: AdminClient, options: Conf
 }
 
 function describeResources(context: ToolContext, admin: AdminClient, type: string, options: ConfigsOptions): void {
-  const [named] = options.entityNames;
-  const needsNames = named === undefined || (versions[context.profile.toolVersion].looksForEntityFirst && !options.all);
-  if (named !== undefined && needsNames) requireTopicName(context.profile, type, named);
-  const known = needsNames ? get(() => entityNames(admin, type)) : [];
-  if (named !== undefined && needsNames && !known.includes(named)) {
-    context.out(`The ${type.slice(0, -1)} '${named}' doesn't exist and doesn't have dynamic config.`);
+  const [entityName] = options.entityNames;
+  const needsNames =
+    entityName === undefined || (versions[context.profile.toolVersion].looksForEntityFirst && !options.all);
+  if (entityName !== undefined && needsNames) requireTopicName(context.profile, type, entityName);
+  const existingNames = needsNames ? futureGet(() => entityNames(admin, type)) : [];
+  if (entityName !== undefined && needsNames && !existingNames.includes(entityName)) {
+    context.out(`The ${type.slice(0, -1)} '${entityName}' doesn't exist and doesn't have dynamic config.`);
     return;
   }
-  for (const name of named === undefined ? known : [named]) {
+  for (const name of entityName === undefined ? existingNames : [entityName]) {
     const isDefault = name === '';
     context.out(
       isDefault

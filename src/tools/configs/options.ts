@@ -18,8 +18,8 @@ export interface ConfigsOptions {
    */
   readonly entityTypes: readonly [string, ...string[]];
   /**
-   * Names in the order of the types. '' means the default entity. If there are fewer names than types, all entities of
-   * the last type are meant.
+   * Names in the order of the types. '' means the default entity. If there are fewer names than types, the command
+   * applies to all entities of the last type.
    */
   readonly entityNames: readonly string[];
   readonly all: boolean;
@@ -30,15 +30,15 @@ export interface ConfigsOptions {
 }
 
 function readEntityTypes(line: Line, rules: ConfigsVersion): readonly string[] {
-  const flagged = [...rules.namesFlagsOf, ...defaultsFlags].filter(([name]) => line.has(name));
-  return [...line.texts('entity-type'), ...flagged.map(([, type]) => type)];
+  const typeFlags = [...rules.namesFlagsOf, ...defaultsFlags].filter(([name]) => line.has(name));
+  return [...line.texts('entity-type'), ...typeFlags.map(([, type]) => type)];
 }
 
 function readEntityNames(line: Line, rules: ConfigsVersion): readonly string[] {
   const names = [...line.texts('entity-name')];
-  const given = line.detectedNames().filter((name) => name === 'entity-name' || name === 'entity-default');
+  const nameOptions = line.detectedNames().filter((name) => name === 'entity-name' || name === 'entity-default');
   return [
-    ...given.map((name) => (name === 'entity-name' ? names.shift()! : '')),
+    ...nameOptions.map((name) => (name === 'entity-name' ? names.shift()! : '')),
     ...rules.namesFlagsOf.filter(([name]) => line.has(name)).map(([name]) => line.text(name)!),
     ...defaultsFlags.filter(([name]) => line.has(name)).map(() => ''),
   ];
@@ -62,16 +62,16 @@ function checkEntities(line: Line, rules: ConfigsVersion, types: readonly string
   }
 }
 
-function checkNames(line: Line, rules: ConfigsVersion, types: readonly string[], named: boolean): void {
+function checkNames(line: Line, rules: ConfigsVersion, types: readonly string[], hasName: boolean): void {
   const values = (...options: readonly OptionName[]): readonly string[] =>
     options.filter((each) => line.has(each)).map((each) => line.text(each)!);
-  if (named && (types.includes('brokers') || types.includes('broker-loggers'))) {
+  if (hasName && (types.includes('brokers') || types.includes('broker-loggers'))) {
     for (const id of values('entity-name', 'broker', 'broker-logger')) {
       if (parseJavaInt(id).kind === 'number') continue;
       line.illegalArgument(`The entity name for ${types[0]} must be a valid integer broker id, but it is: ${id}`);
     }
   }
-  if (named && types.includes('ips')) {
+  if (hasName && types.includes('ips')) {
     for (const ip of values('entity-name', 'ip')) {
       if (!isHost(ip))
         line.illegalArgument(`The entity name for ${types[0]} must be a valid IP or resolvable host, but it is: ${ip}`);
@@ -82,7 +82,7 @@ function checkNames(line: Line, rules: ConfigsVersion, types: readonly string[],
     if (rules.refusesDescribedDefaults && !hasDefaults && line.has('entity-default')) {
       line.illegalArgument(`--entity-default must not be specified with --describe of ${types.join(',')}`);
     }
-    if (types.includes('broker-loggers') && !named) {
+    if (types.includes('broker-loggers') && !hasName) {
       line.illegalArgument(`${rules.anEntity} name must be specified with --describe of ${types.join(',')}`);
     }
     return;
@@ -92,7 +92,7 @@ function checkNames(line: Line, rules: ConfigsVersion, types: readonly string[],
       `${rules.anEntity}-name or default entity must be specified with --alter of users, clients, brokers or ips`,
     );
   }
-  if (!hasDefaults && !named)
+  if (!hasDefaults && !hasName)
     line.illegalArgument(`${rules.anEntity} name must be specified with --alter of ${types.join(',')}`);
   if (line.count('add-config', 'add-config-file') === 2) {
     line.illegalArgument('Only one of --add-config or --add-config-file must be specified');
@@ -109,9 +109,9 @@ function checkNames(line: Line, rules: ConfigsVersion, types: readonly string[],
  * (ConfigCommand.parseConfigsToBeAdded).
  */
 function readAddConfig(line: Line, rules: ConfigsVersion): ConfigsOptions['addConfig'] {
-  const given = line.text('add-config');
-  if (given === undefined) return [];
-  const pairs = javaSplit(given, /,(?=[^\]]*(?:\[|$))/).map((pair) => pair.split(/\s*=\s*(?=[^\]]*(?:\[|$))/));
+  const text = line.text('add-config');
+  if (text === undefined) return [];
+  const pairs = javaSplit(text, /,(?=[^\]]*(?:\[|$))/).map((pair) => pair.split(/\s*=\s*(?=[^\]]*(?:\[|$))/));
   if (pairs.some((pair) => pair.length !== 2))
     line.illegalArgument(`requirement failed: Invalid entity config: ${rules.badPair}`);
   const configs = pairs.map(([key, value]) => [key!.trim(), value!.replaceAll(/\[?\]?/g, '').trim()] as const);

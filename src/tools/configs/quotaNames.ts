@@ -37,7 +37,7 @@ export function quotaProblem(
           `${unknown.join()}`;
   }
   const isClient = types[0] === 'clients' || types.length === 2;
-  const problem = isClient ? unexpected('clients', added, deleted) : unexpected('users', added, deleted);
+  const problem = isClient ? namesProblem('clients', added, deleted) : namesProblem('users', added, deleted);
   if (problem !== undefined || isClient || ![...added, ...deleted].some(isScram)) return problem;
   if (names.includes(''))
     return (
@@ -50,22 +50,22 @@ export function quotaProblem(
 }
 
 /**
- * The unexpected names: first unknown ones, then credentials for an entity without passwords. Added names have the
- * order of a Scala Set, deleted names their own.
+ * The message about unexpected names. It lists first unknown ones, then credentials for an entity without passwords.
+ * Added names have the order of a Scala Set. Deleted names keep the order of the command line.
  */
-function unexpected(
+function namesProblem(
   type: 'users' | 'clients',
   added: readonly string[],
   deleted: readonly string[],
 ): string | undefined {
-  const what = type === 'clients' ? 'quota configs' : 'quota and SCRAM credential configs';
-  const wrong = (names: readonly string[]) => [
+  const allowedText = type === 'clients' ? 'quota configs' : 'quota and SCRAM credential configs';
+  const invalidNames = (names: readonly string[]) => [
     ...names.filter((name) => !quotaNames.has(name) && !isScram(name)),
     ...(type === 'clients' ? names.filter(isScram) : []),
   ];
-  const refused = (verb: string, names: string) =>
-    `Only ${what} can be ${verb} for '${type}' using --bootstrap-server. Unexpected config names: ${names}`;
-  const [wrongAdded, wrongDeleted] = [wrong(added), wrong(deleted)];
-  if (wrongAdded.length > 0) return refused('added', scalaSetText(wrongAdded, added.length > 4));
-  return wrongDeleted.length > 0 ? refused('deleted', `ArrayBuffer(${wrongDeleted.join(', ')})`) : undefined;
+  const errorText = (verb: string, names: string) =>
+    `Only ${allowedText} can be ${verb} for '${type}' using --bootstrap-server. Unexpected config names: ${names}`;
+  const [wrongAdded, wrongDeleted] = [invalidNames(added), invalidNames(deleted)];
+  if (wrongAdded.length > 0) return errorText('added', scalaSetText(wrongAdded, added.length > 4));
+  return wrongDeleted.length > 0 ? errorText('deleted', `ArrayBuffer(${wrongDeleted.join(', ')})`) : undefined;
 }

@@ -1,11 +1,12 @@
 import { describeConfigs } from '../../clients/admin/configs';
-import { type AdminClient, throwFailure } from '../../clients/adminClient';
+import type { AdminClient } from '../../clients/adminClient';
+import { throwFailure } from '../../clients/callFailures';
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { topicNameProblem } from '../../model/topicNames';
 import type { Profile } from '../../profiles/profile';
 import type { ConfigResourceType, ConfigSource } from '../../protocol/fields';
 import type { ConfigResource, DescribeConfigsResourceResult } from '../../protocol/messages/configs';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import { Thrown } from '../thrown';
 import { versions } from './versions';
 
@@ -49,7 +50,7 @@ export function resourceConfigs(
   const resource = configResource(entityType, name);
   const { resourceType } = resource;
   if (name !== '') requireTopicName(profile, entityType, name);
-  const configs = get(() => {
+  const configs = futureGet(() => {
     const described = describeConfigs(admin, [resource], ([first]) => first, { getTimeoutMs: describeLimitMs });
     throwFailure(described);
     return described?.configs ?? [];

@@ -1,5 +1,5 @@
 import { type JavaException, throwableText } from '../../clients/exceptions';
-import { openEitherAdmin } from '../adminSession';
+import { openAdminFor } from '../adminSession';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
 import { alter } from './alter';
@@ -12,7 +12,7 @@ import { versions } from './versions';
  * Exceptions about wrong input. They are printed in one line. Others are printed with the arguments and the stack
  * trace.
  */
-const foreseen = new Set([
+const inputExceptions = new Set([
   'java.lang.IllegalArgumentException',
   'org.apache.kafka.common.errors.InvalidConfigurationException',
 ]);
@@ -25,7 +25,7 @@ export const configs: Tool = (context) => {
 
 function run(context: ToolContext, options: ConfigsOptions): void {
   if (options.zookeeper !== undefined) return configsThroughZooKeeper(context, options.zookeeper, options);
-  const admin = openEitherAdmin(context, options);
+  const admin = openAdminFor(context, options);
   if (options.action === 'describe') describe(context, admin, options);
   else alter(context, admin, options);
 }
@@ -35,7 +35,7 @@ function fail(context: ToolContext, thrown: JavaException): number {
   const { foreseesInvalidTopics } = versions[context.profile.toolVersion];
   if (
     (isInvalidTopic && foreseesInvalidTopics) ||
-    foreseen.has(thrown.exception) ||
+    inputExceptions.has(thrown.exception) ||
     thrown.exception.startsWith('joptsimple.')
   ) {
     context.err(String(thrown.message));

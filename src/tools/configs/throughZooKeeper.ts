@@ -32,8 +32,8 @@ type Entity = readonly { readonly type: string; readonly name: string | undefine
 /** Executes kafka-configs with --zookeeper (ConfigCommand.processCommandWithZk). @throws Thrown */
 export function configsThroughZooKeeper(context: ToolContext, connectString: string, options: ConfigsOptions): void {
   const admin = orThrow(ZooKeeperAdmin.connect(context, connectString));
-  const asked = options.entityTypes.map((type, index) => ({ type, name: options.entityNames[index] }));
-  const entity: Entity = asked.length === 2 && asked[0]!.type === 'clients' ? [asked[1]!, asked[0]!] : asked;
+  const parts = options.entityTypes.map((type, index) => ({ type, name: options.entityNames[index] }));
+  const entity: Entity = parts.length === 2 && parts[0]!.type === 'clients' ? [parts[1]!, parts[0]!] : parts;
   if (options.action === 'describe') describe(context, admin, entity);
   else alter(context, admin, entity, options);
 }
@@ -100,8 +100,8 @@ function requireZooKeeperChange(
     'enable encrypted password configs to be stored in ZooKeeper.';
   const running = admin.liveBrokers();
   if (name ? !running.includes(Number(name)) : running.length === 0) return;
-  const where = name ? `when broker ${name} is running` : 'for default cluster if any broker is running';
-  throw new Thrown(illegalArgument(`${message} ${where}. ${info}`));
+  const condition = name ? `when broker ${name} is running` : 'for default cluster if any broker is running';
+  throw new Thrown(illegalArgument(`${message} ${condition}. ${info}`));
 }
 
 /** Since 3.0, broker configurations can be read and changed in ZooKeeper only while the brokers are stopped. */
@@ -118,8 +118,8 @@ function requireStopped(
   const info =
     'Broker configuration operations using ZooKeeper are only supported if the affected broker(s) are not running.';
   if (name !== '' ? !running.includes(Number(name)) : running.length === 0) return;
-  const who = name !== '' ? `broker ${name} is` : `${running.length} brokers are`;
-  throw new Thrown(illegalArgument(`${message} - ${who} running. ${info}`));
+  const brokersText = name !== '' ? `broker ${name} is` : `${running.length} brokers are`;
+  throw new Thrown(illegalArgument(`${message} - ${brokersText} running. ${info}`));
 }
 
 function write(
@@ -149,9 +149,9 @@ function write(
   // Only a named user can have passwords. The default user and a user's clients have only quotas (DynamicConfig.User,
   // Client).
   const hasPasswords = type === 'users' && entity.length === 1 && !!name;
-  const known = new Set<string>((type === 'ips' ? ipQuotaRows : userAndClientQuotaRows).map(([key]) => key));
-  if (hasPasswords) for (const key of configs.keys()) if (isScram(key)) known.add(key);
-  const unknown = [...configs.keys()].filter((key) => !known.has(key));
+  const validKeys = new Set<string>((type === 'ips' ? ipQuotaRows : userAndClientQuotaRows).map(([key]) => key));
+  if (hasPasswords) for (const key of configs.keys()) if (isScram(key)) validKeys.add(key);
+  const unknown = [...configs.keys()].filter((key) => !validKeys.has(key));
   if (unknown.length > 0)
     throw new Thrown(
       illegalArgument(
@@ -177,12 +177,12 @@ function expand(admin: ZooKeeperAdmin, entity: Entity): readonly Entity[] {
   const [root, child] = entity;
   if (!root) return [];
   if (root.name === undefined) {
-    const roots = admin.configured(root.type).map((name) => ({ type: root.type, name: nameOf(name) }));
+    const roots = admin.configuredNames(root.type).map((name) => ({ type: root.type, name: nameOf(name) }));
     return roots.flatMap((each) => (child ? expand(admin, [each, { type: child.type, name: undefined }]) : [[each]]));
   }
   if (!child || child.name !== undefined) return [entity];
   return admin
-    .configured(`${root.type}/${root.name === '' ? '<default>' : encodeURIComponent(root.name)}/${child.type}`)
+    .configuredNames(`${root.type}/${root.name === '' ? '<default>' : encodeURIComponent(root.name)}/${child.type}`)
     .map((name) => [root, { type: child.type, name: nameOf(name) }]);
 }
 
@@ -192,13 +192,13 @@ function configsOf(admin: ZooKeeperAdmin, entity: Entity): ReadonlyMap<string, s
   const { type, name } = entity[0]!;
   if (type === 'topics') return admin.configs('topic', name ?? '');
   if (type === 'brokers') return admin.configs('broker', name ?? '');
-  const asked = quotaEntity(entity);
-  const types = Object.keys(asked);
+  const target = quotaEntity(entity);
+  const types = Object.keys(target);
   const quota = admin
     .quotas()
     .find(
       (each) =>
-        Object.keys(each.entity).length === types.length && types.every((key) => each.entity[key] === asked[key]),
+        Object.keys(each.entity).length === types.length && types.every((key) => each.entity[key] === target[key]),
     );
   const quotas = Object.entries(quota?.values ?? {}).map(
     ([key, value]) => [key, key === 'request_percentage' ? javaDoubleText(value) : String(Math.trunc(value))] as const,

@@ -15,7 +15,7 @@ import { exceptionOf } from '../../clients/exceptions';
 import { parseQuotaValue } from '../../cluster/configs/validateQuotas';
 import { javaDoubleText, parseJavaInt } from '../../jvm/numbers';
 import type { ScramMechanism } from '../../protocol/security';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import { illegalArgument, invalidConfiguration } from '../javaExceptions';
 import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
@@ -45,15 +45,17 @@ function alterPasswords(
 ): void {
   const passwords = mechanisms.map((mechanism) => readPassword(mechanism, added.get(mechanism)!));
   const deleted = deleteConfig.filter(isScram);
-  get(() => alterUserScramCredentials(admin, entityNames[0]!, deleted, passwords, { getTimeoutMs: alterLimitMs }));
+  futureGet(() =>
+    alterUserScramCredentials(admin, entityNames[0]!, deleted, passwords, { getTimeoutMs: alterLimitMs }),
+  );
 }
 
 /** Reads "iterations=8192,password=secret". The iterations are optional. @throws Thrown */
 function readPassword(mechanism: ScramMechanism, text: string): NewPassword {
-  const [, given, password] = /^(?:iterations=(-?[0-9]*),)?password=(.*)$/.exec(text) ?? [];
+  const [, countText, password] = /^(?:iterations=(-?[0-9]*),)?password=(.*)$/.exec(text) ?? [];
   if (password === undefined)
     throw new Thrown(illegalArgument(`Invalid credential property ${mechanism.replaceAll('-', '_')}=${text}`));
-  const parsed = given === undefined || given === '-1' ? undefined : parseJavaInt(given);
+  const parsed = countText === undefined || countText === '-1' ? undefined : parseJavaInt(countText);
   if (parsed?.kind === 'error') throw new Thrown(illegalArgument(parsed.message));
   const iterations = parsed?.value ?? defaultIterations;
   if (iterations < minIterations)
@@ -72,7 +74,7 @@ function alterQuotas(
     entityTypes.map((type, index) => [quotaTypes[type]!, entityNames[index] || null]),
   );
   const components = Object.entries(entity).map(([type, name]) => ({ type, name }));
-  const [old] = get(() => describeClientQuotas(admin, components, { getTimeoutMs: describeLimitMs }));
+  const [old] = futureGet(() => describeClientQuotas(admin, components, { getTimeoutMs: describeLimitMs }));
   const unknown = deleteConfig.filter((key) => !old?.values.has(key));
   if (unknown.length > 0) throw new Thrown(invalidConfiguration(`Invalid config(s): ${unknown.join()}`));
   const changes = new Map<string, number | null>(deleteConfig.map((key) => [key, null]));
@@ -81,7 +83,7 @@ function alterQuotas(
     if (value.kind === 'failure') throw new Thrown(illegalArgument(value.failure.message));
     changes.set(key, value.value);
   }
-  get(() => alterClientQuotas(admin, entity, changes, { getTimeoutMs: alterLimitMs }));
+  futureGet(() => alterClientQuotas(admin, entity, changes, { getTimeoutMs: alterLimitMs }));
 }
 
 /** Prints quotas, and for users the mechanisms of their passwords. @throws Thrown */
@@ -93,13 +95,13 @@ export function describeUsers(context: ToolContext, admin: AdminClient, options:
     const name = entityNames[index];
     return { type: quotaTypes[type]!, name: name === '' ? null : name };
   });
-  const quotas = get(() => describeClientQuotas(admin, components, { getTimeoutMs: describeLimitMs }));
+  const quotas = futureGet(() => describeClientQuotas(admin, components, { getTimeoutMs: describeLimitMs }));
   for (const quota of quotas) context.out(quotaLine(quota));
   if (entityTypes.join() === 'users' && !entityNames.includes('')) describePasswords(context, admin, entityNames);
 }
 
 function describePasswords(context: ToolContext, admin: AdminClient, names: readonly string[]): void {
-  const users = get(() => describeUserScramCredentials(admin, names, { getTimeoutMs: describeLimitMs }));
+  const users = futureGet(() => describeUserScramCredentials(admin, names, { getTimeoutMs: describeLimitMs }));
   for (const { user, errorCode, errorMessage, credentialInfos } of users) {
     if (errorCode === 'RESOURCE_NOT_FOUND') continue;
     if (errorCode !== 'NONE') {
@@ -116,11 +118,11 @@ function describePasswords(context: ToolContext, admin: AdminClient, names: read
 const quotaTitles: Readonly<Record<string, string>> = { user: 'user-principal', 'client-id': 'client-id', ip: 'ip' };
 
 function quotaLine({ entity, values }: ClientQuota): string {
-  const titled = Object.keys(quotaTitles)
+  const titles = Object.keys(quotaTitles)
     .filter((type) => type in entity)
     .map((type) =>
       entity[type] === null ? `the default ${quotaTitles[type]}` : `${quotaTitles[type]} '${entity[type]}'`,
     );
   const texts = Array.from(values, ([key, value]) => `${key}=${javaDoubleText(value)}`);
-  return `Quota configs for ${titled.join(', ')} are ${texts.join(', ')}`;
+  return `Quota configs for ${titles.join(', ')} are ${texts.join(', ')}`;
 }

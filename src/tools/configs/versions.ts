@@ -54,14 +54,19 @@ export type Line = CommandLine<OptionName>;
  */
 export interface ConfigsVersion {
   readonly options: readonly (typeof zookeeperOptions | typeof laterOptions)[number][];
+  /** The first line of the help text. */
   readonly about: string;
   readonly checkConnection: (line: Line) => void;
   readonly checkEntityTypes: (line: Line, types: readonly string[]) => void;
+  /** --describe refuses --entity-default for entity types that have no default. */
   readonly refusesDescribedDefaults: boolean;
+  /** The first words of messages about a missing entity name. */
   readonly anEntity: 'an entity' | 'An entity';
+  /** The message for an --add-config entry that is not "key=value". */
   readonly badPair: string;
   /** Valid names of configurations. Earlier tools leave this check to the cluster. */
   readonly configName: RegExp | undefined;
+  /** Options that select one entity, such as --topic, each with its entity type. */
   readonly namesFlagsOf: readonly (readonly [OptionName, string])[];
   /** Entries are sorted by name. 2.8 has the order of its hash map. */
   readonly sortsEntries: boolean;

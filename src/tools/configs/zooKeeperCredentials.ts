@@ -17,9 +17,9 @@ export function passwordsIn(added: ReadonlyMap<string, string>): readonly NewPas
     .filter((mechanism) => added.has(mechanism))
     .map((mechanism) => {
       const [text, constant] = [added.get(mechanism)!, mechanism.replaceAll('-', '_')];
-      const [, given, password] = /^(?:iterations=([0-9]*),)?password=(.*)$/.exec(text) ?? [];
+      const [, countText, password] = /^(?:iterations=([0-9]*),)?password=(.*)$/.exec(text) ?? [];
       if (password === undefined) throw new Thrown(illegalArgument(`Invalid credential property ${constant}=${text}`));
-      const parsed = given === undefined ? undefined : parseJavaInt(given);
+      const parsed = countText === undefined ? undefined : parseJavaInt(countText);
       if (parsed?.kind === 'error') throw new Thrown(illegalArgument(parsed.message));
       const iterations = parsed?.value ?? defaultIterations;
       if (iterations < minIterations)

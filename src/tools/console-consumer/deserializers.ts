@@ -3,7 +3,7 @@ import { byteArrayText } from '../../jvm/byteArrayText';
 import { javaDoubleText } from '../../jvm/numbers';
 
 /** A record cannot be printed. Contains the exception, and the part that was already formatted. */
-export class Unprintable extends Error {
+export class UnprintableRecord extends Error {
   constructor(
     readonly thrown: JavaException,
     readonly printed: Uint8Array = new Uint8Array(),
@@ -12,29 +12,29 @@ export class Unprintable extends Error {
   }
 }
 
-/** Returns the text that Java prints for a deserialized value. @throws Unprintable */
+/** Returns the text that Java prints for a deserialized value. @throws UnprintableRecord */
 export type Deserialize = (bytes: Uint8Array) => Uint8Array;
 
-const inPackage = 'org.apache.kafka.common.serialization.';
+const packagePrefix = 'org.apache.kafka.common.serialization.';
 /** The interface that a deserializer's class must implement. */
-export const deserializerInterface = `${inPackage}Deserializer`;
+export const deserializerInterface = `${packagePrefix}Deserializer`;
 
 function refuse(message: string, exception = 'org.apache.kafka.common.errors.SerializationException'): never {
-  throw new Unprintable({ exception, message });
+  throw new UnprintableRecord({ exception, message });
 }
 
 /**
  * Creates the deserializer of a big-endian number with a fixed size in bytes.
  * @param name the class's name in the exception
  */
-function fixed(name: string, size: number, read: (view: Buffer) => string): Deserialize {
+function fixedSize(name: string, size: number, read: (view: Buffer) => string): Deserialize {
   return (bytes) => {
     if (bytes.length !== size) refuse(`Size of data received by ${name} is not ${size}`);
     return Buffer.from(read(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)));
   };
 }
 
-/** java.util.UUID.fromString accepts five hexadecimal numbers, also short ones. */
+/** java.util.UUID.fromString accepts five hexadecimal numbers, even if they have too few digits. */
 function uuidText(text: string): string {
   const parts = /^([\da-f]{1,16})-([\da-f]{1,16})-([\da-f]{1,16})-([\da-f]{1,16})-([\da-f]{1,16})$/i.exec(text);
   if (!parts || text.length > 36)
@@ -45,7 +45,7 @@ function uuidText(text: string): string {
   return [8, 4, 4, 4, 12].map((size, at) => parts[at + 1]!.padStart(size, '0').slice(-size).toLowerCase()).join('-');
 }
 
-/** org.apache.kafka.common.utils.Bytes prints other characters as \x1F. */
+/** org.apache.kafka.common.utils.Bytes escapes unprintable bytes, for example as \x1F. */
 function escaped(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) =>
     byte >= 32 && byte <= 126 && byte !== 92
@@ -59,12 +59,12 @@ const deserializers: Readonly<Record<string, Deserialize>> = {
   ByteArrayDeserializer: () => Buffer.from(byteArrayText),
   BytesDeserializer: (bytes) => Buffer.from(escaped(bytes)),
   ByteBufferDeserializer: ({ length }) => Buffer.from(`java.nio.HeapByteBuffer[pos=0 lim=${length} cap=${length}]`),
-  LongDeserializer: fixed('LongDeserializer', 8, (view) => String(view.readBigInt64BE())),
-  IntegerDeserializer: fixed('IntegerDeserializer', 4, (view) => String(view.readInt32BE())),
-  ShortDeserializer: fixed('ShortDeserializer', 2, (view) => String(view.readInt16BE())),
-  DoubleDeserializer: fixed('Deserializer', 8, (view) => javaDoubleText(view.readDoubleBE())),
-  FloatDeserializer: fixed('Deserializer', 4, (view) => floatText(view.readFloatBE())),
-  BooleanDeserializer: fixed('BooleanDeserializer', 1, (view) => {
+  LongDeserializer: fixedSize('LongDeserializer', 8, (view) => String(view.readBigInt64BE())),
+  IntegerDeserializer: fixedSize('IntegerDeserializer', 4, (view) => String(view.readInt32BE())),
+  ShortDeserializer: fixedSize('ShortDeserializer', 2, (view) => String(view.readInt16BE())),
+  DoubleDeserializer: fixedSize('Deserializer', 8, (view) => javaDoubleText(view.readDoubleBE())),
+  FloatDeserializer: fixedSize('Deserializer', 4, (view) => floatText(view.readFloatBE())),
+  BooleanDeserializer: fixedSize('BooleanDeserializer', 1, (view) => {
     const byte = view.readInt8();
     return byte === 0 || byte === 1
       ? String(byte === 1)
@@ -85,6 +85,6 @@ function floatText(value: number): string {
 
 /** The release's deserializer with this class name. Undefined if there is none. */
 export function deserializerNamed(className: string): Deserialize | undefined {
-  const name = className.startsWith(inPackage) ? className.slice(inPackage.length) : '';
+  const name = className.startsWith(packagePrefix) ? className.slice(packagePrefix.length) : '';
   return Object.hasOwn(deserializers, name) ? deserializers[name] : undefined;
 }

@@ -4,7 +4,7 @@ import type { Properties } from '../../parsing/keyValues';
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { timestampType } from '../../protocol/recordBatch';
 import { groupKey, groupValue, scalaGroupText } from '../groupRecordTexts';
-import { deserializerNamed, Unprintable } from './deserializers';
+import { deserializerNamed, UnprintableRecord } from './deserializers';
 import { versions } from './versions';
 
 /** Returns the bytes that the formatter prints for a record. */
@@ -14,12 +14,12 @@ type OffsetRecord = GroupRecord & { readonly kind: 'offset' };
 
 /** Kafka 2.8 prints each offset as a line of text. */
 function offsetsText({ group, topic, partition, value }: OffsetRecord): string {
-  const shown =
+  const valueText =
     value &&
     `OffsetAndMetadata(offset=${value.offset}, ` +
       `leaderEpoch=${value.leaderEpoch < 0 ? 'Optional.empty' : `Optional[${value.leaderEpoch}]`}, ` +
       `metadata=${value.metadata}, commitTimestamp=${value.commitTimestampMs}, expireTimestamp=None)`;
-  return `[${group},${topic},${partition}]::${shown ?? 'NULL'}\n`;
+  return `[${group},${topic},${partition}]::${valueText ?? 'NULL'}\n`;
 }
 
 /** Later releases print JSON objects without a line end. */
@@ -43,18 +43,18 @@ function groupFormatter(kind: GroupRecord['kind'], version: ToolVersion): Format
 }
 
 /** Reports the name of a deserializer class that does not exist. */
-type Report = (className: string) => void;
+type ReportMissingClass = (className: string) => void;
 
 /**
  * The formatter with this class name: DefaultMessageFormatter, NoOpMessageFormatter, ChecksumMessageFormatter (2.8),
- * OffsetsMessageFormatter or GroupMetadataMessageFormatter. Others print like the first one. The formatter throws
- * Unprintable.
+ * OffsetsMessageFormatter or GroupMetadataMessageFormatter. Other classes print like DefaultMessageFormatter. The
+ * formatter throws Unprintable.
  */
 export function formatterNamed(
   className: string,
   properties: Properties,
   version: ToolVersion,
-  report: Report,
+  report: ReportMissingClass,
 ): Formatter {
   if (className.endsWith('NoOpMessageFormatter')) return () => new Uint8Array();
   if (className.endsWith('ChecksumMessageFormatter')) return checksumFormatter(properties);
@@ -70,7 +70,7 @@ function checksumFormatter(properties: Properties): Formatter {
 }
 
 /** DefaultMessageFormatter: prints the selected fields with separators, and a line end after the last one. */
-function defaultFormatter(properties: Properties, version: ToolVersion, report: Report): Formatter {
+function defaultFormatter(properties: Properties, version: ToolVersion, report: ReportMissingClass): Formatter {
   const isSet = (name: string, fallback = false) =>
     properties.has(name) ? properties.get(name)!.trim().toLowerCase() === 'true' : fallback;
   const text = (name: string, fallback: string) => Buffer.from(properties.get(name) ?? fallback);
@@ -83,7 +83,7 @@ function defaultFormatter(properties: Properties, version: ToolVersion, report: 
     const className = properties.get(name);
     const deserialize = className === undefined ? undefined : deserializerNamed(className);
     if (className !== undefined && !deserialize) report(className);
-    return (bytes: Uint8Array | null) => (deserialize ?? asItStands)(bytes ?? nullLiteral);
+    return (bytes: Uint8Array | null) => (deserialize ?? identity)(bytes ?? nullLiteral);
   };
   const key = printer('key.deserializer');
   const value = printer('value.deserializer');
@@ -91,7 +91,7 @@ function defaultFormatter(properties: Properties, version: ToolVersion, report: 
   if (isSet('print.value', true) && !fieldNames.some((name) => isSet(name)))
     return (record) => Buffer.concat([value(record.value), lineSeparator]);
   const { hasEpochs } = versions[version];
-  const printed: readonly (readonly [isShown: boolean, field: (record: ConsumedRecord) => Uint8Array])[] = [
+  const allFields: readonly (readonly [isShown: boolean, field: (record: ConsumedRecord) => Uint8Array])[] = [
     [isSet('print.timestamp'), (record) => Buffer.from(`${timestampType(record)}:${record.timestampMs}`)],
     [isSet('print.partition'), ({ partition }) => Buffer.from(`Partition:${partition}`)],
     [isSet('print.offset'), ({ offset }) => Buffer.from(`Offset:${offset}`)],
@@ -102,7 +102,7 @@ function defaultFormatter(properties: Properties, version: ToolVersion, report: 
     [isSet('print.key'), (record) => key(record.key)],
     [isSet('print.value', true), (record) => value(record.value)],
   ];
-  const fields = printed.flatMap(([isShown, field]) => (isShown ? [field] : []));
+  const fields = allFields.flatMap(([isShown, field]) => (isShown ? [field] : []));
   return (record) => {
     const parts: Uint8Array[] = [];
     try {
@@ -110,7 +110,7 @@ function defaultFormatter(properties: Properties, version: ToolVersion, report: 
         parts.push(field(record), index === fields.length - 1 ? lineSeparator : keySeparator);
     } catch (error) {
       // The fields before the failing one are already printed.
-      if (error instanceof Unprintable) throw new Unprintable(error.thrown, Buffer.concat(parts));
+      if (error instanceof UnprintableRecord) throw new UnprintableRecord(error.thrown, Buffer.concat(parts));
       throw error;
     }
     return Buffer.concat(parts);
@@ -122,18 +122,18 @@ const fieldNames = ['timestamp', 'partition', 'offset', 'delivery', 'epoch', 'he
   (name) => `print.${name}`,
 );
 
-const asItStands = (bytes: Uint8Array) => bytes;
+const identity = (bytes: Uint8Array) => bytes;
 
 function headersText(
   { headers }: ConsumedRecord,
   separator: Uint8Array,
-  shown: (value: Uint8Array | null) => Uint8Array,
+  formatValue: (value: Uint8Array | null) => Uint8Array,
 ): Uint8Array {
   if (headers.length === 0) return Buffer.from('NO_HEADERS');
   return Buffer.concat(
     headers.flatMap(({ key, value }, index) => [
       Buffer.from(`${key}:`),
-      shown(value),
+      formatValue(value),
       ...(index < headers.length - 1 ? [separator] : []),
     ]),
   );

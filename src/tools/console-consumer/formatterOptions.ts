@@ -1,6 +1,6 @@
 import type { CommandLine } from '../../parsing/commandLine';
 import { type Properties, parseKeyValues } from '../../parsing/keyValues';
-import type { ReadFile } from '../../parsing/toolEnd';
+import type { ReadFile } from '../../parsing/optionsReader';
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { unusableClass } from '../namedClass';
 import { type consoleConsumerOptions, versions } from './versions';
@@ -25,25 +25,27 @@ export const formatterInterface = 'org.apache.kafka.common.MessageFormatter';
 export function readFormatter(
   line: Line,
   readFile: ReadFile,
-  renames: boolean,
+  hasNewNames: boolean,
 ): { readonly formatter: string; readonly formatterProperties: Properties } {
-  const given = line.text('formatter')!;
-  const moved = versions[line.version].movedFormatters[given];
-  if (moved !== undefined) {
+  const className = line.text('formatter')!;
+  const newName = versions[line.version].movedFormatters[className];
+  if (newName !== undefined) {
     line.print(
-      `WARNING: ${given} is deprecated and will be removed in the next major release. Please use ` +
-        `org.apache.kafka.tools.consumer.${moved} instead`,
+      `WARNING: ${className} is deprecated and will be removed in the next major release. Please use ` +
+        `org.apache.kafka.tools.consumer.${newName} instead`,
       'stderr',
     );
   }
   const formatter =
-    moved !== undefined && given.startsWith('kafka.tools.') ? `org.apache.kafka.tools.consumer.${moved}` : given;
+    newName !== undefined && className.startsWith('kafka.tools.')
+      ? `org.apache.kafka.tools.consumer.${newName}`
+      : className;
   if (!versions[line.version].formatters.includes(formatter))
     line.usage(unusableClass(formatter, formatterInterface).message);
-  if (renames && line.count('property', 'formatter-property') === 2) {
+  if (hasNewNames && line.count('property', 'formatter-property') === 2) {
     line.usage('Options --property and --formatter-property cannot be specified together.');
   }
-  if (renames && line.has('property')) {
+  if (hasNewNames && line.has('property')) {
     line.print(
       'Option --property is deprecated and will be removed in a future version. Use --formatter-property instead.',
     );

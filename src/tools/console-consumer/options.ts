@@ -2,8 +2,8 @@ import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { javaLongMax, parseJavaLong } from '../../jvm/numbers';
 import { parseCommandLine } from '../../parsing/commandLine';
 import { type Properties, parseKeyValues } from '../../parsing/keyValues';
+import type { ReadFile, ValueOrThrown } from '../../parsing/optionsReader';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
-import type { Later, ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import { unusableClass } from '../namedClass';
 import { deserializerInterface, deserializerNamed } from './deserializers';
@@ -14,12 +14,12 @@ import { consoleConsumerOptions, versions } from './versions';
 export interface ConsoleConsumerOptions {
   readonly bootstrapServer: string;
   /** Exactly one of `topic` and `include` is given. */
-  readonly topic: Later<string | undefined>;
-  readonly include: Later<string | undefined>;
+  readonly topic: ValueOrThrown<string | undefined>;
+  readonly include: ValueOrThrown<string | undefined>;
   readonly partition: number | undefined;
   readonly offset: 'earliest' | 'latest' | number;
   /** -1 means no limit. */
-  readonly maxMessages: Later<number>;
+  readonly maxMessages: ValueOrThrown<number>;
   /** How long to wait for a record, ms. Undefined means no limit. */
   readonly timeoutMs: number | undefined;
   readonly enableSystestEvents: boolean;
@@ -34,7 +34,7 @@ export interface ConsoleConsumerOptions {
   readonly consumerProperties: Properties;
 }
 
-interface Reading {
+interface OptionSources {
   readonly line: Line;
   readonly readFile: ReadFile;
 }
@@ -53,28 +53,31 @@ function checkPartition(line: Line): number | undefined {
 
 function readOffset(line: Line, isShownInLowerCase: boolean): ConsoleConsumerOptions['offset'] {
   if (!line.has('offset')) return line.has('from-beginning') ? 'earliest' : 'latest';
-  const given = line.text('offset')!;
-  const lower = given.toLowerCase();
+  const text = line.text('offset')!;
+  const lower = text.toLowerCase();
   if (lower === 'earliest' || lower === 'latest') return lower;
-  const offset = parseJavaLong(given);
+  const offset = parseJavaLong(text);
   if (offset.kind === 'number' && offset.value >= 0) return Number(offset.value);
-  const shown = isShownInLowerCase ? lower : given;
+  const shown = isShownInLowerCase ? lower : text;
   return line.usage(
     `The provided offset value '${shown}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.`,
   );
 }
 
-/** The group's name can come from three places. They must agree. */
+/**
+ * The group's name can come from --group, the properties file, or a property on the command line. All names must be
+ * equal.
+ */
 function readGroup(
   line: Line,
   file: Properties,
-  given: Properties,
+  overrides: Properties,
   order: (groups: readonly string[]) => readonly string[],
 ): string | undefined {
-  const named = [line.text('group'), file.get('group.id'), given.get('group.id')].filter(
+  const groupIds = [line.text('group'), file.get('group.id'), overrides.get('group.id')].filter(
     (group) => group !== undefined,
   );
-  const groups = order([...new Set(named)]);
+  const groups = order([...new Set(groupIds)]);
   if (groups.length > 1) {
     line.usage(
       "The group ids provided in different places (directly using '--group', via '--consumer-property', or via " +
@@ -90,13 +93,13 @@ function readGroup(
 function mergeConsumerProperties(
   line: Line,
   file: Properties,
-  given: Properties,
+  overrides: Properties,
   group: string | undefined,
 ): Map<string, string> {
   const properties = new Map(file);
   if (group !== undefined) properties.set('group.id', group);
   else if (!properties.has('enable.auto.commit')) properties.set('enable.auto.commit', 'false');
-  for (const [key, value] of given) properties.set(key, value);
+  for (const [key, value] of overrides) properties.set(key, value);
   const reset = properties.get('auto.offset.reset');
   if (line.has('from-beginning') && reset !== undefined && reset !== 'earliest') {
     line.print(
@@ -117,7 +120,7 @@ function readCommon(
 ): Pick<ConsoleConsumerOptions, 'enableSystestEvents' | 'skipsUnprintable' | 'bootstrapServer' | 'topic'> {
   return {
     bootstrapServer: line.text('bootstrap-server')!,
-    topic: line.later(() => line.text('topic')),
+    topic: line.deferError(() => line.text('topic')),
     enableSystestEvents: line.has('enable-systest-events'),
     skipsUnprintable: line.has('skip-message-on-error'),
   };
@@ -129,8 +132,8 @@ function readTimeout(line: Line): number | undefined {
 }
 
 /** ConsoleConsumer.ConsumerConfig of 2.8. It reads most values before it checks their combinations. */
-function readEarly({ line, readFile }: Reading): ConsoleConsumerOptions {
-  const given = parseKeyValues(line.texts('consumer-property'));
+function readScalaOptions({ line, readFile }: OptionSources): ConsoleConsumerOptions {
+  const overrides = parseKeyValues(line.texts('consumer-property'));
   const file = line.loadProperties(line.text('consumer.config'), readFile);
   if (line.has('partition')) line.number('partition');
   const formatter = line.text('formatter')!;
@@ -149,9 +152,9 @@ function readEarly({ line, readFile }: Reading): ConsoleConsumerOptions {
   const partition = checkPartition(line);
   const offset = readOffset(line, true);
   line.require('bootstrap-server');
-  const group = readGroup(line, file, given, (groups) => groups);
+  const group = readGroup(line, file, overrides, (groups) => groups);
   line.enterCommand();
-  const consumerProperties = mergeConsumerProperties(line, file, given, group);
+  const consumerProperties = mergeConsumerProperties(line, file, overrides, group);
   return {
     ...readCommon(line),
     include: { value: include },
@@ -166,9 +169,9 @@ function readEarly({ line, readFile }: Reading): ConsoleConsumerOptions {
 }
 
 /** ConsoleConsumerOptions since 3.x. */
-function readLate({ line, readFile }: Reading, renames: boolean): ConsoleConsumerOptions {
+function readJavaOptions({ line, readFile }: OptionSources, hasNewNames: boolean): ConsoleConsumerOptions {
   const readInclude = (): string | undefined => (line.has('include') ? line.text('include') : line.text('whitelist'));
-  if (renames) {
+  if (hasNewNames) {
     line.requireOneOf('topic', 'include');
   } else if ((line.text('topic') === undefined) === (readInclude() === undefined)) {
     const hint = line.has('whitelist')
@@ -178,33 +181,36 @@ function readLate({ line, readFile }: Reading, renames: boolean): ConsoleConsume
   }
   const partition = checkPartition(line);
   line.require('bootstrap-server');
-  if (renames) {
+  if (hasNewNames) {
     const renamed = [
       ['consumer-property', 'command-property'],
       ['consumer.config', 'command-config'],
     ] as const;
-    for (const [before, now] of renamed) {
-      if (line.count(before, now) === 2) line.usage(`Options --${before} and --${now} cannot be specified together.`);
+    for (const [oldName, newName] of renamed) {
+      if (line.count(oldName, newName) === 2)
+        line.usage(`Options --${oldName} and --${newName} cannot be specified together.`);
     }
-    for (const [before, now] of renamed) {
-      if (line.has(before))
-        line.print(`Option --${before} is deprecated and will be removed in a future version. Use --${now} instead.`);
+    for (const [oldName, newName] of renamed) {
+      if (line.has(oldName))
+        line.print(
+          `Option --${oldName} is deprecated and will be removed in a future version. Use --${newName} instead.`,
+        );
     }
   }
   const file = line.loadProperties(
     line.text(line.has('consumer.config') ? 'consumer.config' : 'command-config'),
     readFile,
   );
-  const given = parseKeyValues([...line.texts('consumer-property'), ...line.texts('command-property')]);
-  const group = readGroup(line, file, given, javaHashMapOrder);
-  const consumerProperties = mergeConsumerProperties(line, file, given, group);
+  const overrides = parseKeyValues([...line.texts('consumer-property'), ...line.texts('command-property')]);
+  const group = readGroup(line, file, overrides, javaHashMapOrder);
+  const consumerProperties = mergeConsumerProperties(line, file, overrides, group);
   if (!consumerProperties.has('client.id')) consumerProperties.set('client.id', 'console-consumer');
   const offset = readOffset(line, false);
   const timeoutMs = readTimeout(line);
-  const { formatter, formatterProperties } = line.orUsage(() => readFormatter(line, readFile, renames));
+  const { formatter, formatterProperties } = line.orUsage(() => readFormatter(line, readFile, hasNewNames));
   line.enterCommand();
-  const include = line.later(readInclude);
-  const maxMessages = line.later(() => line.number('max-messages') ?? -1);
+  const include = line.deferError(readInclude);
+  const maxMessages = line.deferError(() => line.number('max-messages') ?? -1);
   return {
     ...readCommon(line),
     include,
@@ -230,7 +236,7 @@ export function parseConsoleConsumerOptions(
     read: (line) => {
       line.helpOrVersion('This tool helps to read data from Kafka topics and outputs it to standard output.');
       const { isScala, renamesProperties } = versions[line.version];
-      return isScala ? readEarly({ line, readFile }) : readLate({ line, readFile }, renamesProperties);
+      return isScala ? readScalaOptions({ line, readFile }) : readJavaOptions({ line, readFile }, renamesProperties);
     },
   });
 }

@@ -10,15 +10,15 @@ import { unusableClass } from '../namedClass';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
-import { deserializerInterface, Unprintable } from './deserializers';
+import { deserializerInterface, UnprintableRecord } from './deserializers';
 import { type Formatter, formatterNamed } from './formatter';
 import { type ConsoleConsumerOptions, parseConsoleConsumerOptions } from './options';
 import { versions } from './versions';
 
 /** A consumer without --timeout-ms wakes up at least this often (wall time, ms), because it also has to commit. */
-const followMs = 1000;
+const pollIntervalMs = 1000;
 /** After this many records, the tool checks whether the user has stopped it. */
-const recordsAtOnce = 1000;
+const recordsPerStopCheck = 1000;
 
 const protocolHint =
   'The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See ' +
@@ -63,21 +63,21 @@ async function run(context: ToolContext, options: ConsoleConsumerOptions): Promi
   // The tool checks the pattern only after it has created the consumer.
   if (orThrow(options.topic).value === undefined && orThrow(options.include) && pattern.kind === 'error')
     throw new Thrown({ exception: 'java.util.regex.PatternSyntaxException', message: pattern.message });
-  let consumed: Consumed = { count: 0, exitCode: 0 };
+  let result: ConsumeResult = { count: 0, exitCode: 0 };
   if ('value' in options.maxMessages)
-    consumed = await consume(context, consumer, options, options.maxMessages.value, format);
+    result = await consume(context, consumer, options, options.maxMessages.value, format);
   consumer.seekToUnconsumed();
   context.isStaying = false;
   consumer.close();
-  context.err(`Processed a total of ${consumed.count} messages`);
-  const thrown = 'thrown' in options.maxMessages ? options.maxMessages.thrown : consumed.thrown;
+  context.err(`Processed a total of ${result.count} messages`);
+  const thrown = 'thrown' in options.maxMessages ? options.maxMessages.thrown : result.thrown;
   if (thrown) throw new Thrown(thrown);
   if (options.enableSystestEvents) context.out('shutdown_complete');
-  return consumed.exitCode;
+  return result.exitCode;
 }
 
 /** The number of printed records, and the exit code, which is not 0 if the user stopped the tool. */
-interface Consumed {
+interface ConsumeResult {
   readonly count: number;
   readonly exitCode: number;
   /** The exception for a record that could not be printed. */
@@ -91,7 +91,7 @@ async function consume(
   { timeoutMs, skipsUnprintable }: ConsoleConsumerOptions,
   maxMessages: number,
   format: Formatter,
-): Promise<Consumed> {
+): Promise<ConsumeResult> {
   let count = 0;
   while (maxMessages === -1 || count < maxMessages) {
     let record: ConsumedRecord | undefined;
@@ -109,7 +109,7 @@ async function consume(
       const thrown = print(context, record, format);
       if (thrown && !skipsUnprintable) return { count, exitCode: 1, thrown };
       if (thrown) log(context, 'Error processing message, skipping this message: ', thrown);
-      if (count % recordsAtOnce === 0 && timeoutMs === undefined) exitCode = await context.pause(0);
+      if (count % recordsPerStopCheck === 0 && timeoutMs === undefined) exitCode = await context.pause(0);
     } else if (timeoutMs !== undefined) {
       log(context, 'Error processing message, terminating consumer process: ', {
         exception: 'org.apache.kafka.common.errors.TimeoutException',
@@ -118,7 +118,7 @@ async function consume(
       return { count, exitCode: 0 };
     } else {
       context.isStaying = true;
-      exitCode = await context.pause(followMs, () => context.hasChanged());
+      exitCode = await context.pause(pollIntervalMs, () => context.hasChanged());
     }
     if (exitCode !== undefined) return { count, exitCode };
     if (context.checkError()) {
@@ -135,7 +135,7 @@ function print(context: ToolContext, record: ConsumedRecord, format: Formatter):
     context.writeBytes(format(record));
     return undefined;
   } catch (error) {
-    if (!(error instanceof Unprintable)) throw error;
+    if (!(error instanceof UnprintableRecord)) throw error;
     context.writeBytes(error.printed);
     return error.thrown;
   }

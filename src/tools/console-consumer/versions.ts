@@ -63,7 +63,7 @@ export const consoleConsumerOptions = byRelease({
 
 /** Differences between the releases of kafka-console-consumer. */
 interface ConsoleConsumerVersion {
-  /** The tool's class, which its log lines name. */
+  /** The class name in the tool's log lines. */
   readonly logger: string;
   /** The checks have the order of the Scala tool. */
   readonly isScala: boolean;

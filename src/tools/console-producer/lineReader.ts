@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import type { Properties } from '../../parsing/keyValues';
-import type { Header } from '../../protocol/records';
+import type { Header } from '../../protocol/recordFields';
 
 /** A record read from a line of the standard input. */
 export interface LineRecord {
@@ -21,25 +21,25 @@ export type LineReader = (lines: Iterable<Uint8Array>) => Iterable<LineRecord>;
  * Creates a reader like LineMessageReader (kafka.tools.ConsoleProducer$LineMessageReader,
  * org.apache.kafka.tools.LineMessageReader). @throws ReaderError if its configuration is invalid
  */
-export function lineReader(properties: Properties, words: 'terse' | 'named'): LineReader {
+export function lineReader(properties: Properties, messageStyle: 'terse' | 'named'): LineReader {
   const isSet = (name: string) => properties.get(name)?.trim().toLowerCase() === 'true';
   const reader = {
     parseKey: isSet('parse.key'),
     keySeparator: properties.get('key.separator') ?? '\t',
-    parseHeaders: words === 'named' && isSet('parse.headers'),
+    parseHeaders: messageStyle === 'named' && isSet('parse.headers'),
     headersDelimiter: properties.get('headers.delimiter') ?? '\t',
     headersSeparator: properties.get('headers.separator') ?? ',',
     headersKeySeparator: properties.get('headers.key.separator') ?? ':',
     ignoreError: isSet('ignore.error'),
-    nullMarker: words === 'named' ? properties.get('null.marker') : undefined,
+    nullMarker: messageStyle === 'named' ? properties.get('null.marker') : undefined,
   };
-  if (words === 'named') refuseEqual(reader);
-  if (!reader.parseKey && !reader.parseHeaders && reader.nullMarker === undefined) return plain;
+  if (messageStyle === 'named') checkSeparators(reader);
+  if (!reader.parseKey && !reader.parseHeaders && reader.nullMarker === undefined) return plainRecords;
   let lineNumber = 0;
-  return (lines) => parsed(lines, reader, words, () => ++lineNumber);
+  return (lines) => parseRecords(lines, reader, messageStyle, () => ++lineNumber);
 }
 
-type Reader = Readonly<
+type ReaderSettings = Readonly<
   Record<'keySeparator' | 'headersDelimiter' | 'headersSeparator' | 'headersKeySeparator', string>
 > & {
   readonly parseKey: boolean;
@@ -48,7 +48,7 @@ type Reader = Readonly<
   readonly nullMarker: string | undefined;
 };
 
-function refuseEqual(reader: Reader): void {
+function checkSeparators(reader: ReaderSettings): void {
   const { keySeparator, headersDelimiter, headersSeparator, headersKeySeparator, nullMarker } = reader;
   const pairs: readonly (readonly [string, string | undefined, string, string])[] = [
     ['headers.delimiter', headersDelimiter, 'headers.separator', headersSeparator],
@@ -63,7 +63,7 @@ function refuseEqual(reader: Reader): void {
     if (first === second) throw new ReaderError(`${a} and ${b} may not be equal`);
 }
 
-function* plain(lines: Iterable<Uint8Array>): Iterable<LineRecord> {
+function* plainRecords(lines: Iterable<Uint8Array>): Iterable<LineRecord> {
   for (const line of lines) yield { key: null, value: isUtf8(line) ? line : decodedAsJava(line), headers: noHeaders };
 }
 
@@ -72,10 +72,10 @@ function decodedAsJava(line: Uint8Array): Uint8Array {
   return Buffer.from(Buffer.from(line.buffer, line.byteOffset, line.length).toString());
 }
 
-function* parsed(
+function* parseRecords(
   lines: Iterable<Uint8Array>,
-  reader: Reader,
-  words: 'terse' | 'named',
+  reader: ReaderSettings,
+  messageStyle: 'terse' | 'named',
   nextLineNumber: () => number,
 ): Iterable<LineRecord> {
   const { nullMarker } = reader;
@@ -83,20 +83,20 @@ function* parsed(
   for (const raw of lines) {
     const lineNumber = nextLineNumber();
     const line = Buffer.from(raw.buffer, raw.byteOffset, raw.length).toString();
-    const cut = (enabled: boolean, from: number, demarcation: string, name: string): string | null => {
+    const readField = (enabled: boolean, from: number, delimiter: string, name: string): string | null => {
       if (!enabled) return null;
-      const index = line.indexOf(demarcation, from);
+      const index = line.indexOf(delimiter, from);
       if (index !== -1) return line.slice(from, index);
       if (reader.ignoreError) return null;
       throw new ReaderError(
-        words === 'terse'
+        messageStyle === 'terse'
           ? `No key found on line ${lineNumber}: ${line}`
           : `No ${name} found on line number ${lineNumber}: '${line}'`,
       );
     };
-    const headers = cut(reader.parseHeaders, 0, reader.headersDelimiter, 'headers delimiter');
+    const headers = readField(reader.parseHeaders, 0, reader.headersDelimiter, 'headers delimiter');
     const headersEnd = headers === null ? 0 : headers.length + reader.headersDelimiter.length;
-    const key = cut(reader.parseKey, headersEnd, reader.keySeparator, 'key separator');
+    const key = readField(reader.parseKey, headersEnd, reader.keySeparator, 'key separator');
     const value = line.slice(headersEnd + (key === null ? 0 : key.length + reader.keySeparator.length));
     yield {
       key: bytes(key),
@@ -106,7 +106,7 @@ function* parsed(
   }
 }
 
-function splitHeaders(text: string, reader: Reader, lineNumber: number): Header[] {
+function splitHeaders(text: string, reader: ReaderSettings, lineNumber: number): Header[] {
   return text.split(reader.headersSeparator).map((pair) => {
     const index = pair.indexOf(reader.headersKeySeparator);
     if (index === -1) {

@@ -1,10 +1,10 @@
 import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { hasPorts } from '../../parsing/hostPorts';
 import { type Properties, parseKeyValues } from '../../parsing/keyValues';
+import type { ReadFile } from '../../parsing/optionsReader';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
-import type { ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';
-import { isOtherClass } from '../namedClass';
+import { isWrongTypeClass } from '../namedClass';
 import { consoleProducerOptions, versions } from './versions';
 
 /** The options of kafka-console-producer. */
@@ -54,12 +54,15 @@ function checkBrokerList(line: Line): void {
 }
 
 function checkRenamed(line: Line): void {
-  for (const [now, before] of renamed) {
-    if (line.count(now, before) === 2) line.usage(`Options --${now} and --${before} cannot be specified together.`);
+  for (const [newName, oldName] of renamed) {
+    if (line.count(newName, oldName) === 2)
+      line.usage(`Options --${newName} and --${oldName} cannot be specified together.`);
   }
-  for (const [now, before] of [renamed[1], renamed[0], renamed[2]]) {
-    if (line.has(before))
-      line.print(`Warning: --${before} is deprecated and will be removed in a future version. Use --${now} instead.`);
+  for (const [newName, oldName] of [renamed[1], renamed[0], renamed[2]]) {
+    if (line.has(oldName))
+      line.print(
+        `Warning: --${oldName} is deprecated and will be removed in a future version. Use --${newName} instead.`,
+      );
   }
   if (line.has('max-partition-memory-bytes')) {
     line.print(
@@ -80,8 +83,8 @@ function readProducerProperties(
   readFile: ReadFile,
 ): Pick<ConsoleProducerOptions, 'producerProperties' | 'isLingerGiven'> {
   const file = line.has('producer.config') ? 'producer.config' : 'command-config';
-  const given = [...line.texts('producer-property'), ...line.texts('command-property')];
-  const properties = new Map([...line.loadProperties(line.text(file), readFile), ...parseKeyValues(given)]);
+  const pairs = [...line.texts('producer-property'), ...line.texts('command-property')];
+  const properties = new Map([...line.loadProperties(line.text(file), readFile), ...parseKeyValues(pairs)]);
   properties.set('bootstrap.servers', line.text('bootstrap-server') ?? line.text('broker-list')!);
   properties.set('compression.type', line.has('compression-codec') ? line.text('compression-codec') || 'gzip' : 'none');
   if (!properties.has('client.id')) properties.set('client.id', 'console-producer');
@@ -112,14 +115,14 @@ export function parseConsoleProducerOptions(
       line.number('batch-size');
       const topic = line.text('topic')!;
       const readerClass = line.text('line-reader')!;
-      const { readerClass: usable, wrongReader } = versions[line.version];
-      if (readerClass !== usable) {
-        const { exception, message } = isOtherClass(readerClass)
+      const { readerClass: supportedClass, wrongReader } = versions[line.version];
+      if (readerClass !== supportedClass) {
+        const { exception, message } = isWrongTypeClass(readerClass)
           ? wrongReader(readerClass)
           : { exception: 'java.lang.ClassNotFoundException', message: readerClass };
         line.fail(exception, message);
       }
-      const readerGiven = [...line.texts('property'), ...line.texts('reader-property')];
+      const readerPairs = [...line.texts('property'), ...line.texts('reader-property')];
       return {
         topic,
         bootstrapServer: line.text('bootstrap-server') ?? line.text('broker-list')!,
@@ -127,7 +130,7 @@ export function parseConsoleProducerOptions(
         readerProperties: new Map([
           ...line.loadProperties(line.text('reader-config'), readFile),
           ['topic', topic],
-          ...parseKeyValues(readerGiven),
+          ...parseKeyValues(readerPairs),
         ]),
         ...readProducerProperties(line, readFile),
       };

@@ -40,8 +40,8 @@ function fail(context: ToolContext, thrown: JavaException): number {
 }
 
 /**
- * Sends lines as they arrive. While more input may come, waiting takes real time. After the end of the input, it moves
- * the cluster's clock.
+ * Sends lines as they arrive. While more input may come, waiting takes real time. After the end of the input, waiting
+ * moves the cluster's clock.
  */
 async function produce(context: ToolContext, options: ConsoleProducerOptions): Promise<number> {
   const producer = orThrow(ProducerClient.create(context.environment, options.producerProperties));
@@ -80,7 +80,7 @@ async function sendLines(
     for (const record of records(lines)) {
       const exitCode = sync
         ? await sendAndWait(context, producer, { topic, ...record }, input)
-        : sendOn(context, producer, { topic, ...record });
+        : sendAsync(context, producer, { topic, ...record });
       if (exitCode !== undefined) return exitCode;
       prompt();
     }
@@ -103,26 +103,26 @@ async function idle(
   context: ToolContext,
   producer: ProducerClient,
   input: Input,
-  lingers: boolean,
+  usesLinger: boolean,
 ): Promise<number | undefined> {
   const hasInput = () => input.peek() !== 'nothing';
   let exitCode = await context.pause(context.isClockManual && !context.isTerminal ? quietPipeMs : 0, hasInput);
   while (exitCode === undefined && !hasInput()) {
-    const isDone = pollOnce(context, producer, lingers);
+    const isDone = pollOnce(context, producer, usesLinger);
     exitCode = await context.pause(isDone ? idleMs : pollMs, () => hasInput() || (!isDone && context.hasChanged()));
   }
   return exitCode;
 }
 
 /** With a manual clock, only the pause between two attempts moves the clock. */
-function pollOnce(context: ToolContext, producer: ProducerClient, lingers: boolean): boolean {
-  const isDone = producer.poll(lingers);
-  if (!isDone && context.isClockManual) producer.passBackoff();
+function pollOnce(context: ToolContext, producer: ProducerClient, usesLinger: boolean): boolean {
+  const isDone = producer.poll(usesLinger);
+  if (!isDone && context.isClockManual) producer.waitForBackoff();
   return isDone;
 }
 
 /** Sends a record and logs a failure. @throws Thrown if the record cannot be sent at all */
-function sendOn(context: ToolContext, producer: ProducerClient, record: ProducerRecord): undefined {
+function sendAsync(context: ToolContext, producer: ProducerClient, record: ProducerRecord): undefined {
   const thrown = producer.send(record, (failed) => failed && logError(context, record, failed));
   if (thrown) throw new Thrown(thrown);
 }

@@ -1,5 +1,5 @@
 import type { JavaException } from '../../clients/exceptions';
-import { defaultOptions, flag, integer, long, on, text } from '../../parsing/joptOption';
+import { defaultOptions, flag, integer, long, text, withConditions } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
 import { illegalArgument } from '../javaExceptions';
 import { unusableClass } from '../namedClass';
@@ -40,7 +40,7 @@ const linger = ['timeout_ms', 'Longest to wait for a full batch (linger.ms).'] a
 
 /** The options for servers up to 3.9, with the old `--broker-list`. */
 const brokerListOptions = [
-  on({ requiredUnless: 'broker-list' }, text('bootstrap-server', connection, brokers)),
+  withConditions({ requiredUnless: 'broker-list' }, text('bootstrap-server', connection, brokers)),
   text('broker-list', 'broker-list', 'DEPRECATED: use --bootstrap-server.'),
   text('line-reader', ...reader, { defaultValue: scalaReader }),
 ] as const;

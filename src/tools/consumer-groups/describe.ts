@@ -6,9 +6,9 @@ import {
   listGroupOffsets,
   type MemberDescription,
 } from '../../clients/admin/groups';
-import { isLookedUpAgain, lookupTimeout, partitionLeaders } from '../../clients/admin/leaders';
+import { leaderLookupErrors, lookupTimeout, partitionLeaders } from '../../clients/admin/leaders';
 import { listOffsets, type OffsetSpec } from '../../clients/admin/records';
-import { CallFailed } from '../../clients/adminClient';
+import { CallFailed } from '../../clients/callFailures';
 import { exceptionOf } from '../../clients/exceptions';
 import { clientVersions } from '../../clients/versions';
 import { javaTopicPartitionOrder } from '../../jvm/hashOrder';
@@ -16,37 +16,37 @@ import { failure } from '../../protocol/errors';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import { Thrown } from '../thrown';
 import { printMembers, printState } from './describeMembers';
-import { shouldPrint, throughFutures } from './messages';
+import { shouldPrint, wrapFailures } from './messages';
 import type { ConsumerGroupsOptions } from './options';
 import type { Session } from './session';
 import { missing, printRows, widest } from './table';
-import type { GroupsWords } from './versions';
+import type { OutputRules } from './versions';
 
 /** Describes groups (--describe). */
 export function describeGroups(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   options: ConsumerGroupsOptions,
   groups: readonly string[],
 ): void {
-  const descriptions = [...describe(session, words, groups)].sort((a, b) => (a.group < b.group ? -1 : 1));
+  const descriptions = [...describe(session, rules, groups)].sort((a, b) => (a.group < b.group ? -1 : 1));
   if (options.view === 'offsets') {
     // Read everything before printing, because reading may fail.
-    const rows = throughFutures(words.groupFailures, () =>
-      descriptions.map((description) => offsetRows(session, words, description)),
+    const rows = wrapFailures(rules.groupFailures, () =>
+      descriptions.map((description) => offsetRows(session, rules, description)),
     );
     for (const [index, description] of descriptions.entries())
-      printOffsets(session, words, options, description, rows[index]!);
+      printOffsets(session, rules, options, description, rows[index]!);
     return;
   }
   for (const description of descriptions) {
-    if (options.view === 'members') printMembers(session, words, options, description);
-    else printState(session, words, options, description);
+    if (options.view === 'members') printMembers(session, rules, options, description);
+    else printState(session, rules, options, description);
   }
 }
 
 /** Asks the coordinator of each group. This may create the internal topic for offsets. */
-export function describe(session: Session, words: GroupsWords, groups: readonly string[]): readonly GroupDescription[] {
+export function describe(session: Session, rules: OutputRules, groups: readonly string[]): readonly GroupDescription[] {
   for (const group of groups) requireCoordinator(session, 'describeConsumerGroups', group);
   const descriptions = groups.map((group) => {
     const description = describeGroup(session.admin, group);
@@ -54,7 +54,7 @@ export function describe(session: Session, words: GroupsWords, groups: readonly 
     return description;
   });
   const dead = descriptions.find(({ state }) => state === 'Dead');
-  if (dead && words.deadGroups === 'error')
+  if (dead && rules.deadGroups === 'error')
     throw new Thrown(exceptionOf(failure('GROUP_ID_NOT_FOUND', `Group ${dead.group} not found.`)));
   return descriptions;
 }
@@ -84,16 +84,16 @@ interface OffsetRow extends TopicPartition {
 }
 
 /** Orders the rows of one member, or of unassigned partitions, like ConsumerGroupCommand.describePartitions. */
-function inRowOrder<T extends TopicPartition>(words: GroupsWords, rows: readonly T[]): readonly T[] {
+function inRowOrder<T extends TopicPartition>(rules: OutputRules, rows: readonly T[]): readonly T[] {
   const byPartition = [...rows].sort((a, b) => a.partition - b.partition);
-  if (words.offsetRows === 'by-hash') return javaTopicPartitionOrder(byPartition);
+  if (rules.offsetRows === 'by-hash') return javaTopicPartitionOrder(byPartition);
   return byPartition.sort((a, b) => (a.topic < b.topic ? -1 : a.topic > b.topic ? 1 : 0));
 }
 
 /** The rows of assigned partitions, followed by unassigned ones (ConsumerGroupCommand.collectGroupsOffsets). */
 function offsetRows(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   { group, members }: GroupDescription,
 ): readonly (OffsetRow & { readonly end: number | undefined })[] {
   const committed = committedOffsets(session, group);
@@ -102,30 +102,30 @@ function offsetRows(
   const assigned = [...members]
     .filter(({ assignment }) => assignment.length > 0)
     .sort((a, b) => b.assignment.length - a.assignment.length);
-  const withMember = assigned.flatMap((member) =>
-    inRowOrder(words, member.assignment).map((each): OffsetRow => ({ ...each, committed: offsetOf(each), member })),
+  const assignedRows = assigned.flatMap((member) =>
+    inRowOrder(rules, member.assignment).map((each): OffsetRow => ({ ...each, committed: offsetOf(each), member })),
   );
-  const taken = (each: TopicPartition) =>
-    withMember.some((row) => row.topic === each.topic && row.partition === each.partition);
-  const without = inRowOrder(
-    words,
-    committed.filter((each) => !taken(each)),
+  const isAssigned = (each: TopicPartition) =>
+    assignedRows.some((row) => row.topic === each.topic && row.partition === each.partition);
+  const unassignedRows = inRowOrder(
+    rules,
+    committed.filter((each) => !isAssigned(each)),
   ).map((each): OffsetRow => ({ ...each, committed: each, member: undefined }));
-  const rows = [...withMember, ...without];
-  const ends = rows.length > 0 ? endOffsets(session, words, rows) : [];
+  const rows = [...assignedRows, ...unassignedRows];
+  const ends = rows.length > 0 ? endOffsets(session, rules, rows) : [];
   return rows.map((row, index) => ({ ...row, end: ends[index] }));
 }
 
 function printOffsets(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   options: ConsumerGroupsOptions,
   description: GroupDescription,
   rows: ReturnType<typeof offsetRows>,
 ): void {
   const { group } = description;
   if (!shouldPrint(session, description, rows.length)) return;
-  const verbose = options.verbose && words.deadGroups === 'error';
+  const verbose = options.verbose && rules.deadGroups === 'error';
   const widths = [
     widest([group], 15),
     widest(
@@ -147,15 +147,15 @@ function printOffsets(
     ),
     0,
   ];
-  const lines = rows.map(({ topic, partition, committed: at, member, end }) => {
-    const epoch = at && at.leaderEpoch >= 0 ? at.leaderEpoch : missing;
-    const lag = at === undefined || at.offset === -1 || end === undefined ? missing : end - at.offset;
+  const lines = rows.map(({ topic, partition, committed: commit, member, end }) => {
+    const epoch = commit && commit.leaderEpoch >= 0 ? commit.leaderEpoch : missing;
+    const lag = commit === undefined || commit.offset === -1 || end === undefined ? missing : end - commit.offset;
     return [
       group,
       topic,
       partition,
       ...(verbose ? [epoch] : []),
-      at?.offset ?? missing,
+      commit?.offset ?? missing,
       end ?? missing,
       lag,
       member?.memberId ?? missing,
@@ -175,7 +175,7 @@ function printOffsets(
     'HOST',
     'CLIENT-ID',
   ];
-  printRows(session.context, words.rows, widths, header, lines);
+  printRows(session.context, rules.rows, widths, header, lines);
 }
 
 /** All committed offsets of a group. @throws Thrown */
@@ -187,11 +187,11 @@ export function committedOffsets({ admin }: Session, group: string): readonly Co
 
 /**
  * The end offsets of partitions. What happens with a missing partition or one without a leader depends on the release:
- * it has no offset, the call fails at once, or it times out. @throws Thrown
+ * it has no offset, the call fails immediately, or it times out. @throws Thrown
  */
 export function endOffsets(
   { admin, context }: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   partitions: readonly TopicPartition[],
   at: OffsetSpec = 'latest',
 ): readonly (number | undefined)[] {
@@ -199,14 +199,14 @@ export function endOffsets(
     admin,
     partitions.map(({ topic, partition }) => ({ topic, partition, at })),
   );
-  const broken = listed.find(({ errorCode }) => errorCode !== 'NONE' && !isLookedUpAgain.has(errorCode));
-  if (broken) throw new Thrown(exceptionOf(broken));
-  if (words.lostPartitions === 'refused')
+  const fatalError = listed.find(({ errorCode }) => errorCode !== 'NONE' && !leaderLookupErrors.has(errorCode));
+  if (fatalError) throw new Thrown(exceptionOf(fatalError));
+  if (rules.lostPartitions === 'refused')
     return listed.map(({ errorCode, offset }) => (errorCode === 'NONE' ? offset : undefined));
   const failed = listed.find(({ errorCode }) => errorCode !== 'NONE');
   if (failed) {
     const isKnown = partitionLeaders(admin, 'describeTopics', [failed.topic]).size > 0;
-    if (words.lostPartitions === 'at-once' && isKnown) throw new Thrown(exceptionOf(failure('LEADER_NOT_AVAILABLE')));
+    if (rules.lostPartitions === 'at-once' && isKnown) throw new Thrown(exceptionOf(failure('LEADER_NOT_AVAILABLE')));
     context.environment.clock.sleep(admin.timeoutMs);
     throw new Thrown(lookupTimeout(admin, 'listOffsets'));
   }

@@ -6,29 +6,30 @@ import { shouldPrint } from './messages';
 import type { ConsumerGroupsOptions } from './options';
 import type { Session } from './session';
 import { cells, missing, printRows, widest } from './table';
-import type { GroupsWords } from './versions';
+import type { OutputRules } from './versions';
 
 /**
- * Prints the members of one group (--describe --members). If one member is static, the table has a column for static
- * names.
+ * Prints the members of one group (--describe --members). If one member is static, the table has a column for group
+ * instance ids.
  */
 export function printMembers(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   options: ConsumerGroupsOptions,
   description: GroupDescription,
 ): void {
   const { group, members } = description;
-  const prints = shouldPrint(session, description, members.length);
-  if (!prints && !words.membersHeaderAlways) return;
-  const shown = prints ? members : [];
-  const hasNames = shown.some(({ groupInstanceId }) => groupInstanceId !== null);
-  const named = (name: string) => (hasNames ? [name] : []);
-  const widthOf = (textOf: (member: MemberDescription) => string, least: number) => widest(shown.map(textOf), least);
+  const showsRows = shouldPrint(session, description, members.length);
+  if (!showsRows && !rules.membersHeaderAlways) return;
+  const shown = showsRows ? members : [];
+  const hasInstanceIds = shown.some(({ groupInstanceId }) => groupInstanceId !== null);
+  const instanceCell = (name: string) => (hasInstanceIds ? [name] : []);
+  const widthOf = (textOf: (member: MemberDescription) => string, minWidth: number) =>
+    widest(shown.map(textOf), minWidth);
   const widths = [
     widthOf(() => group, 15),
     widthOf(({ memberId }) => memberId, 15),
-    ...(hasNames ? [widthOf(({ groupInstanceId }) => groupInstanceId ?? '', 17)] : []),
+    ...(hasInstanceIds ? [widthOf(({ groupInstanceId }) => groupInstanceId ?? '', 17)] : []),
     widthOf(({ clientHost }) => clientHost, 15),
     widthOf(({ clientId }) => clientId, 15),
     15,
@@ -36,15 +37,15 @@ export function printMembers(
   ];
   const assignments = !options.verbose
     ? ['', ...shown.map(() => '')]
-    : words.assignment === 'colon'
-      ? withTargets(description, shown)
-      : ['ASSIGNMENT', ...shown.map(({ assignment }) => assignmentText(assignment, words.assignment))];
+    : rules.assignment === 'colon'
+      ? targetColumns(description, shown)
+      : ['ASSIGNMENT', ...shown.map(({ assignment }) => assignmentText(assignment, rules.assignment))];
   const rows = [
-    ['GROUP', 'CONSUMER-ID', ...named('GROUP-INSTANCE-ID'), 'HOST', 'CLIENT-ID', '#PARTITIONS'],
+    ['GROUP', 'CONSUMER-ID', ...instanceCell('GROUP-INSTANCE-ID'), 'HOST', 'CLIENT-ID', '#PARTITIONS'],
     ...shown.map(({ memberId, groupInstanceId, clientHost, clientId, assignment }) => [
       group,
       memberId,
-      ...named(groupInstanceId ?? ''),
+      ...instanceCell(groupInstanceId ?? ''),
       clientHost,
       clientId,
       assignment.length,
@@ -57,7 +58,10 @@ export function printMembers(
  * The last columns since 4.0: current and target assignments with their epochs. While a group changes its protocol,
  * another column shows which members use the new one.
  */
-function withTargets({ assignmentEpoch }: GroupDescription, members: readonly MemberDescription[]): readonly string[] {
+function targetColumns(
+  { assignmentEpoch }: GroupDescription,
+  members: readonly MemberDescription[],
+): readonly string[] {
   const isMixed = members.some(({ upgraded }) => upgraded) && members.some(({ upgraded }) => upgraded === false);
   const rows = members.map(({ epoch, assignment, target, upgraded }) => [
     epoch ?? missing,
@@ -77,7 +81,7 @@ function withTargets({ assignmentEpoch }: GroupDescription, members: readonly Me
 }
 
 /** Formats a member's partitions. */
-function assignmentText(assignment: readonly TopicPartition[], style: GroupsWords['assignment']): string {
+function assignmentText(assignment: readonly TopicPartition[], style: OutputRules['assignment']): string {
   if (assignment.length === 0) return missing;
   const byTopic = perTopic(assignment, ({ partition }) => partition);
   const texts = byTopic.map(([topic, partitions]) => {
@@ -91,18 +95,18 @@ function assignmentText(assignment: readonly TopicPartition[], style: GroupsWord
 /** Prints the state of one group (--describe --state). */
 export function printState(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   options: ConsumerGroupsOptions,
   description: GroupDescription,
 ): void {
   if (!shouldPrint(session, description, 1)) return;
   const { group, state, members, assignor, groupEpoch, assignmentEpoch } = description;
   const broker = describeNodes(session.admin).find(({ nodeId }) => nodeId === description.coordinator);
-  const coordinator = `${broker?.host}:${broker?.port}${words.coordinatorGap}(${description.coordinator})`;
+  const coordinator = `${broker?.host}:${broker?.port}${rules.coordinatorGap}(${description.coordinator})`;
   const coordinatorWidth = Math.max(25, coordinator.length);
-  const verbose = options.verbose && words.deadGroups === 'error';
-  const widths = words.stateGroupWidth === 'own' ? [widest([group], 15), coordinatorWidth] : [coordinatorWidth, 25];
-  const columns = [...widths, 20, words.stateWidth, ...(verbose ? [15, 25] : []), 0];
+  const verbose = options.verbose && rules.deadGroups === 'error';
+  const widths = rules.stateGroupWidth === 'own' ? [widest([group], 15), coordinatorWidth] : [coordinatorWidth, 25];
+  const columns = [...widths, 20, rules.stateWidth, ...(verbose ? [15, 25] : []), 0];
   const header = [
     'GROUP',
     'COORDINATOR (ID)',
@@ -113,6 +117,6 @@ export function printState(
   ];
   const epochs = verbose ? [groupEpoch ?? missing, assignmentEpoch ?? missing] : [];
   printRows(session.context, 'begun-then-ended', columns, header, [
-    [group, coordinator, assignor || words.noAssignor, state, ...epochs, members.length],
+    [group, coordinator, assignor || rules.noAssignor, state, ...epochs, members.length],
   ]);
 }

@@ -1,5 +1,5 @@
 import type { GroupDescription } from '../../clients/admin/groups';
-import { CallFailed } from '../../clients/adminClient';
+import { CallFailed } from '../../clients/callFailures';
 import { type JavaException, throwableText } from '../../clients/exceptions';
 import { printError } from '../failures';
 import { runtimeException } from '../futureCalls';
@@ -7,7 +7,7 @@ import { Thrown } from '../thrown';
 import type { Session } from './session';
 
 /** An exception that the tool itself throws. It is printed unchanged. Other exceptions come from a future. */
-export class OwnThrown extends Thrown {}
+export class ToolError extends Thrown {}
 
 /**
  * How an exception from a future is printed: within an ExecutionException, within that and a RuntimeException, or
@@ -16,12 +16,12 @@ export class OwnThrown extends Thrown {}
 export type FutureFailures = 'execution' | 'runtime' | 'bare';
 
 /** Runs `action`, and wraps its exception as the release does. @throws Thrown */
-export function throughFutures<T>(failures: FutureFailures, action: () => T): T {
+export function wrapFailures<T>(failures: FutureFailures, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    if (error instanceof OwnThrown || !(error instanceof Thrown || error instanceof CallFailed)) throw error;
-    throw new OwnThrown(wrapped(error.thrown, failures));
+    if (error instanceof ToolError || !(error instanceof Thrown || error instanceof CallFailed)) throw error;
+    throw new ToolError(wrapped(error.thrown, failures));
   }
 }
 

@@ -1,4 +1,4 @@
-import { defaultOptions, flag, long, on, text } from '../../parsing/joptOption';
+import { defaultOptions, flag, long, text, withConditions } from '../../parsing/joptOption';
 
 /** Options of all releases. */
 export const commonOptions = [
@@ -17,11 +17,14 @@ export const commonOptions = [
   text('from-file', 'path to CSV file', 'Reset to the offsets of a CSV file.'),
   text('group', 'consumer group', 'A group; may be repeated.'),
   flag('list', 'List groups.'),
-  on({ availableIf: ['describe'] }, flag('members', 'Describe the members of the group.')),
-  on({ availableIf: ['describe'] }, flag('offsets', 'Describe partitions with offset and lag, as without it.')),
+  withConditions({ availableIf: ['describe'] }, flag('members', 'Describe the members of the group.')),
+  withConditions(
+    { availableIf: ['describe'] },
+    flag('offsets', 'Describe partitions with offset and lag, as without it.'),
+  ),
   flag('reset-offsets', 'Reset offsets of groups without members.'),
   long('shift-by', 'number-of-offsets', 'Reset by so many offsets, forwards or backwards.'),
-  on(
+  withConditions(
     { availableIf: ['describe', 'list'] },
     text('state', '', 'Describe the state, or list groups of some states.', { required: false }),
   ),
@@ -31,13 +34,13 @@ export const commonOptions = [
   flag('to-latest', 'Reset to the latest offsets.'),
   long('to-offset', 'offset', 'Reset to an offset.'),
   text('topic', 'topic', 'A topic, or some of its partitions, as topic:0,1; may be repeated.'),
-  on({ availableIf: ['describe'] }, flag('verbose', 'Describe more.')),
+  withConditions({ availableIf: ['describe'] }, flag('verbose', 'Describe more.')),
 ] as const;
 
 /** Name, argument and description of --timeout. The default differs between releases. */
 export const timeout = ['timeout', 'timeout (ms)', 'Longest to wait for the cluster.'] as const;
 /** --type, since 3.8. */
-export const typeOption = on(
+export const typeOption = withConditions(
   { availableIf: ['list'] },
   text('type', '', 'List groups of some types: classic, consumer.', { required: false }),
 );

@@ -3,7 +3,7 @@ import { type CommandLine, parseCommandLine, usageLines } from '../../parsing/co
 import { javaSplit } from '../../parsing/javaSplit';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import { Ended } from '../thrown';
+import { ToolExit } from '../thrown';
 import { type ResetScenario, readScenario, scenarios } from './scenario';
 import {
   type ConsumerGroupsAction,
@@ -36,7 +36,10 @@ export interface ConsumerGroupsOptions {
   readonly verbose: boolean;
   readonly dryRun: boolean;
   readonly export: boolean;
-  /** The target of a reset. If it is missing, the real tool notices late (see resetScenarioMissing). */
+  /**
+   * The target of a reset. If it is missing, the real tool reports that only while the command runs (see
+   * resetScenarioMissing).
+   */
   readonly scenario: ResetScenario | undefined;
   readonly regex: string | undefined;
 }
@@ -54,29 +57,33 @@ function checkArguments(line: Line, rules: ConsumerGroupsRules): void {
   if (rules.helpComes === 'before-checks') line.helpOrVersion(about);
   if (!line.has('validate-regex')) line.require('bootstrap-server');
   const hasScope = line.count(...scopes) > 0;
-  const offer = (action: OptionName, names: readonly OptionName[], verb = 'takes one of these options'): never => {
+  const failWithList = (
+    action: OptionName,
+    names: readonly OptionName[],
+    verb = 'takes one of these options',
+  ): never => {
     return line.usage(`Option [${action}] ${verb}: ${bracketed(rules.order(names))}`);
   };
   if (line.has('describe')) {
-    if (!hasScope) offer('describe', rules.offered.describe);
+    if (!hasScope) failWithList('describe', rules.offered.describe);
     const views = ['members', 'offsets', 'state'] as const;
     if (line.count(...views) > 1)
       line.usage(`Option [describe] takes at most one of these options: ${bracketed(views)}`);
     if (line.text('state') !== undefined) line.usage('Option [describe] does not take a value for [state]');
   }
   if (line.has('delete')) {
-    if (!hasScope) offer('delete', scopes);
+    if (!hasScope) failWithList('delete', scopes);
     if (line.has('topic'))
       line.usage('The consumer does not support topic-specific offset deletion from a consumer group.');
   }
   if (line.has('delete-offsets') && line.count('group', 'topic') < 2) {
-    offer('delete-offsets', rules.offered.deleteOffsets, 'takes the following options');
+    failWithList('delete-offsets', rules.offered.deleteOffsets, 'takes the following options');
   }
   if (line.has('reset-offsets')) {
     if (line.count('dry-run', 'execute') === 2)
       line.usage('Option [reset-offsets] only accepts one of [execute] and [dry-run]');
     if (line.count('dry-run', 'execute') === 0) line.print(rules.dryRunWarning, 'stderr');
-    if (!hasScope) offer('reset-offsets', scopes);
+    if (!hasScope) failWithList('reset-offsets', scopes);
     for (const used of [
       'to-offset',
       'to-datetime',
@@ -110,38 +117,38 @@ function readNames(
   known: readonly string[],
   ignoreCase: boolean,
 ): readonly string[] {
-  const given = line.text(option);
-  if (!given) return [];
-  return javaSplit(given, ',').map((piece) => {
+  const text = line.text(option);
+  if (!text) return [];
+  return javaSplit(text, ',').map((piece) => {
     const name = piece.trim();
     const match = known.find((each) => (ignoreCase ? each.toLowerCase() === name.toLowerCase() : each === name));
     return (
-      match ?? line.usage(`Invalid ${what} list '${given}'. Valid ${what.replace(/s?$/, 's')} are: ${known.join(', ')}`)
+      match ?? line.usage(`Invalid ${what} list '${text}'. Valid ${what.replace(/s?$/, 's')} are: ${known.join(', ')}`)
     );
   });
 }
 
 /** Reads "topic:1,2". 2.8 accepts malformed partitions, later releases refuse them. */
-function readTopic(line: Line, given: string): ConsumerGroupsOptions['topics'][number] {
-  if (!given.includes(':')) return { topic: given, partitions: undefined };
-  const [topic = '', list, ...more] = javaSplit(given, ':');
+function readTopic(line: Line, text: string): ConsumerGroupsOptions['topics'][number] {
+  if (!text.includes(':')) return { topic: text, partitions: undefined };
+  const [topic = '', list, ...more] = javaSplit(text, ':');
   const isStrict = consumerGroupsRules[line.version].statesIgnoreCase;
   if (isStrict && (list === undefined || more.length > 0)) {
-    line.usage(`Invalid topic arg '${given}', expected topic name and partitions`);
+    line.usage(`Invalid topic arg '${text}', expected topic name and partitions`);
   }
   if (list === undefined)
     return line.fail('java.lang.ArrayIndexOutOfBoundsException', 'Index 1 out of bounds for length 1');
   const partitions = javaSplit(list, ',').map((piece) => {
     const parsed = parseJavaInt(piece);
     if (parsed.kind === 'number') return parsed.value;
-    return line.usage(isStrict ? `Invalid partition '${piece}' specified in topic arg '${given}''` : parsed.message);
+    return line.usage(isStrict ? `Invalid partition '${piece}' specified in topic arg '${text}''` : parsed.message);
   });
   return { topic, partitions };
 }
 
-/** Ends the tool with its usage text, for a mistake that it finds late. */
-export function usageError(profile: ToolProfile, message: string): Ended {
-  return new Ended(usageLines(message, consumerGroupsOptions[profile.toolVersion]));
+/** Ends the tool with its usage text, for an option error that it finds only while the command runs. */
+export function usageError(profile: ToolProfile, message: string): ToolExit {
+  return new ToolExit(usageLines(message, consumerGroupsOptions[profile.toolVersion]));
 }
 
 /** The message for `--reset-offsets` without a target. */
@@ -152,7 +159,7 @@ export function resetScenarioMissing(profile: ToolProfile): string {
 }
 
 /** The options of an action that does not use the cluster. */
-const nothing: Omit<ConsumerGroupsOptions, 'action' | 'regex'> = {
+const emptyOptions: Omit<ConsumerGroupsOptions, 'action' | 'regex'> = {
   bootstrapServer: undefined,
   commandConfig: undefined,
   timeoutMs: 0,
@@ -183,17 +190,17 @@ export function parseConsumerGroupsOptions(
       if (!rules.exceptionsShowUsage) line.enterCommand();
       const action = rules.actions.find((name) => line.has(name))!;
       // The tool does not check the other options for this action.
-      if (action === 'validate-regex') return { ...nothing, action, regex: line.text(action) };
+      if (action === 'validate-regex') return { ...emptyOptions, action, regex: line.text(action) };
       const connection = { commandConfig: line.text('command-config'), bootstrapServer: line.text('bootstrap-server') };
       line.enterCommand();
-      const lists = action === 'list';
+      const isList = action === 'list';
       return {
         action,
         regex: undefined,
         ...connection,
-        types: lists && line.has('type') ? readNames(line, 'type', 'types', rules.types, true) : undefined,
+        types: isList && line.has('type') ? readNames(line, 'type', 'types', rules.types, true) : undefined,
         states:
-          lists && line.has('state')
+          isList && line.has('state')
             ? readNames(line, 'state', 'state', rules.states, rules.statesIgnoreCase)
             : undefined,
         groups: line.texts('group'),

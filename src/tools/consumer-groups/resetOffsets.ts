@@ -15,17 +15,17 @@ import { logLine } from '../../text/logLine';
 import { printError } from '../failures';
 import { Thrown } from '../thrown';
 import { committedOffsets, describe, endOffsets } from './describe';
-import { OwnThrown, throughFutures } from './messages';
+import { ToolError, wrapFailures } from './messages';
 import { type ConsumerGroupsOptions, resetScenarioMissing, usageError } from './options';
 import { own, readPlan } from './resetPlan';
 import type { NewOffset, Session } from './session';
 import { printRows, widest } from './table';
-import type { GroupsWords } from './versions';
+import type { OutputRules } from './versions';
 
 /** --reset-offsets: calculates the new offsets, commits them unless it is a dry run, and prints them. */
 export function resetOffsets(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   options: ConsumerGroupsOptions,
   groups: readonly string[],
 ): void {
@@ -33,8 +33,8 @@ export function resetOffsets(
   const results = new Map<string, readonly NewOffset[]>();
   const inMap = javaHashMapOrder(groups);
   // 2.8 copies the map.
-  const ids = words.resetOrder === 'scala' ? javaHashMapOrder(inMap, javaMapCopyCapacity(inMap.length)) : inMap;
-  const described = throughFutures(words.groupFailures, () => describe(session, { ...words, deadGroups: 'dead' }, ids));
+  const ids = rules.resetOrder === 'scala' ? javaHashMapOrder(inMap, javaMapCopyCapacity(inMap.length)) : inMap;
+  const described = wrapFailures(rules.groupFailures, () => describe(session, { ...rules, deadGroups: 'dead' }, ids));
   for (const { group, state } of described) {
     if (state !== 'Empty' && state !== 'Dead') {
       printError(
@@ -44,14 +44,14 @@ export function resetOffsets(
       results.set(group, []);
       continue;
     }
-    const asked = partitionsToReset(session, options, group);
+    const targets = partitionsToReset(session, options, group);
     // All releases get the committed offsets in a Java map.
-    const partitions = options.allTopics ? inOrder(words, javaTopicPartitionOrder(asked)) : asked;
-    if (words.lostPartitions === 'refused') requireLeaders(session, partitions);
+    const partitions = options.allTopics ? inOrder(rules, javaTopicPartitionOrder(targets)) : targets;
+    if (rules.lostPartitions === 'refused') requireLeaders(session, partitions);
     const prepared = inOrder(
-      words,
-      throughFutures(words.groupFailures, () => prepare(session, words, options, group, partitions)),
-      firstCapacity(session, options, group, partitions),
+      rules,
+      wrapFailures(rules.groupFailures, () => prepare(session, rules, options, group, partitions)),
+      initialCapacity(session, options, group, partitions),
     );
     if (!options.dryRun && prepared.length > 0) {
       const answer = alterGroupOffsets(session.admin, group, prepared);
@@ -76,20 +76,20 @@ export function resetOffsets(
   );
   // The column width also depends on groups without new offsets.
   const names = [[...results.keys()], rows.map(([, topic]) => topic)].map((each) => widest(each, 15));
-  const widths = words.resetWidths === 'fixed' ? [30, 30, 10, 15] : [...names, 10, 0];
+  const widths = rules.resetWidths === 'fixed' ? [30, 30, 10, 15] : [...names, 10, 0];
   if (results.size > 0)
-    printRows(context, words.resetRows, widths, ['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], rows);
+    printRows(context, rules.resetRows, widths, ['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], rows);
 }
 
-/** Orders offsets like the tool's maps. `capacity` is the first size of a Java map, if it is not the default. */
-function inOrder<T extends TopicPartition>(words: GroupsWords, offsets: readonly T[], capacity?: number): readonly T[] {
-  return words.resetOrder === 'scala'
+/** Orders offsets like the tool's maps. `capacity` is the initial size of a Java map, if it is not the default. */
+function inOrder<T extends TopicPartition>(rules: OutputRules, offsets: readonly T[], capacity?: number): readonly T[] {
+  return rules.resetOrder === 'scala'
     ? scalaSetOrder(offsets, ({ topic, partition }) => topicPartitionHash(topic, partition))
     : javaTopicPartitionOrder(offsets, capacity);
 }
 
-/** The first size of the Java map. With --to-current, partitions without an offset are added in one step. */
-function firstCapacity(
+/** The initial size of the Java map. With --to-current, partitions without an offset are added in one step. */
+function initialCapacity(
   session: Session,
   { scenario }: ConsumerGroupsOptions,
   group: string,
@@ -125,13 +125,13 @@ function partitionsOf(session: Session, topic: string): readonly number[] {
   return found;
 }
 
-/** OffsetsUtils.checkAllTopicPartitionsValid (since 4.1): every partition needs a leader. @throws OwnThrown */
+/** OffsetsUtils.checkAllTopicPartitionsValid (since 4.1): every partition needs a leader. @throws ToolError */
 function requireLeaders({ admin }: Session, partitions: readonly TopicPartition[]): void {
   const leaders = partitionLeaders(admin, 'describeTopics', [...new Set(partitions.map(({ topic }) => topic))]);
   const leaderOf = ({ topic, partition }: TopicPartition) => leaders.get(`${topic}-${partition}`)?.leader;
   const refuse = (errorCode: ErrorCode, refused: readonly TopicPartition[], why: string) => {
     const names = refused.map(({ topic, partition }) => `${topic}-${partition}`).join();
-    if (refused.length > 0) throw new OwnThrown(exceptionOf(failure(errorCode, `The partitions "${names}" ${why}`)));
+    if (refused.length > 0) throw new ToolError(exceptionOf(failure(errorCode, `The partitions "${names}" ${why}`)));
   };
   const known = partitions.filter((each) => leaderOf(each) !== undefined);
   const unknown = partitions.filter((each) => leaderOf(each) === undefined);
@@ -142,14 +142,14 @@ function requireLeaders({ admin }: Session, partitions: readonly TopicPartition[
 
 function prepare(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   options: ConsumerGroupsOptions,
   group: string,
   partitions: readonly TopicPartition[],
 ): readonly NewOffset[] {
   const { scenario } = options;
-  const at = (offsets: readonly (number | undefined)[], of = partitions) =>
-    of.map((each, index) => ({ topic: each.topic, partition: each.partition, offset: offsets[index] ?? 0 }));
+  const at = (offsets: readonly (number | undefined)[], keys = partitions) =>
+    keys.map((each, index) => ({ topic: each.topic, partition: each.partition, offset: offsets[index] ?? 0 }));
   const committed = () => {
     const all = committedOffsets(session, group);
     return partitions.map(
@@ -160,63 +160,63 @@ function prepare(
     case undefined:
       throw usageError(session.context.profile, resetScenarioMissing(session.context.profile));
     case 'to-earliest':
-      return at(endOffsets(session, words, partitions, 'earliest'));
+      return at(endOffsets(session, rules, partitions, 'earliest'));
     case 'to-latest':
-      return at(endOffsets(session, words, partitions));
+      return at(endOffsets(session, rules, partitions));
     case 'to-offset':
-      return inRange(
+      return clampToLog(
         session,
-        words,
+        rules,
         partitions.map(({ topic, partition }) => ({ topic, partition, offset: scenario.offset })),
       );
     case 'shift-by': {
       const offsets = committed();
-      const without = partitions.find((_, index) => offsets[index] === undefined);
-      if (without)
+      const noOffset = partitions.find((_, index) => offsets[index] === undefined);
+      if (noOffset)
         throw usageError(
           session.context.profile,
-          `Cannot shift offset for partition ${without.topic}-${without.partition} since there is no current ` +
+          `Cannot shift offset for partition ${noOffset.topic}-${noOffset.partition} since there is no current ` +
             'committed offset',
         );
-      return inRange(
+      return clampToLog(
         session,
-        words,
+        rules,
         at(offsets).map((each) => ({ ...each, offset: each.offset + scenario.offsets })),
       );
     }
     case 'to-current': {
       const offsets = committed();
-      const ends = endOffsets(session, words, partitions);
+      const ends = endOffsets(session, rules, partitions);
       return at(offsets.map((offset, index) => offset ?? ends[index]));
     }
     case 'to-datetime': {
       const parsed = parseKafkaDateTime(scenario.dateTime);
-      if (parsed.kind === 'error') throw own(words, { exception: 'java.text.ParseException', message: parsed.message });
-      return at(offsetsAt(session, words, partitions, parsed.timeMs));
+      if (parsed.kind === 'error') throw own(rules, { exception: 'java.text.ParseException', message: parsed.message });
+      return at(offsetsAt(session, rules, partitions, parsed.timeMs));
     }
     case 'by-duration': {
       const parsed = parseJavaDuration(scenario.duration);
       if (parsed.kind === 'error')
-        throw new OwnThrown({ exception: 'java.time.format.DateTimeParseException', message: parsed.message });
+        throw new ToolError({ exception: 'java.time.format.DateTimeParseException', message: parsed.message });
       // Records that existed before this command must count as older than its own time.
-      return at(offsetsAt(session, words, partitions, session.context.environment.clock.nowMs + 1 - parsed.durationMs));
+      return at(offsetsAt(session, rules, partitions, session.context.environment.clock.nowMs + 1 - parsed.durationMs));
     }
     case 'from-file':
-      return inRange(session, words, readPlan(session, words, options, scenario.path, group));
+      return clampToLog(session, rules, readPlan(session, rules, options, scenario.path, group));
   }
 }
 
 /** The offsets of the first records at or after a time. A partition without such a record gets its end offset. */
 function offsetsAt(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   partitions: readonly TopicPartition[],
   timestampMs: number,
 ): readonly (number | undefined)[] {
-  const found = endOffsets(session, words, partitions, timestampMs);
-  const ends = endOffsets(session, words, partitions);
+  const found = endOffsets(session, rules, partitions, timestampMs);
+  const ends = endOffsets(session, rules, partitions);
   const empty = partitions.filter((_, index) => found[index] === -1);
-  if (words.warnsOfEmptyPartitions)
+  if (rules.warnsOfEmptyPartitions)
     for (const { topic, partition } of javaTopicPartitionOrder(empty))
       session.context.out(
         `\nWarn: Partition ${partition} from topic ${topic} is empty. Falling back to latest known offset.`,
@@ -225,26 +225,26 @@ function offsetsAt(
 }
 
 /** ConsumerGroupService.checkOffsetsRange: moves an offset outside the log to its nearest end, with a warning. */
-function inRange(session: Session, words: GroupsWords, requested: readonly NewOffset[]): readonly NewOffset[] {
-  const wanted = inOrder(words, requested);
-  const starts = endOffsets(session, words, wanted, 'earliest');
-  const ends = endOffsets(session, words, wanted);
+function clampToLog(session: Session, rules: OutputRules, requested: readonly NewOffset[]): readonly NewOffset[] {
+  const ordered = inOrder(rules, requested);
+  const starts = endOffsets(session, rules, ordered, 'earliest');
+  const ends = endOffsets(session, rules, ordered);
   const { context } = session;
-  const moved = (each: NewOffset, to: number, relation: string) => {
+  const clamp = (each: NewOffset, to: number, relation: string) => {
     context.err(
       logLine(
         context.environment.clock.nowMs,
         'WARN',
         `New offset (${each.offset}) is ${relation} offset for topic partition ${each.topic}-${each.partition}. ` +
           `Value will be set to ${to}`,
-        words.logger,
+        rules.logger,
       ),
     );
     return { ...each, offset: to };
   };
-  return wanted.map((each, index) => {
+  return ordered.map((each, index) => {
     const [start, end] = [starts[index] ?? 0, ends[index] ?? 0];
-    if (each.offset > end) return moved(each, end, 'higher than latest');
-    return each.offset < start ? moved(each, start, 'lower than earliest') : each;
+    if (each.offset > end) return clamp(each, end, 'higher than latest');
+    return each.offset < start ? clamp(each, start, 'lower than earliest') : each;
   });
 }

@@ -2,28 +2,28 @@ import { type JavaException, throwableText } from '../../clients/exceptions';
 import { parseJavaInt, parseJavaLong } from '../../jvm/numbers';
 import { printError } from '../failures';
 import { runtimeException } from '../futureCalls';
-import { OwnThrown } from './messages';
+import { ToolError } from './messages';
 import { type ConsumerGroupsOptions, usageError } from './options';
 import type { NewOffset, Session } from './session';
-import type { GroupsWords } from './versions';
+import type { OutputRules } from './versions';
 
 interface PlannedOffset extends NewOffset {
   readonly group: string;
 }
 
 /** Creates a checked exception that the tool itself throws. */
-export function own(words: GroupsWords, thrown: JavaException): OwnThrown {
-  return new OwnThrown(words.resetFailures.own === 'runtime' ? runtimeException(thrown) : thrown);
+export function own(rules: OutputRules, thrown: JavaException): ToolError {
+  return new ToolError(rules.resetFailures.own === 'runtime' ? runtimeException(thrown) : thrown);
 }
 
 /**
  * Reads new offsets from a file (parseResetPlan). Each line is "topic,partition,offset", or has the group before that.
- * The first line decides which. Later releases print the parser's error if it has a group, and read the file twice for
- * each group.
+ * The first line decides the format. Later releases print the parser's error if that line has a group. They also read
+ * the file twice for each group.
  */
 export function readPlan(
   session: Session,
-  words: GroupsWords,
+  rules: OutputRules,
   options: ConsumerGroupsOptions,
   path: string,
   group: string,
@@ -31,21 +31,21 @@ export function readPlan(
   const { context } = session;
   const text = context.readFile(path);
   if (text === undefined)
-    throw own(words, { exception: 'java.io.IOException', message: `Unable to read file ${path}` });
-  const isOne = options.groups.length === 1;
-  const readsTwice = words.resetFailures.own === 'runtime';
-  const tooMany = readsTwice ? 'CsvReadException' : 'CsvMappingException';
-  const { first, isWithGroup, offsets, failed } = planIn(session, text, isOne, tooMany);
+    throw own(rules, { exception: 'java.io.IOException', message: `Unable to read file ${path}` });
+  const isOneGroup = options.groups.length === 1;
+  const readsTwice = rules.resetFailures.own === 'runtime';
+  const csvException = readsTwice ? 'CsvReadException' : 'CsvMappingException';
+  const { first, isWithGroup, offsets, failed } = cachedPlan(session, text, isOneGroup, csvException);
   // Each time it reads the file, the tool prints the parser's error about the first line.
   for (let reading = 0; reading < 2 && readsTwice && first; reading++) {
     context.err(throwableText(first));
     if (failed) break;
   }
   if (failed === 'negative') throw usageError(context.profile, 'Invalid negative offset');
-  if (failed) throw own(words, failed);
-  const asked = offsets.get(isWithGroup ? group : '');
-  if (!asked) printError(context, `No reset plan for group ${group} found`);
-  return [...(asked?.values() ?? [])];
+  if (failed) throw own(rules, failed);
+  const groupOffsets = offsets.get(isWithGroup ? group : '');
+  if (!groupOffsets) printError(context, `No reset plan for group ${group} found`);
+  return [...(groupOffsets?.values() ?? [])];
 }
 
 /** A file with new offsets. */
@@ -63,37 +63,37 @@ interface Plan {
 /** The last plan of each run, because the tool reads the file again for each group. */
 const plans = new WeakMap<Session, Plan>();
 
-function planIn(session: Session, text: string, isOne: boolean, tooMany: string): Plan {
-  const known = plans.get(session);
-  if (known?.text === text) return known;
-  const plan = parsePlan(text, isOne, tooMany);
+function cachedPlan(session: Session, text: string, isOneGroup: boolean, csvException: string): Plan {
+  const cached = plans.get(session);
+  if (cached?.text === text) return cached;
+  const plan = parsePlan(text, isOneGroup, csvException);
   plans.set(session, plan);
   return plan;
 }
 
-function parsePlan(text: string, isOne: boolean, tooMany: string): Plan {
+function parsePlan(text: string, isOneGroup: boolean, csvException: string): Plan {
   const lines = text.replace(/\n+$/, '').split('\n');
-  const read = readRow(lines[0]!, false, tooMany);
-  const first = 'exception' in read ? read : undefined;
-  const isWithGroup = first !== undefined || !isOne;
+  const firstRow = readRow(lines[0]!, false, csvException);
+  const first = 'exception' in firstRow ? firstRow : undefined;
+  const isWithGroup = first !== undefined || !isOneGroup;
   const offsets = new Map<string, Map<string, NewOffset>>();
   for (const line of lines) {
-    const row = readRow(line, isWithGroup, tooMany);
+    const row = readRow(line, isWithGroup, csvException);
     if ('exception' in row) return { text, first, isWithGroup, offsets, failed: row };
     if (row.offset < 0) return { text, first, isWithGroup, offsets, failed: 'negative' };
-    let ofGroup = offsets.get(row.group);
-    if (!ofGroup) offsets.set(row.group, (ofGroup = new Map()));
+    let groupOffsets = offsets.get(row.group);
+    if (!groupOffsets) offsets.set(row.group, (groupOffsets = new Map()));
     // The last line for a partition wins.
-    ofGroup.set(`${row.topic}-${row.partition}`, row);
+    groupOffsets.set(`${row.topic}-${row.partition}`, row);
   }
   return { text, first, isWithGroup, offsets, failed: undefined };
 }
 
 /**
  * Parses a line as Jackson does. Missing numbers are 0.
- * @param tooMany the release's exception for too many values
+ * @param csvException the release's exception for too many values
  */
-function readRow(line: string, isWithGroup: boolean, tooMany: string): PlannedOffset | JavaException {
+function readRow(line: string, isWithGroup: boolean, csvException: string): PlannedOffset | JavaException {
   const jackson = 'com.fasterxml.jackson';
   if (line === '')
     return {
@@ -101,19 +101,20 @@ function readRow(line: string, isWithGroup: boolean, tooMany: string): PlannedOf
       message: 'No content to map due to end-of-input',
     };
   const fields = line.split(',').map((field) => field.replace(/^"(.*)"$/, '$1'));
-  const most = isWithGroup ? 4 : 3;
+  const maxFields = isWithGroup ? 4 : 3;
   const [group = '', topic = '', partition = '', offset = ''] = isWithGroup ? fields : ['', ...fields];
-  const number = parseJavaInt(partition.trim() || '0');
-  if (number.kind !== 'number') return parseError('int', partition);
-  const place = parseJavaLong(offset.trim() || '0');
-  if (place.kind !== 'number') return parseError('long', offset);
-  const extra = fields[most];
+  const parsedPartition = parseJavaInt(partition.trim() || '0');
+  if (parsedPartition.kind !== 'number') return parseError('int', partition);
+  const parsedOffset = parseJavaLong(offset.trim() || '0');
+  if (parsedOffset.kind !== 'number') return parseError('long', offset);
+  const extra = fields[maxFields];
   if (extra !== undefined)
     return {
-      exception: `${jackson}.dataformat.csv.${tooMany}`,
-      message: `Too many entries: expected at most ${most} (value #${most} (${extra.length} chars) "${extra}")`,
+      exception: `${jackson}.dataformat.csv.${csvException}`,
+      message:
+        `Too many entries: expected at most ${maxFields} (value #${maxFields} (${extra.length} ` + `chars) "${extra}")`,
     };
-  return { group, topic, partition: number.value, offset: Number(place.value) };
+  return { group, topic, partition: parsedPartition.value, offset: Number(parsedOffset.value) };
 }
 
 function parseError(type: 'int' | 'long', text: string): JavaException {

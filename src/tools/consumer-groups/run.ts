@@ -12,12 +12,12 @@ import { runCommand } from '../runCommand';
 import { beforeCommand, Thrown, type ThrownIn } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { describeGroups, requireCoordinator } from './describe';
-import { throughFutures } from './messages';
+import { wrapFailures } from './messages';
 import { type ConsumerGroupsOptions, parseConsumerGroupsOptions } from './options';
 import { findPartitions, resetOffsets } from './resetOffsets';
 import type { Session } from './session';
 import { cells, printRows } from './table';
-import { type GroupsWords, groupsWords } from './versions';
+import { type OutputRules, outputRules } from './versions';
 
 /**
  * kafka-consumer-groups (kafka.admin.ConsumerGroupCommand in 2.8,
@@ -29,12 +29,12 @@ export const consumerGroups: Tool = (context) =>
     parseConsumerGroupsOptions(context.argv, context.profile),
     (options) => {
       if (options.action === 'validate-regex') return validateRegex(context, options.regex ?? '');
-      const words = groupsWords[context.profile.toolVersion];
+      const rules = outputRules[context.profile.toolVersion];
       const open = () => openAdmin(context, options.bootstrapServer ?? '', options.commandConfig);
-      const admin = words.client === 'made-before' ? beforeCommand(open) : makeWithin(open);
+      const admin = rules.client === 'made-before' ? beforeCommand(open) : createService(open);
       admin.timeoutMs = options.timeoutMs;
-      const failures = options.action === 'reset-offsets' ? words.resetFailures.future : 'execution';
-      throughFutures(failures, () => act({ context, admin }, words, options));
+      const failures = options.action === 'reset-offsets' ? rules.resetFailures.future : 'execution';
+      wrapFailures(failures, () => runAction({ context, admin }, rules, options));
       return 0;
     },
     fail,
@@ -43,7 +43,7 @@ export const consumerGroups: Tool = (context) =>
 /**
  * Creates the service. ConsumerGroupService's constructor wraps errors of the properties file in a RuntimeException.
  */
-function makeWithin<T>(open: () => T): T {
+function createService<T>(open: () => T): T {
   try {
     return open();
   } catch (error) {
@@ -59,19 +59,19 @@ function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): 
   return 0;
 }
 
-function act(session: Session, words: GroupsWords, options: ConsumerGroupsOptions): void {
-  const groups = () => (options.allGroups ? listNames(session, words) : options.groups);
+function runAction(session: Session, rules: OutputRules, options: ConsumerGroupsOptions): void {
+  const groups = () => (options.allGroups ? listNames(session, rules) : options.groups);
   switch (options.action) {
     case 'list':
-      return listGroups(session, words, options);
+      return listGroups(session, rules, options);
     case 'describe':
-      return describeGroups(session, words, options, groups());
+      return describeGroups(session, rules, options, groups());
     case 'delete':
-      return deleteGroups(session, words, groups());
+      return deleteGroups(session, rules, groups());
     case 'reset-offsets':
-      return resetOffsets(session, words, options, groups());
+      return resetOffsets(session, rules, options, groups());
     case 'delete-offsets':
-      return deleteOffsets(session, words, options);
+      return deleteOffsets(session, rules, options);
     case 'validate-regex':
       return;
   }
@@ -84,35 +84,35 @@ function validateRegex(context: ToolContext, regex: string): number {
     context.err('Exception in thread "main" java.lang.StackOverflowError');
     return 1;
   }
-  const verdict = compiled.kind === 'pattern' ? 'valid' : `invalid: ${compiled.description}`;
-  context.out(`The regular expression \`${regex}\` is ${verdict}.`);
+  const result = compiled.kind === 'pattern' ? 'valid' : `invalid: ${compiled.description}`;
+  context.out(`The regular expression \`${regex}\` is ${result}.`);
   return 0;
 }
 
-function listed({ admin }: Session) {
+function orderedGroups({ admin }: Session) {
   const groups = listConsumerGroups(admin);
   return javaHashMapOrder(groups.map(({ group }) => group)).map((name) => groups.find(({ group }) => group === name)!);
 }
 
-function listNames(session: Session, words: GroupsWords): readonly string[] {
-  return throughFutures(words.groupFailures, () => listed(session)).map(({ group }) => group);
+function listNames(session: Session, rules: OutputRules): readonly string[] {
+  return wrapFailures(rules.groupFailures, () => orderedGroups(session)).map(({ group }) => group);
 }
 
-function listGroups(session: Session, words: GroupsWords, { states, types }: ConsumerGroupsOptions): void {
+function listGroups(session: Session, rules: OutputRules, { states, types }: ConsumerGroupsOptions): void {
   const { context } = session;
   if (states === undefined && types === undefined) {
-    for (const group of listNames(session, words)) context.out(group);
+    for (const group of listNames(session, rules)) context.out(group);
     return;
   }
-  const groups = listed(session);
+  const groups = orderedGroups(session);
   const lower = (names: readonly string[] | undefined) => names?.map((name) => name.toLowerCase()) ?? [];
-  const [wantedStates, wantedTypes] = [lower(states), lower(types)];
+  const [stateFilter, typeFilter] = [lower(states), lower(types)];
   const shown = groups.filter(
     ({ state, type }) =>
-      (wantedStates.length === 0 || wantedStates.includes(state.toLowerCase())) &&
-      (wantedTypes.length === 0 || wantedTypes.includes(type)),
+      (stateFilter.length === 0 || stateFilter.includes(state.toLowerCase())) &&
+      (typeFilter.length === 0 || typeFilter.includes(type)),
   );
-  const widths = words.listStateHeader(
+  const widths = rules.listStateHeader(
     Math.max(15, ...shown.map(({ group }) => group.length)),
     types !== undefined,
     states !== undefined,
@@ -123,7 +123,7 @@ function listGroups(session: Session, words: GroupsWords, { states, types }: Con
   for (const { group, state, type } of shown) context.out(row(group, groupTypeText(type), state));
 }
 
-function deleteGroups(session: Session, words: GroupsWords, groups: readonly string[]): void {
+function deleteGroups(session: Session, rules: OutputRules, groups: readonly string[]): void {
   const { context } = session;
   const remove = (group: string) => {
     requireCoordinator(session, 'deleteConsumerGroups', group);
@@ -137,26 +137,26 @@ function deleteGroups(session: Session, words: GroupsWords, groups: readonly str
   const deleted = inOrder(results.filter(({ errorCode }) => errorCode === 'NONE')).map(({ group }) => group);
   const failed = inOrder(results.filter(({ errorCode }) => errorCode !== 'NONE'));
   if (failed.length === 0) {
-    context.out(`Deletion of requested consumer groups (${words.deletedList(deleted)}) was successful.`);
+    context.out(`Deletion of requested consumer groups (${rules.deletedList(deleted)}) was successful.`);
     return;
   }
   printError(context, 'Deletion of some consumer groups failed:');
   for (const result of failed)
     context.out(
       `* Group '${result.group}' could not be deleted due to: ` +
-        `${words.deletionFailures === 'bare' ? '' : 'java.util.concurrent.ExecutionException: '}` +
+        `${rules.deletionFailures === 'bare' ? '' : 'java.util.concurrent.ExecutionException: '}` +
         `${throwableText(exceptionOf(result))}`,
     );
   if (deleted.length > 0)
-    context.out(`\nThese consumer groups were deleted successfully: ${words.alsoDeletedList(deleted)}`);
+    context.out(`\nThese consumer groups were deleted successfully: ${rules.alsoDeletedList(deleted)}`);
 }
 
-function deleteOffsets(session: Session, words: GroupsWords, { groups, topics }: ConsumerGroupsOptions): void {
+function deleteOffsets(session: Session, rules: OutputRules, { groups, topics }: ConsumerGroupsOptions): void {
   const { context } = session;
   const group = groups.at(-1) ?? '';
   const unknown: { readonly topic: string; readonly answer: Failure }[] = [];
-  const partitions: TopicPartition[] = topics.flatMap(({ topic, partitions: given }) => {
-    const known = given ?? outcomeOf(() => findPartitions(session, topic));
+  const partitions: TopicPartition[] = topics.flatMap(({ topic, partitions: ids }) => {
+    const known = ids ?? outcomeOf(() => findPartitions(session, topic));
     if ('errorCode' in known) unknown.push({ topic, answer: known });
     else if (known.length === 0) unknown.push({ topic, answer: failure('UNKNOWN_TOPIC_OR_PARTITION') });
     return 'errorCode' in known ? [] : known.map((partition) => ({ topic, partition }));
@@ -167,27 +167,27 @@ function deleteOffsets(session: Session, words: GroupsWords, { groups, topics }:
   });
   const answers = 'errorCode' in result ? partitions.map(() => result) : result;
   if ('errorCode' in result) {
-    if (result.errorCode === 'GROUP_ID_NOT_FOUND') printError(context, words.noSuchGroup(group));
-    else printError(context, `${words.unknownError}: ${result.errorCode}`);
+    if (result.errorCode === 'GROUP_ID_NOT_FOUND') printError(context, rules.noSuchGroup(group));
+    else printError(context, `${rules.unknownError}: ${result.errorCode}`);
   } else if (answers.some(({ errorCode }) => errorCode !== 'NONE')) {
-    printError(context, words.partitionErrors);
+    printError(context, rules.partitionErrors);
   } else {
     context.out(
-      words.offsetsDeleted(
+      rules.offsetsDeleted(
         group,
-        topics.map(({ topic, partitions: given }) => (given ? `${topic}:${given.join()}` : topic)),
+        topics.map(({ topic, partitions: ids }) => (ids ? `${topic}:${ids.join()}` : topic)),
       ),
     );
   }
   const rows = [
     ...partitions.map((each, index) => ({ ...each, answer: answers[index]! })),
-    ...unknown.map((each) => ({ ...each, partition: words.unknownPartition })),
+    ...unknown.map((each) => ({ ...each, partition: rules.unknownPartition })),
   ]
     .sort((a, b) => (`${a.topic}${a.partition}` < `${b.topic}${b.partition}` ? -1 : 1))
     .map(({ topic, partition, answer }) => [
       topic,
       partition,
-      answer.errorCode === 'NONE' ? 'Successful' : `${words.deletedRows.error}${throwableText(exceptionOf(answer))}`,
+      answer.errorCode === 'NONE' ? 'Successful' : `${rules.deletedRows.error}${throwableText(exceptionOf(answer))}`,
     ]);
-  printRows(context, words.deletedRows.rows, words.deletedRows.widths, ['TOPIC', 'PARTITION', 'STATUS'], rows);
+  printRows(context, rules.deletedRows.rows, rules.deletedRows.widths, ['TOPIC', 'PARTITION', 'STATUS'], rows);
 }

@@ -1,7 +1,10 @@
 import type { CommandLine } from '../../parsing/commandLine';
 import type { OptionName } from './versions';
 
-/** The target of --reset-offsets. Dates and durations are still text, because the tool parses them late. */
+/**
+ * The target of --reset-offsets. Dates and durations are still text, because the tool parses them only during the
+ * reset.
+ */
 export type ResetScenario =
   | { readonly kind: 'to-offset'; readonly offset: number }
   | { readonly kind: 'shift-by'; readonly offsets: number }
@@ -22,7 +25,7 @@ export const scenarios = [
   'from-file',
 ] as const;
 
-/** Reads the target of a reset. If several options are given, the first one in that order counts. */
+/** Reads the target of a reset. If several options are given, the first one in `scenarios` is used. */
 export function readScenario(line: CommandLine<OptionName>): ResetScenario | undefined {
   const kind = scenarios.find((name) => line.has(name));
   switch (kind) {

@@ -5,9 +5,9 @@ type Cell = string | number;
 /** The text of an empty cell (MISSING_COLUMN_VALUE). */
 export const missing = '-';
 
-/** The length of the longest text, but at least `least`. */
-export const widest = (texts: readonly string[], least: number): number =>
-  Math.max(least, ...texts.map((text) => text.length));
+/** The length of the longest text, but at least `minWidth`. */
+export const widest = (texts: readonly string[], minWidth: number): number =>
+  Math.max(minWidth, ...texts.map((text) => text.length));
 
 /** Joins cells like the format "%-15s %-10s ... %s". A width of 0 adds no spaces. */
 export function cells(widths: readonly number[], values: readonly Cell[]): string {

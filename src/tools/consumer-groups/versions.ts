@@ -32,7 +32,7 @@ const noExecuteWarning = 'WARN: No action will be performed as the --execute opt
 const shouldAddDryRun =
   'You should add the --dry-run option explicitly if you are scripting this command and want to keep the current ' +
   'default behavior without prompting.';
-const futureRelease = (gap: string) =>
+const oldDryRunWarning = (gap: string) =>
   `${noExecuteWarning}${gap}In a future major release, the default behavior of this command will be to ` +
   `prompt the user before executing the reset rather than doing a dry run. ${shouldAddDryRun}`;
 
@@ -47,7 +47,7 @@ export interface ConsumerGroupsRules {
   readonly order: <N extends OptionName>(names: readonly N[]) => readonly N[];
   readonly scenarioOrder: <N extends OptionName>(names: readonly N[]) => readonly N[];
   readonly scenarioSetText: (names: readonly string[]) => string;
-  /** The options that messages about missing groups list. Some lists are wrong in Kafka too. */
+  /** The options listed in the error about a missing group. Some lists are wrong in Kafka too. */
   readonly offered: { readonly describe: readonly OptionName[]; readonly deleteOffsets: readonly OptionName[] };
   readonly dryRunWarning: string;
   readonly states: readonly string[];
@@ -55,7 +55,7 @@ export interface ConsumerGroupsRules {
   readonly types: readonly string[];
 }
 
-const asGiven = <N>(names: readonly N[]): readonly N[] => names;
+const keepOrder = <N>(names: readonly N[]): readonly N[] => names;
 const classicStates = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Dead', 'Empty'];
 const states = [...classicStates, 'Assigning', 'Reconciling'];
 
@@ -65,11 +65,11 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     actions: earlyActions,
     exceptionsShowUsage: true,
     helpComes: 'after-checks',
-    order: asGiven,
+    order: keepOrder,
     scenarioOrder: scalaOptionOrder,
     scenarioSetText: (names) => `HashSet(${names.join(', ')})`,
     offered: { describe: scopes, deleteOffsets: ['group', 'topic'] },
-    dryRunWarning: futureRelease(''),
+    dryRunWarning: oldDryRunWarning(''),
     states: classicStates,
     statesIgnoreCase: false,
     types: [],
@@ -89,11 +89,11 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     actions: laterActions,
     offered: { describe: scopes, deleteOffsets: ['group', 'topic'] },
     types: ['Classic', 'Consumer'],
-    dryRunWarning: futureRelease(' '),
+    dryRunWarning: oldDryRunWarning(' '),
   },
   '4.3': {
-    order: asGiven,
-    scenarioOrder: asGiven,
+    order: keepOrder,
+    scenarioOrder: keepOrder,
     dryRunWarning:
       `${noExecuteWarning} In version 5.0, this command will require either --dry-run or --execute to be ` +
       `specified. ${shouldAddDryRun}`,
@@ -101,7 +101,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
 });
 
 /** Differences between releases in the tables and messages. */
-export interface GroupsWords {
+export interface OutputRules {
   /**
    * Where rows have their line ends: after each row, before each row, or before each row with a last one after the
    * table.
@@ -116,7 +116,7 @@ export interface GroupsWords {
   /** How --reset-offsets wraps its own exceptions and those from futures. */
   readonly resetFailures: { readonly own: 'bare' | 'runtime'; readonly future: 'execution' | 'runtime' | 'bare' };
   /**
-   * The result for a partition that does not exist or has no leader: the future fails at once, it times out, or the
+   * The result for a partition that does not exist or has no leader: the future fails immediately, it times out, or the
    * tool refuses the partition.
    */
   readonly lostPartitions: 'at-once' | 'in-time' | 'refused';
@@ -139,8 +139,10 @@ export interface GroupsWords {
   readonly noAssignor: string;
   /** Since 4.0 a group that does not exist causes an error. Before, it was described as dead. */
   readonly deadGroups: 'dead' | 'error';
+  /** The column widths of --list with --state or --type. */
   readonly listStateHeader: (width: number, includeType: boolean, includeState: boolean) => readonly number[];
   readonly deletedList: (groups: readonly string[]) => string;
+  /** Formats the deleted groups if the deletion of other groups failed. */
   readonly alsoDeletedList: (groups: readonly string[]) => string;
   readonly offsetsDeleted: (group: string, topics: readonly string[]) => string;
   readonly noSuchGroup: (group: string) => string;
@@ -149,6 +151,7 @@ export interface GroupsWords {
   readonly unknownError: string;
   /** The partition number that is printed if the topic does not exist and no partition was given. */
   readonly unknownPartition: string;
+  /** The layout of the table that --delete-offsets prints. */
   readonly deletedRows: {
     readonly widths: readonly number[];
     readonly rows: 'ended' | 'run-on' | 'begun-then-ended';
@@ -159,7 +162,7 @@ export interface GroupsWords {
 const quoted = (groups: readonly string[]) => groups.map((group) => `'${group}'`).join(', ');
 
 /** The tables and messages of each release. */
-export const groupsWords = factsByRelease<GroupsWords>({
+export const outputRules = factsByRelease<OutputRules>({
   '2.8': {
     rows: 'ended',
     offsetRows: 'by-hash',

@@ -1,7 +1,7 @@
 import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { type Properties, parseKeyValues } from '../../parsing/keyValues';
+import type { ReadFile, ValueOrThrown } from '../../parsing/optionsReader';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
-import type { Later, ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';
 import { consumerPerfTestOptions, versions } from './versions';
 
@@ -13,7 +13,7 @@ export interface ConsumerPerfTestOptions {
   /** Longest wait for a record, ms. */
   readonly timeoutMs: number;
   /** 2.8 checks this value before it creates the consumer, later releases after that. */
-  readonly reportingIntervalMs: Later<number>;
+  readonly reportingIntervalMs: ValueOrThrown<number>;
   readonly showsDetailedStats: boolean;
   readonly hidesHeader: boolean;
   readonly printsMetrics: boolean;
@@ -61,16 +61,16 @@ function readConsumerProperties(line: Line, readFile: ReadFile): Properties {
 
 /**
  * Reads the arguments of kafka-consumer-perf-test (ConsumerPerformance).
- * @param drawn the random group name that is used without --group
+ * @param randomGroup the random group name that is used without --group
  */
 export function parseConsumerPerfTestOptions(
   argv: readonly string[],
   profile: ToolProfile,
   readFile: ReadFile,
-  drawn: string,
+  randomGroup: string,
 ): ParseOutcome<ConsumerPerfTestOptions> {
   return parseCommandLine<OptionName, ConsumerPerfTestOptions>(argv, profile, {
-    options: consumerPerfTestOptions[profile.toolVersion](drawn),
+    options: consumerPerfTestOptions[profile.toolVersion](randomGroup),
     onParserException: 'usage',
     read: (line) => {
       const { renamesOptions, about, checksIntervalFirst } = versions[line.version];
@@ -79,7 +79,7 @@ export function parseConsumerPerfTestOptions(
           'WARNING: option [threads] and [num-fetch-threads] have been deprecated and will be ignored by the test',
         );
       line.helpOrVersion(about);
-      const count = check(line);
+      const countOption = check(line);
       line.enterCommand();
       const consumerProperties = readConsumerProperties(line, readFile);
       const readInterval = (): number => {
@@ -88,9 +88,9 @@ export function parseConsumerPerfTestOptions(
       };
       return {
         topics: line.has('topic') ? { name: line.text('topic')! } : { pattern: line.text('include')! },
-        numRecords: line.number(count)!,
+        numRecords: line.number(countOption)!,
         timeoutMs: line.number('timeout')!,
-        reportingIntervalMs: checksIntervalFirst ? { value: readInterval() } : line.later(readInterval),
+        reportingIntervalMs: checksIntervalFirst ? { value: readInterval() } : line.deferError(readInterval),
         showsDetailedStats: line.has('show-detailed-stats'),
         hidesHeader: line.has('hide-header'),
         printsMetrics: line.has('print-metrics'),

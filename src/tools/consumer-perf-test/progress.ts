@@ -1,5 +1,5 @@
 /** The amounts read up to a certain cluster time. */
-interface Mark {
+interface Totals {
   readonly timeMs: number;
   readonly records: number;
   readonly bytes: number;
@@ -13,13 +13,13 @@ export class ConsumerProgress {
   private bytes = 0;
   private joinMs = 0;
   private joinMsSinceReport = 0;
-  private reported: Mark;
+  private lastReport: Totals;
 
   constructor(
     private readonly startMs: number,
     private readonly dateText: (timeMs: number) => string,
   ) {
-    this.reported = { timeMs: startMs, records: 0, bytes: 0 };
+    this.lastReport = { timeMs: startMs, records: 0, bytes: 0 };
   }
 
   get count(): number {
@@ -27,19 +27,19 @@ export class ConsumerProgress {
   }
 
   /** Adds the time (ms) that the group needed to assign partitions. */
-  joined(ms: number): void {
+  addJoinTime(ms: number): void {
     this.joinMs += ms;
     this.joinMsSinceReport += ms;
   }
 
   /** Counts a record. Returns the line for a finished interval, if any. */
-  read(bytes: number, nowMs: number, intervalMs: number): string | undefined {
+  countRecord(bytes: number, nowMs: number, intervalMs: number): string | undefined {
     this.records++;
     this.bytes += bytes;
-    if (nowMs - this.reported.timeMs < intervalMs) return undefined;
-    const line = this.interval(nowMs);
+    if (nowMs - this.lastReport.timeMs < intervalMs) return undefined;
+    const line = this.intervalLine(nowMs);
     this.joinMsSinceReport = 0;
-    this.reported = { timeMs: nowMs, records: this.records, bytes: this.bytes };
+    this.lastReport = { timeMs: nowMs, records: this.records, bytes: this.bytes };
     return line;
   }
 
@@ -62,11 +62,11 @@ export class ConsumerProgress {
     ].join(', ');
   }
 
-  private interval(nowMs: number): string {
-    const elapsedMs = nowMs - this.reported.timeMs;
+  private intervalLine(nowMs: number): string {
+    const elapsedMs = nowMs - this.lastReport.timeMs;
     const fetchMs = elapsedMs - this.joinMsSinceReport;
-    const megabytes = (this.bytes - this.reported.bytes) / bytesInMegabyte;
-    const records = this.records - this.reported.records;
+    const megabytes = (this.bytes - this.lastReport.bytes) / bytesInMegabyte;
+    const records = this.records - this.lastReport.records;
     return [
       this.dateText(nowMs),
       0,

@@ -1,7 +1,7 @@
 import { ConsumerClient } from '../../clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../clients/consumer/consumerFailure';
 import type { Subscription } from '../../clients/consumer/topicMetadata';
-import { type MetricGroup, metricLines, ofNodes, touched } from '../../clients/metrics/metricLines';
+import { initialMetrics, type MetricGroup, metricLines, nodeMetricGroups } from '../../clients/metrics/metricLines';
 import {
   consumerMetrics,
   consumerPartitionMetrics,
@@ -20,22 +20,23 @@ import { type ConsumerPerfTestOptions, parseConsumerPerfTestOptions } from './op
 import { ConsumerProgress } from './progress';
 import { versions } from './versions';
 
-const rates = 'MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec';
+const rateColumns =
+  'MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec';
 
 /**
  * kafka-consumer-perf-test (kafka.tools.ConsumerPerformance in 2.8, org.apache.kafka.tools.ConsumerPerformance since).
  * Reading takes no time here. Waiting for a group or for records moves the cluster's clock.
  */
 export const consumerPerfTest: Tool = (context) => {
-  const drawn = `perf-consumer-${context.environment.chance.nextInt(100_000)}`;
-  const parsed = parseConsumerPerfTestOptions(context.argv, context.profile, context.readFile, drawn);
+  const randomGroup = `perf-consumer-${context.environment.chance.nextInt(100_000)}`;
+  const parsed = parseConsumerPerfTestOptions(context.argv, context.profile, context.readFile, randomGroup);
   return runCommand(context, parsed, (options) => test(context, options));
 };
 
 function test(context: ToolContext, options: ConsumerPerfTestOptions): void {
   if (!options.hidesHeader)
     context.out(
-      `${options.showsDetailedStats ? 'time, threadId' : 'start.time, end.time'}, data.consumed.in.MB, ${rates}`,
+      `${options.showsDetailedStats ? 'time, threadId' : 'start.time, end.time'}, data.consumed.in.MB, ${rateColumns}`,
     );
   // 4.1 does not check that --bootstrap-server is given.
   if (options.consumerProperties.get('bootstrap.servers') === undefined)
@@ -54,7 +55,7 @@ function test(context: ToolContext, options: ConsumerPerfTestOptions): void {
     revoked: () => (joinStartMs = clock.nowMs),
     assigned: (assigned) => {
       partitions = assigned;
-      progress.joined(clock.nowMs - joinStartMs);
+      progress.addJoinTime(clock.nowMs - joinStartMs);
     },
   };
   read(context, consumer, options, progress, intervalMs);
@@ -80,25 +81,25 @@ function consumerMetricGroups(
   count: number,
   version: ToolVersion,
 ): readonly MetricGroup[] {
-  const fetched = 'consumer-fetch-manager-metrics';
+  const fetchGroup = 'consumer-fetch-manager-metrics';
   const consumed = { 'records-consumed-total': count };
   const assigned = { 'assigned-partitions': partitions.length };
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   return [
-    { group: 'consumer-metrics', values: touched(consumerMetrics, version) },
-    { group: 'consumer-coordinator-metrics', values: { ...touched(coordinatorMetrics, version), ...assigned } },
-    { group: fetched, values: { ...touched(fetchMetrics, version), ...consumed } },
+    { group: 'consumer-metrics', values: initialMetrics(consumerMetrics, version) },
+    { group: 'consumer-coordinator-metrics', values: { ...initialMetrics(coordinatorMetrics, version), ...assigned } },
+    { group: fetchGroup, values: { ...initialMetrics(fetchMetrics, version), ...consumed } },
     ...topics.map((topic) => ({
-      group: fetched,
+      group: fetchGroup,
       tags: `topic=${topic}`,
-      values: { ...touched(consumerTopicMetrics), ...(topics.length === 1 ? consumed : {}) },
+      values: { ...initialMetrics(consumerTopicMetrics), ...(topics.length === 1 ? consumed : {}) },
     })),
     ...partitions.map(({ topic, partition }) => ({
-      group: fetched,
+      group: fetchGroup,
       tags: `topic=${topic}, partition=${partition}`,
-      values: { 'preferred-read-replica': '-1', ...touched(consumerPartitionMetrics) },
+      values: { 'preferred-read-replica': '-1', ...initialMetrics(consumerPartitionMetrics) },
     })),
-    ...ofNodes('consumer-node-metrics', cluster.nodeIds),
+    ...nodeMetricGroups('consumer-node-metrics', cluster.nodeIds),
   ];
 }
 
@@ -117,7 +118,7 @@ function read(
       const record = consumer.poll(timeoutMs);
       if (!record) break;
       const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);
-      const line = progress.read(bytes, clock.nowMs, intervalMs);
+      const line = progress.countRecord(bytes, clock.nowMs, intervalMs);
       if (line !== undefined && showsDetailedStats) context.out(line);
     }
   } catch (error) {

@@ -1,4 +1,4 @@
-import { defaultOptions, flag, integer, long, on, text } from '../../parsing/joptOption';
+import { defaultOptions, flag, integer, long, text, withConditions } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
 
 const commonOptions = [
@@ -35,32 +35,36 @@ const group = 'The group to read in.';
 const earlyOptions = [
   ...commonOptions,
   text('broker-list', 'broker-list', 'DEPRECATED: use --bootstrap-server.'),
-  on({ requiredUnless: 'broker-list' }, text(...connection)),
+  withConditions({ requiredUnless: 'broker-list' }, text(...connection)),
   integer('threads', 'count', 'DEPRECATED: does nothing.', { defaultValue: 10 }),
   integer('num-fetch-threads', 'count', 'DEPRECATED: does nothing.', { defaultValue: 1 }),
 ] as const;
 
-const laterOptions = (drawn: string) => [
+const laterOptions = (randomGroup: string) => [
   ...commonOptions,
   text(...connection),
   long(...interval),
-  text('group', 'gid', group, { defaultValue: drawn }),
+  text('group', 'gid', group, { defaultValue: randomGroup }),
 ];
 
 /**
  * Options of kafka-consumer-perf-test by release.
- * @param drawn a random group name, which differs in each run
+ * @param randomGroup a random group name, which differs in each run
  */
 export const consumerPerfTestOptions = byRelease({
-  '2.8': (drawn: string) => [
+  '2.8': (randomGroup: string) => [
     ...earlyOptions,
     integer(...interval),
-    text('group', 'gid', group, { defaultValue: drawn }),
+    text('group', 'gid', group, { defaultValue: randomGroup }),
   ],
-  '3.9': (drawn: string) => [...earlyOptions, long(...interval), text('group', 'gid', group, { defaultValue: drawn })],
+  '3.9': (randomGroup: string) => [
+    ...earlyOptions,
+    long(...interval),
+    text('group', 'gid', group, { defaultValue: randomGroup }),
+  ],
   '4.1': laterOptions,
-  '4.3': (drawn: string) => [
-    ...laterOptions(drawn),
+  '4.3': (randomGroup: string) => [
+    ...laterOptions(randomGroup),
     text('include', 'Java regex (String)', 'Topics to read, as a regular expression.'),
     text('command-property', 'prop1=val1', 'A configuration of the consumer, as key=value.'),
     text('command-config', 'config file', 'Properties file for the consumer.'),
@@ -75,7 +79,7 @@ interface ConsumerPerfTestVersion {
   /** The word for records in the output. */
   readonly noun: 'messages' | 'records';
   readonly about: string;
-  /** The consumer has a client id even if its properties name none. */
+  /** The consumer has a client id even if its properties have no client.id. */
   readonly namesClient: boolean;
   readonly checksIntervalFirst: boolean;
 }

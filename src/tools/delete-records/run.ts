@@ -40,18 +40,18 @@ function readDeletions(context: ToolContext, text: string): readonly RecordsToDe
   const { toolVersion } = context.profile;
   const exceptions = adminExceptions[toolVersion];
   const refuse = (message: string) => new Thrown({ exception: exceptions.operation, message });
-  const mapping = (message: string) =>
+  const mappingError = (message: string) =>
     new Thrown({ exception: 'com.fasterxml.jackson.databind.JsonMappingException', message });
   const parsed = parseJson(text, jacksonReleases[toolVersion]);
   if (parsed.kind === 'error' || parsed.value.kind === 'missing') throw refuse('The input string is not a valid JSON');
-  const shown = (node: JsonNode) => JSON.stringify(plain(node));
+  const nodeText = (node: JsonNode) => JSON.stringify(plainValue(node));
   const fields = (node: JsonNode) => {
-    if (node.kind !== 'object') throw mapping(`Expected JSON object, received ${shown(node)}`);
+    if (node.kind !== 'object') throw mappingError(`Expected JSON object, received ${nodeText(node)}`);
     return node.fields;
   };
   const number = (node: JsonNode, type: string) => {
     if (node.kind !== 'number' || node.type === 'double')
-      throw mapping(`Expected \`${type}\` value, received ${shown(node)}`);
+      throw mappingError(`Expected \`${type}\` value, received ${nodeText(node)}`);
     return Number(node.text);
   };
   const root = fields(parsed.value);
@@ -60,16 +60,16 @@ function readDeletions(context: ToolContext, text: string): readonly RecordsToDe
   if (version !== 1) throw refuse(`Not supported version field value ${version}`);
   const partitions = root.get('partitions');
   if (!partitions) throw refuse('Missing partitions field');
-  if (partitions.kind !== 'array') throw mapping(`Expected JSON array, received ${shown(partitions)}`);
+  if (partitions.kind !== 'array') throw mappingError(`Expected JSON array, received ${nodeText(partitions)}`);
   const deletions = partitions.items.map((item) => {
     const entry = fields(item);
     const field = (name: string) => {
       const node = entry.get(name);
-      if (!node) throw mapping(`No such field exists: \`${name}\``);
+      if (!node) throw mappingError(`No such field exists: \`${name}\``);
       return node;
     };
     const topic = field('topic');
-    if (topic.kind !== 'string') throw mapping(`Expected \`String\` value, received ${shown(topic)}`);
+    if (topic.kind !== 'string') throw mappingError(`Expected \`String\` value, received ${nodeText(topic)}`);
     return {
       topic: topic.value,
       partition: number(field('partition'), 'Integer'),
@@ -86,12 +86,12 @@ function readDeletions(context: ToolContext, text: string): readonly RecordsToDe
   return deletions;
 }
 
-function plain(node: JsonNode): unknown {
+function plainValue(node: JsonNode): unknown {
   switch (node.kind) {
     case 'object':
-      return Object.fromEntries([...node.fields].map(([name, value]) => [name, plain(value)]));
+      return Object.fromEntries([...node.fields].map(([name, value]) => [name, plainValue(value)]));
     case 'array':
-      return node.items.map(plain);
+      return node.items.map(plainValue);
     case 'number':
       return Number(node.text);
     case 'string':

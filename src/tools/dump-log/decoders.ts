@@ -10,11 +10,11 @@ export type Decoder = (bytes: Buffer) => string;
 const classes: ReadonlyMap<string, Decoder> = new Map<string, Decoder>([
   ['StringDecoder', (bytes) => bytes.toString()],
   ['DefaultDecoder', () => byteArrayText],
-  ['LongDecoder', (bytes) => String(first(bytes, 8).readBigInt64BE())],
-  ['IntegerDecoder', (bytes) => String(first(bytes, 4).readInt32BE())],
+  ['LongDecoder', (bytes) => String(requireLength(bytes, 8).readBigInt64BE())],
+  ['IntegerDecoder', (bytes) => String(requireLength(bytes, 4).readInt32BE())],
 ]);
 
-function first(bytes: Buffer, count: number): Buffer {
+function requireLength(bytes: Buffer, count: number): Buffer {
   if (bytes.length < count) throw new Thrown({ exception: 'java.nio.BufferUnderflowException', message: null });
   return bytes;
 }
@@ -25,10 +25,10 @@ function first(bytes: Buffer, count: number): Buffer {
  */
 export function decoderNamed(className: string, version: ToolVersion, out: (line: string) => void): Decoder {
   const { package: current, movedFrom, refuse } = decoderClasses[version];
-  const from = [current, movedFrom].find((name) => name !== undefined && className.startsWith(name));
-  const simpleName = className.slice(from?.length);
-  const decoder = from === undefined ? undefined : classes.get(simpleName);
+  const prefix = [current, movedFrom].find((name) => name !== undefined && className.startsWith(name));
+  const simpleName = className.slice(prefix?.length);
+  const decoder = prefix === undefined ? undefined : classes.get(simpleName);
   if (!decoder) throw new Thrown(refuse(className));
-  if (from === movedFrom) out(`${className} is deprecated. Please use ${current}${simpleName} instead`);
+  if (prefix === movedFrom) out(`${className} is deprecated. Please use ${current}${simpleName} instead`);
   return decoder;
 }

@@ -1,4 +1,4 @@
-import type { DumpWords } from './versions';
+import type { DumpRules } from './versions';
 
 type Pair = readonly [number, number];
 
@@ -10,36 +10,36 @@ export class Findings {
   private readonly notFound = new Map<string, Pair[]>();
   private readonly gaps = new Map<string, Pair[]>();
 
-  constructor(private readonly words: DumpWords) {}
+  constructor(private readonly rules: DumpRules) {}
 
   /** An entry of an offset index points to a batch with a different last offset. */
   indexMismatch(file: string, indexOffset: number, logOffset: number): void {
-    note(this.indexMismatches, file, [indexOffset, logOffset]);
+    addPair(this.indexMismatches, file, [indexOffset, logOffset]);
   }
 
   /** An entry of a time index has a different timestamp (ms) than its batch. */
   timeMismatch(file: string, indexTimestampMs: number, logTimestampMs: number): void {
-    note(this.timeMismatches, file, [indexTimestampMs, logTimestampMs]);
+    addPair(this.timeMismatches, file, [indexTimestampMs, logTimestampMs]);
   }
 
   /** A timestamp (ms) in a time index is lower than the one before it. */
   timeOutOfOrder(file: string, timestampMs: number, previousMs: number): void {
-    note(this.outOfOrder, file, [timestampMs, previousMs]);
+    addPair(this.outOfOrder, file, [timestampMs, previousMs]);
   }
 
   /** No batch ends at the offset of a time index entry. `logOffset` is the end of the batch found there, or -1. */
   offsetNotFound(file: string, indexOffset: number, logOffset: number): void {
-    note(this.notFound, file, [indexOffset, logOffset]);
+    addPair(this.notFound, file, [indexOffset, logOffset]);
   }
 
   /** The next record does not have the next offset. */
-  gap(file: string, offset: number, following: number): void {
-    note(this.gaps, file, [offset, following]);
+  gap(file: string, offset: number, nextOffset: number): void {
+    addPair(this.gaps, file, [offset, nextOffset]);
   }
 
   /** The lines for standard error. */
   *lines(): Iterable<string> {
-    const { listsBackwards, offsetsNotFound } = this.words;
+    const { listsBackwards, offsetsNotFound } = this.rules;
     for (const [file, pairs] of this.indexMismatches) {
       yield `Mismatches in :${file}`;
       for (const [index, log] of pairs.toReversed()) yield `  Index offset: ${index}, log offset: ${log}`;
@@ -59,14 +59,14 @@ export class Findings {
     }
     for (const [file, pairs] of this.gaps) {
       yield `Non-consecutive offsets in ${file}`;
-      for (const [offset, following] of listsBackwards ? pairs.toReversed() : pairs)
-        yield `  ${offset} is followed by ${following}`;
+      for (const [offset, nextOffset] of listsBackwards ? pairs.toReversed() : pairs)
+        yield `  ${offset} is followed by ${nextOffset}`;
     }
   }
 }
 
-function note(pairs: Map<string, Pair[]>, file: string, pair: Pair): void {
-  const known = pairs.get(file);
-  if (known) known.push(pair);
+function addPair(pairs: Map<string, Pair[]>, file: string, pair: Pair): void {
+  const filePairs = pairs.get(file);
+  if (filePairs) filePairs.push(pair);
   else pairs.set(file, [pair]);
 }

@@ -5,7 +5,7 @@ import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { Findings } from './findings';
 import type { DumpLogOptions } from './options';
-import type { DumpWords } from './versions';
+import type { DumpRules } from './versions';
 
 /** A segment file: its name on the command line, and its first offset. */
 interface IndexFile {
@@ -41,7 +41,7 @@ export function dumpIndex(
 /** DumpLogSegments.dumpTimeIndex */
 export function dumpTimeIndex(
   context: ToolContext,
-  words: DumpWords,
+  rules: DumpRules,
   options: DumpLogOptions,
   { file, baseOffset }: IndexFile,
   { offsets, times, batches, isActive }: FileIndexes,
@@ -51,7 +51,7 @@ export function dumpTimeIndex(
   if (options.indexSanityCheck && first && isActive)
     // The free space counts too: TimeIndex.sanityCheck reads its zeros as the last entry.
     throw new Thrown({
-      exception: `${words.storagePackage}.CorruptIndexException`,
+      exception: `${rules.storagePackage}.CorruptIndexException`,
       message:
         `Corrupt time index found, time index file (${file}) has non-zero size but the last timestamp is 0 which is ` +
         `less than the first timestamp ${first.timestampMs}`,
@@ -75,14 +75,15 @@ export function dumpTimeIndex(
 /** DumpLogSegments.dumpProducerIdSnapshot */
 export function dumpProducers(
   context: ToolContext,
-  words: DumpWords,
+  rules: DumpRules,
   producers: NonNullable<ReturnType<ToolContext['disks']['producerSnapshot']>>,
 ): void {
   for (const { producerId, producerEpoch, coordinatorEpoch, transactionStartOffset, ...producer } of producers) {
     const { lastBatch: last, lastTimestampMs } = producer;
-    const who = `producerId: ${producerId} producerEpoch: ${producerEpoch} coordinatorEpoch: ${coordinatorEpoch} `;
-    const parts = [`currentTxnFirstOffset: ${words.optional(transactionStartOffset)}`];
-    if (words.tellsLastTimestamp) parts.push(`lastTimestamp: ${lastTimestampMs}`);
+    const producerText =
+      `producerId: ${producerId} producerEpoch: ${producerEpoch} coordinatorEpoch: ` + `${coordinatorEpoch} `;
+    const parts = [`currentTxnFirstOffset: ${rules.optional(transactionStartOffset)}`];
+    if (rules.tellsLastTimestamp) parts.push(`lastTimestamp: ${lastTimestampMs}`);
     if (last) {
       const delta = last.lastOffset - last.baseOffset;
       parts.push(
@@ -90,7 +91,7 @@ export function dumpProducers(
           `${last.lastOffset} offsetDelta: ${delta} timestamp: ${last.maxTimestampMs}`,
       );
     }
-    context.out(`${who}${parts.join(' ')}`);
+    context.out(`${producerText}${parts.join(' ')}`);
   }
 }
 
@@ -103,13 +104,13 @@ export function dumpTransactions(context: ToolContext, file: string): void {
     );
 }
 
-/** The batches from a position (bytes) on. Empty if no batch starts there. */
+/** The batches that start at or after a position (bytes). */
 function batchesFrom(batches: readonly FileBatch[], position: number): readonly FileBatch[] {
   let at = 0;
   const first = batches.findIndex((batch) => {
-    const isThere = at >= position;
+    const isReached = at >= position;
     at += batchSize(batch);
-    return isThere;
+    return isReached;
   });
   return first === -1 ? [] : batches.slice(first);
 }

@@ -17,10 +17,10 @@ import {
   snapshotHeader,
 } from '../../protocol/metadataRecords';
 import type { LogRecord } from '../../protocol/records';
-import type { DumpWords } from './versions';
+import type { DumpRules } from './versions';
 
 /** Formats a control record. */
-export function controlText(record: LogRecord, { tellsLeaderChanges }: DumpWords): string {
+export function controlText(record: LogRecord, { tellsLeaderChanges }: DumpRules): string {
   const { value } = record;
   const type = controlTypeOf(record);
   const name = controlTypes[type] ?? 'UNKNOWN';

@@ -12,13 +12,13 @@ import { Findings } from './findings';
 import { dumpIndex, dumpProducers, dumpTimeIndex, dumpTransactions } from './indexes';
 import { controlText, metadataText } from './metadataTexts';
 import { type DumpLogOptions, parseDumpLogOptions } from './options';
-import { type DumpWords, dumpWords } from './versions';
+import { type DumpRules, dumpRules } from './versions';
 
 /** kafka-dump-log (kafka.tools.DumpLogSegments, org.apache.kafka.tools.DumpLogSegments since 4.0). */
 export const dumpLog: Tool = (context) => {
   const parsed = parseDumpLogOptions(context.argv, context.profile);
   const dumpAll = (options: DumpLogOptions) => {
-    const findings = new Findings(dumpWords[context.profile.toolVersion]);
+    const findings = new Findings(dumpRules[context.profile.toolVersion]);
     for (const file of options.files) dump(context, options, file, findings);
     for (const line of findings.lines()) context.err(line);
   };
@@ -26,12 +26,12 @@ export const dumpLog: Tool = (context) => {
 };
 
 function dump(context: ToolContext, options: DumpLogOptions, file: string, findings: Findings): void {
-  const words = dumpWords[context.profile.toolVersion];
+  const rules = dumpRules[context.profile.toolVersion];
   context.out(`Dumping ${file}`);
   const name = file.slice(file.lastIndexOf('/') + 1);
   const dot = name.lastIndexOf('.');
   if (dot === -1) {
-    if (words.ignoresNamesWithoutSuffix) return context.err(`Ignoring unknown file ${file}`);
+    if (rules.ignoresNamesWithoutSuffix) return context.err(`Ignoring unknown file ${file}`);
     throw thrown('java.lang.StringIndexOutOfBoundsException', `begin -1, end ${name.length}, length ${name.length}`);
   }
   const suffix = name.slice(dot);
@@ -43,29 +43,29 @@ function dump(context: ToolContext, options: DumpLogOptions, file: string, findi
   const { disks } = context;
   switch (suffix) {
     case '.log': {
-      const decode = messageParser(context, options, words);
-      context.out(`${words.start} offset: ${baseOffset()}`);
-      return print(context, words, { ...options, decode }, file, required(disks.batches(file)), findings);
+      const decode = messageParser(context, options, rules);
+      context.out(`${rules.start} offset: ${baseOffset()}`);
+      return print(context, rules, { ...options, decode }, file, required(disks.batches(file)), findings);
     }
     case '.index':
       return dumpIndex(context, options, { file, baseOffset: baseOffset() }, required(disks.indexes(file)), findings);
     case '.timeindex':
       return dumpTimeIndex(
         context,
-        words,
+        rules,
         options,
         { file, baseOffset: baseOffset() },
         required(disks.indexes(file)),
         findings,
       );
     case '.snapshot':
-      return dumpProducers(context, words, required(disks.producerSnapshot(file)));
+      return dumpProducers(context, rules, required(disks.producerSnapshot(file)));
     case '.txnindex':
       return dumpTransactions(context, file);
     case '.checkpoint': {
-      const decode = messageParser(context, options, words);
+      const decode = messageParser(context, options, rules);
       context.out(name === 'bootstrap.checkpoint' ? 'KRaft bootstrap snapshot' : snapshotLine(name));
-      return print(context, words, { ...options, decode }, file, required(disks.batches(file)), findings);
+      return print(context, rules, { ...options, decode }, file, required(disks.batches(file)), findings);
     }
     default:
       return context.err(`Ignoring unknown file ${file}`);
@@ -93,25 +93,25 @@ function thrown(exception: string, message: string): Thrown {
 
 function print(
   context: ToolContext,
-  words: DumpWords,
+  rules: DumpRules,
   options: DumpLogOptions & { readonly decode: Decode },
   file: string,
   batches: readonly FileBatch[],
   findings: Findings,
 ): void {
   let position = 0;
-  let last = words.firstOffsetIsGap ? -1 : undefined;
+  let last = rules.firstOffsetIsGap ? -1 : undefined;
   for (const batch of batches) {
     const size = batchSize(batch);
     if (options.maxBytes !== undefined && position + size > options.maxBytes) return;
     if (batch.isAbridgedBefore) last = batch.baseOffset - 1;
-    context.out(batchLine(batch, position, words));
+    context.out(batchLine(batch, position, rules));
     if (options.deepIteration)
-      for (const record of records(batch, words)) {
+      for (const record of records(batch, rules)) {
         if (last !== undefined && record.offset !== last + 1) findings.gap(file, last, record.offset);
         last = record.offset;
         // Print the metadata first, because the decoder may fail within the line.
-        const metadata = options.skipRecordMetadata ? '' : metadataOf(batch, record, position, words);
+        const metadata = options.skipRecordMetadata ? '' : metadataOf(batch, record, position, rules);
         context.write(metadata);
         context.out(batch.isControl || !options.printDataLog ? '' : contentOf(options.decode(record), metadata === ''));
       }
@@ -119,11 +119,11 @@ function print(
   }
 }
 
-function* records(batch: FileBatch, words: DumpWords): Iterable<LogRecord> {
+function* records(batch: FileBatch, rules: DumpRules): Iterable<LogRecord> {
   try {
     yield* decodeRecords(batch);
   } catch (error) {
-    if (error instanceof CorruptBatchError) throw thrown(error.exception, words.problem(error));
+    if (error instanceof CorruptBatchError) throw thrown(error.exception, rules.problem(error));
     throw error;
   }
 }
@@ -135,35 +135,35 @@ function sequences(batch: FileBatch): readonly [first: number, last: number] {
   ];
 }
 
-function batchLine(batch: FileBatch, position: number, words: DumpWords): string {
+function batchLine(batch: FileBatch, position: number, rules: DumpRules): string {
   const [firstSequence, lastSequence] = sequences(batch);
   return (
     `baseOffset: ${batch.baseOffset} lastOffset: ${batch.lastOffset} count: ` +
     `${batch.recordCount} baseSequence: ${firstSequence} lastSequence: ${lastSequence}` +
     ` producerId: ${batch.producerId} producerEpoch: ${batch.producerEpoch} partitionLeaderEpoch: ` +
     `${batch.leaderEpoch} isTransactional: ${batch.isTransactional} isControl: ${batch.isControl}` +
-    `${words.horizon(batch.deleteHorizonMs ?? null)} position: ${position}` +
+    `${rules.horizon(batch.deleteHorizonMs ?? null)} position: ${position}` +
     ` ${timestampType(batch)}: ${batch.maxTimestampMs} size: ${batchSize(batch)} magic: 2` +
-    ` compresscodec: ${words.codec(batch.compression)} crc: ${batch.checksum} isvalid: ${isIntact(batch)}`
+    ` compresscodec: ${rules.codec(batch.compression)} crc: ${batch.checksum} isvalid: ${isIntact(batch)}`
   );
 }
 
-function metadataOf(batch: FileBatch, record: LogRecord, position: number, words: DumpWords): string {
+function metadataOf(batch: FileBatch, record: LogRecord, position: number, rules: DumpRules): string {
   const [firstSequence, lastSequence] = sequences(batch);
   const sizes = `keySize: ${record.key?.length ?? -1} valueSize: ${record.value?.length ?? -1}`;
   const sequence = firstSequence === -1 ? -1 : (firstSequence + record.offset - batch.baseOffset) % 2 ** 31;
   const type = timestampType(batch);
-  const own =
-    words.detail === 'full'
+  const recordText =
+    rules.detail === 'full'
       ? `offset: ${record.offset} isValid: true crc: null ${sizes} ${type}: ${record.timestampMs} baseOffset: ` +
         `${batch.baseOffset} lastOffset: ${batch.lastOffset} baseSequence: ${firstSequence} lastSequence: ` +
         `${lastSequence} producerEpoch: ${batch.producerEpoch} partitionLeaderEpoch: ${batch.leaderEpoch} ` +
-        `batchSize: ${batchSize(batch)} magic: 2 compressType: ${words.codec(batch.compression)} ` +
+        `batchSize: ${batchSize(batch)} magic: 2 compressType: ${rules.codec(batch.compression)} ` +
         `position: ${position}`
       : `offset: ${record.offset} ${type}: ${record.timestampMs} ${sizes}`;
   const headers = record.headers.map(({ key }) => key).join();
-  const control = batch.isControl ? ` ${controlText(record, words)}` : '';
-  return `| ${own} sequence: ${sequence} headerKeys: [${headers}]${control}`;
+  const control = batch.isControl ? ` ${controlText(record, rules)}` : '';
+  return `| ${recordText} sequence: ${sequence} headerKeys: [${headers}]${control}`;
 }
 
 /** The text of a record's key and payload, if they are shown. */
@@ -182,12 +182,12 @@ function contentOf({ key, payload }: Content, isFirst: boolean): string {
 }
 
 /** DumpLogSegmentsOptions.messageParser: the selected decoder, or the decoders of the named classes. */
-function messageParser(context: ToolContext, options: DumpLogOptions, words: DumpWords): Decode {
+function messageParser(context: ToolContext, options: DumpLogOptions, rules: DumpRules): Decode {
   if (options.decoder === 'offsets')
     return ({ offset, key, value }) => {
-      if (!key) throw new Thrown(words.missingKey(offset));
+      if (!key) throw new Thrown(rules.missingKey(offset));
       const record = decodeGroupRecord(key, value);
-      return record ? { key: words.groupKey(record), payload: words.groupValue(record) } : {};
+      return record ? { key: rules.groupKey(record), payload: rules.groupValue(record) } : {};
     };
   if (options.decoder === 'cluster-metadata') return ({ offset, value }) => ({ payload: metadataText(value, offset) });
   const decoder = (className: string) =>

@@ -5,7 +5,7 @@ import { byRelease, factsByRelease } from '../../profiles/releases';
 import type { CorruptBatchError } from '../../protocol/recordBatch';
 import { CutOffRecord, recordsRemain } from '../../protocol/records';
 import { earlyGroupText, groupKey, groupValue } from '../groupRecordTexts';
-import { isOtherClass } from '../namedClass';
+import { isWrongTypeClass } from '../namedClass';
 
 /** The packages of the decoder classes. */
 const earlyPackage = 'kafka.serializer.';
@@ -47,8 +47,10 @@ export const dumpLogOptions = byRelease({
 });
 
 /** Differences between the releases of kafka-dump-log. */
-export interface DumpWords {
+export interface DumpRules {
+  /** The words before "offset:" in the line with a segment's first offset. */
   readonly start: string;
+  /** Formats the deleteHorizonMs field of a batch. */
   readonly horizon: (deleteHorizonMs: number | null) => string;
   /** The name of a codec by its number. */
   readonly codec: (compression: number) => string;
@@ -77,11 +79,11 @@ export interface DumpWords {
   readonly groupKey: (record: GroupRecord) => string;
   readonly groupValue: (record: GroupRecord) => string;
 }
-const deleted = '<DELETE>';
+const tombstoneText = '<DELETE>';
 
 /** Formats JSON with the version as text. */
-function versioned(coded: { readonly version: number; readonly data: object } | null, field = 'version'): string {
-  return coded ? JSON.stringify({ [field]: String(coded.version), data: coded.data }) : deleted;
+function versionedJson(coded: { readonly version: number; readonly data: object } | null, field = 'version'): string {
+  return coded ? JSON.stringify({ [field]: String(coded.version), data: coded.data }) : tombstoneText;
 }
 
 const offsetText = ({ offset, metadata }: CommittedOffset) =>
@@ -98,7 +100,7 @@ const missingKey = (decoder: string) => (offset: number) => ({
 });
 
 /** The messages of each release. */
-export const dumpWords = factsByRelease<DumpWords>({
+export const dumpRules = factsByRelease<DumpRules>({
   '2.8': {
     start: 'Starting',
     horizon: () => '',
@@ -123,7 +125,7 @@ export const dumpWords = factsByRelease<DumpWords>({
         : `group_metadata::group=${record.group}`,
     groupValue: (record) => {
       if (record.kind === 'group' && record.value) return earlyGroupText(record.value);
-      return record.kind === 'offset' && record.value ? offsetText(record.value) : deleted;
+      return record.kind === 'offset' && record.value ? offsetText(record.value) : tombstoneText;
     },
   },
   '3.9': {
@@ -136,8 +138,8 @@ export const dumpWords = factsByRelease<DumpWords>({
     detail: 'own',
     problem: ({ message }) => message,
     missingKey: missingKey('offset topic'),
-    groupKey: (record) => versioned(groupKey(record), 'type'),
-    groupValue: (record) => versioned(groupValue(record, 'decoded')),
+    groupKey: (record) => versionedJson(groupKey(record), 'type'),
+    groupValue: (record) => versionedJson(groupValue(record, 'decoded')),
   },
   '4.1': { tellsLeaderChanges: true, missingKey: missingKey('the specified') },
   '4.3': {
@@ -157,8 +159,8 @@ interface DecoderClasses {
   readonly refuse: (className: string) => JavaException;
 }
 
-function refuseEarly(className: string): JavaException {
-  return isOtherClass(className)
+function oldDecoderError(className: string): JavaException {
+  return isWrongTypeClass(className)
     ? {
         exception: 'java.lang.NoSuchMethodException',
         message: `${className}.<init>(kafka.utils.VerifiableProperties)`,
@@ -170,16 +172,16 @@ const noDecoder = (className: string) => ({ exception: 'java.lang.ClassCastExcep
 
 /** The decoder classes of each release. */
 export const decoderClasses = byRelease<DecoderClasses>({
-  '2.8': { package: earlyPackage, refuse: refuseEarly },
-  '3.9': { package: laterPackage, movedFrom: earlyPackage, refuse: refuseEarly },
+  '2.8': { package: earlyPackage, refuse: oldDecoderError },
+  '3.9': { package: laterPackage, movedFrom: earlyPackage, refuse: oldDecoderError },
   '4.1': {
     package: laterPackage,
-    refuse: (className) => (isOtherClass(className) ? noDecoder(className) : refuseEarly(className)),
+    refuse: (className) => (isWrongTypeClass(className) ? noDecoder(className) : oldDecoderError(className)),
   },
   '4.3': {
     package: laterPackage,
     refuse: (className) =>
-      isOtherClass(className)
+      isWrongTypeClass(className)
         ? noDecoder(className)
         : {
             exception: 'java.lang.RuntimeException',

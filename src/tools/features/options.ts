@@ -27,7 +27,7 @@ export type FeaturesOptions = {
 );
 
 /** FeatureCommand.checkArgs of 2.8, which uses joptsimple. */
-function parseEarly(argv: readonly string[], profile: ToolProfile): ParseOutcome<FeaturesOptions> {
+function parseWithJopt(argv: readonly string[], profile: ToolProfile): ParseOutcome<FeaturesOptions> {
   return parseCommandLine(argv, profile, {
     options: joptOptions,
     read: (line): FeaturesOptions => {
@@ -55,7 +55,7 @@ function parseEarly(argv: readonly string[], profile: ToolProfile): ParseOutcome
   });
 }
 
-function readLater(line: ArgparseLine<FeaturesOptions>): FeaturesOptions {
+function readArgparse(line: ArgparseLine<FeaturesOptions>): FeaturesOptions {
   const connection = {
     bootstrapServer: line.text('bootstrap-server'),
     bootstrapController: line.text('bootstrap-controller'),
@@ -66,7 +66,7 @@ function readLater(line: ArgparseLine<FeaturesOptions>): FeaturesOptions {
   if (line.command === 'version-mapping') return { ...connection, command: line.command, releaseVersion };
   if (line.command === 'feature-dependencies') return { ...connection, command: line.command, features };
   if (connection.bootstrapServer === undefined && connection.bootstrapController === undefined) {
-    line.wrong('You must specify either --bootstrap-controller or --bootstrap-server.');
+    line.usageError('You must specify either --bootstrap-controller or --bootstrap-server.');
   }
   if (line.command === 'describe') return { ...connection, command: line.command, nodeId: line.number('node-id') };
   return {
@@ -89,7 +89,7 @@ function shortError({ message }: ArgparseError): readonly OutputLine[] {
 /** Reads the arguments of kafka-features (FeatureCommand), which changed its parser after 2.8. */
 export function parseFeaturesOptions(argv: readonly string[], profile: ToolProfile): ParseOutcome<FeaturesOptions> {
   const { parser, helpStatus, shortensErrors } = versions[profile.toolVersion];
-  if (!parser) return parseEarly(argv, profile);
-  const shown = shortensErrors ? { showError: shortError } : {};
-  return parseArgparseTool(argv, { prog, parser, helpStatus, ...shown, read: readLater });
+  if (!parser) return parseWithJopt(argv, profile);
+  const errorFormat = shortensErrors ? { showError: shortError } : {};
+  return parseArgparseTool(argv, { prog, parser, helpStatus, ...errorFormat, read: readArgparse });
 }

@@ -1,12 +1,13 @@
 import { describeFeatures, type FeatureUpdate, updateFeatures } from '../../clients/admin/features';
-import { type AdminClient, CallFailed } from '../../clients/adminClient';
+import type { AdminClient } from '../../clients/adminClient';
+import { CallFailed } from '../../clients/callFailures';
 import { exceptionOf, type JavaException, throwableText } from '../../clients/exceptions';
-import { openEitherAdmin } from '../adminSession';
+import { openAdminFor } from '../adminSession';
 import { failUncaught } from '../failures';
 import { featureDependencies, versionMapping } from '../featureMapping';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import { runCommand } from '../runCommand';
-import { refused } from '../thrown';
+import { exitError } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { toolsVersions } from '../versions';
 import { type FeaturesOptions, parseFeaturesOptions } from './options';
@@ -23,21 +24,21 @@ function run(context: ToolContext, options: FeaturesOptions): void {
   const { profile } = context;
   if (options.command === 'version-mapping') return print(context, versionMapping(profile, options.releaseVersion));
   if (options.command === 'feature-dependencies') return print(context, featureDependencies(profile, options.features));
-  const admin = openEitherAdmin(context, options);
+  const admin = openAdminFor(context, options);
   switch (options.command) {
     case 'upgrade-all':
     case 'downgrade-all':
       // Kafka 2.8 has no feature that can be changed.
-      get(() => describeFeatures(admin));
+      futureGet(() => describeFeatures(admin));
       return;
     case 'describe': {
       const { nodeId } = options;
-      if (nodeId !== undefined && nodeId < 0) throw refused(`Invalid node id ${nodeId}: must be non-negative.`);
+      if (nodeId !== undefined && nodeId < 0) throw exitError(`Invalid node id ${nodeId}: must be non-negative.`);
       return print(
         context,
         describedFeatures(
           profile,
-          get(() => describeFeatures(admin, nodeId)),
+          futureGet(() => describeFeatures(admin, nodeId)),
         ),
       );
     }
@@ -49,7 +50,7 @@ function run(context: ToolContext, options: FeaturesOptions): void {
 function update(context: ToolContext, admin: AdminClient, options: UpdateOptions): void {
   const { command, dryRun } = options;
   const updates = requestedUpdates(context, options);
-  if (updates.length === 0) throw refused(`You must specify at least one feature to ${command}`);
+  if (updates.length === 0) throw exitError(`You must specify at least one feature to ${command}`);
   const refusals = refusalsOf(admin, updates, dryRun);
   for (const { name, level } of [...updates].sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const message = refusals.get(name);
@@ -58,7 +59,7 @@ function update(context: ToolContext, admin: AdminClient, options: UpdateOptions
     if (message !== undefined) context.out(`${dryRun ? 'Can not' : 'Could not'} ${target}. ${message}`);
     else context.out(`${name}${dryRun ? ' can be ' : ' was '}${done}`);
   }
-  if (refusals.size > 0) throw refused(`${refusals.size} out of ${updates.length} operation(s) failed.`);
+  if (refusals.size > 0) throw exitError(`${refusals.size} out of ${updates.length} operation(s) failed.`);
 }
 
 /** Messages about the updates that failed. Without an answer, all updates failed. */
@@ -85,9 +86,9 @@ function print(context: ToolContext, lines: readonly string[]): void {
  * options.
  */
 function fail(context: ToolContext, thrown: JavaException, thrownIn: 'options' | 'command'): number {
-  const isEarly = toolsVersions[context.profile.toolVersion].uncaughtShownBy === 'jvm';
-  if (isEarly && thrownIn === 'options') return failUncaught(context, thrown);
-  if (isEarly) context.err('');
-  context.err(isEarly ? `Error encountered when executing command: ${throwableText(thrown)}` : String(thrown.message));
+  const isScala = toolsVersions[context.profile.toolVersion].uncaughtShownBy === 'jvm';
+  if (isScala && thrownIn === 'options') return failUncaught(context, thrown);
+  if (isScala) context.err('');
+  context.err(isScala ? `Error encountered when executing command: ${throwableText(thrown)}` : String(thrown.message));
   return 1;
 }

@@ -2,7 +2,7 @@ import type { FeatureUpdate } from '../../clients/admin/features';
 import { metadataVersionNamed, versionBeforeKraft } from '../../profiles/metadataVersions';
 import type { UpgradeType } from '../../protocol/fields';
 import { defaultLevels, nameAndLevel, unknownVersion } from '../featureMapping';
-import { refused } from '../thrown';
+import { exitError } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { FeaturesOptions } from './options';
 import { versions } from './versions';
@@ -16,7 +16,7 @@ export function requestedUpdates(context: ToolContext, options: UpdateOptions): 
   const { command, metadata, releaseVersion } = options;
   const type: UpgradeType = command === 'upgrade' ? 'upgrade' : options.unsafe ? 'unsafe-downgrade' : 'safe-downgrade';
   if (releaseVersion !== undefined && (metadata !== undefined || options.features.length > 0))
-    throw refused('Can not specify `release-version` with other feature flags.');
+    throw exitError('Can not specify `release-version` with other feature flags.');
   const updates = new Map<string, FeatureUpdate>();
   if (releaseVersion !== undefined) {
     const version = metadataVersionNamed(profile, releaseVersion) ?? unknownVersion(profile, releaseVersion);
@@ -36,7 +36,7 @@ export function requestedUpdates(context: ToolContext, options: UpdateOptions): 
   }
   for (const text of options.features) {
     const { name, level } = command === 'disable' ? { name: text, level: 0 } : nameAndLevel(text);
-    if (updates.has(name)) throw refused(`Feature ${name} was specified more than once.`);
+    if (updates.has(name)) throw exitError(`Feature ${name} was specified more than once.`);
     updates.set(name, featureUpdate(name, level, type));
   }
   return [...updates.values()];
@@ -45,10 +45,10 @@ export function requestedUpdates(context: ToolContext, options: UpdateOptions): 
 /** Checks an update like the client's class (org.apache.kafka.clients.admin.FeatureUpdate). */
 function featureUpdate(name: string, level: number, type: UpgradeType): FeatureUpdate {
   if (level === 0 && type === 'upgrade')
-    throw refused(
+    throw exitError(
       'The upgradeType flag should be set to SAFE_DOWNGRADE or UNSAFE_DOWNGRADE when the provided maxVersionLevel:0 ' +
         'is < 1.',
     );
-  if (level < 0) throw refused('Cannot specify a negative version level.');
+  if (level < 0) throw exitError('Cannot specify a negative version level.');
   return { name, level, type };
 }

@@ -28,11 +28,11 @@ const feature = (change: Change) =>
     action: 'append',
     help: `A feature ${change} we should perform, in feature=level format. For example: \`metadata.version=5\`.`,
   }) as const;
-const metadata = (change: Change, before = '') =>
+const metadata = (change: Change, prefix = '') =>
   ({
     flags: ['--metadata'],
     help:
-      `${before}The level to which we should ${change} the metadata. For example, ` +
+      `${prefix}The level to which we should ${change} the metadata. For example, ` +
       `${change === 'upgrade' ? '3.3-IV3' : '3.3-IV0'}.`,
   }) as const;
 const releaseVersion = (what: string) => ({ flags: ['--release-version'], help: what }) as const;
@@ -88,7 +88,7 @@ const describeHelp = 'Describes the current active feature flags.';
 const parserUpTo39 = parserOf(true, [
   { name: 'describe', help: describeHelp, arguments: [] },
   { name: 'upgrade', help: upgradeHelp, arguments: [metadata('upgrade'), feature('upgrade'), dryRun('upgrade')] },
-  // This text is the release's own description.
+  // The real tool also shows the help text of `upgrade` for `downgrade`.
   {
     name: 'downgrade',
     help: upgradeHelp,

@@ -5,7 +5,7 @@ import { hasPorts } from '../../parsing/hostPorts';
 import { javaSplit } from '../../parsing/javaSplit';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';
-import { type OffsetPlace, offsetTimestamps } from '../../protocol/fields';
+import { offsetTimestamps, type SpecialOffset } from '../../protocol/fields';
 import { getOffsetsOptions, versions } from './versions';
 
 /**
@@ -18,9 +18,12 @@ export type OffsetsFilter =
 
 /** Partitions of topics: TopicPartitionFilter. */
 export interface OffsetsRule {
-  /** Regular expression for the whole name. It may also be a list with commas or bars (TopicFilter.IncludeList). */
+  /**
+   * Regular expression for the whole name. It may also be a list with "," or "|" between the names
+   * (TopicFilter.IncludeList).
+   */
   readonly topics: string;
-  /** Partition numbers (none means all), or a range without its end. */
+  /** Partition numbers (none means all), or a range that excludes `to`. */
   readonly partitions:
     | { readonly kind: 'ids'; readonly ids: readonly number[] }
     | { readonly kind: 'range'; readonly from: number; readonly to: number };
@@ -31,7 +34,7 @@ export interface GetOffsetsOptions {
   readonly bootstrapServer: string;
   readonly commandConfig: string | undefined;
   readonly filter: OffsetsFilter;
-  /** The wanted offset: a special one, or the first offset at or after a timestamp in ms. */
+  /** The requested offset: a special one, or the first offset at or after a timestamp in ms. */
   readonly time: OffsetSpec;
   readonly excludeInternalTopics: boolean;
 }
@@ -39,10 +42,10 @@ export interface GetOffsetsOptions {
 type OptionName = (typeof getOffsetsOptions)[ToolVersion][number]['name'];
 type Line = CommandLine<OptionName>;
 
-const terse = 'org.apache.kafka.tools.TerseException';
+const terseException = 'org.apache.kafka.tools.TerseException';
 
 /** Names of the special offsets, for -1, -2 and so on. */
-const specialTimes = Object.keys(offsetTimestamps) as readonly OffsetPlace[];
+const specialTimes = Object.keys(offsetTimestamps) as readonly SpecialOffset[];
 
 function timeOf(timestamp: number, version: ToolVersion): OffsetSpec {
   return specialTimes.slice(0, versions[version].timeCount)[-timestamp - 1] ?? timestamp;
@@ -50,22 +53,23 @@ function timeOf(timestamp: number, version: ToolVersion): OffsetSpec {
 
 /** GetOffsetShell.parseOffsetSpec */
 function readTime(line: Line): OffsetSpec {
-  const given = line.text('time')!;
+  const text = line.text('time')!;
   const { timeCount, times } = versions[line.version];
-  const special = specialTimes.slice(0, timeCount).find((name) => name === given);
+  const special = specialTimes.slice(0, timeCount).find((name) => name === text);
   if (special !== undefined) return special;
-  const timestamp = parseJavaLong(given);
+  const timestamp = parseJavaLong(text);
   if (timestamp.kind === 'number') return timeOf(Number(timestamp.value), line.version);
   return line.fail(
-    terse,
-    `Malformed time argument ${given}. Please use ${times}, or a specified long format timestamp`,
+    terseException,
+    `Malformed time argument ${text}. Please use ${times}, or a specified long format timestamp`,
   );
 }
 
 /** GetOffsetShell.parseRuleSpec: "topic:3", "topic:2-5", "topic:2-", "topic:-5", ":3" or "topic". */
 function readRule(line: Line, spec: string): OffsetsRule {
   const match = /^([^:,]*)(?::(?:([0-9]*)|([0-9]*)-([0-9]*)))?$/.exec(spec);
-  if (match === null) return line.fail('java.lang.RuntimeException', `${terse}: Invalid rule specification: ${spec}`);
+  if (match === null)
+    return line.fail('java.lang.RuntimeException', `${terseException}: Invalid rule specification: ${spec}`);
   const [, topics, id, from, to] = match;
   const number = (digits: string): number => {
     const parsed = parseJavaInt(digits);
@@ -80,18 +84,18 @@ function readRule(line: Line, spec: string): OffsetsRule {
 }
 
 function readPartitions(line: Line, refuse: (message: string) => never): readonly number[] {
-  const given = line.text('partitions');
-  if (!given) return [];
-  return javaSplit(given, ',').map((piece) => {
+  const text = line.text('partitions');
+  if (!text) return [];
+  return javaSplit(text, ',').map((piece) => {
     const id = parseJavaInt(piece);
     return id.kind === 'number'
       ? id.value
-      : refuse(`--partitions expects a comma separated list of numeric partition ids, but received: ${given}`);
+      : refuse(`--partitions expects a comma separated list of numeric partition ids, but received: ${text}`);
   });
 }
 
 /** GetOffsetShell.main of 2.8. It has neither --help nor --version. */
-function readEarly(line: Line): GetOffsetsOptions {
+function readScalaOptions(line: Line): GetOffsetsOptions {
   if (line.argv.length === 0) line.usage('An interactive shell for getting topic offsets.');
   line.require('broker-list', 'topic');
   const bootstrapServer = line.text('broker-list')!;
@@ -113,7 +117,7 @@ function readEarly(line: Line): GetOffsetsOptions {
 }
 
 /** GetOffsetShellOptions and fetchOffsets since 3.x. */
-function readLate(line: Line): GetOffsetsOptions {
+function readJavaOptions(line: Line): GetOffsetsOptions {
   const about = 'An interactive shell for getting topic-partition offsets.';
   if (line.argv.length === 0) line.usage(about);
   line.helpOrVersion(about);
@@ -124,10 +128,10 @@ function readLate(line: Line): GetOffsetsOptions {
     line.usage('Please provide valid host:port like host1:9091,host2:9092\n');
   line.enterCommand();
   if (line.has('topic-partitions') && line.count('topic', 'partitions') > 0) {
-    line.fail(terse, '--topic-partitions cannot be used with --topic or --partitions');
+    line.fail(terseException, '--topic-partitions cannot be used with --topic or --partitions');
   }
   const time = readTime(line);
-  const refuse = (message: string): never => line.fail(terse, message);
+  const refuse = (message: string): never => line.fail(terseException, message);
   const rules: readonly OffsetsRule[] = line.has('topic-partitions')
     ? javaSplit(line.text('topic-partitions')!, ',').map((spec) => readRule(line, spec))
     : [{ topics: line.text('topic') ?? '.*', partitions: { kind: 'ids', ids: readPartitions(line, refuse) } }];
@@ -146,10 +150,10 @@ export function parseGetOffsetsOptions(argv: readonly string[], profile: ToolPro
   // releases have --help.
   const options: readonly (typeof getOffsetsOptions)[ToolVersion][number][] = getOffsetsOptions[profile.toolVersion];
   const { isScala } = versions[profile.toolVersion];
-  const wraps = !isScala && argv.length > 0;
+  const wrapsErrors = !isScala && argv.length > 0;
   return parseCommandLine<OptionName, GetOffsetsOptions>(argv, profile, {
     options: argv.length > 0 ? options : options.map(({ conditions: _, ...option }) => option),
-    ...(wraps ? { onParserException: { exception: terse } } : {}),
-    read: isScala ? readEarly : readLate,
+    ...(wrapsErrors ? { onParserException: { exception: terseException } } : {}),
+    read: isScala ? readScalaOptions : readJavaOptions,
   });
 }

@@ -1,21 +1,21 @@
-import { isLookedUpAgain, lookupTimeout, partitionLeaders } from '../../clients/admin/leaders';
+import { leaderLookupErrors, lookupTimeout, partitionLeaders } from '../../clients/admin/leaders';
 import { listOffsets } from '../../clients/admin/records';
 import { listTopics } from '../../clients/admin/topics';
 import type { AdminClient } from '../../clients/adminClient';
 import { exceptionOf, type JavaException, throwableText, timeoutException } from '../../clients/exceptions';
-import { Patience } from '../../clients/patience';
+import { RetryDeadline } from '../../clients/retryDeadline';
 import { topicFilter } from '../../jvm/regex';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import { openAdmin } from '../adminSession';
 import { failInJvm } from '../failures';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import { Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { toolsVersions } from '../versions';
 import { type GetOffsetsOptions, type OffsetsRule, parseGetOffsetsOptions } from './options';
 
-const terse = 'org.apache.kafka.tools.TerseException';
+const terseException = 'org.apache.kafka.tools.TerseException';
 const clientId = 'GetOffsetShell';
 
 interface Session {
@@ -23,7 +23,7 @@ interface Session {
   readonly admin: AdminClient;
 }
 
-interface Found extends TopicPartition {
+interface PartitionInfo extends TopicPartition {
   readonly leader: number;
 }
 
@@ -39,18 +39,18 @@ export const getOffsets: Tool = (context) =>
         ? printTopic(session, options, options.filter)
         : printMatching(session, options, options.filter.rules);
     },
-    toolsVersions[context.profile.toolVersion].uncaughtShownBy === 'jvm' ? failInJvm : failLate,
+    toolsVersions[context.profile.toolVersion].uncaughtShownBy === 'jvm' ? failInJvm : failInTool,
   );
 
-function failLate(context: ToolContext, thrown: JavaException): number {
+function failInTool(context: ToolContext, thrown: JavaException): number {
   context.err(`Error occurred: ${thrown.message}`);
-  if (thrown.exception === terse) return 1;
+  if (thrown.exception === terseException) return 1;
   context.err(throwableText(thrown));
   context.err('');
   return 1;
 }
 
-function partitionsOf({ admin }: Session, topics: readonly string[]): Found[] {
+function partitionsOf({ admin }: Session, topics: readonly string[]): PartitionInfo[] {
   return [...partitionLeaders(admin, 'listTopics', topics).values()];
 }
 
@@ -62,34 +62,34 @@ function printTopic(
 ): number {
   const { context } = session;
   const { topic, partitions: requested } = filter;
-  const say = (line: string) => {
+  const failWith = (line: string) => {
     context.err(line);
     return 1;
   };
   const all = partitionsOf(session, [topic]);
-  if (all.length === 0) return say(`Topic ${topic} does not exist`);
+  if (all.length === 0) return failWith(`Topic ${topic} does not exist`);
   const found = requested.length === 0 ? all : all.filter(({ partition }) => requested.includes(partition));
   if (found.length === 0)
-    return say(`Topic ${topic} does not have any of the requested partitions ${[...new Set(requested)].join()}`);
+    return failWith(`Topic ${topic} does not have any of the requested partitions ${[...new Set(requested)].join()}`);
   for (const id of new Set(requested))
     if (!found.some(({ partition }) => partition === id)) context.err(`Error: partition ${id} does not exist`);
-  const led = found.filter(
+  const withLeader = found.filter(
     ({ leader, partition }) =>
       leader >= 0 || void context.err(`Error: partition ${partition} does not have a leader. Skip getting offsets`),
   );
-  awaitLeaders(session, topic, led, typeof time === 'number' ? 60_000 : 30_000);
-  const listed = list(session, led, time);
+  awaitLeaders(session, topic, withLeader, typeof time === 'number' ? 60_000 : 30_000);
+  const listed = list(session, withLeader, time);
   for (const { partition, offset } of listed) context.out(`${topic}:${partition}:${offset === -1 ? '' : offset}`);
   return 0;
 }
 
 /** Asks for leaders until all partitions have one or the timeout (ms) is over. @throws Thrown */
-function awaitLeaders(session: Session, topic: string, wanted: readonly Found[], timeoutMs: number): void {
-  const patience = new Patience(session.context.environment.clock, timeoutMs);
-  const isAsked = ({ partition }: TopicPartition) => wanted.some((each) => each.partition === partition);
-  const isSilent = ({ leader }: Found) => leader < 0 || !session.admin.serves(leader);
-  while (partitionsOf(session, [topic]).some((found) => isAsked(found) && isSilent(found)))
-    if (!patience.pauseUntilChange())
+function awaitLeaders(session: Session, topic: string, requested: readonly PartitionInfo[], timeoutMs: number): void {
+  const deadline = new RetryDeadline(session.context.environment.clock, timeoutMs);
+  const isRequested = ({ partition }: TopicPartition) => requested.some((each) => each.partition === partition);
+  const isUnavailable = ({ leader }: PartitionInfo) => leader < 0 || !session.admin.isBrokerReachable(leader);
+  while (partitionsOf(session, [topic]).some((found) => isRequested(found) && isUnavailable(found)))
+    if (!deadline.pauseUntilChange())
       throw new Thrown(timeoutException(`Failed to get offsets by times in ${timeoutMs}ms`));
 }
 
@@ -100,26 +100,29 @@ function printMatching(
 ): number {
   const { context } = session;
   const matches = rules.map(matcher);
-  const names = get(() => listTopics(session.admin))
+  const names = futureGet(() => listTopics(session.admin))
     .filter(({ isInternal }) => !(excludeInternalTopics && isInternal))
     .map(({ name }) => name);
   const found = partitionsOf(session, names).filter((each) => matches.some((match) => match(each)));
   if (found.length === 0)
-    throw new Thrown({ exception: terse, message: 'Could not match any topic-partitions with the specified filters' });
+    throw new Thrown({
+      exception: terseException,
+      message: 'Could not match any topic-partitions with the specified filters',
+    });
   const name = ({ topic, partition }: TopicPartition) => `${topic}-${partition}`;
   const order = (a: TopicPartition, b: TopicPartition) => (name(a) < name(b) ? -1 : 1);
   const listed = list(session, found, time);
   for (const failed of listed) {
     if (failed.errorCode === 'NONE') continue;
-    const why = isLookedUpAgain.has(failed.errorCode) ? waitedFor(session) : exceptionOf(failed);
-    context.err(`Skip getting offsets for topic-partition ${name(failed)} due to error: ${throwableText(why)}`);
+    const reason = leaderLookupErrors.has(failed.errorCode) ? waitForTimeout(session) : exceptionOf(failed);
+    context.err(`Skip getting offsets for topic-partition ${name(failed)} due to error: ${throwableText(reason)}`);
   }
   for (const { topic, partition, offset, errorCode } of [...listed].sort(order))
     if (errorCode === 'NONE' && offset !== -1) context.out(`${topic}:${partition}:${offset}`);
   return 0;
 }
 
-function matcher({ topics, partitions }: OffsetsRule): (found: Found) => boolean {
+function matcher({ topics, partitions }: OffsetsRule): (found: PartitionInfo) => boolean {
   const filter = topicFilter(topics);
   if (filter.kind === 'error') throw new Thrown(filter);
   const inPartitions = (id: number) =>
@@ -129,7 +132,7 @@ function matcher({ topics, partitions }: OffsetsRule): (found: Found) => boolean
   return ({ topic, partition }) => filter.matches(topic) && inPartitions(partition);
 }
 
-function list(session: Session, partitions: readonly Found[], time: GetOffsetsOptions['time']) {
+function list(session: Session, partitions: readonly PartitionInfo[], time: GetOffsetsOptions['time']) {
   return listOffsets(
     session.admin,
     partitions.map(({ topic, partition }) => ({ topic, partition, at: time })),
@@ -137,7 +140,7 @@ function list(session: Session, partitions: readonly Found[], time: GetOffsetsOp
 }
 
 /** The client keeps asking for a partition without a leader until it times out. */
-function waitedFor(session: Session): JavaException {
+function waitForTimeout(session: Session): JavaException {
   session.context.environment.clock.sleep(session.admin.timeoutMs);
   return lookupTimeout(session.admin, 'listOffsets');
 }

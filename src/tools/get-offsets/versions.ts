@@ -1,4 +1,4 @@
-import { defaultOptions, flag, integer, long, on, text } from '../../parsing/joptOption';
+import { defaultOptions, flag, integer, long, text, withConditions } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
 
 const addresses = 'HOST1:PORT1,...,HOST3:PORT3';
@@ -30,7 +30,7 @@ const laterOptions = [
 
 const fiveTimes = '-1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered';
 const fivePlaces = `<timestamp> / ${fiveTimes}` as const;
-const places = `${fivePlaces} / -6 or earliest-pending-upload`;
+const timeSyntax = `${fivePlaces} / -6 or earliest-pending-upload`;
 const timeOption = [
   'Which offset: a place of the log, or the first one at or after a timestamp.',
   { defaultValue: 'latest' },
@@ -41,12 +41,12 @@ export const getOffsetsOptions = byRelease({
   '2.8': earlyOptions,
   '3.9': [
     ...laterOptions,
-    on({ requiredUnless: 'broker-list' }, servers),
+    withConditions({ requiredUnless: 'broker-list' }, servers),
     text('broker-list', addresses, 'DEPRECATED: use --bootstrap-server.'),
     text('time', fivePlaces, ...timeOption),
   ],
   '4.1': [...laterOptions, servers, text('time', fivePlaces, ...timeOption)],
-  '4.3': [...laterOptions, servers, text('time', places, ...timeOption)],
+  '4.3': [...laterOptions, servers, text('time', timeSyntax, ...timeOption)],
 });
 
 /** Differences between the releases of kafka-get-offsets. */

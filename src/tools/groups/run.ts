@@ -22,7 +22,7 @@ export const groups: Tool = (context) =>
 
 function list(context: ToolContext, options: GroupsOptions): number {
   const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
-  const listed = listGroups(admin).filter((group) => isAskedFor(group, options));
+  const listed = listGroups(admin).filter((group) => matchesFilter(group, options));
   const rows = javaHashMapOrder(listed.map(({ group }) => group)).map((name) => {
     const { type, protocol } = listed.find(({ group }) => group === name)!;
     return [name, groupTypeText(type), protocol];
@@ -30,15 +30,18 @@ function list(context: ToolContext, options: GroupsOptions): number {
   const width = Math.max(20, ...rows.flat().map((cell) => cell.length));
   const padded = (cells: readonly string[]) => cells.map((cell) => cell.padEnd(width)).join(' ');
   context.out(padded(['GROUP', 'TYPE', 'PROTOCOL']));
-  // Every cell ends with a space, also the last one in a row.
+  // Every cell ends with a space, even the last one in a row.
   for (const row of rows) context.out(`${padded(row)} `);
   return 0;
 }
 
 /** GroupsCommand.GroupsService.combinedFilter */
-function isAskedFor({ type, protocol }: GroupListing, { groupType, protocol: wanted, kind }: GroupsOptions): boolean {
-  if (groupType !== undefined || wanted !== undefined)
-    return (groupType === undefined || type === groupType) && (wanted === undefined || protocol === wanted);
+function matchesFilter(
+  { type, protocol }: GroupListing,
+  { groupType, protocol: requested, kind }: GroupsOptions,
+): boolean {
+  if (groupType !== undefined || requested !== undefined)
+    return (groupType === undefined || type === groupType) && (requested === undefined || protocol === requested);
   if (kind === 'consumer') return protocol === 'consumer' || protocol === '' || type === 'consumer';
   return kind === undefined || type === kind;
 }

@@ -1,4 +1,4 @@
-import { flag, on, text } from '../../parsing/joptOption';
+import { flag, text, withConditions } from '../../parsing/joptOption';
 
 /**
  * Options of kafka-groups, which exists since 4.0. The descriptions are the real tool's, because their length sets the
@@ -7,7 +7,7 @@ import { flag, on, text } from '../../parsing/joptOption';
 export const groupsOptions = [
   flag('help', 'Print usage information.'),
   flag('version', 'Display Kafka version.'),
-  on(
+  withConditions(
     { isRequired: true },
     text('bootstrap-server', 'server to connect to', 'REQUIRED: The Kafka server to connect to.'),
   ),

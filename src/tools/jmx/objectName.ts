@@ -14,13 +14,13 @@ export function parseObjectName(text: string): ObjectQuery | { readonly problem:
   const domain = colon < 0 ? text : text.slice(0, colon);
   const properties = colon < 0 ? '' : text.slice(colon + 1);
   if (properties === '') return { problem: 'Key properties cannot be empty' };
-  const wanted = new Map<string, string>();
-  let isOpen = false;
+  const keyPatterns = new Map<string, string>();
+  let allowsMoreKeys = false;
   const pieces = properties.split(',');
   for (const [index, property] of pieces.entries()) {
     if (property === '*') {
-      if (isOpen) return { problem: "Cannot have several '*' characters in pattern property list" };
-      isOpen = true;
+      if (allowsMoreKeys) return { problem: "Cannot have several '*' characters in pattern property list" };
+      allowsMoreKeys = true;
       continue;
     }
     if (property.startsWith('*')) return { problem: "Invalid character found after '*': end of name or ',' expected" };
@@ -30,25 +30,25 @@ export function parseObjectName(text: string): ObjectQuery | { readonly problem:
     }
     const at = property.indexOf('=');
     const key = at < 0 ? property : property.slice(0, at);
-    const wrong = /[*?,:\n]/.exec(key);
-    if (wrong) return { problem: `Invalid character '${wrong[0]}' in key part of property` };
+    const badKeyChar = /[*?,:\n]/.exec(key);
+    if (badKeyChar) return { problem: `Invalid character '${badKeyChar[0]}' in key part of property` };
     if (at < 0) return { problem: 'Unterminated key property part' };
     if (key === '') return { problem: 'Invalid key (empty)' };
     const value = property.slice(at + 1);
-    const odd = value.startsWith('"') ? null : /[=:"\n]/.exec(value);
-    if (odd) return { problem: `Invalid character '${odd[0]}' in value part of property` };
-    if (wanted.has(key)) return { problem: `key \`${key}' already defined` };
-    wanted.set(key, value);
+    const badValueChar = value.startsWith('"') ? null : /[=:"\n]/.exec(value);
+    if (badValueChar) return { problem: `Invalid character '${badValueChar[0]}' in value part of property` };
+    if (keyPatterns.has(key)) return { problem: `key \`${key}' already defined` };
+    keyPatterns.set(key, value);
   }
-  const isDomain = wildcard(domain);
-  const values = [...wanted].map(([key, value]) => [key, wildcard(value)] as const);
+  const matchesDomain = wildcard(domain);
+  const values = [...keyPatterns].map(([key, value]) => [key, wildcard(value)] as const);
   return {
     text,
-    isPattern: isOpen || /[*?]/.test(domain) || [...wanted.values()].some((value) => /[*?]/.test(value)),
-    matches: ({ domain: its, keys }) => {
+    isPattern: allowsMoreKeys || /[*?]/.test(domain) || [...keyPatterns.values()].some((value) => /[*?]/.test(value)),
+    matches: ({ domain: nameDomain, keys }) => {
       const properties = new Map(keys);
-      const hasAll = values.every(([key, isValue]) => properties.has(key) && isValue(properties.get(key)!));
-      return isDomain(its) && hasAll && (isOpen || properties.size === wanted.size);
+      const hasAll = values.every(([key, matchesValue]) => properties.has(key) && matchesValue(properties.get(key)!));
+      return matchesDomain(nameDomain) && hasAll && (allowsMoreKeys || properties.size === keyPatterns.size);
     },
   };
 }

@@ -19,6 +19,7 @@ export interface JmxOptions {
   readonly format: (typeof formats)[number] | 'original';
   /** Time between two reports, ms; undefined for one report. */
   readonly intervalMs: number | undefined;
+  /** --wait: the tool waits until the objects exist. */
   readonly waits: boolean;
 }
 
@@ -49,7 +50,7 @@ function read(line: CommandLine<OptionName>): JmxOptions {
   const pattern = line.text('date-format');
   const date = pattern === undefined ? { format: String } : simpleDateFormat(pattern);
   if ('thrown' in date) return line.fail(date.thrown.exception, date.thrown.message ?? '');
-  const given = line.text('report-format')!.toLowerCase();
+  const formatName = line.text('report-format')!.toLowerCase();
   return {
     url,
     objectNames: line.has('object-name') ? line.texts('object-name') : undefined,
@@ -57,7 +58,7 @@ function read(line: CommandLine<OptionName>): JmxOptions {
       ? javaSplit(line.text('attributes')!, ',').filter((name) => name !== '')
       : undefined,
     timeText: date.format,
-    format: formats.find((name) => name === given) ?? 'original',
+    format: formats.find((name) => name === formatName) ?? 'original',
     intervalMs: intervalMs < 0 || line.has('one-time') ? undefined : intervalMs,
     waits: line.has('wait'),
   };

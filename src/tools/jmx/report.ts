@@ -3,8 +3,8 @@ import { jmxName, type MetricBean, type MetricValue } from '../../metrics/metric
 import type { ObjectQuery } from './objectName';
 import type { JmxOptions } from './options';
 
-/** The objects that match a query, with the wanted attributes. */
-export interface Found {
+/** The objects that match a query, with the requested attributes. */
+export interface QueryResult {
   /** Names of the objects. */
   readonly names: ReadonlySet<string>;
   /** Queries that match an object. */
@@ -22,7 +22,7 @@ export function readObjects(
   beans: Iterable<MetricBean>,
   queries: readonly ObjectQuery[] | undefined,
   attributes: readonly string[] | undefined,
-): Found {
+): QueryResult {
   const names = new Set<string>();
   const answered = new Set<ObjectQuery>();
   const values = new Map<string, string>();

@@ -2,15 +2,15 @@ import { throwableText } from '../../clients/exceptions';
 import type { JmxServers } from '../../metrics/jmxServers';
 import { usageLines } from '../../parsing/commandLine';
 import { runCommand } from '../runCommand';
-import { Ended, refused, Thrown } from '../thrown';
+import { exitError, Thrown, ToolExit } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { type ObjectQuery, parseObjectName } from './objectName';
 import { type JmxOptions, parseJmxOptions } from './options';
-import { type Found, readObjects, reportLines } from './report';
+import { type QueryResult, readObjects, reportLines } from './report';
 import { jmxOptions, jmxRules } from './versions';
 
 /** How long the tool tries to connect, and to find the objects, ms. */
-const patienceMs = 10_000;
+const timeoutMs = 10_000;
 /** The pause between two attempts, ms. */
 const pauseMs = 100;
 
@@ -25,7 +25,7 @@ async function report(context: ToolContext, options: JmxOptions): Promise<number
   const queries = options.objectNames?.map((text) => queryOf(context, text));
   const readAgain = () => servers.read(host, port, (beans) => readObjects(beans, queries, options.attributes));
   const found = findObjects(context, options, queries, readAgain);
-  const expected = expectedValues(context, options, queries, found);
+  const expected = expectedValueCount(context, options, queries, found);
   const keys = ['time', ...[...found.values.keys()].sort()];
   // As in the real tool, nothing is printed if an object lacks an attribute that was asked for.
   if (format === 'original' && keys.length === expected + 1) context.out(keys.map((key) => `"${key}"`).join());
@@ -34,12 +34,12 @@ async function report(context: ToolContext, options: JmxOptions): Promise<number
     if (values.size === expected + 1) for (const line of reportLines(keys, values, format)) context.out(line);
     if (intervalMs === undefined) return 0;
     context.isStaying = true;
-    const ended = await context.pause(intervalMs);
-    if (ended !== undefined) return ended;
+    const exitCode = await context.pause(intervalMs);
+    if (exitCode !== undefined) return exitCode;
   }
 }
 
-/** Returns the host and port of a node that answers. @throws Ended if none does in time */
+/** Returns the host and port of a node that answers. @throws ToolExit if none does in time */
 function connect(context: ToolContext, url: string, servers: JmxServers): readonly [host: string, port: number] {
   const { connecting, failed, farewell } = jmxRules[context.profile.toolVersion];
   const [, host = '', port = '1099'] = /\/jndi\/rmi:\/\/([^/:]*)(?::(\d+))?\/jmxrmi$/.exec(url) ?? [];
@@ -47,18 +47,18 @@ function connect(context: ToolContext, url: string, servers: JmxServers): readon
   const message =
     'Failed to retrieve RMIServer stub: javax.naming.ServiceUnavailableException [Root exception is ' +
     `java.rmi.ConnectException: ${refusal}\n\tjava.net.ConnectException: Connection refused]`;
-  for (let waitedMs = 0; waitedMs < patienceMs; waitedMs += pauseMs) {
+  for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs += pauseMs) {
     context.err(connecting(url));
     if (servers.isListening(host, Number(port))) return [host, Number(port)];
     context.err(failed(url, message));
     context.err(throwableText({ exception: 'java.io.IOException', message }));
     context.environment.clock.sleep(pauseMs);
   }
-  throw givenUp(`Could not connect to JMX url ${url} after ${patienceMs} ms.`, farewell);
+  throw timeoutError(`Could not connect to JMX url ${url} after ${timeoutMs} ms.`, farewell);
 }
 
-function givenUp(message: string, farewell: string | undefined): Ended {
-  return refused(farewell === undefined ? message : `${message}\n${farewell}`);
+function timeoutError(message: string, farewell: string | undefined): ToolExit {
+  return exitError(farewell === undefined ? message : `${message}\n${farewell}`);
 }
 
 function queryOf({ profile }: ToolContext, text: string): ObjectQuery {
@@ -72,8 +72,8 @@ function findObjects(
   context: ToolContext,
   { attributes, waits }: JmxOptions,
   queries: readonly ObjectQuery[] | undefined,
-  read: () => Found,
-): Found {
+  read: () => QueryResult,
+): QueryResult {
   const { patternFailure, farewell, missingSeparator } = jmxRules[context.profile.toolVersion];
   const hasPattern = queries?.some(({ isPattern }) => isPattern) === true;
   if (hasPattern && patternFailure && !waits)
@@ -83,15 +83,15 @@ function findObjects(
     });
   const giveUp = (missing: readonly ObjectQuery[]): never => {
     const names = missing.map(({ text }) => text).join(missingSeparator);
-    const why = `Could not find all requested object names after ${patienceMs} ms.`;
-    throw givenUp(`${why} Missing ${names}`, farewell);
+    const reason = `Could not find all requested object names after ${timeoutMs} ms.`;
+    throw timeoutError(`${reason} Missing ${names}`, farewell);
   };
   if (hasPattern && patternFailure) giveUp(queries);
   let found = read();
   if (!waits || hasPattern) return found;
   const missing = () => (queries ?? []).filter((query) => !found.answered.has(query));
   for (let waitedMs = 0; queries === undefined || missing().length > 0; waitedMs += pauseMs) {
-    if (waitedMs >= patienceMs) giveUp(missing());
+    if (waitedMs >= timeoutMs) giveUp(missing());
     if (found.names.size > 0) context.err('Could not find all object names, retrying');
     context.environment.clock.sleep(pauseMs);
     found = read();
@@ -99,19 +99,19 @@ function findObjects(
   return found;
 }
 
-/** How many values each report should have. @throws Ended if nothing was found */
-function expectedValues(
+/** How many values each report should have. @throws ToolExit if nothing was found */
+function expectedValueCount(
   { profile }: ToolContext,
   { attributes, objectNames = [] }: JmxOptions,
   queries: readonly ObjectQuery[] | undefined,
-  { names, values }: Found,
+  { names, values }: QueryResult,
 ): number {
   const rules = jmxRules[profile.toolVersion];
   const hasPattern = queries?.some(({ isPattern }) => isPattern) === true;
-  const countsAsked = attributes !== undefined && !hasPattern && rules.countsAskedAttributes;
-  if (countsAsked && names.size > 0) return names.size * attributes.length;
+  const countsRequested = attributes !== undefined && !hasPattern && rules.countsAskedAttributes;
+  if (countsRequested && names.size > 0) return names.size * attributes.length;
   if (values.size > 0) return values.size;
   const message = `No matched attributes for the queried objects ${rules.listText(objectNames)}.`;
-  if (!rules.nothingFoundShowsUsage) throw refused(message);
-  throw new Ended(usageLines(message, jmxOptions[profile.toolVersion]));
+  if (!rules.nothingFoundShowsUsage) throw exitError(message);
+  throw new ToolExit(usageLines(message, jmxOptions[profile.toolVersion]));
 }

@@ -28,7 +28,7 @@ export const jmxOptions = byRelease({
 
 /** What JmxTool does differently in Scala (2.8) and in Java. */
 interface JmxRules {
-  /** `--help` prints to standard output and is no mistake. */
+  /** `--help` prints to standard output and exits with code 0. */
   readonly helpOnOutput: boolean;
   /** Printed before each attempt to connect, and when one fails. */
   readonly connecting: (url: string) => string;
@@ -39,9 +39,9 @@ interface JmxRules {
   readonly badName: (message: string) => JavaException;
   /** The tool fails if a query has wildcards: it never looks for the objects. */
   readonly patternFailure: ((hasAttributes: boolean) => string) | undefined;
-  /** Each object counts all the attributes that were asked for, whether it has them or not. */
+  /** The tool expects every requested attribute from each object, even if the object does not have it. */
   readonly countsAskedAttributes: boolean;
-  /** It prints the usage text if nothing was found. */
+  /** The tool prints the usage text if nothing was found. */
   readonly nothingFoundShowsUsage: boolean;
   readonly listText: (names: readonly string[]) => string;
   readonly missingSeparator: string;

@@ -1,7 +1,7 @@
 import { AdminClient } from '../../clients/adminClient';
 import { clientSettings } from '../clientSettings';
 import { readElectionFile } from '../electionFile';
-import { type ElectionWords, electLeaders } from '../elections';
+import { type ElectionTexts, electLeaders } from '../elections';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -26,10 +26,10 @@ function elect(context: ToolContext, { target, electionType, bootstrapServer, co
   const configured = fileMaySetTimeout ? settings.properties.get('default.api.timeout.ms') : undefined;
   const type = electionType === 'PREFERRED' ? 'preferred' : 'unclean';
   const timeoutMs = Number(configured ?? defaultTimeoutMs);
-  electLeaders(context, client, { type, partitions }, words(electionType, isScala), timeoutMs);
+  electLeaders(context, client, { type, partitions }, electionTexts(electionType, isScala), timeoutMs);
 }
 
-function words(type: LeaderElectionOptions['electionType'], isScala: boolean): ElectionWords {
+function electionTexts(type: LeaderElectionOptions['electionType'], isScala: boolean): ElectionTexts {
   return {
     succeeded: `Successfully completed leader election (${type}) for partitions`,
     needless: 'Valid replica already elected for partitions',

@@ -1,6 +1,6 @@
 import { defaultOptions, flag, integer, text } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
-import type { ElectionFileWords } from '../electionFile';
+import type { ElectionFileTexts } from '../electionFile';
 
 const commonOptions = [
   ...defaultOptions,
@@ -33,7 +33,7 @@ export const leaderElectionOptions = byRelease({
 
 /** Differences between the releases of kafka-leader-election. */
 interface LeaderElectionVersion {
-  readonly file: ElectionFileWords;
+  readonly file: ElectionFileTexts;
   readonly isScala: boolean;
   /** The order in which missing options are listed. */
   readonly missingOrder: readonly ('bootstrap-server' | 'election-type')[];
@@ -42,7 +42,7 @@ interface LeaderElectionVersion {
   readonly fileMaySetTimeout: boolean;
 }
 
-const javaFile: ElectionFileWords = {
+const javaFile: ElectionFileTexts = {
   empty: 'Replica election data is empty',
   noPartitions: 'Replica election data is missing "partitions" field',
   duplicates: (partitions) => `Replica election data contains duplicate partitions: [${partitions.join(', ')}]`,

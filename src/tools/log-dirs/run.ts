@@ -2,7 +2,7 @@ import { describeLogDirs, type LogDirDescription } from '../../clients/admin/log
 import { describeNodes } from '../../clients/admin/topics';
 import { javaHashMapOrder, javaIntHashSetOrder, javaTopicPartitionOrder } from '../../jvm/hashOrder';
 import { openAdmin } from '../adminSession';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
 import { type LogDirsOptions, parseLogDirsOptions } from './options';
@@ -15,34 +15,36 @@ export const logDirs: Tool = (context) =>
 function describe(context: ToolContext, options: LogDirsOptions): number {
   const { topics, brokers, bootstrapServer, commandConfig } = options;
   const admin = openAdmin(context, bootstrapServer, commandConfig, 'log-dirs-tool');
-  const isEarly = versions[context.profile.toolVersion].isScala;
-  // 2.8 reads the list of brokers only if the user names none.
-  const alive =
-    isEarly && brokers ? [] : javaIntHashSetOrder(get(() => describeNodes(admin)).map(({ nodeId }) => nodeId));
-  const asked = isEarly ? (brokers ?? alive) : javaIntHashSetOrder(brokers && brokers.length > 0 ? brokers : alive);
-  const unknown = asked.filter((id) => !alive.includes(id));
-  if (!isEarly && unknown.length > 0) {
+  const isScala = versions[context.profile.toolVersion].isScala;
+  // 2.8 reads the list of brokers only if the user gives no --broker-list.
+  const liveIds =
+    isScala && brokers ? [] : javaIntHashSetOrder(futureGet(() => describeNodes(admin)).map(({ nodeId }) => nodeId));
+  const brokerIds = isScala
+    ? (brokers ?? liveIds)
+    : javaIntHashSetOrder(brokers && brokers.length > 0 ? brokers : liveIds);
+  const unknown = brokerIds.filter((id) => !liveIds.includes(id));
+  if (!isScala && unknown.length > 0) {
     context.err(
       `ERROR: The given brokers do not exist from --broker-list: ${unknown.join()}. Current existent brokers: ` +
-        `${alive.join()}`,
+        `${liveIds.join()}`,
     );
     return 1;
   }
   context.out('Querying brokers for log directories information');
-  const answers = javaIntHashSetOrder(asked).map((brokerId) => ({
+  const answers = javaIntHashSetOrder(brokerIds).map((brokerId) => ({
     brokerId,
-    dirs: get(() => describeLogDirs(admin, brokerId)),
+    dirs: futureGet(() => describeLogDirs(admin, brokerId)),
   }));
-  context.out(`Received log directory information from brokers ${asked.join()}`);
-  const printed = ({ dir: logDir, error, replicas }: LogDirDescription) => {
-    const wanted = topics.length > 0 ? replicas.filter(({ topic }) => topics.includes(topic)) : replicas;
-    const partitions = javaTopicPartitionOrder(wanted).map(({ topic, partition, size, offsetLag, isFuture }) => ({
+  context.out(`Received log directory information from brokers ${brokerIds.join()}`);
+  const dirJson = ({ dir: logDir, error, replicas }: LogDirDescription) => {
+    const selected = topics.length > 0 ? replicas.filter(({ topic }) => topics.includes(topic)) : replicas;
+    const partitions = javaTopicPartitionOrder(selected).map(({ topic, partition, size, offsetLag, isFuture }) => ({
       partition: `${topic}-${partition}`,
       size,
       offsetLag,
       isFuture,
     }));
-    return isEarly ? { logDir, error, partitions } : { partitions, error, logDir };
+    return isScala ? { logDir, error, partitions } : { partitions, error, logDir };
   };
   // KafkaAdminClient.logDirDescriptions creates its map with the number of directories as the capacity.
   const inOrder = (dirs: readonly LogDirDescription[]) =>
@@ -50,7 +52,7 @@ function describe(context: ToolContext, options: LogDirsOptions): number {
       dirs.map(({ dir }) => dir),
       dirs.length,
     ).map((name) => dirs.find(({ dir }) => dir === name)!);
-  const listed = answers.map(({ brokerId, dirs }) => ({ broker: brokerId, logDirs: inOrder(dirs).map(printed) }));
-  context.out(JSON.stringify(isEarly ? { version: 1, brokers: listed } : { brokers: listed, version: 1 }));
+  const entries = answers.map(({ brokerId, dirs }) => ({ broker: brokerId, logDirs: inOrder(dirs).map(dirJson) }));
+  context.out(JSON.stringify(isScala ? { version: 1, brokers: entries } : { brokers: entries, version: 1 }));
   return 0;
 }

@@ -1,7 +1,7 @@
 import type { Disks } from '../../broker/disks';
 import { zeroUuid } from '../../protocol/fields';
 import type { Listener } from '../../protocol/messages/quorum';
-import { refused } from '../thrown';
+import { exitError } from '../thrown';
 
 interface NewController {
   readonly id: number;
@@ -18,16 +18,16 @@ const question = 'Is this a valid controller configuration file?';
  */
 export function newController(properties: ReadonlyMap<string, string>, disks: Disks): NewController {
   const id = properties.get('node.id');
-  if (id === undefined) throw refused(`node.id not found in configuration file. ${question}`);
-  if (Number(id) < 0) throw refused(`node.id was negative in configuration file. ${question}`);
+  if (id === undefined) throw exitError(`node.id not found in configuration file. ${question}`);
+  if (Number(id) < 0) throw exitError(`node.id was negative in configuration file. ${question}`);
   if (!(properties.get(rolesKey) ?? '').includes('controller'))
-    throw refused(`${rolesKey} did not contain 'controller' in configuration file. ${question}`);
+    throw exitError(`${rolesKey} did not contain 'controller' in configuration file. ${question}`);
   const directory = properties.get('metadata.log.dir') ?? properties.get('log.dirs')?.trim().split(',')[0];
-  if (directory === undefined) throw refused(`Neither metadata.log.dir nor log.dirs were found. ${question}`);
-  const found = disks.metaProperties(directory);
-  if (!found) throw refused(`Unable to read meta.properties from ${directory}`);
-  const { directoryId } = found;
-  if (directoryId === '' || directoryId === zeroUuid) throw refused(`No directory id found in ${directory}`);
+  if (directory === undefined) throw exitError(`Neither metadata.log.dir nor log.dirs were found. ${question}`);
+  const metaProperties = disks.metaProperties(directory);
+  if (!metaProperties) throw exitError(`Unable to read meta.properties from ${directory}`);
+  const { directoryId } = metaProperties;
+  if (directoryId === '' || directoryId === zeroUuid) throw exitError(`No directory id found in ${directory}`);
   return { id: Number(id), directoryId, listeners: controllerListeners(properties) };
 }
 
@@ -36,7 +36,7 @@ export function newController(properties: ReadonlyMap<string, string>, disks: Di
  * (MetadataQuorumCommand.getControllerAdvertisedListeners).
  */
 function controllerListeners(properties: ReadonlyMap<string, string>): readonly Listener[] {
-  const known = new Map(
+  const listenersByName = new Map(
     ['listeners', 'advertised.listeners']
       .flatMap((key) => (properties.get(key) ?? '').split(','))
       .flatMap((text) => {
@@ -45,11 +45,11 @@ function controllerListeners(properties: ReadonlyMap<string, string>): readonly 
       }),
   );
   const names = properties.get('controller.listener.names');
-  if (names === undefined) throw refused(`controller.listener.names was not found. ${question}`);
+  if (names === undefined) throw exitError(`controller.listener.names was not found. ${question}`);
   return names.split(',').map((name) => {
     const normalised = name.trim().toUpperCase();
-    const listener = known.get(normalised);
-    if (!listener) throw refused(`Cannot find information about controller listener name: ${normalised}`);
+    const listener = listenersByName.get(normalised);
+    if (!listener) throw exitError(`Cannot find information about controller listener name: ${normalised}`);
     return listener;
   });
 }

@@ -10,15 +10,15 @@ const unknownMs = -1;
 
 /**
  * The output of describe --status. The follower with the largest lag is the first one with the lowest end offset. The
- * leader counts too.
+ * search includes the leader.
  */
 export function statusLines(profile: Profile, clusterId: string, quorum: QuorumInfo): readonly string[] {
   const leader = leaderOf(quorum);
-  const last = quorum.currentVoters.reduce((lowest, voter) =>
+  const slowest = quorum.currentVoters.reduce((lowest, voter) =>
     voter.logEndOffset < lowest.logEndOffset ? voter : lowest,
   );
-  const { lastCaughtUpTimestamp: lastMs = unknownMs } = last;
-  const lagMs = last === leader ? 0 : lastMs === unknownMs ? -1 : (leader.lastCaughtUpTimestamp ?? 0) - lastMs;
+  const { lastCaughtUpTimestamp: lastMs = unknownMs } = slowest;
+  const lagMs = slowest === leader ? 0 : lastMs === unknownMs ? -1 : (leader.lastCaughtUpTimestamp ?? 0) - lastMs;
   const replicas = (states: readonly ReplicaState[]) =>
     `[${states.map((state) => nodeText(profile, state, quorum.listeners.get(state.replicaId) ?? [])).join(', ')}]`;
   return [
@@ -26,7 +26,7 @@ export function statusLines(profile: Profile, clusterId: string, quorum: QuorumI
     `LeaderId:               ${quorum.leaderId}`,
     `LeaderEpoch:            ${quorum.leaderEpoch}`,
     `HighWatermark:          ${quorum.highWatermark}`,
-    `MaxFollowerLag:         ${leader.logEndOffset - last.logEndOffset}`,
+    `MaxFollowerLag:         ${leader.logEndOffset - slowest.logEndOffset}`,
     `MaxFollowerLagTimeMs:   ${lagMs}`,
     `CurrentVoters:          ${replicas(quorum.currentVoters)}`,
     `CurrentObservers:       ${replicas(quorum.observers)}`,

@@ -2,11 +2,11 @@ import { describeCluster } from '../../clients/admin/cluster';
 import { addRaftVoter, describeMetadataQuorum, removeRaftVoter } from '../../clients/admin/quorum';
 import type { AdminClient } from '../../clients/adminClient';
 import { parseUuid } from '../../jvm/uuid';
-import { openEitherAdmin } from '../adminSession';
-import { get } from '../futureCalls';
+import { openAdminFor } from '../adminSession';
+import { futureGet } from '../futureCalls';
 import { loadProperties } from '../loadProperties';
 import { runCommand } from '../runCommand';
-import { refused } from '../thrown';
+import { exitError } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { newController } from './newController';
 import { type MetadataQuorumOptions, parseMetadataQuorumOptions } from './options';
@@ -21,16 +21,16 @@ export const metadataQuorum: Tool = (context) => {
 function run(context: ToolContext, options: MetadataQuorumOptions): void {
   const { commandConfig } = options;
   if (commandConfig !== undefined && context.readFile(commandConfig) === undefined)
-    throw refused(`Properties file ${commandConfig} does not exists!`);
-  const admin = openEitherAdmin(context, options);
+    throw exitError(`Properties file ${commandConfig} does not exists!`);
+  const admin = openAdminFor(context, options);
   switch (options.command) {
     case 'describe': {
-      for (const line of described(context, admin, options)) context.out(line);
+      for (const line of describeLines(context, admin, options)) context.out(line);
       return;
     }
     case 'add-controller': {
       const { id, directoryId, listeners } = newController(loadProperties(context, commandConfig ?? ''), context.disks);
-      if (!options.dryRun) get(() => addRaftVoter(admin, id, directoryId, listeners));
+      if (!options.dryRun) futureGet(() => addRaftVoter(admin, id, directoryId, listeners));
       context.out(
         `${options.dryRun ? 'DRY RUN of adding' : 'Added'} controller ${id} with directory id ${directoryId} and ` +
           `endpoints: ${listeners.map(listenerText).join(', ')}`,
@@ -41,8 +41,8 @@ function run(context: ToolContext, options: MetadataQuorumOptions): void {
       const { controllerId, dryRun } = options;
       const directoryId = parseUuid(options.controllerDirectoryId);
       if (directoryId.kind === 'error')
-        throw refused(`Failed to parse --controller-directory-id: ${directoryId.message}`);
-      if (!dryRun) get(() => removeRaftVoter(admin, controllerId, directoryId.text));
+        throw exitError(`Failed to parse --controller-directory-id: ${directoryId.message}`);
+      if (!dryRun) futureGet(() => removeRaftVoter(admin, controllerId, directoryId.text));
       context.out(
         `${dryRun ? 'DRY RUN of removing ' : 'Removed '} KRaft controller ${controllerId} with directory id ` +
           `${directoryId.text}`,
@@ -51,19 +51,19 @@ function run(context: ToolContext, options: MetadataQuorumOptions): void {
   }
 }
 
-function described(
+function describeLines(
   { profile, environment }: ToolContext,
   admin: AdminClient,
   { status, humanReadable }: MetadataQuorumOptions & { command: 'describe' },
 ): readonly string[] {
   if (!status) {
-    const quorum = get(() => describeMetadataQuorum(admin));
+    const quorum = futureGet(() => describeMetadataQuorum(admin));
     return replicationTable(quorum, humanReadable, environment.clock.nowMs);
   }
-  const { clusterId } = get(() => describeCluster(admin));
+  const { clusterId } = futureGet(() => describeCluster(admin));
   return statusLines(
     profile,
     clusterId,
-    get(() => describeMetadataQuorum(admin)),
+    futureGet(() => describeMetadataQuorum(admin)),
   );
 }

@@ -14,7 +14,7 @@ const folder =
     new Map(nodes);
 
 /** Creates a folder with a node for each entry of a map. */
-function each<K, V>(map: ReadonlyMap<K, V>, name: (key: K) => string, node: (value: V) => ShellNode): ShellNode {
+function folderOf<K, V>(map: ReadonlyMap<K, V>, name: (key: K) => string, node: (value: V) => ShellNode): ShellNode {
   return () => new Map(Array.from(map, ([key, value]) => [name(key), node(value)]));
 }
 
@@ -22,7 +22,7 @@ function each<K, V>(map: ReadonlyMap<K, V>, name: (key: K) => string, node: (val
 export function rootOf(image: MetadataImage, profile: Profile): ShellNode {
   const { cordonsDirectories, hasAclRecords } = versions[profile.toolVersion];
   const topics = [...image.topics.values()];
-  const scram = (mechanism: number) => each(image.credentials.get(mechanism) ?? new Map(), String, credentialText);
+  const scram = (mechanism: number) => folderOf(image.credentials.get(mechanism) ?? new Map(), String, credentialText);
   return folder([
     [
       'local',
@@ -39,8 +39,8 @@ export function rootOf(image: MetadataImage, profile: Profile): ShellNode {
         [
           'cluster',
           folder([
-            ['brokers', each(image.brokers, String, (broker) => brokerText(broker, cordonsDirectories))],
-            ['controllers', each(image.controllers, String, controllerText)],
+            ['brokers', folderOf(image.brokers, String, (broker) => brokerText(broker, cordonsDirectories))],
+            ['controllers', folderOf(image.controllers, String, controllerText)],
           ]),
         ],
         [
@@ -50,10 +50,10 @@ export function rootOf(image: MetadataImage, profile: Profile): ShellNode {
             ['byId', folder(topics.map((topic) => [topic.id, topicNode(topic)]))],
           ]),
         ],
-        ['configs', each(image.configs, resourceName, (configs) => each(configs, String, String))],
+        ['configs', folderOf(image.configs, resourceName, (configs) => folderOf(configs, String, String))],
         ['clientQuotas', folder(quotaNodes(image))],
         ['producerIds', folder([['nextProducerId', String(image.nextProducerId)]])],
-        ['acls', folder([['byId', each(image.acls, String, (acl) => aclText(acl, hasAclRecords))]])],
+        ['acls', folder([['byId', folderOf(image.acls, String, (acl) => aclText(acl, hasAclRecords))]])],
         [
           'scram',
           folder([
@@ -101,15 +101,15 @@ function quotaNodes({ quotas }: MetadataImage): ReadonlyMap<string, ShellNode> {
   const nodes = new Map<string, ShellNode>();
   for (const [entity, values] of quotas) {
     const parts = JSON.parse(entity) as readonly MessageFields[];
-    const named = parts.filter(({ entityName }) => entityName !== null);
-    const name = named
+    const namedParts = parts.filter(({ entityName }) => entityName !== null);
+    const name = namedParts
       .map(({ entityType, entityName }) => {
         const word = entityType === 'client-id' ? 'clientId' : String(entityType);
         return `${word}(${String(entityName).replaceAll(/[\\()]/g, '\\$&')})`;
       })
       .sort()
       .join('_');
-    if (named.length === parts.length) nodes.set(name, each(values, String, javaDoubleText));
+    if (namedParts.length === parts.length) nodes.set(name, folderOf(values, String, javaDoubleText));
     else if (!nodes.has(name)) nodes.set(name, null);
   }
   return nodes;

@@ -13,7 +13,7 @@ import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { rootOf } from './nodes';
 import { MetadataShell } from './shell';
-import { commands, commandsOfLines, versions } from './versions';
+import { commands, nonInteractiveCommands, versions } from './versions';
 
 /** The options of kafka-metadata-shell. */
 interface MetadataShellOptions {
@@ -36,7 +36,7 @@ export const metadataShell: Tool = (context) => {
 async function run(context: ToolContext, { snapshot, command }: MetadataShellOptions): Promise<number> {
   const root = rootOf(new MetadataImage(batchesOf(context, snapshot)), context.profile);
   if (command.length > 0) {
-    new MetadataShell(context, root, commandsOfLines, undefined).run(command);
+    new MetadataShell(context, root, nonInteractiveCommands, undefined).run(command);
     return 0;
   }
   context.out('Loading...\nStarting...');

@@ -26,7 +26,7 @@ export class MetadataShell {
     private readonly context: ToolContext,
     private readonly root: ShellNode,
     /** The available commands. */
-    private readonly known: readonly ArgparseCommand[],
+    private readonly enabledCommands: readonly ArgparseCommand[],
     private readonly columns: number | undefined,
   ) {}
 
@@ -41,19 +41,19 @@ export class MetadataShell {
   run(words: readonly string[]): void {
     const last = words.findLastIndex((word) => word !== '');
     if (last < 0) return;
-    const given = words.slice(0, last + 1);
-    const parser = { arguments: [], withoutHelp: true, commands: { parsers: this.known } } as const;
-    const parsed = parseArgparse('', parser, given);
+    const args = words.slice(0, last + 1);
+    const parser = { arguments: [], withoutHelp: true, commands: { parsers: this.enabledCommands } } as const;
+    const parsed = parseArgparse('', parser, args);
     if (parsed.kind === 'error') return this.context.out(parsed.message);
     if (parsed.kind !== 'parsed' || parsed.command === undefined) return;
-    if (parsed.command !== given[0])
-      return this.context.out(`invalid choice: '${given[0]}': did you mean '${parsed.command}'?`);
+    if (parsed.command !== args[0])
+      return this.context.out(`invalid choice: '${args[0]}': did you mean '${parsed.command}'?`);
     this.handlers[parsed.command]?.(Array.from(parsed.values.values()).flatMap(textsOf));
   }
 
   private readonly handlers: Readonly<Record<string, (words: readonly string[]) => void>> = {
     cat: (targets) =>
-      this.each(targets, 'cat', 'No such file or directory.', (node, target) => {
+      this.forEachNode(targets, 'cat', 'No such file or directory.', (node, target) => {
         if (typeof node === 'string') this.context.out(node);
         else this.context.out(`cat: ${target}: Is a directory`);
       }),
@@ -68,21 +68,23 @@ export class MetadataShell {
       this.isOver = true;
     },
     find: (paths) =>
-      this.each(given(paths), 'find', 'no such file or directory.', (node, path) => this.find(path, node)),
+      this.forEachNode(effectivePaths(paths), 'find', 'no such file or directory.', (node, path) =>
+        this.find(path, node),
+      ),
     help: () => {
       this.context.out('Welcome to the Apache Kafka metadata shell.\n');
       const parser = { arguments: [], withoutHelp: true, commands: { parsers: commands } } as const;
       this.print(argparseHelp({ prog: '', above: [], parser }));
     },
     history: ([count]) => {
-      const shown = count === undefined ? this.history.length : Math.max(0, Number(count));
-      const first = Math.max(0, this.history.length - shown);
+      const shownCount = count === undefined ? this.history.length : Math.max(0, Number(count));
+      const first = Math.max(0, this.history.length - shownCount);
       for (const [index, line] of this.history.slice(first).entries())
         this.context.out(`${String(first + index).padStart(5)}  ${line}`);
     },
     ls: (targets) => {
       const listing = { files: [] as string[], folders: [] as Listing['folders'][number][] };
-      for (const target of given(targets)) {
+      for (const target of effectivePaths(targets)) {
         const found = findNodes(this.root, this.workingFolder, target);
         if (found.length === 0) this.context.out(`ls: ${target}: no such file or directory.`);
         for (const { path, node } of found) {
@@ -94,7 +96,7 @@ export class MetadataShell {
       this.print(listingLines(listing, this.columns));
     },
     man: ([name = '']) => {
-      const command = commands.find((each) => each.name === name);
+      const command = commands.find((entry) => entry.name === name);
       if (!command) return this.context.out(`man: unknown command ${name}. Type help to get a list of commands.`);
       const { help, name: _, ...parser } = command;
       this.context.out(`${name}: ${help}\n`);
@@ -102,21 +104,21 @@ export class MetadataShell {
     },
     pwd: () => this.context.out(this.workingFolder),
     tree: (targets) =>
-      this.each(targets, 'tree', 'No such file or directory.', (node) => {
+      this.forEachNode(targets, 'tree', 'No such file or directory.', (node) => {
         this.print([...this.tree(node, '')]);
       }),
   };
 
   /** Runs an action for all nodes that match the paths, one path after the other. */
-  private each(
+  private forEachNode(
     targets: readonly string[],
     command: string,
-    missing: string,
+    notFoundText: string,
     handle: (node: ShellNode, target: string) => void,
   ): void {
     for (const target of targets) {
       const found = findNodes(this.root, this.workingFolder, target);
-      if (found.length === 0) this.context.out(`${command}: ${target}: ${missing}`);
+      if (found.length === 0) this.context.out(`${command}: ${target}: ${notFoundText}`);
       for (const { node } of found) handle(node, target);
     }
   }
@@ -151,9 +153,9 @@ export class MetadataShell {
 const textsOf = (value: ArgparseValue): readonly string[] => (Array.isArray(value) ? value : [String(value)]);
 
 /** CommandUtils.getEffectivePaths */
-function given(paths: readonly string[]): readonly string[] {
-  const named = paths.filter((path) => path !== '');
-  return named.length === 0 ? ['.'] : named;
+function effectivePaths(paths: readonly string[]): readonly string[] {
+  const nonEmpty = paths.filter((path) => path !== '');
+  return nonEmpty.length === 0 ? ['.'] : nonEmpty;
 }
 
 /** Splits a line like JLine's parser: quotes join words, and a backslash escapes the next character. */

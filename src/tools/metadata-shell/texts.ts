@@ -22,13 +22,13 @@ export function partitionText(partition: MessageFields): string {
 }
 
 /** BrokerRegistration.toString */
-export function brokerText(broker: MessageFields, tellsCordoned: boolean): string {
+export function brokerText(broker: MessageFields, showsCordoned: boolean): string {
   return (
     `BrokerRegistration(id=${broker.brokerId}, epoch=${broker.brokerEpoch}, incarnationId=${broker.incarnationId}, ` +
-    `${reachText(broker)}, rack=${broker.rack === null ? 'Optional.empty' : `Optional[${broker.rack}]`}, ` +
+    `${listenersAndFeatures(broker)}, rack=${broker.rack === null ? 'Optional.empty' : `Optional[${broker.rack}]`}, ` +
     `fenced=${broker.fenced}, inControlledShutdown=${broker.inControlledShutdown}, ` +
     `isMigratingZkBroker=${broker.isMigratingZkBroker}, directories=${listText(broker.logDirs)}` +
-    `${tellsCordoned ? ', cordonedDirectories=[]' : ''})`
+    `${showsCordoned ? ', cordonedDirectories=[]' : ''})`
   );
 }
 
@@ -36,18 +36,18 @@ export function brokerText(broker: MessageFields, tellsCordoned: boolean): strin
 export function controllerText(controller: MessageFields): string {
   return (
     `ControllerRegistration(id=${controller.controllerId}, incarnationId=${controller.incarnationId}, ` +
-    `zkMigrationReady=${controller.zkMigrationReady}, ${reachText(controller)})`
+    `zkMigrationReady=${controller.zkMigrationReady}, ${listenersAndFeatures(controller)})`
   );
 }
 
-function reachText({ endPoints, features }: MessageFields): string {
-  const named = (value: MessageValue | undefined) =>
+function listenersAndFeatures({ endPoints, features }: MessageFields): string {
+  const sortedByName = (value: MessageValue | undefined) =>
     [...(value as readonly MessageFields[])].sort((a, b) => (String(a.name) < String(b.name) ? -1 : 1));
-  const listeners = named(endPoints).map(
+  const listeners = sortedByName(endPoints).map(
     ({ name, host, port }) =>
       `Endpoint(listenerName='${name}', securityProtocol=PLAINTEXT, host='${host}', port=${port})`,
   );
-  const supported = named(features).map(
+  const supported = sortedByName(features).map(
     ({ name, minSupportedVersion: min, maxSupportedVersion: max }) => `${name}: ${min === max ? min : `${min}-${max}`}`,
   );
   return `listeners=[${listeners.join(', ')}], supportedFeatures={${supported.join(', ')}}`;

@@ -12,7 +12,7 @@ interface MetadataShellVersion {
   readonly cordonsDirectories: boolean;
   /** metadata.version is printed as an Optional, because an image may have none. */
   readonly wrapsMetadataVersion: boolean;
-  /** An access control entry is a Java record, which prints other brackets. */
+  /** An access control entry is a Java record, which prints [] instead of (). */
   readonly hasAclRecords: boolean;
   /** `tree` fails at a name without content, such as the default quota. */
   readonly treeNeedsNodes: boolean;
@@ -50,7 +50,7 @@ export const versions = factsByRelease<MetadataShellVersion>({
 });
 
 const paths = (name: string, takes: 'any' | 'some', help: string): ArgparsePositional => ({ name, takes, help });
-const of = (name: string, help: string, positional?: ArgparsePositional): ArgparseCommand => ({
+const define = (name: string, help: string, positional?: ArgparsePositional): ArgparseCommand => ({
   name,
   help,
   arguments: [],
@@ -60,29 +60,29 @@ const of = (name: string, help: string, positional?: ArgparsePositional): Argpar
 
 /** The shell's own commands (Commands.TYPES). */
 export const commands: readonly ArgparseCommand[] = [
-  of('cat', 'Show the contents of metadata files.', paths('targets', 'some', 'The metadata files to display.')),
-  of('cd', 'Set the current working directory.', {
+  define('cat', 'Show the contents of metadata files.', paths('targets', 'some', 'The metadata files to display.')),
+  define('cd', 'Set the current working directory.', {
     name: 'target',
     takes: 'optional',
     help: 'The directory to change to.',
   }),
-  of('exit', 'Exit the metadata shell.'),
-  of('find', 'Search for nodes in the directory hierarchy.', paths('paths', 'any', 'The paths to start at.')),
-  of('help', 'Display this help message.'),
-  of('history', 'Print command history.', {
+  define('exit', 'Exit the metadata shell.'),
+  define('find', 'Search for nodes in the directory hierarchy.', paths('paths', 'any', 'The paths to start at.')),
+  define('help', 'Display this help message.'),
+  define('history', 'Print command history.', {
     name: 'numEntriesToShow',
     takes: 'optional',
     type: 'Integer',
     help: 'The number of entries to show.',
   }),
-  of('ls', 'List metadata nodes.', paths('targets', 'any', 'The metadata node paths to list.')),
-  of('man', 'Show the help text for a specific command.', {
+  define('ls', 'List metadata nodes.', paths('targets', 'any', 'The metadata node paths to list.')),
+  define('man', 'Show the help text for a specific command.', {
     name: 'cmd',
     takes: 'one',
     help: 'The command to get help text for.',
   }),
-  of('pwd', 'Print the current working directory.'),
-  of(
+  define('pwd', 'Print the current working directory.'),
+  define(
     'tree',
     'Show the contents of metadata nodes in a tree structure.',
     paths('targets', 'some', 'The metadata nodes to display.'),
@@ -90,6 +90,6 @@ export const commands: readonly ArgparseCommand[] = [
 ];
 
 /** Commands that can also be given as arguments of the tool. */
-export const commandsOfLines: readonly ArgparseCommand[] = commands.filter(({ name }) =>
+export const nonInteractiveCommands: readonly ArgparseCommand[] = commands.filter(({ name }) =>
   ['cat', 'find', 'ls', 'tree'].includes(name),
 );

@@ -9,7 +9,7 @@ export interface OtherGroupsOptions {
   readonly bootstrapServer: string;
   readonly commandConfig: string | undefined;
   readonly timeoutMs: number;
-  /** Empty if all groups are meant. */
+  /** An empty list means all groups. */
   readonly groups: readonly string[];
   /** --list also shows states. */
   readonly showsStates: boolean;
@@ -48,10 +48,10 @@ export function parseOtherGroupsOptions(
       line.reject('group', ['all-groups']);
       line.reject('group', ['list']);
       if (line.count(...actions) !== 1) line.usage(oneAction);
-      const given = line.has('list') ? line.text('state') : undefined;
-      const known = states.map((state) => state.toLowerCase());
-      if (given && !given.split(',').every((name) => known.includes(name.trim().toLowerCase())))
-        line.usage(`Invalid state list '${given}'. Valid states are: ${states.join(', ')}`);
+      const stateList = line.has('list') ? line.text('state') : undefined;
+      const validStates = states.map((state) => state.toLowerCase());
+      if (stateList && !stateList.split(',').every((name) => validStates.includes(name.trim().toLowerCase())))
+        line.usage(`Invalid state list '${stateList}'. Valid states are: ${states.join(', ')}`);
       return {
         action: actions.find((name) => line.has(name))!,
         bootstrapServer: line.text('bootstrap-server')!,

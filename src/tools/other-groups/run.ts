@@ -7,7 +7,7 @@ import { LimitReached } from '../../jvm/limit';
 import { failure } from '../../protocol/errors';
 import { openAdmin } from '../adminSession';
 import { failInJvm, printError } from '../failures';
-import { getAtRuntime } from '../futureCalls';
+import { futureGetUnchecked } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
 import { type OtherGroupsOptions, parseOtherGroupsOptions } from './options';
@@ -23,7 +23,7 @@ function runTool(context: ToolContext, kind: GroupKind) {
   return runCommand(
     context,
     parseOtherGroupsOptions(kind, context.argv, context.profile),
-    (options) => act(context, kind, options),
+    (options) => runAction(context, kind, options),
     (_, thrown, thrownIn) => {
       if (thrownIn === 'options') return failInJvm(context, thrown);
       printError(context, `Executing ${kind} group command failed due to ${thrown.message}`, thrown);
@@ -33,10 +33,10 @@ function runTool(context: ToolContext, kind: GroupKind) {
 }
 
 /** Prints the output for a cluster without groups of this kind. */
-function act(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions): number {
+function runAction(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions): number {
   const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
   admin.timeoutMs = options.timeoutMs;
-  const known = getAtRuntime(() => listGroups(admin)).map(({ group }) => group);
+  const groupIds = futureGetUnchecked(() => listGroups(admin)).map(({ group }) => group);
   switch (options.action) {
     case 'list':
       if (options.showsStates) context.out(`${'GROUP'.padEnd(15)} STATE`);
@@ -44,7 +44,7 @@ function act(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions)
     case 'describe': {
       const [group] = javaHashMapOrder(options.groups);
       if (group === undefined || !groupKinds[context.profile.toolVersion][kind].asksForGroup) return 0;
-      const why = known.includes(group) ? `Group ${group} is not a ${kind} group.` : `Group ${group} not found.`;
+      const reason = groupIds.includes(group) ? `Group ${group} is not a ${kind} group.` : `Group ${group} not found.`;
       const isOff = kind === 'share' && !describeFeatures(admin).finalized.get('share.version');
       if (isOff)
         logAs(
@@ -54,7 +54,7 @@ function act(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions)
           'org.apache.kafka.clients.admin.internals.DescribeShareGroupsHandler',
         );
       const message = throwableText(
-        exceptionOf(isOff ? failure('UNSUPPORTED_VERSION') : failure('GROUP_ID_NOT_FOUND', why)),
+        exceptionOf(isOff ? failure('UNSUPPORTED_VERSION') : failure('GROUP_ID_NOT_FOUND', reason)),
       );
       const thrown = { exception: 'java.util.concurrent.ExecutionException', message };
       printError(context, `Executing ${kind} group command failed due to ${message}`, thrown);

@@ -1,4 +1,4 @@
-import { defaultOptions, flag, long, on, text } from '../../parsing/joptOption';
+import { defaultOptions, flag, long, text, withConditions } from '../../parsing/joptOption';
 import { byRelease } from '../../profiles/releases';
 
 const common = [
@@ -10,13 +10,16 @@ const common = [
   flag('delete', 'Delete groups.'),
   flag('delete-offsets', 'Delete offsets of a group.'),
   text('command-config', 'command config property file', 'Properties file for the admin client.'),
-  on({ availableIf: ['describe'] }, flag('members', 'Describe the members of the group.')),
-  on({ availableIf: ['describe'] }, flag('offsets', 'Describe partitions with their offsets, as without it.')),
-  on(
+  withConditions({ availableIf: ['describe'] }, flag('members', 'Describe the members of the group.')),
+  withConditions(
+    { availableIf: ['describe'] },
+    flag('offsets', 'Describe partitions with their offsets, as without it.'),
+  ),
+  withConditions(
     { availableIf: ['describe', 'list'] },
     text('state', '', 'Describe the state, or list groups of some states.', { required: false }),
   ),
-  on({ availableIf: ['describe'] }, flag('verbose', 'Describe more.')),
+  withConditions({ availableIf: ['describe'] }, flag('verbose', 'Describe more.')),
 ] as const;
 
 const timeout = (defaultValue: number) =>
@@ -89,7 +92,7 @@ export const groupKinds = byRelease({
     ...kinds,
     streams: {
       ...kinds.streams,
-      options: [...streamsOptions, on({ availableIf: ['describe'] }, timeout(5000))],
+      options: [...streamsOptions, withConditions({ availableIf: ['describe'] }, timeout(5000))],
       oneAction: 'Command must include exactly one action: --list, --describe, --delete, or --delete-offsets.',
       failed: 0,
       asksForGroup: false,

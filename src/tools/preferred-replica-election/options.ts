@@ -1,5 +1,5 @@
 import { parseCommandLine } from '../../parsing/commandLine';
-import { defaultOptions, on, text } from '../../parsing/joptOption';
+import { defaultOptions, text, withConditions } from '../../parsing/joptOption';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
 
@@ -15,7 +15,7 @@ export interface PreferredReplicaElectionOptions {
 
 const options = [
   ...defaultOptions,
-  on(
+  withConditions(
     { availableIf: ['bootstrap-server'] },
     text('admin.config', 'config file', 'Properties file for the admin client.'),
   ),

@@ -1,6 +1,6 @@
 import { openAdmin } from '../adminSession';
-import { type ElectionFileWords, readElectionFile } from '../electionFile';
-import { type ElectionWords, electLeaders } from '../elections';
+import { type ElectionFileTexts, readElectionFile } from '../electionFile';
+import { type ElectionTexts, electLeaders } from '../elections';
 import { runCommand } from '../runCommand';
 import type { Tool } from '../tool';
 import { parsePreferredReplicaElectionOptions } from './options';
@@ -8,7 +8,7 @@ import { electThroughZooKeeper } from './throughZooKeeper';
 
 const timeoutMs = 60_000;
 
-const fileWords: ElectionFileWords = {
+const fileTexts: ElectionFileTexts = {
   empty: 'Preferred replica election data is empty',
   noPartitions: 'Preferred replica election data is empty',
   duplicates: (partitions) => `Preferred replica election data contains duplicate partitions: ${partitions.join()}`,
@@ -16,7 +16,7 @@ const fileWords: ElectionFileWords = {
   json: 'scala',
 };
 
-const words: ElectionWords = {
+const texts: ElectionTexts = {
   succeeded: 'Successfully completed preferred leader election for partitions',
   needless: 'Preferred replica already elected for partitions',
   failed: 'Error completing preferred leader election for partition',
@@ -29,10 +29,10 @@ const words: ElectionWords = {
 export const preferredReplicaElection: Tool = (context) =>
   runCommand(context, parsePreferredReplicaElectionOptions(context.argv, context.profile), (options) => {
     const { jsonFile, zookeeper, bootstrapServer, adminConfig } = options;
-    const partitions = jsonFile === undefined ? null : readElectionFile(context, jsonFile, fileWords);
+    const partitions = jsonFile === undefined ? null : readElectionFile(context, jsonFile, fileTexts);
     if (zookeeper !== undefined) electThroughZooKeeper(context, zookeeper, partitions);
     else {
       const client = openAdmin(context, bootstrapServer ?? '', adminConfig);
-      electLeaders(context, client, { type: 'preferred', partitions }, words, timeoutMs);
+      electLeaders(context, client, { type: 'preferred', partitions }, texts, timeoutMs);
     }
   });

@@ -19,7 +19,7 @@ const commandFailed: JavaException = {
 export function electThroughZooKeeper(
   context: ToolContext,
   connectString: string,
-  asked: readonly TopicPartition[] | null,
+  requested: readonly TopicPartition[] | null,
 ): void {
   const admin = orThrow(ZooKeeperAdmin.connect(context, connectString));
   const existing = admin.partitions();
@@ -27,11 +27,11 @@ export function electThroughZooKeeper(
   const inOrder = (partitions: readonly TopicPartition[]) =>
     scalaSetOrder(partitions, ({ topic, partition }) => topicPartitionHash(topic, partition));
   const valid = inOrder(
-    asked === null ? existing : inOrder(asked).filter((partition) => known.has(partitionText(partition))),
+    requested === null ? existing : inOrder(requested).filter((partition) => known.has(partitionText(partition))),
   );
-  const invalid = inOrder(asked?.filter((partition) => !known.has(partitionText(partition))) ?? []);
+  const invalid = inOrder(requested?.filter((partition) => !known.has(partitionText(partition))) ?? []);
   const data = jacksonText({ version: 1, partitions: valid.map(({ topic, partition }) => ({ topic, partition })) });
-  if (!admin.orderPreferredElection(data)) throw new Thrown(commandFailed);
+  if (!admin.requestPreferredElection(data)) throw new Thrown(commandFailed);
   context.out(`Created preferred replica election path with ${valid.map(partitionText).join()}`);
   context.out(
     `Successfully started preferred replica election for partitions ${scalaSetText(valid.map(partitionText))}`,

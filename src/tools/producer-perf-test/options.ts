@@ -1,8 +1,8 @@
 import { type ArgparseLine, type ArgparseTool, argparseToolHelp, parseArgparseTool } from '../../parsing/argparseTool';
 import { javaSplit } from '../../parsing/javaSplit';
 import type { Properties } from '../../parsing/keyValues';
+import type { ReadFile } from '../../parsing/optionsReader';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
-import type { ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import { versions } from './versions';
 
@@ -37,11 +37,11 @@ type Line = ArgparseLine<ProducerPerfTestOptions>;
 function readProperties(
   line: Line,
   path: string | undefined,
-  given: readonly string[],
+  pairs: readonly string[],
   readFile: ReadFile,
 ): Map<string, string> {
   const properties = new Map(line.loadProperties(path, readFile));
-  for (const pair of given) {
+  for (const pair of pairs) {
     const pieces = javaSplit(pair, '=');
     if (pieces.length !== 2) line.illegalArgument(`Invalid property: ${pair}`);
     properties.set(pieces[0]!, pieces[1]!);
@@ -51,8 +51,8 @@ function readProperties(
 
 function readPayload(line: Line): ProducerPerfTestOptions['payload'] {
   const path = line.text('payload-file');
-  const given = line.text('payload-delimiter')!;
-  if (path !== undefined) return { kind: 'file', path, delimiter: given === '\\n' ? '\n' : given };
+  const delimiter = line.text('payload-delimiter')!;
+  if (path !== undefined) return { kind: 'file', path, delimiter: delimiter === '\\n' ? '\n' : delimiter };
   return line.has('payload-monotonic') ? { kind: 'monotonic' } : { kind: 'size', bytes: line.number('record-size')! };
 }
 
@@ -69,14 +69,14 @@ function readCommon(
 }
 
 /** The options of ProducerPerformance up to 3.9. */
-function readEarly(line: Line, readFile: ReadFile, namesClient: boolean): ProducerPerfTestOptions {
-  const given = line.texts('producer-props');
+function readOldOptions(line: Line, readFile: ReadFile, setsClientId: boolean): ProducerPerfTestOptions {
+  const pairs = line.texts('producer-props');
   const path = line.text('producer.config');
-  if (given === undefined && path === undefined) line.wrong(noProperties);
-  const properties = readProperties(line, path, given ?? [], readFile);
+  if (pairs === undefined && path === undefined) line.usageError(noProperties);
+  const properties = readProperties(line, path, pairs ?? [], readFile);
   const durationMs = line.number('transaction-duration-ms')!;
   if (durationMs > 0) properties.set('transactional.id', line.text('transactional-id')!);
-  if (namesClient && !properties.has('client.id')) properties.set('client.id', defaultClientId);
+  if (setsClientId && !properties.has('client.id')) properties.set('client.id', defaultClientId);
   return {
     ...readCommon(line),
     producerProperties: properties,
@@ -87,10 +87,11 @@ function readEarly(line: Line, readFile: ReadFile, namesClient: boolean): Produc
 }
 
 /** ProducerPerformance.ConfigPostProcessor */
-function readLate(line: Line, readFile: ReadFile, renamesOptions: boolean): ProducerPerfTestOptions {
-  const notPositive = (name: string) => line.wrong(`--${name} should be greater than zero${renamesOptions ? '.' : ''}`);
-  const together = (one: string, other: string): void => {
-    if (line.has(one) && line.has(other)) line.wrong(`--${one} and --${other} cannot be specified together.`);
+function readNewOptions(line: Line, readFile: ReadFile, renamesOptions: boolean): ProducerPerfTestOptions {
+  const notPositive = (name: string) =>
+    line.usageError(`--${name} should be greater than zero${renamesOptions ? '.' : ''}`);
+  const rejectBoth = (one: string, other: string): void => {
+    if (line.has(one) && line.has(other)) line.usageError(`--${one} and --${other} cannot be specified together.`);
   };
   const numRecords = line.number('num-records')!;
   const warmupRecords = Math.max(line.number('warmup-records') ?? 0, 0);
@@ -98,34 +99,34 @@ function readLate(line: Line, readFile: ReadFile, renamesOptions: boolean): Prod
   const duration = line.number('transaction-duration-ms');
   if (numRecords <= 0) notPositive('num-records');
   if (warmupRecords >= numRecords) {
-    line.wrong(
+    line.usageError(
       'The value for --warmup-records must be strictly fewer than the number of records in the test, --num-records.',
     );
   }
   if (line.has('record-size') && line.number('record-size')! <= 0) notPositive('record-size');
   const sources = ['bootstrap-server', 'command-property', 'producer-props', 'producer.config', 'command-config'];
   if (!sources.some((name) => line.has(name))) {
-    if (!renamesOptions) line.wrong(noProperties);
-    line.wrong(
+    if (!renamesOptions) line.usageError(noProperties);
+    line.usageError(
       'At least one of --bootstrap-server, --command-property, --producer-props, --producer.config or ' +
         '--command-config must be specified.',
     );
   }
-  together('command-property', 'producer-props');
-  together('command-config', 'producer.config');
+  rejectBoth('command-property', 'producer-props');
+  rejectBoth('command-config', 'producer.config');
   if (duration !== undefined && duration <= 0) notPositive('transaction-duration-ms');
   if (reportingIntervalMs <= 0) notPositive('reporting-interval');
-  for (const [before, now] of [
+  for (const [oldName, newName] of [
     ['producer-props', 'command-property'],
     ['producer.config', 'command-config'],
   ] as const) {
-    if (renamesOptions && line.has(before))
+    if (renamesOptions && line.has(oldName))
       line.print(
-        `Option --${before} has been deprecated and will be removed in a future version. Use --${now} instead.`,
+        `Option --${oldName} has been deprecated and will be removed in a future version. Use --${newName} instead.`,
       );
   }
-  const given = line.texts('producer-props') ?? line.texts('command-property') ?? [];
-  const properties = readProperties(line, line.text('producer.config') ?? line.text('command-config'), given, readFile);
+  const pairs = line.texts('producer-props') ?? line.texts('command-property') ?? [];
+  const properties = readProperties(line, line.text('producer.config') ?? line.text('command-config'), pairs, readFile);
   if (!properties.has('client.id')) properties.set('client.id', defaultClientId);
   const servers = line.text('bootstrap-server');
   if (servers !== undefined) properties.set('bootstrap.servers', servers);
@@ -155,7 +156,8 @@ export function parseProducerPerfTestOptions(
     prog,
     parser,
     helpStatus: 1,
-    read: (line) => (isEarly ? readEarly(line, readFile, namesClient) : readLate(line, readFile, renamesOptions)),
+    read: (line) =>
+      isEarly ? readOldOptions(line, readFile, namesClient) : readNewOptions(line, readFile, renamesOptions),
   };
   if (argv.length === 0) return { kind: 'usage', lines: argparseToolHelp(tool), exitCode: 0 };
   return parseArgparseTool(argv, tool);

@@ -1,5 +1,5 @@
 import { type JavaException, throwableText } from '../../clients/exceptions';
-import { type MetricGroup, metricLines, ofNodes, touched } from '../../clients/metrics/metricLines';
+import { initialMetrics, type MetricGroup, metricLines, nodeMetricGroups } from '../../clients/metrics/metricLines';
 import { producerMetrics, producerTopicMetrics } from '../../clients/metrics/versions';
 import { ProducerClient } from '../../clients/producer/producerClient';
 import { TransactionalProducer } from '../../clients/producer/transactionalProducer';
@@ -14,7 +14,7 @@ import { type ProducerPerfTestOptions, parseProducerPerfTestOptions } from './op
 import { PerfStats } from './stats';
 import { versions } from './versions';
 
-const most = { records: 1_000_000, bytes: 1_000_000_000, seconds: 10_000 } as const;
+const limits = { records: 1_000_000, bytes: 1_000_000_000, seconds: 10_000 } as const;
 /** The length of Java's longest array, and the approximate limit for the tool's heap of 512 MB. */
 const longestArray = 2147483645;
 const heapBytes = 500_000_000;
@@ -44,7 +44,7 @@ function test(context: ToolContext, options: ProducerPerfTestOptions): void {
       ? undefined
       : new TransactionalProducer(producer, properties.get('transactional.id')!);
   throwIf(transactions?.init());
-  throwIf(noArray(options) ?? noStatistics(options.numRecords));
+  throwIf(allocationError(options) ?? statisticsError(options.numRecords));
   run(context, options, producer, transactions, payloadOf);
   if (!options.printsMetrics) return;
   const client = { id: producer.settings.clientId, startMs, profile: context.profile };
@@ -64,13 +64,13 @@ function producerMetricGroups(
   const sent = { 'record-send-total': numRecords };
   const buffer = { 'buffer-total-bytes': 33554432, 'buffer-available-bytes': 33554432 };
   return [
-    { group: 'producer-metrics', values: { ...touched(producerMetrics, version), ...sent, ...buffer } },
+    { group: 'producer-metrics', values: { ...initialMetrics(producerMetrics, version), ...sent, ...buffer } },
     {
       group: 'producer-topic-metrics',
       tags: `topic=${topic}`,
-      values: { ...touched(producerTopicMetrics), ...sent },
+      values: { ...initialMetrics(producerTopicMetrics), ...sent },
     },
-    ...ofNodes('producer-node-metrics', metadata.cluster.nodeIds),
+    ...nodeMetricGroups('producer-node-metrics', metadata.cluster.nodeIds),
   ];
 }
 
@@ -80,11 +80,11 @@ function checkSize({ numRecords, payload, throughput }: ProducerPerfTestOptions)
   const bytes = payload.kind === 'size' ? numRecords * payload.bytes : 0;
   const seconds = throughput > 0 ? numRecords / throughput : 0;
   const excess =
-    numRecords > most.records
+    numRecords > limits.records
       ? `${numRecords} records, and a simulated cluster takes a million at once`
-      : bytes > most.bytes
+      : bytes > limits.bytes
         ? `${bytes} bytes, and a simulated cluster takes a thousand million at once`
-        : seconds > most.seconds
+        : seconds > limits.seconds
           ? `${Math.round(seconds)} seconds, and no more than ten thousand are simulated`
           : undefined;
   if (excess !== undefined) throw new LimitReached(`This asks for ${excess}. Nothing was written.`);
@@ -95,7 +95,7 @@ function throwIf(thrown: JavaException | undefined): void {
 }
 
 /** The JVM's exception if it cannot create the array for a record. */
-function noArray({ payload }: ProducerPerfTestOptions): JavaException | undefined {
+function allocationError({ payload }: ProducerPerfTestOptions): JavaException | undefined {
   const bytes = payload.kind === 'size' ? payload.bytes : 0;
   if (bytes < 0) return { exception: 'java.lang.NegativeArraySizeException', message: String(bytes) };
   if (bytes <= heapBytes) return undefined;
@@ -103,8 +103,8 @@ function noArray({ payload }: ProducerPerfTestOptions): JavaException | undefine
   return { exception: 'java.lang.OutOfMemoryError', message };
 }
 
-/** The exceptions for 0 records up to 3.9. The tool fails in its statistics. */
-function noStatistics(numRecords: number): JavaException | undefined {
+/** The exceptions of releases up to 3.9 if --num-records is 0 or negative. The tool fails in its statistics. */
+function statisticsError(numRecords: number): JavaException | undefined {
   if (numRecords > 0) return undefined;
   if (numRecords === 0) return { exception: 'java.lang.ArithmeticException', message: '/ by zero' };
   return numRecords === -1
@@ -122,27 +122,27 @@ function run(
   const { clock } = context.environment;
   const { throughput, numRecords, transactionDurationMs = 0 } = options;
   const stats = new PerfStats(clock.nowMs, options.reportingIntervalMs);
-  const steady =
+  const steadyStats =
     options.warmupRecords > 0 ? new PerfStats(clock.nowMs, options.reportingIntervalMs, ' steady state') : undefined;
   let transactionStartMs = clock.nowMs;
-  let inTransaction = 0;
+  let uncommittedCount = 0;
   for (let index = 0; index < numRecords; index++) {
     const payload = payloadOf(index);
-    if (inTransaction === 0) transactionStartMs = clock.nowMs;
+    if (uncommittedCount === 0) transactionStartMs = clock.nowMs;
     const sentMs = clock.nowMs;
-    const record = (thrown: JavaException | undefined) => {
+    const onCompletion = (thrown: JavaException | undefined) => {
       if (thrown) context.err(throwableText(thrown));
       if (thrown && !versions[context.profile.toolVersion].countsFailures) return;
       stats.count(payload.length, clock.nowMs - sentMs);
-      if (index >= options.warmupRecords) steady?.count(payload.length, clock.nowMs - sentMs);
+      if (index >= options.warmupRecords) steadyStats?.count(payload.length, clock.nowMs - sentMs);
     };
-    producer.send({ topic: options.topic, key: null, value: payload }, record);
-    inTransaction++;
+    producer.send({ topic: options.topic, key: null, value: payload }, onCompletion);
+    uncommittedCount++;
     if (transactions && clock.nowMs - transactionStartMs >= transactionDurationMs) {
       throwIf(transactions.end('commit'));
-      inTransaction = 0;
+      uncommittedCount = 0;
     }
-    // After each second's share of records, move the clock by one second. A rate below 1 needs longer.
+    // After every `throughput` records, move the clock by one second. A rate below 1 needs longer.
     if (throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
       producer.flush();
       clock.sleep(Math.max(0, sentMs + Math.round(1000 / Math.min(1, throughput)) - clock.nowMs));
@@ -150,10 +150,10 @@ function run(
       if (report !== undefined) context.out(report);
     }
   }
-  if (inTransaction > 0) throwIf(transactions?.end('commit'));
+  if (uncommittedCount > 0) throwIf(transactions?.end('commit'));
   producer.flush();
   context.out(stats.total(clock.nowMs, versions[context.profile.toolVersion].rateDecimals));
-  if (steady) context.out(steady.total(clock.nowMs, versions[context.profile.toolVersion].rateDecimals));
+  if (steadyStats) context.out(steadyStats.total(clock.nowMs, versions[context.profile.toolVersion].rateDecimals));
 }
 
 /** The payloads of the records: random capital letters, parts of a file, or the record's number. */

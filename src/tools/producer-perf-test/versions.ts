@@ -50,7 +50,7 @@ function payload(...payloads: readonly ArgparseArgument[]) {
   } as const;
 }
 
-const early = {
+const parserDefaults = {
   defaultHelp: true,
   description: 'Measures how fast records are written.',
 } as const;
@@ -73,7 +73,7 @@ const earlyTransactions = [
 ] as const;
 
 const laterParser: ArgparseParser = {
-  ...early,
+  ...parserDefaults,
   arguments: [
     { flags: ['--bootstrap-server'], metavar: 'BOOTSTRAP-SERVER', help: 'brokers to connect to' },
     topic,
@@ -117,7 +117,7 @@ interface PerfTestVersion {
   readonly noun: 'messages' | 'records';
   /** Decimals of the records per second in the last line. */
   readonly rateDecimals: number;
-  /** The producer has a client id even if its properties name none. */
+  /** The producer has a client id even if its properties have no client.id. */
   readonly namesClient: boolean;
   /** The number of "sent" records includes those that failed. */
   readonly countsFailures: boolean;
@@ -127,7 +127,10 @@ interface PerfTestVersion {
 export const versions = factsByRelease<PerfTestVersion>({
   '2.8': {
     prog: 'producer-performance',
-    parser: { ...early, arguments: [...earlyArguments('Integer'), ...earlyTransactions, payload(size, payloadFile)] },
+    parser: {
+      ...parserDefaults,
+      arguments: [...earlyArguments('Integer'), ...earlyTransactions, payload(size, payloadFile)],
+    },
     isEarly: true,
     renamesOptions: false,
     noun: 'messages',
@@ -137,7 +140,7 @@ export const versions = factsByRelease<PerfTestVersion>({
   },
   '3.9': {
     parser: {
-      ...early,
+      ...parserDefaults,
       arguments: [...earlyArguments('Double'), ...earlyTransactions, payload(size, payloadFile, monotonic)],
     },
     namesClient: true,
@@ -145,7 +148,7 @@ export const versions = factsByRelease<PerfTestVersion>({
   },
   '4.1': {
     parser: {
-      ...early,
+      ...parserDefaults,
       arguments: [...earlyArguments('Double'), transactionalId, duration, payload(size, payloadFile, monotonic)],
     },
     isEarly: false,

@@ -1,7 +1,7 @@
 import { alterReassignments } from '../../clients/admin/reassignments';
 import { exceptionOf } from '../../clients/exceptions';
 import { partitionText } from '../../protocol/topicPartition';
-import { terse } from './failure';
+import { terseError } from './failure';
 import { activeMoves, startMoves } from './moves';
 import { sortedPartitions } from './partitions';
 import { readPlan } from './plan';
@@ -9,26 +9,28 @@ import type { AdminSession } from './session';
 import { clearAllThrottles } from './throttles';
 
 /**
- * `--cancel`: cancelAssignment. Cancels the running reassignments that the file names. Their partitions return to the
+ * `--cancel`: cancelAssignment. Cancels the running reassignments that the file lists. Their partitions return to the
  * old replicas.
  */
 export function cancel(session: AdminSession, text: string, preservesThrottles: boolean, timeoutMs: number): void {
   const { words } = session;
   const { targets, moves } = readPlan(session.context, text);
-  const named = new Set(targets.map(partitionText));
+  const planNames = new Set(targets.map(partitionText));
   const active = sortedPartitions(
     session
       .reassignments()
-      .filter((each) => named.has(partitionText(each)) && words.cancels(each.adding, each.removing)),
+      .filter((each) => planNames.has(partitionText(each)) && words.cancels(each.adding, each.removing)),
   );
   if (active.length === 0) session.out('None of the specified partition reassignments are active.');
   else {
-    const origins = active.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
-    const results = alterReassignments(session.admin, origins, true);
+    const cancellations = active.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
+    const results = alterReassignments(session.admin, cancellations, true);
     const failed = results.filter(({ errorCode }) => errorCode !== 'NONE');
     if (failed.length > 0) {
       const lines = failed.map((result) => `${partitionText(result)}: ${exceptionOf(result).message}`);
-      throw terse(`Error cancelling partition reassignment${failed.length === 1 ? '' : 's'} for:\n${lines.join('\n')}`);
+      throw terseError(
+        `Error cancelling partition reassignment${failed.length === 1 ? '' : 's'} for:\n${lines.join('\n')}`,
+      );
     }
     session.out(
       `Successfully cancelled partition reassignment${active.length === 1 ? '' : 's'} for: ` +

@@ -12,23 +12,25 @@ import type { AdminSession, Session } from './session';
 export function topicAssignments(session: Session, topics: readonly string[]): readonly Target[] {
   const found = session.replicasOf(topics);
   return [...found].flatMap(([topic, partitions]) => {
-    if (!partitions) throw missing(session.words.looksForPartitions ? `Topic ${topic} not found.` : undefined);
+    if (!partitions) throw notFoundError(session.words.looksForPartitions ? `Topic ${topic} not found.` : undefined);
     return partitions.map((replicas, partition) => ({ topic, partition, replicas }));
   });
 }
 
 /** Current replicas of the partitions in a plan (getReplicaAssignmentForPartitions). 2.8 ignores missing partitions. */
 export function partitionAssignments(session: Session, partitions: readonly TopicPartition[]): readonly Target[] {
-  const wanted = new Set(partitions.map(partitionText));
+  const planNames = new Set(partitions.map(partitionText));
   const topics = topicAssignments(
     session,
     partitions.map(({ topic }) => topic),
   );
-  const found = topics.filter((each) => wanted.has(partitionText(each)));
+  const found = topics.filter((each) => planNames.has(partitionText(each)));
   const names = new Set(found.map(partitionText));
-  const lost = partitions.filter((each) => !names.has(partitionText(each)));
-  if (lost.length > 0 && session.words.looksForPartitions)
-    throw missing(`Unable to find partition: ${partitionSetOrder(session.words, lost).map(partitionText).join(', ')}`);
+  const notFound = partitions.filter((each) => !names.has(partitionText(each)));
+  if (notFound.length > 0 && session.words.looksForPartitions)
+    throw notFoundError(
+      `Unable to find partition: ${partitionSetOrder(session.words, notFound).map(partitionText).join(', ')}`,
+    );
   return found;
 }
 
@@ -49,16 +51,16 @@ export function assignmentJson(assignments: readonly Target[], logDirs: Readonly
 /** The directories of the replicas on running brokers (getReplicaToLogDir). Only releases since 4.x ask for them. */
 export function currentLogDirs(session: AdminSession, assignments: readonly Target[]): ReadonlyMap<string, string> {
   if (!session.words.showsLogDirs) return new Map();
-  const alive = new Set(session.brokers().map(({ id }) => id));
+  const liveIds = new Set(session.brokers().map(({ id }) => id));
   const replicas = assignments.flatMap(({ topic, partition, replicas: ids }) =>
-    ids.filter((broker) => alive.has(broker)).map((broker) => ({ topic, partition, broker })),
+    ids.filter((broker) => liveIds.has(broker)).map((broker) => ({ topic, partition, broker })),
   );
-  const places = describeMoves(session, replicas);
+  const replicaDirs = describeMoves(session, replicas);
   return new Map(
-    [...places].flatMap(([name, { current }]) => (current === undefined ? [] : [[name, current] as const])),
+    [...replicaDirs].flatMap(([name, { current }]) => (current === undefined ? [] : [[name, current] as const])),
   );
 }
 
-function missing(message: string | undefined) {
+function notFoundError(message: string | undefined) {
   return executionFailed(exceptionOf(failure('UNKNOWN_TOPIC_OR_PARTITION', message ?? null)));
 }

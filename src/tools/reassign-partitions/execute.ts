@@ -2,7 +2,7 @@ import { alterReassignments } from '../../clients/admin/reassignments';
 import { exceptionOf } from '../../clients/exceptions';
 import { partitionText } from '../../protocol/topicPartition';
 import { assignmentJson, currentLogDirs, partitionAssignments } from './current';
-import { commandFailed, terse } from './failure';
+import { commandFailed, terseError } from './failure';
 import { startMoves } from './moves';
 import type { ReassignPartitionsOptions } from './options';
 import { brokerSetOrder, partitionSetOrder, sortedPartitions } from './partitions';
@@ -11,10 +11,10 @@ import type { AdminSession } from './session';
 import { partitionMoves, throttleLogDirs, throttleReassignment } from './throttles';
 
 /** Printed after a throttle is set, because only --verify removes it. */
-export const mustVerify =
+export const verifyWarning =
   'Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.';
 /** The refusal while another reassignment is running. */
-export const isUnderWay =
+export const alreadyRunningText =
   'Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a ' +
   'new partition assignment in addition to the existing one. The --additional flag can also be used to change the ' +
   'throttle by resubmitting the current reassignment.';
@@ -23,12 +23,12 @@ export const isUnderWay =
 export function execute(session: AdminSession, text: string, options: ReassignPartitionsOptions): void {
   const { targets, moves } = readExecutablePlan(session.context, text);
   const ongoing = session.reassignments();
-  if (!options.additional && ongoing.length > 0) throw terse(isUnderWay);
+  if (!options.additional && ongoing.length > 0) throw terseError(alreadyRunningText);
   requireBrokers(session, targets);
   const current = partitionAssignments(session, targets);
   session.out(rollbackText(assignmentJson(current, currentLogDirs(session, current))));
   if (options.throttle >= 0 || options.replicaAlterLogDirsThrottle >= 0) {
-    session.out(mustVerify);
+    session.out(verifyWarning);
     if (options.throttle >= 0)
       throttleReassignment(session, partitionMoves(ongoing, targets, current), options.throttle);
     if (options.replicaAlterLogDirsThrottle >= 0) throttleLogDirs(session, moves, options.replicaAlterLogDirsThrottle);
@@ -37,7 +37,7 @@ export function execute(session: AdminSession, text: string, options: ReassignPa
   const failed = sortedPartitions(results)
     .filter(({ errorCode }) => errorCode !== 'NONE')
     .map((result) => `${partitionText(result)}: ${exceptionOf(result).message}`);
-  if (failed.length > 0) throw terse(`Error reassigning partition(s):\n${failed.join('\n')}`);
+  if (failed.length > 0) throw terseError(`Error reassigning partition(s):\n${failed.join('\n')}`);
   session.out(startedText(targets));
   if (moves.length > 0) startMoves(session, moves, options.timeoutMs);
 }
@@ -60,11 +60,11 @@ export function startedText(targets: readonly Target[]): string {
 
 /** verifyBrokerIds: reports the first missing broker in the order of the tool's set. */
 function requireBrokers(session: AdminSession, targets: readonly Target[]): void {
-  const known = new Set(session.brokers().map(({ id }) => id));
-  const asked = brokerSetOrder(
+  const liveIds = new Set(session.brokers().map(({ id }) => id));
+  const targetIds = brokerSetOrder(
     session.words,
     partitionSetOrder(session.words, targets).flatMap(({ replicas }) => replicas),
   );
-  const unknown = asked.find((id) => !known.has(id));
+  const unknown = targetIds.find((id) => !liveIds.has(id));
   if (unknown !== undefined) throw commandFailed(session.context.profile, `Unknown broker id ${unknown}`);
 }

@@ -2,11 +2,11 @@ import type { JavaException } from '../../clients/exceptions';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import { adminExceptions } from '../../parsing/toolVersion';
 import { executionException } from '../futureCalls';
-import { Ended, Thrown } from '../thrown';
+import { Thrown, ToolExit } from '../thrown';
 
 /** TerseException: the tool prints only its message. */
-export function terse(message: string): Ended {
-  return new Ended([{ stream: 'stdout', text: message }]);
+export function terseError(message: string): ToolExit {
+  return new ToolExit([{ stream: 'stdout', text: message }]);
 }
 
 /** The release's AdminCommandFailedException. */

@@ -60,14 +60,14 @@ function propose(session: Session, current: readonly Target[], brokers: readonly
       words,
       current.filter((each) => each.topic === topic),
     );
-    const placed = proposePlacement(
+    const proposal = proposePlacement(
       context,
       words.placement,
       brokers,
       partitions.length,
       partitions[0]!.replicas.length,
     );
-    if ('errorCode' in placed) throw new Thrown(exceptionOf(placed));
-    return placed.ok.map((replicas, partition) => ({ topic, partition, replicas }));
+    if ('errorCode' in proposal) throw new Thrown(exceptionOf(proposal));
+    return proposal.ok.map((replicas, partition) => ({ topic, partition, replicas }));
   });
 }

@@ -1,8 +1,8 @@
 import { alterReplicaLogDirs, describeReplicaLogDirs } from '../../clients/admin/logDirs';
-import { Patience } from '../../clients/patience';
+import { RetryDeadline } from '../../clients/retryDeadline';
 import { perKey } from '../../protocol/perTopic';
 import { partitionText } from '../../protocol/topicPartition';
-import { commandFailed, terse } from './failure';
+import { commandFailed, terseError } from './failure';
 import { type Replica, replicaText, sortedReplicas } from './partitions';
 import type { Move } from './plan';
 import type { AdminSession } from './session';
@@ -11,52 +11,55 @@ import type { AdminSession } from './session';
 const retryMs = 100;
 
 /** The current directory of a replica, and the directory that it moves to. */
-export interface Place {
+export interface ReplicaDirs {
   readonly current: string | undefined;
   readonly future: string | undefined;
 }
 
 /** Admin.describeReplicaLogDirs: directories by the replica's name. */
-export function describeMoves(session: AdminSession, replicas: readonly Replica[]): ReadonlyMap<string, Place> {
-  const places = new Map<string, Place>();
-  for (const [brokerId, ofBroker] of perKey(
+export function describeMoves(session: AdminSession, replicas: readonly Replica[]): ReadonlyMap<string, ReplicaDirs> {
+  const replicaDirs = new Map<string, ReplicaDirs>();
+  for (const [brokerId, brokerReplicas] of perKey(
     replicas,
     ({ broker }) => broker,
     (replica) => replica,
   )) {
-    const dirs = describeReplicaLogDirs(session.admin, brokerId, ofBroker);
+    const dirs = describeReplicaLogDirs(session.admin, brokerId, brokerReplicas);
     const [current, future] = [false, true].map(
       (isFuture) =>
         new Map(
-          dirs.flatMap(({ dir, replicas: held }) =>
-            held.filter((each) => each.isFuture === isFuture).map((each) => [partitionText(each), dir] as const),
+          dirs.flatMap(({ dir, replicas: dirReplicas }) =>
+            dirReplicas.filter((each) => each.isFuture === isFuture).map((each) => [partitionText(each), dir] as const),
           ),
         ),
     );
-    for (const replica of ofBroker)
-      places.set(replicaText(replica), {
+    for (const replica of brokerReplicas)
+      replicaDirs.set(replicaText(replica), {
         current: current!.get(partitionText(replica)),
         future: future!.get(partitionText(replica)),
       });
   }
-  return places;
+  return replicaDirs;
 }
 
 /**
  * Prints the status of directory moves for --verify (replicaMoveStatesToString). Returns whether one is still running.
  */
 export function printMoveStates(session: AdminSession, moves: readonly Move[]): boolean {
-  const places = describeMoves(session, moves);
-  const states = sortedReplicas(moves).map((move) => moveState(move, places.get(replicaText(move))!));
+  const replicaDirs = describeMoves(session, moves);
+  const states = sortedReplicas(moves).map((move) => moveState(move, replicaDirs.get(replicaText(move))!));
   session.out(states.map(({ text }) => text).join('\n'));
   return states.some(({ isDone }) => !isDone);
 }
 
-/** The running moves, with the current directories as their targets. Starting these cancels them. */
+/**
+ * The running moves, with the current directories as their targets. Starting the returned moves cancels the running
+ * ones.
+ */
 export function activeMoves(session: AdminSession, moves: readonly Move[]): readonly Move[] {
-  const places = describeMoves(session, moves);
+  const replicaDirs = describeMoves(session, moves);
   return moves.flatMap((move) => {
-    const { current, future } = places.get(replicaText(move))!;
+    const { current, future } = replicaDirs.get(replicaText(move))!;
     return current !== undefined && future !== undefined ? [{ ...move, logDir: current }] : [];
   });
 }
@@ -66,61 +69,61 @@ export function activeMoves(session: AdminSession, moves: readonly Move[]): read
  * cannot move yet.
  */
 export function startMoves(session: AdminSession, moves: readonly Move[], timeoutMs: number): void {
-  const patience = new Patience(session.context.environment.clock, timeoutMs);
+  const deadline = new RetryDeadline(session.context.environment.clock, timeoutMs);
   let pending = moves;
   for (;;) {
-    const begun = new Set(alterLogDirs(session, pending).map(replicaText));
-    printBegun(
+    const started = new Set(alterLogDirs(session, pending).map(replicaText));
+    printStarted(
       session,
-      pending.filter((move) => begun.has(replicaText(move))),
+      pending.filter((move) => started.has(replicaText(move))),
     );
-    pending = pending.filter((move) => !begun.has(replicaText(move)));
+    pending = pending.filter((move) => !started.has(replicaText(move)));
     if (pending.length === 0) return;
-    if (patience.leftMs === 0) {
-      throw terse(
+    if (deadline.leftMs === 0) {
+      throw terseError(
         `Timed out before log directory move${pending.length === 1 ? '' : 's'} could be started for: ` +
           `${sortedReplicas(pending).map(replicaText).join()}`,
       );
     }
-    patience.pauseBeforeLast(retryMs);
+    deadline.pauseFullBackoff(retryMs);
   }
 }
 
 function alterLogDirs(session: AdminSession, moves: readonly Move[]): readonly Move[] {
-  const begun: Move[] = [];
-  for (const [brokerId, ofBroker] of perKey(
+  const started: Move[] = [];
+  for (const [brokerId, brokerMoves] of perKey(
     moves,
     ({ broker }) => broker,
     (move) => move,
   )) {
-    const results = alterReplicaLogDirs(session.admin, ofBroker, { nodeId: brokerId });
+    const results = alterReplicaLogDirs(session.admin, brokerMoves, { nodeId: brokerId });
     for (const [index, { errorCode }] of results.entries()) {
-      const move = ofBroker[index]!;
-      if (errorCode === 'NONE') begun.push(move);
+      const move = brokerMoves[index]!;
+      if (errorCode === 'NONE') started.push(move);
       else if (errorCode !== 'REPLICA_NOT_AVAILABLE')
         throw commandFailed(session.context.profile, `Failed to alter dir for ${replicaText(move)}`);
     }
   }
-  return begun;
+  return started;
 }
 
-function printBegun(session: AdminSession, begun: readonly Move[]): void {
-  if (begun.length === 0) return;
+function printStarted(session: AdminSession, started: readonly Move[]): void {
+  if (started.length === 0) return;
   if (session.words.reportsMoves === 'together') {
     session.out(
-      `Successfully started log directory move${begun.length === 1 ? '' : 's'} for: ` +
-        `${sortedReplicas(begun).map(replicaText).join()}`,
+      `Successfully started log directory move${started.length === 1 ? '' : 's'} for: ` +
+        `${sortedReplicas(started).map(replicaText).join()}`,
     );
     return;
   }
-  for (const move of sortedReplicas(begun))
+  for (const move of sortedReplicas(started))
     session.out(
       `Successfully started moving log directory to ${move.logDir} for replica ${partitionText(move)} with broker ` +
         `${move.broker} `,
     );
 }
 
-function moveState(move: Move, { current, future }: Place): { readonly text: string; readonly isDone: boolean } {
+function moveState(move: Move, { current, future }: ReplicaDirs): { readonly text: string; readonly isDone: boolean } {
   const onBroker = `Partition ${partitionText(move)} on broker ${move.broker}`;
   if (current === undefined) {
     return {

@@ -76,9 +76,9 @@ const bootstrapServerOnly = [
 /** ReassignPartitionsCommand.validateAndParseArgs */
 function validate(line: Line, version: ToolVersion): ReassignAction {
   line.helpOrVersion('This tool helps to move topic partitions between replicas.');
-  const given = actions.filter((action) => line.has(action));
-  const [action] = given;
-  if (given.length !== 1 || action === undefined) {
+  const givenActions = actions.filter((action) => line.has(action));
+  const [action] = givenActions;
+  if (givenActions.length !== 1 || action === undefined) {
     return line.usage(`Command must include exactly one action: ${actions.map((name) => `--${name}`).join(', ')}`);
   }
   checkConnection(line, version);

@@ -27,16 +27,16 @@ const hashOf = ({ topic, partition }: TopicPartition) => topicPartitionHash(topi
 
 /** The order of a set of partitions, or of a map with these keys. */
 export function partitionSetOrder<T extends TopicPartition>(
-  words: ReassignVersion,
+  version: ReassignVersion,
   partitions: readonly T[],
 ): readonly T[] {
-  return words.collections === 'scala' ? scalaSetOrder(partitions, hashOf) : javaTopicPartitionOrder(partitions);
+  return version.collections === 'scala' ? scalaSetOrder(partitions, hashOf) : javaTopicPartitionOrder(partitions);
 }
 
 /** The order of a set of broker ids. */
-export function brokerSetOrder(words: ReassignVersion, ids: readonly number[]): readonly number[] {
+export function brokerSetOrder(version: ReassignVersion, ids: readonly number[]): readonly number[] {
   const distinct = [...new Set(ids)];
-  return words.collections === 'scala' ? scalaSetOrder(distinct, (id) => id) : javaIntHashSetOrder(distinct);
+  return version.collections === 'scala' ? scalaSetOrder(distinct, (id) => id) : javaIntHashSetOrder(distinct);
 }
 
 /**
@@ -44,14 +44,14 @@ export function brokerSetOrder(words: ReassignVersion, ids: readonly number[]): 
  * ToolsUtils.duplicates).
  */
 export function duplicates<T>(
-  words: ReassignVersion,
+  version: ReassignVersion,
   items: readonly T[],
   hash: (item: T) => number,
   javaOrder: (items: readonly T[]) => readonly T[],
 ): readonly T[] {
   const seen = new Set<T>();
-  const again = new Set<T>();
-  for (const item of items) (seen.has(item) ? again : seen).add(item);
-  const twice = [...again];
-  return words.collections === 'scala' ? scalaTrieOrder(twice, hash) : javaOrder(twice);
+  const repeated = new Set<T>();
+  for (const item of items) (seen.has(item) ? repeated : seen).add(item);
+  const repeatedItems = [...repeated];
+  return version.collections === 'scala' ? scalaTrieOrder(repeatedItems, hash) : javaOrder(repeatedItems);
 }

@@ -47,25 +47,25 @@ export function readText(context: ToolContext, path: string): string {
 
 /** parsePartitionReassignmentData */
 export function readPlan({ profile }: ToolContext, text: string): Plan {
-  const words = versions[profile.toolVersion];
+  const version = versions[profile.toolVersion];
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
   if (parsed.kind === 'error') throw operationFailed(profile, parsed.text);
-  return decoding(() => {
+  return wrapJsonErrors(() => {
     const fields = jsonFields(parsed.value);
-    requireVersion(profile, fields, words.json);
+    requireVersion(profile, fields, version.json);
     const targets: Target[] = [];
     const moves = new Map<string, Move>();
     const entries = fields.get('partitions');
     for (const entry of entries ? jsonItems(entries) : []) {
-      const of = jsonFields(entry);
-      const topic = jsonString(jsonField(of, 'topic'));
-      const partition = jsonInt(jsonField(of, 'partition'), words.json);
-      const replicas = jsonList(jsonField(of, 'replicas'), words.json, (id) => jsonInt(id, words.json));
-      const logDirsNode = of.get('log_dirs');
-      const logDirs = logDirsNode ? jsonList(logDirsNode, words.json, jsonString) : replicas.map(() => anyLogDir);
+      const entryFields = jsonFields(entry);
+      const topic = jsonString(jsonField(entryFields, 'topic'));
+      const partition = jsonInt(jsonField(entryFields, 'partition'), version.json);
+      const replicas = jsonList(jsonField(entryFields, 'replicas'), version.json, (id) => jsonInt(id, version.json));
+      const logDirsNode = entryFields.get('log_dirs');
+      const logDirs = logDirsNode ? jsonList(logDirsNode, version.json, jsonString) : replicas.map(() => anyLogDir);
       if (replicas.length !== logDirs.length) {
         const list = (items: readonly unknown[]) =>
-          words.collections === 'scala' ? `List(${items.join(', ')})` : `[${items.join(', ')}]`;
+          version.collections === 'scala' ? `List(${items.join(', ')})` : `[${items.join(', ')}]`;
         throw commandFailed(
           profile,
           `Size of replicas list ${list(replicas)} is different from size of log dirs list ${list(logDirs)} for ` +
@@ -85,7 +85,7 @@ export function readPlan({ profile }: ToolContext, text: string): Plan {
 /** parseExecuteAssignmentArgs: reads a plan and checks that it can be executed. */
 export function readExecutablePlan(context: ToolContext, text: string): Plan {
   const { profile } = context;
-  const words = versions[profile.toolVersion];
+  const version = versions[profile.toolVersion];
   const plan = readPlan(context, text);
   const { targets } = plan;
   if (targets.length === 0) throw commandFailed(profile, 'Partition reassignment list cannot be empty');
@@ -95,14 +95,14 @@ export function readExecutablePlan(context: ToolContext, text: string): Plan {
   const hash = (name: string) => topicPartitionHash(byName.get(name)!.topic, byName.get(name)!.partition);
   const javaOrder = (names: readonly string[]) =>
     javaTopicPartitionOrder(names.map((name) => byName.get(name)!)).map(partitionText);
-  const twice = duplicates(words, targets.map(partitionText), hash, javaOrder);
-  if (twice.length > 0)
-    throw commandFailed(profile, `Partition reassignment contains duplicate topic partitions: ${twice.join()}`);
-  const doubled = targets
-    .map((target) => ({ target, brokers: duplicateBrokers(words, target.replicas) }))
+  const repeatedNames = duplicates(version, targets.map(partitionText), hash, javaOrder);
+  if (repeatedNames.length > 0)
+    throw commandFailed(profile, `Partition reassignment contains duplicate topic partitions: ${repeatedNames.join()}`);
+  const invalidTargets = targets
+    .map((target) => ({ target, brokers: duplicateBrokers(version, target.replicas) }))
     .filter(({ brokers }) => brokers.length > 0);
-  if (doubled.length > 0) {
-    const list = doubled
+  if (invalidTargets.length > 0) {
+    const list = invalidTargets
       .map(({ target, brokers }) => `${partitionText(target)} contains multiple entries for ${brokers.join()}`)
       .join('. ');
     throw commandFailed(profile, `Partition replica lists may not contain duplicate entries: ${list}`);
@@ -116,33 +116,33 @@ export function readMoveRequest(
   text: string,
   brokerList: string,
 ): { readonly topics: readonly string[]; readonly brokers: readonly number[] } {
-  const words = versions[profile.toolVersion];
+  const version = versions[profile.toolVersion];
   const brokers = javaSplit(brokerList, ',').map((id) => {
     const parsed = parseJavaInt(id);
     if (parsed.kind === 'error')
       throw new Thrown({ exception: 'java.lang.NumberFormatException', message: parsed.message });
     return parsed.value;
   });
-  const twice = duplicateBrokers(words, brokers);
-  if (twice.length > 0)
-    throw commandFailed(profile, `Broker list contains duplicate entries: ${words.duplicateList(twice)}`);
+  const repeatedIds = duplicateBrokers(version, brokers);
+  if (repeatedIds.length > 0)
+    throw commandFailed(profile, `Broker list contains duplicate entries: ${version.duplicateList(repeatedIds)}`);
   const topics = readTopics(profile, text);
-  const topicsTwice = duplicates(words, topics, javaStringHash, (names) => javaHashMapOrder(names));
-  if (topicsTwice.length > 0)
+  const repeatedTopics = duplicates(version, topics, javaStringHash, (names) => javaHashMapOrder(names));
+  if (repeatedTopics.length > 0)
     throw commandFailed(
       profile,
-      `List of topics to reassign contains duplicate entries: ${words.duplicateList(topicsTwice)}`,
+      `List of topics to reassign contains duplicate entries: ${version.duplicateList(repeatedTopics)}`,
     );
   return { topics, brokers };
 }
 
 function readTopics(profile: ToolContext['profile'], text: string): readonly string[] {
-  const words = versions[profile.toolVersion];
+  const version = versions[profile.toolVersion];
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
   if (parsed.kind === 'error') throw operationFailed(profile, 'The input string is not a valid JSON');
-  return decoding(() => {
+  return wrapJsonErrors(() => {
     const fields = jsonFields(parsed.value);
-    requireVersion(profile, fields, words.json);
+    requireVersion(profile, fields, version.json);
     const entries = fields.get('topics');
     return (entries ? jsonItems(entries) : []).map((entry) => jsonString(jsonField(jsonFields(entry), 'topic')));
   });
@@ -151,14 +151,14 @@ function readTopics(profile: ToolContext['profile'], text: string): readonly str
 function requireVersion(
   profile: ToolContext['profile'],
   fields: ReadonlyMap<string, JsonNode>,
-  words: 'scala' | 'java',
+  messageStyle: 'scala' | 'java',
 ): void {
   const node = fields.get('version');
-  const version = node ? jsonInt(node, words) : 1;
+  const version = node ? jsonInt(node, messageStyle) : 1;
   if (version !== 1) throw operationFailed(profile, `Not supported version field value ${version}`);
 }
 
-function decoding<T>(decode: () => T): T {
+function wrapJsonErrors<T>(decode: () => T): T {
   try {
     return decode();
   } catch (error) {
@@ -168,6 +168,6 @@ function decoding<T>(decode: () => T): T {
   }
 }
 
-function duplicateBrokers(words: ReassignVersion, ids: readonly number[]): readonly number[] {
-  return duplicates(words, ids, (id) => id, javaIntHashSetOrder);
+function duplicateBrokers(version: ReassignVersion, ids: readonly number[]): readonly number[] {
+  return duplicates(version, ids, (id) => id, javaIntHashSetOrder);
 }

@@ -1,7 +1,7 @@
 import { type JavaException, throwableText } from '../../clients/exceptions';
 import { openAdmin } from '../adminSession';
 import { failInJvm } from '../failures';
-import { get } from '../futureCalls';
+import { futureGet } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import type { ThrownIn } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -26,7 +26,7 @@ export const reassignPartitions: Tool = (context) =>
     (options) => {
       if (options.bootstrapServer === undefined && options.zookeeper !== undefined)
         runOnZooKeeper(context, options.zookeeper, options);
-      else get(() => run(openSession(context, options), options));
+      else futureGet(() => run(openSession(context, options), options));
     },
     fail,
   );

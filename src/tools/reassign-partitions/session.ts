@@ -11,6 +11,7 @@ import { type ReassignVersion, versions } from './versions';
 
 /** One run of the tool. Its subclasses reach the cluster through an admin client or through ZooKeeper. */
 export abstract class Session {
+  /** The messages and behaviour of the tool in this release. */
   readonly words: ReassignVersion;
 
   constructor(readonly context: ToolContext) {

@@ -1,5 +1,5 @@
 import type { OngoingReassignment } from '../../clients/admin/reassignments';
-import { CallFailed } from '../../clients/adminClient';
+import { CallFailed } from '../../clients/callFailures';
 import { javaHashMapOrder, javaStringHash } from '../../jvm/hashOrder';
 import { scalaSetOrder } from '../../jvm/scalaOrder';
 import { perTopic } from '../../protocol/perTopic';
@@ -28,14 +28,16 @@ interface PartitionMove {
  * each broker in bytes per second.
  */
 export function throttleReassignment(session: Session, moves: readonly PartitionMove[], rate: number): void {
-  for (const [topic, ofTopic] of perTopic(moves, (move) => move)) {
+  for (const [topic, topicMoves] of perTopic(moves, (move) => move)) {
     session.alterConfigs(
       { resourceType: 'topic', resourceName: topic },
       new Map([
-        [leaderReplicas, throttledReplicas(ofTopic, ({ sources }) => sources)],
+        [leaderReplicas, throttledReplicas(topicMoves, ({ sources }) => sources)],
         [
           followerReplicas,
-          throttledReplicas(ofTopic, ({ sources, destinations }) => destinations.filter((id) => !sources.includes(id))),
+          throttledReplicas(topicMoves, ({ sources, destinations }) =>
+            destinations.filter((id) => !sources.includes(id)),
+          ),
         ],
       ]),
     );
@@ -73,7 +75,7 @@ export function partitionMoves(
   current: readonly Target[],
 ): readonly PartitionMove[] {
   const moves = new Map<string, PartitionMove>();
-  const now = new Map(current.map((each) => [partitionText(each), each.replicas]));
+  const currentReplicas = new Map(current.map((each) => [partitionText(each), each.replicas]));
   for (const { topic, partition, replicas, adding } of ongoing) {
     moves.set(partitionText({ topic, partition }), {
       topic,
@@ -84,7 +86,7 @@ export function partitionMoves(
   }
   for (const target of proposed) {
     const name = partitionText(target);
-    const sources = moves.get(name)?.sources ?? now.get(name);
+    const sources = moves.get(name)?.sources ?? currentReplicas.get(name);
     if (!sources)
       throw new Thrown({
         exception: 'java.lang.RuntimeException',

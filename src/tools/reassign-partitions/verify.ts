@@ -18,26 +18,26 @@ export function verify(session: AdminSession, text: string, preservesThrottles: 
 /** The status of the partitions (findPartitionReassignmentStates, partitionReassignmentStatesToString). */
 function statusText(session: AdminSession, targets: readonly Target[], ongoing: ReadonlySet<string>): string {
   const byName = new Map(targets.map((target) => [partitionText(target), target]));
-  const still = [...byName.values()].filter((target) => !ongoing.has(partitionText(target)));
-  const replicas = session.replicasOf(still.map(({ topic }) => topic));
+  const finished = [...byName.values()].filter((target) => !ongoing.has(partitionText(target)));
+  const replicas = session.replicasOf(finished.map(({ topic }) => topic));
   // Look up every partition before printing, because a lookup may fail.
   const current = new Map(
-    still.map((target) => [partitionText(target), replicasAt(replicas.get(target.topic), target.partition)]),
+    finished.map((target) => [partitionText(target), replicasAt(replicas.get(target.topic), target.partition)]),
   );
   return statusLines([...byName.values()], current, session.words.done);
 }
 
-/** Formats the status of partitions. A partition without current replicas in `now` is still being reassigned. */
+/** Formats the status of partitions. A partition without current replicas in `current` is still being reassigned. */
 export function statusLines(
   targets: readonly Target[],
-  now: ReadonlyMap<string, readonly number[]>,
-  done: string,
+  current: ReadonlyMap<string, readonly number[]>,
+  doneWord: string,
 ): string {
   const lines = sortedPartitions(targets).map((target) => {
     const name = partitionText(target);
-    const replicas = now.get(name)?.join();
+    const replicas = current.get(name)?.join();
     if (replicas === undefined) return `Reassignment of partition ${name} is still in progress.`;
-    if (replicas === target.replicas.join()) return `Reassignment of partition ${name} is ${done}.`;
+    if (replicas === target.replicas.join()) return `Reassignment of partition ${name} is ${doneWord}.`;
     return (
       `There is no active reassignment of partition ${name}, but replica set is ${replicas} rather than ` +
       `${target.replicas.join()}.`

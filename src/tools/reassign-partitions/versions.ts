@@ -1,4 +1,4 @@
-import type { JsonWords } from '../../jvm/kafkaJson';
+import type { JsonMessageStyle } from '../../jvm/kafkaJson';
 import { defaultOptions, flag, long, text } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
 
@@ -70,7 +70,7 @@ export interface ReassignVersion {
   readonly noConnection: string;
   /** The language of the tool's sets and maps, which decides the order of its output. */
   readonly collections: 'scala' | 'java';
-  readonly json: JsonWords;
+  readonly json: JsonMessageStyle;
   /** The last word of "Reassignment of partition t-0 is ...". */
   readonly done: 'complete' | 'completed';
   /** Formats a list of duplicates in an error message. */

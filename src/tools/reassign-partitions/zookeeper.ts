@@ -1,14 +1,14 @@
 import { ZooKeeperClient } from '../../clients/zooKeeper';
 import { connectToZooKeeper } from '../../clients/zooKeeperConnection';
-import { ordersJson, parseOrders, reassignmentZnode } from '../../cluster/zookeeper/reassignmentZnode';
+import { parseReassignments, reassignmentsJson, reassignmentZnode } from '../../cluster/zookeeper/reassignmentZnode';
 import type { ConfigResource } from '../../protocol/messages/configs';
 import { partitionText } from '../../protocol/topicPartition';
 import type { ZooKeeper } from '../../zookeeper/zooKeeper';
 import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import { assignmentJson } from './current';
-import { isUnderWay, mustVerify, rollbackText, startedText } from './execute';
-import { commandFailed, terse } from './failure';
+import { alreadyRunningText, rollbackText, startedText, verifyWarning } from './execute';
+import { commandFailed, terseError } from './failure';
 import { brokersWithRacks, printProposal } from './generate';
 import type { ReassignPartitionsOptions } from './options';
 import { partitionSetOrder } from './partitions';
@@ -89,22 +89,26 @@ function verify(session: Session, zooKeeper: ZooKeeperClient, text: string, pres
     'Warning: because you are using the deprecated --zookeeper option, the results may be incomplete.  Use ' +
       '--bootstrap-server instead for more accurate results.',
   );
-  const ongoing = parseOrders(zooKeeper.read(reassignmentZnode)?.data ?? '');
-  const isOrdered = new Set(ongoing.map(partitionText));
+  const ongoing = parseReassignments(zooKeeper.read(reassignmentZnode)?.data ?? '');
+  const ongoingNames = new Set(ongoing.map(partitionText));
   const byName = new Map(targets.map((target) => [partitionText(target), target]));
-  const now = new Map(
-    existing(session, targets).map(({ replicas, ...partition }) => [partitionText(partition), replicas]),
+  const current = new Map(
+    existingPartitions(session, targets).map(({ replicas, ...partition }) => [partitionText(partition), replicas]),
   );
-  const finished = [...byName.keys()].filter((name) => !isOrdered.has(name));
+  const finished = [...byName.keys()].filter((name) => !ongoingNames.has(name));
   session.out(
-    statusLines([...byName.values()], new Map(finished.map((name) => [name, now.get(name) ?? []])), session.words.done),
+    statusLines(
+      [...byName.values()],
+      new Map(finished.map((name) => [name, current.get(name) ?? []])),
+      session.words.done,
+    ),
   );
   if (ongoing.length === 0 && !preservesThrottles) clearAllThrottles(session, targets);
 }
 
 function generate(session: Session, text: string, brokerList: string, isRackAware: boolean): void {
   const { topics, brokers } = readMoveRequest(session.context, text, brokerList);
-  const current = existing(
+  const current = existingPartitions(
     session,
     topics.map((topic) => ({ topic })),
   );
@@ -115,7 +119,7 @@ function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, thr
   const { words } = session;
   const { targets, moves } = readExecutablePlan(session.context, text);
   refuseMoves(session, moves);
-  const found = existing(session, targets);
+  const found = existingPartitions(session, targets);
   const names = new Set(found.map(partitionText));
   const missing = partitionSetOrder(words, targets).filter((target) => !names.has(partitionText(target)));
   if (missing.length > 0)
@@ -132,23 +136,23 @@ function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, thr
       session.context.profile,
       `The proposed assignment contains non-existent brokerIDs: ${dead.join()}`,
     );
-  if (zooKeeper.read(reassignmentZnode)) throw terse(isUnderWay);
-  const wanted = new Set(targets.map(partitionText));
+  if (zooKeeper.read(reassignmentZnode)) throw terseError(alreadyRunningText);
+  const planNames = new Set(targets.map(partitionText));
   session.out(
     rollbackText(
       assignmentJson(
-        found.filter((each) => wanted.has(partitionText(each))),
+        found.filter((each) => planNames.has(partitionText(each))),
         new Map(),
       ),
     ),
   );
   if (throttle >= 0) {
-    session.out(mustVerify);
+    session.out(verifyWarning);
     throttleReassignment(session, partitionMoves([], targets, found), throttle);
   }
   zooKeeper.create({
     path: reassignmentZnode,
-    data: ordersJson(partitionSetOrder(words, targets)),
+    data: reassignmentsJson(partitionSetOrder(words, targets)),
     isSequential: false,
     isEphemeral: false,
   });
@@ -156,8 +160,8 @@ function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, thr
 }
 
 /** All partitions of these topics. A missing topic has none (getReplicaAssignmentForTopics). */
-function existing(session: Session, of: readonly { readonly topic: string }[]): readonly Target[] {
-  const found = session.replicasOf(of.map(({ topic }) => topic));
+function existingPartitions(session: Session, entries: readonly { readonly topic: string }[]): readonly Target[] {
+  const found = session.replicasOf(entries.map(({ topic }) => topic));
   return [...found].flatMap(([topic, partitions]) =>
     (partitions ?? []).map((replicas, partition) => ({ topic, partition, replicas })),
   );

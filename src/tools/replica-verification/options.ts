@@ -7,7 +7,7 @@ import { replicaVerificationOptions, versions } from './versions';
 /** The options of kafka-replica-verification. */
 export interface ReplicaVerificationOptions {
   readonly bootstrapServer: string;
-  /** Regular expression for the whole name. It may also be a list with commas or bars. */
+  /** Regular expression for the whole name. It may also be a list with "," or "|" between the names. */
   readonly topics: string;
   /** Milliseconds. */
   readonly reportIntervalMs: number;

@@ -1,7 +1,8 @@
 import { describeReplicaLogDirs } from '../../clients/admin/logDirs';
 import { listOffsets } from '../../clients/admin/records';
 import { describeTopics, listTopics } from '../../clients/admin/topics';
-import { type AdminClient, CallFailed } from '../../clients/adminClient';
+import type { AdminClient } from '../../clients/adminClient';
+import { CallFailed } from '../../clients/callFailures';
 import { javaTopicPartitionOrder } from '../../jvm/hashOrder';
 import { topicFilter } from '../../jvm/regex';
 import { simpleDateFormat } from '../../jvm/simpleDateFormat';
@@ -15,7 +16,7 @@ import { parseReplicaVerificationOptions, type ReplicaVerificationOptions } from
 import { versions } from './versions';
 
 /** A partition and its brokers. */
-interface Replicated extends TopicPartition {
+interface PartitionReplicas extends TopicPartition {
   readonly replicas: readonly number[];
 }
 
@@ -35,8 +36,8 @@ async function verify(context: ToolContext, options: ReplicaVerificationOptions)
   const admin = openAdmin(context, options.bootstrapServer, undefined);
   const partitions = javaTopicPartitionOrder(partitionsOf(admin, options.topics));
   if (partitions.length === 0) {
-    const why = 'if specified, is either filtering out all topics or there is no topic.';
-    log(context, 'ERROR', `No topics found. [${topics}] ${why}`);
+    const reason = 'if specified, is either filtering out all topics or there is no topic.';
+    log(context, 'ERROR', `No topics found. [${topics}] ${reason}`);
     return 1;
   }
   const { format } = orThrow(simpleDateFormat('yyyy-MM-dd HH:mm:ss,SSS'));
@@ -44,18 +45,18 @@ async function verify(context: ToolContext, options: ReplicaVerificationOptions)
   context.out(`${now()}: verification process is started${endsStart}`);
   context.isStaying = true;
   for (;;) {
-    const ended = await context.pause(options.reportIntervalMs);
-    if (ended !== undefined) return ended;
-    const behind = furthestBehind(admin, partitions);
-    if (behind)
+    const exitCode = await context.pause(options.reportIntervalMs);
+    if (exitCode !== undefined) return exitCode;
+    const maxLag = findMaxLag(admin, partitions);
+    if (maxLag)
       context.out(
-        `${now()}: max lag is ${behind.lag} for partition ${behind.topic}-${behind.partition} at offset ` +
-          `${behind.offset} among ${partitions.length} partitions`,
+        `${now()}: max lag is ${maxLag.lag} for partition ${maxLag.topic}-${maxLag.partition} at offset ` +
+          `${maxLag.offset} among ${partitions.length} partitions`,
       );
   }
 }
 
-function partitionsOf(admin: AdminClient, pattern: string): readonly Replicated[] {
+function partitionsOf(admin: AdminClient, pattern: string): readonly PartitionReplicas[] {
   const filter = topicFilter(pattern);
   if (filter.kind === 'error')
     throw new Thrown({ exception: 'java.lang.RuntimeException', message: `${pattern} is an invalid regex` });
@@ -72,14 +73,14 @@ function partitionsOf(admin: AdminClient, pattern: string): readonly Replicated[
 }
 
 /** The first partition with the largest lag. Undefined if a broker does not answer. The tool then waits. */
-function furthestBehind(admin: AdminClient, partitions: readonly Replicated[]) {
+function findMaxLag(admin: AdminClient, partitions: readonly PartitionReplicas[]) {
   const lags = new Map<string, number>();
   try {
     for (const nodeId of new Set(partitions.flatMap(({ replicas }) => replicas)))
       for (const { replicas } of describeReplicaLogDirs(admin, nodeId, partitions))
         for (const { topic, partition, offsetLag } of replicas) {
-          const place = `${topic}-${partition}`;
-          lags.set(place, Math.max(offsetLag, lags.get(place) ?? 0));
+          const name = `${topic}-${partition}`;
+          lags.set(name, Math.max(offsetLag, lags.get(name) ?? 0));
         }
   } catch (error) {
     if (error instanceof CallFailed) return undefined;

@@ -29,7 +29,7 @@ interface ReplicaVerificationVersion {
   readonly isDeprecated: boolean;
   /** The option for topics. 3.x has a new name for it, and still accepts the old one. */
   readonly topics: 'topic-white-list' | 'topics-include';
-  /** The end of the line about the start. */
+  /** The punctuation after "verification process is started". */
   readonly endsStart: '.' | '';
 }
 

@@ -2,7 +2,7 @@ import { byRelease } from '../../profiles/releases';
 
 type Classes = Readonly<Record<string, string>>;
 
-const inAll: Classes = {
+const commonClasses: Classes = {
   'kafka.Kafka': 'kafka-server-start',
   'kafka.admin.ConfigCommand': 'kafka-configs',
   'kafka.tools.StorageTool': 'kafka-storage',
@@ -13,7 +13,7 @@ const inAll: Classes = {
 };
 
 const withZooKeeper: Classes = {
-  ...inAll,
+  ...commonClasses,
   'kafka.admin.AclCommand': 'kafka-acls',
   'kafka.admin.BrokerApiVersionsCommand': 'kafka-broker-api-versions',
   'kafka.tools.ConsoleProducer': 'kafka-console-producer',
@@ -22,7 +22,7 @@ const withZooKeeper: Classes = {
 };
 
 /** Classes that moved out of Kafka's core module between 2.8 and 3.9. */
-const moved: Classes = {
+const movedClasses: Classes = {
   'org.apache.kafka.tools.ClusterTool': 'kafka-cluster',
   'org.apache.kafka.tools.ConsumerPerformance': 'kafka-consumer-perf-test',
   'org.apache.kafka.tools.DeleteRecordsCommand': 'kafka-delete-records',
@@ -42,8 +42,8 @@ const moved: Classes = {
 };
 
 const withoutZooKeeper: Classes = {
-  ...inAll,
-  ...moved,
+  ...commonClasses,
+  ...movedClasses,
   'org.apache.kafka.tools.AclCommand': 'kafka-acls',
   'org.apache.kafka.tools.BrokerApiVersionsCommand': 'kafka-broker-api-versions',
   'org.apache.kafka.tools.ConsoleProducer': 'kafka-console-producer',
@@ -72,7 +72,7 @@ export const mainClasses = byRelease<Classes>({
     'kafka.tools.ReplicaVerificationTool': 'kafka-replica-verification',
     'kafka.tools.StreamsResetter': 'kafka-streams-application-reset',
   },
-  '3.9': { ...withZooKeeper, ...moved },
+  '3.9': { ...withZooKeeper, ...movedClasses },
   '4.1': { ...withoutZooKeeper, 'kafka.tools.DumpLogSegments': 'kafka-dump-log' },
   '4.3': { ...withoutZooKeeper, 'org.apache.kafka.tools.DumpLogSegments': 'kafka-dump-log' },
 });

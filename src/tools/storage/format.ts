@@ -8,7 +8,7 @@ import {
 } from '../../profiles/metadataVersions';
 import { defaultLevels, nameAndLevel, unknownVersion } from '../featureMapping';
 import { illegalArgument } from '../javaExceptions';
-import { refused, Thrown } from '../thrown';
+import { exitError, Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import { type Config, directories } from './directories';
 import { initialControllers } from './initialControllers';
@@ -25,19 +25,19 @@ const kraftVersion = 'kraft.version';
 export function format(context: ToolContext, config: Config, options: FormatOptions): void {
   const { profile, environment, disks } = context;
   if (!config.has('process.roles'))
-    throw refused(
+    throw exitError(
       'The kafka configuration file appears to be for a legacy cluster. Formatting is only supported for clusters ' +
         'in KRaft mode.',
     );
-  const asked = new Map(
-    options.features.map((text) => inJvm(() => nameAndLevel(text))).map((each) => [each.name, each.level]),
+  const requestedLevels = new Map(
+    options.features.map((text) => asRuntimeException(() => nameAndLevel(text))).map((each) => [each.name, each.level]),
   );
-  const named = options.releaseVersion === undefined ? undefined : releaseNamed(context, options.releaseVersion);
+  const release = options.releaseVersion === undefined ? undefined : releaseNamed(context, options.releaseVersion);
   const voters = quorumOf(config, options);
-  if (named && asked.has(metadataVersion))
-    throw refused('Use --release-version instead of --feature metadata.version=X to avoid ambiguity.');
-  const level = asked.get(metadataVersion) ?? named?.level ?? profile.features[metadataVersion]!.initial;
-  const levels = featureLevels(context, asked, level, isStatic(config));
+  if (release && requestedLevels.has(metadataVersion))
+    throw exitError('Use --release-version instead of --feature metadata.version=X to avoid ambiguity.');
+  const level = requestedLevels.get(metadataVersion) ?? release?.level ?? profile.features[metadataVersion]!.initial;
+  const levels = featureLevels(context, requestedLevels, level, isStatic(config));
   const scram = options.scram.map((text) => scramRecord(text, environment.chance));
 
   const nodeId = Number(config.get('node.id') ?? config.get('broker.id'));
@@ -72,7 +72,7 @@ export function format(context: ToolContext, config: Config, options: FormatOpti
 
 /** The error for a directory that is already formatted. */
 export function alreadyFormatted(directory: string): Error {
-  return refused(
+  return exitError(
     `Log directory ${directory} is already formatted. Use --ignore-formatted to ignore this directory and format the ` +
       'others.',
   );
@@ -84,7 +84,7 @@ function releaseNamed({ profile }: ToolContext, name: string) {
   const { versionRange } = versions[profile.toolVersion];
   if (versionRange === undefined) unknownVersion(profile, name, profile.features[metadataVersion]!.max);
   const old = versionBeforeKraft(profile, name);
-  if (old !== undefined) throw refused(`metadata.version ${old} is too old to be supported.`);
+  if (old !== undefined) throw exitError(`metadata.version ${old} is too old to be supported.`);
   throw new Thrown(illegalArgument(`Version ${name} is not a valid version${versionRange}`));
 }
 
@@ -93,26 +93,26 @@ function isStatic(config: Config): boolean {
 }
 
 /**
- * Checks the quorum's options. A quorum is static (controller.quorum.voters) or dynamic. Returns the first voters of a
- * dynamic quorum with their directory ids, by node id. An undefined id is created later. Returns undefined if the
- * command names no voters.
+ * Checks the quorum's options. A quorum is static (controller.quorum.voters) or dynamic. Returns the initial voters of
+ * a dynamic quorum with their directory ids, by node id. An undefined id is created later. Returns undefined if the
+ * options specify no voters.
  */
-function quorumOf(config: Config, { quorum, initialControllers: named }: FormatOptions) {
+function quorumOf(config: Config, { quorum, initialControllers: votersText }: FormatOptions) {
   const roles = config.get('process.roles')!.split(',');
   const isController = roles.some((role) => role.trim() === 'controller');
   if (isStatic(config) && (quorum === 'standalone' || quorum === 'initial-controllers'))
-    throw refused(
+    throw exitError(
       'You cannot specify controller.quorum.voters and format the node with --initial-controllers or --standalone. ' +
         'If you want to use dynamic quorum, please remove controller.quorum.voters and specify ' +
         'controller.quorum.bootstrap.servers instead.',
     );
   if (quorum === 'standalone') {
-    if (!isController) throw refused('You can only use --standalone on a controller.');
+    if (!isController) throw exitError('You can only use --standalone on a controller.');
     return new Map([[Number(config.get('node.id')), undefined]]);
   }
-  if (named !== undefined) return initialControllers(named);
+  if (votersText !== undefined) return initialControllers(votersText);
   if (isController && !isStatic(config) && quorum === undefined)
-    throw refused(
+    throw exitError(
       'Because controller.quorum.voters is not set on this controller, you must specify one of the following: ' +
         '--standalone, --initial-controllers, or --no-initial-controllers.',
     );
@@ -122,38 +122,40 @@ function quorumOf(config: Config, { quorum, initialControllers: named }: FormatO
 /** Formatter.calculateEffectiveFeatureLevels */
 function featureLevels(
   { profile }: ToolContext,
-  asked: ReadonlyMap<string, number>,
+  requestedLevels: ReadonlyMap<string, number>,
   level: number,
   hasStaticQuorum: boolean,
 ): ReadonlyMap<string, number> {
   const { moreFeatures } = versions[profile.toolVersion];
   const names = [...Object.keys(profile.features), ...moreFeatures].filter((name) => name !== metadataVersion);
-  for (const name of asked.keys())
+  for (const name of requestedLevels.keys())
     if (name !== metadataVersion && !names.includes(name))
-      throw refused(`Unsupported feature: ${name}. Supported features are: ${names.sort().join(', ')}`);
+      throw exitError(`Unsupported feature: ${name}. Supported features are: ${names.sort().join(', ')}`);
   if (!metadataVersions(profile).some((version) => version.level === level))
     throw new Thrown(illegalArgument(`No MetadataVersion with feature level ${level}`));
-  const kraft = asked.get(kraftVersion);
-  const dynamic =
+  const kraft = requestedLevels.get(kraftVersion);
+  const conditionText =
     'controller.quorum.voters is empty and one of the flags --standalone, --initial-controllers, or ' +
     '--no-initial-controllers is used. For dynamic controllers support, try';
   if (kraft === 0 && !hasStaticQuorum)
-    throw refused(`Cannot set kraft.version to 0 if ${dynamic} removing the --feature flag for kraft.version.`);
+    throw exitError(`Cannot set kraft.version to 0 if ${conditionText} removing the --feature flag for kraft.version.`);
   if (kraft !== undefined && kraft > 0 && hasStaticQuorum)
-    throw refused(
-      `Cannot set kraft.version to ${kraft} unless ${dynamic} using one of --standalone, --initial-controllers, or ` +
-        '--no-initial-controllers and removing controller.quorum.voters.',
+    throw exitError(
+      `Cannot set kraft.version to ${kraft} unless ${conditionText} using one of --standalone, ` +
+        `--initial-controllers, or --no-initial-controllers and removing controller.quorum.voters.`,
     );
-  const levels = new Map([...defaultLevels(profile, level), ...asked]);
+  const levels = new Map([...defaultLevels(profile, level), ...requestedLevels]);
   for (const [name, each] of [...levels].sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (name === metadataVersion) continue;
     const range = profile.features[name];
     if (range && (each < 0 || each > range.max))
       throw new Thrown(illegalArgument(`No feature:${name} with feature level ${each}`));
-    const needed = profile.featureDependencies[`${name}=${each}`];
-    if (needed !== undefined && needed > level)
+    const requiredLevel = profile.featureDependencies[`${name}=${each}`];
+    if (requiredLevel !== undefined && requiredLevel > level)
       throw new Thrown(
-        illegalArgument(`${name} could not be set to ${each} because it depends on ${metadataVersion} level ${needed}`),
+        illegalArgument(
+          `${name} could not be set to ${each} because it depends on ${metadataVersion} level ${requiredLevel}`,
+        ),
       );
   }
   return levels;
@@ -176,7 +178,7 @@ function bootstrap(level: number, levels: ReadonlyMap<string, number>, scram: re
 }
 
 /** Runs `read`, and lets the JVM print an error that other tools print in one line. */
-function inJvm<T>(read: () => T): T {
+function asRuntimeException<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {

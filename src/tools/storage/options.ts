@@ -14,9 +14,9 @@ export type StorageOptions =
       readonly releaseVersion: string | undefined;
       /** Feature levels as name=level. */
       readonly features: readonly string[];
-      /** How a dynamic quorum starts. Undefined if no option tells. */
+      /** How a dynamic quorum starts. Undefined if no option specifies it. */
       readonly quorum: 'standalone' | 'initial-controllers' | 'none' | undefined;
-      /** The first voters, as id@host:port:directory. */
+      /** The initial voters, as id@host:port:directory. */
       readonly initialControllers: string | undefined;
       /** SCRAM credentials for the new cluster. */
       readonly scram: readonly string[];

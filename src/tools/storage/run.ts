@@ -5,7 +5,7 @@ import { failInJvm } from '../failures';
 import { featureDependencies, versionMapping } from '../featureMapping';
 import { loadProperties } from '../loadProperties';
 import { runCommand } from '../runCommand';
-import { refused, Thrown } from '../thrown';
+import { exitError, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { type Config, directories } from './directories';
 import { alreadyFormatted, type FormatOptions, format } from './format';
@@ -37,7 +37,7 @@ function run(context: ToolContext, options: StorageOptions): number {
     }
     case 'format': {
       const config = loadProperties(context, options.config);
-      if (!versions[profile.toolVersion].formatNamesVersion) formatEarly(context, config, options);
+      if (!versions[profile.toolVersion].formatNamesVersion) formatKraftPreview(context, config, options);
       else {
         checkConfig(context, config);
         format(context, config, options);
@@ -86,15 +86,15 @@ function info(context: ToolContext, config: Config): number {
 }
 
 /** `format` of 2.8, which had a preview of KRaft. */
-function formatEarly(context: ToolContext, config: Config, options: FormatOptions): void {
+function formatKraftPreview(context: ToolContext, config: Config, options: FormatOptions): void {
   if (!config.has('process.roles'))
-    throw refused(
+    throw exitError(
       'The kafka configuration file appears to be for a legacy cluster. Formatting is only supported for clusters ' +
         'in KRaft mode.',
     );
   const clusterId = parseUuid(options.clusterId);
   if (clusterId.kind === 'error')
-    throw refused(`Cluster ID string ${options.clusterId} does not appear to be a valid UUID: ${clusterId.message}`);
+    throw exitError(`Cluster ID string ${options.clusterId} does not appear to be a valid UUID: ${clusterId.message}`);
   const all = directories(config);
   const formatted = all.filter((directory) => context.disks.metaProperties(directory) !== undefined);
   if (formatted[0] !== undefined && !options.ignoreFormatted) throw alreadyFormatted(formatted[0]);
@@ -154,7 +154,7 @@ function requireLevels({ profile }: ToolContext, features: readonly string[]): v
   const bare = features.find((feature) => !feature.includes('='));
   if (bare === undefined) return;
   if (versions[profile.toolVersion].checksFeatureFormat)
-    throw refused(`Invalid feature format: ${bare}. Expected format: 'feature=version' (e.g. 'group.version=1')`);
+    throw exitError(`Invalid feature format: ${bare}. Expected format: 'feature=version' (e.g. 'group.version=1')`);
   // The array's hash code is random in the real tool.
   const message = '[Ljava.lang.String;@1b6d3586 (of class [Ljava.lang.String;)';
   throw new Thrown({ exception: 'scala.MatchError', message });

@@ -1,8 +1,8 @@
-import { salted } from '../../clients/admin/scramCredentials';
+import { saltedCredential } from '../../clients/admin/scramCredentials';
 import type { ClientChance } from '../../clients/environment';
 import { credentialOf } from '../../cluster/scram';
 import type { ScramMechanism } from '../../protocol/security';
-import { refused } from '../thrown';
+import { exitError } from '../thrown';
 
 /** Numbers of the mechanisms in records (ScramMechanism.type). */
 const mechanisms: Readonly<Record<ScramMechanism, number>> = { 'SCRAM-SHA-256': 1, 'SCRAM-SHA-512': 2 };
@@ -11,43 +11,46 @@ const maxIterations = 16384;
 
 /**
  * Reads a credential from `--add-scram`, and returns it as a record for the new metadata log (ScramParser).
- * @param text such as SCRAM-SHA-256=[name=alice,password=alice-secret] @throws Ended
+ * @param text such as SCRAM-SHA-256=[name=alice,password=alice-secret] @throws ToolExit
  */
 export function scramRecord(text: string, chance: ClientChance): string {
   const trimmed = text.trim();
   const at = trimmed.indexOf('=');
-  if (at < 0) throw refused(`Failed to find equals sign in SCRAM argument '${trimmed}'`);
+  if (at < 0) throw exitError(`Failed to find equals sign in SCRAM argument '${trimmed}'`);
   const mechanism = trimmed.slice(0, at) as ScramMechanism;
   const config = trimmed.slice(at + 1);
-  if (!(mechanism in mechanisms)) throw refused(`The add-scram mechanism ${mechanism} is not supported.`);
-  if (!config.startsWith('[')) throw refused('Expected configuration string to start with [');
-  if (!config.endsWith(']')) throw refused('Expected configuration string to end with ]');
+  if (!(mechanism in mechanisms)) throw exitError(`The add-scram mechanism ${mechanism} is not supported.`);
+  if (!config.startsWith('[')) throw exitError('Expected configuration string to start with [');
+  if (!config.endsWith(']')) throw exitError('Expected configuration string to end with ]');
   const parts = new Map(config.slice(1, -1).split(',').map(component));
-  const take = (name: string) => {
+  const removePart = (name: string) => {
     const value = parts.get(name);
     parts.delete(name);
     return value;
   };
-  const name = take('name');
-  if (name === undefined) throw refused("You must supply 'name' to add-scram");
-  const salt = decoded(take('salt'), 'salt');
-  const iterations = iterationsOf(take('iterations'));
-  const password = take('password');
-  const hashed = take('saltedpassword');
+  const name = removePart('name');
+  if (name === undefined) throw exitError("You must supply 'name' to add-scram");
+  const salt = decodeBase64(removePart('salt'), 'salt');
+  const iterations = iterationsOf(removePart('iterations'));
+  const password = removePart('password');
+  const hashed = removePart('saltedpassword');
   if (password === undefined && hashed === undefined)
-    throw refused("You must supply one of 'password' or 'saltedpassword' to add-scram");
+    throw exitError("You must supply one of 'password' or 'saltedpassword' to add-scram");
   if (password === undefined && salt === undefined)
-    throw refused("You must supply 'salt' with 'saltedpassword' to add-scram");
-  const saltedPassword = password === undefined ? decoded(hashed, 'saltedPassword') : undefined;
-  if (parts.size > 0) throw refused(`Unknown SCRAM configurations: ${[...parts.keys()].sort().join(', ')}`);
+    throw exitError("You must supply 'salt' with 'saltedpassword' to add-scram");
+  const saltedPassword = password === undefined ? decodeBase64(hashed, 'saltedPassword') : undefined;
+  if (parts.size > 0) throw exitError(`Unknown SCRAM configurations: ${[...parts.keys()].sort().join(', ')}`);
   const limit = iterations < minIterations ? `>= ${minIterations}` : `<= ${maxIterations}`;
   if (iterations < minIterations || iterations > maxIterations)
-    throw refused(`The 'iterations' value must be ${limit} for add-scram using ${mechanism.replaceAll('-', '_')}`);
-  const made = salted(name, { mechanism, iterations, password: password ?? '' }, chance, salt);
-  const { storedKey, serverKey } = credentialOf({ ...made, saltedPassword: saltedPassword ?? made.saltedPassword });
+    throw exitError(`The 'iterations' value must be ${limit} for add-scram using ${mechanism.replaceAll('-', '_')}`);
+  const credential = saltedCredential(name, { mechanism, iterations, password: password ?? '' }, chance, salt);
+  const { storedKey, serverKey } = credentialOf({
+    ...credential,
+    saltedPassword: saltedPassword ?? credential.saltedPassword,
+  });
   const bytes = (value: Uint8Array) => `[${[...new Int8Array(value)].join(', ')}]`;
   return (
-    `UserScramCredentialRecord(name='${name}', mechanism=${mechanisms[mechanism]}, salt=${bytes(made.salt)}, ` +
+    `UserScramCredentialRecord(name='${name}', mechanism=${mechanisms[mechanism]}, salt=${bytes(credential.salt)}, ` +
     `storedKey=${bytes(Buffer.from(storedKey, 'base64'))}, serverKey=${bytes(Buffer.from(serverKey, 'base64'))}, ` +
     `iterations=${iterations})`
   );
@@ -55,20 +58,20 @@ export function scramRecord(text: string, chance: ClientChance): string {
 
 function component(text: string): readonly [string, string] {
   const at = text.indexOf('=');
-  if (at < 0) throw refused(`No equals sign found in SCRAM component: ${text}`);
+  if (at < 0) throw exitError(`No equals sign found in SCRAM component: ${text}`);
   const value = text.slice(at + 1);
   return [text.slice(0, at), /^".*"$/s.test(value) && value.length > 1 ? value.slice(1, -1) : value];
 }
 
-function decoded(text: string | undefined, what: string): Uint8Array | undefined {
+function decodeBase64(text: string | undefined, fieldName: string): Uint8Array | undefined {
   if (text === undefined) return undefined;
   if (!/^[A-Za-z0-9+/]*={0,2}$/.test(text) || text.replaceAll('=', '').length % 4 === 1)
-    throw refused(`Failed to decode given ${what}: ${text}`);
+    throw exitError(`Failed to decode given ${fieldName}: ${text}`);
   return Buffer.from(text, 'base64');
 }
 
 function iterationsOf(text: string | undefined): number {
   if (text === undefined) return minIterations;
-  if (!/^[+-]?\d{1,10}$/.test(text)) throw refused(`Failed to parse iterations count: ${text}`);
+  if (!/^[+-]?\d{1,10}$/.test(text)) throw exitError(`Failed to parse iterations count: ${text}`);
   return Number(text);
 }

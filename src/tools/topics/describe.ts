@@ -1,7 +1,7 @@
 import { describeConfigs } from '../../clients/admin/configs';
 import { listReassignments, type OngoingReassignment } from '../../clients/admin/reassignments';
 import { describeNodes, describeTopics, type TopicDescription } from '../../clients/admin/topics';
-import { CallFailed } from '../../clients/adminClient';
+import { CallFailed } from '../../clients/callFailures';
 import { throwableText } from '../../clients/exceptions';
 import { javaHashMapOrder, javaMapCopyCapacity } from '../../jvm/hashOrder';
 import type { DescribeConfigsResourceResult, DescribeConfigsResult } from '../../protocol/messages/configs';
@@ -20,20 +20,20 @@ export function describe(session: Session, options: TopicsOptions): void {
   const names = describedNames(session, options);
   if (names.length === 0) return;
   const ordered = inAnswerOrder(names);
-  const underWay = reassignmentsUnderWay(session).map((each) => [`${each.topic}-${each.partition}`, each] as const);
+  const ongoing = ongoingReassignments(session).map((each) => [`${each.topic}-${each.partition}`, each] as const);
   const clusterState = {
-    reassignments: new Map(underWay),
+    reassignments: new Map(ongoing),
     liveBrokers: new Set(describeNodes(admin).map(({ nodeId }) => nodeId)),
   };
   const resources = ordered.map((name) => ({ resourceType: 'topic' as const, resourceName: name }));
-  describeTopics(admin, ordered, (described) =>
-    describeConfigs(admin, resources, (configured) =>
-      print(session.context, options, described, configured, clusterState),
+  describeTopics(admin, ordered, (descriptions) =>
+    describeConfigs(admin, resources, (configResults) =>
+      print(session.context, options, descriptions, configResults, clusterState),
     ),
   );
 }
 
-interface Situation {
+interface ClusterState {
   readonly reassignments: ReadonlyMap<string, OngoingReassignment>;
   readonly liveBrokers: ReadonlySet<number>;
 }
@@ -41,13 +41,13 @@ interface Situation {
 function print(
   context: ToolContext,
   options: TopicsOptions,
-  described: Iterable<TopicDescription>,
-  configured: Iterable<DescribeConfigsResult>,
-  { reassignments, liveBrokers }: Situation,
+  descriptions: Iterable<TopicDescription>,
+  configResults: Iterable<DescribeConfigsResult>,
+  { reassignments, liveBrokers }: ClusterState,
 ): void {
   const showsHeader = showsTopics(options);
-  const configsOf = configured[Symbol.iterator]();
-  for (const topic of described) {
+  const configsOf = configResults[Symbol.iterator]();
+  for (const topic of descriptions) {
     throwFirst([topic]);
     const configs = inMapOrder((configsOf.next().value as DescribeConfigsResult).configs);
     const overridden = configs.filter((entry) => entry.configSource !== 'DEFAULT_CONFIG');
@@ -78,7 +78,7 @@ function inAnswerOrder(names: readonly string[]): readonly string[] {
 }
 
 /** The running reassignments. This fails without a controller. Since 3.9 the exception is wrapped once more. */
-function reassignmentsUnderWay({ admin, context }: Session): readonly OngoingReassignment[] {
+function ongoingReassignments({ admin, context }: Session): readonly OngoingReassignment[] {
   try {
     return listReassignments(admin);
   } catch (error) {

@@ -64,7 +64,7 @@ function checkWithZooKeeper(line: Line): void {
   }
   line.reject('config', actionsExcept('alter', 'create'));
   line.reject('delete-config', scalaOptionOrder([...actionsExcept('alter'), 'bootstrap-server']));
-  checkShapeOptions(line);
+  checkPartitionOptions(line);
   const others: OptionName[] = [...actionsExcept('describe'), 'topics-with-overrides'];
   for (const report of reports) {
     const isr: readonly OptionName[] = report.endsWith('min-isr-partitions') ? ['zookeeper'] : [];
@@ -109,13 +109,13 @@ function checkRequired(line: Line, configHint: string): void {
 
 /** TopicCommandOptions.checkInvalidArgs since 3.x. The different reports of --describe can be combined. */
 function checkInvalid(line: Line): void {
-  checkShapeOptions(line);
+  checkPartitionOptions(line);
   for (const report of reports) line.reject(report, [...actionsExcept('describe'), 'topics-with-overrides']);
   line.reject('topics-with-overrides', actionsExcept('describe'));
   checkConditions(line);
 }
 
-function checkShapeOptions(line: Line): void {
+function checkPartitionOptions(line: Line): void {
   line.reject('partitions', actionsExcept('alter', 'create'));
   line.reject('replication-factor', actionsExcept('create'));
   line.reject('replica-assignment', actionsExcept('alter', 'create'));
@@ -141,10 +141,10 @@ function readConfigs(line: Line): TopicsOptions['configs'] {
 
 /** TopicCommand.parseReplicaAssignment: "1:2,2:3" has the brokers of partition 0, then those of partition 1. */
 function readReplicaAssignment(line: Line, version: ToolVersion): TopicsOptions['replicaAssignment'] {
-  const given = line.text('replica-assignment');
-  if (!given) return undefined;
+  const text = line.text('replica-assignment');
+  if (!text) return undefined;
   const assignment: number[][] = [];
-  for (const [partition, list] of javaSplit(given, ',').entries()) {
+  for (const [partition, list] of javaSplit(text, ',').entries()) {
     const brokers = javaSplit(list, ':').map((id) => {
       const parsed = parseJavaInt(id.trim());
       return parsed.kind === 'number' ? parsed.value : line.fail('java.lang.NumberFormatException', parsed.message);
@@ -190,17 +190,17 @@ export function parseTopicsOptions(argv: readonly string[], profile: ToolProfile
         bootstrapServer: line.text('bootstrap-server'),
       };
       line.enterCommand();
-      const shapes = line.has('create') || line.has('alter');
+      const changesTopic = line.has('create') || line.has('alter');
       // The option has no effect, but the tool refuses a value that is not a number.
       if (line.has('describe')) line.number(limitOption);
       return {
         ...connection,
         action: actions.find((action) => line.has(action))!,
         topic: line.text('topic'),
-        partitions: shapes ? line.number('partitions') : undefined,
-        replicationFactor: shapes ? line.number('replication-factor') : undefined,
-        replicaAssignment: shapes ? readReplicaAssignment(line, version) : undefined,
-        configs: shapes ? readConfigs(line) : [],
+        partitions: changesTopic ? line.number('partitions') : undefined,
+        replicationFactor: changesTopic ? line.number('replication-factor') : undefined,
+        replicaAssignment: changesTopic ? readReplicaAssignment(line, version) : undefined,
+        configs: changesTopic ? readConfigs(line) : [],
         configsToDelete: line.texts('delete-config').map((name) => name.trim()),
         topicId: line.has('describe') ? line.text('topic-id') : undefined,
         rackAware: !line.has('disable-rack-aware'),

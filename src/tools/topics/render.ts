@@ -12,8 +12,8 @@ export const collisionWarning =
 type Partition = TopicDescription['partitions'][number];
 
 /**
- * Whether to print the topics' own lines and all partitions. A report such as --unavailable-partitions prints only
- * matching partitions.
+ * Whether to print the header line of each topic and all partitions. A report such as --unavailable-partitions prints
+ * only matching partitions.
  */
 export function showsTopics(options: TopicsOptions): boolean {
   return !options.unavailable && !options.underReplicated && !options.underMinIsr && !options.atMinIsr;
@@ -43,12 +43,12 @@ export function partitionLine(
   reassignment: OngoingReassignment | undefined,
 ): string {
   const leader = partition.leader < 0 ? 'none' : partition.leader;
-  const moving = reassignment
+  const reassignmentText = reassignment
     ? `\tAdding Replicas: ${reassignment.adding.join()}\tRemoving Replicas: ${reassignment.removing.join()}`
     : '';
   return (
     `\tTopic: ${topic}\tPartition: ${partition.partition}\tLeader: ${leader}\tReplicas: ` +
-    `${partition.replicas}\tIsr: ${partition.isr}${moving}${elrColumns(profile, partition)}`
+    `${partition.replicas}\tIsr: ${partition.isr}${reassignmentText}${elrColumns(profile, partition)}`
   );
 }
 
@@ -60,11 +60,11 @@ function elrColumns(profile: Profile, { elr, lastKnownElr }: Partition): string 
 /** A topic's replication factor, without the replicas that a running reassignment adds. */
 export function replicationFactorOf(partition: Partition, reassignment: OngoingReassignment | undefined): number {
   const replicas = count(partition.replicas);
-  const changing = reassignment && (reassignment.adding.length > 0 || reassignment.removing.length > 0);
-  return changing ? reassignment.replicas.length - reassignment.adding.length : replicas;
+  const isReassigning = reassignment && (reassignment.adding.length > 0 || reassignment.removing.length > 0);
+  return isReassigning ? reassignment.replicas.length - reassignment.adding.length : replicas;
 }
 
-interface Situation {
+interface PartitionContext {
   readonly minIsr: number;
   readonly liveBrokers: ReadonlySet<number>;
   readonly reassignment: OngoingReassignment | undefined;
@@ -74,7 +74,7 @@ interface Situation {
 export function isPartitionShown(
   options: TopicsOptions,
   partition: Partition,
-  { minIsr, liveBrokers, reassignment }: Situation,
+  { minIsr, liveBrokers, reassignment }: PartitionContext,
 ): boolean {
   const isr = count(partition.isr);
   const hasLeader = partition.leader >= 0;

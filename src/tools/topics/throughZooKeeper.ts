@@ -1,5 +1,5 @@
 import { exceptionOf } from '../../clients/exceptions';
-import { fullHeap, type ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
+import { outOfMemoryMessage, type ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
 import { checkTopicConfigs } from '../../cluster/configs/checkTopicConfigs';
 import { javaHashMapOrder } from '../../jvm/hashOrder';
 import { topicFilter } from '../../jvm/regex';
@@ -41,26 +41,26 @@ export const topicsThroughZooKeeper: Readonly<Record<TopicsOptions['action'], Ac
   },
 
   list(context, admin, options) {
-    const names = matching(admin, options);
+    const names = matchingNames(admin, options);
     for (const name of names) context.out(admin.isMarkedForDeletion(name) ? `${name} - marked for deletion` : name);
   },
 
   alter(context, admin, options) {
-    const names = matching(admin, options);
+    const names = matchingNames(admin, options);
     checkConfigs(context, options);
     requireTopics(names, options);
     for (const name of names) alterTopic(context, admin, name, options);
   },
 
   describe(context, admin, options) {
-    const names = matching(admin, options);
+    const names = matchingNames(admin, options);
     requireTopics(names, options);
     const liveBrokers = new Set(admin.liveBrokers());
     for (const name of names) describeTopic(context, admin, name, options, liveBrokers);
   },
 
   delete(context, admin, options) {
-    const names = matching(admin, options);
+    const names = matchingNames(admin, options);
     requireTopics(names, options);
     for (const name of names) {
       if (isInternalTopic(name))
@@ -126,7 +126,7 @@ function describeTopic(
   }
 }
 
-function matching(admin: ZooKeeperAdmin, options: TopicsOptions): readonly string[] {
+function matchingNames(admin: ZooKeeperAdmin, options: TopicsOptions): readonly string[] {
   const names = admin.topicNames().filter((name) => !(options.excludeInternal && isInternalTopic(name)));
   if (options.topic === undefined) return names;
   const filter = topicFilter(options.topic);
@@ -147,8 +147,8 @@ function checkConfigs(context: ToolContext, options: TopicsOptions): void {
 
 /** The exception for a failure. Missing racks and a full heap are errors of the tool itself, not of a server. */
 function thrownFor(failure: Failure): Thrown {
-  if (failure.errorMessage === fullHeap)
-    return new Thrown({ exception: 'java.lang.OutOfMemoryError', message: fullHeap });
+  if (failure.errorMessage === outOfMemoryMessage)
+    return new Thrown({ exception: 'java.lang.OutOfMemoryError', message: outOfMemoryMessage });
   return failure.errorCode === 'UNKNOWN_SERVER_ERROR'
     ? adminOperation(failure.errorMessage ?? '')
     : new Thrown(exceptionOf(failure));

@@ -60,11 +60,11 @@ export interface TopicsVersion {
   readonly knowsZooKeeper: boolean;
   /** --delete-config has an effect. */
   readonly deletesConfigs: boolean;
-  /** The tool that the message about --alter with --config recommends. */
+  /** The hint to use kafka-configs, in the error about --alter with --config. */
   readonly configHint: string;
   /** An assignment that has only commas means a topic without partitions. Later releases ignore it. */
   readonly keepsEmptyAssignment: boolean;
-  /** The tool's class, which its log lines name. */
+  /** The class name in the tool's log lines. */
   readonly logger: string;
   /** --describe has columns for eligible leader replicas (KIP-966), even if none are known. */
   readonly hasElrColumns: boolean;

@@ -21,7 +21,7 @@ export function hangingTransactions(
   const descriptions = describeTopics(admin, names, (described) => [...described]);
   const failed = descriptions.find(({ errorCode }) => errorCode !== 'NONE');
   if (failed) throw refuse(`Failed to describe ${names.length} topics`, failed);
-  const searched = descriptions.flatMap(({ name, partitions }) =>
+  const targets = descriptions.flatMap(({ name, partitions }) =>
     partitions
       .filter(
         (each) =>
@@ -30,26 +30,26 @@ export function hangingTransactions(
       )
       .map((each) => ({ topic: name, partition: each.partition })),
   );
-  const candidates = searched.flatMap((place) => {
-    const found = outcomeOf(() => describeProducers(admin, place, brokerId));
-    if ('errorCode' in found) {
-      const asked = brokerId === undefined ? 'Optional.empty' : `Optional[${brokerId}]`;
-      throw refuse(`Failed to describe producers for ${searched.length} partitions on broker ${asked}`, found);
+  const candidates = targets.flatMap((target) => {
+    const producers = outcomeOf(() => describeProducers(admin, target, brokerId));
+    if ('errorCode' in producers) {
+      const brokerText = brokerId === undefined ? 'Optional.empty' : `Optional[${brokerId}]`;
+      throw refuse(`Failed to describe producers for ${targets.length} partitions on broker ${brokerText}`, producers);
     }
-    return found
+    return producers
       .filter(({ currentTxnStartOffset: start = -1, lastTimestamp = -1 }) => {
         return start >= 0 && nowMs - lastTimestamp > maxTransactionTimeoutMinutes * minuteMs;
       })
-      .map((producer) => ({ ...place, ...producer }));
+      .map((producer) => ({ ...target, ...producer }));
   });
   if (candidates.length === 0) return [];
   const open = openPartitions(admin, [...new Set(candidates.map(({ producerId }) => producerId))]);
   return candidates
     .filter((each) => !open.has(`${each.producerId} ${each.topic}-${each.partition}`))
     .map(
-      ({ producerId, producerEpoch, coordinatorEpoch, currentTxnStartOffset = -1, lastTimestamp = -1, ...place }) => [
-        place.topic,
-        place.partition,
+      ({ producerId, producerEpoch, coordinatorEpoch, currentTxnStartOffset = -1, lastTimestamp = -1, ...target }) => [
+        target.topic,
+        target.partition,
         producerId,
         producerEpoch,
         coordinatorEpoch,

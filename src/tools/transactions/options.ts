@@ -1,6 +1,6 @@
 import { type ArgparseLine, parseArgparseTool } from '../../parsing/argparseTool';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
-import { builtVersion, type ToolProfile } from '../../parsing/toolVersion';
+import { type ToolProfile, versionWithCommit } from '../../parsing/toolVersion';
 import { parsers } from './versions';
 
 /** The options of kafka-transactions. */
@@ -50,7 +50,7 @@ export type CommandOf<C extends TransactionsCommand['command']> = Extract<Transa
 
 type Line = ArgparseLine<TransactionsOptions>;
 
-function readAborted(line: Line): CommandOf<'abort'>['transaction'] {
+function readAbortTarget(line: Line): CommandOf<'abort'>['transaction'] {
   const startOffset = line.number('start-offset');
   if (startOffset !== undefined) return { kind: 'start-offset', startOffset };
   const producerId = line.number('producer-id');
@@ -67,7 +67,7 @@ function readAborted(line: Line): CommandOf<'abort'>['transaction'] {
 }
 
 function readCommand(line: Line): TransactionsCommand {
-  const place = { topic: line.text('topic')!, partition: line.number('partition')! };
+  const topicPartition = { topic: line.text('topic')!, partition: line.number('partition')! };
   switch (line.command) {
     case 'list':
       return {
@@ -78,9 +78,9 @@ function readCommand(line: Line): TransactionsCommand {
     case 'describe':
       return { command: 'describe', transactionalId: line.text('transactional-id')! };
     case 'describe-producers':
-      return { command: 'describe-producers', brokerId: line.number('broker-id'), ...place };
+      return { command: 'describe-producers', brokerId: line.number('broker-id'), ...topicPartition };
     case 'abort':
-      return { command: 'abort', ...place, transaction: readAborted(line) };
+      return { command: 'abort', ...topicPartition, transaction: readAbortTarget(line) };
     case 'find-hanging': {
       const brokerId = line.number('broker-id');
       const topic = line.text('topic');
@@ -113,7 +113,7 @@ export function parseTransactionsOptions(
   return parseArgparseTool<TransactionsOptions>(argv, {
     prog: 'kafka-transactions.sh',
     parser: parsers[profile.toolVersion],
-    versionLine: builtVersion(profile),
+    versionLine: versionWithCommit(profile),
     helpStatus: 1,
     read: (line) => {
       line.enterCommand();

@@ -1,7 +1,7 @@
 import { exceptionOf } from '../../clients/exceptions';
 import type { Failure } from '../../protocol/errors';
-import { refused } from '../thrown';
+import { exitError } from '../thrown';
 
 /** Stops the tool because a required request failed (TransactionsCommand.printErrorAndExit). */
 export const refuse = (message: string, failed: Failure) =>
-  refused(`${message}: ${exceptionOf(failed).message}. Enable debug logging for additional detail.`);
+  exitError(`${message}: ${exceptionOf(failed).message}. Enable debug logging for additional detail.`);

@@ -15,7 +15,7 @@ import { openAdmin } from '../adminSession';
 import { failUncaught } from '../failures';
 import { prettyTable } from '../prettyTable';
 import { runCommand } from '../runCommand';
-import { refused, type ThrownIn } from '../thrown';
+import { exitError, type ThrownIn } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { hangingTransactions } from './hanging';
 import { type CommandOf, parseTransactionsOptions, type TransactionsOptions } from './options';
@@ -33,7 +33,8 @@ export const transactions: Tool = (context) =>
   runCommand(
     context,
     parseTransactionsOptions(context.argv, context.profile),
-    (options) => act({ context, admin: openAdmin(context, options.bootstrapServer, options.commandConfig) }, options),
+    (options) =>
+      runAction({ context, admin: openAdmin(context, options.bootstrapServer, options.commandConfig) }, options),
     fail,
   );
 
@@ -53,7 +54,7 @@ const failures: Readonly<Record<TransactionsOptions['command'], string>> = {
   forceTerminateTransaction: 'Failed to force terminate transaction',
 };
 
-function act(session: Session, options: TransactionsOptions): void {
+function runAction(session: Session, options: TransactionsOptions): void {
   switch (options.command) {
     case 'list':
       return list(session, options);
@@ -87,12 +88,12 @@ function list(session: Session, { durationFilterMs, transactionalIdPattern }: Co
   const listed = listTransactions(admin, durationFilterMs === undefined ? {} : { durationMs: durationFilterMs });
   const pattern = transactionalIdPattern === undefined ? undefined : compileJavaPattern(transactionalIdPattern);
   if (pattern?.kind === 'error')
-    throw refused(`Failed to list transactions: ${pattern.message}. Enable debug logging for additional detail.`);
+    throw exitError(`Failed to list transactions: ${pattern.message}. Enable debug logging for additional detail.`);
   const shown = listed.filter(({ transactionalId }) => !pattern || pattern.matches(transactionalId));
   const rows = javaIntHashSetOrder(shown.map(({ coordinator }) => coordinator)).flatMap((broker) => {
-    const own = shown.filter(({ coordinator }) => coordinator === broker);
-    return javaHashMapOrder(own.map(({ transactionalId }) => transactionalId)).map(
-      (id) => own.find(({ transactionalId }) => transactionalId === id)!,
+    const brokerRows = shown.filter(({ coordinator }) => coordinator === broker);
+    return javaHashMapOrder(brokerRows.map(({ transactionalId }) => transactionalId)).map(
+      (id) => brokerRows.find(({ transactionalId }) => transactionalId === id)!,
     );
   });
   printTable(
@@ -151,11 +152,11 @@ function describeProducers(
   { context, admin }: Session,
   { topic, partition, brokerId }: CommandOf<'describe-producers'>,
 ): void {
-  const found = outcomeOf(() => askForProducers(admin, { topic, partition }, brokerId));
-  const asked = brokerId === undefined ? 'leader' : `broker ${brokerId}`;
-  if ('errorCode' in found)
-    throw refuse(`Failed to describe producers for partition ${topic}-${partition} on ${asked}`, found);
-  const rows = found.map(
+  const producers = outcomeOf(() => askForProducers(admin, { topic, partition }, brokerId));
+  const nodeText = brokerId === undefined ? 'leader' : `broker ${brokerId}`;
+  if ('errorCode' in producers)
+    throw refuse(`Failed to describe producers for partition ${topic}-${partition} on ${nodeText}`, producers);
+  const rows = producers.map(
     ({
       producerId,
       producerEpoch,
@@ -204,24 +205,24 @@ function findHanging({ context, admin }: Session, options: CommandOf<'find-hangi
 }
 
 function abort({ admin }: Session, { topic, partition, transaction }: CommandOf<'abort'>): void {
-  const place = `${topic}-${partition}`;
-  let found: { readonly producerId: number; readonly producerEpoch: number; readonly coordinatorEpoch: number };
+  const name = `${topic}-${partition}`;
+  let producer: { readonly producerId: number; readonly producerEpoch: number; readonly coordinatorEpoch: number };
   if (transaction.kind === 'start-offset') {
     const producers = askForProducers(admin, { topic, partition });
-    if ('errorCode' in producers) throw refuse(`Failed to validate producer state for partition ${place}`, producers);
+    if ('errorCode' in producers) throw refuse(`Failed to validate producer state for partition ${name}`, producers);
     const open = producers.find(({ currentTxnStartOffset }) => currentTxnStartOffset === transaction.startOffset);
     if (!open)
-      throw refused(
-        `Could not find any open transactions starting at offset ${transaction.startOffset} on partition ${place}`,
+      throw exitError(
+        `Could not find any open transactions starting at offset ${transaction.startOffset} on partition ${name}`,
       );
-    found = open;
-  } else found = transaction;
-  const { producerId, producerEpoch } = found;
-  const coordinatorEpoch = Math.max(0, found.coordinatorEpoch);
+    producer = open;
+  } else producer = transaction;
+  const { producerId, producerEpoch } = producer;
+  const coordinatorEpoch = Math.max(0, producer.coordinatorEpoch);
   const answer = abortTransaction(admin, { topic, partition, producerId, producerEpoch, coordinatorEpoch });
   if (answer.errorCode !== 'NONE')
     throw refuse(
-      `Failed to abort transaction AbortTransactionSpec(topicPartition=${place}, producerId=${producerId}, ` +
+      `Failed to abort transaction AbortTransactionSpec(topicPartition=${name}, producerId=${producerId}, ` +
         `producerEpoch=${producerEpoch}, coordinatorEpoch=${coordinatorEpoch})`,
       answer,
     );

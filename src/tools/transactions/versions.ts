@@ -102,12 +102,18 @@ function parserOf(commands: readonly ArgparseCommand[]): ArgparseParser {
 
 const listHelp = { name: 'list', help: 'list transactions' } as const;
 
-const first = parserOf([{ ...listHelp, arguments: [durationFilter] }, describe, describeProducers, abort, findHanging]);
+const parserUpTo39 = parserOf([
+  { ...listHelp, arguments: [durationFilter] },
+  describe,
+  describeProducers,
+  abort,
+  findHanging,
+]);
 
 /** Differences between the releases of kafka-transactions. */
 export const parsers = byRelease<ArgparseParser>({
   // Not used, because the tool exists since 3.0.
-  '2.8': first,
+  '2.8': parserUpTo39,
   '4.1': parserOf([
     {
       ...listHelp,

@@ -1,7 +1,7 @@
 import { type ArgparseLine, type ArgparseTool, argparseToolHelp, parseArgparseTool } from '../../parsing/argparseTool';
 import type { Properties } from '../../parsing/keyValues';
+import type { ReadFile } from '../../parsing/optionsReader';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
-import type { ReadFile } from '../../parsing/toolEnd';
 import type { ToolProfile } from '../../parsing/toolVersion';
 import { versions } from './versions';
 
@@ -18,18 +18,18 @@ export interface VerifiableConsumerOptions {
 function read(
   line: ArgparseLine<VerifiableConsumerOptions>,
   readFile: ReadFile,
-  renamedOption: string | undefined,
+  renameWarning: string | undefined,
 ): VerifiableConsumerOptions {
-  const [before, now] = [line.text('consumer.config'), line.text('command-config')];
-  if (before !== undefined && now !== undefined)
-    line.wrong('Options --consumer.config and --command-config are mutually exclusive.');
-  if (before !== undefined && renamedOption !== undefined) line.print(renamedOption);
-  const path = before ?? now;
-  if (path !== undefined && readFile(path) === undefined) line.wrong(path);
+  const [oldOptionPath, newOptionPath] = [line.text('consumer.config'), line.text('command-config')];
+  if (oldOptionPath !== undefined && newOptionPath !== undefined)
+    line.usageError('Options --consumer.config and --command-config are mutually exclusive.');
+  if (oldOptionPath !== undefined && renameWarning !== undefined) line.print(renameWarning);
+  const path = oldOptionPath ?? newOptionPath;
+  if (path !== undefined && readFile(path) === undefined) line.usageError(path);
   const properties = new Map(line.loadProperties(path, readFile));
   const set = (name: string, value: string | undefined) => value !== undefined && properties.set(name, value);
-  const isConsumer = line.text('group-protocol')?.toLowerCase() === 'consumer';
-  if (isConsumer) {
+  const usesNewProtocol = line.text('group-protocol')?.toLowerCase() === 'consumer';
+  if (usesNewProtocol) {
     set('group.protocol', 'consumer');
     set('group.remote.assignor', line.text('group-remote-assignor'));
   } else set('partition.assignment.strategy', line.text('assignment-strategy'));

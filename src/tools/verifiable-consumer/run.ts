@@ -15,7 +15,7 @@ import { versions } from './versions';
 /** Default of max.poll.records. */
 const maxPollRecords = 500;
 /** While the tool waits for records, it checks for them at least this often (wall time, ms). */
-const followMs = 1000;
+const pollIntervalMs = 1000;
 
 /**
  * kafka-verifiable-consumer (org.apache.kafka.tools.VerifiableConsumer): prints each of its actions as an event in
@@ -82,18 +82,18 @@ async function read(
     }
     if (records.length === 0) {
       context.isStaying = true;
-      const ended = await context.pause(followMs, () => context.hasChanged());
-      if (ended !== undefined) return ended;
+      const exitCode = await context.pause(pollIntervalMs, () => context.hasChanged());
+      if (exitCode !== undefined) return exitCode;
       continue;
     }
     // Extra records are counted but not committed.
-    const wanted = partitionsOf(records, maxMessages < 0 ? maxPollRecords : maxMessages - count);
-    if (isVerbose) for (const record of wanted.flat()) print('record_data', recordFields(record));
-    const partitions = wanted.map((read) => {
-      const [{ topic, partition, offset: minOffset }, last] = [read[0]!, read.at(-1)!];
-      return { topic, partition, count: read.length, minOffset, maxOffset: last.offset };
+    const byPartition = partitionsOf(records, maxMessages < 0 ? maxPollRecords : maxMessages - count);
+    if (isVerbose) for (const record of byPartition.flat()) print('record_data', recordFields(record));
+    const partitions = byPartition.map((batch) => {
+      const [{ topic, partition, offset: minOffset }, last] = [batch[0]!, batch.at(-1)!];
+      return { topic, partition, count: batch.length, minOffset, maxOffset: last.offset };
     });
-    count += wanted.flat().length;
+    count += byPartition.flat().length;
     print('records_consumed', { count: records.length, partitions });
     if (usesAutoCommit) continue;
     const offsets = partitions.map(({ topic, partition, maxOffset }) => ({ topic, partition, offset: maxOffset + 1 }));
@@ -103,18 +103,18 @@ async function read(
   return 0;
 }
 
-/** The first `most` records, grouped by partition. */
-function partitionsOf(records: readonly ConsumedRecord[], most: number): readonly (readonly ConsumedRecord[])[] {
-  let left = most;
+/** The first `maxCount` records, grouped by partition. */
+function partitionsOf(records: readonly ConsumedRecord[], maxCount: number): readonly (readonly ConsumedRecord[])[] {
+  let remaining = maxCount;
   const all = perKey(
     records,
     ({ topic, partition }) => `${topic}-${partition}`,
     (record) => record,
   );
-  return all.flatMap(([, read]) => {
-    const taken = read.slice(0, left);
-    left -= taken.length;
-    return taken.length === 0 ? [] : [taken];
+  return all.flatMap(([, batch]) => {
+    const selected = batch.slice(0, remaining);
+    remaining -= selected.length;
+    return selected.length === 0 ? [] : [selected];
   });
 }
 

@@ -7,10 +7,10 @@ import { factsByRelease } from '../../profiles/releases';
  * @param isLate whether options have their new names and hyphens in placeholders (since 4.2)
  */
 function parser({ hasProtocols = true, isEarly = false, isLate = false }): ArgparseParser {
-  const placeholder = (words: string) => words.replaceAll('-', isLate ? '-' : '_');
-  const text = (flag: string, words: string, help: string): ArgparseArgument => ({
+  const placeholder = (name: string) => name.replaceAll('-', isLate ? '-' : '_');
+  const text = (flag: string, name: string, help: string): ArgparseArgument => ({
     flags: [flag],
-    metavar: placeholder(words),
+    metavar: placeholder(name),
     help,
   });
   const brokers = text('--bootstrap-server', 'HOST1:PORT1[,HOST2:PORT2[...]]', 'brokers to connect to');
@@ -59,7 +59,7 @@ interface VerifiableConsumerVersion {
   readonly parser: ArgparseParser;
   /** The warning about an option's old name. */
   readonly renamedOption: string | undefined;
-  /** The tool prints the end of its process as another event, after the one of the consumer. */
+  /** The tool prints the event shutdown_requested after shutdown_complete. */
   readonly tellsShutdownRequest: boolean;
 }
 

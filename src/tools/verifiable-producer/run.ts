@@ -39,16 +39,16 @@ export const verifiableProducer: Tool = (context) => {
     parser,
     helpStatus: 0,
     read: (line) => {
-      const [before, now] = [line.text('producer.config'), line.text('command-config')];
-      if (before !== undefined && now !== undefined)
-        line.wrong('Options --producer.config and --command-config are mutually exclusive.');
-      if (before !== undefined && renamesOptions)
+      const [oldOptionPath, newOptionPath] = [line.text('producer.config'), line.text('command-config')];
+      if (oldOptionPath !== undefined && newOptionPath !== undefined)
+        line.usageError('Options --producer.config and --command-config are mutually exclusive.');
+      if (oldOptionPath !== undefined && renamesOptions)
         line.print(
           'Option --producer.config has been deprecated and will be removed in a future version. ' +
             'Use --command-config instead.',
         );
-      const path = before ?? now;
-      if (path !== undefined && context.readFile(path) === undefined) line.wrong(path);
+      const path = oldOptionPath ?? newOptionPath;
+      if (path !== undefined && context.readFile(path) === undefined) line.usageError(path);
       const servers = line.text('bootstrap-server') ?? line.text('broker-list')!;
       return {
         topic: line.text('topic')!,
@@ -88,21 +88,24 @@ function produce(context: ToolContext, options: VerifiableProducerOptions): void
   print('startup_complete');
   for (let index = 0; index < maxMessages; index++) {
     const { key, value } = recordAt(options, index);
-    const tell = (thrown: JavaException | undefined, written?: RecordMetadata) => {
+    const onCompletion = (thrown: JavaException | undefined, metadata?: RecordMetadata) => {
       if (thrown) return print('producer_send_error', failedFields(topic, key, value, thrown));
       acked++;
       print('producer_send_success', {
         key,
         value,
-        offset: written?.offset ?? -1,
+        offset: metadata?.offset ?? -1,
         topic,
-        partition: written?.partition,
+        partition: metadata?.partition,
       });
     };
-    producer.send({ topic, key: key === null ? null : Buffer.from(key), value: Buffer.from(value), timestampMs }, tell);
+    producer.send(
+      { topic, key: key === null ? null : Buffer.from(key), value: Buffer.from(value), timestampMs },
+      onCompletion,
+    );
     // The real tool adds the whole running time after each record.
     if (timestampMs !== undefined) timestampMs += clock.nowMs - startMs;
-    // After each second's share of records, move the clock by one second.
+    // After every `throughput` records, move the clock by one second.
     if (throughput > 0 && (index + 1) % throughput === 0) {
       producer.flush();
       clock.sleep(1000);

@@ -20,7 +20,7 @@ export interface ShellCommand {
    * path".
    */
   readonly olderForm?: 'watch' | 'version';
-  /** The command ignores its options. */
+  /** The shell passes the arguments to the command without parsing or checking them. */
   readonly takesAnything?: true;
   run(shell: Shell, line: ShellCommandLine): void;
 }
@@ -45,7 +45,7 @@ export interface ShellRelease {
 /** The kinds of watches. */
 export type WatchKind = 'data' | 'children' | 'persistent' | 'recursive';
 
-/** One run of the shell, for its commands. */
+/** The functions of a running shell that its commands can use. */
 export interface Shell {
   readonly release: ShellRelease;
   out(line: string): void;

@@ -14,15 +14,15 @@ export interface ConnectionLogEntry {
 /** The client's log about an address that does not accept its connection. */
 export function connectionLog(
   address: { readonly host: string; readonly port: number },
-  words: Pick<ShellRelease, 'logsRefusedConnections' | 'unresolvedReconnect'>,
+  release: Pick<ShellRelease, 'logsRefusedConnections' | 'unresolvedReconnect'>,
 ): readonly ConnectionLogEntry[] {
   const client = 'org.apache.zookeeper.ClientCnxn';
   if (isLocal(address.host)) {
-    if (!words.logsRefusedConnections) return [];
+    if (!release.logsRefusedConnections) return [];
     return [
       {
         level: 'WARN',
-        message: `Session 0x0 for server localhost/127.0.0.1:${address.port}, ${words.unresolvedReconnect}`,
+        message: `Session 0x0 for server localhost/127.0.0.1:${address.port}, ${release.unresolvedReconnect}`,
         logger: client,
         exception: 'java.net.ConnectException: Connection refused',
       },
@@ -39,7 +39,7 @@ export function connectionLog(
     },
     {
       level: 'WARN',
-      message: `Session 0x0 for server ${unresolved}, ${words.unresolvedReconnect}`,
+      message: `Session 0x0 for server ${unresolved}, ${release.unresolvedReconnect}`,
       logger: client,
       exception:
         `java.lang.IllegalArgumentException: Unable to canonicalize address ${unresolved} because it's not ` +

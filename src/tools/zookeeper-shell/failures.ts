@@ -21,7 +21,7 @@ export class ShellCrash extends Error {
   }
 }
 
-const words: Readonly<Record<Exclude<ZnodeError, 'NotSimulated' | 'NoAuth'>, string>> = {
+const errorTexts: Readonly<Record<Exclude<ZnodeError, 'NotSimulated' | 'NoAuth'>, string>> = {
   NoNode: 'Node does not exist',
   NodeExists: 'Node already exists',
   NotEmpty: 'Node not empty',
@@ -35,5 +35,5 @@ const words: Readonly<Record<Exclude<ZnodeError, 'NotSimulated' | 'NoAuth'>, str
 export function refusal({ release }: Pick<Shell, 'release'>, error: ZnodeError, path: string): ShellFailure {
   if (error === 'NotSimulated')
     return new ShellFailure(`kafka-lab: what Kafka makes of a change to ${path} behind its back is not simulated`);
-  return new ShellFailure(`${error === 'NoAuth' ? release.notAllowed : words[error]}: ${path}`);
+  return new ShellFailure(`${error === 'NoAuth' ? release.notAllowed : errorTexts[error]}: ${path}`);
 }

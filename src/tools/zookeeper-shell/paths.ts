@@ -23,11 +23,11 @@ export function readZnode(shell: Shell, path: string): ZnodeContent {
 export function subtree(shell: Shell, path: string): string[] {
   const tree = [path];
   for (const each of tree)
-    for (const child of shell.zooKeeper(each).read(each)?.children ?? []) tree.push(below(each, child));
+    for (const child of shell.zooKeeper(each).read(each)?.children ?? []) tree.push(childPath(each, child));
   return tree;
 }
 
 /** Joins a path and a child's name. The root already ends with a slash. */
-export function below(path: string, child: string): string {
+export function childPath(path: string, child: string): string {
   return path === '/' ? `/${child}` : `${path}/${child}`;
 }

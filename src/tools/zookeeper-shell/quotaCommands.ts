@@ -5,16 +5,16 @@ import type { Shell, ShellCommand } from './command';
 import { refusal, ShellCrash, ShellFailure } from './failures';
 import { readZnode, subtree, validPath } from './paths';
 
-const quotas = '/zookeeper/quota';
+const quotaRoot = '/zookeeper/quota';
 
 /** The limits or the usage of a quota, by the names in its znodes (org.apache.zookeeper.StatsTrack). */
-type Track = ReadonlyMap<string, number>;
+type StatsTrack = ReadonlyMap<string, number>;
 
 /**
- * The limit that each option sets. Limits in small letters only cause a warning in the server's log. Limits in capital
- * letters can be enforced by the server.
+ * The limit that each option sets. -n and -b set soft limits, which only cause a warning in the server's log. -N and -B
+ * set hard limits, which the server can enforce.
  */
-const limited: Readonly<Record<string, string>> = {
+const limitNames: Readonly<Record<string, string>> = {
   n: 'count',
   b: 'bytes',
   N: 'countHardLimit',
@@ -38,17 +38,17 @@ const setQuota = ({ options, isForgiving }: QuotaRelease): ShellCommand => ({
   options: Object.fromEntries(Object.keys(options).map((letter) => [letter, true])),
   group: { options, isNeeded: true },
   least: 2,
-  run(shell, { options: given, args }) {
+  run(shell, { options: givenOptions, args }) {
     const path = args[1]!;
-    const [[letter, text]] = [...given] as [[string, string]];
-    if (isForgiving && path.startsWith(quotas)) return shell.err(`cannot set a quota under the path: ${quotas}`);
-    const parsed = (limited[letter]!.startsWith('count') ? parseJavaInt : parseJavaLong)(text);
+    const [[letter, text]] = [...givenOptions] as [[string, string]];
+    if (isForgiving && path.startsWith(quotaRoot)) return shell.err(`cannot set a quota under the path: ${quotaRoot}`);
+    const parsed = (limitNames[letter]!.startsWith('count') ? parseJavaInt : parseJavaLong)(text);
     if (parsed.kind === 'error') {
       if (!isForgiving) throw new ShellCrash('java.lang.NumberFormatException', parsed.message);
       return shell.err('NumberFormatException happens when parsing the option value');
     }
     const value = Number(parsed.value);
-    const isCount = limited[letter]!.startsWith('count');
+    const isCount = limitNames[letter]!.startsWith('count');
     if (isForgiving && (isCount ? value <= 0 : value < 0))
       return shell.err(
         isCount ? 'the num quota must be greater than zero' : 'the bytes quota must be greater than or equal to zero',
@@ -57,28 +57,30 @@ const setQuota = ({ options, isForgiving }: QuotaRelease): ShellCommand => ({
     const problem = quotaProblem(shell, client, path, isForgiving);
     if (problem !== undefined)
       throw isForgiving ? new ShellFailure(problem) : new ShellCrash('java.lang.IllegalArgumentException', problem);
-    writeLimit(shell, client, path, limited[letter]!, value, isForgiving);
+    writeLimit(shell, client, path, limitNames[letter]!, value, isForgiving);
   },
 });
 
 /** Returns an error if a path above or below already has a quota (SetQuotaCommand.createQuota). */
 function quotaProblem(shell: Shell, client: ZooKeeperClient, path: string, isForgiving: boolean): string | undefined {
   if (!client.stat(path)) return `${path} does not exist.`;
-  const own = quotas + path;
+  const quotaPath = quotaRoot + path;
   // The root can't have a quota, because the path of its quota would end with a slash.
-  const problem = pathProblem(own);
+  const problem = pathProblem(quotaPath);
   if (problem !== undefined) return problem;
-  const below = client.read(own) ? subtree(shell, own).filter((each) => each.endsWith('/zookeeper_limits')) : [];
-  const child = below.map((each) => each.slice(0, -'/zookeeper_limits'.length)).find((each) => each !== own);
+  const limitPaths = client.read(quotaPath)
+    ? subtree(shell, quotaPath).filter((each) => each.endsWith('/zookeeper_limits'))
+    : [];
+  const child = limitPaths.map((each) => each.slice(0, -'/zookeeper_limits'.length)).find((each) => each !== quotaPath);
   if (child !== undefined)
     return isForgiving
-      ? `${path} has a child ${child.slice(quotas.length)} which has a quota`
-      : `${path} has child ${child.slice(own.length + 1).split('/')[0]} which has a quota`;
+      ? `${path} has a child ${child.slice(quotaRoot.length)} which has a quota`
+      : `${path} has child ${child.slice(quotaPath.length + 1).split('/')[0]} which has a quota`;
   const parts = path.split('/').slice(1);
   for (let depth = 1; depth <= parts.length - (isForgiving ? 1 : 0); depth++) {
-    const parent = `${quotas}/${parts.slice(0, depth).join('/')}`;
+    const parent = `${quotaRoot}/${parts.slice(0, depth).join('/')}`;
     if (client.read(parent)?.children.includes('zookeeper_limits'))
-      return `${path} has a parent ${isForgiving ? parent.slice(quotas.length) : parent} which has a quota`;
+      return `${path} has a parent ${isForgiving ? parent.slice(quotaRoot.length) : parent} which has a quota`;
   }
   return undefined;
 }
@@ -91,29 +93,31 @@ function writeLimit(
   value: number,
   isForgiving: boolean,
 ): void {
-  const make = (at: string, data: string | null) =>
+  const createZnode = (at: string, data: string | null) =>
     client.create({ path: at, data, isSequential: false, isEphemeral: false });
   const parts = path.split('/').slice(1);
-  for (let depth = 1; depth <= parts.length; depth++) make(`${quotas}/${parts.slice(0, depth).join('/')}`, null);
-  const [limits, stats] = [`${quotas}${path}/zookeeper_limits`, `${quotas}${path}/zookeeper_stats`];
-  const names = isForgiving ? Object.values(limited) : ['count', 'bytes'];
+  for (let depth = 1; depth <= parts.length; depth++)
+    createZnode(`${quotaRoot}/${parts.slice(0, depth).join('/')}`, null);
+  const [limits, stats] = [`${quotaRoot}${path}/zookeeper_limits`, `${quotaRoot}${path}/zookeeper_stats`];
+  const names = isForgiving ? Object.values(limitNames) : ['count', 'bytes'];
   const before = client.read(limits);
   const all = before ? parseTrack(before.data ?? '') : new Map(names.map((each) => [each, -1]));
   const track = new Map([...all, [name, value]]);
   if (before) client.set(limits, trackText(track), undefined);
   else {
-    make(limits, trackText(track));
-    make(stats, 'count=0,bytes=0');
+    createZnode(limits, trackText(track));
+    createZnode(stats, 'count=0,bytes=0');
   }
   if (!isForgiving) return;
   const used = parseTrack(client.read(stats)?.data ?? '');
-  for (const [what, hard] of [
+  for (const [softLimit, hardLimit] of [
     ['count', 'countHardLimit'],
     ['bytes', 'byteHardLimit'],
   ] as const) {
-    const now = used.get(what) ?? -1;
-    const isOver = [what, hard].some((each) => (track.get(each) ?? -1) > -1 && track.get(each)! < now);
-    if (isOver) shell.out(`[Warning]: the ${what} quota you create is less than the existing ${what}:${now}`);
+    const usage = used.get(softLimit) ?? -1;
+    const isExceeded = [softLimit, hardLimit].some((each) => (track.get(each) ?? -1) > -1 && track.get(each)! < usage);
+    if (isExceeded)
+      shell.out(`[Warning]: the ${softLimit} quota you create is less than the existing ${softLimit}:${usage}`);
   }
 }
 
@@ -124,12 +128,12 @@ const listQuota: ShellCommand = {
   least: 2,
   run(shell, { args }) {
     const path = args[1]!;
-    const limits = `${quotas}${path}/zookeeper_limits`;
+    const limits = `${quotaRoot}${path}/zookeeper_limits`;
     shell.err(`absolute path is ${limits}`);
     const client = shell.zooKeeper(validPath(limits));
     if (!client.read(limits)) return shell.err(`quota for ${path} does not exist.`);
     shell.out(`Output quota for ${path} ${trackText(parseTrack(readZnode(shell, limits).data ?? ''))}`);
-    const stats = readZnode(shell, `${quotas}${path}/zookeeper_stats`);
+    const stats = readZnode(shell, `${quotaRoot}${path}/zookeeper_stats`);
     shell.out(`Output stat for ${path} ${trackText(parseTrack(stats.data ?? ''))}`);
   },
 };
@@ -140,24 +144,24 @@ const deleteQuota = ({ options, isForgiving }: QuotaRelease): ShellCommand => ({
   options: Object.fromEntries(Object.keys(options).map((letter) => [letter, false])),
   group: { options, isNeeded: false },
   least: 2,
-  run(shell, { options: given, args }) {
+  run(shell, { options: givenOptions, args }) {
     const path = args[1]!;
-    const own = quotas + path;
-    const limits = `${own}/zookeeper_limits`;
+    const quotaPath = quotaRoot + path;
+    const limits = `${quotaPath}/zookeeper_limits`;
     const client = shell.zooKeeper(validPath(limits));
     const before = client.read(limits);
     if (!before) return shell.out(`Quota does not exist for ${path}`);
-    const [letter] = given.keys();
+    const [letter] = givenOptions.keys();
     if (letter !== undefined) {
-      client.set(limits, trackText(new Map([...parseTrack(before.data ?? ''), [limited[letter]!, -1]])), undefined);
+      client.set(limits, trackText(new Map([...parseTrack(before.data ?? ''), [limitNames[letter]!, -1]])), undefined);
       return;
     }
     const remove = (each: string) => {
       const outcome = client.delete(each, undefined);
       if ('failed' in outcome) throw refusal(shell, outcome.failed, each);
     };
-    for (const child of client.read(own)!.children) remove(`${own}/${child}`);
-    for (let each = own; each !== quotas && client.read(each)!.children.length === 0; ) {
+    for (const child of client.read(quotaPath)!.children) remove(`${quotaPath}/${child}`);
+    for (let each = quotaPath; each !== quotaRoot && client.read(each)!.children.length === 0; ) {
       remove(each);
       each = each.slice(0, each.lastIndexOf('/'));
     }
@@ -169,7 +173,7 @@ export function quotaCommands(release: QuotaRelease): Readonly<Record<string, Sh
   return { delquota: deleteQuota(release), listquota: listQuota, setquota: setQuota(release) };
 }
 
-function parseTrack(text: string): Track {
+function parseTrack(text: string): StatsTrack {
   return new Map(
     text
       .split(/[,;]+/)
@@ -179,11 +183,11 @@ function parseTrack(text: string): Track {
 }
 
 /** Formats a quota. Limits of later releases follow a "=", because earlier releases ignore that part. */
-function trackText(track: Track): string {
-  const later = [...track].filter(([name]) => name !== 'count' && name !== 'bytes');
-  const known = `count=${track.get('count') ?? -1},bytes=${track.get('bytes') ?? -1}`;
-  if (later.length === 0) return known;
-  return `${known}=${later
+function trackText(track: StatsTrack): string {
+  const hardLimits = [...track].filter(([name]) => name !== 'count' && name !== 'bytes');
+  const softLimitsText = `count=${track.get('count') ?? -1},bytes=${track.get('bytes') ?? -1}`;
+  if (hardLimits.length === 0) return softLimitsText;
+  return `${softLimitsText}=${hardLimits
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => `;${name}=${value}`)
     .join('')}`;

@@ -2,7 +2,7 @@ import { javaDateText } from '../../jvm/dates';
 import type { ZnodeStat } from '../../zookeeper/zooKeeper';
 import type { Shell, ShellCommand } from './command';
 import { refusal, ShellFailure } from './failures';
-import { below, readZnode, subtree, validPath } from './paths';
+import { childPath, readZnode, subtree, validPath } from './paths';
 
 /** Prints a znode's metadata. */
 export const stat: ShellCommand = {
@@ -93,9 +93,9 @@ export const getAllChildrenNumber: ShellCommand = {
 
 /** Prints the children first, and then the znodes below each of them (ZKUtil.visitSubTreeDFS). */
 function printTree(shell: Shell, path: string, children: readonly string[]): void {
-  for (const child of children) shell.out(below(path, child));
+  for (const child of children) shell.out(childPath(path, child));
   for (const child of children)
-    printTree(shell, below(path, child), shell.zooKeeper(path).read(below(path, child))?.children ?? []);
+    printTree(shell, childPath(path, child), shell.zooKeeper(path).read(childPath(path, child))?.children ?? []);
 }
 
 /** org.apache.zookeeper.cli.StatPrinter */

@@ -71,13 +71,13 @@ export const whoAmI: ShellCommand = {
 export function parseAcl(shell: Shell, text: string): readonly ZnodeAcl[] {
   const entries = text.replace(/,+$/, '').split(',');
   return entries.flatMap((entry) => {
-    const [, scheme, id, given] = /^([^:]*):(.*):([^:]*)$/s.exec(entry) ?? [];
+    const [, scheme, id, letters] = /^([^:]*):(.*):([^:]*)$/s.exec(entry) ?? [];
     if (scheme === undefined) {
       shell.err(`${entry} does not have the form scheme:id:perm`);
       return [];
     }
-    for (const letter of given!) if (!'cdrwa'.includes(letter)) shell.err(`Unknown perm type: ${letter}`);
-    const permissions = [...'cdrwa'].filter((letter) => given!.includes(letter)).join('');
+    for (const letter of letters!) if (!'cdrwa'.includes(letter)) shell.err(`Unknown perm type: ${letter}`);
+    const permissions = [...'cdrwa'].filter((letter) => letters!.includes(letter)).join('');
     return [{ scheme, id: id!, permissions }];
   });
 }

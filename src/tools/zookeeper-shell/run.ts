@@ -44,14 +44,14 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
   }
   context.out('Welcome to ZooKeeper!');
   context.out('JLine support is disabled');
-  let last: readonly string[] = [];
+  let lastCommand: readonly string[] = [];
   if (context.isTerminal) {
     shell.connect();
     for (;;) {
-      const looking = setInterval(() => shell.printChanges(), watchPollMs);
-      const line = await context.readLine(shell.prompt()).finally(() => clearInterval(looking));
+      const watchTimer = setInterval(() => shell.printChanges(), watchPollMs);
+      const line = await context.readLine(shell.prompt()).finally(() => clearInterval(watchTimer));
       if (line === undefined) break;
-      last = shell.runLine(line, last);
+      lastCommand = shell.runLine(line, lastCommand);
       if (shell.isOver) break;
     }
     return shell.exitCode;
@@ -68,7 +68,7 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
     }
     for (const line of piece === 'end' ? splitter.end() : splitter.add(piece)) {
       shell.connect();
-      last = shell.runLine(Buffer.from(line).toString(), last);
+      lastCommand = shell.runLine(Buffer.from(line).toString(), lastCommand);
       if (shell.isOver) return shell.exitCode;
     }
     if (piece === 'end') break;
@@ -94,24 +94,24 @@ function readArguments(context: ToolContext): {
       'Error: no filename provided with option -zk-tls-config-file',
     );
   if (tls >= 0) argv = [...argv.slice(0, tls), ...argv.slice(tls + 2)];
-  const valued: Record<string, string> = { '-server': 'localhost:2181', '-timeout': '30000' };
+  const optionValues: Record<string, string> = { '-server': 'localhost:2181', '-timeout': '30000' };
   let at = 0;
   for (; at < argv.length && argv[at]!.startsWith('-'); at++) {
     const option = argv[at]!;
-    if (!Object.hasOwn(valued, option)) continue;
+    if (!Object.hasOwn(optionValues, option)) continue;
     const value = argv[++at];
     if (value === undefined) {
       context.err(`Error: no argument found for option ${option}`);
       break;
     }
-    valued[option] = value;
+    optionValues[option] = value;
   }
-  const timeout = parseJavaInt(valued['-timeout']!);
+  const timeout = parseJavaInt(optionValues['-timeout']!);
   if (timeout.kind === 'error') throw new ShellCrash('java.lang.NumberFormatException', timeout.message);
-  return { server: valued['-server']!, timeoutMs: grantedTimeoutMs(timeout.value), command: argv.slice(at) };
+  return { server: optionValues['-server']!, timeoutMs: grantedTimeoutMs(timeout.value), command: argv.slice(at) };
 }
 
 /** The session timeout that the server grants: 2 to 20 ticks of 3 s, the default tickTime. */
-function grantedTimeoutMs(askedMs: number): number {
-  return Math.min(Math.max(askedMs, 6000), 60_000);
+function grantedTimeoutMs(requestedMs: number): number {
+  return Math.min(Math.max(requestedMs, 6000), 60_000);
 }

@@ -31,7 +31,7 @@ export class InteractiveShell implements Shell {
   private client: ZooKeeperClient | undefined;
   private isClosed = false;
   /** The server has refused an authentication. The next command gets the error. */
-  private isRefusalDue = false;
+  private hasPendingAuthError = false;
   private printsWatches = true;
   private watches = new Watches();
   private readonly history = new Map<number, string>();
@@ -65,18 +65,18 @@ export class InteractiveShell implements Shell {
   zooKeeper(path: string, command?: 'get'): ZooKeeperClient {
     const client = this.client ?? this.connect();
     if (client) return client;
-    if (this.isRefusalDue) {
-      this.isRefusalDue = false;
-      throw this.lost('AuthFailed', path, command);
+    if (this.hasPendingAuthError) {
+      this.hasPendingAuthError = false;
+      throw this.failure('AuthFailed', path, command);
     }
     for (const { level, message, logger, exception } of connectionLog(this.connection.addresses[0]!, this.release)) {
       this.err(logLine(this.context.environment.clock.nowMs, level, message, logger));
       this.err(exception);
     }
-    throw this.lost('ConnectionLoss', path, command);
+    throw this.failure('ConnectionLoss', path, command);
   }
 
-  private lost(code: 'AuthFailed' | 'ConnectionLoss', path: string, command: 'get' | undefined): ShellFailure {
+  private failure(code: 'AuthFailed' | 'ConnectionLoss', path: string, command: 'get' | undefined): ShellFailure {
     const text = `KeeperErrorCode = ${code} for ${path}`;
     return new ShellFailure(
       command === 'get' && this.release.getShowsExceptions
@@ -106,7 +106,7 @@ export class InteractiveShell implements Shell {
 
   failAuthentication(): void {
     // In a terminal the server's answer arrives before the user's next command.
-    this.isRefusalDue = !this.context.isTerminal;
+    this.hasPendingAuthError = !this.context.isTerminal;
     this.client?.close();
     this.client = undefined;
     this.isClosed = true;
@@ -131,11 +131,11 @@ export class InteractiveShell implements Shell {
   /**
    * Runs a line of an interactive session. A line that has only spaces repeats the last command, as in the real shell.
    */
-  runLine(line: string, last: readonly string[]): readonly string[] {
-    if (line === '') return last;
+  runLine(line: string, lastCommand: readonly string[]): readonly string[] {
+    if (line === '') return lastCommand;
     const words = splitLine(line);
     this.history.set(this.commandCount, line);
-    const argv = words.length > 0 ? words : last;
+    const argv = words.length > 0 ? words : lastCommand;
     if (argv.length > 0) this.run(argv);
     this.commandCount++;
     return argv;
@@ -179,7 +179,7 @@ export class InteractiveShell implements Shell {
       else this.printsWatches = argument === 'on';
     }
     if (name === 'connect') this.reconnect(argument ?? this.server);
-    if (this.isClosed && !this.isRefusalDue) {
+    if (this.isClosed && !this.hasPendingAuthError) {
       this.out('Not connected');
       return;
     }
@@ -223,7 +223,7 @@ export class InteractiveShell implements Shell {
     this.server = server;
     this.connection = connectStringOf(server);
     this.isClosed = false;
-    this.isRefusalDue = false;
+    this.hasPendingAuthError = false;
     this.connect();
   }
 
@@ -234,7 +234,7 @@ export class InteractiveShell implements Shell {
     for (const name of Object.keys(usages).sort()) this.err(`\t${name} ${usages[name]}`);
   }
 
-  /** Prints events of watches, also while the shell waits for a command. */
+  /** Prints events of watches, even while the shell waits for a command. */
   printChanges(): void {
     if (!this.client || this.watches.isEmpty) return;
     for (const { type, path } of this.watches.changes(this.client)) this.printEvent('SyncConnected', type, path);

@@ -1,6 +1,6 @@
 import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import type { WatchKind } from './command';
-import { below } from './paths';
+import { childPath } from './paths';
 
 /** An event of a watch: its type in org.apache.zookeeper.Watcher.Event, and the path. */
 export interface WatchEvent {
@@ -9,15 +9,15 @@ export interface WatchEvent {
 }
 
 /** The state of each watched znode at the last check: the transaction that created it, its data, and its children. */
-type Seen = ReadonlyMap<string, { readonly czxid: number; readonly data: string; readonly children: string }>;
+type ZnodeStates = ReadonlyMap<string, { readonly czxid: number; readonly data: string; readonly children: string }>;
 
 interface Watch {
   readonly path: string;
   readonly kind: WatchKind;
-  seen: Seen;
+  seen: ZnodeStates;
 }
 
-const removed: Readonly<Record<WatchKind, string>> = {
+const removalEvents: Readonly<Record<WatchKind, string>> = {
   data: 'DataWatchRemoved',
   children: 'ChildWatchRemoved',
   persistent: 'PersistentWatchRemoved',
@@ -32,14 +32,14 @@ export class Watches {
   private watches: Watch[] = [];
 
   add(client: ZooKeeperClient, path: string, kind: WatchKind): void {
-    this.watches.push({ path, kind, seen: look(client, path, kind) });
+    this.watches.push({ path, kind, seen: readStates(client, path, kind) });
   }
 
   /** Removes watches of these kinds from a path. Returns an event for each removed kind. */
   remove(path: string, kinds: readonly WatchKind[]): readonly WatchEvent[] {
-    const isMeant = (watch: Watch) => watch.path === path && kinds.includes(watch.kind);
-    const types = new Set(this.watches.filter(isMeant).map(({ kind }) => removed[kind]));
-    this.watches = this.watches.filter((watch) => !isMeant(watch));
+    const matches = (watch: Watch) => watch.path === path && kinds.includes(watch.kind);
+    const types = new Set(this.watches.filter(matches).map(({ kind }) => removalEvents[kind]));
+    this.watches = this.watches.filter((watch) => !matches(watch));
     return [...types].map((type) => ({ type, path }));
   }
 
@@ -51,9 +51,9 @@ export class Watches {
   changes(client: ZooKeeperClient): readonly WatchEvent[] {
     const unique = new Map<string, WatchEvent>();
     this.watches = this.watches.filter((watch) => {
-      const now = look(client, watch.path, watch.kind);
-      const events = differences(watch, now);
-      watch.seen = now;
+      const current = readStates(client, watch.path, watch.kind);
+      const events = differences(watch, current);
+      watch.seen = current;
       for (const event of events) unique.set(`${event.type} ${event.path}`, event);
       return events.length === 0 || watch.kind === 'persistent' || watch.kind === 'recursive';
     });
@@ -61,7 +61,7 @@ export class Watches {
   }
 }
 
-function look(client: ZooKeeperClient, path: string, kind: WatchKind): Seen {
+function readStates(client: ZooKeeperClient, path: string, kind: WatchKind): ZnodeStates {
   const seen = new Map<string, { czxid: number; data: string; children: string }>();
   for (const paths = [path]; paths.length > 0; ) {
     const each = paths.shift()!;
@@ -72,14 +72,14 @@ function look(client: ZooKeeperClient, path: string, kind: WatchKind): Seen {
       data: `=${znode.data}`,
       children: znode.children.join('/'),
     });
-    if (kind === 'recursive') paths.push(...znode.children.map((child) => below(each, child)));
+    if (kind === 'recursive') paths.push(...znode.children.map((child) => childPath(each, child)));
   }
   return seen;
 }
 
-function differences({ kind, seen }: Watch, now: Seen): readonly WatchEvent[] {
-  return [...new Set([...seen.keys(), ...now.keys()])].flatMap((path) => {
-    const [before, after] = [seen.get(path), now.get(path)];
+function differences({ kind, seen }: Watch, current: ZnodeStates): readonly WatchEvent[] {
+  return [...new Set([...seen.keys(), ...current.keys()])].flatMap((path) => {
+    const [before, after] = [seen.get(path), current.get(path)];
     if (!after) return [{ type: 'NodeDeleted', path }];
     if (!before) return [{ type: 'NodeCreated', path }];
     // The znode was deleted and created again. A watch that fires once reports only the first event.

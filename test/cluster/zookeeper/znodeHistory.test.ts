@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { configZnodes, znodeWrites } from '../../../src/cluster/zookeeper/znodeHistory';
-import { childrenEverMade, znodeStat } from '../../../src/cluster/zookeeper/znodeStat';
+import { createdChildCount, znodeStat } from '../../../src/cluster/zookeeper/znodeStat';
 import type { ClusterRecord, LoggedRecord, RecordType } from '../../../src/model/records';
 import type { ClusterView } from '../../../src/model/turn';
 
@@ -114,7 +114,7 @@ describe('the history of znodes, from the log of records', () => {
         [{ type: 'ZnodeRecord', change: 'delete', path: '/a/b' }],
       );
       expect(znodeStat(view, '/a', leaf)).toMatchObject({ cversion: 3, version: 0 });
-      expect(childrenEverMade(view, '/a')).toBe(2);
+      expect(createdChildCount(view, '/a')).toBe(2);
     },
   );
 });

@@ -1,7 +1,7 @@
 import type { ErrorCode } from '../../../protocol/errors';
-import { noteGap, type Part, type SavedCluster } from '../savedCluster';
+import { type Part, recordGap, type SavedCluster } from '../savedCluster';
 
-/** The permission that each part needs, in the words of kafka-acls. */
+/** The permission that each part needs, as options of kafka-acls. */
 const permissions: Readonly<Partial<Record<Part, string>>> = {
   'settings of topics': 'DescribeConfigs --topic',
   'settings of brokers': 'DescribeConfigs --cluster',
@@ -10,18 +10,18 @@ const permissions: Readonly<Partial<Record<Part, string>>> = {
   'whole topics': 'Describe --topic',
 };
 
-/** Whether a broker has answered without an error. If not, notes what the copy lacks and why. */
-export function isAnswered(
+/** Whether a broker has answered without an error. If not, records what the copy lacks and why. */
+export function checkResponse(
   cluster: SavedCluster,
   errorCode: ErrorCode | undefined,
   part: Part,
   name?: string,
 ): boolean {
   if (errorCode === undefined || errorCode === 'NONE') return true;
-  // A code that no simulated release has stays a number.
+  // An error code that no simulated release knows is a number, not a name.
   const code = String(errorCode);
   const permission = `--operation ${permissions[part] ?? 'Describe --cluster'}`;
   const isDenied = code.endsWith('AUTHORIZATION_FAILED');
-  noteGap(cluster, part, isDenied ? ['the user lacks the permission {0}', permission] : code, name);
+  recordGap(cluster, part, isDenied ? ['the user lacks the permission {0}', permission] : code, name);
   return false;
 }

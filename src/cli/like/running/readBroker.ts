@@ -2,55 +2,57 @@ import { offsetTimestamps } from '../../../protocol/fields';
 import type { Response } from '../../../protocol/messages';
 import { perTopic } from '../../../protocol/perTopic';
 import type { TopicPartition } from '../../../protocol/topicPartition';
-import { takeSetting } from '../configForms';
-import { noteGap, type SavedCluster, type SavedDir } from '../savedCluster';
-import { isAnswered } from './gaps';
+import { addSetting } from '../configParsers';
+import { recordGap, type SavedCluster, type SavedDir } from '../savedCluster';
+import { checkResponse } from './gaps';
 import type { ReadingConnection } from './readingConnection';
 
 /**
- * Reads what only one broker knows: its settings, the sizes of its logs, its groups, and the offsets of its leaders.
- * @param led the partitions that it leads
+ * Reads what only one broker knows: its settings, the sizes of its logs, its groups, and the offsets of the partitions
+ * that it leads.
+ * @param ledPartitions the partitions that it leads
  */
 export async function readBroker(
-  from: ReadingConnection,
+  connection: ReadingConnection,
   cluster: SavedCluster,
   id: number,
-  led: readonly TopicPartition[],
+  ledPartitions: readonly TopicPartition[],
 ): Promise<void> {
-  await readConfigs(from, cluster, id);
-  await readLogDirs(from, cluster, id);
-  await readGroups(from, cluster);
-  if (led.length > 0) for (const edge of ['earliest', 'latest'] as const) await readOffsets(from, cluster, led, edge);
+  await readConfigs(connection, cluster, id);
+  await readLogDirs(connection, cluster, id);
+  await readGroups(connection, cluster);
+  if (ledPartitions.length > 0)
+    for (const edge of ['earliest', 'latest'] as const) await readOffsets(connection, cluster, ledPartitions, edge);
 }
 
-async function readConfigs(from: ReadingConnection, cluster: SavedCluster, id: number): Promise<void> {
+async function readConfigs(connection: ReadingConnection, cluster: SavedCluster, id: number): Promise<void> {
   const owner = { type: 'broker', name: String(id) };
-  const { results } = await from.ask('DescribeConfigs', {
+  const { results } = await connection.ask('DescribeConfigs', {
     resources: [{ resourceType: 'broker', resourceName: owner.name, configurationKeys: null }],
     includeSynonyms: true,
   });
   for (const { errorCode, configs } of results) {
-    if (!isAnswered(cluster, errorCode, 'settings of brokers', owner.name)) continue;
+    if (!checkResponse(cluster, errorCode, 'settings of brokers', owner.name)) continue;
     cluster.brokers.get(id)!.fixed = new Map();
     for (const { isSensitive, synonyms = [] } of configs) {
       for (const { source, name, value } of synonyms)
-        if (!isSensitive && value !== null) takeSetting(cluster, owner, source, name, value);
+        if (!isSensitive && value !== null) addSetting(cluster, owner, source, name, value);
     }
   }
 }
 
-async function readLogDirs(from: ReadingConnection, cluster: SavedCluster, id: number): Promise<void> {
-  const { errorCode = 'NONE', results } = await from.ask('DescribeLogDirs', { topics: null });
+async function readLogDirs(connection: ReadingConnection, cluster: SavedCluster, id: number): Promise<void> {
+  const { errorCode = 'NONE', results } = await connection.ask('DescribeLogDirs', { topics: null });
   // Before version 3 the response has no error code. A broker refuses it with an empty list.
   const error = errorCode === 'NONE' && results.length === 0 ? 'CLUSTER_AUTHORIZATION_FAILED' : errorCode;
-  if (!isAnswered(cluster, error, 'log sizes of brokers', String(id))) return;
+  if (!checkResponse(cluster, error, 'log sizes of brokers', String(id))) return;
   const dirs = results.map(({ errorCode, logDir, topics }): SavedDir => {
     const sizes = new Map<string, number>();
     for (const { name, partitions } of topics) {
       for (const { partitionIndex, partitionSize, isFutureKey } of partitions)
         if (!isFutureKey) sizes.set(`${name}-${partitionIndex}`, partitionSize);
       if (partitions.length > 0 && !cluster.topics.has(name))
-        noteGap(
+        recordGap(
           cluster,
           'whole topics',
           ['the user lacks the permission {0}, or they are new or deleted', '--operation Describe --topic'],
@@ -63,19 +65,19 @@ async function readLogDirs(from: ReadingConnection, cluster: SavedCluster, id: n
 }
 
 /** A broker lists only the groups that it coordinates, so no FindCoordinator is needed. */
-async function readGroups(from: ReadingConnection, cluster: SavedCluster): Promise<void> {
-  const listed = await from.ask('ListGroups', { statesFilter: [], typesFilter: [] });
-  isAnswered(cluster, listed.errorCode, 'offsets of groups');
-  for (const { groupId, protocolType } of listed.groups) {
+async function readGroups(connection: ReadingConnection, cluster: SavedCluster): Promise<void> {
+  const groupList = await connection.ask('ListGroups', { statesFilter: [], typesFilter: [] });
+  checkResponse(cluster, groupList.errorCode, 'offsets of groups');
+  for (const { groupId, protocolType } of groupList.groups) {
     if (protocolType !== '' && protocolType !== 'consumer') {
-      noteGap(cluster, 'offsets of groups', ['they are no consumer groups'], groupId);
+      recordGap(cluster, 'offsets of groups', ['they are no consumer groups'], groupId);
       continue;
     }
     // Before version 8, the request and the response have the fields of one group instead of a list.
-    const asked = { groupId, topics: null };
-    const response = await from.ask('OffsetFetch', { ...asked, groups: [asked] });
+    const query = { groupId, topics: null };
+    const response = await connection.ask('OffsetFetch', { ...query, groups: [query] });
     const { errorCode, topics } = response.groups[0] ?? (response as unknown as Response<'OffsetFetch'>['groups'][0]);
-    if (!isAnswered(cluster, errorCode, 'offsets of groups', groupId)) continue;
+    if (!checkResponse(cluster, errorCode, 'offsets of groups', groupId)) continue;
     const offsets = topics.flatMap(({ name, partitions }) =>
       partitions.map((each) => ({ topic: name!, partition: each.partitionIndex, offset: each.committedOffset })),
     );
@@ -87,19 +89,22 @@ async function readGroups(from: ReadingConnection, cluster: SavedCluster): Promi
 }
 
 async function readOffsets(
-  from: ReadingConnection,
+  connection: ReadingConnection,
   cluster: SavedCluster,
-  led: readonly TopicPartition[],
+  ledPartitions: readonly TopicPartition[],
   edge: 'earliest' | 'latest',
 ): Promise<void> {
-  const asked = perTopic(led, ({ partition }) => ({ partitionIndex: partition, timestamp: offsetTimestamps[edge] }));
-  const { topics } = await from.ask('ListOffsets', {
+  const query = perTopic(ledPartitions, ({ partition }) => ({
+    partitionIndex: partition,
+    timestamp: offsetTimestamps[edge],
+  }));
+  const { topics } = await connection.ask('ListOffsets', {
     replicaId: -1,
     isolationLevel: 'read_uncommitted',
-    topics: asked.map(([name, partitions]) => ({ name, partitions })),
+    topics: query.map(([name, partitions]) => ({ name, partitions })),
   });
   for (const { name, partitions } of topics)
     for (const { errorCode, partitionIndex, offset = 0 } of partitions)
-      if (isAnswered(cluster, errorCode, 'offsets of topics', name))
+      if (checkResponse(cluster, errorCode, 'offsets of topics', name))
         cluster.offsets[edge].set(`${name}-${partitionIndex}`, offset);
 }

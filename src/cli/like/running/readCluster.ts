@@ -2,26 +2,29 @@ import { noLeader } from '../../../model/cluster';
 import { offsetsTopic } from '../../../model/topicNames';
 import { brokerIdList, zeroUuid } from '../../../protocol/fields';
 import type { Request, Response } from '../../../protocol/messages';
-import { noteGap, type SavedCluster, type SavedPartition } from '../savedCluster';
-import { isAnswered } from './gaps';
+import { recordGap, type SavedCluster, type SavedPartition } from '../savedCluster';
+import { checkResponse } from './gaps';
 import type { ReadingConnection } from './readingConnection';
 
 /** Topics in one request. */
-const topicsAtOnce = 500;
+const topicsPerRequest = 500;
 /** A voter that has not fetched for this time (ms) is dead. A living one fetches twice a second. */
-const silentVoterMs = 10_000;
+const voterTimeoutMs = 10_000;
 /** How long the controller may take for its answer, ms. */
 const controllerTimeoutMs = 15_000;
 
 /** Reads the brokers and the topics with their partitions. */
-export async function readMetadata(from: ReadingConnection, cluster: SavedCluster): Promise<Response<'Metadata'>> {
-  const metadata = await from.ask('Metadata', { topics: null, allowAutoTopicCreation: false });
+export async function readMetadata(
+  connection: ReadingConnection,
+  cluster: SavedCluster,
+): Promise<Response<'Metadata'>> {
+  const metadata = await connection.ask('Metadata', { topics: null, allowAutoTopicCreation: false });
   for (const { nodeId, rack } of metadata.brokers) {
     cluster.brokers.set(nodeId, { dynamic: new Map() });
     cluster.racks.set(nodeId, rack ?? null);
   }
   for (const { errorCode, name, topicId, partitions } of metadata.topics) {
-    if (!isAnswered(cluster, errorCode, 'whole topics', name!)) continue;
+    if (!checkResponse(cluster, errorCode, 'whole topics', name!)) continue;
     cluster.topics.set(name!, {
       where: name!,
       topicId: topicId === zeroUuid ? undefined : topicId,
@@ -29,25 +32,25 @@ export async function readMetadata(from: ReadingConnection, cluster: SavedCluste
       partitions: new Map(partitions.map((each) => [each.partitionIndex, partitionOf(each)])),
     });
     if (name === offsetsTopic && partitions.some(({ leaderId }) => leaderId === noLeader))
-      noteGap(cluster, 'offsets of groups', ['a partition of {0} has no leader', offsetsTopic]);
+      recordGap(cluster, 'offsets of groups', ['a partition of {0} has no leader', offsetsTopic]);
   }
-  const { apiKeys, finalizedFeatures = [] } = from.versions;
+  const { apiKeys, finalizedFeatures = [] } = connection.versions;
   cluster.apiVersions = new Map(apiKeys.map(({ apiKey, maxVersion }) => [apiKey, maxVersion]));
   const features = Object.fromEntries(finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]));
   cluster.control = {
     clusterId: metadata.clusterId ?? undefined,
     features: finalizedFeatures.length > 0 ? features : undefined,
-    // With KRaft, Metadata names any broker as the controller.
-    activeId: from.offered('DescribeQuorum') === undefined ? metadata.controllerId : undefined,
+    // With KRaft, Metadata reports a random broker as the controller.
+    activeId: connection.maxVersionOf('DescribeQuorum') === undefined ? metadata.controllerId : undefined,
   };
-  if ((from.offered('DescribeCluster') ?? 0) >= 2)
-    for (const { brokerId, rack } of (await from.ask('DescribeCluster', { includeFencedBrokers: true })).brokers)
+  if ((connection.maxVersionOf('DescribeCluster') ?? 0) >= 2)
+    for (const { brokerId, rack } of (await connection.ask('DescribeCluster', { includeFencedBrokers: true })).brokers)
       cluster.racks.set(brokerId, rack ?? null);
-  if (features['eligible.leader.replicas.version']) await readEligible(from, cluster);
+  if (features['eligible.leader.replicas.version']) await readElr(connection, cluster);
   return metadata;
 }
 
-interface Described {
+interface PartitionInfo {
   readonly leaderId: number;
   readonly replicaNodes: string;
   readonly isrNodes: string;
@@ -55,27 +58,27 @@ interface Described {
   readonly lastKnownElr?: string | null;
 }
 
-function partitionOf(described: Described): SavedPartition {
+function partitionOf(info: PartitionInfo): SavedPartition {
   return {
-    leader: described.leaderId,
-    replicas: brokerIdList(described.replicaNodes),
-    isr: brokerIdList(described.isrNodes),
-    elr: brokerIdList(described.eligibleLeaderReplicas ?? ''),
-    lastKnownElr: brokerIdList(described.lastKnownElr ?? ''),
+    leader: info.leaderId,
+    replicas: brokerIdList(info.replicaNodes),
+    isr: brokerIdList(info.isrNodes),
+    elr: brokerIdList(info.eligibleLeaderReplicas ?? ''),
+    lastKnownElr: brokerIdList(info.lastKnownElr ?? ''),
     addingReplicas: [],
     removingReplicas: [],
   };
 }
 
 /** Reads the ELR. Only partitions with replicas outside their ISR can have one. */
-async function readEligible(from: ReadingConnection, { topics }: SavedCluster): Promise<void> {
+async function readElr(connection: ReadingConnection, { topics }: SavedCluster): Promise<void> {
   const names = [...topics]
     .filter(([, { partitions }]) => [...partitions.values()].some(({ isr, replicas }) => isr.length < replicas.length))
     .map(([name]) => ({ name }));
-  for (let at = 0; at < names.length; at += topicsAtOnce) {
-    let request: Request<'DescribeTopicPartitions'> = { topics: names.slice(at, at + topicsAtOnce) };
+  for (let at = 0; at < names.length; at += topicsPerRequest) {
+    let request: Request<'DescribeTopicPartitions'> = { topics: names.slice(at, at + topicsPerRequest) };
     do {
-      const page = await from.ask('DescribeTopicPartitions', request);
+      const page = await connection.ask('DescribeTopicPartitions', request);
       for (const { name, partitions } of page.topics)
         for (const each of partitions) topics.get(name!)?.partitions.set(each.partitionIndex, partitionOf(each));
       request = { ...request, cursor: page.nextCursor ?? null };
@@ -84,30 +87,30 @@ async function readEligible(from: ReadingConnection, { topics }: SavedCluster): 
 }
 
 /** Reads the settings of all topics. */
-export async function readTopicConfigs(from: ReadingConnection, cluster: SavedCluster): Promise<void> {
+export async function readTopicConfigs(connection: ReadingConnection, cluster: SavedCluster): Promise<void> {
   const all = [...cluster.topics.keys()].map(
     (resourceName) => ({ resourceType: 'topic', resourceName, configurationKeys: null }) as const,
   );
-  for (let at = 0; at < all.length; at += topicsAtOnce) {
-    const { results } = await from.ask('DescribeConfigs', { resources: all.slice(at, at + topicsAtOnce) });
+  for (let at = 0; at < all.length; at += topicsPerRequest) {
+    const { results } = await connection.ask('DescribeConfigs', { resources: all.slice(at, at + topicsPerRequest) });
     for (const { errorCode, resourceName: topic, configs } of results) {
-      if (!isAnswered(cluster, errorCode, 'settings of topics', topic)) continue;
-      const [own, shownConfigs] = [new Map<string, string>(), new Map<string, string>()];
+      if (!checkResponse(cluster, errorCode, 'settings of topics', topic)) continue;
+      const [overrides, shownConfigs] = [new Map<string, string>(), new Map<string, string>()];
       for (const { name, value, configSource } of configs) {
         if (value === null || configSource === 'DEFAULT_CONFIG') continue;
         shownConfigs.set(name, value);
-        if (configSource === 'DYNAMIC_TOPIC_CONFIG') own.set(name, value);
+        if (configSource === 'DYNAMIC_TOPIC_CONFIG') overrides.set(name, value);
       }
-      cluster.topicConfigs.set(topic, own);
+      cluster.topicConfigs.set(topic, overrides);
       cluster.topics.set(topic, { ...cluster.topics.get(topic)!, shownConfigs });
     }
   }
 }
 
 /** Reads the running reassignments. With ZooKeeper only the controller answers. */
-export async function readReassignments(from: ReadingConnection, cluster: SavedCluster): Promise<void> {
-  const { errorCode, topics } = await from.ask('ListPartitionReassignments', { timeoutMs: controllerTimeoutMs });
-  if (!isAnswered(cluster, errorCode, 'running reassignments')) return;
+export async function readReassignments(connection: ReadingConnection, cluster: SavedCluster): Promise<void> {
+  const { errorCode, topics } = await connection.ask('ListPartitionReassignments', { timeoutMs: controllerTimeoutMs });
+  if (!checkResponse(cluster, errorCode, 'running reassignments')) return;
   for (const { name, partitions } of topics)
     for (const { partitionIndex, addingReplicas, removingReplicas } of partitions)
       cluster.reassignments.set(`${name}-${partitionIndex}`, {
@@ -117,17 +120,17 @@ export async function readReassignments(from: ReadingConnection, cluster: SavedC
 }
 
 /** Reads the voters of a KRaft quorum and its leader. */
-export async function readQuorum(from: ReadingConnection, cluster: SavedCluster): Promise<void> {
-  if (from.offered('DescribeQuorum') === undefined) return;
-  const { errorCode, topics } = await from.ask('DescribeQuorum', {
+export async function readQuorum(connection: ReadingConnection, cluster: SavedCluster): Promise<void> {
+  if (connection.maxVersionOf('DescribeQuorum') === undefined) return;
+  const { errorCode, topics } = await connection.ask('DescribeQuorum', {
     topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }],
   });
   const quorum = topics[0]?.partitions[0];
-  if (!isAnswered(cluster, quorum?.errorCode ?? errorCode, 'the controller quorum') || !quorum) return;
+  if (!checkResponse(cluster, quorum?.errorCode ?? errorCode, 'the controller quorum') || !quorum) return;
   const { currentVoters, leaderId, leaderEpoch } = quorum;
   const voters = currentVoters.map(({ replicaId }) => replicaId).sort((one, other) => one - other);
   cluster.control = { ...cluster.control, voters, activeId: leaderId, epoch: leaderEpoch };
   const nowMs = Math.max(...currentVoters.map(({ lastFetchTimestamp = -1 }) => lastFetchTimestamp));
   for (const { replicaId, lastFetchTimestamp = -1 } of currentVoters)
-    if (replicaId !== leaderId && nowMs - lastFetchTimestamp > silentVoterMs) cluster.deadVoters.add(replicaId);
+    if (replicaId !== leaderId && nowMs - lastFetchTimestamp > voterTimeoutMs) cluster.deadVoters.add(replicaId);
 }

@@ -10,10 +10,10 @@ import { messages } from '../../../wire/schema';
 import { useSavedText } from './security';
 
 /**
- * All requests that a copy sends, with their highest versions. They only read. FindCoordinator is missing, because it
- * creates __consumer_offsets. Metadata can create the topics that it names, so its type here allows no names.
+ * All requests that a copy sends, with their highest versions. They only read. FindCoordinator is not allowed, because
+ * it creates __consumer_offsets. Metadata can create the topics that it names, so its type here allows no names.
  */
-const readingRequests = {
+const readOnlyApis = {
   ApiVersions: 3,
   Metadata: 12,
   DescribeCluster: 2,
@@ -27,8 +27,8 @@ const readingRequests = {
   OffsetFetch: 8,
 } as const;
 
-type Reading = keyof typeof readingRequests;
-type ReadingRequest<A extends Reading> = A extends 'Metadata'
+type ReadOnlyApi = keyof typeof readOnlyApis;
+type ReadingRequest<A extends ReadOnlyApi> = A extends 'Metadata'
   ? { readonly topics: null; readonly allowAutoTopicCreation: false }
   : Request<A>;
 
@@ -41,8 +41,8 @@ const longestTimerMs = 2 ** 31 - 1;
 export class NoAnswer extends Error {}
 
 /**
- * A connection to a real broker. The library does the socket, TLS and SASL. The messages are encoded here, because the
- * library lacks the versions of older brokers and does not read feature levels.
+ * A connection to a real broker. The library handles the socket, TLS and SASL. The messages are encoded here, because
+ * the library lacks the versions of older brokers and does not read feature levels.
  */
 export class ReadingConnection {
   /** The broker's requests and features. */
@@ -56,13 +56,13 @@ export class ReadingConnection {
     private readonly address: Address,
     private readonly options: Library.ConnectionOptions,
   ) {
-    const own = { connectTimeout, requestTimeout: longestTimerMs, tlsServerName: isIP(address.host) === 0 };
-    this.connection = new kafka.Connection('kafka-lab', { ...options, ...own });
+    const overrides = { connectTimeout, requestTimeout: longestTimerMs, tlsServerName: isIP(address.host) === 0 };
+    this.connection = new kafka.Connection('kafka-lab', { ...options, ...overrides });
     this.connection.on('error', (error) => (this.failure ??= error));
   }
 
   /** Connects, runs the action, and closes the connection. @throws NoAnswer */
-  async during<T>(action: (connection: ReadingConnection) => Promise<T>): Promise<T> {
+  async whileConnected<T>(action: (connection: ReadingConnection) => Promise<T>): Promise<T> {
     try {
       await Promise.resolve(this.connection.connect(this.address.host, this.address.port)).catch((error) => {
         throw noAnswer(this.failure ?? error);
@@ -76,14 +76,14 @@ export class ReadingConnection {
   }
 
   /** The highest version of a request that the broker offers; undefined if it has no such request. */
-  offered(name: Reading): number | undefined {
+  maxVersionOf(name: ReadOnlyApi): number | undefined {
     return this.versions.apiKeys.find(({ apiKey }) => apiKey === apiKeys[name])?.maxVersion;
   }
 
   /** Sends a request. Errors inside the response are returned. @throws NoAnswer */
-  async ask<A extends Reading>(name: A, request: ReadingRequest<A>): Promise<Response<A>> {
+  async ask<A extends ReadOnlyApi>(name: A, request: ReadingRequest<A>): Promise<Response<A>> {
     const message = messages.get(apiKeys[name])!();
-    const version = Math.min(readingRequests[name], this.offered(name) ?? readingRequests[name]);
+    const version = Math.min(readOnlyApis[name], this.maxVersionOf(name) ?? readOnlyApis[name]);
     const isFlexible = version >= message.flexibleFrom;
     const body = new MessageWriter();
     codecOf(message.request, version, isFlexible).write(body, request);
@@ -111,7 +111,7 @@ export class ReadingConnection {
   }
 }
 
-/** What the user can do, by the codes and messages of an error and its causes. The first match counts. */
+/** What the user can do, by the codes and messages of an error and its causes. The first match is used. */
 const advice: readonly (readonly [RegExp, string])[] = [
   [/ALTNAME_INVALID/, 'Use a host name that the certificate has'],
   [/SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/, "ssl.truststore.location must have the broker's authority"],
@@ -128,6 +128,6 @@ function noAnswer(error: unknown): NoAnswer {
     chain.push(each);
   const all = chain.map(({ code, message }) => `${code} ${message}`).join();
   const { message, reason = message } = chain.at(-1)!;
-  const help = advice.find(([sign]) => sign.test(all))?.[1];
+  const help = advice.find(([pattern]) => pattern.test(all))?.[1];
   return new NoAnswer(reason.trim().replace(/\.$/, '') + (help ? `. ${help}` : ''));
 }

@@ -13,7 +13,7 @@ type Settings = ReadonlyMap<string, string>;
 const protocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
 
-/** The way that works with every cluster. */
+/** Advice for a user whose cluster cannot be read directly. */
 export const useSavedText = "Save the output of Kafka's own tools and copy that: kafka-lab init --like topics.txt";
 
 /**
@@ -38,10 +38,12 @@ export async function connectionOptions(file: string): Promise<ConnectionOptions
 }
 
 function saslOptions(settings: Settings): SASLOptions {
-  const asked = settings.get('sasl.mechanism') ?? 'GSSAPI';
-  const mechanism = mechanisms.find((each) => each === asked.toUpperCase());
+  const configuredName = settings.get('sasl.mechanism') ?? 'GSSAPI';
+  const mechanism = mechanisms.find((each) => each === configuredName.toUpperCase());
   if (!mechanism)
-    throw new CliRefusal(`sasl.mechanism is ${asked}, but only ${mechanisms.join(', ')} work here. ${useSavedText}`);
+    throw new CliRefusal(
+      `sasl.mechanism is ${configuredName}, but only ${mechanisms.join(', ')} work here. ${useSavedText}`,
+    );
   const option = /(\w+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;]+))/g;
   const { username, password, tokenauth } = Object.fromEntries(
     [...(settings.get('sasl.jaas.config') ?? '').matchAll(option)].map(([, name, ...spellings]) => [
@@ -58,12 +60,15 @@ function saslOptions(settings: Settings): SASLOptions {
 async function tlsOptions(settings: Settings): Promise<TlsOptions> {
   const ca = [...((await readStore(settings, 'ssl.truststore'))?.certificates ?? trustedCertificates())];
   if (ca.length === 0) throw new CliRefusal('The trust store has no certificate. Check ssl.truststore.location');
-  const own = await readStore(settings, 'ssl.keystore');
+  const keyStore = await readStore(settings, 'ssl.keystore');
   // Java trusts every certificate of a trust store, not only the roots.
   const trust = { ca, allowPartialTrustChain: true };
   try {
     return {
-      secureContext: createSecureContext({ ...trust, ...(own && identity(own, settings.get('ssl.key.password'))) }),
+      secureContext: createSecureContext({
+        ...trust,
+        ...(keyStore && identity(keyStore, settings.get('ssl.key.password'))),
+      }),
       ...(settings.get('ssl.endpoint.identification.algorithm') === '' && { checkServerIdentity: () => undefined }),
     };
   } catch (error) {
@@ -75,6 +80,6 @@ async function tlsOptions(settings: Settings): Promise<TlsOptions> {
 function identity({ keys: [key], certificates }: Store, passphrase = ''): TlsOptions {
   if (key === undefined) return {};
   const privateKey = createPrivateKey({ key, passphrase });
-  const own = certificates.filter((each) => new X509Certificate(each).checkPrivateKey(privateKey));
-  return { key, passphrase, cert: [...new Set([...own, ...certificates])].join('') };
+  const keyCertificates = certificates.filter((each) => new X509Certificate(each).checkPrivateKey(privateKey));
+  return { key, passphrase, cert: [...new Set([...keyCertificates, ...certificates])].join('') };
 }

@@ -1,9 +1,9 @@
 import { javaTopicPartitionOrder } from '../../../jvm/hashOrder';
 import { byTopicPartition, type TopicPartition } from '../../../protocol/topicPartition';
 import type { PartitionCounts } from '../assignor';
-import { Balance } from './balance';
+import { Balancer } from './balance';
 import { type Claimant, noGeneration, type Ownership } from './owned';
-import { type Partitions, unassignedOf } from './partitions';
+import { type PartitionPool, unassignedOf } from './partitions';
 
 /** A partition's owner in one generation. */
 interface Owner {
@@ -11,21 +11,25 @@ interface Owner {
   readonly generation: number;
 }
 
-/** The start of a general assignment: the present owners, and those of an earlier generation. */
-interface Start {
+/** The start of a general assignment: the current owners, and those of an earlier generation. */
+interface InitialOwners {
   readonly current: Map<string, TopicPartition[]>;
   readonly previous: ReadonlyMap<TopicPartition, string>;
 }
 
 /** AbstractStickyAssignor.GeneralAssignmentBuilder (since 3.2) */
-export function startOfOwned({ owned, maxGeneration }: Ownership, claimants: readonly Claimant[], names: Partitions) {
+export function initialFromOwnership(
+  { owned, maxGeneration }: Ownership,
+  claimants: readonly Claimant[],
+  pool: PartitionPool,
+) {
   const previous = new Map<TopicPartition, Owner>();
   for (const { memberId, claim } of claimants) {
     const generation = claim.generation ?? noGeneration;
     if (generation >= maxGeneration) continue;
-    for (const partition of claim.partitions.map((each) => names.of(each))) {
-      const before = previous.get(partition);
-      if (!before || generation > before.generation) previous.set(partition, { memberId, generation });
+    for (const partition of claim.partitions.map((each) => pool.of(each))) {
+      const previousOwner = previous.get(partition);
+      if (!previousOwner || generation > previousOwner.generation) previous.set(partition, { memberId, generation });
     }
   }
   return {
@@ -36,68 +40,71 @@ export function startOfOwned({ owned, maxGeneration }: Ownership, claimants: rea
 
 /**
  * AbstractStickyAssignor.prepopulateCurrentAssignments of 2.8. The member with the highest generation owns a partition.
- * The one with the next generation is the previous owner.
+ * The member with the second highest generation is the previous owner.
  */
-export function startOfClaims(claimants: readonly Claimant[], names: Partitions): Start {
+export function initialFromClaims(claimants: readonly Claimant[], pool: PartitionPool): InitialOwners {
   const owners = new Map<TopicPartition, Map<number, string>>();
   for (const { memberId, claim } of claimants) {
-    for (const partition of claim.partitions.map((each) => names.of(each))) {
-      const known = owners.get(partition) ?? new Map<number, string>();
-      owners.set(partition, known);
-      if (claim.generation === null || !known.has(claim.generation))
-        known.set(claim.generation ?? noGeneration, memberId);
+    for (const partition of claim.partitions.map((each) => pool.of(each))) {
+      const ownerByGeneration = owners.get(partition) ?? new Map<number, string>();
+      owners.set(partition, ownerByGeneration);
+      if (claim.generation === null || !ownerByGeneration.has(claim.generation))
+        ownerByGeneration.set(claim.generation ?? noGeneration, memberId);
     }
   }
   const current = new Map<string, TopicPartition[]>();
   const previous = new Map<TopicPartition, string>();
   for (const partition of javaTopicPartitionOrder([...owners.keys()])) {
-    const [last, before] = [...owners.get(partition)!].sort(([a], [b]) => b - a).map(([, memberId]) => memberId);
-    if (last === undefined) continue;
-    const mine = current.get(last);
-    if (mine) mine.push(partition);
-    else current.set(last, [partition]);
-    if (before !== undefined) previous.set(partition, before);
+    const [latestOwner, previousOwner] = [...owners.get(partition)!]
+      .sort(([a], [b]) => b - a)
+      .map(([, memberId]) => memberId);
+    if (latestOwner === undefined) continue;
+    const memberPartitions = current.get(latestOwner);
+    if (memberPartitions) memberPartitions.push(partition);
+    else current.set(latestOwner, [partition]);
+    if (previousOwner !== undefined) previous.set(partition, previousOwner);
   }
   return { current, previous };
 }
 
 /**
- * The assignment for members with different subscriptions. Members keep the partitions that they still read. The others
- * go to the members with the fewest. Then partitions move from members with more to members with fewer.
- * @param isEarlier as in 2.8: missing partitions have no owner, and a difference of one partition already counts as
+ * The assignment for members with different subscriptions. Members keep the partitions that they still read. The other
+ * partitions go to the members with the fewest partitions. Then partitions move from members with more to members with
+ * fewer.
+ * @param usesOldRules as in 2.8: missing partitions have no owner, and a difference of one partition already counts as
  * unbalanced
  */
-export function assignGenerally(
+export function generalAssign(
   claimants: readonly Claimant[],
-  { current, previous }: Start,
+  { current, previous }: InitialOwners,
   counts: PartitionCounts,
-  names: Partitions,
-  isEarlier: boolean,
+  pool: PartitionPool,
+  usesOldRules: boolean,
 ): Map<string, TopicPartition[]> {
   const readers = new Map([...counts.keys()].map((topic) => [topic, [] as string[]]));
   for (const { memberId, subscription } of claimants) {
     for (const topic of subscription.topics) readers.get(topic)?.push(memberId);
     if (!current.has(memberId)) current.set(memberId, []);
   }
-  const readersOf = ({ topic }: TopicPartition) => readers.get(topic)?.length ?? 0;
-  const byReaders = (a: TopicPartition, b: TopicPartition) => readersOf(a) - readersOf(b) || byTopicPartition(a, b);
+  const readerCount = ({ topic }: TopicPartition) => readers.get(topic)?.length ?? 0;
+  const byReaders = (a: TopicPartition, b: TopicPartition) => readerCount(a) - readerCount(b) || byTopicPartition(a, b);
   const owners = new Map([...current].flatMap(([id, partitions]) => partitions.map((each) => [each, id] as const)));
-  const all = names.all(counts.keys(), counts).sort(byReaders);
+  const all = pool.all(counts.keys(), counts).sort(byReaders);
   const assigned: TopicPartition[] = [];
   let hasRevoked = false;
   for (const { memberId, subscription } of claimants) {
-    const kept = current.get(memberId)!.filter((partition) => {
+    const keptPartitions = current.get(memberId)!.filter((partition) => {
       if (!readers.has(partition.topic)) return false;
-      if (isEarlier && partition.partition >= counts.get(partition.topic)!) return false;
+      if (usesOldRules && partition.partition >= counts.get(partition.topic)!) return false;
       const mayRead = subscription.topics.includes(partition.topic);
       hasRevoked ||= !mayRead;
       return mayRead;
     });
-    current.set(memberId, kept);
-    assigned.push(...kept);
+    current.set(memberId, keptPartitions);
+    assigned.push(...keptPartitions);
   }
   const unassigned = unassignedOf(all, assigned.sort(byReaders));
-  const balance = new Balance({ current, previous, owners, readers, counts, slack: isEarlier ? 0 : 1 });
+  const balance = new Balancer({ current, previous, owners, readers, counts, slack: usesOldRules ? 0 : 1 });
   balance.run(all, unassigned, hasRevoked);
   return current;
 }

@@ -8,21 +8,21 @@ interface Movement {
 
 /**
  * The movements of partitions during balancing (AbstractStickyAssignor.PartitionMovements). If a partition should move
- * against an earlier movement of the same topic, the earlier partition moves back instead.
+ * in the opposite direction of an earlier movement of the same topic, the earlier partition moves back instead.
  */
 export class Movements {
   private readonly moved = new Map<TopicPartition, Movement>();
 
-  /** Adds a movement. An earlier one of the same partition is joined with it. */
+  /** Adds a movement. If the partition has moved before, the two movements are merged. */
   add(partition: TopicPartition, from: string, to: string): void {
-    const before = this.moved.get(partition);
+    const earlierMove = this.moved.get(partition);
     this.moved.delete(partition);
-    const start = before?.from ?? from;
-    if (!before || start !== to) this.moved.set(partition, { from: start, to });
+    const start = earlierMove?.from ?? from;
+    if (!earlierMove || start !== to) this.moved.set(partition, { from: start, to });
   }
 
   /** The partition that should move instead of this one, or this one itself. */
-  better(partition: TopicPartition, from: string, to: string): TopicPartition {
+  partitionToMove(partition: TopicPartition, from: string, to: string): TopicPartition {
     const source = this.moved.get(partition)?.from ?? from;
     const reverse = [...this.moved].filter(
       ([other, movement]) => other.topic === partition.topic && movement.from === to && movement.to === source,

@@ -1,6 +1,6 @@
 import type { TopicPartition } from '../../../protocol/topicPartition';
 import type { MemberSubscription, PartitionCounts } from '../assignor';
-import { type Partitions, removeFrom } from './partitions';
+import { type PartitionPool, removeFrom } from './partitions';
 
 /** A member's report of its previous partitions. `generation` is null if the report has none. */
 export interface Claim {
@@ -8,7 +8,7 @@ export interface Claim {
   readonly generation: number | null;
 }
 
-/** The generation of a member that has not been in one yet. */
+/** The generation of a member that has not joined a group yet. */
 export const noGeneration = -1;
 
 /** The members' partitions before the assignment. */
@@ -17,7 +17,7 @@ export interface Ownership {
   readonly isUniform: boolean;
   /** Partitions by member, in the order of a Java map. */
   readonly owned: ReadonlyMap<string, TopicPartition[]>;
-  /** Partitions that several members claim for the same generation. None of them keeps these. */
+  /** Partitions that several members claim for the same generation. No member keeps these partitions. */
   readonly contested: ReadonlySet<TopicPartition>;
   readonly maxGeneration: number;
 }
@@ -29,43 +29,47 @@ export interface Claimant {
   readonly claim: Claim;
 }
 
-function isSame(a: readonly string[], b: readonly string[]): boolean {
+function haveSameTopics(a: readonly string[], b: readonly string[]): boolean {
   return new Set(a).size === b.length && b.every((topic) => a.includes(topic));
 }
 
 /**
  * AbstractStickyAssignor.allSubscriptionsEqual since 3.2. If two members claim a partition, the later generation wins.
  */
-export function ownership(claimants: readonly Claimant[], counts: PartitionCounts, names: Partitions): Ownership {
+export function ownership(claimants: readonly Claimant[], counts: PartitionCounts, pool: PartitionPool): Ownership {
   const owned = new Map<string, TopicPartition[]>();
   const contested = new Set<TopicPartition>();
   const owners = new Map<TopicPartition, Claimant>();
-  const first = claimants.find(({ subscription }) => subscription.topics.length > 0)?.subscription.topics ?? [];
+  const firstTopics = claimants.find(({ subscription }) => subscription.topics.length > 0)?.subscription.topics ?? [];
   let isUniform = true;
   let maxGeneration = noGeneration;
   for (const claimant of claimants) {
     const { memberId, subscription, claim } = claimant;
-    if (owners.size + owned.size > 0 && !isSame(first, subscription.topics)) isUniform = false;
+    if (owners.size + owned.size > 0 && !haveSameTopics(firstTopics, subscription.topics)) isUniform = false;
     const generation = claim.generation ?? noGeneration;
     maxGeneration = Math.max(maxGeneration, generation);
-    const mine: TopicPartition[] = [];
-    owned.set(memberId, mine);
-    for (const partition of claim.partitions.map((each) => names.of(each))) {
+    const memberPartitions: TopicPartition[] = [];
+    owned.set(memberId, memberPartitions);
+    for (const partition of claim.partitions.map((each) => pool.of(each))) {
       if (!counts.has(partition.topic)) continue;
-      const other = owners.get(partition);
-      const otherGeneration = other?.subscription.generation ?? noGeneration;
-      if (other && generation < otherGeneration) continue;
+      const otherOwner = owners.get(partition);
+      const otherGeneration = otherOwner?.subscription.generation ?? noGeneration;
+      if (otherOwner && generation < otherGeneration) continue;
       owners.set(partition, claimant);
-      if (other) removeFrom(owned.get(other.memberId)!, partition);
-      if (other && generation === otherGeneration) contested.add(partition);
-      else mine.push(partition);
+      if (otherOwner) removeFrom(owned.get(otherOwner.memberId)!, partition);
+      if (otherOwner && generation === otherGeneration) contested.add(partition);
+      else memberPartitions.push(partition);
     }
   }
   return { isUniform, owned, contested, maxGeneration };
 }
 
 /** Like `ownership`, before 3.2: only members with the highest generation keep partitions. */
-export function latestOwnership(claimants: readonly Claimant[], counts: PartitionCounts, names: Partitions): Ownership {
+export function latestGenerationOwners(
+  claimants: readonly Claimant[],
+  counts: PartitionCounts,
+  pool: PartitionPool,
+): Ownership {
   const owned = new Map<string, TopicPartition[]>();
   const contested = new Set<TopicPartition>();
   const owners = new Map<TopicPartition, string>();
@@ -73,9 +77,9 @@ export function latestOwnership(claimants: readonly Claimant[], counts: Partitio
   let maxGeneration = noGeneration;
   for (const { memberId, subscription, claim } of claimants) {
     if (topics.length === 0) topics = subscription.topics;
-    else if (!isSame(topics, subscription.topics)) return { isUniform: false, owned, contested, maxGeneration };
-    const mine: TopicPartition[] = [];
-    owned.set(memberId, mine);
+    else if (!haveSameTopics(topics, subscription.topics)) return { isUniform: false, owned, contested, maxGeneration };
+    const memberPartitions: TopicPartition[] = [];
+    owned.set(memberId, memberPartitions);
     if ((claim.generation ?? noGeneration) < maxGeneration) continue;
     if (claim.generation !== null && claim.generation > maxGeneration) {
       maxGeneration = claim.generation;
@@ -83,14 +87,14 @@ export function latestOwnership(claimants: readonly Claimant[], counts: Partitio
       contested.clear();
       for (const others of owned.values()) others.length = 0;
     }
-    for (const partition of claim.partitions.map((each) => names.of(each))) {
+    for (const partition of claim.partitions.map((each) => pool.of(each))) {
       if (!counts.has(partition.topic)) continue;
-      const other = owners.get(partition);
-      if (other === undefined) {
+      const otherOwner = owners.get(partition);
+      if (otherOwner === undefined) {
         owners.set(partition, memberId);
-        mine.push(partition);
+        memberPartitions.push(partition);
       } else {
-        removeFrom(owned.get(other)!, partition);
+        removeFrom(owned.get(otherOwner)!, partition);
         contested.add(partition);
       }
     }

@@ -1,8 +1,8 @@
 import type { TopicPartition } from '../../../protocol/topicPartition';
 import type { PartitionCounts } from '../assignor';
 
-/** Has one object for each partition, so that partitions can be compared and used as keys. */
-export class Partitions {
+/** Keeps one object for each partition, so that partitions can be compared and used as keys. */
+export class PartitionPool {
   private readonly known = new Map<string, TopicPartition>();
 
   /** The object of this partition. */
@@ -10,9 +10,9 @@ export class Partitions {
     const name = `${topic}-${partition}`;
     const known = this.known.get(name);
     if (known) return known;
-    const made = { topic, partition };
-    this.known.set(name, made);
-    return made;
+    const created = { topic, partition };
+    this.known.set(name, created);
+    return created;
   }
 
   /** All partitions of these topics, topic by topic. */
@@ -25,13 +25,14 @@ export class Partitions {
 
 /** Removes an item from a list, if it is there. */
 export function removeFrom<T>(list: T[], item: T): void {
-  const at = list.indexOf(item);
-  if (at >= 0) list.splice(at, 1);
+  const index = list.indexOf(item);
+  if (index >= 0) list.splice(index, 1);
 }
 
 /**
- * The partitions that are not assigned. Both lists have the same order. An assigned partition that is missing in `all`
- * hides the assigned ones after it. Kafka has the same error, because it goes through both lists at once.
+ * The partitions that are not assigned. Both lists have the same order. If an assigned partition is missing in `all`,
+ * the assigned partitions after it are treated as unassigned. Kafka has the same bug, because it iterates over both
+ * lists in parallel.
  */
 export function unassignedOf(all: readonly TopicPartition[], assigned: readonly TopicPartition[]): TopicPartition[] {
   let next = 0;

@@ -4,11 +4,11 @@ import { readPartitions, writePartitions } from '../../../protocol/consumerProto
 import { perKey } from '../../../protocol/perTopic';
 import type { TopicPartition } from '../../../protocol/topicPartition';
 import type { Assignor, LastAssignment, MemberSubscription, PartitionCounts, Subscriptions } from '../assignor';
-import { assignGenerally, startOfClaims, startOfOwned } from './general';
-import { type Claim, latestOwnership, noGeneration, ownership } from './owned';
-import { Partitions, removeFrom } from './partitions';
+import { generalAssign, initialFromClaims, initialFromOwnership } from './general';
+import { type Claim, latestGenerationOwners, noGeneration, ownership } from './owned';
+import { PartitionPool, removeFrom } from './partitions';
 import { assignUniformly, type StickyAssignment } from './uniform';
-import { assignUniformlyBefore } from './uniformBefore';
+import { assignUniformlyLegacy } from './uniformLegacy';
 
 /** The rules of sticky assignments: those of 2.8, or those since 3.x. */
 export type StickyRules = 'latest-generation' | 'each-generation';
@@ -19,7 +19,7 @@ export function stickyAssignor(rules: StickyRules): Assignor {
     name: 'sticky',
     isCooperative: false,
     userData: (last) => (last ? stickyUserData(last) : null),
-    assign: (subscriptions, counts) => share(rules, subscriptions, counts, stickyClaim).assignment,
+    assign: (subscriptions, counts) => assignSticky(rules, subscriptions, counts, stickyClaim).assignment,
   };
 }
 
@@ -33,8 +33,8 @@ export function cooperativeStickyAssignor(rules: StickyRules): Assignor {
     isCooperative: true,
     userData: (last) => new BinaryWriter().int32(last?.generation ?? noGeneration).done(),
     assign: (subscriptions, counts) => {
-      const { assignment, moved } = share(rules, subscriptions, counts, cooperativeClaim);
-      for (const [partition, memberId] of moved ?? changesHands(subscriptions, assignment))
+      const { assignment, moved } = assignSticky(rules, subscriptions, counts, cooperativeClaim);
+      for (const [partition, memberId] of moved ?? transferredPartitions(subscriptions, assignment))
         removeFrom(assignment.get(memberId)!, partition);
       return assignment;
     },
@@ -42,48 +42,52 @@ export function cooperativeStickyAssignor(rules: StickyRules): Assignor {
 }
 
 /** AbstractStickyAssignor.assign */
-function share(
+function assignSticky(
   rules: StickyRules,
   subscriptions: Subscriptions,
   counts: PartitionCounts,
   claimOf: (subscription: MemberSubscription) => Claim,
 ): StickyAssignment {
-  const names = new Partitions();
+  const pool = new PartitionPool();
   const claimants = javaHashMapOrder([...subscriptions.keys()]).map((memberId) => {
     const subscription = subscriptions.get(memberId)!;
     return { memberId, subscription, claim: claimOf(subscription) };
   });
-  const isEarlier = rules === 'latest-generation';
-  const owned = (isEarlier ? latestOwnership : ownership)(claimants, counts, names);
-  if (owned.isUniform) return (isEarlier ? assignUniformlyBefore : assignUniformly)(owned, counts, names);
+  const usesOldRules = rules === 'latest-generation';
+  const owned = (usesOldRules ? latestGenerationOwners : ownership)(claimants, counts, pool);
+  if (owned.isUniform) return (usesOldRules ? assignUniformlyLegacy : assignUniformly)(owned, counts, pool);
   // 2.8 reads user data twice without resetting the buffer. So the second read finds nothing for members that were
   // already read.
-  const readAgain = claimants.map((claimant) =>
-    owned.owned.has(claimant.memberId) ? { ...claimant, claim: claimOf(readOnce(claimant.subscription)) } : claimant,
+  const claimantsOnSecondRead = claimants.map((claimant) =>
+    owned.owned.has(claimant.memberId)
+      ? { ...claimant, claim: claimOf(withEmptyUserData(claimant.subscription)) }
+      : claimant,
   );
-  const start = isEarlier ? startOfClaims(readAgain, names) : startOfOwned(owned, claimants, names);
-  const assignment = assignGenerally(claimants, start, counts, names, isEarlier);
+  const start = usesOldRules
+    ? initialFromClaims(claimantsOnSecondRead, pool)
+    : initialFromOwnership(owned, claimants, pool);
+  const assignment = generalAssign(claimants, start, counts, pool, usesOldRules);
   return { assignment, moved: undefined };
 }
 
-function readOnce(subscription: MemberSubscription): MemberSubscription {
+function withEmptyUserData(subscription: MemberSubscription): MemberSubscription {
   return { ...subscription, userData: subscription.userData && new Uint8Array() };
 }
 
 /**
- * Partitions that the present owner must release before the new one gets them (computePartitionsTransferringOwnership).
+ * Partitions that the current owner must release before the new one gets them (computePartitionsTransferringOwnership).
  */
-function changesHands(
+function transferredPartitions(
   subscriptions: Subscriptions,
   assignment: ReadonlyMap<string, readonly TopicPartition[]>,
 ): ReadonlyMap<TopicPartition, string> {
   const nameOf = ({ topic, partition }: TopicPartition) => `${topic}-${partition}`;
   const revoked = new Set<string>();
   const added = new Map<TopicPartition, string>();
-  for (const [memberId, given] of assignment) {
-    const had = new Set(subscriptions.get(memberId)!.ownedPartitions.map(nameOf));
-    for (const partition of given) if (!had.delete(nameOf(partition))) added.set(partition, memberId);
-    for (const name of had) revoked.add(name);
+  for (const [memberId, newPartitions] of assignment) {
+    const oldPartitions = new Set(subscriptions.get(memberId)!.ownedPartitions.map(nameOf));
+    for (const partition of newPartitions) if (!oldPartitions.delete(nameOf(partition))) added.set(partition, memberId);
+    for (const name of oldPartitions) revoked.add(name);
   }
   return new Map([...added].filter(([partition]) => revoked.has(nameOf(partition))));
 }

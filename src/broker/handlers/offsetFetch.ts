@@ -1,0 +1,81 @@
+import type { ConsumerGroup } from '../../coordinators/consumerGroup';
+import { hasCoordinatorRuntime } from '../../coordinators/coordinatorWrites';
+import { readableGroup } from '../../coordinators/groups';
+import { coordinatorProblem } from '../../coordinators/requestChecks';
+import type { ClusterView } from '../../model/turn';
+import type { ErrorCode } from '../../protocol/errors';
+import type { OffsetFetchRequestGroup, OffsetFetchResponseGroup } from '../../protocol/messages/offsets';
+import { perTopic } from '../../protocol/perTopic';
+import type { Handler } from '../handler';
+import { onceAllReplicated } from './onceReplicated';
+
+/**
+ * OffsetFetch: the requested partitions, or all of a group. If a client wants stable offsets from the new group
+ * coordinator, the answer waits until all offsets are replicated.
+ */
+export const offsetFetchHandler: Handler<'OffsetFetch'> = {
+  by: 'broker',
+  answer: (view, { groups, requireStable = false }, { connection }) => {
+    const isCoordinatedHere = (id: string) => coordinatorProblem(view, id, connection.nodeId, true) === 'NONE';
+    const groupsToAwait = requireStable && hasCoordinatorRuntime(view) ? groups.map(({ groupId }) => groupId) : [];
+    return onceAllReplicated(view, groupsToAwait.filter(isCoordinatedHere), (errorOf, laterView) => ({
+      groups: groups.map((group) =>
+        // An older offset would make the consumer read records twice (handleOffsetFetchException).
+        errorOf(group.groupId) === 'NONE'
+          ? fetch(laterView, group, requireStable, connection.nodeId)
+          : { groupId: group.groupId, topics: [], errorCode: 'NOT_COORDINATOR' },
+      ),
+    }));
+  },
+};
+
+function fetch(
+  view: ClusterView,
+  { groupId, topics, memberId = null, memberEpoch = -1 }: OffsetFetchRequestGroup,
+  requireStable: boolean,
+  nodeId: number,
+): OffsetFetchResponseGroup {
+  const group = readableGroup(view, groupId);
+  const problem = coordinatorProblem(view, groupId, nodeId, true);
+  const errorCode = problem === 'NONE' ? fetchProblem(group?.consumer, memberId, memberEpoch) : problem;
+  if (errorCode !== 'NONE') return { groupId, topics: [], errorCode };
+  const committedOffsets = group?.offsets;
+  const requested =
+    topics === null
+      ? [...(committedOffsets?.values() ?? [])]
+      : topics.flatMap(({ name = '', partitionIndexes }) =>
+          partitionIndexes.map(
+            (partition) => committedOffsets?.get(`${name}-${partition}`) ?? { topic: name, partition, ...noOffset },
+          ),
+        );
+  const topicResults = perTopic(requested, ({ topic, partition, offset, leaderEpoch, metadata }) => {
+    // A transaction or an unreplicated write is about to change this offset.
+    if (requireStable && group?.pending.has(`${topic}-${partition}`))
+      return {
+        partitionIndex: partition,
+        committedOffset: -1,
+        metadata: '',
+        errorCode: 'UNSTABLE_OFFSET_COMMIT' as const,
+      };
+    return {
+      partitionIndex: partition,
+      committedOffset: offset,
+      committedLeaderEpoch: leaderEpoch,
+      metadata,
+      errorCode: 'NONE' as const,
+    };
+  });
+  return { groupId, topics: topicResults.map(([name, partitions]) => ({ name, partitions })), errorCode: 'NONE' };
+}
+
+/** Why a member of the consumer protocol gets no offsets (ConsumerGroup.validateOffsetFetch). */
+function fetchProblem(group: ConsumerGroup | undefined, memberId: string | null, epoch: number): ErrorCode {
+  if (!group || (memberId === null && epoch < 0)) return 'NONE';
+  const member = group.members.get(memberId ?? '');
+  if (!member) return 'UNKNOWN_MEMBER_ID';
+  if (epoch === member.epoch) return 'NONE';
+  return member.about.classicMemberMetadata ? 'ILLEGAL_GENERATION' : 'STALE_MEMBER_EPOCH';
+}
+
+/** The answer if no offset was committed. */
+const noOffset = { offset: -1, leaderEpoch: -1, metadata: '' };

@@ -1,0 +1,68 @@
+import { existsSync } from 'node:fs';
+import { controllerConfig } from '../../model/effectiveConfig';
+import { isAlive, isBroker } from '../../model/liveness';
+import type { StoredCluster } from '../../model/storedCluster';
+import { configCatalog } from '../../profiles/configs/configCatalog';
+import type { Profile } from '../../profiles/profile';
+import { defaultProfileId, profiles } from '../../profiles/profiles';
+import type { CliContext } from '../context';
+
+/** The topic in the example commands of the texts. */
+const topic = 'orders';
+const firstAddress = 'localhost:9092';
+
+/** The cluster whose values appear in explanations. If this folder has no cluster, the defaults of `init` are used. */
+export class ExampleCluster {
+  constructor(
+    readonly profile: Profile,
+    /** Undefined if there is no cluster. */
+    private readonly view: StoredCluster | undefined,
+  ) {}
+
+  /** Runs `action` with the cluster of this folder. @throws ClusterFileError if the file is not a cluster */
+  static use<T>(context: CliContext, action: (cluster: ExampleCluster) => T): T {
+    if (!existsSync(context.path)) return action(new ExampleCluster(profiles[defaultProfileId], undefined));
+    return context.open().read((view) => action(new ExampleCluster(view.profile, view)));
+  }
+
+  /** Whether there is a topic of that name. */
+  hasTopic(name: string): boolean {
+    return this.view?.topic(name) !== undefined;
+  }
+
+  /** The brokers' value of a configuration. */
+  value(name: string): string {
+    const configured = this.view ? controllerConfig(this.view, name) : (this.profile.defaults[name] ?? '');
+    if (configured !== '') return configured;
+    const { broker, topic } = configCatalog(this.profile.id);
+    return (broker.get(name) ?? topic.get(name))?.defaultValue ?? '';
+  }
+
+  /** Fills the values of this cluster into a text. */
+  fillValues(text: string): string {
+    return text.replace(/\{([a-z][a-z.]+)\}/g, (_, name: string) => this.value(name));
+  }
+
+  /**
+   * Example commands, changed so that they run here: with the topic that they need, and with the address of a running
+   * broker.
+   */
+  runnableCommands(commands: readonly string[]): readonly string[] {
+    const { view } = this;
+    const setup: string[] = [];
+    if (!view) setup.push('kafka-lab init');
+    const brokers = view?.nodes().filter(isBroker) ?? [];
+    const needsTopic = commands.some((command) => command.includes(topic)) && !view?.topic(topic);
+    if (needsTopic) {
+      const replicas = view ? brokers.slice(0, 3).map(({ id }) => id) : [1, 2, 3];
+      setup.push(
+        `kafka-topics --bootstrap-server ${firstAddress} --create --topic ${topic} ` +
+          `--replica-assignment ${replicas.join(':')}`,
+      );
+    }
+    const runningBrokers = brokers.filter((node) => isAlive(node) && node.process === 'running');
+    const addresses = runningBrokers.map(({ host, port }) => `${host}:${port}`);
+    const address = addresses.includes(firstAddress) ? firstAddress : (addresses[0] ?? firstAddress);
+    return [...setup, ...commands].map((command) => command.replaceAll(firstAddress, address));
+  }
+}

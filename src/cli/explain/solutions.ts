@@ -1,0 +1,159 @@
+import { type ClusterNode, noLeader, type Partition } from '../../model/cluster';
+import { findPartition } from '../../model/findPartition';
+import { isController, servingBrokerIds } from '../../model/liveness';
+import type { StoredCluster } from '../../model/storedCluster';
+import type { ClusterSession } from '../../runtime/clusterSession';
+import { diskRepair } from './diskRepair';
+import { electionCommand, leaderCandidates, leaderTimeoutMs } from './prospects';
+import type { TryOut } from './trials';
+
+/** The words of a command. */
+type Words = readonly string[];
+
+/** A record that a solution loses. */
+interface LostRecord {
+  readonly offset: number;
+  readonly value: string | null;
+  readonly isAcknowledged: boolean;
+}
+
+/** Commands that give a partition a leader again, and the records that are lost as a result. */
+export interface Solution {
+  readonly command: Words;
+  /** Commands to run after the first one. */
+  readonly then?: readonly Words[];
+  readonly leader: number;
+  readonly lost: readonly LostRecord[];
+}
+
+/** Everything that can be tried for a partition without a leader. */
+export interface Plan {
+  /** Commands that restore the quorum's majority. Nothing else works before them. */
+  readonly first: readonly Words[];
+  /** Replicas whose brokers do not answer. Those that can lead without a loss come first. */
+  readonly missing: readonly ClusterNode[];
+  /** Commands that repair the disks of a broker, by its id. */
+  readonly repairs: ReadonlyMap<number, readonly Words[]>;
+  /** The unclean election, if a running replica could win it. */
+  readonly election: Words | undefined;
+  /** The partition's records now, by epoch and offset. */
+  readonly records: ReadonlyMap<string, LostRecord>;
+}
+
+/** The maximum number of broker sets that are tried for one partition. */
+const maxTrials = 16;
+const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/** Collects what can be tried for a partition without a leader. */
+export function planSolutions(view: StoredCluster, partition: Partition): Plan {
+  const servingIds = new Set([...servingBrokerIds(view)].filter((id) => !view.isOffline(partition, id)));
+  const eligible = leaderCandidates(partition);
+  const replicas = partition.replicas.flatMap((id) => view.node(id) ?? []);
+  const runningReplica = replicas.find(({ id }) => servingIds.has(id));
+  const quorum = view.controller.isAvailable(view) ? [] : view.nodes().filter(isController);
+  return {
+    first: commandsThatStart(quorum.filter(({ process }) => process !== 'running')),
+    missing: replicas
+      .filter(({ id }) => !servingIds.has(id))
+      .sort((one, other) => Number(eligible.includes(other.id)) - Number(eligible.includes(one.id))),
+    repairs: new Map(replicas.map((broker) => [broker.id, diskRepair(view, partition, broker)])),
+    election: runningReplica && electionCommand(runningReplica, partition, 'UNCLEAN'),
+    records: recordsOf(view, partition),
+  };
+}
+
+/**
+ * Tries the unclean election and every useful set of missing brokers, each in a copy of the cluster. A set is not
+ * useful if a subset loses the same number of records or fewer. The solution that loses the fewest comes first.
+ */
+export async function trySolutions(
+  tryOut: TryOut,
+  partition: Partition,
+  { first, missing, repairs, election, records }: Plan,
+): Promise<readonly Solution[]> {
+  const found: (Solution & { readonly started: readonly ClusterNode[] })[] = [];
+  const attempt = async (started: readonly ClusterNode[], last: readonly Words[] = []) => {
+    const commands = [
+      ...first,
+      ...started.flatMap(({ id }) => repairs.get(id)!),
+      ...commandsThatStart(started),
+      ...last,
+    ];
+    const [command, ...then] = commands;
+    if (!command) return;
+    const outcome = await tryOut(commands, (session) => outcomeOf(session, partition, records));
+    if (outcome) found.push({ command, ...(then.length > 0 && { then }), ...outcome, started });
+  };
+  if (first.length > 0) await attempt([]);
+  for (const started of subsetsOf(missing).slice(0, maxTrials)) {
+    const smaller = found.filter((solution) => solution.started.every((node) => started.includes(node)));
+    if (!smaller.some(({ lost }) => lost.length === 0)) await attempt(started);
+  }
+  const usefulSolutions = found.filter(
+    (solution) =>
+      !found.some(
+        (other) =>
+          other !== solution &&
+          other.started.length < solution.started.length &&
+          other.started.every((node) => solution.started.includes(node)) &&
+          other.lost.length <= solution.lost.length,
+      ),
+  );
+  found.length = 0;
+  if (election) await attempt([], [election]);
+  const acknowledgedLosses = ({ lost }: Solution) => lost.filter(({ isAcknowledged }) => isAcknowledged).length;
+  return [...usefulSolutions, ...found]
+    .sort((one, other) => acknowledgedLosses(one) - acknowledgedLosses(other) || one.lost.length - other.lost.length)
+    .map(({ started: _, ...solution }) => solution);
+}
+
+/** The commands that bring nodes back: `resume` for frozen processes, `start` for the others. */
+function commandsThatStart(nodes: readonly ClusterNode[]): readonly Words[] {
+  const command = (words: Words, targets: readonly ClusterNode[]): readonly Words[] =>
+    targets.length === 0 ? [] : [['kafka-lab', ...words, ...targets.map(({ id }) => String(id)).sort()]];
+  const down = nodes.filter(({ process }) => process !== 'paused');
+  return [
+    ...command(
+      ['fault', 'resume'],
+      nodes.filter(({ process }) => process === 'paused'),
+    ),
+    ...command(
+      ['controller', 'start'],
+      down.filter(({ role }) => role === 'controller'),
+    ),
+    ...command(
+      ['broker', 'start'],
+      down.filter(({ role }) => role !== 'controller'),
+    ),
+  ];
+}
+
+/** All sets of nodes except the empty one, the smallest first. */
+function subsetsOf(nodes: readonly ClusterNode[]): readonly (readonly ClusterNode[])[] {
+  let sets: readonly (readonly ClusterNode[])[] = [[]];
+  for (const node of nodes) sets = [...sets, ...sets.map((set) => [...set, node])];
+  return sets.filter((set) => set.length > 0).sort((one, other) => one.length - other.length);
+}
+
+function outcomeOf(session: ClusterSession, name: Partition, before: Plan['records']) {
+  const leaderOf = () => findPartition(session.view, name)?.leader ?? noLeader;
+  const hasLeader = () => servingBrokerIds(session.view).has(leaderOf());
+  if (!session.advanceUntil(hasLeader, leaderTimeoutMs)) return undefined;
+  return session.read((view) => {
+    const after = recordsOf(view, findPartition(view, name)!);
+    return { leader: leaderOf(), lost: [...before].flatMap(([key, record]) => (after.has(key) ? [] : [record])) };
+  });
+}
+
+/** Records of a partition's present or future leader, by epoch and offset. */
+function recordsOf(view: StoredCluster, { topic, partition }: Partition): Plan['records'] {
+  const records = new Map<string, LostRecord>();
+  for (const { partition: owner, batch, record, fate } of view.ledger.fates(view.topic(topic)!))
+    if (owner.partition === partition && fate !== 'lost' && fate !== 'never acknowledged')
+      records.set(`${batch.leaderEpoch}:${record.offset}`, {
+        offset: record.offset,
+        value: record.value && utf8.decode(record.value),
+        isAcknowledged: batch.isAcknowledged,
+      });
+  return records;
+}

@@ -1,0 +1,129 @@
+import { frontMattersIn, shippedFolder } from '../../labs/labCatalog';
+import { translationOf } from '../../text/language';
+import { joined, type Phrase } from '../../text/phrase';
+import type { ConfigFacts, Scope, UpdateMode } from './configFacts';
+import { entryForProfile, type Term, termMatcher } from './entries';
+import type { ExampleCluster } from './exampleCluster';
+import type { Page, Row } from './page';
+import { readerRow, type SettingsReader } from './readers';
+
+/** The answer about a term, also for `--format json`. */
+export interface TermAnswer {
+  readonly word: string;
+  readonly title: string;
+  readonly text: string;
+  /** Commands that show it here. Empty if the release does not have it. */
+  readonly see: readonly string[];
+  readonly more: readonly string[];
+  /** The id and title of the lab that teaches it. */
+  readonly lab?: { readonly id: string; readonly title: string } | undefined;
+  /** A profile that has it, if this cluster's does not. */
+  readonly seenIn?: string;
+}
+
+/** The answer about a term, in a language and for the cluster of this folder. */
+export function termAnswer(found: readonly Term[], cluster: ExampleCluster, language: string): TermAnswer {
+  const entry = entryForProfile(found, cluster.profile.id)!;
+  const { title, text } = translationOf(entry, language) ?? entry;
+  const isInRelease = entry.profiles?.includes(cluster.profile.id) ?? true;
+  return {
+    word: entry.word,
+    title,
+    text: cluster.fillValues(text),
+    see: isInRelease ? cluster.runnableCommands(entry.see) : [],
+    more: entry.more,
+    ...(!isInRelease && { seenIn: entry.profiles!.at(-1)! }),
+  };
+}
+
+/** The first lab of the package that teaches a term. */
+export function labOf(word: Term, installedAt: string, language: string): TermAnswer['lab'] {
+  const matchesTerm = termMatcher(word);
+  const lab = frontMattersIn(shippedFolder(installedAt), language).find(({ teaches }) =>
+    teaches.flat().some(matchesTerm),
+  );
+  return lab && { id: lab.id, title: lab.title };
+}
+
+/** Prints the answer about a term. */
+export function printTerm(
+  page: Page,
+  { title, text, see, more, lab, seenIn }: TermAnswer,
+  cluster: ExampleCluster,
+): void {
+  page.heading(title);
+  page.prose(text);
+  if (seenIn !== undefined)
+    page.prose([
+      'This cluster runs Kafka {0}, which does not have this. To see it: {1}',
+      cluster.profile.kafkaVersion,
+      `kafka-lab init --profile ${seenIn}`,
+    ]);
+  if (see.length > 0) {
+    page.heading(['See it:']);
+    page.commands(see);
+  }
+  if (lab) page.prose(['A lab about it, "{0}": {1}', lab.title, `kafka-lab lab start ${lab.id}`]);
+  if (more.length > 0) page.prose(['More: {0}', more.join(', ')]);
+}
+
+/** The value of a configuration for the brokers and topics of this cluster. Passwords are not shown. */
+export function clusterValue({ name, places }: ConfigFacts, cluster: ExampleCluster): string | undefined {
+  const isShown = places.some(({ scope, type }) => (scope === 'broker' || scope === 'topic') && type !== 'PASSWORD');
+  return isShown ? cluster.value(name) : undefined;
+}
+
+const scopes = {
+  topic: 'a topic',
+  broker: 'brokers',
+  group: 'a consumer group',
+  'client-metrics': 'client metrics',
+  user: "a user's quota",
+  client: "a client's quota",
+  ip: "an address's quota",
+} as const satisfies Readonly<Record<Scope, string>>;
+const changes = {
+  dynamic: 'changeable without a restart, for all brokers or for one',
+  'dynamic-per-broker': 'changeable without a restart, for one broker at a time',
+  restart: 'in server.properties, read at the start',
+} as const satisfies Readonly<Record<UpdateMode, string>>;
+/** For a setting that is stored but has no effect. */
+export const noEffectText = 'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.';
+
+/** Prints the facts about a configuration. */
+export function printConfig(
+  page: Page,
+  facts: ConfigFacts,
+  cluster: ExampleCluster,
+  language: string,
+  reader: SettingsReader | undefined,
+): void {
+  const { name, places, standsInFor, decides } = facts;
+  const values = [
+    ...new Set(
+      places.map(({ defaultValue }) => (defaultValue === null ? page.tell(['none']) : valueText(defaultValue))),
+    ),
+  ];
+  const rows: Row[] = [{ label: ['Default'], text: values.join(' / '), isValue: true }];
+  const value = clusterValue(facts, cluster);
+  if (value !== undefined) rows.push({ label: ['Here'], text: valueText(value), isValue: true });
+  for (const { scope, change, fallsBackTo } of places) {
+    const more: readonly Phrase[] = [
+      ...(change ? [[changes[change]] as const] : []),
+      ...(fallsBackTo !== undefined && fallsBackTo !== name
+        ? [["if it is not set, the brokers' {0} applies", fallsBackTo] as const]
+        : []),
+      ...(scope === 'broker' && standsInFor.length > 0
+        ? [['for topics that have no {0} of their own', standsInFor.join(', ')] as const]
+        : []),
+    ];
+    rows.push({ label: ['Scope'], text: joined([[scopes[scope]], ...more])! });
+  }
+  if (reader) rows.push(readerRow(reader));
+  const effect = decides && (translationOf(decides, language) ?? decides.text);
+  rows.push({ label: ['Decides'], text: effect ?? [noEffectText] });
+  page.heading(name);
+  page.table(rows);
+}
+
+const valueText = (value: string) => (value === '' ? '""' : value);

@@ -1,0 +1,16 @@
+import { wrapCommand } from '../../text/columns';
+import type { Paint } from '../../text/paint';
+
+/** Commands and their output are indented on a lab's page. */
+export const codeIndent = '    ';
+
+/**
+ * The lines of a command, so that the learner can copy it into any shell. A here-document ends only if its last word
+ * begins a line, so a command of several lines is not indented.
+ */
+export function commandLines(command: string, columns: number, paint: Paint): readonly string[] {
+  if (command.includes('\n')) return command.split('\n');
+  return wrapCommand(command, columns - codeIndent.length - 2).map(
+    (line, at) => `${codeIndent}${at === 0 ? paint.good('$') : ' '} ${line}`,
+  );
+}

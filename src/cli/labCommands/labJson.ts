@@ -1,0 +1,42 @@
+import { verdictData } from '../../labs/checks/check';
+import { blocksIn, questionsOf } from '../../labs/lab';
+import type { LabAttempt } from '../../labs/labAttempt';
+import type { StepResult } from '../../labs/stepResult';
+import { printEnvelope } from '../../text/envelope';
+import type { CliContext } from '../context';
+
+/** Prints the active lab as JSON. */
+export function printLabJson(context: CliContext, attempt: LabAttempt, result?: StepResult): void {
+  const { lab, progress, step, openQuestion } = attempt;
+  printEnvelope(context.print, 'lab', {
+    lab: lab.front.id,
+    title: lab.front.title,
+    profile: progress.profile,
+    steps: lab.steps.length,
+    finished: progress.finishedMs !== null,
+    step: {
+      number: step.number,
+      title: step.title,
+      done: attempt.stepProgress.doneMs !== null,
+      text: textOf(step.parts.slice(0, openQuestion ? step.parts.indexOf(openQuestion) : step.parts.length)),
+      commands: openQuestion
+        ? []
+        : blocksIn(step.parts, progress).flatMap(({ entries }) => entries.map(({ command }) => command)),
+      question: openQuestion
+        ? { text: openQuestion.markdown.trim(), choices: openQuestion.choices.map(({ text }) => text) }
+        : null,
+      questions: questionsOf(step).length,
+      ...attempt.stepProgress,
+    },
+    ...(result && {
+      checks: result.verdicts.map(verdictData),
+      stuck: result.stuck ?? null,
+      answers: result.outcomes.map(({ said, isRight, value }) => ({ said, isRight, value })),
+    }),
+  });
+}
+
+/** The prose of a lab's parts, as Markdown. */
+export function textOf(parts: LabAttempt['lab']['intro']): string {
+  return parts.flatMap((part) => (part.kind === 'prose' ? [part.markdown.trim()] : [])).join('\n\n');
+}

@@ -1,0 +1,220 @@
+import { earlierHint } from '../../labs/hints';
+import { LabAttempt } from '../../labs/labAttempt';
+import { LabError } from '../../labs/preparation';
+import { solutionOf, writesFileFor } from '../../labs/solutions';
+import type { StepResult } from '../../labs/stepResult';
+import { activeLab, clusterIn, setActiveLab } from '../../runtime/clusterPaths';
+import { pathExists } from '../../store/clusterFile';
+import { printEnvelope } from '../../text/envelope';
+import { tellIn } from '../../text/language';
+import { loadPaint } from '../../text/paint';
+import type { Phrase } from '../../text/phrase';
+import { CheckFailed, type CliContext, CliRefusal } from '../context';
+import type { FormatOption } from '../format';
+import { userLanguage } from '../language';
+import { answerPlaceholder, askQuestion } from './askLearner';
+import type { ConsentOptions } from './consent';
+import { printLabJson, textOf } from './labJson';
+import { Page } from './page';
+
+/** The active lab, and its pages. */
+interface LabContext {
+  readonly attempt: LabAttempt;
+  readonly page: Page;
+}
+
+/**
+ * Returns the active lab.
+ * @param id of another lab that was started
+ * @throws CliRefusal if there is none
+ */
+export function requireAttempt(context: CliContext, id = activeLab(context.home)): LabAttempt {
+  const attempt = id === undefined ? undefined : LabAttempt.find(context, context.home, id);
+  if (!attempt)
+    throw refusal(context, ['No lab is active here. See them: kafka-lab lab list, then: kafka-lab lab start 1']);
+  return attempt;
+}
+
+/** Runs `action` with the active lab. If the lab cannot go on, the command is refused with one line. */
+async function withActiveLab<T>(context: CliContext, action: (lab: LabContext) => T | Promise<T>): Promise<T> {
+  const attempt = requireAttempt(context);
+  const page = new Page(context, await loadPaint(context.colour), attempt);
+  try {
+    return await action({ attempt, page });
+  } catch (error) {
+    throw error instanceof LabError ? new CliRefusal(page.tell(error.says)) : error;
+  }
+}
+
+/** `kafka-lab lab status`: shows the current step, and what to do. */
+export function status(context: CliContext, { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, async ({ attempt, page }) => {
+    if (format === 'json') return printLabJson(context, attempt);
+    if (attempt.isOver) return page.printEnd();
+    page.step();
+    return ask(context, { attempt, page });
+  });
+}
+
+/** `kafka-lab lab check`: checks whether the step is done. @throws CheckFailed if it is not */
+export function check(context: CliContext, { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, async ({ attempt, page }) => {
+    const result = await attempt.check();
+    if (format === 'json') printLabJson(context, attempt, result);
+    else {
+      page.printChecks(result);
+      if (result.isDone && !result.isOver) page.say('', ['Go on: kafka-lab lab next']);
+    }
+    requireDone(result);
+  });
+}
+
+/** `kafka-lab lab next`: goes on to the next step if this one is done. @throws CheckFailed if it is not */
+export function next(context: CliContext, { format, shell }: FormatOption & ConsentOptions): Promise<void> {
+  return withActiveLab(context, async ({ attempt, page }) => {
+    const oldStep = attempt.step;
+    const result = await attempt.next(shell === true);
+    if (format === 'json') printLabJson(context, attempt, result);
+    else {
+      if (result.verdicts.length > 0 || result.outcomes.length > 0 || attempt.step === oldStep)
+        page.printChecks(result, oldStep);
+      if (attempt.step !== oldStep) page.step();
+    }
+    requireDone(result);
+    if (attempt.step !== oldStep && format !== 'json') await ask(context, { attempt, page });
+  });
+}
+
+/** `kafka-lab lab skip`: runs the solution of this step, and goes on to the next one. */
+export function skip(context: CliContext, { format, shell }: FormatOption & ConsentOptions): Promise<void> {
+  return withActiveLab(context, async ({ attempt, page }) => {
+    const { step } = attempt;
+    const commands = await attempt.skip(shell === true);
+    if (format === 'json') return printLabJson(context, attempt);
+    page.say(['Step {0} is skipped.', step.number]);
+    // The solution ran in a scratch folder, so the learner does not have its files.
+    const laterCommands = attempt.lab.steps.flatMap((each) =>
+      each.number > step.number ? solutionOf(each, attempt.progress) : [],
+    );
+    const fileCommands = commands.filter((command) => writesFileFor(command, laterCommands));
+    const others = commands.filter((command) => !fileCommands.includes(command));
+    page.commands(['These commands were run for you:'], others);
+    page.commands(['Later steps need these files. Write them yourself:'], fileCommands);
+    if (attempt.isOver) return page.printEnd();
+    page.step();
+    return ask(context, { attempt, page });
+  });
+}
+
+/** `kafka-lab lab back`, `goto` and `reset`: go back to the beginning of a step. */
+export function returnToStep(
+  context: CliContext,
+  { format }: FormatOption,
+  goBack: (attempt: LabAttempt) => void,
+): Promise<void> {
+  return withActiveLab(context, async ({ attempt, page }) => {
+    goBack(attempt);
+    if (format === 'json') return printLabJson(context, attempt);
+    page.step();
+    return ask(context, { attempt, page });
+  });
+}
+
+/** `kafka-lab lab hint`: shows the next hint. */
+export function hint(context: CliContext, { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, async ({ attempt, page }) => {
+    const stuck = await attempt.stuck();
+    const isGoalReached = !stuck && !attempt.openQuestion && attempt.step.checks.length > 0 && attempt.isPassed;
+    const nextHint = isGoalReached ? undefined : attempt.hint(stuck !== undefined);
+    if (format === 'json')
+      return printEnvelope(context.print, 'lab-hint', {
+        step: attempt.step.number,
+        hint: nextHint ? textOf(nextHint.parts) : null,
+        repair: stuck?.repair ?? null,
+      });
+    if (isGoalReached) return page.say(['You have reached the goal of this step. Go on: kafka-lab lab next']);
+    page.typos();
+    if (nextHint) page.hint(nextHint);
+    if (stuck) return page.printRecovery(stuck);
+    if (nextHint) return page.say(['Still stuck? kafka-lab lab hint']);
+    const remaining = page.showsSolution ? await attempt.advisor.remaining(attempt.folder, attempt.step) : undefined;
+    if (remaining?.length) return page.commands(['These commands finish the step from here:'], remaining);
+    const earlier = attempt.read((view) => earlierHint(view, attempt.step, attempt.stepProgress.hints));
+    if (earlier) page.hint(earlier);
+    if (attempt.openQuestion) return page.say(['There is a question to answer first: kafka-lab lab answer']);
+    return page.say([
+      'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset',
+    ]);
+  });
+}
+
+/** `kafka-lab lab solution`: shows the solution of the step. */
+export function solution(context: CliContext, { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, ({ attempt, page }) => {
+    const { step, progress } = attempt;
+    attempt.markSolutionSeen();
+    const parts = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
+    if (format !== 'json') return page.section(['Solution'], parts);
+    const commands = solutionOf(step, progress);
+    return printEnvelope(context.print, 'lab-solution', { step: step.number, text: textOf(parts), commands });
+  });
+}
+
+/** `kafka-lab lab answer`: answers the open question. */
+export function answer(context: CliContext, words: readonly string[], { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, async ({ attempt, page }) => {
+    if (words.length === 0 && attempt.openQuestion && context.canAsk && format !== 'json')
+      return ask(context, { attempt, page });
+    const question = attempt.openQuestion;
+    if (words.length === 0)
+      throw new LabError(['Add your answer: kafka-lab lab answer {0}', answerPlaceholder(question)]);
+    const answerText = attempt.answer(words.join(' '));
+    if (format === 'json') return printLabJson(context, attempt);
+    page.printAnswer(question!, answerText);
+    await page.rest(question!);
+    return ask(context, { attempt, page });
+  });
+}
+
+/** `kafka-lab lab quit`: returns to the learner's own cluster. */
+export function quit(context: CliContext, { format }: FormatOption): void {
+  const { home } = context;
+  const id = activeLab(home);
+  if (id === undefined) throw refusal(context, ['No lab is active here']);
+  const tell = tellIn(userLanguage(context));
+  setActiveLab(home, undefined);
+  if (format === 'json') return printEnvelope(context.print, 'lab-quit', { lab: id });
+  context.out(
+    tell([
+      pathExists(clusterIn(home))
+        ? 'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}'
+        : 'The lab is paused. Continue it: kafka-lab lab start {0}',
+      id,
+    ]),
+  );
+  return undefined;
+}
+
+/** Asks the learner the open question, if the command runs on a terminal. */
+export async function ask(context: CliContext, { attempt, page }: LabContext): Promise<void> {
+  const question = attempt.openQuestion;
+  if (!question || !context.canAsk) return;
+  const input = await askQuestion(
+    context,
+    question,
+    page.tell([question.choices.length > 0 ? 'Your answer' : 'Your answer (press Enter to answer later)']),
+  );
+  if (input === undefined) return page.say(['The question stays open. Answer it when you like: kafka-lab lab answer']);
+  page.printAnswer(question, attempt.answer(input));
+  await page.rest(question);
+  return ask(context, { attempt, page });
+}
+
+/** A refusal, by default in the user's language. */
+export function refusal(context: CliContext, phrase: Phrase, language = userLanguage(context)): CliRefusal {
+  return new CliRefusal(tellIn(language)(phrase));
+}
+
+function requireDone({ verdicts, stuck }: StepResult): void {
+  if (stuck || verdicts.some(({ holds }) => !holds)) throw new CheckFailed();
+}

@@ -1,0 +1,94 @@
+import type { AddEntry, EntryParser } from './entryParser';
+import type { SavedCluster } from './savedCluster';
+import { parseConfigs } from './topicParser';
+
+/** The owner of the settings in the next lines. */
+interface Owner {
+  readonly type: string;
+  /** Undefined for the defaults of all entities of this type. */
+  readonly name?: string | undefined;
+}
+
+const levels = /(?:^|,\s*)((?:DYNAMIC|STATIC|DEFAULT)_(?:[A-Z]+_)*CONFIG):/;
+
+/** Lines of `kafka-configs --describe`: a heading for each topic or broker, and a line for each setting. */
+export function configParsers(): readonly EntryParser[] {
+  let owner: Owner = { type: '' };
+  const heading: EntryParser = {
+    begins: (line) => /^\s*(?:All|Dynamic|Default) configs for \S/.test(line),
+    read(lines) {
+      const text = lines.join(' ').trim();
+      const defaults = /^Default configs for (\S+?)s in the cluster are:$/.exec(text);
+      const [, kind, type, name] = /^(All|Dynamic) configs for (\S+) (\S+) are:$/.exec(text) ?? [];
+      if (!defaults && type === undefined) return undefined;
+      if (type === 'broker' && !/^\d{1,9}$/.test(name!)) return undefined;
+      return (cluster) => {
+        owner = defaults ? { type: defaults[1]! } : { type: type!, name };
+        if (owner.name === undefined) return;
+        if (type === 'topic') cluster.topicConfigs.set(owner.name, new Map());
+        if (type !== 'broker') return;
+        const savedBroker = cluster.brokers.get(Number(name));
+        const staticConfigs = kind === 'All' ? new Map<string, string>() : savedBroker?.fixed;
+        cluster.brokers.set(Number(name), { dynamic: new Map(), ...(staticConfigs && { fixed: staticConfigs }) });
+      };
+    },
+    expected: 'a heading of kafka-configs --describe, such as: All configs for topic orders are:',
+  };
+  const setting: EntryParser = {
+    begins: (line) => /^\s*(?!synonyms=|sensitive=)[a-z][\w.-]*=.*\ssensitive=|^ {2}[a-z][\w.-]*=/.test(line),
+    read(lines) {
+      const found = /^\s*([\w.-]+)=(.*?)\s*sensitive=(true|false)\s*synonyms=\{(.*)\}\s*$/.exec(lines.join(''));
+      if (!found) return undefined;
+      const [, key, , isSensitive, synonyms] = found;
+      return (cluster) => {
+        if (owner.type === 'topic' || owner.type === 'broker') cluster.settingNames.add(key!);
+        if (isSensitive === 'false') addSynonyms(cluster, owner, synonyms!);
+      };
+    },
+    expected:
+      'a setting of kafka-configs --describe, such as: ' +
+      'retention.ms=1000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=1000}',
+  };
+  return [heading, setting, legacyParser];
+}
+
+/** Stores the value of a setting for each level on which it was set. */
+function addSynonyms(cluster: SavedCluster, owner: Owner, synonyms: string): void {
+  const [, ...parts] = synonyms.split(levels);
+  for (let at = 0; at < parts.length; at += 2) {
+    const [level, text] = [parts[at]!, parts[at + 1]!.trim()];
+    const [key, value] = [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)];
+    addSetting(cluster, owner, level, key, value);
+  }
+}
+
+/** Stores the value that a setting has on one level, such as STATIC_BROKER_CONFIG. */
+export function addSetting(
+  cluster: SavedCluster,
+  { type, name }: Owner,
+  level: string,
+  key: string,
+  value: string,
+): void {
+  if (level === 'DYNAMIC_TOPIC_CONFIG' && type === 'topic') cluster.topicConfigs.get(name!)?.set(key, value);
+  if (level === 'DYNAMIC_DEFAULT_BROKER_CONFIG') cluster.defaultConfigs.set(key, value);
+  if (type !== 'broker' || name === undefined) return;
+  const broker = cluster.brokers.get(Number(name));
+  if (level === 'DYNAMIC_BROKER_CONFIG') broker?.dynamic.set(key, value);
+  if (level === 'STATIC_BROKER_CONFIG') broker?.fixed?.set(key, value);
+}
+
+/** What `kafka-configs --zookeeper` printed: everything in one line. */
+const legacyParser: EntryParser = {
+  begins: (line) => /^\s*Configs for \S/.test(line),
+  read(lines): AddEntry | undefined {
+    const [, type, name, text] = /^\s*Configs for (\w+?)s? '?([^\s']+)'? are\s*(.*)$/.exec(lines.join('')) ?? [];
+    const configs = text === undefined ? undefined : parseConfigs(text.trim());
+    if (!configs || (type === 'broker' && !/^\d{1,9}$/.test(name!))) return undefined;
+    return (cluster) => {
+      if (type === 'topic') cluster.topicConfigs.set(name!, new Map(configs));
+      if (type === 'broker') cluster.brokers.set(Number(name), { dynamic: new Map(configs) });
+    };
+  },
+  expected: "settings of kafka-configs --describe, such as: Configs for topic 'orders' are retention.ms=1000",
+};

@@ -1,0 +1,23 @@
+import type { SavedCluster } from './savedCluster';
+
+/** Adds the data of an entry to the saved cluster. `where` is its file and line, for messages. */
+export type AddEntry = (cluster: SavedCluster, where: string) => void;
+
+/**
+ * Parses one kind of entry in the output of a tool. An entry is one line, unless a terminal or a mail has wrapped it.
+ */
+export interface EntryParser {
+  /** Whether a line begins such an entry. */
+  begins(line: string): boolean;
+  /** Reads an entry from its lines. Returns undefined if they are not a whole entry. */
+  read(lines: readonly string[]): AddEntry | undefined;
+  /** What was expected, with an example, for the error message. */
+  readonly expected: string;
+}
+
+/** Broker ids such as "1,2,3"; undefined if the text is something else. */
+export function idList(text: string | undefined): readonly number[] | undefined {
+  const withoutSpaces = text?.replaceAll(/\s/g, '') ?? '';
+  if (withoutSpaces === '' || withoutSpaces === 'N/A') return [];
+  return /^\d{1,9}(?:,\d{1,9})*$/.test(withoutSpaces) ? withoutSpaces.split(',').map(Number) : undefined;
+}

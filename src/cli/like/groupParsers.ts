@@ -1,0 +1,104 @@
+import type { AddEntry, EntryParser } from './entryParser';
+
+const lastColumn = 'CLIENT-ID';
+const neededColumns = ['GROUP', 'TOPIC', 'PARTITION', 'CURRENT-OFFSET', 'LOG-END-OFFSET', 'LAG'];
+
+/** A table that kafka-consumer-groups prints, while its lines are read. */
+export interface GroupTable {
+  /** Whether a line belongs to a table without offsets, such as the one of --members. */
+  isElsewhere(line: string): boolean;
+  /** The table ends with an empty line. */
+  end(): void;
+  readonly forms: readonly EntryParser[];
+}
+
+/** Lines of `kafka-consumer-groups --describe`: the heading of a table, and a line for each partition. */
+export function groupTable(): GroupTable {
+  let columns: readonly string[] = [];
+  let kind: 'none' | 'offsets' | 'other' = 'none';
+  /** The number of words in the current row so far. A wrapped row has fewer words than columns. */
+  let wordCount = 0;
+  const isHeading = (line: string) => /^\s*GROUP\s+[A-Z#-]+/.test(line);
+  const heading: EntryParser = {
+    begins: (line) => {
+      if (!isHeading(line)) return false;
+      kind = /^\s*GROUP\s+TOPIC\s+PARTITION/.test(line) ? 'offsets' : 'other';
+      columns = wordsOf(line);
+      wordCount = Number.POSITIVE_INFINITY;
+      return true;
+    },
+    read(lines) {
+      if (kind === 'other') return () => undefined;
+      const names = [...neededColumns, lastColumn];
+      const found = joinWrappedRow(lines, (row) => names.every((name) => row.includes(name)));
+      if (!found) return undefined;
+      columns = found;
+      return () => undefined;
+    },
+    expected: `the heading of kafka-consumer-groups --describe: ${neededColumns.join(' ')} CONSUMER-ID HOST CLIENT-ID`,
+  };
+  const row: EntryParser = {
+    begins: (line) => {
+      if (kind !== 'offsets' || /^\s*(?:[A-Z-]+\s+)*CLIENT-ID\s*$/.test(line)) return false;
+      const count = wordsOf(line).length;
+      const isComplete = count >= columns.length - 1;
+      const isContinuation = !isComplete && wordCount < columns.length - 1;
+      if (isContinuation) wordCount += count;
+      else if (/^\s*\S+\s+\S+\s+\d/.test(line)) wordCount = count;
+      else return false;
+      return !isContinuation;
+    },
+    read: (lines) => readRow(columns, lines),
+    expected:
+      'an offset of kafka-consumer-groups --describe, such as: readers  orders  0  5  7  2  -  -  - ' +
+      '(group, topic, partition, current offset, log end offset, lag)',
+  };
+  return {
+    isElsewhere: (line) => kind === 'other' && !isHeading(line),
+    end: () => {
+      kind = 'none';
+    },
+    forms: [heading, row],
+  };
+}
+
+function readRow(columns: readonly string[], lines: readonly string[]): AddEntry | undefined {
+  // A client may have an empty id.
+  const row = joinWrappedRow(lines, ({ length }) => length === columns.length || length === columns.length - 1);
+  const cell = (name: string) => row?.[columns.indexOf(name)] ?? '';
+  const [group, topic] = [cell('GROUP'), cell('TOPIC')];
+  const numbers = ['PARTITION', 'CURRENT-OFFSET', 'LOG-END-OFFSET', 'LAG'].map((name) => numberOf(cell(name)));
+  const [partition, offset, endOffset] = numbers;
+  if (topic === '-') return ({ groups }) => void groups.set(group, groups.get(group) ?? []);
+  if (numbers.includes(null) || typeof partition !== 'number') return undefined;
+  return ({ groups }) => {
+    const offsets = groups.get(group) ?? [];
+    offsets.push({ topic, partition, offset: offset!, endOffset: endOffset! });
+    groups.set(group, offsets);
+  };
+}
+
+/** A number; undefined for "-", and null for something else. */
+function numberOf(text: string): number | null | undefined {
+  if (text === '-') return undefined;
+  return /^-?\d{1,16}$/.test(text) ? Number(text) : null;
+}
+
+function wordsOf(line: string): readonly string[] {
+  return line.split(/\s+/).filter((word) => word !== '');
+}
+
+/** The words of a row that was cut into lines, between two words or inside one. */
+function joinWrappedRow(
+  [first = '', ...others]: readonly string[],
+  isComplete: (row: readonly string[]) => boolean,
+): readonly string[] | undefined {
+  const [next, ...rest] = others;
+  if (next === undefined) {
+    const row = wordsOf(first);
+    return isComplete(row) ? row : undefined;
+  }
+  return (
+    joinWrappedRow([`${first} ${next}`, ...rest], isComplete) ?? joinWrappedRow([first + next, ...rest], isComplete)
+  );
+}

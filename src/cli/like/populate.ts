@@ -1,0 +1,96 @@
+import { topicConfigDescriber } from '../../cluster/configs/describeTopicConfigs';
+import { answeringBroker, brokerConfigState, catalogOf } from '../../cluster/nodeConfigs';
+import { commitOffsets, writeGroup } from '../../coordinators/groups';
+import { createTopicOnDemand } from '../../coordinators/internalTopics';
+import { randomUuid } from '../../jvm/uuid';
+import { aliveBrokerIds } from '../../model/liveness';
+import { offsetsTopic } from '../../model/topicNames';
+import type { Turn } from '../../model/turn';
+import { isMissingInSomeTopic, isNeverCopied, sharedProperties } from './plan';
+import type { SavedCluster, SavedOffset, SavedTopic } from './savedCluster';
+
+/** What the copy lacks, for the message to the user. */
+export interface Omissions {
+  /** Settings that the release does not know. */
+  readonly configs: Set<string>;
+  readonly groups: Set<string>;
+}
+
+/** Offsets in one batch of a coordinator. */
+const offsetsPerBatch = 1000;
+
+/** Adds the saved settings and topics to a new cluster. All its brokers must be running. */
+export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Omissions): void {
+  setBrokerConfigs(turn, cluster, omissions);
+  const describe = topicConfigDescriber(catalogOf(turn), brokerConfigState(turn, answeringBroker(turn)));
+  // A topic shows a setting with Kafka's default only if it was set on the topic itself.
+  const notDefault = describe(new Map()).filter(({ source }) => source !== 'DEFAULT_CONFIG');
+  const inherited = new Map(notDefault.map(({ name, value }) => [name, value]));
+  const areBrokersDescribed = sharedProperties(cluster) !== undefined;
+  const ids = new Set<string>();
+  for (const [name, topic] of cluster.topics) {
+    const hasUnusedId = topic.topicId !== undefined && !ids.has(topic.topicId);
+    const topicId = hasUnusedId
+      ? topic.topicId
+      : randomUuid(() => turn.chance.bytes(16), turn.profile.idsMayStartWithDash);
+    ids.add(topicId);
+    turn.emit({ type: 'TopicRecord', topicId, name });
+    const overrides = cluster.topicConfigs.get(name);
+    // If the brokers' settings are unknown, inherited settings are set on the topic itself.
+    const configs =
+      overrides && areBrokersDescribed ? overrides : new Map([...ownConfigs(topic, inherited), ...(overrides ?? [])]);
+    for (const [key, value] of configs)
+      if (catalogOf(turn).topic.has(key))
+        turn.emit({ type: 'ConfigRecord', resourceType: 'topic', resourceName: name, name: key, value });
+      else omissions.configs.add(key);
+    const partitions = [...topic.partitions].sort(([one], [other]) => one - other);
+    const replicas = new Map(partitions.map(([number, partition]) => [number, partition.replicas]));
+    turn.controller.partitions.start(turn, { topicId, name }, replicas);
+  }
+}
+
+/** The settings in a topic's --describe line, without those that it inherits from the brokers. */
+function ownConfigs({ shownConfigs = new Map() }: SavedTopic, inherited: ReadonlyMap<string, string | null>) {
+  return [...shownConfigs].filter(([name, value]) => inherited.get(name) !== value);
+}
+
+function setBrokerConfigs(turn: Turn, cluster: SavedCluster, omissions: Omissions): void {
+  const set = (resourceName: string, name: string, value: string | null) => {
+    const { broker, throttles } = catalogOf(turn);
+    if (isNeverCopied(name)) return;
+    if (value !== null && !broker.has(name) && !throttles.has(name)) omissions.configs.add(name);
+    else turn.emit({ type: 'ConfigRecord', resourceType: 'broker', resourceName, name, value });
+  };
+  const isDescribed = sharedProperties(cluster) !== undefined;
+  for (const name of turn.configs('broker', '').keys())
+    if (isDescribed ? !cluster.defaultConfigs.has(name) : isMissingInSomeTopic(cluster, name)) set('', name, null);
+  for (const [name, value] of cluster.defaultConfigs)
+    if (turn.configs('broker', '').get(name) !== value) set('', name, value);
+  for (const [id, { dynamic }] of cluster.brokers) for (const [name, value] of dynamic) set(String(id), name, value);
+}
+
+/** Writes the offsets of all groups. The copy has no clients, so the groups have no members. */
+export function commitGroups(turn: Turn, { groups }: SavedCluster, omissions: Omissions): void {
+  const [broker = -1] = aliveBrokerIds(turn);
+  if (groups.size > 0 && !turn.topic(offsetsTopic)) createTopicOnDemand(turn, offsetsTopic, broker);
+  const noMembers = { protocolType: 'consumer', generation: 2, protocol: null, leader: null, members: [] };
+  for (const [group, offsets] of groups) {
+    const results = [writeGroup(turn, group, { ...noMembers, stateTimestampMs: turn.nowMs })];
+    const committed = offsets.filter(hasOffset);
+    for (let from = 0; from < committed.length; from += offsetsPerBatch)
+      results.push(
+        commitOffsets(
+          turn,
+          group,
+          committed.slice(from, from + offsetsPerBatch).map(({ topic, partition, offset }) => {
+            return { topic, partition, offset, leaderEpoch: -1, metadata: '' };
+          }),
+        ),
+      );
+    if (results.some(({ errorCode }) => errorCode !== 'NONE')) omissions.groups.add(group);
+  }
+}
+
+function hasOffset(saved: SavedOffset): saved is SavedOffset & { readonly offset: number } {
+  return saved.offset !== undefined;
+}

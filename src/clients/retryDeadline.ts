@@ -1,0 +1,76 @@
+import { longestDurationMs } from '../model/time';
+import type { ClientClock } from '../protocol/network';
+
+/**
+ * After this many attempts with the normal backoff, the pause doubles each time. This keeps long timeouts fast to
+ * simulate.
+ */
+const maxNormalAttempts = 2000;
+/** After this many checks for changes, a check comes only after 2 ms, then after 4, 8, and so on. */
+const maxImmediateChecks = 200;
+
+/** A client's time limit for an operation with retries. Each retry moves the clock. */
+export class RetryDeadline {
+  private readonly untilMs: number;
+  private attempts = 0;
+
+  /** @param timeoutMs at most a hundred years */
+  constructor(
+    private readonly clock: ClientClock,
+    timeoutMs: number,
+  ) {
+    this.untilMs = clock.nowMs + Math.min(timeoutMs, longestDurationMs);
+  }
+
+  /** The remaining time, ms. */
+  get leftMs(): number {
+    return Math.max(0, this.untilMs - this.clock.nowMs);
+  }
+
+  /**
+   * Waits before the next attempt, ms. If there is no time for another attempt, it waits until the deadline and returns
+   * false.
+   */
+  pause(backoffMs: number): boolean {
+    const pauseMs = this.nextPauseMs(backoffMs);
+    const { leftMs } = this;
+    this.clock.sleep(Math.min(pauseMs, leftMs));
+    return pauseMs < leftMs;
+  }
+
+  /** Like `pause`, but always waits at least `backoffMs`, even past the deadline. */
+  pauseFullBackoff(backoffMs: number): void {
+    this.clock.sleep(boundedPauseMs(backoffMs, ++this.attempts, this.leftMs));
+  }
+
+  /**
+   * Waits until something in the cluster changes, at most limitMs (ms) and the remaining time. After many checks it
+   * waits longer. Returns false if no time is left.
+   */
+  pauseUntilChange(limitMs = Number.POSITIVE_INFINITY): boolean {
+    if (this.leftMs === 0) return false;
+    const untilMs = this.clock.nowMs + Math.min(this.leftMs, limitMs);
+    const remainingMs = () => Math.max(0, untilMs - this.clock.nowMs);
+    const extraChecks = ++this.attempts - maxImmediateChecks;
+    if (extraChecks > 0) this.clock.sleep(Math.min(remainingMs(), 2 ** extraChecks));
+    if (remainingMs() > 0) this.clock.sleepUntilChange(remainingMs());
+    return true;
+  }
+
+  private nextPauseMs(backoffMs: number): number {
+    return retryPauseMs(backoffMs, ++this.attempts);
+  }
+}
+
+/** The pause (ms) before a client's n-th retry. */
+function retryPauseMs(backoffMs: number, attempts: number): number {
+  return Math.max(1, backoffMs) * 2 ** Math.max(0, attempts - maxNormalAttempts);
+}
+
+/**
+ * Like `retryPauseMs`, but limited to the remaining time `leftMs`. It is never shorter than `backoffMs`, so the last
+ * attempt may come after the deadline.
+ */
+export function boundedPauseMs(backoffMs: number, attempts: number, leftMs: number): number {
+  return Math.max(1, backoffMs, Math.min(retryPauseMs(backoffMs, attempts), leftMs));
+}

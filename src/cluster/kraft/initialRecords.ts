@@ -1,0 +1,92 @@
+import type { ClusterPlan } from '../../model/clusterPlan';
+import type { PlainRecord } from '../../model/records';
+import type { Turn } from '../../model/turn';
+import {
+  controllerIdsAndPorts,
+  fillPlaceholders,
+  firstBrokerPort,
+  firstControllerPort,
+  type IdAndPort,
+  initialConfigs,
+  newDirectoryId,
+  plannedControllerId,
+  plannedIdsAndPorts,
+  runningNodeRecords,
+  upSinceMs,
+  votersText,
+  withControllerListener,
+  withoutAddresses,
+  withoutVoters,
+} from '../newNodes';
+import { metadataEndOffset } from './metadataLog';
+import { voters, votersRecord } from './quorum';
+
+/** The first records of a new quorum's log, in their order: BootstrapMetadata, then registrations. */
+export function* kraftInitialRecords(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord> {
+  const { profile } = turn;
+  const { brokerConfigs, combined, dynamicQuorum, control = {} } = plan;
+  const sinceMs = upSinceMs(plan);
+  const directoryId = () => newDirectoryId(plan.directoryChance, profile);
+  const brokers = plannedIdsAndPorts(plan, firstBrokerPort);
+  const controllers =
+    control.voters?.map((id, index) => ({ id, port: firstControllerPort + index })) ??
+    (combined
+      ? plannedIdsAndPorts(plan, firstControllerPort)
+      : controllerIdsAndPorts(plan.controllers, plannedControllerId(plan)));
+  const quorum = votersText(controllers);
+  const ports = controllers.map(({ port }) => port);
+  const nodeProperties = (
+    properties: Readonly<Record<string, string>>,
+    place: IdAndPort,
+    overrides = brokerConfigs,
+  ) => {
+    const allProperties = fillPlaceholders({ ...properties, ...overrides }, place, quorum);
+    return dynamicQuorum ? withoutVoters(allProperties, ports) : allProperties;
+  };
+  for (const controller of controllers) {
+    if (!brokers.some(({ id }) => id === controller.id)) {
+      const properties = nodeProperties(
+        { ...profile.controllerProperties, ...control.properties },
+        controller,
+        withoutAddresses(brokerConfigs),
+      );
+      yield* runningNodeRecords(controller, 'controller', properties, sinceMs, directoryId());
+    }
+  }
+  for (const [index, broker] of brokers.entries()) {
+    const planned = plan.plannedBrokers?.[index];
+    const voter = controllers.find(({ id }) => id === broker.id);
+    const roles = voter ? combinedProperties(broker.port, voter.port) : {};
+    const lines = nodeProperties({ ...(planned?.properties ?? profile.serverProperties), ...roles }, broker);
+    const properties = voter ? withControllerListener(lines, voter.port) : lines;
+    yield* runningNodeRecords(broker, voter ? 'combined' : 'broker', properties, sinceMs, directoryId());
+  }
+  const { activeId = controllers[0]!.id, epoch = 1 } = control;
+  yield { type: 'ControllerChangeRecord', controllerId: activeId, epoch, sinceMs, unlisted: 1 };
+  if (dynamicQuorum) {
+    yield { type: 'FeatureLevelRecord', name: 'kraft.version', featureLevel: 1 };
+    yield votersRecord(voters(turn));
+  }
+  // metadata.version comes first, because it defines the format of the records after it.
+  const features = Object.entries(profile.features);
+  const metadataFirst = features.sort(
+    ([a], [b]) => Number(b === 'metadata.version') - Number(a === 'metadata.version'),
+  );
+  for (const [name, { initial, min, max }] of metadataFirst) {
+    const featureLevel = control.features ? Math.min(Math.max(control.features[name] ?? 0, min), max) : initial;
+    if (featureLevel > 0 && name !== 'kraft.version') yield { type: 'FeatureLevelRecord', name, featureLevel };
+  }
+  yield* initialConfigs(turn, plan);
+  for (const { id } of controllers) yield { type: 'RegisterControllerRecord', controllerId: id };
+  for (const { id } of brokers) {
+    yield { type: 'RegisterBrokerRecord', brokerId: id, brokerEpoch: metadataEndOffset(turn), fenced: true };
+    yield { type: 'BrokerRegistrationChangeRecord', brokerId: id, fenced: false };
+  }
+}
+
+function combinedProperties(port: number, controllerPort: number): Readonly<Record<string, string>> {
+  return {
+    'process.roles': 'broker,controller',
+    listeners: `PLAINTEXT://localhost:${port},CONTROLLER://localhost:${controllerPort}`,
+  };
+}

@@ -1,0 +1,15 @@
+import { controllerConfig } from '../../model/effectiveConfig';
+import type { ClusterView } from '../../model/turn';
+
+/** The setting from which the timeouts of the quorum follow. */
+export const fetchTimeoutConfig = 'controller.quorum.fetch.timeout.ms';
+
+/** controller.quorum.fetch.timeout.ms: after this time without its leader, a follower calls an election. */
+export function fetchTimeoutMs(view: ClusterView): number {
+  return Number(controllerConfig(view, fetchTimeoutConfig));
+}
+
+/** A leader resigns after this time without fetches from a majority (LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR). */
+export function checkQuorumTimeoutMs(view: ClusterView): number {
+  return fetchTimeoutMs(view) * 1.5;
+}

@@ -1,0 +1,103 @@
+import { javaHashMapOrder } from '../../jvm/hashOrder';
+import { uuidText } from '../../jvm/uuid';
+import type { ClusterNode } from '../../model/cluster';
+import { listenersIn, protocolOf } from '../../model/listeners';
+import { controllerPort } from '../../model/ports';
+import type { ClusterView } from '../../model/turn';
+import { resourceTypes, zeroUuid } from '../../protocol/fields';
+import type { MessageFields } from '../../protocol/flexibleMessage';
+import type { MetadataRecord } from '../../protocol/metadataRecords';
+import { securityProtocols } from '../configs/listeners';
+import { constantName } from './metadataFields';
+import type { MetadataEntry } from './readMetadataLog';
+
+type Fields = MetadataEntry['fields'];
+
+/** An entry of the metadata log as Kafka's complete record, in the version that the release writes. */
+export function toMetadataRecord(view: ClusterView, { type, fields }: MetadataEntry): MetadataRecord {
+  // The field inControlledShutdown needs version 1 of the record.
+  const version = fields.inControlledShutdown ? 1 : (view.profile.metadataRecordVersions[type] ?? 0);
+  const extraFields = extraFieldsByType[type]?.(view, fields) ?? {};
+  return { type, version, fields: { ...fields, ...extraFields } as MessageFields };
+}
+
+/** ConfigResource.Type by the names in metadataFields. */
+const configTypes: Readonly<Record<string, number>> = Object.fromEntries(
+  Object.entries(resourceTypes).map(([type, number]) => [constantName(type), number]),
+);
+
+/** Fields that the cluster's history does not have, or has in another form. */
+const extraFieldsByType: Readonly<Record<string, (view: ClusterView, fields: Fields) => MessageFields>> = {
+  RegisterBrokerRecord: (view, { brokerId, brokerEpoch }) => {
+    const node = view.node(Number(brokerId));
+    return {
+      isMigratingZkBroker: false,
+      incarnationId: incarnationOf(Number(brokerId), Number(brokerEpoch)),
+      endPoints: node ? advertisedEndPoints(node) : endPointOf(node, 'PLAINTEXT'),
+      features: featuresOf(view),
+      rack: node?.rack ?? null,
+      inControlledShutdown: false,
+      logDirs: [directoryOf(node)],
+    };
+  },
+  RegisterControllerRecord: (view, { controllerId }) => {
+    const node = view.node(Number(controllerId));
+    return {
+      incarnationId: incarnationOf(Number(controllerId), 0),
+      zkMigrationReady: false,
+      endPoints: endPointOf(node, 'CONTROLLER', node && controllerPort(node)),
+      features: featuresOf(view),
+    };
+  },
+  PartitionRecord: withDirectories,
+  PartitionChangeRecord: (view, fields) => (fields.replicas ? withDirectories(view, fields) : {}),
+  ConfigRecord: (_, { resourceType }) => ({ resourceType: configTypes[String(resourceType)] ?? 0 }),
+  ClientQuotaRecord: (_, { entity }) => ({
+    entity: Object.entries(JSON.parse(String(entity)) as Record<string, string | null>).map(
+      ([entityType, entityName]) => ({ entityType, entityName }),
+    ),
+  }),
+  UserScramCredentialRecord: (_, { salt, storedKey, serverKey }) => ({
+    salt: Buffer.from(String(salt), 'base64'),
+    storedKey: Buffer.from(String(storedKey), 'base64'),
+    serverKey: Buffer.from(String(serverKey), 'base64'),
+  }),
+};
+
+function withDirectories(view: ClusterView, { replicas }: Fields): MessageFields {
+  return { directories: (replicas as readonly number[]).map((id) => directoryOf(view.node(id))) };
+}
+
+function directoryOf(node: ClusterNode | undefined): string {
+  return node?.directoryId ? node.directoryId : zeroUuid;
+}
+
+function advertisedEndPoints({ properties, container }: ClusterNode) {
+  return listenersIn(properties, container).advertised.map((each) => ({
+    ...each,
+    securityProtocol: securityProtocols.indexOf(protocolOf(properties, each.name)),
+  }));
+}
+
+function endPointOf(node: ClusterNode | undefined, name: string, port = 0) {
+  return [{ name, host: node?.host ?? 'localhost', port, securityProtocol: 0 }];
+}
+
+function featuresOf({ profile }: ClusterView) {
+  return javaHashMapOrder(Object.keys(profile.features)).map((name) => ({
+    name,
+    minSupportedVersion: profile.features[name]!.min,
+    maxSupportedVersion: profile.features[name]!.max,
+  }));
+}
+
+/**
+ * The incarnation's id. Kafka generates a random id at each start. We compute it from node and epoch, so that it is
+ * reproducible.
+ */
+export function incarnationOf(nodeId: number, epoch: number): string {
+  const bytes = Buffer.alloc(16);
+  bytes.writeUInt32BE(Math.imul(nodeId, 0x9e3779b1) >>> 0, 0);
+  bytes.writeUInt32BE(Math.imul(epoch + 1, 0x85ebca6b) >>> 0, 8);
+  return uuidText(bytes);
+}

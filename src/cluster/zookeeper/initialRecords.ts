@@ -1,0 +1,30 @@
+import type { ClusterPlan } from '../../model/clusterPlan';
+import type { PlainRecord } from '../../model/records';
+import type { Turn } from '../../model/turn';
+import {
+  fillPlaceholders,
+  firstBrokerPort,
+  initialConfigs,
+  plannedIdsAndPorts,
+  runningNodeRecords,
+  upSinceMs,
+} from '../newNodes';
+import { zxidOf } from './zxids';
+
+/**
+ * The first records of a new ZooKeeper cluster. The first broker becomes controller before the others start, unless the
+ * plan names another one.
+ */
+export function* zooKeeperInitialRecords(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord> {
+  const sinceMs = upSinceMs(plan);
+  const brokers = plannedIdsAndPorts(plan, firstBrokerPort);
+  for (const [index, broker] of brokers.entries()) {
+    const lines = plan.plannedBrokers?.[index]?.properties ?? turn.profile.serverProperties;
+    const properties = fillPlaceholders({ ...lines, ...plan.brokerConfigs }, broker, '');
+    yield* runningNodeRecords(broker, 'broker', properties, sinceMs);
+    yield { type: 'RegisterBrokerRecord', brokerId: broker.id, brokerEpoch: zxidOf(turn.nextOffset()), fenced: false };
+    if (broker.id === (plan.control?.activeId ?? brokers[0]!.id))
+      yield { type: 'ControllerChangeRecord', controllerId: broker.id, epoch: 1, sinceMs };
+  }
+  yield* initialConfigs(turn, plan);
+}

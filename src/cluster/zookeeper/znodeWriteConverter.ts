@@ -1,0 +1,234 @@
+import { nothing } from '../../model/nothing';
+import { type LoggedRecord, type RecordOf, type RecordReaders, readRecord } from '../../model/records';
+import { AclWrites } from './aclZnodes';
+import { type ConfigChange, ConfigWrites } from './configWrites';
+import type { ZnodeWrite } from './znodeWrite';
+import { firstSession, zxidOf } from './zxids';
+
+/**
+ * Persistent paths that the first broker creates, with their zxids. A failed attempt below a missing parent uses a zxid
+ * too (KafkaZkClient.createTopLevelPaths).
+ */
+const firstPaths: readonly (readonly [path: string, zxid: number])[] = [
+  ['/consumers', 0x2],
+  ['/brokers', 0x4],
+  ['/brokers/ids', 0x5],
+  ['/brokers/topics', 0x6],
+  ['/config', 0x8],
+  ['/config/changes', 0x9],
+  ['/admin', 0xb],
+  ['/admin/delete_topics', 0xc],
+  ['/brokers/seqid', 0xd],
+  ['/isr_change_notification', 0xe],
+  ['/latest_producer_id_block', 0xf],
+  ['/log_dir_event_notification', 0x10],
+  ['/config/topics', 0x11],
+  ['/config/clients', 0x12],
+  ['/config/users', 0x13],
+  ['/config/brokers', 0x14],
+  ['/config/ips', 0x15],
+  ['/cluster', 0x17],
+  ['/cluster/id', 0x18],
+];
+
+/** Creates a ZooKeeper write for a record. */
+type Write = (kind: ZnodeWrite['kind'], path: string, at?: number, session?: string) => ZnodeWrite;
+
+/** The cause, time and zxid of a record in the history. */
+interface Stamp {
+  readonly cause: number;
+  readonly timeMs: number;
+  readonly zxid: number;
+}
+
+interface TopicState {
+  readonly name: string;
+  readonly cause: number;
+  hasPartitions: boolean;
+  /** The cause of the last change of its assignment. One request writes all its partitions together. */
+  assignmentCause: number;
+  isDeleting: boolean;
+}
+
+/** Converts records to writes in ZooKeeper. */
+export class ZnodeWriteConverter {
+  private started = false;
+  private inKraft = false;
+  private readonly topics = new Map<string, TopicState>();
+  private readonly topicIds = new Map<string, string>();
+  private readonly sessions = new Map<number, string>();
+  private sessionCount = 0n;
+  private controllerId: number | undefined;
+  private hadController = false;
+  private readonly configs = new ConfigWrites();
+  private readonly acls = new AclWrites();
+
+  /** @param authorizerPaths paths that an authorizer creates when the first broker starts */
+  constructor(private readonly authorizerPaths: readonly string[] = []) {}
+
+  *writes({ offset, timeMs: loggedMs, record, cause }: LoggedRecord): Iterable<ZnodeWrite> {
+    const timeMs = record.type === 'ControllerChangeRecord' ? record.sinceMs : loggedMs;
+    const zxid = zxidOf(offset);
+    const write: Write = (kind, path, at = zxid, session) => ({
+      kind,
+      path,
+      zxid: at,
+      timeMs,
+      ...(session !== undefined && { session }),
+    });
+    if (!this.started) {
+      this.started = true;
+      for (const [path, at] of firstPaths) yield write('create', path, at);
+      for (const path of this.authorizerPaths) yield write('create', path, firstPaths.at(-1)![1]);
+    }
+    yield* readRecord(this.readers, record, write, { cause, timeMs, zxid }) ?? [];
+  }
+
+  /** Records that change no znode are ignored. */
+  readonly readers: RecordReaders<[Write, Stamp], Iterable<ZnodeWrite>> = {
+    ...nothing('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord'),
+    RegisterBrokerRecord: (record, write, stamp) => this.register(record, write, stamp),
+    UnregisterBrokerRecord: (record, write) => this.unregister(record, write),
+    ...nothing('BrokerRegistrationChangeRecord', 'BrokerCatchUpRecord', 'ThrottledFetchRecord'),
+    ControllerChangeRecord: (record, write, stamp) => this.changeController(record, write, stamp),
+    ...nothing('RegisterControllerRecord', 'ClearElrRecord', 'FeatureLevelRecord', 'LeaderImbalanceRecord'),
+    TopicRecord: (record, write, stamp) => this.makeTopic(record, write, stamp),
+    TopicDeletionRecord: (record, write) => this.markDeleted(record, write),
+    RemoveTopicRecord: (record, write, stamp) => this.removeTopic(record, write, stamp),
+    PartitionRecord: (record, write, stamp) => this.makePartition(record, write, stamp),
+    PartitionChangeRecord: (record, write, stamp) => this.changePartition(record, write, stamp),
+    ConfigRecord: (record, _, stamp) => this.configure(record, stamp),
+    ...nothing('AppendRecord', 'AcknowledgeRecord', 'RefusedWriteRecord', 'ConsumerRedirectRecord'),
+    ...nothing('ReplicaLogsRecord', 'TransactionStateRecord', 'GroupMetadataRecord', 'GroupHeartbeatRecord'),
+    ...nothing('AssignReplicasToDirsRecord', 'FormatDirectoryRecord', 'VotersRecord', 'LogDirsLostRecord'),
+    ...nothing('FaultRecord'),
+    ProducerIdsRecord: (_, write) => [write('set', '/latest_producer_id_block')],
+    ProducerIdRecord: 'nothing',
+    ZnodeRecord: (record, write, stamp) => this.userChange(record, write, stamp),
+    NodeConfigRecord: 'nothing',
+    MigrationRecord: (record, write) => this.migrate(record, write),
+    ControllerFencedRecord: 'nothing',
+    ClientQuotaRecord: (record, _, stamp) => this.configure(record, stamp),
+    UserScramCredentialRecord: (record, _, stamp) => this.configure(record, stamp),
+    RemoveUserScramCredentialRecord: (record, _, stamp) => this.configure(record, stamp),
+    AccessControlEntryRecord: (record, _, stamp) => this.acls.writes(record, stamp),
+    RemoveAccessControlEntryRecord: (record, _, stamp) => this.acls.writes(record, stamp),
+  };
+
+  private *register(record: RecordOf<'RegisterBrokerRecord'>, write: Write, { zxid }: Stamp): Iterable<ZnodeWrite> {
+    if (this.inKraft) return;
+    const session = (firstSession + this.sessionCount++).toString(16);
+    this.sessions.set(record.brokerId, session);
+    yield write('create', `/brokers/ids/${record.brokerId}`, zxid, session);
+    // The registration writes the znode a second time, to learn its zxid (KafkaZkClient.CheckedEphemeral).
+    yield write('set', `/brokers/ids/${record.brokerId}`);
+  }
+
+  private *unregister(record: RecordOf<'UnregisterBrokerRecord'>, write: Write): Iterable<ZnodeWrite> {
+    if (this.inKraft) return;
+    yield write('delete', `/brokers/ids/${record.brokerId}`);
+    if (this.controllerId === record.brokerId && !record.byHand) {
+      this.controllerId = undefined;
+      yield write('delete', '/controller');
+    }
+  }
+
+  private *changeController(
+    record: RecordOf<'ControllerChangeRecord'>,
+    write: Write,
+    { zxid }: Stamp,
+  ): Iterable<ZnodeWrite> {
+    if (this.controllerId !== undefined) yield write('delete', '/controller', zxid - 1);
+    this.controllerId = record.controllerId < 0 ? undefined : record.controllerId;
+    if (this.controllerId === undefined) return;
+    if (!this.hadController) yield write('create', '/controller_epoch', zxid - 1);
+    yield write('create', '/controller', zxid, this.sessions.get(record.controllerId));
+    yield write('set', '/controller_epoch');
+    if (!this.hadController) yield write('create', '/feature', zxid + 1);
+    this.hadController = true;
+  }
+
+  private *makeTopic(record: RecordOf<'TopicRecord'>, write: Write, { cause, zxid }: Stamp): Iterable<ZnodeWrite> {
+    const { name, topicId } = record;
+    this.topics.set(topicId, { name, cause, hasPartitions: false, assignmentCause: cause, isDeleting: false });
+    this.topicIds.set(record.name, record.topicId);
+    yield write('create', `/config/topics/${record.name}`, zxid - 1);
+    yield write('create', `/brokers/topics/${record.name}`);
+  }
+
+  private *makePartition(
+    record: RecordOf<'PartitionRecord'>,
+    write: Write,
+    { cause, zxid }: Stamp,
+  ): Iterable<ZnodeWrite> {
+    const topic = this.topics.get(record.topicId);
+    if (!topic) return;
+    if (topic.assignmentCause !== cause) yield write('set', `/brokers/topics/${topic.name}`, zxid - 1);
+    topic.assignmentCause = cause;
+    if (record.partitionEpoch >= 0) yield* this.startPartition(topic, record.partitionId, write, zxid);
+  }
+
+  private *changePartition(
+    record: RecordOf<'PartitionChangeRecord'>,
+    write: Write,
+    { zxid }: Stamp,
+  ): Iterable<ZnodeWrite> {
+    const topic = this.topics.get(record.topicId);
+    if (!topic) return;
+    // The assignment is in the topic's znode. The rest is in the partition's znode.
+    if (record.replicas ?? record.addingReplicas ?? record.removingReplicas)
+      yield write('set', `/brokers/topics/${topic.name}`);
+    else if (record.partitionEpoch === 0) yield* this.startPartition(topic, record.partitionId, write, zxid);
+    else yield write('set', `/brokers/topics/${topic.name}/partitions/${record.partitionId}/state`);
+  }
+
+  private *markDeleted(record: RecordOf<'TopicDeletionRecord'>, write: Write): Iterable<ZnodeWrite> {
+    const topic = this.topics.get(record.topicId);
+    if (!topic) return;
+    topic.isDeleting = record.mark !== 'missed';
+    if (record.mark !== 'missed') yield write(record.mark ? 'delete' : 'create', `/admin/delete_topics/${topic.name}`);
+  }
+
+  private *removeTopic(record: RecordOf<'RemoveTopicRecord'>, write: Write, { zxid }: Stamp): Iterable<ZnodeWrite> {
+    this.topics.delete(record.topicId);
+    this.topicIds.delete(record.name);
+    yield write('delete', `/brokers/topics/${record.name}`, zxid - 1);
+    yield write('delete', `/config/topics/${record.name}`);
+    yield write('delete', `/admin/delete_topics/${record.name}`, zxid + 1);
+  }
+
+  private *configure(record: ConfigChange, { cause, timeMs, zxid }: Stamp): Iterable<ZnodeWrite> {
+    if (!this.isPartOfTopic(record, cause)) yield* this.configs.writes(record, cause, zxid, timeMs);
+  }
+
+  private *migrate(record: RecordOf<'MigrationRecord'>, write: Write): Iterable<ZnodeWrite> {
+    if (record.phase === 'not-started') yield write('delete', '/migration');
+    else yield write(record.phase === 'controllers-provisioned' ? 'create' : 'set', '/migration');
+    // Brokers in KRaft mode have no session in ZooKeeper.
+    this.inKraft = record.phase === 'brokers-in-kraft' || record.phase === 'finalised';
+    if (this.inKraft) for (const id of this.sessions.keys()) yield write('delete', `/brokers/ids/${id}`);
+  }
+
+  private *userChange(record: RecordOf<'ZnodeRecord'>, write: Write, { zxid }: Stamp): Iterable<ZnodeWrite> {
+    if (record.change === 'create') yield write('create', record.path, zxid, record.session?.id);
+    // The ACL that a znode gets at its creation does not count as a change.
+    else if (record.change !== 'renew' && (record.change !== 'setAcl' || record.version > 0))
+      yield write(record.change, record.path);
+  }
+
+  /** A partition's znodes are created with its first leader. */
+  private *startPartition(topic: TopicState, partition: number, write: Write, zxid: number): Iterable<ZnodeWrite> {
+    const partitions = `/brokers/topics/${topic.name}/partitions`;
+    if (!topic.hasPartitions) yield write('create', partitions, zxid - 1);
+    topic.hasPartitions = true;
+    yield write('create', `${partitions}/${partition}`, zxid - 1);
+    yield write('create', `${partitions}/${partition}/state`);
+  }
+
+  /** A topic's configurations are created and deleted together with the topic. */
+  private isPartOfTopic(record: ConfigChange, cause: number): boolean {
+    if (record.type !== 'ConfigRecord' || record.resourceType !== 'topic') return false;
+    const topic = this.topics.get(this.topicIds.get(record.resourceName) ?? '');
+    return !topic || topic.cause === cause || topic.isDeleting;
+  }
+}

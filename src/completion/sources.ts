@@ -1,0 +1,16 @@
+import type { ClusterView } from '../model/turn';
+import type { Candidate } from './candidates';
+import type { ToolHelp } from './toolHelp';
+
+/** Data that a completion can use. */
+export interface CompletionSources {
+  /** Reads the help of a command. The command may include subcommands. */
+  readonly help: (command: readonly string[]) => Promise<ToolHelp>;
+  /** Reads the cluster. Undefined if there is none. */
+  readonly read: <T>(action: (view: ClusterView) => T) => T | undefined;
+  /** All commands that can start a line. */
+  readonly commands: readonly string[];
+  /** Names of snapshots. */
+  readonly snapshots: () => readonly string[];
+  readonly labs: () => readonly Candidate[];
+}

@@ -1,0 +1,81 @@
+import { noLeader } from '../../model/cluster';
+import type { ClusterRecord } from '../../model/records';
+import type { StoredCluster } from '../../model/storedCluster';
+import { applyChange, firstState, type PartitionState } from '../../story/partitionStory';
+import type { Phrase } from '../../text/phrase';
+import type { Aspect } from './aspect';
+
+/** Selects events by a key of `eventMatchers`, and by their subject ('' for any). */
+export interface EventFilter {
+  readonly name: EventName;
+  readonly of: string;
+}
+
+/** A record, with the state of its partition before and after it. */
+interface Transition {
+  readonly record: ClusterRecord;
+  readonly before: PartitionState | undefined;
+  readonly after: PartitionState | undefined;
+}
+
+const isElection = ({ before, after }: Transition) =>
+  before !== undefined && after !== undefined && before.leader !== after.leader && after.leader !== noLeader;
+const isUnclean = ({ record }: Transition) => record.type === 'PartitionChangeRecord' && record.unclean === true;
+const lacksIsrMember = (one: PartitionState | undefined, other: PartitionState | undefined) =>
+  one !== undefined && other?.isr.some((id) => !one.isr.includes(id)) === true;
+
+/** The events that a check can name. */
+export const eventMatchers = {
+  'unclean election': isUnclean,
+  'clean election': (change) => isElection(change) && !isUnclean(change),
+  election: isElection,
+  'isr shrink': ({ before, after }) => lacksIsrMember(after, before),
+  'isr growth': ({ before, after }) => lacksIsrMember(before, after),
+  outage: ({ before, after }) => after?.leader === noLeader && before !== undefined && before.leader !== noLeader,
+  'controller change': ({ record }) => record.type === 'ControllerChangeRecord' && record.controllerId !== noLeader,
+  'fenced controller': ({ record }) => record.type === 'ControllerFencedRecord',
+  'fenced broker': ({ record }) => record.type === 'BrokerRegistrationChangeRecord' && record.fenced,
+  'expired session': ({ record }) => record.type === 'UnregisterBrokerRecord',
+  truncation: ({ record }) => record.type === 'ReplicaLogsRecord' && (record.truncations ?? []).length > 0,
+  'lost disk': ({ record }) => record.type === 'LogDirsLostRecord',
+} as const satisfies Readonly<Record<string, (change: Transition) => boolean>>;
+
+export type EventName = keyof typeof eventMatchers;
+
+/** How often an event has happened since the cluster was made. */
+export const eventAspect: Aspect<EventFilter> = {
+  kind: 'number',
+  says: ({ name, of }) =>
+    of === '' ? ['number of events "{0}"', [name]] : ['number of events "{0}" of {1}', [name], of],
+  sentence({ name, of }, value) {
+    const what: Phrase = of === '' ? [name] : ['{0} of {1}', [name], of];
+    return value === 0 ? ['{0} has not happened yet', what] : ['{0} has happened', what];
+  },
+  read(view, { name, of }) {
+    let count = 0;
+    for (const [change, names] of transitionsOf(view))
+      if (eventMatchers[name](change) && (of === '' || names.includes(of))) count++;
+    return count;
+  },
+};
+
+/** The history. Each record comes with the names of its subjects: "orders" and "orders-0", or "2" for broker 2. */
+function* transitionsOf(view: StoredCluster): Iterable<readonly [Transition, readonly string[]]> {
+  const names = new Map<string, string>();
+  const states = new Map<string, PartitionState>();
+  for (const { record } of view.past.records()) {
+    if (record.type === 'TopicRecord') names.set(record.topicId, record.name);
+    if (!('partitionId' in record)) {
+      yield [{ record, before: undefined, after: undefined }, 'brokerId' in record ? [String(record.brokerId)] : []];
+      continue;
+    }
+    const topic = names.get(record.topicId) ?? '';
+    const key = `${topic}-${record.partitionId}`;
+    const before = states.get(key);
+    let after = before;
+    if (record.type === 'PartitionRecord') after = firstState(record);
+    else if (record.type === 'PartitionChangeRecord' && before) after = applyChange(before, record);
+    if (after) states.set(key, after);
+    yield [{ record, before: record.type === 'PartitionRecord' ? undefined : before, after }, [topic, key]];
+  }
+}

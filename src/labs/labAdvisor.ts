@@ -1,0 +1,162 @@
+import { existsSync } from 'node:fs';
+import { ShellGone } from '../runtime/commandShell';
+import { restoreCluster } from '../runtime/savedClusters';
+import { english, type Phrase } from '../text/phrase';
+import type { Lab, Scenario, Step } from './lab';
+import type { LabFolder } from './labFolder';
+import { requireOwnTools } from './preparation';
+import { type Host, Sandbox } from './sandbox';
+import { deadEndIn, runAll, runAndListChanges, solutionOf, stepCommands, traceIn } from './solutions';
+import { type Correction, StepTrial } from './stepTrial';
+import { typosIn } from './typos';
+import { objectionTo, toolsIn } from './vetting';
+
+/** Commands that run until the user ends them. */
+const endlessCommand = /\bkafka-lab (?:serve|shell|tour|watch|web)\b/;
+
+/** Most mistyped names that are reported. */
+const maxTypos = 3;
+
+/** The learner can no longer finish the lab from the present state. */
+export interface Stuck extends Partial<Correction> {
+  /** The number of the first step whose solution does not work. */
+  readonly step: number;
+  /** The command that restores a state from which the solutions work. */
+  readonly wayBack: string;
+}
+
+/** Finds out whether a learner can still finish the lab. It runs the solutions on copies of the learner's cluster. */
+export class LabAdvisor {
+  constructor(
+    private readonly host: Host,
+    private readonly lab: Lab,
+    private readonly scenario: Scenario,
+  ) {}
+
+  /**
+   * Returns advice if the learner cannot finish the lab from here; undefined if the learner can.
+   * @param isPassed whether the checks of the step pass
+   */
+  async stuck(folder: LabFolder, step: Step, isPassed: boolean): Promise<Stuck | undefined> {
+    const trace = (path: string) => this.host.at(path, (session) => session.read(traceIn));
+    // The solutions always work from the beginning of a step.
+    if (!isPassed && trace(folder.cluster) === trace(folder.stepStartPath(step.number))) return undefined;
+    const blocked = isPassed
+      ? await this.blockedStep(folder.cluster, step, true)
+      : await this.trial(folder, step, async (trial) => ((await trial.remaining()) ? undefined : step));
+    if (!blocked) return undefined;
+    const restartStep = await this.lastSolvableStep(folder, step);
+    const command =
+      restartStep === step
+        ? 'reset'
+        : restartStep
+          ? `goto ${restartStep.number}`
+          : `start ${this.lab.front.id} --again`;
+    const correction = restartStep === step ? await this.trial(folder, step, (trial) => trial.correction()) : undefined;
+    return { step: blocked.number, wayBack: `kafka-lab lab ${command}`, ...correction };
+  }
+
+  /** The commands of the step's solution that the learner still has to run; undefined if that is not known. */
+  remaining(folder: LabFolder, step: Step): Promise<readonly string[] | undefined> {
+    return this.trial(folder, step, (trial) => trial.remaining());
+  }
+
+  /** The names that the learner has probably mistyped since the step began. */
+  typos(folder: LabFolder, step: Step): readonly Phrase[] {
+    const typosAt = (path: string) => this.host.at(path, (session) => session.read((view) => typosIn(view, this.lab)));
+    const earlier = folder.hasStepStart(step.number) ? typosAt(folder.stepStartPath(step.number)).map(english) : [];
+    return typosAt(folder.cluster)
+      .filter((typo) => !earlier.includes(english(typo)))
+      .slice(0, maxTypos);
+  }
+
+  private async trial<T>(
+    folder: LabFolder,
+    step: Step,
+    action: (trial: StepTrial) => Promise<T>,
+  ): Promise<T | undefined> {
+    if (!folder.hasStepStart(step.number)) return undefined;
+    const steps = this.lab.steps.slice(this.lab.steps.indexOf(step));
+    return this.onCopy(folder.stepStartPath(step.number), steps, async (sandbox) => {
+      const trial = await StepTrial.prepare(sandbox, steps, this.scenario);
+      sandbox.copyClusterFrom(folder.cluster);
+      return action(trial);
+    });
+  }
+
+  /**
+   * The first step that its solution cannot finish. Undefined if there is none, or if that cannot be tried.
+   * @param cluster the file of a cluster at the beginning of `step`, or at its end if `isPassed`
+   */
+  private blockedStep(cluster: string, step: Step, isPassed: boolean): Promise<Step | undefined> {
+    const { lab, scenario } = this;
+    const steps = lab.steps.slice(lab.steps.indexOf(step) + (isPassed ? 1 : 0));
+    const commandsFor = (each: Step) => (each === step ? solutionOf : stepCommands)(each, scenario);
+    return this.onCopy(cluster, steps, async (sandbox) => (await deadEndIn(sandbox, steps, commandsFor))?.step);
+  }
+
+  /** Runs `action` on a copy of a cluster. Returns undefined if the solutions of these last steps cannot be tried. */
+  private async onCopy<T>(
+    cluster: string,
+    steps: readonly Step[],
+    action: (sandbox: Sandbox) => Promise<T>,
+  ): Promise<T | undefined> {
+    if (steps.length === 0 || !this.mayTry(steps)) return undefined;
+    const files = this.lab.steps.slice(0, -steps.length).flatMap((each) => this.fileCommandsOf(each));
+    try {
+      return await Sandbox.use(this.host, async (sandbox) => {
+        sandbox.copyClusterFrom(cluster);
+        await runAll(sandbox, files);
+        return action(sandbox);
+      });
+    } catch (error) {
+      if (error instanceof ShellGone) return undefined;
+      throw error;
+    }
+  }
+
+  /** The latest step from whose beginning the lab can be finished; undefined if there is none. */
+  private async lastSolvableStep(folder: LabFolder, step: Step): Promise<Step | undefined> {
+    for (const each of this.lab.steps.slice(0, this.lab.steps.indexOf(step) + 1).reverse()) {
+      const beginning = folder.stepStartPath(each.number);
+      if (existsSync(beginning) && !(await this.blockedStep(beginning, each, false))) return each;
+    }
+    return undefined;
+  }
+
+  /**
+   * Runs the solution of a step on a copy of its beginning, and replaces the learner's cluster by the result.
+   * @returns the commands that changed something
+   * @throws LabError if it runs more than Kafka Lab's tools, and the user did not allow that
+   */
+  async runSolution(beginning: string, cluster: string, step: Step, allowShell: boolean): Promise<readonly string[]> {
+    const solution = solutionOf(step, this.scenario);
+    if (!allowShell) requireOwnTools(solution);
+    const earlier = this.lab.steps.slice(0, this.lab.steps.indexOf(step)).flatMap((each) => this.fileCommandsOf(each));
+    return Sandbox.use(this.host, async (sandbox) => {
+      sandbox.copyClusterFrom(beginning);
+      await runAll(sandbox, earlier);
+      const changes = await runAndListChanges(sandbox, solution);
+      restoreCluster(sandbox.cluster, cluster);
+      return changes;
+    });
+  }
+
+  /**
+   * Whether solutions can be tried without consent. The lab may come from an unknown author, so they may only run Kafka
+   * Lab's tools in a scratch folder.
+   */
+  private mayTry(steps: readonly Step[]): boolean {
+    return steps
+      .flatMap((step) => stepCommands(step, this.scenario))
+      .every((command) => objectionTo(command) === undefined && !endlessCommand.test(command));
+  }
+
+  /** Commands of a step that write files, because later steps may use these files. */
+  private fileCommandsOf(step: Step): readonly string[] {
+    const callsTool = (command: string) => toolsIn(command).length > 0 || command.includes('kafka-lab');
+    return solutionOf(step, this.scenario).filter(
+      (command) => command.includes('>') && !callsTool(command) && objectionTo(command) === undefined,
+    );
+  }
+}

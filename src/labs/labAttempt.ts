@@ -1,0 +1,250 @@
+import type { StoredCluster } from '../model/storedCluster';
+import { outcomesOf, parseAnswer } from './answers';
+import { evaluateCheck, verdictText } from './checks/check';
+import { nextHint } from './hints';
+import { type Hint, type Lab, type Question, questionsOf, type Step } from './lab';
+import { LabAdvisor, type Stuck } from './labAdvisor';
+import { makeLabCluster } from './labCluster';
+import { LabFolder } from './labFolder';
+import { LabError, prepare } from './preparation';
+import { newStep, type Progress, type StepProgress, wasFinished } from './progress';
+import type { Host } from './sandbox';
+import type { StepResult } from './stepResult';
+
+/** The profile, variant and language of an attempt. */
+export type AttemptOptions = Pick<Progress, 'profile' | 'variant' | 'language'>;
+
+/** A lab that a learner has started, with its folder and its cluster. */
+export class LabAttempt {
+  private constructor(
+    private readonly host: Host,
+    readonly folder: LabFolder,
+    readonly lab: Lab,
+    public progress: Progress,
+  ) {}
+
+  /** The lab that was started under an id; undefined if there is none. */
+  static find(host: Host, home: string, id: string): LabAttempt | undefined {
+    const folder = new LabFolder(home, id);
+    const { progress } = folder;
+    const lab = progress && folder.lab(progress.language);
+    return lab && new LabAttempt(host, folder, lab, progress);
+  }
+
+  /**
+   * Starts a lab: makes and prepares its cluster, and begins its first step.
+   * @param path of the lab's file
+   * @param allowShell whether the set-up may run more than Kafka Lab's own tools
+   * @throws LabError if the set-up fails
+   */
+  static async begin(
+    host: Host,
+    home: string,
+    path: string,
+    { front, steps }: Lab,
+    options: AttemptOptions,
+    allowShell: boolean,
+  ): Promise<LabAttempt> {
+    const folder = new LabFolder(home, front.id);
+    folder.requireFree();
+    // Make the cluster first. If the disk is full, the files of an earlier start stay as they are.
+    makeLabCluster(folder.cluster, front, options.profile, host.wallClock, true);
+    folder.begin(path);
+    const number = steps[0]!.number;
+    const startedMs = host.wallClock();
+    const initialState = {
+      startedMs,
+      finishedMs: null,
+      step: number,
+      steps: {},
+      hasFinished: wasFinished(folder.progress),
+    };
+    const progress: Progress = { version: 1, id: front.id, title: front.title, ...options, ...initialState };
+    const attempt = new LabAttempt(host, folder, folder.lab(options.language)!, progress);
+    await prepare(host, folder.path, front.variants[options.variant] ?? [], allowShell);
+    await attempt.enter(number, allowShell);
+    return attempt;
+  }
+
+  /** The same lab in another language. Untranslated parts come from the original. */
+  withLanguage(language: string): LabAttempt {
+    if (language === this.progress.language) return this;
+    const progress = { ...this.progress, language };
+    this.folder.writeProgress(progress);
+    return new LabAttempt(this.host, this.folder, this.folder.lab(language) ?? this.lab, progress);
+  }
+
+  get step(): Step {
+    const { step } = this.progress;
+    return this.lab.steps.find(({ number }) => number === step) ?? this.lab.steps[0]!;
+  }
+
+  get stepProgress(): StepProgress {
+    return this.progress.steps[this.step.number] ?? newStep(this.progress.startedMs);
+  }
+
+  /** All steps are done, and the last one is still the current step. */
+  get isOver(): boolean {
+    return this.progress.finishedMs !== null && this.step === this.lab.steps.at(-1);
+  }
+
+  /** The first question of the step that has no answer yet. */
+  get openQuestion(): Question | undefined {
+    return questionsOf(this.step)[this.stepProgress.answers.length];
+  }
+
+  /**
+   * Checks the step. It is done if all checks pass, all questions are answered, and the solutions of the later steps
+   * work from here.
+   */
+  async check(): Promise<StepResult> {
+    if (this.openQuestion) throw new LabError(['There is a question to answer first: kafka-lab lab answer']);
+    const verdicts = this.read((view) => this.step.checks.map((check) => evaluateCheck(view, check)));
+    const isPassed = verdicts.every(({ holds }) => holds);
+    const stuck = await this.advisor.stuck(this.folder, this.step, isPassed);
+    const isDone = isPassed && !stuck;
+    this.updateStep({
+      checks: verdicts.map((verdict) => ({ check: verdict.check, holds: verdict.holds, says: verdictText(verdict) })),
+    });
+    if (!isDone) {
+      this.updateStep({ failedChecks: this.stepProgress.failedChecks + 1 });
+      return { verdicts, isDone, stuck, outcomes: [], isOver: false };
+    }
+    const outcomes = this.read((view) => outcomesOf(view, this.step, this.stepProgress.answers));
+    const nowMs = this.host.wallClock();
+    const isOver = this.step === this.lab.steps.at(-1);
+    this.updateStep({
+      doneMs: this.stepProgress.doneMs ?? nowMs,
+      answers: outcomes.map(({ said, isRight }) => ({ text: said, isRight })),
+    });
+    if (isOver) this.save({ finishedMs: this.progress.finishedMs ?? nowMs });
+    return { verdicts, isDone, stuck, outcomes, isOver };
+  }
+
+  /**
+   * Goes on if this step is done. If it was done earlier but is not now, restores the next step's saved beginning.
+   * @returns the result of checking this step. If `isOver` is set, there is no next step
+   */
+  async next(allowShell: boolean): Promise<StepResult> {
+    const { step } = this;
+    const nextStep = this.lab.steps[this.lab.steps.indexOf(step) + 1];
+    const wasDone = this.stepProgress.doneMs !== null;
+    const hasGoneBack =
+      wasDone && !this.isPassed && nextStep !== undefined && this.folder.hasStepStart(nextStep.number);
+    const stuck = wasDone && !hasGoneBack ? await this.advisor.stuck(this.folder, step, true) : undefined;
+    const result = wasDone
+      ? { verdicts: [], isDone: !stuck, stuck, outcomes: [], isOver: !nextStep }
+      : await this.check();
+    if (!result.isDone || !nextStep) return result;
+    if (hasGoneBack) this.goTo(nextStep.number);
+    else await this.enter(nextStep.number, allowShell);
+    return result;
+  }
+
+  /**
+   * Skips the step: runs its solution from its beginning, then begins the next step.
+   * @returns the commands that were run
+   * @throws LabError if the solution runs more than Kafka Lab's tools, and the user did not allow that
+   */
+  async skip(allowShell: boolean): Promise<readonly string[]> {
+    const { step, folder } = this;
+    const nextStep = this.lab.steps[this.lab.steps.indexOf(step) + 1];
+    const commands = await this.advisor.runSolution(
+      folder.stepStartPath(step.number),
+      folder.cluster,
+      step,
+      allowShell,
+    );
+    this.updateStep({ isSkipped: true });
+    if (nextStep) await this.enter(nextStep.number, allowShell);
+    else this.save({ finishedMs: this.progress.finishedMs ?? this.host.wallClock() });
+    return commands;
+  }
+
+  /** Goes back to the beginning of a step that was reached before. @throws LabError if it was not reached */
+  goTo(number: number): void {
+    if (!this.lab.steps.some((step) => step.number === number)) throw new LabError(['There is no step {0}', number]);
+    if (!this.folder.hasStepStart(number))
+      throw new LabError(['Step {0} was not reached yet. Go on with: kafka-lab lab next', number]);
+    this.folder.restoreStep(number);
+    this.save({ step: number });
+  }
+
+  /** Restores the beginning of the step. */
+  reset(): void {
+    this.goTo(this.step.number);
+    this.updateStep({ resets: this.stepProgress.resets + 1 });
+  }
+
+  /** Goes back to the previous step. @throws LabError if there is none */
+  back(): void {
+    const previousStep = this.lab.steps[this.lab.steps.indexOf(this.step) - 1];
+    if (!previousStep) throw new LabError(['This is the first step']);
+    this.goTo(previousStep.number);
+  }
+
+  /** The next hint that applies; undefined if there is none. After a mistake it is one about that mistake. */
+  hint(isStuck: boolean): Hint | undefined {
+    const { hints } = this.stepProgress;
+    const index = this.read((view) => nextHint(view, this.step, hints, isStuck));
+    const hint = this.step.hints[index];
+    if (!hint) return undefined;
+    this.updateStep({ hints: [...hints, index] });
+    return hint;
+  }
+
+  /** Returns the reason and advice if the step's solution no longer works. */
+  stuck(): Promise<Stuck | undefined> {
+    return this.advisor.stuck(this.folder, this.step, this.isPassed);
+  }
+
+  /** All checks of the step pass now. */
+  get isPassed(): boolean {
+    return this.read((view) => this.step.checks.every((check) => evaluateCheck(view, check).holds));
+  }
+
+  /** Records that the learner has seen the solution. */
+  markSolutionSeen(): void {
+    this.updateStep({ hasSolution: true });
+  }
+
+  /**
+   * Stores the answer to the open question: the number or text of a choice, or a value.
+   * @returns the full answer
+   * @throws LabError if the text cannot be an answer
+   */
+  answer(text: string): string {
+    const answer = parseAnswer(this.openQuestion, text);
+    this.updateStep({ answers: [...this.stepProgress.answers, { text: answer, isRight: null }] });
+    return answer;
+  }
+
+  /** Reads the lab's cluster. */
+  read<T>(action: (view: StoredCluster) => T): T {
+    return this.host.at(this.folder.cluster, (session) => session.read(action));
+  }
+
+  get advisor(): LabAdvisor {
+    return new LabAdvisor(this.host, this.lab, this.progress);
+  }
+
+  /** Begins a step: runs its set-up, and saves its beginning. */
+  private async enter(number: number, allowShell: boolean): Promise<void> {
+    const setup = this.lab.steps.find((step) => step.number === number)!.setup;
+    await prepare(this.host, this.folder.path, setup, allowShell, number !== this.lab.steps[0]!.number);
+    this.save({ step: number });
+    this.folder.saveStepStart(number);
+    const savedProgress = this.progress.steps[number];
+    this.save({ steps: { ...this.progress.steps, [number]: savedProgress ?? newStep(this.host.wallClock()) } });
+  }
+
+  private updateStep(changes: Partial<StepProgress>): void {
+    const { number } = this.step;
+    this.save({ steps: { ...this.progress.steps, [number]: { ...this.stepProgress, ...changes } } });
+  }
+
+  private save(changes: Partial<Progress>): void {
+    this.progress = { ...this.progress, ...changes };
+    this.folder.writeProgress(this.progress);
+  }
+}

@@ -1,0 +1,124 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { readFrontMatter, splitFrontMatter } from './frontMatter';
+import type { FrontMatter, Lab } from './lab';
+import { readLab } from './readLab';
+import { savedText } from './savedText';
+import { languageOf, translated, translationOf } from './translation';
+
+/** A lab and the file that it was read from. */
+export interface LabFile {
+  /** The absolute path. */
+  readonly path: string;
+  readonly lab: Lab;
+}
+
+/** The folder of the labs that come with the package. */
+export function shippedFolder(installedAt: string): string {
+  return join(installedAt, 'fixtures', 'labs');
+}
+
+/** Whether a file is one of the package's labs. Their commands need no consent. */
+export function isShipped(path: string, installedAt: string): boolean {
+  return resolve(path).startsWith(`${shippedFolder(installedAt)}/`);
+}
+
+/** The Markdown files of a folder, by name and without translations. Empty if the folder can't be read. */
+function originalsIn(folder: string): readonly string[] {
+  let names: readonly string[];
+  try {
+    names = readdirSync(folder);
+  } catch {
+    return [];
+  }
+  return names
+    .filter((name) => name.endsWith('.md') && languageOf(name) === undefined)
+    .sort()
+    .map((name) => join(resolve(folder), name));
+}
+
+/** The labs of a folder that can be read, in the order of the list. */
+export function labsIn(folder: string): readonly LabFile[] {
+  const labs = originalsIn(folder).flatMap((path) => {
+    const { lab } = readLab(savedText(readFileSync(path)));
+    return lab ? [{ path, lab }] : [];
+  });
+  return inOrder(labs, ({ lab }) => lab.front);
+}
+
+/**
+ * Puts each lab after the one that it follows. The others keep their order. If the `follows` fields form a cycle, the
+ * order does not change.
+ */
+function inOrder<T>(labs: readonly T[], frontOfLab: (lab: T) => FrontMatter): readonly T[] {
+  const ids = new Set(labs.map((lab) => frontOfLab(lab).id));
+  const successors = (id: string | undefined) =>
+    labs.filter((lab) => {
+      const { follows } = frontOfLab(lab);
+      return (follows !== undefined && ids.has(follows) ? follows : undefined) === id;
+    });
+  const withSuccessors = (lab: T): readonly T[] => [lab, ...successors(frontOfLab(lab).id).flatMap(withSuccessors)];
+  const ordered = successors(undefined).flatMap(withSuccessors);
+  return ordered.length === labs.length ? ordered : labs;
+}
+
+/** The front matter of a lab, without reading its steps; undefined if there is none. */
+function frontMatterOf(path: string): FrontMatter | undefined {
+  if (!existsSync(path)) return undefined;
+  const { yaml } = splitFrontMatter(savedText(readFileSync(path)));
+  return yaml === undefined ? undefined : readFrontMatter(yaml).front;
+}
+
+/** The front matter of a folder's labs, with titles in a language if they were translated. */
+export function frontMattersIn(folder: string, language: string): readonly FrontMatter[] {
+  return inOrder(
+    originalsIn(folder).flatMap((path) => {
+      const front = frontMatterOf(path);
+      return front ? [{ ...front, title: frontMatterOf(translationOf(path, language))?.title ?? front.title }] : [];
+    }),
+    (front) => front,
+  );
+}
+
+/** The lab that follows another one in the list. */
+interface NextLab {
+  readonly number: number;
+  /** Its number is not the next one, because a lab can follow any other one in the list. */
+  readonly isJump: boolean;
+}
+
+/** The lab that follows another one in the list. Undefined for the last lab, and for an unknown id. */
+export function labAfter(folder: string, id: string): NextLab | undefined {
+  const entries = originalsIn(folder).flatMap((path) => {
+    const front = frontMatterOf(path);
+    return front ? [{ path, front }] : [];
+  });
+  const labs = inOrder(entries, ({ front }) => front);
+  const at = labs.findIndex(({ front }) => front.id === id);
+  const next = at < 0 ? undefined : labs[at + 1];
+  if (!next) return undefined;
+  const number = Number.parseInt(basename(next.path), 10);
+  return { number, isJump: number !== Number.parseInt(basename(labs[at]!.path), 10) + 1 };
+}
+
+/** The lab that the user means: by its number in the list, its id, or the beginning of its file's name. */
+export function findLab(labs: readonly LabFile[], name: string): LabFile | undefined {
+  const number = /^(?:lab-?)?(\d+)$/i.exec(name)?.[1];
+  return labs.find(({ path, lab }) =>
+    number !== undefined
+      ? Number(/^\d+/.exec(basename(path))?.[0]) === Number(number)
+      : lab.front.id === name || basename(path, '.md') === name,
+  );
+}
+
+/** A lab in the given language. Untranslated parts come from the original. */
+export function inLanguage({ path, lab }: LabFile, language: string): Lab {
+  let text: string;
+  try {
+    text = savedText(readFileSync(translationOf(path, language)));
+  } catch {
+    return lab;
+  }
+  const translation = readLab(text).lab;
+  return translation ? translated(lab, translation) : lab;
+}

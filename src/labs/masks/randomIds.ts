@@ -1,0 +1,19 @@
+import { zeroUuid } from '../../protocol/fields';
+
+/** Ids that are not random: the zero id, and the cluster id that the recorder gives to every KRaft cluster. */
+const fixedIds: ReadonlySet<string> = new Set([zeroUuid, 'MkU3OEVBNTcwNTJENDM2Qg']);
+
+/**
+ * Replaces random ids by numbers, in the order of their first appearance. So two runs match if equal ids are at the
+ * same positions.
+ */
+export class RandomIds {
+  private readonly names = new Map<string, string>();
+
+  /** Returns a name with the same length as the id, so that the columns of a table do not move. */
+  name(id: string): string {
+    if (fixedIds.has(id)) return id;
+    if (!this.names.has(id)) this.names.set(id, `id${this.names.size + 1}`.padEnd(id.length, '_'));
+    return this.names.get(id)!;
+  }
+}

@@ -1,0 +1,95 @@
+import type { Finding } from './finding';
+import type { Lab, Scenario, Step } from './lab';
+import type { Sandbox } from './sandbox';
+import { deadEndIn, failedCheck, runAll, runAndListChanges, solutionOf, traceOf } from './solutions';
+
+/** Commands that a learner may run instead of a step's solution. */
+interface Mistake {
+  /** The difference from the solution, for the author. */
+  readonly says: string;
+  readonly commands: readonly string[];
+}
+
+/** Commands that stop or break something, each with the one that learners confuse it with. */
+const confusedVerbs: Readonly<Record<string, string>> = { stop: 'kill', kill: 'stop' };
+
+/** Variations of a step's solution, with one change each. */
+function likelyMistakes(solution: readonly string[], brokers: number): readonly Mistake[] {
+  return solution.flatMap((command, index): readonly Mistake[] => {
+    const replaceWith = (...others: readonly string[]) => [
+      ...solution.slice(0, index),
+      ...others,
+      ...solution.slice(index + 1),
+    ];
+    const mistakes: Mistake[] = [
+      { says: `with this command twice: ${command}`, commands: replaceWith(command, command) },
+      { says: `without this command: ${command}`, commands: replaceWith() },
+    ];
+    const [, verb = '', id = ''] = /^kafka-lab (?:broker|fault) ([a-z-]+) (\d+)$/.exec(command) ?? [];
+    const wrongCommands = [
+      ...(verb in confusedVerbs ? [command.replace(` ${verb} `, ` ${confusedVerbs[verb]} `)] : []),
+      ...(Number(id) >= 1 && Number(id) <= brokers
+        ? [command.replace(/\d+$/, String((Number(id) % brokers) + 1))]
+        : []),
+    ];
+    for (const other of wrongCommands)
+      mistakes.push({ says: `with "${other}" in place of "${command}"`, commands: replaceWith(other) });
+    return mistakes;
+  });
+}
+
+/**
+ * A step after its solution ran: the commands that changed something, a function that restores its beginning, and the
+ * state at its end.
+ */
+interface SolvedStep {
+  readonly step: Step;
+  readonly solution: readonly string[];
+  readonly toBeginning: () => void;
+  readonly endTrace: string;
+}
+
+/**
+ * Makes typical mistakes of learners, and checks whether they can still finish the lab. If a step is passed with a
+ * mistake, the solutions of all later steps must still work. If it is not passed, the learner runs the solution next,
+ * in the state after the mistake.
+ * @param sandbox with the cluster at the beginning of the first step
+ */
+export async function deadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenario): Promise<readonly Finding[]> {
+  const solvedSteps: SolvedStep[] = [];
+  for (const step of lab.steps) {
+    await runAll(sandbox, step.setup);
+    const toBeginning = sandbox.checkpoint(`begin-${step.number}`);
+    const solution = await runAndListChanges(sandbox, solutionOf(step, scenario));
+    solvedSteps.push({ step, solution, toBeginning, endTrace: traceOf(sandbox) });
+  }
+  // Leave out commands that only read: they take most of the time.
+  const commandsByStep = new Map(solvedSteps.map(({ step, solution }) => [step, [...step.setup, ...solution]]));
+  const findings: Finding[] = [];
+  for (const [index, { step, solution, toBeginning, endTrace }] of solvedSteps.slice(0, -1).entries()) {
+    const seen = new Set([endTrace]);
+    for (const { says, commands } of likelyMistakes(solution, lab.front.brokers)) {
+      toBeginning();
+      await runAll(sandbox, commands);
+      let description = says;
+      if (failedCheck(sandbox, step)) {
+        await runAll(sandbox, solution);
+        description = `${says}; then the whole step again`;
+        if (failedCheck(sandbox, step)) continue;
+      }
+      const trace = traceOf(sandbox);
+      if (seen.has(trace)) continue;
+      seen.add(trace);
+      const deadEnd = await deadEndIn(sandbox, lab.steps.slice(index + 1), (each) => commandsByStep.get(each)!);
+      if (deadEnd) findings.push(findingOf(step, description, deadEnd.step, deadEnd.verdict.check));
+    }
+  }
+  return findings;
+}
+
+function findingOf(step: Step, description: string, blockedStep: Step, check: string): Finding {
+  const message =
+    `step ${step.number} can be passed ${description}. Step ${blockedStep.number} cannot be done then: ` +
+    `"${check}" never holds. Let step ${step.number} check for it, or step ${blockedStep.number} allow it`;
+  return { line: step.line, message, lines: [] };
+}

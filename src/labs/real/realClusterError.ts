@@ -1,0 +1,2 @@
+/** A problem of a real cluster, its tools or its client. The message is one line for the user. */
+export class RealClusterError extends Error {}

@@ -1,0 +1,199 @@
+import type { ProfileId } from '../../profiles/profile';
+import { type Check, evaluateReal, verdictText } from '../checks/check';
+import { commandsOf, type Lab, type Step } from '../lab';
+import { condense } from '../masks/condense';
+import { maskOutput } from '../masks/masks';
+import { topicsPlacedAtRandom } from '../masks/placedAtRandom';
+import { RandomIds } from '../masks/randomIds';
+import {
+  actionsOf,
+  type BlockOutput,
+  type CommandRunner,
+  type Difference,
+  differencesOf,
+  runBlock,
+} from '../runBlocks';
+import type { ClusterClient } from './clusterClient';
+import { type KafkaHome, writeRecords } from './kafkaHome';
+import { RealClusterError } from './realClusterError';
+import { RealShell } from './realShell';
+import { type ClusterActions, type Fault, SimulatedCommands } from './simulatedCommands';
+
+/** How long to wait for the checks to pass after a step's commands, ms. A real cluster needs time. */
+const graceMs = 20_000;
+/** Port of the simulation's broker 1. The other brokers have the next ports. */
+const firstPort = 9092;
+
+/** The result of running a lab on a real cluster. */
+export interface RealRunResult {
+  /** Numbers of answers that were compared, and of checks that pass. */
+  readonly answers: number;
+  readonly checks: number;
+  /** Answers that differ, and checks that fail. */
+  readonly differences: readonly Difference[];
+  /** The commands and checks that were skipped, each with the reason. */
+  readonly passedOver: readonly string[];
+}
+
+/** A real cluster with its tools, and a function that causes faults there. */
+export interface RealHost {
+  readonly cluster: ClusterClient;
+  readonly home: KafkaHome;
+  /** Causes a fault at a node. */
+  readonly carryOut: (fault: Fault, id: number) => Promise<void>;
+  readonly now: () => number;
+  /** Called when a step begins. */
+  readonly begin: (step: Step) => void;
+}
+
+/**
+ * Runs the commands of a lab on a real cluster. Then it restores the cluster: it deletes the lab's topics, and restarts
+ * the brokers that the lab stopped.
+ * @throws RealClusterError if the cluster does not fit the lab
+ */
+export async function runOnRealCluster(host: RealHost, lab: Lab, profile: ProfileId): Promise<RealRunResult> {
+  const { cluster, home } = host;
+  const topics = topicsMadeBy(commandsOf(lab));
+  const addresses = await mapAddresses(cluster, lab, topics);
+  const write: ClusterActions['write'] = (records) => writeRecords(home, cluster.bootstrapServers, records);
+  const commands = new SimulatedCommands(cluster, { carryOut: host.carryOut, write }, host.now);
+  try {
+    return await RealShell.use(home, addresses, commands.answer, (shell) =>
+      new RealLabRun(host, stopOnError(shell, commands), commands, lab, profile).run(),
+    );
+  } finally {
+    await commands.restore();
+    const remainingTopics = async () => (await cluster.topics()).filter((name) => topics.has(name));
+    if ((await remainingTopics()).length > 0) await cluster.deleteTopics(await remainingTopics());
+    await commands.waitUntil(async () => (await remainingTopics()).length === 0);
+  }
+}
+
+/** Wraps a shell so that the lab run stops if a `kafka-lab` command fails. */
+function stopOnError(shell: CommandRunner, commands: SimulatedCommands): CommandRunner {
+  return {
+    run: async (command) => {
+      const answer = await shell.run(command);
+      if (commands.trouble !== undefined) throw commands.trouble;
+      return answer;
+    },
+  };
+}
+
+class RealLabRun {
+  private readonly differences: Difference[] = [];
+  private readonly skippedChecks: string[] = [];
+  private answers = 0;
+  private checks = 0;
+  private readonly expectedIds = new RandomIds();
+  private readonly actualIds = new RandomIds();
+  private readonly atRandom: ReadonlySet<string>;
+
+  constructor(
+    private readonly host: RealHost,
+    private readonly shell: CommandRunner,
+    private readonly commands: SimulatedCommands,
+    private readonly lab: Lab,
+    private readonly profile: ProfileId,
+  ) {
+    this.atRandom = topicsPlacedAtRandom(commandsOf(lab).map((text) => ({ text, out: [] })));
+  }
+
+  async run(): Promise<RealRunResult> {
+    for (const action of actionsOf(this.lab, { profile: this.profile, variant: 0 }))
+      if (action.kind === 'command') await this.prepare(action.command, action.line);
+      else if (action.kind === 'block') this.compare(await runBlock(this.shell, action.block));
+      else if (action.kind === 'begin') {
+        this.commands.goal = action.step.checks;
+        this.host.begin(action.step);
+      } else await this.checkStep(action.step);
+    const passedOver = [
+      ...this.commands.passedOver.map((command) => `${command}: only the simulation has it`),
+      ...this.skippedChecks,
+    ];
+    return { answers: this.answers, checks: this.checks, differences: this.differences, passedOver };
+  }
+
+  private async prepare(command: string, line: number): Promise<void> {
+    const { answer, exitCode } = await this.shell.run(command);
+    if (exitCode !== 0) this.differences.push({ line, command, lines: answer.trimEnd().split('\n') });
+  }
+
+  /**
+   * Compares the output of official tools. The output of kafka-lab is left out, because only the simulation knows it.
+   */
+  private compare(output: BlockOutput): void {
+    this.answers += output.block.entries.filter(({ command }) => !isSimulated(command)).length;
+    const normalize = (command: string, expected: string, actual: string) =>
+      isSimulated(command)
+        ? (['', ''] as const)
+        : ([this.masked(command, expected, this.expectedIds), this.masked(command, actual, this.actualIds)] as const);
+    this.differences.push(...differencesOf(output, normalize));
+  }
+
+  /** An answer without its random parts. */
+  private masked(command: string, answer: string, ids: RandomIds): string {
+    const chance = {
+      command,
+      exitCode: 0,
+      isrOrder: this.commands.isIsrOrderChance,
+      controller: true,
+      atRandom: this.atRandom,
+      ids,
+    };
+    return maskOutput(condense(answer.replace(/\n$/, '').split('\n')), chance).join('\n');
+  }
+
+  private async checkStep({ checks, line }: Step): Promise<void> {
+    await this.commands.waitUntil(async () => checks.length === 0 || this.commands.checksPass(checks), graceMs);
+    for (const check of checks) await this.runCheck(check, line);
+  }
+
+  private async runCheck(check: Check, line: number): Promise<void> {
+    const verdict = await evaluateReal(this.host.cluster, check);
+    if ('untold' in verdict) this.skippedChecks.push(`check ${check.text}: ${verdict.untold}`);
+    else if (verdict.holds) this.checks++;
+    else this.differences.push({ line, command: `kafka-lab assert '${check.text}'`, lines: [verdictText(verdict)] });
+  }
+}
+
+const isSimulated = (command: string) => /\bkafka-lab\b/.test(command);
+
+/** Names of topics that commands create. */
+function topicsMadeBy(commands: readonly string[]): ReadonlySet<string> {
+  return new Set(
+    commands.flatMap((command) => (/--create\b/.test(command) ? (/--topic (\S+)/.exec(command)?.[1] ?? []) : [])),
+  );
+}
+
+/**
+ * Maps the addresses of the simulation's brokers to those of the real ones.
+ * @throws RealClusterError if brokers or their settings do not fit the lab, or if topics of the lab exist already
+ */
+async function mapAddresses(
+  cluster: ClusterClient,
+  { front }: Lab,
+  topics: ReadonlySet<string>,
+): Promise<ReadonlyMap<string, string>> {
+  const ids = Array.from({ length: front.brokers }, (_, index) => index + 1);
+  const alive = await cluster.aliveBrokers();
+  if (ids.some((id) => !alive.includes(id)))
+    throw new RealClusterError(
+      `The lab is about brokers ${ids.join()}, and of the real cluster ${alive.join()} are alive`,
+    );
+  const existingTopics = (await cluster.topics()).filter((name) => topics.has(name));
+  if (existingTopics.length > 0)
+    throw new RealClusterError(
+      `The lab makes topic ${existingTopics.join()}, which the real cluster has already: delete it first`,
+    );
+  for (const [name, value] of Object.entries(front.config))
+    for (const id of ids) {
+      const expected = value.replaceAll('{id}', String(id));
+      const actual = await cluster.config('broker', String(id), name);
+      if (actual !== expected)
+        throw new RealClusterError(
+          `The lab needs brokers with ${name}=${expected}; broker ${id} has ${actual ?? 'none'}`,
+        );
+    }
+  return new Map(ids.map((id) => [`localhost:${firstPort + id - 1}`, cluster.addressOf(id)!]));
+}

@@ -1,0 +1,51 @@
+import { join } from 'node:path';
+import { CommandShell, type ToolAnswer, type ToolCall } from '../../runtime/commandShell';
+import { inScratchFolder } from '../../runtime/scratchFolder';
+import { type CommandRunner, withLineEnd } from '../runBlocks';
+import { type KafkaHome, linkTools } from './kafkaHome';
+
+/** Longest time for a command, ms. It may wait for the user, or until the controller checks its leaders again. */
+const commandTimeoutMs = 1_800_000;
+
+/** A shell in a scratch folder. Its Kafka commands are the official ones, and use a real cluster. */
+export class RealShell implements CommandRunner {
+  private constructor(
+    private readonly shell: CommandShell,
+    private readonly addresses: ReadonlyMap<string, string>,
+  ) {}
+
+  /**
+   * Runs `action` with a new shell. Its folder is deleted afterwards.
+   * @param addresses maps addresses of the simulation's brokers, such as "localhost:9092", to the real ones
+   * @param answer runs the calls of `kafka-lab`
+   */
+  static use<T>(
+    home: KafkaHome,
+    addresses: ReadonlyMap<string, string>,
+    answer: (call: ToolCall) => Promise<ToolAnswer>,
+    action: (shell: RealShell) => Promise<T>,
+  ): Promise<T> {
+    return inScratchFolder('real', async (folder) => {
+      const links = join(folder, 'path');
+      linkTools(home, links);
+      const tools = new Map([['kafka-lab', { readsInput: false }]]);
+      const shell = new CommandShell(folder, tools, answer, links, commandTimeoutMs);
+      try {
+        return await action(new RealShell(shell, addresses));
+      } finally {
+        shell.close();
+      }
+    });
+  }
+
+  async run(command: string): Promise<{ readonly answer: string; readonly exitCode: number }> {
+    const { output, exitCode } = await this.shell.run(replaceAddresses(command, this.addresses));
+    const toSimulated = new Map([...this.addresses].map(([simulated, real]) => [real, simulated]));
+    return { answer: withLineEnd(replaceAddresses(output, toSimulated)), exitCode };
+  }
+}
+
+/** Replaces addresses in a text. It does not replace an address that it has just inserted. */
+function replaceAddresses(text: string, addresses: ReadonlyMap<string, string>): string {
+  return text.replace(/(?<![\w.-])[\w.-]+:\d+(?!\d)/g, (address) => addresses.get(address) ?? address);
+}

@@ -1,2 +1,0 @@
-/** A problem of a real cluster, its tools or its client. The message is one line for the user. */
-export class RealTrouble extends Error {}

@@ -1,0 +1,106 @@
+import { diffLines } from 'diff';
+import { blocksIn, type ConsoleBlock, type Lab, type Scenario, type Step, variantOf } from './lab';
+
+/** Where commands run: in the simulation, or on a real cluster. */
+export interface CommandRunner {
+  /** Runs a command, and returns its output with a line end. */
+  run(command: string): Promise<{ readonly answer: string; readonly exitCode: number }>;
+}
+
+/** The output of a command, with a line end if it had none. */
+export function withLineEnd(output: string): string {
+  return output === '' || output.endsWith('\n') ? output : `${output}\n`;
+}
+
+/** One action in a run of a lab. The output of a `command` is not shown, that of a `block` is. */
+export type LabAction =
+  | { readonly kind: 'command'; readonly command: string; readonly line: number }
+  | { readonly kind: 'block'; readonly block: ConsoleBlock }
+  | { readonly kind: 'begin' | 'end'; readonly step: Step };
+
+/** All actions of a lab, from its beginning to its end. */
+export function actionsOf({ front, intro, steps, after }: Lab, scenario: Scenario): readonly LabAction[] {
+  const commands = (texts: readonly string[], line: number) =>
+    texts.map((command): LabAction => ({ kind: 'command', command, line }));
+  const blocks = (parts: Lab['intro']) =>
+    blocksIn(parts, scenario).map((block): LabAction => ({ kind: 'block', block }));
+  return [
+    ...commands(front.variants[scenario.variant]!, 1),
+    ...blocks(intro),
+    ...steps.flatMap((step): readonly LabAction[] => [
+      { kind: 'begin', step },
+      ...commands(step.setup, step.line),
+      ...blocks([...step.parts, ...(step.solution ?? [])]),
+      { kind: 'end', step },
+      ...blocks(step.after),
+    ]),
+    ...blocks(after),
+  ];
+}
+
+/** A block, with the present output of each of its commands. */
+export interface BlockOutput {
+  readonly block: ConsoleBlock;
+  readonly answers: readonly string[];
+}
+
+/** An answer in a file that differs from its command's output. */
+export interface Difference {
+  readonly line: number;
+  readonly command: string;
+  /** "-" marks lines of the file, "+" marks printed lines, and a blank marks lines that are equal. */
+  readonly lines: readonly string[];
+}
+
+/** Runs the commands of a block, one after the other. */
+export async function runBlock(
+  runner: CommandRunner,
+  block: ConsoleBlock,
+  afterEach: () => void = () => undefined,
+): Promise<BlockOutput> {
+  const answers: string[] = [];
+  for (const { command } of block.entries) {
+    answers.push((await runner.run(command)).answer);
+    afterEach();
+  }
+  return { block, answers };
+}
+
+/**
+ * Whether a block's answers are compared in a scenario. Answers without a variant's label belong to the first variant.
+ */
+export function isComparedIn({ variant }: Scenario, { labels }: ConsoleBlock): boolean {
+  return variant === 0 || labels.some((label) => variantOf(label) !== undefined);
+}
+
+/**
+ * Compares the output with the answers in the file. Blanks at the ends of lines make no difference.
+ * @param normalize returns the parts of both texts that are compared; by default everything
+ */
+export function differencesOf(
+  { block, answers }: BlockOutput,
+  normalize: (command: string, expected: string, actual: string) => readonly [string, string] = (_, ...both) => both,
+): readonly Difference[] {
+  let line = block.line + 1;
+  return block.entries.flatMap(({ command, answer }, index) => {
+    const at = line;
+    line += command.split('\n').length + answer.split('\n').length - 1;
+    const [expected, actual] = normalize(command, answer, answers[index]!).map(trimmed) as [string, string];
+    return expected === actual ? [] : [{ line: at, command, lines: differingLines(expected, actual) }];
+  });
+}
+
+/** The difference between two texts, line by line. */
+function differingLines(before: string, after: string): readonly string[] {
+  return diffLines(before, after).flatMap(({ value, added, removed }) =>
+    value
+      .replace(/\n$/, '')
+      .split('\n')
+      .map((each) => `${added ? '+' : removed ? '-' : ' '} ${each}`),
+  );
+}
+
+/** A text without blanks at the ends of its lines. */
+export function trimmed(text: string): string {
+  return text.replace(/[ \t]+$/gm, '');
+}

@@ -1,0 +1,60 @@
+import type { ProfileId } from '../profiles/profile';
+import { blocksIn, type Lab, type Scenario } from './lab';
+import { readConsoleGroups } from './readLab';
+import {
+  actionsOf,
+  type BlockOutput,
+  type Difference,
+  differencesOf,
+  isComparedIn,
+  type LabAction,
+  runBlock,
+} from './runBlocks';
+import { type Host, Sandbox } from './sandbox';
+import type { ScenarioOutput } from './update';
+
+/** A Markdown file whose commands are run. */
+export interface RunnableFile {
+  readonly text: string;
+  /** Undefined if the file is not a lab. */
+  readonly lab: Lab | undefined;
+}
+
+/** Runs the commands of a file: once, or for a lab once in each profile and variant. */
+export async function runFile(
+  host: Host,
+  { text, lab }: RunnableFile,
+  language = 'en',
+): Promise<readonly ScenarioOutput[]> {
+  const { at, wallClock, installedAt } = host;
+  const localizedHost: Host = { at, wallClock, installedAt, answer: (call) => host.answer({ ...call, language }) };
+  const scenarios: readonly Scenario[] = lab
+    ? lab.front.profiles.flatMap((profile) => lab.front.variants.map((_, variant) => ({ profile, variant })))
+    : [{ profile: '', variant: 0 }];
+  const results: ScenarioOutput[] = [];
+  for (const scenario of scenarios) {
+    const actions = lab
+      ? actionsOf(lab, scenario)
+      : blocksIn(readConsoleGroups(text), scenario).map((block): LabAction => ({ kind: 'block', block }));
+    const blocks: BlockOutput[] = [];
+    await Sandbox.use(localizedHost, async (sandbox) => {
+      if (lab) sandbox.makeCluster(lab.front, scenario.profile as ProfileId);
+      for (const action of actions)
+        if (action.kind === 'command') await sandbox.run(action.command);
+        else if (action.kind === 'block') blocks.push(await runBlock(sandbox, action.block));
+    });
+    results.push({ ...scenario, blocks });
+  }
+  return results;
+}
+
+/** The answers in a file that differ from the output of their commands. */
+export function differencesIn(
+  results: readonly ScenarioOutput[],
+): readonly (Difference & { readonly profile: string })[] {
+  return results.flatMap(({ profile, variant, blocks }) =>
+    blocks
+      .filter(({ block }) => isComparedIn({ profile, variant }, block))
+      .flatMap((block) => differencesOf(block).map((difference) => ({ profile, ...difference }))),
+  );
+}

@@ -1,0 +1,134 @@
+import { copyFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { StoredCluster } from '../model/storedCluster';
+import type { ProfileId } from '../profiles/profile';
+import { clusterIn, folderName } from '../runtime/clusterPaths';
+import type { ClusterSession } from '../runtime/clusterSession';
+import { CommandShell, type ToolAnswer, type ToolCall } from '../runtime/commandShell';
+import { saveCluster } from '../runtime/savedClusters';
+import { inScratchFolder } from '../runtime/scratchFolder';
+import { toolNames } from '../tools/registry';
+import type { FrontMatter } from './lab';
+import { makeLabCluster } from './labCluster';
+import { plainCall } from './plainCall';
+import { withLineEnd } from './runBlocks';
+
+/** What a sandbox needs from its process. */
+export interface Host {
+  /** Runs a command of this package inside this process. */
+  readonly answer: (call: ToolCall) => Promise<ToolAnswer>;
+  readonly at: <T>(path: string, action: (session: ClusterSession) => T) => T;
+  readonly wallClock: () => number;
+  /** Folder of the package. */
+  readonly installedAt: string;
+}
+
+/**
+ * Tools that read their standard input. Other tools must not read it: in a loop they would consume the loop's input.
+ */
+const stdinTools: ReadonlySet<string> = new Set([
+  'kafka-acls',
+  'kafka-console-producer',
+  'kafka-metadata-shell',
+  'zookeeper-shell',
+]);
+const commands = new Map(
+  ['kafka-lab', ...toolNames].map((name) => [name, { readsInput: stdinTools.has(name) }] as const),
+);
+
+/** The name of the scratch folder in answers. */
+const shownFolder = '/lab';
+
+/** A shell in a scratch folder, and the cluster that its commands use. */
+export class Sandbox {
+  private startedShell: CommandShell | undefined;
+  /** The cluster's file. It does not exist before a cluster is made. */
+  readonly cluster: string;
+
+  private constructor(
+    private readonly folder: string,
+    private readonly host: Host,
+  ) {
+    this.cluster = clusterIn(join(folder, 'work', folderName));
+    mkdirSync(join(folder, 'work'), { mode: 0o700 });
+  }
+
+  private get shell(): CommandShell {
+    this.startedShell ??= new CommandShell(this.folder, commands, this.host.answer, this.links());
+    return this.startedShell;
+  }
+
+  /** Links to the tools. Programs such as `timeout` can only start executables. */
+  private links(): string {
+    const path = join(this.folder, 'path');
+    mkdirSync(path, { recursive: true, mode: 0o700 });
+    for (const name of [...commands.keys()].flatMap((each) => [each, `${each}.sh`]))
+      symlinkSync(join(this.host.installedAt, 'bin', 'kafka-lab.cjs'), join(path, name));
+    return path;
+  }
+
+  /** Runs `action` in a new sandbox, which is deleted afterwards. */
+  static use<T>(host: Host, action: (sandbox: Sandbox) => Promise<T>): Promise<T> {
+    return inScratchFolder('run', async (folder) => {
+      const sandbox = new Sandbox(folder, host);
+      try {
+        return await action(sandbox);
+      } finally {
+        sandbox.startedShell?.close();
+      }
+    });
+  }
+
+  /** Makes the cluster that a lab begins with. */
+  makeCluster(front: FrontMatter, profile: ProfileId): void {
+    mkdirSync(dirname(this.cluster), { recursive: true, mode: 0o755 });
+    makeLabCluster(this.cluster, front, profile, this.host.wallClock, true);
+  }
+
+  /** Begins with a copy of a cluster. The original does not change. @throws ClusterFileError */
+  copyClusterFrom(path: string): void {
+    saveCluster(path, this.cluster, this.host.wallClock);
+  }
+
+  /**
+   * Runs a command, and returns its output with a line end. In the output, the scratch folder is called /lab.
+   * @throws ShellGone
+   */
+  async run(command: string): Promise<{ readonly answer: string; readonly exitCode: number }> {
+    const { output, exitCode } = await this.shell.run(command);
+    const answer = output.replaceAll(join(this.folder, 'work'), shownFolder).replaceAll(this.folder, shownFolder);
+    return { answer: withLineEnd(answer), exitCode };
+  }
+
+  /**
+   * Runs a command whose output does not matter. It starts no shell if the command needs none.
+   * @throws ShellGone
+   */
+  async runSilently(command: string): Promise<void> {
+    const folder = join(this.folder, 'work');
+    const call = plainCall(command);
+    if (!call) await this.run(command);
+    else if ('file' in call) writeFileSync(join(folder, call.file), call.text);
+    else await this.host.answer({ ...call, folder, home: '', input: Buffer.from(call.input) });
+  }
+
+  /** Undoes the last command that changed the cluster, and returns its words; undefined if there is none. */
+  undo(): readonly string[] | undefined {
+    const result = this.host.at(this.cluster, (session) => session.undo(1));
+    return result.kind === 'taken' ? result.commands[0]?.words : undefined;
+  }
+
+  /** Reads the present cluster. */
+  read<T>(action: (view: StoredCluster) => T): T {
+    return this.host.at(this.cluster, (session) => session.read(action));
+  }
+
+  /**
+   * Saves the present cluster under a name. Between commands it is a single file. Returns a function that restores it.
+   */
+  checkpoint(name: string): () => void {
+    const copy = join(this.folder, name);
+    copyFileSync(this.cluster, copy);
+    return () => copyFileSync(copy, this.cluster);
+  }
+}

@@ -1,0 +1,87 @@
+import type { StoredCluster } from '../model/storedCluster';
+import { evaluateCheck, type Verdict } from './checks/check';
+import { blocksIn, type Lab, type Scenario, type Step } from './lab';
+import type { Sandbox } from './sandbox';
+
+/** The first step whose solution does not work, and a check that fails then. */
+export interface DeadEnd {
+  readonly step: Step;
+  readonly verdict: Verdict;
+}
+
+/** The commands of a step's solution, in their order. */
+export function solutionOf(step: Step, scenario: Scenario): readonly string[] {
+  return commandsIn([...step.parts, ...(step.solution ?? [])], scenario);
+}
+
+/** All commands of a step, for a learner who follows the solution. */
+export function stepCommands(step: Step, scenario: Scenario): readonly string[] {
+  return [...step.setup, ...solutionOf(step, scenario)];
+}
+
+/** The commands of parts, in their order. */
+export function commandsIn(parts: Lab['intro'], scenario: Scenario): readonly string[] {
+  return blocksIn(parts, scenario).flatMap(({ entries }) => entries.map(({ command }) => command));
+}
+
+/** Runs commands in a sandbox, and ignores their output. */
+export async function runAll(sandbox: Sandbox, commands: readonly string[]): Promise<void> {
+  for (const command of commands) await sandbox.runSilently(command);
+}
+
+/** The first check of a step that fails on the sandbox's cluster. */
+export function failedCheck(sandbox: Sandbox, { checks }: Step): Verdict | undefined {
+  return sandbox.read((view) => {
+    for (const check of checks) {
+      const verdict = evaluateCheck(view, check);
+      if (!verdict.holds) return verdict;
+    }
+    return undefined;
+  });
+}
+
+/**
+ * Runs the solutions of steps on the sandbox's cluster, and returns the first one that fails.
+ * @param commandsFor returns the commands from the end of the previous step to the end of this one
+ */
+export async function deadEndIn(
+  sandbox: Sandbox,
+  steps: readonly Step[],
+  commandsFor: (step: Step) => readonly string[],
+): Promise<DeadEnd | undefined> {
+  for (const step of steps) {
+    await runAll(sandbox, commandsFor(step));
+    const verdict = failedCheck(sandbox, step);
+    if (verdict) return { step, verdict };
+  }
+  return undefined;
+}
+
+/** Runs commands and returns those that change something: the cluster, its clock, or a file. */
+export async function runAndListChanges(sandbox: Sandbox, solution: readonly string[]): Promise<readonly string[]> {
+  const changes: string[] = [];
+  let before = traceOf(sandbox);
+  for (const command of solution) {
+    await sandbox.runSilently(command);
+    const after = traceOf(sandbox);
+    if (after !== before || / > ?[\w.]/.test(command)) changes.push(command);
+    before = after;
+  }
+  return changes;
+}
+
+/** Text that identifies a state of the sandbox's cluster: the time and the whole history. */
+export function traceOf(sandbox: Sandbox): string {
+  return sandbox.read(traceIn);
+}
+
+/** Like `traceOf`, for an open cluster. */
+export function traceIn(view: StoredCluster): string {
+  return [view.nowMs, ...Array.from(view.past.records(), ({ record }) => JSON.stringify(record))].join('\n');
+}
+
+/** Whether a command writes a file that one of the other commands uses. */
+export function writesFileFor(command: string, readers: readonly string[]): boolean {
+  const file = / > ?([\w.-]+)/.exec(command)?.[1];
+  return file !== undefined && readers.some((reader) => reader.includes(file));
+}

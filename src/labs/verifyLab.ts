@@ -1,0 +1,127 @@
+import type { ProfileId } from '../profiles/profile';
+import { answerTo, evaluateCheck, verdictText } from './checks/check';
+import type { Finding } from './finding';
+import { blocksIn, type ConsoleBlock, type Hint, type Lab, questionsOf, type Scenario, type Step } from './lab';
+import { deadEnds } from './mistakes';
+import { differencesOf, isComparedIn, runBlock } from './runBlocks';
+import { type Host, Sandbox } from './sandbox';
+import { commandsIn, runAll } from './solutions';
+
+/** The result of running a lab once: its problems, and everything that was printed and recorded. */
+interface RunResult {
+  readonly findings: readonly Finding[];
+  readonly transcript: string;
+}
+
+/**
+ * Runs the commands of a lab twice on a new cluster, in each of its profiles and variants. The output must match the
+ * answers in the file. Checks must fail before each step and pass after it. The conditions of hints must be possible.
+ */
+export async function verifyLab(host: Host, lab: Lab): Promise<readonly Finding[]> {
+  const findings: Finding[] = [];
+  for (const profile of lab.front.profiles)
+    for (const variant of lab.front.variants.keys()) {
+      const run = () => Sandbox.use(host, (sandbox) => new LabRun(sandbox, lab, { profile, variant }).run());
+      const first = await run();
+      const where = lab.front.variants.length > 1 ? `${profile}, variant ${variant + 1}` : profile;
+      findings.push(...first.findings.map((each) => ({ ...each, message: `${where}: ${each.message}` })));
+      if (first.findings.length > 0) continue;
+      const second = await run();
+      if (second.transcript !== first.transcript)
+        findings.push({ line: 1, message: `${where}: played twice it does not give the same bytes`, lines: [] });
+      const stuck = await Sandbox.use(host, async (sandbox) => {
+        sandbox.makeCluster(lab.front, profile);
+        await runAll(sandbox, [...lab.front.variants[variant]!, ...commandsIn(lab.intro, { profile, variant })]);
+        return deadEnds(sandbox, lab, { profile, variant });
+      });
+      findings.push(...stuck.map((each) => ({ ...each, message: `${where}: ${each.message}` })));
+    }
+  return findings;
+}
+
+class LabRun {
+  private readonly findings: Finding[] = [];
+  private readonly printed: string[] = [];
+  private readonly triggeredHints = new Set<Hint>();
+
+  constructor(
+    private readonly sandbox: Sandbox,
+    private readonly lab: Lab,
+    private readonly scenario: Scenario & { readonly profile: ProfileId },
+  ) {}
+
+  async run(): Promise<RunResult> {
+    const { sandbox, lab } = this;
+    sandbox.makeCluster(lab.front, this.scenario.profile);
+    await this.runQuietly(lab.front.variants[this.scenario.variant]!, 1);
+    for (const block of blocksIn(lab.intro, this.scenario)) await this.checkBlock(block, []);
+    for (const step of lab.steps) await this.runStep(step);
+    for (const block of blocksIn(lab.after, this.scenario)) await this.checkBlock(block, []);
+    const records = sandbox.read((view) => Array.from(view.past.records(), (entry) => JSON.stringify(entry)));
+    return { findings: this.findings, transcript: [...this.printed, ...records].join('\n') };
+  }
+
+  private async runStep(step: Step): Promise<void> {
+    const { sandbox, scenario } = this;
+    await this.runQuietly(step.setup, step.line);
+    const restoreStart = sandbox.checkpoint('begin');
+    if (
+      step.checks.length > 0 &&
+      sandbox.read((view) => step.checks.every((check) => evaluateCheck(view, check).holds))
+    )
+      this.report(step.line, 'the checks of this step hold before anything was done');
+    this.trackHints(step.hints);
+    for (const block of blocksIn([...step.parts, ...(step.solution ?? [])], scenario))
+      await this.checkBlock(block, step.hints);
+    for (const verdict of sandbox.read((view) => step.checks.map((check) => evaluateCheck(view, check))))
+      if (!verdict.holds)
+        this.report(step.line, `after this step a check fails: "${verdict.check}": ${verdictText(verdict)}`);
+    for (const { value } of questionsOf(step))
+      if (value && sandbox.read((view) => answerTo(view, value)) === undefined)
+        this.report(step.line, `after this step there is no answer to "${value.text}"`);
+    await this.triggerHints(step, restoreStart);
+    for (const block of blocksIn(step.after, scenario)) await this.checkBlock(block, []);
+  }
+
+  /** Runs the `when` commands of hints whose condition was never true during the step. */
+  private async triggerHints(step: Step, restoreStart: () => void): Promise<void> {
+    const { sandbox } = this;
+    const restoreEnd = sandbox.checkpoint('end');
+    for (const hint of step.hints) {
+      if (!hint.condition || this.triggeredHints.has(hint)) continue;
+      restoreStart();
+      await this.runQuietly(hint.when, step.line);
+      const verdict = sandbox.read((view) => evaluateCheck(view, hint.condition!));
+      if (!verdict.holds)
+        this.report(step.line, `the condition of a hint is never met: "${verdict.check}": ${verdictText(verdict)}`);
+    }
+    restoreEnd();
+  }
+
+  private async checkBlock(block: ConsoleBlock, hints: readonly Hint[]): Promise<void> {
+    const output = await runBlock(this.sandbox, block, () => this.trackHints(hints));
+    this.printed.push(...output.answers);
+    if (!isComparedIn(this.scenario, block)) return;
+    for (const { line, command, lines } of differencesOf(output)) this.report(line, `$ ${command}`, lines);
+  }
+
+  private trackHints(hints: readonly Hint[]): void {
+    const pendingHints = hints.filter((hint) => hint.condition && !this.triggeredHints.has(hint));
+    if (pendingHints.length === 0) return;
+    this.sandbox.read((view) => {
+      for (const hint of pendingHints) if (evaluateCheck(view, hint.condition!).holds) this.triggeredHints.add(hint);
+    });
+  }
+
+  private async runQuietly(commands: readonly string[], line: number): Promise<void> {
+    for (const command of commands) {
+      const { answer, exitCode } = await this.sandbox.run(command);
+      this.printed.push(answer);
+      if (exitCode !== 0) this.report(line, `exit code ${exitCode} of: ${command}`, answer.trimEnd().split('\n'));
+    }
+  }
+
+  private report(line: number, message: string, lines: readonly string[] = []): void {
+    this.findings.push({ line, message, lines });
+  }
+}

@@ -1,0 +1,54 @@
+import type { Partition } from '../model/cluster';
+import { emptyLog, type ReplicaLog, type Truncation } from '../model/log';
+import type { RecordOf } from '../model/records';
+import type { Turn } from '../model/turn';
+import { commonEndOffset } from './lineage';
+
+/** The fields of a ReplicaLogsRecord that explain a change. */
+export type LogChangeReason = Pick<RecordOf<'ReplicaLogsRecord'>, 'deletion' | 'compaction'>;
+
+/** Emits the changed logs, and the offset ranges that were truncated. */
+export function writeLogs(
+  turn: Turn,
+  partition: Partition,
+  before: ReadonlyMap<number, ReplicaLog>,
+  after: ReadonlyMap<number, ReplicaLog>,
+  reason: LogChangeReason = {},
+): void {
+  const changed = [...after.values()].filter((log) => !sameLog(log, before.get(log.broker) ?? emptyLog(log.broker)));
+  if (changed.length === 0) return;
+  const truncations = changed.flatMap((log) => truncationOf(before.get(log.broker), log));
+  turn.emit({
+    type: 'ReplicaLogsRecord',
+    topicId: partition.topicId,
+    partitionId: partition.partition,
+    logs: changed,
+    ...(truncations.length > 0 && { truncations }),
+    ...reason,
+  });
+}
+
+function truncationOf(before: ReplicaLog | undefined, after: ReplicaLog): Truncation[] {
+  if (!before) return [];
+  const commonEnd = commonEndOffset(after, before);
+  return commonEnd < before.endOffset
+    ? [{ broker: after.broker, fromOffset: commonEnd, endOffset: before.endOffset }]
+    : [];
+}
+
+/** Whether two states of a replica's log are equal. */
+export function sameLog(a: ReplicaLog, b: ReplicaLog): boolean {
+  return (
+    a.endOffset === b.endOffset &&
+    a.highWatermark === b.highWatermark &&
+    a.fetchedOffset === b.fetchedOffset &&
+    a.startOffset === b.startOffset &&
+    a.firstSegment === b.firstSegment &&
+    a.cleaned?.cleaning === b.cleaned?.cleaning &&
+    a.lineage.length === b.lineage.length &&
+    a.lineage.every(
+      ({ epoch, startOffset }, index) =>
+        epoch === b.lineage[index]!.epoch && startOffset === b.lineage[index]!.startOffset,
+    )
+  );
+}

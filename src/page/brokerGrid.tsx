@@ -1,0 +1,205 @@
+import type { Scene, ScenePartition } from '../cli/picture/scene';
+import type { ActionHandler } from './bar';
+import { describeBroker, describePartition, describeRecord, describeReplica, isCutOff } from './descriptions';
+import { Log } from './log';
+import { tell } from './start';
+import { lastEventText, type Story } from './story';
+
+type Broker = Scene['brokers'][number];
+
+interface BrokerGridProps {
+  readonly scene: Scene;
+  readonly story: Story;
+  readonly moment: number;
+  readonly act: ActionHandler;
+}
+
+/** Fewer rows are drawn larger. */
+function density(rows: number): 'few' | 'some' | 'many' {
+  return rows <= 4 ? 'few' : rows <= 12 ? 'some' : 'many';
+}
+
+/**
+ * A grid with a column for each broker, and a row for each partition. A broker is drawn as a house; its header is the
+ * roof.
+ */
+export function BrokerGrid({ scene, story, moment, act }: BrokerGridProps) {
+  const { brokers, groups, partitions, partitionCount, controller, controllers } = scene;
+  const columns = `fit-content(10em) repeat(${brokers.length}, minmax(8.5em, 1fr))`;
+  const hiddenCount = partitionCount - partitions.length;
+  return (
+    <section class="town" aria-label={tell(['Brokers'])}>
+      <div class={`houses ${density(partitions.length)}`} style={{ gridTemplateColumns: columns }}>
+        {brokers.map((broker, index) => (
+          <BrokerColumn
+            key={broker.id}
+            broker={broker}
+            column={index + 2}
+            rows={partitions.length + 1}
+            isController={controllers.length === 0 && controller.id === broker.id}
+            why={lastEventText(story, moment, ({ node }) => node === broker.id)}
+            act={act}
+          />
+        ))}
+        {partitions.map((partition, index) => (
+          <Row
+            key={`${partition.topic}-${partition.partition}`}
+            partition={partition}
+            brokers={brokers}
+            groups={groups}
+            staleLeaders={scene.staleLeaders}
+            row={index + 2}
+            why={lastEventText(story, moment, ({ subject }) => subject === `${partition.topic}-${partition.partition}`)}
+          />
+        ))}
+      </div>
+      {partitionCount === 0 && (
+        <p class="hint">
+          {tell(['No topics yet. Create one:'])}
+          <code>
+            kafka-topics --bootstrap-server {brokers[0]?.address} --create --topic orders --partitions 3
+            --replication-factor 3
+          </code>
+        </p>
+      )}
+      {hiddenCount > 0 && (
+        <p class="hint">{tell(['and {0} more partitions with fewer problems (choose with --topic)', hiddenCount])}</p>
+      )}
+    </section>
+  );
+}
+
+interface BrokerColumnProps {
+  readonly broker: Broker;
+  readonly column: number;
+  /** Number of rows, including the roof. */
+  readonly rows: number;
+  readonly isController: boolean;
+  readonly why: string;
+  readonly act: ActionHandler;
+}
+
+function BrokerColumn({ broker, column, rows, isController, why, act }: BrokerColumnProps) {
+  const { id, process, state, sessionLeftMs } = broker;
+  const status = process === 'running' ? (state === 'alive' ? 'alive' : 'joining') : process;
+  const label = tell(
+    state === 'silent' && sessionLeftMs !== null
+      ? ['{0}, not noticed for {1} s', [process], Math.ceil(sessionLeftMs / 1000)]
+      : [isCutOff(broker) ? 'cut off' : status],
+  );
+  const buttons =
+    process === 'running'
+      ? (['stop', 'kill', 'pause'] as const)
+      : process === 'stopped' || process === 'killed'
+        ? (['start'] as const)
+        : (['resume', 'kill'] as const);
+  return (
+    <>
+      <div class={`walls ${status}`} style={{ gridColumn: String(column), gridRow: `1 / span ${rows}` }} />
+      <div
+        class={`roof ${status}`}
+        style={{ gridColumn: String(column) }}
+        tabIndex={0}
+        data-says={`${describeBroker(broker)} ${why}`}
+      >
+        <svg viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true">
+          <polygon points="50,0 100,30 0,30" />
+        </svg>
+        <strong>{id}</strong>
+        <em>{label}</em>
+        {isController && <b class="office">{tell(['controller'])}</b>}
+        {act && (
+          <span class="buttons">
+            {buttons.map((name) => (
+              <button
+                key={name}
+                type="button"
+                onClick={() => act({ name, id })}
+                data-says={tell([actionHints[name], id])}
+              >
+                {tell([name])}
+              </button>
+            ))}
+          </span>
+        )}
+      </div>
+    </>
+  );
+}
+
+const actionHints = {
+  stop: 'Shut broker {0} down cleanly. Its leaders move first (kafka-lab broker stop {0}).',
+  kill: 'Kill broker {0}. The cluster notices later (kafka-lab broker kill {0}).',
+  pause: 'Freeze broker {0}, like a long garbage collection (kafka-lab fault pause {0}).',
+  start: 'Start broker {0}. It joins and catches up (kafka-lab broker start {0}).',
+  resume: 'Resume broker {0} (kafka-lab fault resume {0}).',
+} as const;
+
+interface RowProps {
+  readonly partition: ScenePartition;
+  readonly brokers: readonly Broker[];
+  readonly groups: Scene['groups'];
+  readonly staleLeaders: Scene['staleLeaders'];
+  readonly row: number;
+  readonly why: string;
+}
+
+function Row({ partition, brokers, groups, staleLeaders = [], row, why }: RowProps) {
+  const { topic, leader, replicas, isr, elr, offline, underMinIsr, records, lostRecords } = partition;
+  const lost = records.filter(({ fate }) => fate === 'lost');
+  const stale = staleLeaders.filter((each) => each.topic === topic && each.partition === partition.partition);
+  const status = offline ? 'offline' : underMinIsr ? 'few' : '';
+  return (
+    <>
+      <div
+        class={`name ${status}`}
+        style={{ gridRow: String(row) }}
+        tabIndex={0}
+        data-says={`${describePartition(partition)} ${why}`}
+      >
+        <strong>
+          {topic}-{partition.partition}
+        </strong>
+        <span>{tell(offline ? ['offline'] : ['{0} of {1} in sync', isr.length, replicas.length])}</span>
+        {lostRecords > 0 && (
+          <span class="lost">
+            {tell(['{0} lost', lostRecords])}{' '}
+            {lost.slice(0, 6).map((record) => (
+              <i key={`${record.epoch}-${record.offset}`} data-says={describeRecord(record)}>
+                {record.value ?? record.offset}
+              </i>
+            ))}
+          </span>
+        )}
+      </div>
+      {brokers.map((broker, index) => {
+        const gridPosition = { gridRow: String(row), gridColumn: String(index + 2) };
+        if (!replicas.includes(broker.id)) return null;
+        const isLeader = leader === broker.id;
+        const isStale = stale.some((each) => each.broker === broker.id);
+        const role = isLeader
+          ? 'leader'
+          : isr.includes(broker.id)
+            ? 'in-sync'
+            : elr.includes(broker.id)
+              ? 'eligible'
+              : 'out';
+        return (
+          <div
+            key={broker.id}
+            data-replica={`${topic}-${partition.partition}@${broker.id}`}
+            class={`replica ${role}`}
+            style={gridPosition}
+            tabIndex={0}
+            data-says={`${describeReplica(partition, broker)} ${why}`}
+          >
+            <span class="role">{tell([isStale ? '★ still leads' : roleLabels[role]])}</span>
+            <Log partition={partition} broker={broker.id} groups={isLeader ? groups : []} />
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+const roleLabels = { leader: '★ leader', 'in-sync': 'in sync', eligible: 'eligible', out: 'out of sync' } as const;

@@ -1,0 +1,226 @@
+import type { Scene } from '../cli/picture/scene';
+import { counted, joined, type Phrase } from '../text/phrase';
+import type { ActionHandler } from './bar';
+import { tell } from './start';
+import { lastEventText, type Story } from './story';
+
+interface SidebarProps {
+  readonly scene: Scene;
+  readonly story: Story;
+  readonly moment: number;
+  readonly act: ActionHandler;
+}
+
+/** The column beside the brokers: controllers, consumer groups, metadata, and the latest events. */
+export function Sidebar({ scene, story, moment, act }: SidebarProps) {
+  return (
+    <aside>
+      <Quorum scene={scene} story={story} moment={moment} act={act} />
+      <Groups scene={scene} />
+      <Metadata scene={scene} story={story} moment={moment} />
+      <Events story={story} moment={moment} />
+      <p class="legend">
+        <span data-says={tell(['The record is committed: all in-sync replicas have it, and consumers can read it.'])}>
+          <i />
+          {tell(['safe'])}
+        </span>
+        <span class="waiting" data-says={tell(['The leader has the record, but some in-sync replicas do not.'])}>
+          <i />
+          {tell(['on its way'])}
+        </span>
+        <span class="lost" data-says={tell(['The producer got a confirmation, but the record is lost.'])}>
+          <i />
+          {tell(['lost'])}
+        </span>
+        <span
+          class="untold"
+          data-says={tell(['Outlined: the producer got no confirmation, or did not ask for one (acks=0).'])}
+        >
+          <i />
+          {tell(['not acknowledged'])}
+        </span>
+        {scene.groups.length > 0 && (
+          <span class="place" data-says={tell(['The place where a consumer group continues to read.'])}>
+            <b>▲</b> {tell(['a group'])}
+          </span>
+        )}
+        <span class="watermark" data-says={tell(['The high watermark: consumers can read up to here.'])}>
+          <i />
+          {tell(['high watermark'])}
+        </span>
+      </p>
+    </aside>
+  );
+}
+
+function Quorum({ scene: { controllers, controller }, story, moment, act }: SidebarProps) {
+  const why = lastEventText(story, moment, ({ kind }) => kind === 'controller');
+  const role = 'With ZooKeeper one of the brokers is the controller. It elects the leaders of partitions.';
+  if (controllers.length === 0)
+    return (
+      <section>
+        <h2>{tell(['Controller'])}</h2>
+        <p data-says={`${tell([role])} ${why}`}>
+          {tell([
+            '{0}, epoch {1}',
+            controller.id === null ? ['none'] : ['broker {0}', controller.id],
+            controller.epoch,
+          ])}
+        </p>
+      </section>
+    );
+  return (
+    <section>
+      <h2>{tell(['Controllers'])}</h2>
+      <p class="quorum">
+        {controllers.map(({ id, process, votes }) => {
+          const action = process === 'running' ? 'kill' : 'start';
+          const role = votes ? 'voter' : 'observer';
+          const isActive = controller.id === id && controller.available;
+          const summary: Phrase = isActive
+            ? ['Controller {0} is active. It decides who leads each partition and writes it into the metadata log.', id]
+            : process !== 'running'
+              ? ['Controller {0} is {1}.', id, [process]]
+              : votes
+                ? ['Controller {0} is a voter. It copies the metadata log.', id]
+                : ['Controller {0} is an observer. It copies the metadata log.', id];
+          return (
+            <span
+              key={id}
+              class={`voter ${process} ${isActive ? 'active' : ''}`}
+              data-says={`${tell(summary)} ${isActive ? why : ''}`}
+            >
+              {id}
+              <small>{tell([isActive ? 'active' : process === 'running' ? role : process])}</small>
+              {act && (
+                <span class="buttons">
+                  <button
+                    type="button"
+                    onClick={() => act({ name: `${action}-controller`, id })}
+                    data-says={`kafka-lab controller ${action} ${id}`}
+                  >
+                    {tell([action])}
+                  </button>
+                </span>
+              )}
+            </span>
+          );
+        })}
+      </p>
+    </section>
+  );
+}
+
+function Groups({ scene: { groups } }: { readonly scene: Scene }) {
+  if (groups.length === 0) return null;
+  return (
+    <section>
+      <h2>{tell(['Consumer groups'])}</h2>
+      {groups.slice(0, 6).map((each) => (
+        <p key={each.group} data-says={tell(groupPhrase(each))}>
+          <strong>{each.group}</strong> {each.state},{' '}
+          <span class={each.lag > 0 ? 'lag' : ''}>
+            {tell(each.lag === 0 ? ['has read all'] : ['{0} behind', each.lag])}
+          </span>
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function groupPhrase({ group, state, members, coordinator, place, offsets }: Scene['groups'][number]): Phrase {
+  if (coordinator === null)
+    return ['Group {0} has no coordinator, because {1} has no leader that answers.', group, place];
+  const summary: Phrase = [
+    'Group {0} is {1} and has {2}. Its coordinator is broker {3}.',
+    group,
+    state,
+    counted(members, 'member'),
+    coordinator,
+  ];
+  const positions = joined(
+    offsets.map(({ topic, partition, offset }): Phrase => ['offset {0} of {1}', offset, `${topic}-${partition}`]),
+    '{0}, {1}',
+  );
+  return positions === undefined ? summary : ['{0} It continues at {1}.', summary, positions];
+}
+
+/** Number of metadata records to show. */
+const shownRecords = 5;
+
+/** The stored metadata: ZooKeeper's znodes, or the log of the KRaft quorum. */
+function Metadata({ scene: { znodes }, story, moment }: Omit<SidebarProps, 'act'>) {
+  if (znodes.length > 0)
+    return (
+      <section class="tree">
+        <h2
+          data-says={tell([
+            'ZooKeeper knows which brokers are alive, which one is the controller, and which one leads each partition.',
+          ])}
+        >
+          ZooKeeper
+        </h2>
+        {znodes.slice(0, 12).map(({ path, data }) => (
+          <div key={path} data-says={`${path} = ${data}`}>
+            {path.replace(/^\/brokers/, '')} <small>{data}</small>
+          </div>
+        ))}
+      </section>
+    );
+  const records: Story['frames'][number]['metadata'][number][] = [];
+  for (let index = moment; index >= 0 && records.length < shownRecords; index--)
+    records.unshift(...(story.frames[index]?.metadata ?? []));
+  if (records.length === 0) return null;
+  return (
+    <section class="records">
+      <h2
+        data-says={tell([
+          'The controllers write every decision into this log, and the brokers read it (__cluster_metadata).',
+        ])}
+      >
+        {tell(['Metadata log'])}
+      </h2>
+      {records.slice(-shownRecords).map(({ offset, type, fields }) => {
+        const text = Object.entries(fields)
+          .map(([name, value]) => `${name}=${Array.isArray(value) ? `[${value.join()}]` : value}`)
+          .join(' ');
+        return (
+          <div key={offset} data-says={tell(['Record {0} of the metadata log, {1}: {2}', offset, type, text])}>
+            {offset} {type.replace(/Record$/, '')} <small>{text}</small>
+          </div>
+        );
+      })}
+    </section>
+  );
+}
+
+/** Number of latest moments to list. */
+const listedMoments = 8;
+
+function Events({ story, moment }: Pick<SidebarProps, 'story' | 'moment'>) {
+  const frames = story.frames
+    .slice(0, moment + 1)
+    .filter(({ events }) => events.length > 0)
+    .slice(-listedMoments)
+    .reverse();
+  return (
+    <section class="events">
+      <h2>{tell(['What happened'])}</h2>
+      <ol>
+        {frames.map((frame) => (
+          <li key={frame.events[0]!.offset} class={frame.weight}>
+            {frame.events.slice(0, 4).map(({ offset, subject, what, count }) => (
+              <div key={`${offset} ${subject}`}>
+                {count > 1
+                  ? tell(['{0} similar events, such as {1}', count, `${subject} ${what.replaceAll(' -> ', ' → ')}`])
+                  : [<strong key="subject">{subject}</strong>, ` ${what.replaceAll(' -> ', ' → ')}`]}
+              </div>
+            ))}
+            {frame.events.length > 4 && <div>{tell(['and {0} more', frame.events.length - 4])}</div>}
+            <small>{frame.why}</small>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

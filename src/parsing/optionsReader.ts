@@ -1,0 +1,89 @@
+import { parseProperties } from '../jvm/properties';
+import type { Properties } from './keyValues';
+import type { OutputLine, ParseError, ParseOutcome } from './parseOutcome';
+
+/** Reads a text file; undefined if there is none. Java reads properties as ISO-8859-1 (`latin1`). */
+export type ReadFile = (path: string, encoding?: 'utf8' | 'latin1') => string | undefined;
+
+/** A value, or the exception that reading it throws. */
+export type ValueOrThrown<T> =
+  | { readonly value: T }
+  | { readonly thrown: { readonly exception: string; readonly message: string | null } };
+
+type End = Exclude<ParseOutcome<never>, { kind: 'ok' }>;
+
+/** Ends a tool from within nested checks, as `Exit.exit` and exceptions do in Java. `readOptions` catches it. */
+class ReadingEnded extends Error {
+  constructor(readonly end: End) {
+    super(end.kind);
+  }
+}
+
+/** Collects a tool's output while it reads its arguments. Also has methods that end the tool. */
+export class OptionsReader {
+  readonly lines: OutputLine[] = [];
+  private phase: ParseError['thrownIn'] = 'options';
+
+  /** Adds a line to the output. */
+  print(text: string, stream: OutputLine['stream'] = 'stdout'): void {
+    this.lines.push({ stream, text });
+  }
+
+  /**
+   * Marks the start of the command. Later exceptions count as errors of the command, not of its options. See
+   * ParseOutcome.
+   */
+  enterCommand(): void {
+    this.phase = 'command';
+  }
+
+  get isInCommand(): boolean {
+    return this.phase === 'command';
+  }
+
+  /** Throws a Java exception. */
+  fail(exception: string, message: string): never {
+    throw new ReadingEnded({ kind: 'error', lines: this.lines, exception, message, thrownIn: this.phase });
+  }
+
+  /**
+   * Reads a value that the command needs later. If reading fails, the command throws the exception when it needs the
+   * value.
+   */
+  deferError<T>(read: () => T): ValueOrThrown<T> {
+    try {
+      return { value: read() };
+    } catch (ended) {
+      if (ended instanceof ReadingEnded && ended.end.kind === 'error') return { thrown: ended.end };
+      throw ended;
+    }
+  }
+
+  /** Throws an IllegalArgumentException. */
+  illegalArgument(message: string): never {
+    this.fail('java.lang.IllegalArgumentException', message);
+  }
+
+  /** Ends the tool after its output, as `Exit.exit` does. */
+  exit(exitCode: number): never {
+    throw new ReadingEnded({ kind: 'usage', lines: this.lines, exitCode });
+  }
+
+  /** Utils.loadProps. The result is empty without a path. */
+  loadProperties(path: string | undefined, readFile: ReadFile): Properties {
+    if (path === undefined) return new Map();
+    const parsed = parseProperties(readFile(path, 'latin1') ?? this.fail('java.nio.file.NoSuchFileException', path));
+    return parsed.kind === 'properties' ? parsed.properties : this.illegalArgument(parsed.message);
+  }
+}
+
+/** Reads the arguments until `read` returns or ends the tool. */
+export function readOptions<T extends OptionsReader, O>(line: T, read: (line: T) => O): ParseOutcome<O> {
+  try {
+    const options = read(line);
+    return { kind: 'ok', lines: line.lines, options };
+  } catch (ended) {
+    if (ended instanceof ReadingEnded) return ended.end;
+    throw ended;
+  }
+}

@@ -1,0 +1,50 @@
+import { batchOverheadBytes } from './recordBatch';
+
+/** A record's header. */
+export interface Header {
+  readonly key: string;
+  readonly value: Uint8Array | null;
+}
+
+/** Shared by all records without headers. */
+export const noHeaders: readonly Header[] = [];
+
+/** Maximum size of a batch with only this record, bytes (AbstractRecords.estimateSizeInBytesUpperBound). */
+export function serializedSize(
+  key: Uint8Array | null,
+  value: Uint8Array | null,
+  headers: readonly Header[] = noHeaders,
+): number {
+  return batchOverheadBytes + 21 + fieldSize(key) + fieldSize(value) + headersSize(headers);
+}
+
+/** The size of a record without its length field, bytes. */
+export function bodySize(
+  timestampDelta: number,
+  offsetDelta: number,
+  key: Uint8Array | null,
+  value: Uint8Array | null,
+  headers: readonly Header[],
+): number {
+  return (
+    1 + varintSize(timestampDelta) + varintSize(offsetDelta) + fieldSize(key) + fieldSize(value) + headersSize(headers)
+  );
+}
+
+function headersSize(headers: readonly Header[]): number {
+  let size = varintSize(headers.length);
+  for (const { key, value } of headers) size += fieldSize(Buffer.from(key)) + fieldSize(value);
+  return size;
+}
+
+function fieldSize(value: Uint8Array | null): number {
+  return value === null ? 1 : varintSize(value.length) + value.length;
+}
+
+/** The size of a signed number as a varint, bytes. */
+export function varintSize(value: number): number {
+  let rest = value < 0 ? -2 * value - 1 : 2 * value;
+  let size = 1;
+  for (; rest > 127; size++) rest = Math.floor(rest / 128);
+  return size;
+}

@@ -1,0 +1,158 @@
+import { readFileSync, rmSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { pathExists } from '../store/clusterFile';
+import { ClusterFileError, withFileErrors } from '../store/fileErrors';
+import { requireTrusted } from './ownership';
+import { replaceText } from './wholeText';
+
+/**
+ * The name of the folder with the cluster's file. Without KAFKA_LAB_HOME it is in the working directory or the nearest
+ * folder above it.
+ */
+export const folderName = '.kafka-lab';
+const fileName = 'cluster.db';
+
+/** The cluster's file in a folder. */
+export function clusterIn(home: string): string {
+  return join(home, fileName);
+}
+
+/** The cluster file that init creates: in KAFKA_LAB_HOME, or in .kafka-lab in the working directory. */
+function initPath(): string {
+  return activeClusterIn(initHome());
+}
+
+/**
+ * The cluster's file for commands. It is searched for upwards, as git does. If there is none, this is the one that init
+ * would create.
+ */
+function findClusterPath(): string {
+  return activeClusterIn(clusterHome());
+}
+
+/** The cluster's file for commands and for init. Computed on use. */
+export interface ClusterPaths {
+  readonly path: string;
+  /** The file that init creates. Unlike `path`, it is not searched for in parent folders. */
+  readonly ownPath: string;
+}
+
+/** The paths for the working directory or KAFKA_LAB_HOME. */
+export const currentPaths: ClusterPaths = {
+  get path() {
+    return findClusterPath();
+  },
+  get ownPath() {
+    return initPath();
+  },
+};
+
+/** The folder of the user's own cluster, even while a lab is active there. */
+export function clusterHome(): string {
+  const ownFolder = initHome();
+  if (process.env.KAFKA_LAB_HOME) return ownFolder;
+  for (let folder = dirname(ownFolder); ; folder = dirname(folder)) {
+    const home = join(folder, folderName);
+    if (mayExist(clusterIn(home)) || activeLab(home) !== undefined) return home;
+    if (folder === dirname(folder)) return ownFolder;
+  }
+}
+
+/** The name of the file with the active lab's id. The lab's folder is below `labs`. */
+const activeLabFile = 'active-lab';
+
+/** Whether a text is a valid lab id, which is also a file and folder name. */
+export const isLabId = (text: string): boolean => /^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(text);
+
+/** The id of the folder's active lab. Commands use that lab's cluster. */
+export function activeLab(home: string): string | undefined {
+  let text: string;
+  try {
+    text = readFileSync(join(home, activeLabFile), 'utf8').trim();
+  } catch {
+    return undefined;
+  }
+  return isLabId(text) ? text : undefined;
+}
+
+/** Makes a lab the active one, or returns to the user's own cluster. @throws ClusterFileError */
+export function setActiveLab(home: string, id: string | undefined): void {
+  const path = join(home, activeLabFile);
+  requireTrusted(clusterIn(home));
+  if (pathExists(path) && statSync(path).size > 0 && activeLab(home) === undefined)
+    throw new ClusterFileError(`${path} is none of kafka-lab's files. Move it away, then try again`);
+  withFileErrors(path, 'written', () =>
+    id === undefined ? rmSync(path, { force: true }) : replaceText(path, `${id}\n`),
+  );
+}
+
+/** The folder that belongs to a cluster's file: its own folder, or the one in which its lab is active. */
+export function homeOf(cluster: string): string {
+  const ownFolder = dirname(cluster);
+  const grandparent = dirname(dirname(ownFolder));
+  return activeClusterIn(grandparent) === cluster ? grandparent : ownFolder;
+}
+
+/**
+ * The folder with a lab's cluster, its text and the learner's progress.
+ * @throws ClusterFileError for an invalid lab id
+ */
+export function labFolder(home: string, id: string): string {
+  if (!isLabId(id)) throw new ClusterFileError(`There is no lab ${id}. See the labs: kafka-lab lab list`);
+  return join(home, 'labs', id);
+}
+
+function activeClusterIn(home: string): string {
+  const id = activeLab(home);
+  return clusterIn(id === undefined ? home : labFolder(home, id));
+}
+
+function initHome(): string {
+  const { KAFKA_LAB_HOME } = process.env;
+  return absolutePath(KAFKA_LAB_HOME ? KAFKA_LAB_HOME : folderName);
+}
+
+/** If `stat` fails for another reason, assume that the file exists: opening it reports the error. */
+function mayExist(path: string): boolean {
+  try {
+    return statSync(path, { throwIfNoEntry: false }) !== undefined;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== 'ENOTDIR';
+  }
+}
+
+function absolutePath(path: string): string {
+  try {
+    return resolve(path);
+  } catch {
+    throw new ClusterFileError('The working directory was removed: change to a folder that is there');
+  }
+}
+
+/**
+ * Runs an action as if the process had been started in this folder with this KAFKA_LAB_HOME ('' for none). Calls must
+ * not overlap.
+ */
+export async function runInFolder<T>(folder: string, home: string, action: () => Promise<T>): Promise<T> {
+  const before = { folder: workingFolder(), home: process.env.KAFKA_LAB_HOME };
+  const switchTo = (at: string | undefined, newHome: string | undefined) => {
+    if (at !== undefined) process.chdir(at);
+    if (newHome) process.env.KAFKA_LAB_HOME = newHome;
+    else delete process.env.KAFKA_LAB_HOME;
+  };
+  switchTo(folder, home);
+  try {
+    return await action();
+  } finally {
+    switchTo(before.folder, before.home);
+  }
+}
+
+/** The working directory; undefined if it was deleted. */
+function workingFolder(): string | undefined {
+  try {
+    return process.cwd();
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,61 @@
+import type { DueCause } from '../model/causes';
+import type { DueEvent } from '../model/turn';
+import { reasonOf } from '../story/causeText';
+
+/**
+ * How often one event may happen at the same time. The limit grows with each node, because it may cause further events.
+ */
+const maxRepeats = 100;
+const repeatsForEachNode = 4;
+/** How many events may happen in one run, however much time passes. */
+const maxEvents = 250_000;
+
+/**
+ * Due events cause further due events without end. This is an internal error of kafka-lab, reported in one line. The
+ * caller must roll the transaction back.
+ */
+export class EndlessEventsError extends Error {
+  constructor(
+    /** Cluster time (ms) at which the events did not end. */
+    readonly atMs: number,
+    detail: string,
+  ) {
+    super(`time does not get past ${new Date(atMs).toISOString()}, ${detail}`);
+  }
+}
+
+/** Checks that time advances between two changes by commands, and that the due events end. */
+export class EndlessEventsGuard {
+  private atMs = Number.NaN;
+  /** The number of events by cause, as JSON text. */
+  private readonly countByCause = new Map<string, number>();
+  private count = 0;
+
+  /** Call it after a change that was not a due event. */
+  reset(): void {
+    this.countByCause.clear();
+    this.count = 0;
+  }
+
+  /** Counts an event that is about to happen at `nowMs`. @throws EndlessEventsError when it has happened too often */
+  countEvent({ cause }: DueEvent, nowMs: number, nodes: number): void {
+    if (nowMs !== this.atMs) {
+      this.atMs = nowMs;
+      this.countByCause.clear();
+    }
+    const key = JSON.stringify(cause);
+    const times = (this.countByCause.get(key) ?? 0) + 1;
+    this.countByCause.set(key, times);
+    if (times > maxRepeats + repeatsForEachNode * nodes) {
+      const repeatedCauses = [...this.countByCause]
+        .filter(([, each]) => each > maxRepeats)
+        .map(([each]) => `"${reasonOf(JSON.parse(each) as DueCause)}"`);
+      throw new EndlessEventsError(nowMs, `because it comes again and again then: ${repeatedCauses.join(', ')}`);
+    }
+    if (++this.count > maxEvents)
+      throw new EndlessEventsError(
+        nowMs,
+        `because more than ${maxEvents} things fell due before it, the last "${reasonOf(cause)}"`,
+      );
+  }
+}

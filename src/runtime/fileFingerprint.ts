@@ -1,0 +1,13 @@
+import { statSync } from 'node:fs';
+
+/**
+ * A text that changes with every change of a cluster's file or its journal, and when another file replaces it.
+ * Computing it opens no file, so it does not block processes that need exclusive use.
+ */
+export function fileFingerprint(path: string): string {
+  const marks = [path, `${path}-wal`].map((each) => {
+    const stats = statSync(each, { bigint: true, throwIfNoEntry: false });
+    return stats ? `${stats.ino} ${stats.size} ${stats.mtimeNs}` : '';
+  });
+  return `${path} ${marks.join()}`;
+}

@@ -1,0 +1,52 @@
+import { requireCluster } from '../store/clusterFile';
+import { ClusterFileError, damaged } from '../store/fileErrors';
+import { openStore } from '../store/sqliteStore';
+import { homeOf } from './clusterPaths';
+import { ClusterSession } from './clusterSession';
+import { requireTrusted } from './ownership';
+import type { Output } from './streams';
+
+/** The user's own time zone: a cluster may have another. */
+const userTimeZone = process.env.TZ;
+
+/** Sessions that are open in this process. */
+export const sessions: ClusterSession[] = [];
+
+/** Opens a cluster's file for a command, and switches to the cluster's time zone. */
+export function openSession(path: string, output: Output, words?: readonly string[]): ClusterSession {
+  // These checks open the file. The system releases all locks of a process on a file when it closes any handle of it,
+  // so an open session would lose its locks.
+  if (sessions.length === 0) {
+    requireTrusted(path, homeOf(path));
+    requireCluster(path);
+  }
+  try {
+    const session = new ClusterSession(openStore(path), Date.now, output.tell, words);
+    sessions.push(session);
+    const zone = session.view.meta('timeZone');
+    if (zone !== undefined) process.env.TZ = zone;
+    return session;
+  } catch (error) {
+    // The file lacks something that every cluster has.
+    throw error instanceof ClusterFileError ? error : damaged(path);
+  }
+}
+
+/** Runs `action` on a cluster's file, and closes the file afterwards. */
+export function withSession<T>(path: string, output: Output, action: (session: ClusterSession) => T): T {
+  const session = openSession(path, output);
+  try {
+    return action(session);
+  } finally {
+    sessions.splice(sessions.indexOf(session), 1);
+    session.close();
+  }
+}
+
+/** Closes all sessions. The last process that closes the file moves the journal into it. */
+export function closeSessions(): void {
+  for (const session of sessions.splice(0)) session.close();
+  if (process.env.TZ === userTimeZone) return;
+  if (userTimeZone === undefined) delete process.env.TZ;
+  else process.env.TZ = userTimeZone;
+}

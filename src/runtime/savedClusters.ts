@@ -1,0 +1,63 @@
+import { openStore, SqliteStore } from '../store/sqliteStore';
+import { copyFile, copyInto, damagedCopy, prepareCopy } from '../store/wholeCopy';
+import { ClusterSession } from './clusterSession';
+import { putCluster } from './createCluster';
+import { requireTrusted } from './ownership';
+
+/**
+ * Copies a cluster's present state into another file, completely or not at all. Other processes can use the cluster
+ * meanwhile.
+ * @param path a file that is known to be a cluster's (see requireCluster)
+ * @param copy path of the copy, which is a normal cluster file, in a folder of ours
+ * @param wallClock ms since the epoch; a live clock is first advanced to the current time
+ * @param forceCommand the command to suggest for replacing an existing `copy`; undefined if this command may replace it
+ * @throws ClusterFileError
+ */
+export function saveCluster(path: string, copy: string, wallClock = Date.now, forceCommand?: string): void {
+  requireTrusted(path);
+  const store = openStore(path);
+  try {
+    const session = new ClusterSession(store, wallClock);
+    if (session.clock().mode === 'live') session.advance(0);
+    putCluster(copy, (draft) => copyInto(store.db, draft), forceCommand === undefined, forceCommand);
+  } finally {
+    store.close();
+  }
+}
+
+/**
+ * Replaces the cluster by a copy. At each moment the path has either the old file or the new one. Cluster time
+ * continues from the moment of the copy, whatever the clock's mode.
+ * @param copy any cluster's file, even from an untrusted source; it is not changed
+ * @param path the path of the restored cluster
+ * @param wallClock ms since the epoch
+ * @param forceCommand the command to suggest for replacing an existing cluster; undefined if this command may replace
+ * it
+ * @param isImported whether a reset returns to this copy
+ * @throws ClusterFileError when the copy is missing, damaged, from a newer release or not a cluster's, or the target
+ * folder belongs to another user
+ */
+export function restoreCluster(
+  copy: string,
+  path: string,
+  wallClock = Date.now,
+  forceCommand?: string,
+  isImported = false,
+): void {
+  putCluster(
+    path,
+    (draft) => {
+      const { digest, isSealed } = copyFile(copy, draft);
+      prepareCopy(draft, copy, (db) => {
+        const { view, store } = new ClusterSession(new SqliteStore(db, copy), wallClock);
+        // If kafka-lab did not write the file last, replaying its records must also give its state.
+        const isBroken = isSealed ? view.audit.fileProblems().length > 0 : view.audit.isDamaged();
+        if (isBroken) throw damagedCopy(copy);
+        store.setMeta('wallMs', String(wallClock()));
+        if (isImported) store.setMeta('origin', digest);
+      });
+    },
+    forceCommand === undefined,
+    forceCommand,
+  );
+}

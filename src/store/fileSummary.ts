@@ -1,0 +1,45 @@
+import Database from 'better-sqlite3';
+import type { Cause } from '../model/causes';
+import { guarded } from './fileErrors';
+
+/** A summary of the state in a cluster's file. */
+export interface FileSummary {
+  /** The simulated profile. */
+  readonly profile: string;
+  /** Cluster time, ms. */
+  readonly nowMs: number;
+  /** The settings of its creation, for createCluster; undefined in a file of an early release. */
+  readonly made: string | undefined;
+  /** Identifies the file that it was imported from; undefined for a cluster that was created here. */
+  readonly origin: string | undefined;
+  /** The last command that changed it, with its arguments as the user typed them. */
+  readonly lastCommand: readonly string[];
+}
+
+/**
+ * Reads the summary from a file that no process has open.
+ * @throws ClusterFileError when it is damaged, or not readable
+ */
+export function readFileSummary(path: string): FileSummary {
+  return guarded(path, () => {
+    const db = new Database(path, { readonly: true });
+    try {
+      const meta = (name: string) =>
+        db.prepare('SELECT value FROM meta WHERE name = ?').pluck().get(name) as string | undefined;
+      const last = db
+        .prepare("SELECT data FROM cause WHERE data ->> 'kind' = 'command' ORDER BY id DESC LIMIT 1")
+        .pluck()
+        .get() as string | undefined;
+      const cause = last === undefined ? undefined : (JSON.parse(last) as Cause);
+      return {
+        profile: meta('profile') ?? '',
+        made: meta('made'),
+        origin: meta('origin'),
+        nowMs: Number(meta('nowMs')),
+        lastCommand: cause?.kind === 'command' ? cause.words : [],
+      };
+    } finally {
+      db.close();
+    }
+  });
+}

@@ -1,0 +1,72 @@
+import type { Statement } from 'better-sqlite3';
+import { type AddedImage, type Image, type PartitionImage, whereKey } from './images';
+import { idsFromText } from './rows';
+import type { StateView } from './stateView';
+
+/** The columns that a partition's change may set, and their letters. A change always sets the epochs. */
+const columnOf: Readonly<Record<string, string>> = {
+  l: 'leader',
+  i: 'isr',
+  e: 'elr',
+  k: 'last_known_elr',
+  a: 'adding',
+  r: 'removing',
+  c: 'recovering',
+};
+const epochs = 'leader_epoch = ?, partition_epoch = ?, controller_epoch = ?';
+
+/** Restores rows from images. It applies the newest image first, so the oldest image of a row wins. */
+export class RowRestorer {
+  /** UPDATE statements by the letters of their columns. */
+  private readonly updates = new Map<string, Statement>();
+
+  constructor(private readonly view: StateView) {}
+
+  /** @param text the result of BeforeImages.take */
+  restoreAll(text: string): void {
+    const images = JSON.parse(text) as Image[];
+    for (let index = images.length - 1; index >= 0; index--) this.restore(images[index]!);
+  }
+
+  private restore(image: Image): void {
+    if (image[0] === 'p') return this.restorePartition(image);
+    if (image[0] === 'added') return this.deletePartition(image);
+    if (image[0] === 'placed') return this.restoreReplicas(image[1]);
+    const [kind, table, ...values] = image;
+    const sql =
+      kind === 'none'
+        ? `DELETE FROM ${table} WHERE ${whereKey(table)}`
+        : `INSERT OR REPLACE INTO ${table} VALUES (${values.map(() => '?').join()})`;
+    this.view.sql(sql).run(values);
+  }
+
+  private restorePartition([, topic, partition, letters, ...values]: PartitionImage): void {
+    let update = this.updates.get(letters);
+    if (!update) {
+      const columns = [...letters].map((letter) => `, ${columnOf[letter]} = ?`).join('');
+      update = this.view.sql(`UPDATE partition SET ${epochs}${columns} WHERE topic = ? AND partition = ?`);
+      this.updates.set(letters, update);
+    }
+    values.push(topic, partition);
+    update.run(values);
+  }
+
+  /** Restores the replica rows of a topic after its partitions. */
+  private restoreReplicas(topic: number): void {
+    const insert = this.view.sql('INSERT INTO replica (broker, topic, partition) VALUES (?, ?, ?)');
+    const rows = this.view.sql('SELECT partition, replicas FROM partition WHERE topic = ?').all(topic) as {
+      partition: number;
+      replicas: string;
+    }[];
+    for (const { partition, replicas } of rows)
+      for (const broker of idsFromText(replicas)) insert.run(broker, topic, partition);
+  }
+
+  private deletePartition([, topic, partition, replicas]: AddedImage): void {
+    this.view.sql('DELETE FROM partition WHERE topic = ? AND partition = ?').run(topic, partition);
+    for (const broker of idsFromText(replicas))
+      this.view
+        .sql('DELETE FROM replica WHERE broker = ? AND topic = ? AND partition = ?')
+        .run(broker, topic, partition);
+  }
+}

@@ -1,0 +1,36 @@
+import type { ClusterNode } from '../model/cluster';
+import type { EventKind } from '../model/event';
+import { english, type Phrase } from '../text/phrase';
+import type { StoryEvent } from './event';
+import type { StoryFacts } from './facts';
+
+/** An event without a topic. */
+export function basicEvent(kind: EventKind, subject: Phrase, what: Phrase, groupKey: string): StoryEvent {
+  return { kind, topic: '', shape: `${kind} ${groupKey}`, subject: () => subject, what: () => what };
+}
+
+/** An event of a topic itself. */
+export function topicEvent(topic: string, what: Phrase): StoryEvent {
+  return { ...basicEvent('topic', ['topic {0}', topic], what, english(what)), topic };
+}
+
+/** An event of a node, by its id. */
+export function nodeEvent(kind: EventKind, facts: StoryFacts, id: number, what: Phrase, groupKey: string): StoryEvent {
+  return { ...basicEvent(kind, nodePhrase(nodeOf(facts, id)?.role ?? 'broker', id), what, groupKey), node: id };
+}
+
+/** A node's state before the record. */
+export function nodeOf(facts: StoryFacts, id: number) {
+  return facts.nodes().find((node) => node.id === id);
+}
+
+/** "broker 1" or "controller 101". */
+export function nodePhrase(role: ClusterNode['role'], id: number): Phrase {
+  return [role === 'controller' ? 'controller {0}' : 'broker {0}', id];
+}
+
+/** "broker 1", "brokers 1, 2", or "nobody". */
+export function brokersPhrase(ids: readonly number[]): Phrase {
+  if (ids.length === 0) return ['nobody'];
+  return [ids.length === 1 ? 'broker {0}' : 'brokers {0}', ids.join(', ')];
+}

@@ -1,0 +1,146 @@
+import type { ProcessState } from '../model/cluster';
+import { nothing } from '../model/nothing';
+import type { RecordReaders } from '../model/records';
+import { counted, english, type Phrase } from '../text/phrase';
+import { basicEvent, nodeEvent, nodeOf, nodePhrase, topicEvent } from './basicEvents';
+import type { StoryEvent } from './event';
+import type { StoryFacts } from './facts';
+import { faultEvent } from './faultStory';
+import { logStory } from './logStory';
+import { userEventBuilders } from './userStory';
+
+const processTexts: Readonly<Record<ProcessState, Phrase>> = {
+  running: ['process started'],
+  stopped: ['process stopped'],
+  killed: ['process killed'],
+  paused: ['process frozen'],
+};
+
+/**
+ * The events of each record. Some records give no event here. Story creates the events that need the previous state.
+ */
+export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = {
+  *RegisterNodeRecord({ id, role, rack }) {
+    const what: Phrase = rack === null ? ['added'] : ['added in rack {0}', rack];
+    yield { ...basicEvent('node', nodePhrase(role, id), what, 'added'), node: id };
+  },
+  *UnregisterNodeRecord({ id }, facts) {
+    yield nodeEvent('node', facts, id, ['removed'], 'removed');
+  },
+  *NodeProcessRecord({ id, process }, facts) {
+    const isResumed = process === 'running' && ['running', 'paused'].includes(nodeOf(facts, id)?.process ?? '');
+    yield nodeEvent('node', facts, id, isResumed ? ['process resumed'] : processTexts[process], process);
+  },
+  *RegisterBrokerRecord({ brokerId, brokerEpoch }, facts) {
+    yield nodeEvent('session', facts, brokerId, ['registered (broker epoch {0})', brokerEpoch], 'registered');
+  },
+  *UnregisterBrokerRecord({ brokerId }, facts) {
+    yield nodeEvent('session', facts, brokerId, ['no longer registered: its session expired'], 'unregistered');
+  },
+  *BrokerRegistrationChangeRecord({ brokerId, fenced, inControlledShutdown }, facts) {
+    if (inControlledShutdown)
+      yield nodeEvent(
+        'session',
+        facts,
+        brokerId,
+        ['shuts down cleanly: its leaders move to other brokers'],
+        'shutdown',
+      );
+    else if (fenced) yield nodeEvent('session', facts, brokerId, ["fenced: it can't lead"], 'fenced');
+    else yield nodeEvent('session', facts, brokerId, ['unfenced: it can lead where it is in sync'], 'unfenced');
+  },
+  *ControllerChangeRecord({ controllerId, epoch, lostSinceMs }, facts) {
+    if (controllerId < 0) yield basicEvent('controller', ['controller'], ['none (epoch {0} ended)', epoch], 'none');
+    else if (lostSinceMs !== undefined) {
+      const what: Phrase = ["lost its majority (epoch {0}): metadata can't change", epoch];
+      yield nodeEvent('controller', facts, controllerId, what, 'no majority');
+    } else
+      yield nodeEvent('controller', facts, controllerId, ['is the active controller (epoch {0})', epoch], 'controller');
+  },
+  *MigrationRecord({ phase }) {
+    yield basicEvent('cluster', ['migration to KRaft'], phase.replaceAll('-', ' '), phase);
+  },
+  *ControllerFencedRecord({ brokerId, epoch, currentEpoch }, facts) {
+    const refusal: Phrase = [
+      'brokers refuse its {0} requests ({1}, they know epoch {2}). It resigns',
+      ['{0} and {1}', 'LeaderAndIsr, UpdateMetadata', 'StopReplica'],
+      'STALE_CONTROLLER_EPOCH',
+      currentEpoch,
+    ];
+    const what: Phrase = ['wakes up and still believes that it is the controller of epoch {0}: {1}', epoch, refusal];
+    yield nodeEvent('controller', facts, brokerId, what, 'resigns');
+  },
+  *TopicDeletionRecord({ topicId, mark }, facts) {
+    const what: Readonly<Record<string, Phrase>> = {
+      made: ['marked for deletion'],
+      removed: ['deletion mark removed by hand. This controller does not notice it'],
+      missed: ['stays: the new controller finds no deletion mark'],
+    };
+    yield topicEvent(facts.topicName(topicId), what[mark ?? 'made']!);
+  },
+  *RemoveTopicRecord({ name }) {
+    yield topicEvent(name, ['deleted']);
+  },
+  *ConfigRecord({ resourceType, resourceName, name, value }, facts) {
+    const what: Phrase = value === null ? ['{0} reset to its default', name] : `${name}=${value}`;
+    if (resourceType === 'topic') yield { ...topicEvent(resourceName, what), kind: 'config' };
+    else if (resourceType === 'broker' && resourceName !== '')
+      yield nodeEvent('config', facts, Number(resourceName), what, english(what));
+    else {
+      const subject: Phrase = resourceType === 'broker' ? ['all brokers'] : `${resourceType} ${resourceName}`;
+      yield basicEvent('config', subject, what, english(what));
+    }
+  },
+  *ClearElrRecord({ topicName }) {
+    const what: Phrase = ['ELR cleared: min.insync.replicas was set'];
+    yield topicName === ''
+      ? basicEvent('isr', ['all topics'], what, 'ELR emptied')
+      : { ...topicEvent(topicName, what), kind: 'isr' };
+  },
+  *RefusedWriteRecord({ topicId, partitionId, acks, error, inSync, needed, recordCount }, facts) {
+    const topic = facts.topicName(topicId);
+    const records = counted(recordCount, 'record');
+    const what: Phrase =
+      error === 'NETWORK_EXCEPTION'
+        ? ['{0} sent with acks=0 to a leader that is frozen', records]
+        : acks === -1 && inSync < needed
+          ? ['write of {0} refused, {1}: {2} in sync, min.insync.replicas is {3}', records, error, inSync, needed]
+          : ['write of {0} refused, {1}', records, error];
+    yield { ...basicEvent('refusal', `${topic}-${partitionId}`, what, error), topic };
+  },
+  *ConsumerRedirectRecord({ topicId, partitionId, leader, replica, clientId, rack }, facts) {
+    const topic = facts.topicName(topicId);
+    const what: Phrase = ['leader {0} told {1} in rack {2} to read from broker {3}', leader, clientId, rack, replica];
+    yield { ...basicEvent('partition', `${topic}-${partitionId}`, what, `reads from ${replica}`), topic };
+  },
+  *FaultRecord(record, facts) {
+    yield faultEvent(record, facts);
+  },
+  ReplicaLogsRecord: logStory,
+  *AssignReplicasToDirsRecord({ brokerId, topicId, dir, partitions, moved, begins, kept }, facts) {
+    const names = partitions.map((partition) => `${facts.topicName(topicId)}-${partition}`).join(', ');
+    const dirEvent = (what: Phrase, groupKey: string) => nodeEvent('config', facts, brokerId, what, groupKey);
+    if (moved) yield dirEvent(['has its replica of {0} in {1} now', names, dir], 'replica moved to directory');
+    else if (kept) yield dirEvent(['cancels a move: its replica of {0} stays in {1}', names, dir], 'replica stays');
+    else if (begins)
+      yield dirEvent(['begins to move its replica of {0} to {1}', names, dir], 'replica moves to directory');
+  },
+  *VotersRecord({ voters }) {
+    yield basicEvent('controller', 'quorum', ['its voters are {0}', voters.map(({ id }) => id).join(', ')], 'voters');
+  },
+  FormatDirectoryRecord: 'nothing',
+  *LogDirsLostRecord({ brokerId, dir, unformatted }, facts) {
+    const what: Phrase =
+      dir === undefined ? ['its disk is empty: every log on it is gone'] : ['every log in {0} is gone', dir];
+    yield nodeEvent('loss', facts, brokerId, what, 'disk lost');
+    if (unformatted) yield nodeEvent('loss', facts, brokerId, ['its new disk is not formatted'], 'disk not formatted');
+  },
+  *FeatureLevelRecord({ name, featureLevel }) {
+    yield basicEvent('config', ['feature {0}', name], ['level {0}', featureLevel], 'feature');
+  },
+  ...nothing('PartitionRecord', 'PartitionChangeRecord', 'TopicRecord', 'BrokerCatchUpRecord', 'ThrottledFetchRecord'),
+  ...nothing('RegisterControllerRecord', 'LeaderImbalanceRecord', 'AppendRecord', 'AcknowledgeRecord'),
+  ...nothing('TransactionStateRecord', 'GroupMetadataRecord', 'GroupHeartbeatRecord', 'ProducerIdsRecord'),
+  ...nothing('ProducerIdRecord', 'ZnodeRecord', 'NodeConfigRecord'),
+  ...userEventBuilders,
+};

@@ -1,0 +1,40 @@
+import type { ClusterRecord } from '../model/records';
+import { StoryMemory } from './memory';
+import { type Listener, Story } from './story';
+
+/**
+ * Creates the events of a history from its beginning, without the cluster itself. It keeps the state from earlier
+ * records.
+ */
+export class EventRebuilder {
+  private readonly memory = new StoryMemory();
+  private readonly story: Story;
+  private cause: number | undefined;
+  private lastOffset = -1;
+
+  /** @param finishCause called with a cause's id after its last event */
+  constructor(
+    listen: Listener,
+    private readonly finishCause: (cause: number) => void,
+  ) {
+    this.story = new Story(this.memory, listen);
+  }
+
+  /** Handles the next record. */
+  addRecord(record: ClusterRecord, offset: number, cause: number): void {
+    if (this.cause !== cause) this.finish();
+    this.cause = cause;
+    this.lastOffset = offset;
+    const before = 'partitionId' in record ? this.memory.partition(record.topicId, record.partitionId) : undefined;
+    this.story.addRecord(record, offset, before);
+    this.memory.apply(record);
+  }
+
+  /** Call it after the last record. */
+  finish(): void {
+    if (this.cause === undefined) return;
+    this.story.finishCause(this.lastOffset);
+    this.finishCause(this.cause);
+    this.cause = undefined;
+  }
+}
