@@ -58,7 +58,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .command('slow-follower')
     .argument('<id...>', 'ids of brokers', nodeIds)
     .description(
-      'stop the followers of this broker from fetching; they leave the ISR after replica.lag.time.max.ms, ' +
+      'stop the follower replicas on this broker from fetching; they leave the ISR after replica.lag.time.max.ms, ' +
         'and return after kafka-lab fault clear',
     )
     .addHelpText('after', example('kafka-lab fault slow-follower 3', 'kafka-lab fault clear'))

@@ -53,7 +53,7 @@ export function addMembershipCommands(broker: Command, context: CliContext): voi
   broker
     .command('remove')
     .argument('<id...>', 'ids of brokers', nodeIds)
-    .description('remove brokers that have no replicas from the cluster')
+    .description('remove these brokers; they must have no replicas')
     .addHelpText('after', example('kafka-lab broker remove 3'))
     .action((ids: readonly number[]) => {
       changeNodes(context.open(), causeOf(context), 'broker', ids, removeBroker);

@@ -31,7 +31,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
   rehearse
     .command('lose')
     .argument('<id...>', 'ids of the brokers that die at the same time', nodeIds)
-    .description('show which partitions lose their leader, writes or records if brokers die')
+    .description('show which partitions go offline, refuse writes or lose records if brokers die')
     .option('--all', 'print all lines of a long list')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab rehearse lose 3', 'kafka-lab rehearse lose 2 3 --format json'))

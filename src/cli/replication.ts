@@ -57,7 +57,7 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
     });
   for (const [mode, description] of [
     ['stepwise', 'followers fetch one at a time, at each kafka-lab clock step or replica.fetch.wait.max.ms'],
-    ['settled', 'followers fetch at once'],
+    ['settled', 'followers fetch immediately'],
   ] as const) {
     replication
       .command(mode)

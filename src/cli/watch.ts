@@ -7,7 +7,7 @@ import { terminalCanvas } from './overview/canvas';
 export function addWatchCommand(program: Command, context: CliContext): void {
   program
     .command('watch')
-    .description('show the same in a second terminal and follow every change')
+    .description('show the status in a second terminal and follow every change')
     .addHelpText('after', example('kafka-lab watch'))
     .action(async () => {
       if (!context.canAsk) throw new CliRefusal(['watch needs a terminal. To print the state once: kafka-lab status']);

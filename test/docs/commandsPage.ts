@@ -6,7 +6,7 @@ import { helps, sections } from '../cli/helpTexts';
 const purposes = {
   'kafka-topics': 'Create, list, describe, alter and delete topics.',
   'kafka-configs': 'Show and change the configuration of topics, brokers, groups, clients and users.',
-  'kafka-acls': 'Keep access control lists. The brokers need `authorizer.class.name`.',
+  'kafka-acls': 'Add, list and remove ACLs. The brokers need `authorizer.class.name`.',
   'kafka-leader-election': 'Elect preferred leaders, or unclean ones.',
   'kafka-preferred-replica-election': 'Elect preferred leaders (2.8).',
   'kafka-reassign-partitions': 'Move replicas to other brokers or directories.',

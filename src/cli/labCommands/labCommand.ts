@@ -29,7 +29,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
   lab
     .command('new')
     .argument('<name>', 'id of the lab and name of its file: small letters, digits and -')
-    .description('for authors: write the file of a small lab to change')
+    .description('for authors: create a small example lab that you can edit')
     .addHelpText('after', example('kafka-lab lab new my-lab'))
     .action(async (name: string) => (await import('./new')).createLab(context, name));
   lab

@@ -111,7 +111,7 @@ export class ClusterClient implements RealView {
     if (position === 'high watermark' && broker !== undefined)
       throw new ValueUnavailable('only a leader tells its high watermark');
     const leader = broker ?? (await this.partitions(topic))?.[partition]?.leader ?? -1;
-    if (leader < 0) throw new ValueUnavailable(`nobody leads ${topic}-${partition}, so nobody tells its offsets`);
+    if (leader < 0) throw new ValueUnavailable(`nobody leads ${topic}-${partition}, so its offsets are not available`);
     const { listOffsetsV8, listOffsetsV6, listOffsetsV5 } = this.requests.kafka;
     const { topics } = await this.requests.sendTo(
       leader,
