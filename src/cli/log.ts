@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
+import { logFiles } from '../nodeLogs/templates';
 import { logLevels } from '../nodeLogs/texts';
-import { logFiles } from '../nodeLogs/wording';
 import type { CliContext } from './context';
 import { example, formatOption } from './format';
 import type { LogOptions } from './logOutput';

@@ -6,8 +6,8 @@ import { isController } from '../model/liveness';
 import type { StoredCluster } from '../model/storedCluster';
 import type { LogReader, NodeLogLine } from '../nodeLogs/loggedCluster';
 import { NodeLogs } from '../nodeLogs/nodeLogs';
+import { type LogFile, logFiles } from '../nodeLogs/templates';
 import { type LogLevel, logLevels, readLogTexts } from '../nodeLogs/texts';
-import { type LogFile, logFiles } from '../nodeLogs/wording';
 import { WakeUp } from '../runtime/wakeUp';
 import { printEnvelope } from '../text/envelope';
 import { type CliContext, CliRefusal } from './context';
@@ -42,7 +42,7 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
   };
   let logs: NodeLogs | undefined;
   const read = (view: StoredCluster): void => {
-    if (logs?.isPastOf(view)) return logs.read(view);
+    if (logs?.canContinueWith(view)) return logs.read(view);
     if (logs) context.err("The cluster's history has changed. The log begins again.");
     const nodes = chosenNodes(view, [id]);
     const files = options.file ? [options.file] : logFiles.slice(0, isController(nodes[0]!) ? 2 : 1);

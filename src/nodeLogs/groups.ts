@@ -9,10 +9,10 @@ import { decodeRecords } from '../protocol/records';
 import type { LoggedCluster } from './loggedCluster';
 import type { Replica } from './state';
 
-type Write = (passage: string, ...values: readonly object[]) => void;
+type PassageWriter = (passage: string, ...values: readonly object[]) => void;
 
 /** A broker loads or unloads the groups of the internal partitions whose state it has just applied. */
-export function moveCoordinators(cluster: LoggedCluster, replicas: readonly Replica[]): void {
+export function logCoordinatorChanges(cluster: LoggedCluster, replicas: readonly Replica[]): void {
   for (const replica of replicas) {
     const { topic } = replica.of;
     if (topic !== offsetsTopic && topic !== transactionsTopic) continue;
@@ -20,11 +20,11 @@ export function moveCoordinators(cluster: LoggedCluster, replicas: readonly Repl
     replica.isCoordinator = replica.known?.leader === replica.node.id;
     if (wasCoordinator && replica.isCoordinator) continue;
     if (topic === transactionsTopic) cluster.writeAbout(replica, 'transaction-coordinator');
-    else if (cluster.prints(replica.node, 'coordinator-moves')) moveGroups(cluster, replica, wasCoordinator);
+    else if (cluster.wouldLog(replica.node, 'coordinator-moves')) loadOrUnloadGroups(cluster, replica, wasCoordinator);
   }
 }
 
-function moveGroups(cluster: LoggedCluster, replica: Replica, wasCoordinator: boolean): void {
+function loadOrUnloadGroups(cluster: LoggedCluster, replica: Replica, wasCoordinator: boolean): void {
   cluster.writeAbout(replica, 'coordinator-moves', { wasCoordinator });
   const records = wasCoordinator || replica.isCoordinator ? groupRecords(cluster, replica) : [];
   const groups = new Map<string, object>();
@@ -52,14 +52,14 @@ function groupRecords(cluster: LoggedCluster, { of, log }: Replica, fromOffset?:
     .flatMap(({ key, value }) => (key && decodeGroupRecord(key, value)) ?? []);
 }
 
-/** Some events of a group are only in the records that its coordinator has just appended. */
+/** Logs the group events that appear only as new records in __consumer_offsets. */
 export function logGroupRecords(append: AppendRecord, cluster: LoggedCluster): void {
   const partition = cluster.partitionOf(append);
   const replica = partition?.topic === offsetsTopic && cluster.nodes.get(append.leader)?.hosted.get(partition);
-  if (!replica || !cluster.prints(replica.node, 'group-assigned')) return;
+  if (!replica || !cluster.wouldLog(replica.node, 'group-assigned')) return;
   const records = groupRecords(cluster, replica, append.baseOffset);
   for (const record of records) {
-    const write: Write = (passage, ...values) => cluster.writeAbout(replica, passage, ...values, record);
+    const write: PassageWriter = (passage, ...values) => cluster.writeAbout(replica, passage, ...values, record);
     if ((record.kind === 'group' || record.kind === 'epoch') && !record.value) {
       const offsetCount = records.filter(({ kind }) => kind === 'offset').length;
       // A group that changes its protocol, or loses its last topic, gets a tombstone, too.
@@ -80,49 +80,53 @@ export function logGroupRecords(append: AppendRecord, cluster: LoggedCluster): v
   }
 }
 
-/** The writer for the coordinator of a group or a transactional id. */
-function coordinatorWriter(cluster: LoggedCluster, topic: string, key: string, shared: object): Write {
+/** Returns a function that writes to the log of the coordinator of a group or transactional id. */
+function coordinatorWriter(cluster: LoggedCluster, topic: string, key: string, commonValues: object): PassageWriter {
   const { partitions = [] } = [...cluster.topics.values()].find((each) => each.topic === topic) ?? {};
   const partition = partitions[coordinatorPartition(key, partitions.length)];
   return (passage, ...values) =>
-    partition && cluster.write(cluster.nodes.get(partition.state.leader), passage, ...values, shared, partition);
+    partition && cluster.write(cluster.nodes.get(partition.state.leader), passage, ...values, commonValues, partition);
 }
 
 /** Logs the difference between two states of a classic group. */
-export function logGroup({ group, metadata: now }: RecordOf<'GroupMetadataRecord'>, cluster: LoggedCluster): void {
+export function logGroup({ group, metadata: after }: RecordOf<'GroupMetadataRecord'>, cluster: LoggedCluster): void {
   const before = cluster.groups.get(group);
-  if (now) cluster.groups.set(group, now);
+  if (after) cluster.groups.set(group, after);
   else cluster.groups.delete(group);
-  if (!now || now.phase === 'Heard' || before?.phase === 'Heard' || cluster.rule === 'group-loaded') return;
+  if (!after || after.phase === 'Heard' || before?.phase === 'Heard' || cluster.rule === 'group-loaded') return;
   const phase = before?.written && before.phase === 'CompletingRebalance' ? 'Stable' : (before?.phase ?? 'Empty');
-  const write = coordinatorWriter(cluster, offsetsTopic, group, { group, phase, generation: now.generation });
-  for (const pending of missingIn(before?.pendingMembers, now.pendingMembers)) write('member-gets-id', pending);
-  const begins = now.phase === 'PreparingRebalance' && phase !== 'PreparingRebalance';
-  logMembers(cluster, before?.members ?? [], now, begins, write);
-  if (before && now.generation > before.generation) write('generation-begins', { count: now.members.length });
+  const write = coordinatorWriter(cluster, offsetsTopic, group, { group, phase, generation: after.generation });
+  for (const pending of missingIn(before?.pendingMembers, after.pendingMembers)) write('member-gets-id', pending);
+  const startsRebalance = after.phase === 'PreparingRebalance' && phase !== 'PreparingRebalance';
+  logMembers(cluster, before?.members ?? [], after, startsRebalance, write);
+  if (before && after.generation > before.generation) write('generation-begins', { count: after.members.length });
 }
 
 function logMembers(
   cluster: LoggedCluster,
   before: readonly JoiningMember[],
-  now: GroupMetadata,
-  begins: boolean,
-  write: Write,
+  after: GroupMetadata,
+  startsRebalance: boolean,
+  write: PassageWriter,
 ): void {
-  const [joined] = missingIn(before, now.members);
-  const left = missingIn(now.members, before);
-  if (joined && left[0]) write('member-replaced', joined, { oldMemberId: left[0].memberId, begins });
-  else if (joined) write('member-joins', joined, { begins });
-  else if (cluster.rule === 'members-missing' && left[0]) write('members-missing', { left });
-  else if (left[0])
-    for (const member of left)
-      write(cluster.rule ? 'member-fails' : 'member-leaves', member, { begins: begins && member === left[0] });
-  else if (begins) {
-    const member = now.members.find(({ hasJoined }) => hasJoined);
-    if (member) write('member-rejoins', member, { leads: member.memberId === now.leader });
+  const [newMember] = missingIn(before, after.members);
+  const removed = missingIn(after.members, before);
+  if (newMember && removed[0])
+    write('member-replaced', newMember, { oldMemberId: removed[0].memberId, begins: startsRebalance });
+  else if (newMember) write('member-joins', newMember, { begins: startsRebalance });
+  else if (cluster.rule === 'members-missing' && removed[0]) write('members-missing', { left: removed });
+  else if (removed[0])
+    for (const member of removed)
+      write(cluster.rule ? 'member-fails' : 'member-leaves', member, {
+        begins: startsRebalance && member === removed[0],
+      });
+  else if (startsRebalance) {
+    const member = after.members.find(({ hasJoined }) => hasJoined);
+    if (member) write('member-rejoins', member, { leads: member.memberId === after.leader });
   }
 }
 
+/** The members of `all` that are not in `known`. */
 function missingIn<T extends { readonly memberId: string }>(known: readonly T[] = [], all: readonly T[] = []): T[] {
   return all.filter(({ memberId }) => !known.some((each) => each.memberId === memberId));
 }

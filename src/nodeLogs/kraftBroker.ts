@@ -1,8 +1,8 @@
 import { noLeader } from '../model/cluster';
-import { moveCoordinators } from './groups';
+import { logCoordinatorChanges } from './groups';
 import type { LoggedCluster } from './loggedCluster';
-import { inJavaMap, inMutableMap } from './orders';
-import { addFetchers, endFetchers, removeFetchers, replicaOn, stopFetching, takeRole } from './replicas';
+import { javaMapOrder, mutableMapOrder } from './orders';
+import { addFetchers, applyRole, endFetchers, removeFetchers, replicaOn, stopFetching } from './replicas';
 import { deleteLogs } from './segments';
 import type { LoggedNode, LoggedPartition, Replica } from './state';
 import { receiveLeaderAndIsr } from './zooKeeperBroker';
@@ -10,38 +10,43 @@ import { receiveLeaderAndIsr } from './zooKeeperBroker';
 /** A broker applies the changes of the metadata log that it has not seen yet (ReplicaManager.applyDelta). */
 export function applyMetadata(cluster: LoggedCluster, node: LoggedNode): void {
   const { unapplied, isReady } = node.memory;
-  if (unapplied.size === 0 || !isReady || !cluster.hearsController(node)) return;
+  if (unapplied.size === 0 || !isReady || !cluster.hasControllerLink(node)) return;
   const changed = [...unapplied];
   unapplied.clear();
-  const isOwn = ({ topicId, state }: LoggedPartition): boolean =>
+  const isAssignedHere = ({ topicId, state }: LoggedPartition): boolean =>
     cluster.topics.has(topicId) && state.replicas.includes(node.id);
-  const deleted = changed.flatMap((partition) => (!isOwn(partition) && node.hosted.get(partition)) || []);
+  const deleted = changed.flatMap((partition) => (!isAssignedHere(partition) && node.hosted.get(partition)) || []);
   if (deleted.length > 0) {
     cluster.write(node, 'deleting-replicas', { count: deleted.length });
     stopFetching(cluster, deleted);
     deleteLogs(cluster, node, deleted);
   }
-  const own = changed.filter(isOwn);
-  if (own.length === 0) return;
+  const localPartitions = changed.filter(isAssignedHere);
+  if (localPartitions.length === 0) return;
   // During a migration, the quorum sends requests to the brokers that still use ZooKeeper.
-  if (!node.isKraft) return receiveLeaderAndIsr(cluster, node, new Map(own.map((each) => [each, each.state])));
-  const inRole = (leads: boolean): readonly Replica[] =>
-    inJavaMap(own.filter(({ state }) => (state.leader === node.id) === leads)).map((each) => replicaOn(node, each));
-  const [leaders, followers] = [inRole(true), inRole(false)];
+  if (!node.isKraft)
+    return receiveLeaderAndIsr(cluster, node, new Map(localPartitions.map((each) => [each, each.state])));
+  const replicasInRole = (isLeader: boolean): readonly Replica[] =>
+    javaMapOrder(localPartitions.filter(({ state }) => (state.leader === node.id) === isLeader)).map((each) =>
+      replicaOn(node, each),
+    );
+  const [leaders, followers] = [replicasInRole(true), replicasInRole(false)];
   if (leaders.length > 0) cluster.write(node, 'transitioning', { count: leaders.length, roles: 'leaders' });
   removeFetchers(cluster, leaders);
-  for (const replica of leaders) apply(cluster, replica);
-  if (followers.length > 0) follow(cluster, node, followers);
+  for (const replica of leaders) applyState(cluster, replica);
+  if (followers.length > 0) applyToFollowers(cluster, node, followers);
   endFetchers(cluster, node);
-  moveCoordinators(cluster, [...leaders, ...followers]);
+  logCoordinatorChanges(cluster, [...leaders, ...followers]);
 }
 
-function follow(cluster: LoggedCluster, node: LoggedNode, followers: readonly Replica[]): void {
+function applyToFollowers(cluster: LoggedCluster, node: LoggedNode, followers: readonly Replica[]): void {
   cluster.write(node, 'transitioning', { count: followers.length, roles: 'followers' });
-  const stops = ({ of: { state } }: Replica): boolean =>
+  const stopsFetching = ({ of: { state } }: Replica): boolean =>
     node.memory.isShuttingDown && (state.leader === noLeader || !state.isr.includes(node.id));
-  const started = inMutableMap(followers.filter((replica) => apply(cluster, replica) && !stops(replica)));
-  const stopped = inMutableMap(followers.filter(stops));
+  const started = mutableMapOrder(
+    followers.filter((replica) => applyState(cluster, replica) && !stopsFetching(replica)),
+  );
+  const stopped = mutableMapOrder(followers.filter(stopsFetching));
   removeFetchers(cluster, started);
   addFetchers(cluster, node, started);
   stopFetching(cluster, stopped);
@@ -49,16 +54,16 @@ function follow(cluster: LoggedCluster, node: LoggedNode, followers: readonly Re
 }
 
 /** Returns whether the replica has a new leader epoch. */
-function apply(cluster: LoggedCluster, replica: Replica): boolean {
+function applyState(cluster: LoggedCluster, replica: Replica): boolean {
   const { state } = replica.of;
   if (replica.isOffline) {
     cluster.writeAbout(replica, 'replica-offline');
     return false;
   }
   if (!replica.known) {
-    // The broker complains about each new replica of a topic that it already knew.
+    // Kafka logs a new replica as unexpected if the broker already knew its topic.
     const isUnexpected = replica.node.memory.hasStarted && !cluster.newTopics.has(replica.of.topicId);
     cluster.writeAbout(replica, isUnexpected ? 'replica-unexpected' : 'replica-created');
   }
-  return takeRole(cluster, replica, state);
+  return applyRole(cluster, replica, state);
 }

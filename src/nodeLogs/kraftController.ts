@@ -6,10 +6,13 @@ import type { LoggedCluster } from './loggedCluster';
 import { settingsOf } from './orders';
 import { finishStart, loadMetadata } from './processes';
 import { replay } from './quorum';
-import { directoriesOf, inRequests, isAskedByLeader, logIsrChange } from './replicas';
+import { directoriesOf, isLeaderRequest, logIsrChange, splitIntoRequests } from './replicas';
 import { type Leadership, type LoggedNode, type LoggedPartition, type LoggedTopic, leadershipAfter } from './state';
 
-/** Logs the waiting decisions of a quorum. @param next the record after them, which may be their reason */
+/**
+ * Logs the pending decisions of the KRaft controller. @param next the history record after the decisions. It may show
+ * why they were made.
+ */
 export function logQuorumDecisions(cluster: LoggedCluster, next: ClusterRecord | undefined): void {
   const count = cluster.changes.size;
   const peer = next && 'brokerId' in next ? cluster.nodes.get(next.brokerId) : undefined;
@@ -34,30 +37,32 @@ export function logQuorumDecisions(cluster: LoggedCluster, next: ClusterRecord |
   for (const partition of cluster.created) {
     const directories = directoriesOf(cluster, partition, partition.state);
     replay(cluster, 'partition-replayed', partition, partition.state, { directories });
-    announce(cluster, partition);
+    markUnapplied(cluster, partition);
   }
-  const moved = [...cluster.changes.values()].filter((all) => all.some(({ replicas }) => replicas)).length;
-  if (moved > 0 && cluster.rule === undefined)
-    cluster.write(cluster.controller, 'reassignments-altered', { count: moved });
+  const reassignedCount = [...cluster.changes.values()].filter((all) => all.some(({ replicas }) => replicas)).length;
+  if (reassignedCount > 0 && cluster.rule === undefined)
+    cluster.write(cluster.controller, 'reassignments-altered', { count: reassignedCount });
   const changed = [...cluster.changes.keys()];
-  const areAsked = changed[0] && isAskedByLeader(cluster, changed[0].state, cluster.changes.get(changed[0])![0]!);
-  for (const batch of areAsked ? inRequests(changed) : [changed]) {
+  const areLeaderRequests =
+    changed[0] && isLeaderRequest(cluster, changed[0].state, cluster.changes.get(changed[0])![0]!);
+  for (const batch of areLeaderRequests ? splitIntoRequests(changed) : [changed]) {
     for (const partition of batch)
-      for (const change of cluster.changes.get(partition)!) decide(cluster, partition, change);
+      for (const change of cluster.changes.get(partition)!) logPartitionChange(cluster, partition, change);
     for (const node of cluster.nodes.values()) applyMetadata(cluster, node);
   }
 }
 
-/** The history does not have the request. The command's options show which of its fields were set. */
+/** The history does not store the CreateTopics request. The command's options show which fields the request had. */
 function logNewTopic(cluster: LoggedCluster, topic: LoggedTopic): void {
-  const words = cluster.cause.kind === 'command' ? cluster.cause.words : [];
+  const args = cluster.cause.kind === 'command' ? cluster.cause.words : [];
   const values = cluster.configs.get(`topic ${topic.topic}`);
-  const has = (option: string): boolean => words.some((word) => word.startsWith(option));
-  const given = (option: string, value = 0): number => (has(option) || !has('--create') ? value : -1);
+  const hasOption = (option: string): boolean => args.some((word) => word.startsWith(option));
+  const requestedValue = (option: string, value = 0): number =>
+    hasOption(option) || !hasOption('--create') ? value : -1;
   cluster.write(cluster.controller, 'topic-created', topic, {
-    assigned: has('--replica-assignment') ? topic.partitions : [],
-    count: given('--partitions', topic.partitions.length),
-    factor: given('--replication-factor', topic.partitions[0]?.state.replicas.length),
+    assigned: hasOption('--replica-assignment') ? topic.partitions : [],
+    count: requestedValue('--partitions', topic.partitions.length),
+    factor: requestedValue('--replication-factor', topic.partitions[0]?.state.replicas.length),
     settings: settingsOf(values),
   });
   replay(cluster, 'topic-replayed', topic);
@@ -67,33 +72,33 @@ function logNewTopic(cluster: LoggedCluster, topic: LoggedTopic): void {
     replay(cluster, 'elr-cleared', { topicName: topic.topic, count: 0 });
 }
 
-/** The brokers with a replica of the partition will apply its state. */
-export function announce(cluster: LoggedCluster, partition: LoggedPartition): void {
+/** Marks the partition as changed on each broker that has a replica. `applyMetadata` applies the new state later. */
+export function markUnapplied(cluster: LoggedCluster, partition: LoggedPartition): void {
   for (const id of partition.state.replicas) {
     const node = cluster.nodes.get(id);
     if (node?.isRead && node.memory.isReady) node.memory.unapplied.add(partition);
   }
 }
 
-function decide(cluster: LoggedCluster, partition: LoggedPartition, change: PartitionChangeRecord): void {
+function logPartitionChange(cluster: LoggedCluster, partition: LoggedPartition, change: PartitionChangeRecord): void {
   const before = partition.state;
-  if (change.replicas) announce(cluster, partition);
+  if (change.replicas) markUnapplied(cluster, partition);
   const after = (partition.state = leadershipAfter(before, change));
-  announce(cluster, partition);
-  if (isAskedByLeader(cluster, before, change) && after.leaderEpoch === before.leaderEpoch)
+  markUnapplied(cluster, partition);
+  if (isLeaderRequest(cluster, before, change) && after.leaderEpoch === before.leaderEpoch)
     logIsrChange(cluster, partition, before);
   const isMove = change.replicas ?? change.addingReplicas ?? change.removingReplicas;
   const isFromElr = change.leader !== undefined && before.elr.includes(change.leader);
   if (!change.unclean && !isMove && !isFromElr) return;
-  const [old, now] = [before, after].map((state) => ({
+  const [oldState, newState] = [before, after].map((state) => ({
     ...state,
     directories: directoriesOf(cluster, partition, state),
   }));
-  const values = { before: old, differences: differencesOf(old!, now!) };
-  if (isFromElr) return cluster.write(cluster.controller, 'elr-election', values, partition, now!);
-  if (change.unclean) cluster.write(cluster.controller, 'unclean-election', values, partition, now!);
+  const values = { before: oldState, differences: differencesOf(oldState!, newState!) };
+  if (isFromElr) return cluster.write(cluster.controller, 'elr-election', values, partition, newState!);
+  if (change.unclean) cluster.write(cluster.controller, 'unclean-election', values, partition, newState!);
   else if (cluster.rule !== undefined)
-    cluster.write(cluster.controller, 'reassignment-complete', values, partition, now!, {
+    cluster.write(cluster.controller, 'reassignment-complete', values, partition, newState!, {
       isNewLeader: after.leader !== before.leader,
     });
   const isFromOutsideIsr = after.leader !== noLeader && !before.isr.includes(after.leader);
@@ -101,9 +106,9 @@ function decide(cluster: LoggedCluster, partition: LoggedPartition, change: Part
   const record = {
     ...fields,
     leader: change.leader ?? -2,
-    directories: change.replicas ? textOf(now!.directories) : null,
+    directories: change.replicas ? textOf(newState!.directories) : null,
   };
-  replay(cluster, change.unclean ? 'unclean-replayed' : 'assignment-replayed', values, partition, now!, {
+  replay(cluster, change.unclean ? 'unclean-replayed' : 'assignment-replayed', values, partition, newState!, {
     isFromOutsideIsr,
     record,
   });
@@ -128,8 +133,10 @@ type Registration = Leadership & { readonly directories: readonly string[] };
 /** PartitionRegistration.diff */
 function differencesOf(before: Registration, after: Registration): readonly string[] {
   return comparedFields.flatMap((name) => {
-    const [old, now] = [textOf(before[name]), textOf(after[name])];
-    return old === now ? [] : [`${name === 'recovering' ? 'leaderRecoveryState' : name}: ${old} -> ${now}`];
+    const [oldText, newText] = [textOf(before[name]), textOf(after[name])];
+    return oldText === newText
+      ? []
+      : [`${name === 'recovering' ? 'leaderRecoveryState' : name}: ${oldText} ` + `-> ${newText}`];
   });
 }
 
@@ -138,8 +145,8 @@ function textOf(value: Registration[keyof Registration]): string {
   return typeof value === 'number' ? String(value) : `[${value.join(', ')}]`;
 }
 
-/** The controller will log how many partitions the next decisions change. */
-export function countChanges(cluster: LoggedCluster, passage: string, values: object): void {
+/** Makes the controller log a passage after its next decisions, with the number of partitions that they changed. */
+export function logAfterChanges(cluster: LoggedCluster, passage: string, values: object): void {
   cluster.reaction = () => cluster.write(cluster.controller, passage, values, { count: cluster.changes.size });
 }
 
@@ -181,20 +188,20 @@ export function logFencing(record: RecordOf<'BrokerRegistrationChangeRecord'>, c
   const values = { peer, brokerEpoch: peer.brokerEpoch };
   if (record.inControlledShutdown) {
     beginShutdown(cluster, peer);
-    countChanges(cluster, 'shutdown-requested', values);
+    logAfterChanges(cluster, 'shutdown-requested', values);
   } else if (!record.fenced) {
-    countChanges(cluster, 'broker-unfenced', values);
+    logAfterChanges(cluster, 'broker-unfenced', values);
     finishStart(cluster, peer);
   } else if (peer.memory.isShuttingDown && cluster.view.profile.sessionsOutliveFencing && cluster.controller) {
     const { controller } = cluster;
-    cluster.later(controller, cluster.setting(peer, 'broker.session.timeout.ms'), () =>
+    cluster.schedule(controller, cluster.setting(peer, 'broker.session.timeout.ms'), () =>
       cluster.write(controller, 'broker-fenced', values),
     );
   }
   const fenced = record.inControlledShutdown ? 0 : record.fenced ? 1 : -1;
-  const decision = cluster.reaction;
+  const logDecision = cluster.reaction;
   cluster.reaction = () => {
-    decision?.();
+    logDecision?.();
     replay(cluster, 'fencing-replayed', values, { fenced, inShutdown: Number(fenced === 0), directories: [] });
   };
 }

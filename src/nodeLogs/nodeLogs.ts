@@ -10,9 +10,9 @@ import { followController } from './quorum';
 import { logReaders } from './readers';
 import { fenceOldFetches } from './replicas';
 import type { LogTexts } from './texts';
-import { logBrokerDecisions } from './zooKeeperController';
+import { logZooKeeperDecisions } from './zooKeeperController';
 
-/** Events that a controller reacts to. The decisions between two of them reach the brokers together. */
+/** Events that a controller reacts to. The decisions between two such events reach the brokers together. */
 const eventTypes: ReadonlySet<RecordType> = new Set<RecordType>([
   'NodeProcessRecord',
   'RegisterBrokerRecord',
@@ -24,8 +24,11 @@ const eventTypes: ReadonlySet<RecordType> = new Set<RecordType>([
   'TopicDeletionRecord',
   'RemoveTopicRecord',
 ]);
-/** What brokers do only after the earlier decisions have reached them. */
-const workTypes: ReadonlySet<RecordType> = new Set<RecordType>([
+/**
+ * Records of the brokers' own work. They are logged only after the controller's earlier decisions have reached the
+ * brokers.
+ */
+const brokerWorkTypes: ReadonlySet<RecordType> = new Set<RecordType>([
   'AppendRecord',
   'ReplicaLogsRecord',
   'RefusedWriteRecord',
@@ -37,7 +40,7 @@ export class NodeLogs {
   /** The last record that was read. */
   private last: HistoryEntry | undefined;
   private readonly cluster: LoggedCluster;
-  private readonly work: ClusterRecord[] = [];
+  private readonly deferredRecords: ClusterRecord[] = [];
 
   constructor(view: StoredCluster, texts: LogTexts, reader: LogReader) {
     this.cluster = new LoggedCluster(view, texts, reader);
@@ -49,19 +52,22 @@ export class NodeLogs {
   }
 
   /** Whether the cluster still has the history that was read. After an undo it does not. */
-  isPastOf(view: StoredCluster): boolean {
+  canContinueWith(view: StoredCluster): boolean {
     const { cluster, offset, last } = this;
     if (view.clusterId !== cluster.clusterId || view.profile !== cluster.view.profile) return false;
     const [entry] = view.past.records({ firstOffset: offset, lastOffset: offset });
     return view.nowMs >= cluster.nowMs && JSON.stringify(entry) === JSON.stringify(last);
   }
 
-  /** Gives the reader the new lines up to now, or up to the last record of a cause. */
+  /**
+   * Passes the new lines to the LogReader. It stops at the current time, or at `lastOffset`, which must be the last
+   * record of a cause.
+   */
   read(view: StoredCluster, lastOffset?: number): void {
     this.cluster.view = view;
     let turn: HistoryEntry[] = [];
-    const part = { firstOffset: this.offset + 1, ...(lastOffset !== undefined && { lastOffset }) };
-    for (const entry of view.past.records(part)) {
+    const range = { firstOffset: this.offset + 1, ...(lastOffset !== undefined && { lastOffset }) };
+    for (const entry of view.past.records(range)) {
       if (turn[0] && (turn[0].cause.id !== entry.cause.id || turn[0].timeMs !== entry.timeMs)) {
         this.readTurn(turn);
         turn = [];
@@ -69,35 +75,38 @@ export class NodeLogs {
       turn.push(entry);
     }
     if (turn[0]) this.readTurn(turn);
-    if (lastOffset === undefined) this.cluster.passTime(view.nowMs);
+    if (lastOffset === undefined) this.cluster.advanceTo(view.nowMs);
   }
 
   private readTurn(entries: readonly HistoryEntry[]): void {
     const { cluster } = this;
-    cluster.passTime(entries[0]!.timeMs);
+    cluster.advanceTo(entries[0]!.timeMs);
     this.last = entries.at(-1)!;
     cluster.cause = this.last.cause;
     cluster.removesTopic = entries.some(({ record }) => record.type === 'RemoveTopicRecord');
     for (const { record } of entries) this.lookAhead(record);
     for (const { record } of entries) {
       if (eventTypes.has(record.type)) this.logDecisions(record);
-      const isDeciding = cluster.changes.size > 0 || cluster.created.length > 0 || cluster.reaction;
-      if (isDeciding && workTypes.has(record.type)) this.work.push(record);
+      const hasPendingDecisions = cluster.changes.size > 0 || cluster.created.length > 0 || cluster.reaction;
+      if (hasPendingDecisions && brokerWorkTypes.has(record.type)) this.deferredRecords.push(record);
       else readRecord(logReaders, record, cluster);
       if (metadataRecordTypes.has(record.type)) cluster.metadataRecords++;
     }
     this.logDecisions(undefined);
-    for (const node of cluster.nodesThat(({ isRead }) => isRead)) {
-      if (node.isRunning && !cluster.hearsController(node)) fenceOldFetches(cluster, node);
+    for (const node of cluster.filterNodes(({ isRead }) => isRead)) {
+      if (node.isRunning && !cluster.hasControllerLink(node)) fenceOldFetches(cluster, node);
       checkConnections(cluster, node);
     }
-    cluster.passTime(cluster.nowMs);
+    cluster.advanceTo(cluster.nowMs);
   }
 
-  /** Lines depend on the voters, on addresses and on a replica's directory before the history has them. */
+  /**
+   * Applies new nodes, wrong addresses and replica directories at the start of a turn. The lines for earlier records of
+   * the same turn already need them.
+   */
   private lookAhead(record: ClusterRecord): void {
-    const isMisled = record.type === 'FaultRecord' && record.kind === 'wrong-address';
-    if (record.type === 'RegisterNodeRecord' || isMisled) readRecord(logReaders, record, this.cluster);
+    const isWrongAddress = record.type === 'FaultRecord' && record.kind === 'wrong-address';
+    if (record.type === 'RegisterNodeRecord' || isWrongAddress) readRecord(logReaders, record, this.cluster);
     if (record.type !== 'AssignReplicasToDirsRecord' || record.future) return;
     for (const partition of record.partitions)
       this.cluster.nodes.get(record.brokerId)?.replicaDirs.set(`${record.topicId}-${partition}`, record.dir);
@@ -107,19 +116,19 @@ export class NodeLogs {
     const { cluster } = this;
     for (const node of cluster.nodes.values()) {
       followController(cluster, node);
-      if (cluster.hearsController(node)) for (const action of node.memory.inbox.splice(0)) action();
+      if (cluster.hasControllerLink(node)) for (const action of node.memory.inbox.splice(0)) action();
     }
     cluster.reaction?.();
     cluster.reaction = undefined;
-    (cluster.hasQuorum ? logQuorumDecisions : logBrokerDecisions)(cluster, next);
+    (cluster.hasQuorum ? logQuorumDecisions : logZooKeeperDecisions)(cluster, next);
     // With ZooKeeper, the settings of a new or deleted topic cause no notification.
     for (const resource of cluster.hasQuorum || (cluster.newTopics.size === 0 && !cluster.removesTopic)
       ? cluster.changedConfigs
       : [])
-      for (const node of cluster.nodesThat(({ isRead, memory }) => isRead && memory.hasStarted))
+      for (const node of cluster.filterNodes(({ isRead, memory }) => isRead && memory.hasStarted))
         cluster.deliver(node, () => logSettings(cluster, node, resource));
     cluster.created = [];
-    for (const logged of [cluster.changes, cluster.changedConfigs, cluster.newTopics]) logged.clear();
-    for (const record of this.work.splice(0)) readRecord(logReaders, record, cluster);
+    for (const collection of [cluster.changes, cluster.changedConfigs, cluster.newTopics]) collection.clear();
+    for (const record of this.deferredRecords.splice(0)) readRecord(logReaders, record, cluster);
   }
 }

@@ -7,21 +7,21 @@ type Item = LoggedPartition | Replica;
 const hashOf = (item: Item): number => ('of' in item ? item.of : item).hash;
 
 /** The order of partitions in a java.util.HashMap. */
-export const inJavaMap = <T extends Item>(items: readonly T[]): readonly T[] => javaHashOrder(items, hashOf);
+export const javaMapOrder = <T extends Item>(items: readonly T[]): readonly T[] => javaHashOrder(items, hashOf);
 /** The order of partitions in Scala's mutable maps and sets. */
-export const inMutableMap = <T extends Item>(items: readonly T[]): readonly T[] => scalaMutableOrder(items, hashOf);
+export const mutableMapOrder = <T extends Item>(items: readonly T[]): readonly T[] => scalaMutableOrder(items, hashOf);
 /** The order of partitions in Scala's immutable maps and sets. */
-export const inImmutableMap = <T extends Item>(items: readonly T[]): readonly T[] => scalaSetOrder(items, hashOf);
+export const immutableMapOrder = <T extends Item>(items: readonly T[]): readonly T[] => scalaSetOrder(items, hashOf);
 
-/** Settings in the order of java.util.Properties, without passwords. */
+/** Settings in the order of java.util.Properties. Secret values are hidden. */
 export function settingsOf(
   values: ReadonlyMap<string, string> = new Map(),
 ): { readonly key: string; readonly value: string }[] {
-  return javaPropertiesOrder([...values.keys()]).map((key) => ({ key, value: shownValue(key, values.get(key)!) }));
+  return javaPropertiesOrder([...values.keys()]).map((key) => ({ key, value: hideIfSecret(key, values.get(key)!) }));
 }
 
 /** Kafka does not log the values of secret settings. */
-export function shownValue(key: string, value: string): string {
+export function hideIfSecret(key: string, value: string): string {
   return /password|secret|jaas\.config|keystore\.key|certificate/.test(key) ? '[hidden]' : value;
 }
 

@@ -1,8 +1,8 @@
 import type { RecordOf } from '../model/records';
 import { applyMetadata } from './kraftBroker';
 import type { LoggedCluster } from './loggedCluster';
-import { groupedBy, inMutableMap, settingsOf } from './orders';
-import { enter, followController } from './quorum';
+import { groupedBy, mutableMapOrder, settingsOf } from './orders';
+import { enterState, followController } from './quorum';
 import { endFetchers, fenceOldFetches, removeFetchers } from './replicas';
 import { filesOf } from './segments';
 import { type LoggedNode, NodeMemory } from './state';
@@ -15,17 +15,17 @@ export function logProcess({ id, process }: RecordOf<'NodeProcessRecord'>, clust
   if (process === 'stopped') shutDown(cluster, node);
   node.process = process;
   node.sinceMs = cluster.nowMs;
-  if (node.isDown && !wasDown) forgetMemory(cluster, node);
+  if (node.isDown && !wasDown) resetMemory(cluster, node);
   else if (node.isRunning && wasDown) start(cluster, node);
   else if (node.isRunning && !node.isKraft) {
     fenceOldFetches(cluster, node);
     if (!node.isAlive)
-      cluster.write(node, 'zookeeper-silent', zooKeeperOf(cluster, node), { silentMs: cluster.nowMs - sinceMs });
+      cluster.write(node, 'zookeeper-silent', zooKeeperValues(cluster, node), { silentMs: cluster.nowMs - sinceMs });
   }
 }
 
 /** The values for lines about a broker's ZooKeeper client. */
-export function zooKeeperOf(cluster: LoggedCluster, node: LoggedNode): object {
+export function zooKeeperValues(cluster: LoggedCluster, node: LoggedNode): object {
   const sessionMs = cluster.setting(node, 'zookeeper.session.timeout.ms');
   return {
     connect: node.properties['zookeeper.connect'] ?? '',
@@ -39,8 +39,8 @@ function start(cluster: LoggedCluster, node: LoggedNode): void {
   for (const key of ['num.partitions', 'default.replication.factor'])
     if (!node.isController && key in node.properties) cluster.write(node, 'setting-in-wrong-role', { key });
   const metadataLog = { name: '__cluster_metadata-0', dir: node.metadataDir, endOffset: node.lastMetadataOffset };
-  cluster.write(node, 'process-starts', zooKeeperOf(cluster, node), metadataLog, { baseOffset: 0 });
-  if (node.isKraft && node.hasNewDisk) enter(cluster, node, { epoch: 0, hasWatermark: false });
+  cluster.write(node, 'process-starts', zooKeeperValues(cluster, node), metadataLog, { baseOffset: 0 });
+  if (node.isKraft && node.hasNewDisk) enterState(cluster, node, { epoch: 0, hasWatermark: false });
   if (!node.isBroker) finishStart(cluster, node);
   followController(cluster, node);
 }
@@ -57,7 +57,7 @@ export function loadLogs(cluster: LoggedCluster, node: LoggedNode): void {
   );
   const isClean = !node.wasKilled && !node.hasNewDisk;
   for (const dir of liveDirs) cluster.write(node, 'dir-loading', { dir, isClean, count: byDir.get(dir)?.length ?? 0 });
-  for (const replicas of cluster.prints(node, 'log-loading') ? byDir.values() : [])
+  for (const replicas of cluster.wouldLog(node, 'log-loading') ? byDir.values() : [])
     for (const [index, replica] of replicas.entries()) {
       const files = filesOf(cluster, replica);
       const counts = { number: index + 1, count: replicas.length, segmentCount: files.length };
@@ -81,7 +81,7 @@ export function loadMetadata(cluster: LoggedCluster, node: LoggedNode): void {
   for (const resource of cluster.configs.keys()) logSettings(cluster, node, resource);
 }
 
-/** A node applies the dynamic settings of a resource, which is written as "type name". */
+/** A node applies the dynamic settings of a resource. `resource` is a type and a name, such as "topic orders". */
 export function logSettings(cluster: LoggedCluster, node: LoggedNode, resource: string): void {
   const [type, name] = resource.split(' ');
   const isTopic = type === 'topic';
@@ -89,7 +89,9 @@ export function logSettings(cluster: LoggedCluster, node: LoggedNode, resource: 
   cluster.write(node, 'settings-applied', { isTopic, name, settings: settingsOf(cluster.configs.get(resource)) });
 }
 
-/** The last lines of a start. A broker that only returns into the cluster does not repeat them. */
+/**
+ * Logs the last lines of a node's startup. A broker that rejoins the cluster without a restart does not repeat them.
+ */
 export function finishStart(cluster: LoggedCluster, node: LoggedNode): void {
   if (node.memory.hasStarted) return;
   if (node.isController) cluster.write(node, 'listener-opens', { name: 'CONTROLLER', port: node.quorumPort });
@@ -108,13 +110,13 @@ function shutDown(cluster: LoggedCluster, node: LoggedNode): void {
   cluster.write(node, 'process-ends');
 }
 
-/** KafkaController.onControllerResignation. Every broker runs it, also if it was not the controller. */
+/** KafkaController.onControllerResignation. Every broker runs it, even if it was not the controller. */
 export function resign(cluster: LoggedCluster, node: LoggedNode): void {
   for (const _ of node.memory.followed?.controller === node ? cluster.alive : []) cluster.write(node, 'sender-ends');
   cluster.write(node, 'controller-resigns');
 }
 
-function forgetMemory(cluster: LoggedCluster, node: LoggedNode): void {
+function resetMemory(cluster: LoggedCluster, node: LoggedNode): void {
   node.memory = new NodeMemory();
   node.hasNewDisk = false;
   node.wasKilled = node.process === 'killed';
@@ -126,10 +128,10 @@ function forgetMemory(cluster: LoggedCluster, node: LoggedNode): void {
   }
 }
 
-/** ReplicaManager.handleLogDirFailure. Returns whether the broker continues. */
+/** ReplicaManager.handleLogDirFailure. Returns whether the broker keeps running. */
 export function logFailedDir(cluster: LoggedCluster, node: LoggedNode, dir: string, isFull: boolean): boolean {
   node.failedDirs.add(dir);
-  const lost = inMutableMap([...node.hosted.values()].filter((replica) => replica.dir === dir));
+  const lost = mutableMapOrder([...node.hosted.values()].filter((replica) => replica.dir === dir));
   const isLast = node.dirs.every((each) => node.failedDirs.has(each));
   const values = { dir, dirId: node.idOfDir(dir), lost, isLast, isFull, hasMetadata: dir === node.metadataDir };
   cluster.write(node, 'dir-fails', values);
@@ -138,8 +140,8 @@ export function logFailedDir(cluster: LoggedCluster, node: LoggedNode, dir: stri
   return !isLast && !values.hasMetadata;
 }
 
-/** Empty disks replace a broker's directories, or one of them. */
-export function forgetDisks({ brokerId, dir }: RecordOf<'LogDirsLostRecord'>, cluster: LoggedCluster): void {
+/** Replaces one or all log directories of a broker with empty ones. */
+export function replaceDisks({ brokerId, dir }: RecordOf<'LogDirsLostRecord'>, cluster: LoggedCluster): void {
   const node = cluster.nodes.get(brokerId);
   if (!node) return;
   node.hasNewDisk ||= dir === undefined;

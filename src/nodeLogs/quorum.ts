@@ -1,8 +1,10 @@
 import type { LoggedCluster } from './loggedCluster';
 import type { LoggedNode } from './state';
-import type { Values } from './wording';
+import type { Values } from './templates';
 
-/** Each KRaft controller logs a passage when it replays a record, also after its restart. */
+/**
+ * Each KRaft controller logs a passage when it replays a metadata record. It logs the passage again after a restart.
+ */
 export function replay(cluster: LoggedCluster, passage: string, ...values: Values): void {
   if (!cluster.hasQuorum) return;
   cluster.replayed.push([passage, values]);
@@ -10,65 +12,72 @@ export function replay(cluster: LoggedCluster, passage: string, ...values: Value
 }
 
 function catchUp(cluster: LoggedCluster, node: LoggedNode): void {
-  if (!node.isRead || !node.isController || !cluster.hearsController(node)) return;
+  if (!node.isRead || !node.isController || !cluster.hasControllerLink(node)) return;
   for (const { memory } = node; memory.replayed < cluster.replayed.length; memory.replayed++) {
     const [passage, values] = cluster.replayed[memory.replayed]!;
     cluster.write(node, passage, ...values);
   }
 }
 
-/** A node learns of the active controller, if it can. The controller itself logs its election. */
+/** A node discovers the active controller, if the two can communicate. The controller itself logs its election. */
 export function followController(cluster: LoggedCluster, node: LoggedNode): void {
   const { controller, epoch, office } = cluster;
   const followed = node.memory.followed ?? null;
-  if (!controller?.isRunning || office.lostSinceMs !== null || !cluster.hearsController(node)) return;
+  if (!controller?.isRunning || office.lostSinceMs !== null || !cluster.hasControllerLink(node)) return;
   if (node.isKraft ? !cluster.hasQuorum : !node.isAlive) return;
   if (followed?.epoch !== epoch) {
     node.memory.followed = { controller, epoch };
-    const isDeposed = followed?.controller === node;
-    if (node.isKraft && isDeposed) cluster.write(node, 'leadership-lost', { followed });
-    if (node.isKraft && node === controller) logVictory(cluster, node, followed);
-    else if (node.isKraft) follow(cluster, node, controller, followed);
+    const wasLeader = followed?.controller === node;
+    if (node.isKraft && wasLeader) cluster.write(node, 'leadership-lost', { followed });
+    if (node.isKraft && node === controller) logElectionWon(cluster, node, followed);
+    else if (node.isKraft) becomeFollower(cluster, node, controller, followed);
     cluster.write(node, 'controller-found', { peer: followed?.controller.isDown && followed.controller });
   }
   catchUp(cluster, node);
 }
 
-/** A node changes its state in the quorum (QuorumState). Without a flag for another state it is unattached. */
-export function enter(cluster: LoggedCluster, node: LoggedNode, state: object): void {
-  const to = { epoch: cluster.epoch, controller: cluster.controller, ...state };
-  cluster.write(node, 'raft-transition', { to, from: node.memory.raft, isDurable: !('isProspective' in to) });
-  node.memory.raft = to;
+/**
+ * A node changes its state in the quorum (QuorumState). The new state is Unattached, unless `state` has a flag such as
+ * `isFollower`.
+ */
+export function enterState(cluster: LoggedCluster, node: LoggedNode, state: object): void {
+  const newState = { epoch: cluster.epoch, controller: cluster.controller, ...state };
+  cluster.write(node, 'raft-transition', {
+    to: newState,
+    from: node.memory.raft,
+    isDurable: !('isProspective' in newState),
+  });
+  node.memory.raft = newState;
 }
 
-function follow(cluster: LoggedCluster, node: LoggedNode, leader: LoggedNode, followed: object | null): void {
+function becomeFollower(cluster: LoggedCluster, node: LoggedNode, leader: LoggedNode, followed: object | null): void {
   const hasWatermark = followed !== null;
-  const voted = hasWatermark && cluster.voters.includes(node) && leader;
-  if (hasWatermark) enter(cluster, node, { hasWatermark, isObserver: !voted });
-  if (voted) enter(cluster, node, { hasWatermark, voted });
-  enter(cluster, node, { hasWatermark, voted, isFollower: true, isRestored: node.memory.raft === null });
+  const votedFor = hasWatermark && cluster.voters.includes(node) && leader;
+  if (hasWatermark) enterState(cluster, node, { hasWatermark, isObserver: !votedFor });
+  if (votedFor) enterState(cluster, node, { hasWatermark, voted: votedFor });
+  enterState(cluster, node, { hasWatermark, voted: votedFor, isFollower: true, isRestored: node.memory.raft === null });
   node.memory.raft = { ...node.memory.raft, hasWatermark: true };
-  cluster.write(node, 'follows-leader', { hasWatermark, voted });
+  cluster.write(node, 'follows-leader', { hasWatermark, voted: votedFor });
 }
 
-function logVictory(cluster: LoggedCluster, node: LoggedNode, followed: object | null): void {
+function logElectionWon(cluster: LoggedCluster, node: LoggedNode, followed: object | null): void {
   const { voters, metadataOffset, epoch, view } = cluster;
   const majority = [node, ...voters.filter((each) => each !== node && each.isRunning)].slice(
     0,
     (voters.length >> 1) + 1,
   );
   const hasWatermark = followed !== null;
-  const ask = (state: object): void => {
-    const ballots = voters.map((each) => ({ id: each.id, grants: each === node }));
-    enter(cluster, node, { hasWatermark, ballots, ...state });
-    for (const ballot of ballots) ballot.grants = majority.some(({ id }) => id === ballot.id);
+  const enterWithVotes = (state: object): void => {
+    const votes = voters.map((each) => ({ id: each.id, grants: each === node }));
+    enterState(cluster, node, { hasWatermark, ballots: votes, ...state });
+    for (const vote of votes) vote.grants = majority.some(({ id }) => id === vote.id);
   };
   const isFirst = cluster.metadataRecords === 0;
   const epochStart = isFirst ? 0 : metadataOffset - 1;
   cluster.write(node, 'election-begins', { followed });
-  if (view.profile.hasPreVote) ask({ isProspective: true, epoch: epoch - 1, ...followed });
-  ask({ isCandidate: true });
-  ask({ isLeader: true, epochStart });
+  if (view.profile.hasPreVote) enterWithVotes({ isProspective: true, epoch: epoch - 1, ...followed });
+  enterWithVotes({ isCandidate: true });
+  enterWithVotes({ isLeader: true, epochStart });
   const count = Object.values(view.profile.features).filter(({ initial }) => initial > 0).length;
   cluster.write(node, 'wins-election', { isFirst, count, metadataOffset: epochStart + 1 });
 }
@@ -77,10 +86,10 @@ function logVictory(cluster: LoggedCluster, node: LoggedNode, followed: object |
 export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void {
   const { office } = cluster;
   const timeoutMs = 1.5 * cluster.setting(node, 'controller.quorum.fetch.timeout.ms');
-  cluster.later(node, timeoutMs, () => {
+  cluster.schedule(node, timeoutMs, () => {
     if (cluster.office !== office) return;
-    const heard = cluster.voters.filter((each) => each !== node && cluster.hearsController(each));
-    cluster.write(node, 'majority-lost', { timeoutMs, heard });
+    const fetchingVoters = cluster.voters.filter((each) => each !== node && cluster.hasControllerLink(each));
+    cluster.write(node, 'majority-lost', { timeoutMs, heard: fetchingVoters });
     node.memory.followed = undefined;
   });
 }

@@ -4,17 +4,23 @@ import { nothing } from '../model/nothing';
 import type { RecordOf, RecordReaders } from '../model/records';
 import { logGroup, logGroupRecords } from './groups';
 import { applyMetadata } from './kraftBroker';
-import { announce, countChanges, logControllerRegistration, logFencing, logRegistration } from './kraftController';
+import {
+  logAfterChanges,
+  logControllerRegistration,
+  logFencing,
+  logRegistration,
+  markUnapplied,
+} from './kraftController';
 import type { LoggedCluster } from './loggedCluster';
-import { shownValue } from './orders';
-import { forgetDisks, logFailedDir, logProcess } from './processes';
+import { hideIfSecret } from './orders';
+import { logFailedDir, logProcess, replaceDisks } from './processes';
 import { followController, logLostMajority, replay } from './quorum';
 import { logAppend, logReplicaLogs } from './segments';
 import { type Leadership, LoggedNode, leadershipAfter } from './state';
 import { logFailover, logLostSession, logNewSession, logOfflineReplicas } from './zooKeeperController';
 import { logTopicDeletion } from './zooKeeperTopics';
 
-const noLists = { elr: [], lastKnownElr: [], addingReplicas: [], removingReplicas: [], recovering: false };
+const emptyLeadership = { elr: [], lastKnownElr: [], addingReplicas: [], removingReplicas: [], recovering: false };
 
 /** How each record changes the logged cluster, and what the nodes log about it. */
 export const logReaders: RecordReaders<[LoggedCluster], void> = {
@@ -73,7 +79,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   PartitionRecord(record, cluster) {
     const { topicId, partitionId: partition } = record;
     const { topicKey, topic, partitions } = cluster.topics.get(topicId)!;
-    const state = leadershipAfter(noLists as Partial<Leadership> as Leadership, record);
+    const state = leadershipAfter(emptyLeadership as Partial<Leadership> as Leadership, record);
     const hash = topicPartitionHash(topic, partition);
     partitions[partition] = { topicKey, topicId, topic, partition, name: `${topic}-${partition}`, hash, state };
     cluster.created.push(partitions[partition]);
@@ -98,7 +104,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
     else values.set(key, value);
     // The settings of a new topic are logged with the topic.
     if (resourceType === 'topic' && cluster.newTopics.size > 0) return;
-    const change = { key, isRemoved: value === null, value: shownValue(key, value ?? '') };
+    const change = { key, isRemoved: value === null, value: hideIfSecret(key, value ?? '') };
     replay(cluster, 'setting-replayed', change, { type: resourceType.toUpperCase().replace('-', '_'), resourceName });
   },
   AppendRecord(record, cluster) {
@@ -117,7 +123,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   ControllerFencedRecord(record, cluster) {
     for (const node of cluster.alive) if (node.id !== record.brokerId) cluster.write(node, 'old-controller', record);
   },
-  LogDirsLostRecord: forgetDisks,
+  LogDirsLostRecord: replaceDisks,
   FaultRecord: logFault,
   ProducerIdsRecord(record, cluster) {
     if (record.brokerId !== undefined) replay(cluster, 'producer-ids-replayed', record);
@@ -136,7 +142,7 @@ function removeTopic({ topicId, name }: RecordOf<'RemoveTopicRecord'>, cluster: 
   if (cluster.hasQuorum) {
     cluster.write(cluster.controller, 'topic-deleted', topic);
     replay(cluster, 'deletion-replayed', topic);
-    for (const partition of topic.partitions) announce(cluster, partition);
+    for (const partition of topic.partitions) markUnapplied(cluster, partition);
     if (hadSettings) cluster.changedConfigs.add(`topic ${name}`);
   } else logTopicDeletion(cluster, topic, true);
   cluster.topics.delete(topicId);
@@ -151,13 +157,13 @@ function assignDirectory(record: RecordOf<'AssignReplicasToDirsRecord'>, cluster
   if (record.moved) for (const partition of partitions) cluster.write(node, 'dir-changed', partition);
   if (!node.isKraft) return;
   // The broker reports the directory to the controller, so each replica sees a change of the partition.
-  cluster.later(node, 0, () => {
-    for (const partition of partitions) announce(cluster, partition);
-    for (const each of cluster.nodes.values()) cluster.later(each, 0, () => applyMetadata(cluster, each));
+  cluster.schedule(node, 0, () => {
+    for (const partition of partitions) markUnapplied(cluster, partition);
+    for (const each of cluster.nodes.values()) cluster.schedule(each, 0, () => applyMetadata(cluster, each));
   });
 }
 
-/** Nodes do not know of faults. They notice only failed directories at once, and other faults by their effects. */
+/** A node logs a failed directory immediately. For all other faults, it logs only their later effects. */
 function logFault(record: FaultRecord, cluster: LoggedCluster): void {
   const fault = typedFault(record);
   const { sinceMs, target } = record;
@@ -171,7 +177,8 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
   else if (peer && logFailedDir(cluster, peer, fault.dir, fault.kind === 'offline-dir')) {
     const directories = peer.dirs.filter((dir) => !peer.failedDirs.has(dir)).map((dir) => peer.idOfDir(dir));
     replay(cluster, 'fencing-replayed', { peer, brokerEpoch: peer.brokerEpoch, fenced: 0, inShutdown: 0, directories });
-    if (cluster.hasQuorum) countChanges(cluster, 'dir-reported', { peer, dirId: peer.idOfDir(fault.dir), directories });
+    if (cluster.hasQuorum)
+      logAfterChanges(cluster, 'dir-reported', { peer, dirId: peer.idOfDir(fault.dir), directories });
     else logOfflineReplicas(cluster, peer, fault.dir);
   }
 }

@@ -1,8 +1,8 @@
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
 import type { LoggedCluster } from './loggedCluster';
-import { groupedBy, inImmutableMap, inMutableMap, settingsOf } from './orders';
-import { type Leadership, type LoggedNode, type LoggedPartition, logOn, Replica } from './state';
+import { groupedBy, immutableMapOrder, mutableMapOrder, settingsOf } from './orders';
+import { type Leadership, type LoggedNode, type LoggedPartition, Replica, replicaLogOf } from './state';
 
 // What a broker logs about its replicas in both modes: kafka.cluster.Partition and the fetcher threads.
 
@@ -14,7 +14,7 @@ export function replicaOn(node: LoggedNode, partition: LoggedPartition): Replica
 /** Partition.createLogIfNotExists */
 export function openLog(cluster: LoggedCluster, replica: Replica): void {
   const { node, of } = replica;
-  if (!node.hosted.has(of) && cluster.prints(node, 'log-created'))
+  if (!node.hosted.has(of) && cluster.wouldLog(node, 'log-created'))
     cluster.writeAbout(replica, 'log-created', {
       settings: settingsOf(cluster.configs.get(`topic ${of.topic}`)).sort((a, b) => (a.key < b.key ? -1 : 1)),
     });
@@ -23,27 +23,29 @@ export function openLog(cluster: LoggedCluster, replica: Replica): void {
 }
 
 /** Partition.makeLeader and makeFollower. Returns whether the leader epoch is new. */
-export function takeRole(cluster: LoggedCluster, replica: Replica, state: Leadership): boolean {
+export function applyRole(cluster: LoggedCluster, replica: Replica, state: Leadership): boolean {
   const { known, node, of } = replica;
-  const leads = state.leader === node.id;
+  const isLeader = state.leader === node.id;
   const isNewEpoch = !known || state.leaderEpoch > known.leaderEpoch;
   openLog(cluster, replica);
   replica.known = state;
-  if (leads) replica.ledEpoch = state.leaderEpoch;
-  const passage = isNewEpoch ? (leads ? 'becomes-leader' : 'becomes-follower') : 'keeps-role';
-  if (cluster.prints(node, passage))
+  if (isLeader) replica.ledEpoch = state.leaderEpoch;
+  const passage = isNewEpoch ? (isLeader ? 'becomes-leader' : 'becomes-follower') : 'keeps-role';
+  if (cluster.wouldLog(node, passage))
     cluster.writeAbout(replica, passage, {
-      leads,
+      leads: isLeader,
       before: known && known.leaderEpoch >= 0 ? known : null,
-      isUnderMinIsr: leads && known?.leader === node.id && isUnderMinIsr(cluster, replica, state),
+      isUnderMinIsr: isLeader && known?.leader === node.id && isUnderMinIsr(cluster, replica, state),
       directories: isNewEpoch ? [] : directoriesOf(cluster, of, state),
     });
   return isNewEpoch;
 }
 
 /** The ids of the replicas' directories. */
-export function directoriesOf(cluster: LoggedCluster, of: LoggedPartition, { replicas }: Leadership): string[] {
-  return replicas.map((id) => cluster.nodes.get(id)).map((node) => node?.idOfDir(node.dirOf(of)) || 'A'.repeat(22));
+export function directoriesOf(cluster: LoggedCluster, partition: LoggedPartition, { replicas }: Leadership): string[] {
+  return replicas
+    .map((id) => cluster.nodes.get(id))
+    .map((node) => node?.idOfDir(node.dirOf(partition)) || 'A'.repeat(22));
 }
 
 function isUnderMinIsr(cluster: LoggedCluster, { node, of }: Replica, { isr, replicas }: Leadership): boolean {
@@ -52,17 +54,20 @@ function isUnderMinIsr(cluster: LoggedCluster, { node, of }: Replica, { isr, rep
   return isr.length < Math.min(configured, replicas.length);
 }
 
-/** Whether the leader asked for a change, and not the controller. */
-export function isAskedByLeader(cluster: LoggedCluster, before: Leadership, change: PartitionChangeRecord): boolean {
+/** True if the partition's leader requested this change. False if the controller started it. */
+export function isLeaderRequest(cluster: LoggedCluster, before: Leadership, change: PartitionChangeRecord): boolean {
   if (change.isr === undefined || change.leader !== undefined) return false;
   if (!cluster.hasQuorum) return change.leaderEpoch === before.leaderEpoch;
-  const isLag = cluster.rule === 'stopped-fetching' || cluster.rule === 'fell-behind';
-  return isLag || change.isr.some((id) => !before.isr.includes(id));
+  const isCausedByLag = cluster.rule === 'stopped-fetching' || cluster.rule === 'fell-behind';
+  return isCausedByLag || change.isr.some((id) => !before.isr.includes(id));
 }
 
-/** A leader sends its first change of an ISR at once, and the others in its next request (AlterPartitionManager). */
-export function inRequests(partitions: readonly LoggedPartition[]): readonly (readonly LoggedPartition[])[] {
-  const byLeader = groupedBy(inMutableMap(partitions), ({ state }) => state.leader);
+/**
+ * Groups ISR changes into requests. A leader sends its first change immediately, and all others in its next request
+ * (AlterPartitionManager).
+ */
+export function splitIntoRequests(partitions: readonly LoggedPartition[]): readonly (readonly LoggedPartition[])[] {
+  const byLeader = groupedBy(mutableMapOrder(partitions), ({ state }) => state.leader);
   return [...byLeader.values()].flatMap((all) => (all.length > 1 ? [all.slice(0, 1), all.slice(1)] : [all]));
 }
 
@@ -72,26 +77,29 @@ export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition,
   const replica = cluster.nodes.get(before.leader)?.hosted.get(partition);
   if (!replica) return;
   const dropped = before.isr.filter((id) => !state.isr.includes(id) && state.replicas.includes(id));
-  const late = dropped.map((id) => ({
+  const outOfSync = dropped.map((id) => ({
     id,
-    endOffset: logOn(partition, id).fetchedOffset,
+    endOffset: replicaLogOf(partition, id).fetchedOffset,
     caughtUpMs: partition.caughtUpMs?.get(id) ?? 0,
   }));
-  const values = { oldIsr: before.isr, late, isUnderMinIsr: isUnderMinIsr(cluster, replica, state) };
-  if (late.length > 0) cluster.writeAbout(replica, 'isr-shrinks', values, state);
+  const values = { oldIsr: before.isr, late: outOfSync, isUnderMinIsr: isUnderMinIsr(cluster, replica, state) };
+  if (outOfSync.length > 0) cluster.writeAbout(replica, 'isr-shrinks', values, state);
   cluster.writeAbout(replica, 'isr-updated', values, state);
 }
 
-/** A replaced leader has written a record that no follower fetches. It asks for a smaller ISR, and gets no answer. */
-export function logVainShrink(cluster: LoggedCluster, partition: LoggedPartition, leaderId: number): void {
+/**
+ * A broker that is no longer the leader has written a record, and no follower fetches it. The broker asks the
+ * controller to shrink the ISR, but gets no answer.
+ */
+export function logFailedShrink(cluster: LoggedCluster, partition: LoggedPartition, leaderId: number): void {
   const replica = cluster.nodes.get(leaderId)?.hosted.get(partition);
   if (!replica?.known || replica.shrinksFrom === replica.known) return;
   const known = (replica.shrinksFrom = replica.known);
   const position = { endOffset: replica.log.highWatermark, caughtUpMs: cluster.nowMs };
-  const late = known.isr.filter((id) => id !== leaderId).map((id) => ({ id, ...position }));
-  cluster.later(replica.node, cluster.setting(replica.node, 'replica.lag.time.max.ms') / 2, () => {
-    if (replica.known === known && late.length > 0)
-      cluster.writeAbout(replica, 'isr-shrinks', { oldIsr: known.isr, isr: [leaderId], late });
+  const outOfSync = known.isr.filter((id) => id !== leaderId).map((id) => ({ id, ...position }));
+  cluster.schedule(replica.node, cluster.setting(replica.node, 'replica.lag.time.max.ms') / 2, () => {
+    if (replica.known === known && outOfSync.length > 0)
+      cluster.writeAbout(replica, 'isr-shrinks', { oldIsr: known.isr, isr: [leaderId], late: outOfSync });
   });
 }
 
@@ -124,7 +132,10 @@ export function addFetchers(cluster: LoggedCluster, node: LoggedNode, replicas: 
   }
 }
 
-/** A follower truncates without effect if its log has no epoch, or if it led an epoch without records. */
+/**
+ * A follower logs a truncation that removes nothing in two cases: its log has no epoch, or it was the leader in an
+ * epoch without records.
+ */
 function checkLastEpoch(cluster: LoggedCluster, replica: Replica, peer: LoggedNode): void {
   const { lineage, endOffset } = replica.log;
   const commonEpoch = lineage.at(-1)?.epoch ?? replica.ledEpoch;
@@ -143,27 +154,30 @@ export function endFetchers(cluster: LoggedCluster, node: LoggedNode, which: 'id
       node,
       'fetcher-ends',
       { peer: { id: leaderId }, isWaiting: cluster.nodes.get(leaderId)?.process === 'paused' },
-      fetchSession(cluster, node, leaderId),
+      fetchSessionValues(cluster, node, leaderId),
     );
   }
 }
 
-/** Kafka draws the id of a fetch session at random. An idle follower fetches twice in a second. */
-export function fetchSession(cluster: LoggedCluster, node: LoggedNode, leaderId: number): object {
+/**
+ * The values for lines about a fetch session. Kafka uses a random session id, but we compute it from the broker ids. An
+ * idle follower fetches twice per second.
+ */
+export function fetchSessionValues(cluster: LoggedCluster, node: LoggedNode, leaderId: number): object {
   const sessionId = Math.imul(node.id * 1000 + leaderId, 0x9e3779b1) >>> 1;
   return { sessionId, fetchCount: 1 + Math.floor((cluster.nowMs - node.sinceMs) / 500), timeoutMs: 0 };
 }
 
 /** ReplicaManager.stopPartitions, without deletion. */
 export function stopFetching(cluster: LoggedCluster, replicas: readonly Replica[]): void {
-  removeFetchers(cluster, inImmutableMap(replicas), replicas.length > 4 ? 'HashSet' : 'Set');
+  removeFetchers(cluster, immutableMapOrder(replicas), replicas.length > 4 ? 'HashSet' : 'Set');
 }
 
-/** Leaders refuse the fetches of a follower that has missed their new epoch. */
+/** A leader refuses the fetches of a follower that still uses an old leader epoch. */
 export function fenceOldFetches(cluster: LoggedCluster, node: LoggedNode): void {
   for (const [leaderId, replicas] of node.memory.fetchers) {
     const peer = cluster.nodes.get(leaderId);
-    if (!peer || !cluster.hearsController(peer) || cluster.isCut(node, peer)) continue;
+    if (!peer || !cluster.hasControllerLink(peer) || cluster.isCut(node, peer)) continue;
     for (const replica of replicas) {
       if (replica.known!.leaderEpoch >= replica.of.state.leaderEpoch) continue;
       replicas.delete(replica);

@@ -3,8 +3,8 @@ import { type Segment, segmentsOf } from '../log/segments';
 import type { Deletion, ReplicaLog, ReplicaLogsRecord } from '../model/log';
 import type { AppendRecord } from '../model/records';
 import type { LoggedCluster } from './loggedCluster';
-import { logVainShrink } from './replicas';
-import { type LoggedNode, type LoggedPartition, logOn, type Replica } from './state';
+import { logFailedShrink } from './replicas';
+import { type LoggedNode, type LoggedPartition, type Replica, replicaLogOf } from './state';
 
 // What a broker logs about the files of its replicas: kafka.log.UnifiedLog.
 
@@ -24,16 +24,17 @@ export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
   const partition = cluster.partitionOf(record);
   if (!partition) return;
   const { leader, leaderEpoch: epoch, baseOffset: startOffset } = record;
-  const before = logOn(partition, leader);
+  const before = replicaLogOf(partition, leader);
   const endOffset = record.lastOffset + 1;
   for (const id of partition.state.replicas)
-    if (logOn(partition, id).endOffset === startOffset) (partition.caughtUpMs ??= new Map()).set(id, cluster.nowMs);
+    if (replicaLogOf(partition, id).endOffset === startOffset)
+      (partition.caughtUpMs ??= new Map()).set(id, cluster.nowMs);
   const range = { topicKey: partition.topicKey, partition: partition.partition, epoch, startOffset, endOffset };
   if (startOffset > before.firstSegment && cluster.view.batchPlaceAt('first', range)?.segment === startOffset)
     (partition.rolls ??= []).push(startOffset);
   const lineage = extend(before.lineage, epoch, startOffset);
-  keepLog(cluster, partition, { ...before, broker: leader, endOffset, lineage });
-  if (leader !== partition.state.leader) logVainShrink(cluster, partition, leader);
+  updateLog(cluster, partition, { ...before, broker: leader, endOffset, lineage });
+  if (leader !== partition.state.leader) logFailedShrink(cluster, partition, leader);
 }
 
 /** Replicas have fetched, truncated or deleted records. */
@@ -45,27 +46,27 @@ export function logReplicaLogs(record: ReplicaLogsRecord, cluster: LoggedCluster
     const replica = cluster.nodes.get(log.broker)?.hosted.get(partition);
     const offset = record.truncations?.find(({ broker }) => broker === log.broker)?.fromOffset;
     if (replica && offset !== undefined) {
-      const kept = filesOf(cluster, replica, { ...replica.log, endOffset: offset }).at(-1)!;
+      const truncatedSegment = filesOf(cluster, replica, { ...replica.log, endOffset: offset }).at(-1)!;
       const commonEpoch = epochAt(replica.log, Math.max(0, offset - 1));
       const losesCommitted = replica.log.highWatermark > offset;
-      const leaderWatermark = Math.min(replica.log.endOffset, logOn(partition, peer.id).highWatermark);
+      const leaderWatermark = Math.min(replica.log.endOffset, replicaLogOf(partition, peer.id).highWatermark);
       const committed = filesOf(cluster, replica, { ...replica.log, endOffset: replica.log.highWatermark }).at(-1);
       const fallsFirst = leaderWatermark < replica.log.highWatermark;
       cluster.writeAbout(
         replica,
         'truncates',
         { leaderWatermark, committed, fallsFirst, fallsAgain: leaderWatermark > offset },
-        { peer, offset, commonEpoch, losesCommitted, kept },
+        { peer, offset, commonEpoch, losesCommitted, kept: truncatedSegment },
       );
     }
     if (replica && log.startOffset > replica.log.endOffset)
       cluster.writeAbout(replica, 'starts-anew', { peer, offset: log.startOffset, files: filesOf(cluster, replica) });
     else if (replica && !record.compaction) logDeletion(cluster, replica, log, record.deletion);
-    keepLog(cluster, partition, log);
+    updateLog(cluster, partition, log);
   }
 }
 
-function keepLog(cluster: LoggedCluster, partition: LoggedPartition, log: ReplicaLog): void {
+function updateLog(cluster: LoggedCluster, partition: LoggedPartition, log: ReplicaLog): void {
   const replica = cluster.nodes.get(log.broker)?.hosted.get(partition);
   for (const offset of partition.rolls ?? [])
     if (replica && offset >= replica.log.endOffset && offset > log.firstSegment && offset < log.endOffset)
@@ -79,32 +80,32 @@ function logDeletion(cluster: LoggedCluster, replica: Replica, log: ReplicaLog, 
   if (!config && offset > replica.log.startOffset)
     cluster.writeAbout(replica, 'start-raised', { offset, leads: log.broker === replica.of.state.leader });
   if (log.firstSegment <= replica.log.firstSegment) return;
-  const all = filesOf(cluster, replica);
-  const files = all.filter(({ baseOffset }) => baseOffset < log.firstSegment);
-  if (files.length === all.length) cluster.writeAbout(replica, 'rolls', { offset: log.firstSegment });
+  const allFiles = filesOf(cluster, replica);
+  const files = allFiles.filter(({ baseOffset }) => baseOffset < log.firstSegment);
+  if (files.length === allFiles.length) cluster.writeAbout(replica, 'rolls', { offset: log.firstSegment });
   if (config) {
-    let bytesLeft = all.reduce((sum, { bytes }) => sum + bytes, 0);
+    let bytesLeft = allFiles.reduce((sum, { bytes }) => sum + bytes, 0);
     const limit = { limit: config.value, isSize: config.name === 'retention.bytes', offset };
     for (const file of files) {
       bytesLeft -= file.bytes;
-      const place = { bytesLeft, isFirst: file === files[0], isLast: file === files.at(-1) };
-      cluster.writeAbout(replica, 'segment-expires', limit, place, file);
+      const progress = { bytesLeft, isFirst: file === files[0], isLast: file === files.at(-1) };
+      cluster.writeAbout(replica, 'segment-expires', limit, progress, file);
     }
   } else cluster.writeAbout(replica, 'segments-below-start', { offset, files });
-  cluster.later(replica.node, deleteDelayMs(cluster, replica.node), () => deleteFiles(cluster, replica, files, ''));
+  cluster.schedule(replica.node, deleteDelayMs(cluster, replica.node), () => deleteFiles(cluster, replica, files, ''));
 }
 
 /** LogManager.asyncDelete: the broker renames the folders, and deletes them later. */
 export function deleteLogs(cluster: LoggedCluster, node: LoggedNode, replicas: readonly Replica[]): void {
   for (const { of } of replicas) node.hosted.delete(of);
-  if (!cluster.prints(node, 'log-renamed') && !cluster.prints(node, 'file-deleted')) return;
+  if (!cluster.wouldLog(node, 'log-renamed') && !cluster.wouldLog(node, 'file-deleted')) return;
   const renamed = replicas.map((replica) => {
-    // Kafka draws this name at random.
+    // Kafka uses a random suffix. We compute it from the topic id.
     const suffix = `.${Buffer.from(replica.of.topicId, 'base64url').toString('hex')}-delete`;
     cluster.writeAbout(replica, 'log-renamed', { suffix });
     return { replica, suffix, log: replica.log };
   });
-  cluster.later(node, deleteDelayMs(cluster, node), () => {
+  cluster.schedule(node, deleteDelayMs(cluster, node), () => {
     for (const { replica, suffix, log } of renamed) {
       const files = filesOf(cluster, replica, log);
       cluster.writeAbout(replica, 'log-deleting', { files });
@@ -116,7 +117,7 @@ export function deleteLogs(cluster: LoggedCluster, node: LoggedNode, replicas: r
 
 function deleteFiles(cluster: LoggedCluster, replica: Replica, files: readonly SegmentFile[], suffix: string): void {
   cluster.writeAbout(replica, 'files-deleting', { files });
-  // A rolled segment gets its offset index only with its first record.
+  // After a roll, the new segment has no offset index file until its first record is written.
   for (const file of files)
     cluster.writeAbout(replica, 'file-deleted', { suffix, lacksIndex: file.bytes === 0 && file.baseOffset > 0 }, file);
 }

@@ -6,19 +6,23 @@ import { logDirsOf, metadataDirOf } from '../model/logDirs';
 import { controllerPort } from '../model/ports';
 import type { PartitionChangeRecord, RecordOf } from '../model/records';
 
-// The texts in fixtures/logs use the fields and getters of this file by their names.
+// The templates in fixtures/logs read the fields and getters of this file by name. If you rename one, rename it there
+// too.
 
 /** A partition's leader and replicas after one decision. */
 export type Leadership = Omit<Partition, 'topicKey' | 'topicId' | 'topic' | 'partition'>;
 
-/** A partition at the moment that the reader has reached. */
+/** The state of a partition after the history records that have been read so far. */
 export interface LoggedPartition extends Pick<Partition, 'topicKey' | 'topicId' | 'topic' | 'partition'> {
   /** Such as "orders-0". */
   readonly name: string;
   /** TopicPartition.hashCode */
   readonly hash: number;
   state: Leadership;
-  /** By broker. The following fields are missing until they are needed, because there may be many partitions. */
+  /**
+   * The replicas' logs by broker id. This field and the next two are created on first use, because there may be many
+   * partitions.
+   */
   logs?: Map<number, ReplicaLog>;
   /** Cluster time (ms) at which each follower last had the leader's whole log. */
   caughtUpMs?: Map<number, number>;
@@ -29,6 +33,7 @@ export interface LoggedPartition extends Pick<Partition, 'topicKey' | 'topicId' 
 export interface LoggedTopic extends Pick<Partition, 'topicKey' | 'topicId' | 'topic'> {
   readonly partitions: LoggedPartition[];
   isDeleting: boolean;
+  /** ZooKeeper mode: the ids of the brokers that were not alive when the topic's deletion began. */
   lateBrokers?: ReadonlySet<number>;
 }
 
@@ -41,11 +46,11 @@ export class NodeMemory {
   correlationId = 0;
   /** The number of metadata records that a controller has replayed. */
   replayed = 0;
-  /** The controller that the node knows, and its epoch. */
+  /** The controller that this node considers active, and that controller's epoch. */
   followed: { readonly controller: LoggedNode; readonly epoch: number } | undefined;
-  /** The values of its last state in the quorum. */
+  /** The template values of the node's last Raft state, such as follower or candidate. */
   raft: object | null = null;
-  /** The replicas of each fetcher thread, by the id of its leader. */
+  /** The replicas of each fetcher thread, by the id of the leader that the thread fetches from. */
   readonly fetchers = new Map<number, Set<Replica>>();
   /** KRaft: partitions whose last change the broker has not applied yet. */
   readonly unapplied = new Set<LoggedPartition>();
@@ -55,7 +60,10 @@ export class NodeMemory {
   inbox: (() => void)[] = [];
 }
 
-/** A node at the moment that the reader has reached. */
+/**
+ * The state of a node after the history records that have been read so far. `isRead` is true if the caller wants this
+ * node's log lines.
+ */
 export class LoggedNode {
   process: ProcessState = 'stopped';
   /** Cluster time (ms) of the last change of `process`. */
@@ -67,21 +75,23 @@ export class LoggedNode {
   /** The broker has a session and is not fenced. */
   isAlive = false;
   brokerEpoch = -1;
+  /** KRaft: the incarnation id of the broker's last registration. Empty if the broker is not registered. */
   incarnation = '';
+  /** The id of the broker's last ZooKeeper session, in hexadecimal. */
   session = '';
-  /** The end of its metadata log when its process ended. */
+  /** The end offset of the node's metadata log when its process last ended. */
   lastMetadataOffset = 0;
   readonly failedDirs = new Set<string>();
-  /** The directories of replicas by "topic id-partition", if the broker has several. */
+  /** The directories of replicas by "topic id-partition", if the broker has several log directories. */
   readonly replicaDirs = new Map<string, string>();
-  /** The replicas on its disks. Empty if its log is not read. */
+  /** The replicas on the node's disks. Empty if `isRead` is false. */
   readonly hosted = new Map<LoggedPartition, Replica>();
   properties: ClusterNode['properties'] = {};
   directoryId = '';
   dirs: readonly string[] = [];
   metadataDir: string | undefined;
   listeners: Listeners = { bound: [], advertised: [], interBroker: '' };
-  /** Why brokers or the controller do not reach it at its address. */
+  /** The peers that cannot reach this node because it advertises a wrong address. */
   readonly misleads = new Set<FaultOf<'wrong-address'>['misleads']>();
 
   constructor(
@@ -106,7 +116,10 @@ export class LoggedNode {
     return (this.dirs.length > 1 && this.replicaDirs.get(`${topicId}-${partition}`)) || this.dirs[0]!;
   }
 
-  /** The simulation has one id for each node. Further directories get ids that differ in the first character. */
+  /**
+   * The simulation stores only one directory id for each node. The node's other directories get ids that differ in the
+   * first character.
+   */
   idOfDir(dir: string): string {
     const index = this.dirs.indexOf(dir);
     return index < 1 ? this.directoryId : (index % 36).toString(36) + this.directoryId.slice(1);
@@ -115,7 +128,7 @@ export class LoggedNode {
   get container(): string | undefined {
     return this.host === 'localhost' ? undefined : this.host;
   }
-  /** Where other brokers connect to it. */
+  /** The address at which other brokers connect to this node. */
   get address(): Listener {
     const { advertised, interBroker } = this.listeners;
     return (
@@ -142,14 +155,20 @@ export class LoggedNode {
   }
 }
 
-/** A partition on one broker (kafka.cluster.Partition). */
+/** A partition's replica on one broker (kafka.cluster.Partition). The field `of` is the partition. */
 export class Replica {
-  /** The last decision that the broker's process has applied. */
+  /** The last partition state that the broker's process has applied. The controller may have a newer one. */
   known: Leadership | undefined;
-  /** The state for which a replaced leader has asked for a smaller ISR. */
+  /**
+   * The partition state in which this broker, as a stale leader, tried to shrink the ISR. It prevents a repeated line.
+   */
   shrinksFrom: Leadership | undefined;
+  /** The id of the leader that this replica fetches from, or `noLeader`. */
   fetchesFrom = noLeader;
-  /** The last epoch in which it led. Its log knows this epoch even without a record. */
+  /**
+   * The last epoch in which this replica was the leader. Kafka's epoch cache has this epoch even if no record was
+   * written in it.
+   */
   ledEpoch = -1;
   isCoordinator = false;
 
@@ -159,7 +178,7 @@ export class Replica {
   ) {}
 
   get log(): ReplicaLog {
-    return logOn(this.of, this.node.id);
+    return replicaLogOf(this.of, this.node.id);
   }
   get name(): string {
     return this.of.name;
@@ -170,7 +189,7 @@ export class Replica {
   get isOffline(): boolean {
     return this.node.failedDirs.size > 0 && this.node.failedDirs.has(this.dir);
   }
-  /** The last leader epoch of its log; -1 without one. */
+  /** The last leader epoch of the replica's log, or -1 if there is none. */
   get lastEpoch(): number {
     return Math.max(this.ledEpoch, this.log.lineage.at(-1)?.epoch ?? -1);
   }
@@ -179,7 +198,7 @@ export class Replica {
 const noLog = emptyLog(noLeader);
 
 /** The log of a partition's replica. */
-export function logOn({ logs }: LoggedPartition, brokerId: number): ReplicaLog {
+export function replicaLogOf({ logs }: LoggedPartition, brokerId: number): ReplicaLog {
   return logs?.get(brokerId) ?? noLog;
 }
 

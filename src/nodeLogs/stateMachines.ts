@@ -1,25 +1,25 @@
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
 import type { LoggedCluster } from './loggedCluster';
-import { inImmutableMap, inMutableMap } from './orders';
+import { immutableMapOrder, mutableMapOrder } from './orders';
 import { type LoggedNode, type LoggedPartition, leadershipAfter } from './state';
 import { receiveLeaderAndIsr, receiveStopReplica, type SentStates } from './zooKeeperBroker';
 
-// The steps of ZooKeeper's controller: its two state machines, and the requests after each step. They decide nothing.
-// Each step takes its decisions from the history.
+// The steps of the controller in ZooKeeper mode: its two state machines, and the requests after each step. These
+// functions decide nothing. They read the decisions from the history.
 
 type Partitions = readonly LoggedPartition[];
 
-/** Applies the partition's next waiting change, if it is the expected one. */
-export function takeChange(
+/** Applies the partition's next pending change, if it is the expected one. Returns whether it was applied. */
+export function applyChangeIf(
   cluster: LoggedCluster,
   partition: LoggedPartition,
   isExpected: (change: PartitionChangeRecord) => boolean,
 ): boolean {
-  const waiting = cluster.changes.get(partition);
-  if (!waiting || !isExpected(waiting[0]!)) return false;
-  partition.state = leadershipAfter(partition.state, waiting.shift()!);
-  if (waiting.length === 0) cluster.changes.delete(partition);
+  const pendingChanges = cluster.changes.get(partition);
+  if (!pendingChanges || !isExpected(pendingChanges[0]!)) return false;
+  partition.state = leadershipAfter(partition.state, pendingChanges.shift()!);
+  if (pendingChanges.length === 0) cluster.changes.delete(partition);
   return true;
 }
 
@@ -34,32 +34,35 @@ function send(cluster: LoggedCluster, node: LoggedNode, receive: () => void): vo
 }
 
 const statesOf = (partitions: Partitions): SentStates =>
-  new Map(inMutableMap(partitions).map((each) => [each, each.state]));
+  new Map(mutableMapOrder(partitions).map((each) => [each, each.state]));
 
-/** Sends UpdateMetadata. After a step without news, the controller logs a request to no broker. */
+/**
+ * Sends UpdateMetadata. If a step changed nothing, the controller still logs the request, with an empty list of
+ * brokers.
+ */
 export function updateMetadata(
   cluster: LoggedCluster,
   count: number,
   receivers = count > 0 ? cluster.alive : [],
-  deletes = false,
+  isDeletion = false,
 ): void {
   cluster.write(cluster.controller, 'sends-metadata', { receivers, count });
-  const counts = { added: deletes ? 0 : count, deleted: deletes ? count : 0 };
+  const counts = { added: isDeletion ? 0 : count, deleted: isDeletion ? count : 0 };
   for (const node of receivers) send(cluster, node, () => cluster.write(node, 'metadata-received', counts));
 }
 
-/** Sends LeaderAndIsr to the partitions' brokers, and UpdateMetadata to all. */
+/** Sends LeaderAndIsr to the partitions' brokers, and UpdateMetadata to all live brokers. */
 export function sendStates(
   cluster: LoggedCluster,
   partitions: Partitions,
   isReceiver = (_: LoggedNode): boolean => true,
 ): void {
   for (const peer of cluster.alive.filter(isReceiver)) {
-    const own = partitions.filter(({ state }) => state.replicas.includes(peer.id));
-    if (own.length === 0) continue;
-    const leaders = own.filter(({ state }) => state.leader === peer.id).length;
-    cluster.write(cluster.controller, 'sends-leader-and-isr', { peer, leaders, followers: own.length - leaders });
-    const states = statesOf(peer.isRead ? own : []);
+    const assigned = partitions.filter(({ state }) => state.replicas.includes(peer.id));
+    if (assigned.length === 0) continue;
+    const leaders = assigned.filter(({ state }) => state.leader === peer.id).length;
+    cluster.write(cluster.controller, 'sends-leader-and-isr', { peer, leaders, followers: assigned.length - leaders });
+    const states = statesOf(peer.isRead ? assigned : []);
     send(cluster, peer, () => receiveLeaderAndIsr(cluster, peer, states));
   }
   updateMetadata(cluster, partitions.length);
@@ -78,7 +81,7 @@ export function stopReplicas(
   send(cluster, peer, () => receiveStopReplica(cluster, peer, states, deletes));
 }
 
-/** Whether a partition has no leader that works. */
+/** Whether a partition has no live leader, or the leader's log directory has failed. */
 export function isOffline(cluster: LoggedCluster, partition: LoggedPartition): boolean {
   const leader = cluster.nodes.get(partition.state.leader);
   return !leader?.isAlive || leader.failedDirs.has(leader.dirOf(partition));
@@ -92,7 +95,7 @@ export function elect(
 ): Partitions {
   if (partitions.length === 0) return [];
   const offline = new Set(partitions.filter((each) => isOffline(cluster, each)));
-  const elected = new Set(inMutableMap(partitions).filter((each) => takeChange(cluster, each, isElection)));
+  const elected = new Set(mutableMapOrder(partitions).filter((each) => applyChangeIf(cluster, each, isElection)));
   const failed = partitions.filter((each) => !elected.has(each));
   for (const each of [...failed, ...elected])
     cluster.write(cluster.controller, elected.has(each) ? 'elected' : 'election-fails', each, each.state, {
@@ -110,13 +113,16 @@ export function electOfflinePartitions(cluster: LoggedCluster): void {
   );
 }
 
-/** Moves a broker's replicas to OfflineReplica. The controller logs this even if they have left the ISR before. */
+/**
+ * Moves a broker's replicas to OfflineReplica. The controller logs this even if the replicas are already outside the
+ * ISR.
+ */
 export function takeOffline(cluster: LoggedCluster, peer: LoggedNode, partitions: Partitions): void {
   if (partitions.length === 0) return;
   const before = statesOf(peer.isRead ? partitions : []);
-  for (const each of inImmutableMap(partitions)) {
+  for (const each of immutableMapOrder(partitions)) {
     if (each.state.isr.includes(peer.id))
-      takeChange(
+      applyChangeIf(
         cluster,
         each,
         (change) => !isElection(change) && (change.isr?.includes(peer.id) === false || change.isr?.length === 1),

@@ -9,7 +9,7 @@ export type LogLevel = (typeof logLevels)[number];
 export interface TextRow {
   readonly conditions: readonly string[];
   readonly kind: LogLevel | 'logger' | 'text' | 'include';
-  /** `watch` and the page show the line. */
+  /** `kafka-lab watch` and the web page show the line. */
   readonly isImportant: boolean;
   /** The logger of a line, the passage to include, or the name that the row defines. */
   readonly name: string;
@@ -18,24 +18,24 @@ export interface TextRow {
 
 /** Lines that a node writes together. */
 interface Passage {
-  /** The entry of fixtures/explain/logs.yaml. */
+  /** The entry in fixtures/explain/logs.yaml that explains these lines. */
   readonly subject: string;
   readonly rows: TextRow[];
 }
 
-/** What the nodes of all releases can log. */
+/** The templates of all log lines, for all releases. */
 export interface LogTexts {
   readonly passages: ReadonlyMap<string, Passage>;
-  /** Loggers and parts of lines. The last row whose conditions hold is used. */
+  /** Loggers and parts of lines. The last row whose conditions are true is used. */
   readonly definitions: ReadonlyMap<string, readonly TextRow[]>;
 }
 
 /** A place for a value: `{name}`, `{list,}` or `{list }` with this separator, or `{name:text}` for each item. */
-export const placePattern = /\{([a-z]\w*(?::\w+)?[, ]?)\}/;
+export const placeholderPattern = /\{([a-z]\w*(?::\w+)?[, ]?)\}/;
 
 const rowPattern = /^(.*?)\b(INFO|WARN|ERROR|logger|text|include)(\*?) (\S+) ?(.*)$/;
 
-/** Reads the texts that come with the package. */
+/** Reads the templates from fixtures/logs of the installed package. */
 export function readLogTexts(installedAt: string): LogTexts {
   const folder = join(installedAt, 'fixtures', 'logs');
   const passages = new Map<string, Passage>();

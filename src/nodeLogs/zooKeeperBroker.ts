@@ -1,9 +1,9 @@
 import { zooKeeperPartitions } from '../cluster/zookeeper/partitions';
 import { logFacts } from '../profiles/logFacts';
-import { moveCoordinators } from './groups';
+import { logCoordinatorChanges } from './groups';
 import type { LoggedCluster } from './loggedCluster';
-import { inImmutableMap, inMutableMap } from './orders';
-import { addFetchers, endFetchers, openLog, removeFetchers, replicaOn, stopFetching, takeRole } from './replicas';
+import { immutableMapOrder, mutableMapOrder } from './orders';
+import { addFetchers, applyRole, endFetchers, openLog, removeFetchers, replicaOn, stopFetching } from './replicas';
 import { deleteLogs } from './segments';
 import type { Leadership, LoggedNode, LoggedPartition, Replica } from './state';
 
@@ -21,31 +21,31 @@ export function receiveLeaderAndIsr(cluster: LoggedCluster, node: LoggedNode, st
     else return true;
     return false;
   });
-  const inRole = (leads: boolean): readonly Replica[] =>
+  const replicasInRole = (isLeader: boolean): readonly Replica[] =>
     zooKeeperPartitions
-      .orderOfMaking(accepted.filter((each) => (states.get(each)!.leader === node.id) === leads))
+      .orderOfMaking(accepted.filter((each) => (states.get(each)!.leader === node.id) === isLeader))
       .map((each) => replicaOn(node, each));
-  const leaders = inRole(true);
+  const leaders = replicasInRole(true);
   stopFetching(cluster, leaders);
   cluster.write(leaders[0]?.node, 'leaders-stop-fetching', { count: leaders.length });
   for (const replica of leaders) {
     const wasLeader = replica.known?.leader === node.id;
-    takeRole(cluster, replica, states.get(replica.of)!);
+    applyRole(cluster, replica, states.get(replica.of)!);
     if (wasLeader) cluster.writeAbout(replica, 'stays-leader');
   }
-  const followers = inRole(false).filter((replica) => {
+  const followers = replicasInRole(false).filter((replica) => {
     const state = states.get(replica.of)!;
-    if (cluster.nodes.get(state.leader)?.isAlive) return takeRole(cluster, replica, state);
+    if (cluster.nodes.get(state.leader)?.isAlive) return applyRole(cluster, replica, state);
     cluster.writeAbout(replica, 'leader-unavailable', state);
     openLog(cluster, replica);
     replica.known ??= { ...state, leaderEpoch: -1 };
     return false;
   });
-  removeFetchers(cluster, inMutableMap(followers), 'HashSet');
+  removeFetchers(cluster, mutableMapOrder(followers), 'HashSet');
   if (accepted.length > leaders.length) cluster.write(node, 'followers-stop-fetching', { count: followers.length });
-  if (!node.memory.isShuttingDown) addFetchers(cluster, node, inImmutableMap(followers));
+  if (!node.memory.isShuttingDown) addFetchers(cluster, node, immutableMapOrder(followers));
   endFetchers(cluster, node);
-  moveCoordinators(cluster, [...leaders, ...followers]);
+  logCoordinatorChanges(cluster, [...leaders, ...followers]);
   cluster.write(node, 'leader-and-isr-ends', { count: states.size });
 }
 
@@ -60,11 +60,11 @@ export function receiveStopReplica(
   const { ignoresKnownStops } = logFacts[cluster.view.profile.toolVersion];
   const stopped = [...states].flatMap(([partition, { leaderEpoch }]) => {
     const replica = node.hosted.get(partition);
-    const isKnown =
+    const isKnownEpoch =
       ignoresKnownStops &&
       replica?.known?.leaderEpoch === leaderEpoch &&
       !cluster.topics.get(partition.topicId)?.isDeleting;
-    if (!replica || !(replica.isOffline || (isKnown && !deletes))) return replica ?? [];
+    if (!replica || !(replica.isOffline || (isKnownEpoch && !deletes))) return replica ?? [];
     cluster.writeAbout(replica, 'stop-replica-ignored', { deletes });
     return [];
   });

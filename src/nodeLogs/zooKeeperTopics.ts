@@ -1,44 +1,58 @@
 import type { LoggedCluster } from './loggedCluster';
-import { groupedBy, inImmutableMap, settingsOf } from './orders';
+import { groupedBy, immutableMapOrder, settingsOf } from './orders';
 import type { LoggedPartition, LoggedTopic } from './state';
-import { elect, isElection, sendStates, stopReplicas, takeChange, takeOffline, updateMetadata } from './stateMachines';
+import {
+  applyChangeIf,
+  elect,
+  isElection,
+  sendStates,
+  stopReplicas,
+  takeOffline,
+  updateMetadata,
+} from './stateMachines';
 
 // The events of kafka.controller.KafkaController that concern topics and their assignments.
 
 /** KafkaController.onNewPartitionCreation */
 export function logNewPartitions(cluster: LoggedCluster): void {
   const { controller } = cluster;
-  for (const [topicId, numbered] of groupedBy(cluster.created, ({ topicId }) => topicId)) {
-    const added = inImmutableMap(numbered);
+  for (const [topicId, inNumberOrder] of groupedBy(cluster.created, ({ topicId }) => topicId)) {
+    const added = immutableMapOrder(inNumberOrder);
     const settings = settingsOf(cluster.configs.get(`topic ${added[0]!.topic}`));
-    const values = { numbered, added, settings, count: added.length, mapName: added.length > 4 ? 'HashMap' : 'Map' };
+    const values = {
+      numbered: inNumberOrder,
+      added,
+      settings,
+      count: added.length,
+      mapName: added.length > 4 ? 'HashMap' : 'Map',
+    };
     cluster.write(controller, 'partitions-added', values, added[0]!, {
       setName: cluster.topics.size > 4 ? 'HashSet' : 'Set',
       isNewTopic: cluster.newTopics.has(topicId),
     });
     for (const each of added) cluster.write(controller, 'partition-new', each, each.state);
-    quietSteps(cluster, 2);
+    logEmptySteps(cluster, 2);
     for (const each of added) cluster.write(controller, 'partition-online', each, each.state);
     sendStates(cluster, added);
-    quietSteps(cluster, 1);
+    logEmptySteps(cluster, 1);
   }
 }
 
-/** Steps of the state machines that send nothing. */
-function quietSteps(cluster: LoggedCluster, count: number): void {
+/** Logs steps of the state machines that send no request. Kafka still writes an UpdateMetadata line for each one. */
+function logEmptySteps(cluster: LoggedCluster, count: number): void {
   for (let step = 0; step < count; step++) updateMetadata(cluster, 0);
 }
 
-/** KafkaController.onPartitionReassignment, if the partition's waiting changes belong to a reassignment. */
+/** KafkaController.onPartitionReassignment, if the partition's pending changes belong to a reassignment. */
 export function logReassignment(cluster: LoggedCluster, partition: LoggedPartition): void {
   const write = (passage: string, values: object = {}): void =>
     cluster.write(cluster.controller, passage, values, partition, partition.state);
-  const takeAssignment = (): boolean => takeChange(cluster, partition, ({ replicas }) => replicas !== undefined);
-  const takeEpoch = (): boolean =>
-    takeChange(cluster, partition, ({ replicas, isr, leader }) => !replicas && !isr && leader === undefined);
+  const applyAssignment = (): boolean => applyChangeIf(cluster, partition, ({ replicas }) => replicas !== undefined);
+  const applyEpochBump = (): boolean =>
+    applyChangeIf(cluster, partition, ({ replicas, isr, leader }) => !replicas && !isr && leader === undefined);
   const before = partition.state;
-  const isAsked = takeAssignment();
-  if (isAsked) write('assignment-written');
+  const isNewRequest = applyAssignment();
+  if (isNewRequest) write('assignment-written');
   removeReplicas(
     cluster,
     partition,
@@ -46,7 +60,7 @@ export function logReassignment(cluster: LoggedCluster, partition: LoggedPartiti
   );
   const { replicas, addingReplicas, removingReplicas } = partition.state;
   if (!cluster.changes.get(partition)?.some((change) => change.replicas)) {
-    if (!takeEpoch()) return;
+    if (!applyEpochBump()) return;
     sendStates(cluster, [partition]);
     write('epoch-raised');
     for (const added of addingReplicas) sendStates(cluster, [partition], ({ id }) => id === added);
@@ -55,15 +69,15 @@ export function logReassignment(cluster: LoggedCluster, partition: LoggedPartiti
   const target = replicas.filter((id) => !removingReplicas.includes(id));
   partition.state = { ...partition.state, replicas: target, addingReplicas: [], removingReplicas: [] };
   const isNewLeader = isElection(cluster.changes.get(partition)![0]!);
-  write('reassignment-complete', { isAsked, isNewLeader });
-  if (addingReplicas.length > 0) quietSteps(cluster, 1);
+  write('reassignment-complete', { isAsked: isNewRequest, isNewLeader });
+  if (addingReplicas.length > 0) logEmptySteps(cluster, 1);
   if (isNewLeader) elect(cluster, [partition]);
-  else if (takeEpoch()) {
+  else if (applyEpochBump()) {
     sendStates(cluster, [partition]);
     write('epoch-raised');
   }
   removeReplicas(cluster, partition, removingReplicas);
-  if (takeAssignment()) write('assignment-written');
+  if (applyAssignment()) write('assignment-written');
   updateMetadata(cluster, 1);
 }
 
@@ -71,9 +85,9 @@ export function logReassignment(cluster: LoggedCluster, partition: LoggedPartiti
 function removeReplicas(cluster: LoggedCluster, partition: LoggedPartition, ids: readonly number[]): void {
   for (const peer of ids.flatMap((id) => cluster.nodes.get(id) ?? [])) {
     takeOffline(cluster, peer, [partition]);
-    quietSteps(cluster, 1);
+    logEmptySteps(cluster, 1);
     stopReplicas(cluster, peer, [partition], true);
-    quietSteps(cluster, 2);
+    logEmptySteps(cluster, 2);
     partition.logs?.delete(peer.id);
   }
 }
@@ -82,14 +96,16 @@ function removeReplicas(cluster: LoggedCluster, partition: LoggedPartition, ids:
 export function logTopicDeletion(cluster: LoggedCluster, topic: LoggedTopic, isComplete: boolean): void {
   const { partitions, isDeleting } = topic;
   topic.isDeleting = true;
-  const late = (topic.lateBrokers ??= new Set(cluster.nodesThat(({ isAlive }) => !isAlive).map(({ id }) => id)));
+  const lateBrokers = (topic.lateBrokers ??= new Set(
+    cluster.filterNodes(({ isAlive }) => !isAlive).map(({ id }) => id),
+  ));
   if (!isDeleting) {
     cluster.write(cluster.controller, 'topic-deleting', topic);
-    quietSteps(cluster, 2);
+    logEmptySteps(cluster, 2);
     updateMetadata(cluster, partitions.length, cluster.alive, true);
   }
   for (const deletes of isDeleting ? [] : [false, true]) {
-    quietSteps(cluster, 1);
+    logEmptySteps(cluster, 1);
     for (const peer of cluster.alive)
       stopReplicas(
         cluster,
@@ -104,13 +120,13 @@ export function logTopicDeletion(cluster: LoggedCluster, topic: LoggedTopic, isC
     stopReplicas(
       cluster,
       peer,
-      partitions.filter((each) => late.has(peer.id) && each.state.replicas.includes(peer.id)),
+      partitions.filter((each) => lateBrokers.has(peer.id) && each.state.replicas.includes(peer.id)),
       true,
     );
   for (const _ of new Set(partitions.flatMap(({ state }) => state.replicas))) {
-    quietSteps(cluster, 1);
+    logEmptySteps(cluster, 1);
     cluster.write(cluster.controller, 'topic-deletion-resumed', topic);
   }
-  quietSteps(cluster, 1);
+  logEmptySteps(cluster, 1);
   cluster.write(cluster.controller, 'topic-deleted', topic);
 }

@@ -5,15 +5,16 @@ import { clockText, type Story } from './story';
 interface MonitorProps {
   readonly scene: Scene;
   readonly story: Story;
+  /** The index of the displayed frame in `story.frames`. */
   readonly moment: number;
 }
 
-const shownLines = 4;
+const maxLines = 4;
 
 /** What an operator sees first: the alerts, and the last important lines of the nodes' logs. */
 export function Monitor({ scene, story, moment }: MonitorProps) {
   const lines = (scene.logLines ?? story.frames.slice(0, moment + 1).flatMap(({ logLines }) => logLines)).slice(
-    -shownLines,
+    -maxLines,
   );
   return (
     <section class="monitor">

@@ -2,7 +2,7 @@ import { brokerLoggers41kraft } from './brokerLoggers';
 import { kafka39kraft } from './kafka39kraft';
 import type { Profile } from './profile';
 
-/** Apache Kafka 4.1.1: KRaft only, with eligible leader replicas (KIP-966) from the start. */
+/** Apache Kafka 4.1.1: KRaft only. Eligible leader replicas (KIP-966) are enabled in a new cluster. */
 export const kafka41kraft: Profile = {
   ...kafka39kraft,
   emptyGroups: 'stay',

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { readBytes } from '../../runtime/wholeText';
 import { CliRefusal } from '../context';
 
-/** Reads a file that the user named. @throws CliRefusal if it cannot be read */
+/** Reads a file whose path the user gave. @throws CliRefusal if it cannot be read */
 export function fileBytes(name: string): Uint8Array {
   try {
     return readBytes(resolve(name));

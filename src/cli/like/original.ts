@@ -7,16 +7,19 @@ import { readSaved } from './readSaved';
 import type { SavedCluster } from './savedCluster';
 
 /**
- * Reads the cluster that `--like` names: addresses of brokers, or files. "-" is standard input.
+ * Reads the cluster to copy. `sources` are the arguments of `--like`: either broker addresses or files. "-" is standard
+ * input.
  * @param configFile the client.properties for a running cluster
- * @throws CliRefusal if the cluster cannot be read, or something is missing for a copy
+ * @throws CliRefusal if the cluster cannot be read, or if topics or partitions are missing in the files
  */
 export async function readOriginal(
   context: CliContext,
   sources: readonly string[],
   configFile: string | undefined,
 ): Promise<SavedCluster> {
-  const addresses = sources.flatMap((each) => (existsSync(each) ? [undefined] : each.split(/,(?=.)/).map(addressIn)));
+  const addresses = sources.flatMap((each) =>
+    existsSync(each) ? [undefined] : each.split(/,(?=.)/).map(parseAddress),
+  );
   if (addresses.every((each) => each !== undefined))
     return (await import('./running/readRunning')).readRunning(addresses, configFile);
   if (addresses.some(Boolean)) throw new CliRefusal('--like takes either addresses (HOST:PORT) or files, not both');
@@ -39,9 +42,9 @@ export async function readOriginal(
   return cluster;
 }
 
-function addressIn(text: string): Address | undefined {
-  const [, inBrackets, name, port] = /^(?:\w+:\/\/)?(?:\[([\w:.%]+)\]|([\w.-]+)):(\d+),?$/.exec(text.trim()) ?? [];
+function parseAddress(text: string): Address | undefined {
+  const [, ipv6Host, name, port] = /^(?:\w+:\/\/)?(?:\[([\w:.%]+)\]|([\w.-]+)):(\d+),?$/.exec(text.trim()) ?? [];
   if (port === undefined) return undefined;
   if (Number(port) < 1 || Number(port) > 65_535) throw new CliRefusal(`${text}: a port is a number from 1 to 65535`);
-  return { host: inBrackets ?? name!, port: Number(port) };
+  return { host: ipv6Host ?? name!, port: Number(port) };
 }

@@ -9,7 +9,10 @@ import { askCoordinator } from './coordinators';
 
 const logger = 'org.apache.kafka.clients.admin.internals.AlterConsumerGroupOffsetsHandler';
 
-/** Admin.alterConsumerGroupOffsets, from outside the group. Returns the first partition's error. @throws CallFailed */
+/**
+ * Admin.alterConsumerGroupOffsets: commits offsets without joining the group. Returns the error of the first failed
+ * partition. @throws CallFailed
+ */
 export function alterGroupOffsets(
   admin: AdminClient,
   group: string,

@@ -1,7 +1,7 @@
 import { brokerConfigs39 } from './brokerConfigs39';
 import { atLeast, between, type ConfigRow, changeRows, listOf } from './configDefinition';
 
-/** Broker configurations of 4.1. New ones are at the end, unlike in the release. */
+/** Broker configurations of 4.1. The new settings are listed at the end, so the order differs from Kafka's. */
 export const brokerConfigs41 = (): readonly ConfigRow[] =>
   changeRows(brokerConfigs39(), {
     removed: [

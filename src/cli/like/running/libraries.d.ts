@@ -1,4 +1,4 @@
-// The parts of two libraries for key stores that `stores.ts` uses.
+// Types for two libraries that read key stores. Only the parts that `stores.ts` uses are declared.
 
 declare module 'jks-js' {
   type Entry = { readonly ca?: string; readonly cert?: string; readonly key?: string };
@@ -6,7 +6,7 @@ declare module 'jks-js' {
 }
 
 declare module 'node-forge' {
-  /** The library parses only RSA. Other keys and certificates stay in `asn1`. */
+  /** The library parses only RSA. Other keys and certificates are returned unparsed in `asn1`. */
   type Bag = { readonly type: string; readonly cert?: unknown; readonly key?: unknown; readonly asn1?: unknown };
   export const asn1: { fromDer(bytes: string): unknown; toDer(value: unknown): { getBytes(): string } };
   export const pem: { encode(message: { type: string; body: string }): string };

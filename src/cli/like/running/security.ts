@@ -6,7 +6,7 @@ import { savedText } from '../../../labs/savedText';
 import { trustedCertificates } from '../../../runtime/trustedCertificates';
 import { CliRefusal } from '../../context';
 import { fileBytes } from '../fileBytes';
-import { readStore, type Store } from './stores';
+import { type KeyStore, readStore } from './stores';
 
 type Settings = ReadonlyMap<string, string>;
 
@@ -77,7 +77,7 @@ async function tlsOptions(settings: Settings): Promise<TlsOptions> {
 }
 
 /** The client's key with its chain. A store may list the authority first, but TLS needs the key's certificate first. */
-function identity({ keys: [key], certificates }: Store, passphrase = ''): TlsOptions {
+function identity({ keys: [key], certificates }: KeyStore, passphrase = ''): TlsOptions {
   if (key === undefined) return {};
   const privateKey = createPrivateKey({ key, passphrase });
   const keyCertificates = certificates.filter((each) => new X509Certificate(each).checkPrivateKey(privateKey));

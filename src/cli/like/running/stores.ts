@@ -3,31 +3,32 @@ import { fileBytes } from '../fileBytes';
 
 const jksMagic = 'feedfeed';
 
-/** The certificates and private keys of a store, each as PEM. */
-export interface Store {
+/** The certificates and private keys of a key store or trust store, each as PEM. */
+export interface KeyStore {
   readonly certificates: readonly string[];
   readonly keys: readonly string[];
 }
 
 /**
  * Reads a client's trust store or key store: PEM in the settings themselves, or a file in PEM, PKCS12 or JKS. The
- * content of the file decides its type, because Java also opens a PKCS12 file with the default type JKS.
+ * content of the file decides its type, because Java also opens a PKCS12 file when the configured type is JKS, the
+ * default.
  * @returns undefined if the settings have no such store
  */
 export async function readStore(
   settings: ReadonlyMap<string, string>,
   name: 'ssl.truststore' | 'ssl.keystore',
-): Promise<Store | undefined> {
-  const inline = ['certificates', 'certificate.chain', 'key'].map((part) => settings.get(`${name}.${part}`) ?? '');
+): Promise<KeyStore | undefined> {
+  const inlinePems = ['certificates', 'certificate.chain', 'key'].map((part) => settings.get(`${name}.${part}`) ?? '');
   const file = settings.get(`${name}.location`);
-  if (!file) return inline.some(Boolean) ? storeOf(inline.join('\n')) : undefined;
+  if (!file) return inlinePems.some(Boolean) ? parsePem(inlinePems.join('\n')) : undefined;
   const bytes = Buffer.from(fileBytes(file));
-  if (bytes.includes('-----BEGIN ')) return storeOf(bytes.toString('latin1'));
+  if (bytes.includes('-----BEGIN ')) return parsePem(bytes.toString('latin1'));
   const password = settings.get(`${name}.password`);
   try {
     if (bytes.toString('hex', 0, 4) === jksMagic) {
       const entries = (await import('jks-js')).toPem(bytes, password, settings.get('ssl.key.password'));
-      return storeOf(Object.values(entries).flatMap(Object.values).join('\n'));
+      return parsePem(Object.values(entries).flatMap(Object.values).join('\n'));
     }
     const { asn1, pem, pkcs12, pki } = await import('node-forge');
     const { safeContents } = pkcs12.pkcs12FromAsn1(asn1.fromDer(bytes.toString('latin1')), password ?? '');
@@ -39,7 +40,7 @@ export async function readStore(
         const type = bag.type === pki.oids.certBag ? 'CERTIFICATE' : 'PRIVATE KEY';
         return pem.encode({ type, body: asn1.toDer(bag.asn1).getBytes() });
       });
-    return storeOf(texts.join('\n'));
+    return parsePem(texts.join('\n'));
   } catch (error) {
     throw new CliRefusal(
       `${file} cannot be opened (${(error as Error).message.split('\n')[0]}). Check ${name}.password. ` +
@@ -48,15 +49,18 @@ export async function readStore(
   }
 }
 
-/** A properties file joins the lines of a PEM text, so its line ends are restored. */
-function storeOf(text: string): Store {
+/**
+ * Splits PEM text into certificates and keys. It restores the line breaks, because a value in a properties file loses
+ * them.
+ */
+function parsePem(text: string): KeyStore {
   const blocks = [...text.matchAll(/-----BEGIN ([A-Z ]+)-----([^-]+)-----END/g)];
-  const ofKind = (kind: string) =>
+  const blocksOfKind = (kind: string) =>
     blocks
       .filter(([, label]) => label!.endsWith(kind))
       .map(([, label, body]) => {
         const lines = body!.replaceAll(/\s/g, '').replaceAll(/.{1,64}/g, '$&\n');
         return `-----BEGIN ${label}-----\n${lines}-----END ${label}-----\n`;
       });
-  return { certificates: ofKind('CERTIFICATE'), keys: ofKind('PRIVATE KEY') };
+  return { certificates: blocksOfKind('CERTIFICATE'), keys: blocksOfKind('PRIVATE KEY') };
 }
