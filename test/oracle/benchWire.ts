@@ -118,7 +118,7 @@ try {
   };
   compare('writing with acks=1', 'acks1', 'records/s', 'at least 0.5');
   compare('writing with acks=all', 'acksAll', 'records/s', 'at least 0.5');
-  compare('reading', 'reading', 'records/s', 'at least 0.5');
+  compare('reading', 'reading', 'records/s', 'at least 1');
   compare('memory', 'memory', 'MB', 'under 0.25');
   console.log(`a waiting fetch is answered ${(await wakingTime()).toFixed(1)} ms after the write (under 5)`);
 } finally {
