@@ -100,6 +100,8 @@ export class Film {
     const scope = {
       known: this.overviewCache,
       counted: this.countCache,
+      // Only a film for the page has logs, and only the page shows alerts.
+      skipsAlerts: this.logs === undefined,
       ...(this.hasTopic && { hasTopic: this.hasTopic }),
     };
     const onRecord = (entry: HistoryEntry) => {

@@ -57,7 +57,10 @@ const utf8 = new TextDecoder();
  */
 export function sceneOf(
   view: StoredCluster,
-  scope: Pick<PartitionScope, 'hasTopic' | 'known'> & { readonly counted?: TopicCache<PartitionCounts> } = {},
+  scope: Pick<PartitionScope, 'hasTopic' | 'known'> & {
+    readonly counted?: TopicCache<PartitionCounts>;
+    readonly skipsAlerts?: boolean;
+  } = {},
   lastOffset = Number.MAX_SAFE_INTEGER,
 ): Scene {
   const overview = clusterOverview(view, { mostPartitions: maxPartitions, ...scope });
@@ -75,7 +78,7 @@ export function sceneOf(
   return {
     ...overview,
     partitions,
-    alerts: alertsOf(view, scope.counted),
+    alerts: scope.skipsAlerts ? [] : alertsOf(view, scope.counted),
     znodes: view.controller.znodes.isUp(view) ? znodesOf(view) : [],
   };
 }
