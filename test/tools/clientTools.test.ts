@@ -202,3 +202,11 @@ test('kafka-acls takes an empty answer as no', async () => {
   expect(await console.run(`kafka-acls ${server} --remove --topic t`, '\n')).toMatchObject({ exitCode: 0 });
   expect((await console.run(`kafka-acls ${server} --list`)).out).toContain('User:app');
 });
+
+test("a static member's client id ends with its instance id", async () => {
+  await cluster('2.8-zk');
+  await console.run(`kafka-console-producer ${server} --topic t`, 'x\n');
+  const member = '--group g --consumer-property group.instance.id=east';
+  await console.run(`kafka-console-consumer ${server} --topic t --from-beginning --max-messages 1 ${member}`);
+  expect((await console.run(`kafka-consumer-groups ${server} --describe --group g`)).out).toContain('consumer-g-east');
+});

@@ -76,7 +76,7 @@ export class ConsumerClient {
       heartbeatProblem(settings) ?? (subscription.kind === 'partition' ? undefined : subscriptionProblem(settings));
     if (problem) return { thrown: problem };
     const group = properties.get('group.id') ?? `console-consumer-${environment.chance.nextInt(100_000)}`;
-    const clientId = properties.get('client.id') ?? `consumer-${group}-1`;
+    const clientId = properties.get('client.id') ?? `consumer-${group}-${properties.get('group.instance.id') ?? 1}`;
     const prefix = `[Consumer clientId=${clientId}, groupId=${group}] `;
     const setupTimeoutMs = setupTimeoutOf(properties);
     const cluster = new ClusterMetadata({ environment, addresses, clientId, prefix, setupTimeoutMs });
