@@ -23,6 +23,8 @@ export class StateView extends LogsView implements ClusterView {
   /** A cache of values that were read before. Turns share this object with their view. */
   private readonly read: {
     nodes: readonly ClusterNode[] | undefined;
+    /** The nodes with the effects of cut links, and the cached values from which they were computed. */
+    linkedNodes?: { readonly inputs: readonly object[]; readonly nodes: readonly ClusterNode[] };
     controller: ActiveController | undefined;
     readonly configs: Map<string, ReadonlyMap<string, string>>;
   } = {
@@ -83,11 +85,17 @@ export class StateView extends LogsView implements ClusterView {
     const cuts = this.cuts();
     if (cuts.length === 0) return this.nodesAsStored();
     const nodes = this.nodesAsStored();
-    const { id, sinceMs } = this.activeController();
+    const active = this.activeController();
+    const inputs = [cuts, nodes, active];
+    const cached = this.read.linkedNodes;
+    if (cached?.inputs.every((input, at) => input === inputs[at])) return cached.nodes;
+    const { id, sinceMs } = active;
     const controller = nodes.find((node) => node.id === id);
     const isKRaft = this.controller.quorum.holdsMetadata;
     const linked = nodes.map((node) => withCutLinks(node, { cuts, controller, controllerSinceMs: sinceMs, isKRaft }));
-    return isKRaft ? linked : linked.map((node) => withWrongAddresses(node, cuts, id));
+    const result = isKRaft ? linked : linked.map((node) => withWrongAddresses(node, cuts, id));
+    this.read.linkedNodes = { inputs, nodes: result };
+    return result;
   }
 
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined {

@@ -14,8 +14,8 @@ const readers = [
   'src/store/beforeImages.ts',
   'src/store/replay.ts',
   'src/story/controlRequests.ts',
-  'src/story/memory.ts',
   'src/story/eventBuilders.ts',
+  'src/story/memory.ts',
 ];
 
 let project: string;

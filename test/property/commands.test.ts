@@ -9,8 +9,8 @@ import { Console } from './console';
 /** A long run has 20,000 commands, and runs each of them twice. */
 const [numRuns, length] = isLong ? [534, 50] : [16, 40];
 
-/** KAFKA_LAB_SEED=n repeats a run, and prints a failure without shrinking it. */
-const seed = process.env.KAFKA_LAB_SEED === undefined ? undefined : Number(process.env.KAFKA_LAB_SEED);
+/** A short run always has the same seed. KAFKA_LAB_SEED=n repeats a run, and prints a failure without shrinking it. */
+const seed = process.env.KAFKA_LAB_SEED === undefined ? (isLong ? undefined : 7) : Number(process.env.KAFKA_LAB_SEED);
 
 /** Maximum time of a command, ms. Other processes may slow it down. */
 const longestMs = isLong ? 10_000 : 5_000;
