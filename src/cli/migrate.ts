@@ -178,7 +178,7 @@ function openForMigration(context: CliContext): ClusterSession {
   if (!hasMigration)
     throw new CliRefusal(
       userTranslator(context)([
-        'Kafka {0} ({1}) has no migration. Create a cluster that has: kafka-lab init --profile {2}',
+        'Kafka {0} ({1}) has no migration. Create a cluster that supports it: kafka-lab init --profile {2}',
         kafkaVersion,
         id,
         source,

@@ -28,7 +28,7 @@ export class RetryDeadline {
   }
 
   /**
-   * Waits before the next attempt, ms. If there is no time for another attempt, it waits until the deadline and returns
+   * Waits before the next attempt. If there is no time for another attempt, it waits until the deadline and returns
    * false.
    */
   pause(backoffMs: number): boolean {
@@ -44,8 +44,8 @@ export class RetryDeadline {
   }
 
   /**
-   * Waits until something in the cluster changes, at most limitMs (ms) and the remaining time. After many checks it
-   * waits longer. Returns false if no time is left.
+   * Waits until something in the cluster changes, but not longer than `limitMs` or the remaining time. After many
+   * checks it waits longer. Returns false if no time is left.
    */
   pauseUntilChange(limitMs = Number.POSITIVE_INFINITY): boolean {
     if (this.leftMs === 0) return false;

@@ -20,8 +20,8 @@ export interface ToolHelp {
 const otherSections = /^(?:Arguments|Options|Examples?|A first lesson|optional arguments|Option)\b/;
 
 /**
- * Reads a help text of joptsimple (a table), argparse4j or commander. The help is the only common description of all
- * tools in each release.
+ * Reads a help text of joptsimple (a table), argparse4j or commander. The help is the only description that all tools
+ * have in every release.
  */
 export function readToolHelp(text: string): ToolHelp {
   const options = new Map<string, HelpOption>();

@@ -58,7 +58,7 @@ function supportsProtocols(state: GroupMetadata, protocolType: string, { protoco
   return protocols.some(({ name }) => state.members.every((member) => supports(member, name)));
 }
 
-/** A client without a member id (doNewMemberJoinGroup). */
+/** Handles the request of a client without a member id (doNewMemberJoinGroup). */
 function joinAsNew(turn: Turn, group: string, state: GroupMetadata, join: JoinInput): JoinRefusal | AcceptedJoin {
   const { joiner, newMemberId, requiresMemberId } = join;
   const { groupInstanceId, sessionTimeoutMs } = joiner;
@@ -73,7 +73,7 @@ function joinAsNew(turn: Turn, group: string, state: GroupMetadata, join: JoinIn
   return { errorCode: 'MEMBER_ID_REQUIRED', memberId: newMemberId };
 }
 
-/** A client with a member id (doCurrentMemberJoinGroup). */
+/** Handles the request of a client with a member id (doCurrentMemberJoinGroup). */
 function joinAgain(turn: Turn, group: string, state: GroupMetadata, join: JoinInput): JoinRefusal | AcceptedJoin {
   const { joiner } = join;
   const { memberId, groupInstanceId } = joiner;

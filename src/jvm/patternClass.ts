@@ -3,7 +3,7 @@ import type { PatternReader } from './patternReader';
 
 /**
  * Converts a Java character class, with its unions and intersections, to a JavaScript character class for the `v` flag.
- * The reader is at '[', or one character before the right side of '&&'. The right side ends before its ']'.
+ * The reader is at '[', or one character before the right side of '&&'. For a right side, ']' is not consumed.
  */
 export function readClass(reader: PatternReader, isBracketed = true): string {
   return reader.nested(() => readMembers(reader, isBracketed));

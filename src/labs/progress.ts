@@ -47,7 +47,7 @@ export interface Progress {
   readonly steps: Readonly<Record<string, StepProgress>>;
 }
 
-/** Whether the learner has finished the lab, now or before it began again. */
+/** Whether the learner has finished the lab, in this attempt or an earlier one. */
 export function wasFinished(progress: Progress | undefined): boolean {
   return progress !== undefined && (progress.finishedMs !== null || progress.hasFinished === true);
 }

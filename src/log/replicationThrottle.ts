@@ -45,14 +45,14 @@ export function throttledFetchMs(view: ClusterView, brokerId: number): number | 
   return Math.round((Math.max(0, total - initialBytes) / sustainedRate) * 1000);
 }
 
-/** How many bytes a quota (bytes/s) allows before it stops a broker. */
+/** How many bytes a quota (bytes/s) allows before it pauses a broker's fetches. */
 export function allowedBurst(rate: number): number {
   return (rate * minWindowMs) / 1000;
 }
 
 /**
- * How long a quota (bytes/s) stops a broker after a fetch of this size, ms. It is the time that the bytes would take at
- * that rate, up to `maxWindowMs`.
+ * How long a quota (bytes/s) pauses fetching after a fetch of this size, ms. It is the time that the bytes would take
+ * at that rate, up to `maxWindowMs`.
  */
 export function pauseMs(bytes: number, rate: number): number {
   return bytes < allowedBurst(rate) ? 0 : Math.min(Math.round((bytes / Math.max(rate, 1)) * 1000), maxWindowMs);

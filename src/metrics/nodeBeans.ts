@@ -1,6 +1,6 @@
 import { type ClusterNode, noLeader } from '../model/cluster';
 import { isBroker, isController } from '../model/liveness';
-import { hasWholeRaftNumbers } from '../profiles/metricReleases';
+import { integerRaftProfiles } from '../profiles/metricReleases';
 import type { Measurements } from './measurements';
 import { Meter } from './meter';
 import type { Metric, MetricAttributes, MetricBean, MetricValue } from './metric';
@@ -58,7 +58,7 @@ function raftAttributes({ quorum, view }: Measurements, { id }: ClusterNode): Me
   const isVoter = voters.some(({ replicaId }) => replicaId === id);
   const { logEndOffset } = [...voters, ...observers].find(({ replicaId }) => replicaId === id) ?? { logEndOffset: 0 };
   const voterState = leaderId === noLeader ? 'unattached' : 'follower';
-  const number = (value: number): MetricValue => (hasWholeRaftNumbers.has(view.profile.id) ? value : { double: value });
+  const number = (value: number): MetricValue => (integerRaftProfiles.has(view.profile.id) ? value : { double: value });
   return [
     ['current-epoch', number(leaderEpoch)],
     ['current-leader', number(leaderId)],

@@ -52,7 +52,7 @@ export interface ClusterState extends LogView {
   /** Cluster time, ms since the epoch. */
   readonly nowMs: number;
   node(id: number): ClusterNode | undefined;
-  /** By id. */
+  /** Sorted by id. */
   nodes(): readonly ClusterNode[];
   activeController(): ActiveController;
   /** Finalized feature levels (KRaft), by name. */
@@ -60,7 +60,7 @@ export interface ClusterState extends LogView {
   /** The number of records of these types in the history up to this time (ms). */
   countRecords(types: ReadonlySet<string>, untilMs: number): number;
   topic(name: string): Topic | undefined;
-  /** By name, including topics that wait for deletion. `prefix` selects the names that start with it. */
+  /** Sorted by name, including topics that wait for deletion. `prefix` selects the names that start with it. */
   topics(prefix?: string): readonly Topic[];
   partition(topic: Topic, partition: number): Partition | undefined;
   partitionById(topicId: string, partition: number): Partition | undefined;
@@ -75,7 +75,7 @@ export interface ClusterState extends LogView {
   delays(): readonly Delay[];
   /** The cluster time (ms) at which the leader of an epoch wrote the record at an offset. */
   appendTimeMs(partition: Partition, leaderEpoch: number, offset: number): number | undefined;
-  /** By partition number. */
+  /** Sorted by partition number. */
   partitions(topic: Topic): readonly Partition[];
   partitionCount(topic: Topic): number;
   /** Partitions with their lists as text, for commands that only print them. */
@@ -120,9 +120,9 @@ export interface ClusterState extends LogView {
   history(types: readonly RecordType[]): Iterable<LoggedRecord>;
   /** Cluster time (ms) of the record at this offset. */
   recordTimeMs(offset: number): number | undefined;
-  /** By user and mechanism. */
+  /** Sorted by user and mechanism. */
   scramCredentials(): readonly ScramCredential[];
-  /** By id. */
+  /** Sorted by id. */
   acls(): readonly (AclBinding & { readonly id: string })[];
   clientQuotas(): readonly {
     readonly entity: Readonly<Record<string, string | null>>;

@@ -20,8 +20,8 @@ function wrongAddressSinceMs(view: ClusterView, from: number, to: number): numbe
 }
 
 /**
- * Like `wrongAddressSinceMs`. A follower does not fetch either if the controller could never reach it, because it does
- * not know its leaders.
+ * Like `wrongAddressSinceMs`. If the controller has never reached the follower, the follower does not know its leaders
+ * and also does not fetch.
  */
 export function stalledSinceMs(view: ClusterView, follower: number, leader: number): number | undefined {
   const fromController = view.cuts().find(({ node, misleads }) => node === follower && misleads === 'controller');

@@ -174,6 +174,7 @@ export class Replica {
 
   constructor(
     readonly node: LoggedNode,
+    /** The partition of this replica. */
     readonly of: LoggedPartition,
   ) {}
 

@@ -9,7 +9,7 @@ import { Monitor } from './monitor';
 import { Sidebar } from './sidebar';
 import './page.css';
 import { usePlayback } from './playback';
-import { start, tell } from './start';
+import { initialData, tell } from './start';
 import { noStory, type Story, sceneAt, withNextPart } from './story';
 import { Timeline } from './timeline';
 
@@ -21,11 +21,11 @@ function useCluster(): { scene: Scene | null | undefined; story: Story; isConnec
   // Undefined before the first answer, null without a cluster.
   const [scene, setScene] = useState<Scene | null>();
   const [story, setStory] = useState(() =>
-    start.kind === 'film' ? start.parts.reduce(withNextPart, noStory) : noStory,
+    initialData.kind === 'film' ? initialData.parts.reduce(withNextPart, noStory) : noStory,
   );
   const [isConnected, setConnected] = useState(true);
   useEffect(() => {
-    if (start.kind === 'film') return undefined;
+    if (initialData.kind === 'film') return undefined;
     const events = new EventSource(requestUrl('/events'));
     events.addEventListener('present', ({ data }) => {
       setConnected(true);
@@ -39,7 +39,7 @@ function useCluster(): { scene: Scene | null | undefined; story: Story; isConnec
     return () => events.close();
   }, []);
   return {
-    scene: start.kind === 'film' ? sceneAt(story, story.frames.length - 1) : scene,
+    scene: initialData.kind === 'film' ? sceneAt(story, story.frames.length - 1) : scene,
     story,
     isConnected,
   };
@@ -53,7 +53,7 @@ function Page() {
   const isBusy = useRef(false);
   const past = useMemo(() => (at === undefined ? undefined : sceneAt(story, at)), [story, at]);
   const scene = past ?? present;
-  const canAct = start.kind === 'live' && start.canAct && at === undefined;
+  const canAct = initialData.kind === 'live' && initialData.canAct && at === undefined;
 
   const act = async (action: PageAction) => {
     if (isBusy.current) return;
@@ -95,7 +95,7 @@ function Page() {
     <div class={at === undefined ? 'page' : 'page past'}>
       <Bar
         scene={scene}
-        isLive={at === undefined && start.kind === 'live'}
+        isLive={at === undefined && initialData.kind === 'live'}
         isConnected={isConnected}
         act={canAct ? act : undefined}
       />
@@ -108,7 +108,7 @@ function Page() {
         go={go}
         isPlaying={isPlaying}
         play={play}
-        isLive={start.kind === 'live'}
+        isLive={initialData.kind === 'live'}
         said={said}
         answer={answer}
       />

@@ -2,7 +2,7 @@ import type { PageStart } from '../cli/picture/pageText';
 import { tellIn } from '../text/language';
 
 /** The data that the server wrote into the page. */
-export const start = JSON.parse(document.getElementById('told')!.textContent!) as PageStart;
+export const initialData = JSON.parse(document.getElementById('told')!.textContent!) as PageStart;
 
 /** Translates phrases into the reader's language. */
-export const tell = tellIn(start.language);
+export const tell = tellIn(initialData.language);

@@ -15,7 +15,7 @@ export interface ArgparseError {
  */
 export function argparseError(path: ParserPath, message: string, suggestions: readonly string[] = []): ArgparseError {
   const didYouMean = suggestions.length === 0 ? [] : ['', 'Did you mean:', ...suggestions.map((word) => `\t${word}`)];
-  // argparse4j wraps the text with its line end, which therefore counts for the last word.
+  // When argparse4j breaks the text into lines, it counts the final newline as part of the last word.
   const errorLines = fillText(`${path.prog}: error: ${message}\n`).slice(0, -1);
   return { kind: 'error', message, lines: [...argparseUsage(path), ...errorLines, ...didYouMean] };
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Duplex, Writable } from 'node:stream';
 import { quoted } from '../text/shell';
 
-/** A call of a tool from the shell that this process runs. */
+/** A request from the shell to this process to run a tool. */
 export interface ToolCall {
   /** Working directory of the shell when it called. */
   readonly folder: string;

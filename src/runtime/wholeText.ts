@@ -7,7 +7,7 @@ const pieceBytes = 1 << 16;
 /** The largest text, bytes. A reassignment plan for a million partitions has half this size. */
 const defaultMaxBytes = 200_000_000;
 
-/** Joins pieces of a text that may have no end, such as a device or pipe. */
+/** Joins pieces of an input that may never end, for example from a device or a pipe. */
 export class ChunkCollector {
   private readonly pieces: Uint8Array[] = [];
   private size = 0;

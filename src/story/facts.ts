@@ -2,7 +2,7 @@ import type { ActiveController, ClusterNode } from '../model/cluster';
 import type { MigrationPhase } from '../model/records';
 import type { PartitionState } from './partitionStory';
 
-/** The facts that a story needs about the cluster's state before a record. */
+/** The cluster's state before a record. It is needed to describe the record as an event. */
 export interface StoryFacts {
   nodes(): readonly Pick<ClusterNode, 'id' | 'role' | 'process' | 'registered'>[];
   activeController(): Pick<ActiveController, 'id' | 'epoch'>;

@@ -23,7 +23,7 @@ export class Reachability {
     this.brokers = view.nodes().filter(isBroker);
   }
 
-  /** Any reason: the process, a cut link or an address. */
+  /** Returns the first reason found: the process does not run, the link is cut, or the address is wrong. */
   whyUnreachable(origin: Origin, broker: ClusterNode): Phrase | undefined {
     if (broker.process !== 'running')
       return [broker.process === 'paused' ? 'its process is frozen' : 'its process does not run'];

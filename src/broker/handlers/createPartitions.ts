@@ -14,12 +14,12 @@ export const createPartitionsHandler: Handler<'CreatePartitions'> = {
     const control = turn.controller.topics;
     if (topics.some((topic) => control.isOverloaded(turn, partitionsToPlace(turn, topic))))
       return { results: topics.map(({ name }) => ({ name, ...failure('UNKNOWN_SERVER_ERROR') })) };
-    let remainingRecords = control.recordsPerRequest;
+    let remainingRecordLimit = control.recordsPerRequest;
     const results = topics.map((topic) => {
-      const addPartitions = () => create(turn, topic, remainingRecords);
+      const addPartitions = () => create(turn, topic, remainingRecordLimit);
       const countBefore = partitionCount(turn, topic.name);
       const result = { name: topic.name, ...(validateOnly ? turn.trial(addPartitions) : addPartitions()) };
-      remainingRecords -= partitionCount(turn, topic.name) - countBefore;
+      remainingRecordLimit -= partitionCount(turn, topic.name) - countBefore;
       return result;
     });
     return { results };
@@ -35,7 +35,11 @@ function partitionsToPlace(turn: Turn, { name, count, assignments }: CreateParti
   return turn.topic(name) && !assignments ? count - partitionCount(turn, name) : 0;
 }
 
-function create(turn: Turn, { name, count, assignments }: CreatePartitionsTopic, remainingRecords: number): Failure {
+function create(
+  turn: Turn,
+  { name, count, assignments }: CreatePartitionsTopic,
+  remainingRecordLimit: number,
+): Failure {
   const topic = turn.topic(name);
   if (!topic || topic.deleting) return failure('UNKNOWN_TOPIC_OR_PARTITION');
   const error = createPartitions(
@@ -43,7 +47,7 @@ function create(turn: Turn, { name, count, assignments }: CreatePartitionsTopic,
     topic,
     count,
     assignments?.map(({ brokerIds }) => brokerIds),
-    remainingRecords,
+    remainingRecordLimit,
   );
   if (error) return error;
   return waitsForLeaders(turn, name) ? failure('REQUEST_TIMED_OUT') : noError;

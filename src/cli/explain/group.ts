@@ -40,7 +40,10 @@ function* linesOf(
 ): Iterable<Phrase> {
   if (coordinator !== null) yield ['Its coordinator is broker {0}, because that broker leads {1}.', coordinator, place];
   else {
-    yield ['It has no coordinator: no leader of {0} answers. The partition keeps the offsets of this group.', place];
+    yield [
+      'It has no coordinator: {0} has no leader that answers. The partition keeps the offsets of this group.',
+      place,
+    ];
     yield [
       'Its members wait. They cannot join, commit or read their offsets. They go on when {0} has a leader.',
       place,

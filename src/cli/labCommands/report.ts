@@ -111,7 +111,7 @@ function filesAt(root: string): readonly string[] {
   }
 }
 
-/** A cell that no spreadsheet treats as a formula. */
+/** Escapes a value for CSV, so that a spreadsheet does not treat it as a formula. */
 function csvCell(value: string | number): string {
   const text = visible(String(value));
   const safe = /^[=+\-@]/.test(text) ? `'${text}` : text;

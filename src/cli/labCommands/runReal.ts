@@ -28,10 +28,10 @@ const instructions: Readonly<Record<Fault, (id: number) => string>> = {
   kill: (id) => `kill broker ${id} (SIGKILL)`,
   start: (id) => `start broker ${id} again`,
   pause: (id) => `freeze the process of broker ${id} (SIGSTOP)`,
-  resume: (id) => `let the process of broker ${id} run on (SIGCONT)`,
+  resume: (id) => `let the process of broker ${id} continue (SIGCONT)`,
   'slow-follower': (id) => `keep broker ${id} from fetching from other brokers; its process and its session continue`,
   'lose-disk': (id) => `empty the data directories of broker ${id}`,
-  clear: (id) => `let broker ${id} fetch of other brokers again`,
+  clear: (id) => `let broker ${id} fetch from other brokers again`,
 };
 
 /**
@@ -101,7 +101,7 @@ async function injectFault(context: CliContext, command: string | undefined, fau
 
 async function printResult(context: CliContext, file: string, result: RealRunResult): Promise<void> {
   const paint = await loadPaint(context.colour);
-  for (const line of result.passedOver) context.out(`passed over  ${line}`);
+  for (const line of result.passedOver) context.out(`skipped  ${line}`);
   for (const difference of result.differences) showDifference(context, file, { profile: '', ...difference }, paint);
   const count = `${result.answers} answers, ${result.checks} checks`;
   if (result.differences.length === 0)

@@ -152,7 +152,7 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, tell, isTi
     case 'silent': {
       if (sessionLeftMs === null) return paint.warning(tell(['silent, session held']));
       const remaining = secondsText(sessionLeftMs);
-      return paint.warning(tell([isTight ? 'alive for {0}' : 'alive, session ends in {0}', remaining]));
+      return paint.warning(tell([isTight ? 'alive, {0} left' : 'alive, session ends in {0}', remaining]));
     }
     case 'joining':
       return paint.warning(tell(['joining']));

@@ -67,7 +67,7 @@ export interface OverviewScope extends PartitionScope {
 }
 
 /**
- * Makes an overview. It reads all partitions once, and the logs and losses of the listed ones.
+ * Makes an overview. It reads all partitions once, and the logs and lost records of the listed ones.
  * @param view the cluster now, inside a session's `read`, or at an earlier moment
  * @param scope by default all partitions except those of internal topics, without events
  */

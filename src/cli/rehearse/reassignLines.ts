@@ -43,7 +43,8 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: bo
 }
 
 function durationOf({ brokers: [busiest], throttle, durationMs }: Reassignment): Phrase {
-  if (!busiest) return ['If the logs are not empty, make the copy again with the output of kafka-log-dirs --describe'];
+  if (!busiest)
+    return ['If the logs are not empty, copy the cluster again with the output of kafka-log-dirs --describe'];
   if (throttle === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
   return [
     'At {0}/s it takes about {1}, because of broker {2}. New records make it longer',

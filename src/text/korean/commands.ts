@@ -36,7 +36,7 @@ export const commandSentences = {
   'Nothing to roll back: the migration has not started': '되돌릴 것이 없습니다. 마이그레이션을 시작하지 않았습니다',
   'No KRaft controller runs. Start one: kafka-lab controller start {0}':
     '실행 중인 KRaft 컨트롤러가 없습니다. 시작하세요: kafka-lab controller start {0}',
-  'Kafka {0} ({1}) has no migration. Create a cluster that has: kafka-lab init --profile {2}':
+  'Kafka {0} ({1}) has no migration. Create a cluster that supports it: kafka-lab init --profile {2}':
     'Kafka {0}({1})에는 마이그레이션이 없습니다. 가능한 클러스터 만들기: kafka-lab init --profile {2}',
   'A rolling restart needs all brokers and controllers. These do not run: {0}':
     '롤링 재시작에는 모든 브로커와 컨트롤러가 필요합니다. 실행 중이 아닌 노드: {0}',

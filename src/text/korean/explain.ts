@@ -53,7 +53,7 @@ export const explainSentences = {
   'Group {0}': '그룹 {0}',
   'Its coordinator is broker {0}, because that broker leads {1}.':
     '코디네이터는 브로커 {0}입니다. 이 브로커가 {1}의 리더이기 때문입니다.',
-  'It has no coordinator: no leader of {0} answers. The partition keeps the offsets of this group.':
+  'It has no coordinator: {0} has no leader that answers. The partition keeps the offsets of this group.':
     '코디네이터가 없습니다. 이 그룹의 오프셋을 보관하는 {0}에 응답하는 리더가 없습니다.',
   'Its members wait. They cannot join, commit or read their offsets. They go on when {0} has a leader.':
     '멤버는 참여하거나 오프셋을 커밋하거나 읽지 못하고 기다립니다. {0}에 리더가 생기면 계속합니다.',

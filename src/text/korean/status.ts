@@ -58,7 +58,7 @@ export const statusSentences = {
   Leads: '리더',
   Replicas: '레플리카',
   'alive, session ends in {0}': '아직 살아 있음: 세션 만료까지 {0}',
-  'alive for {0}': '{0} 동안 살아 있음',
+  'alive, {0} left': '{0} 동안 살아 있음',
   'silent, session held': '응답 없음, 세션 유지됨',
   joining: '참여하는 중',
   Partition: '파티션',

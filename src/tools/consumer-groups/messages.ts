@@ -13,10 +13,10 @@ export class ToolError extends Thrown {}
  * How an exception from a future is printed: within an ExecutionException, within that and a RuntimeException, or
  * unchanged.
  */
-export type FutureFailures = 'execution' | 'runtime' | 'bare';
+export type ExceptionWrapping = 'execution' | 'runtime' | 'bare';
 
 /** Runs `action`, and wraps its exception as the release does. @throws Thrown */
-export function wrapFailures<T>(failures: FutureFailures, action: () => T): T {
+export function wrapFailures<T>(failures: ExceptionWrapping, action: () => T): T {
   try {
     return action();
   } catch (error) {
@@ -25,7 +25,7 @@ export function wrapFailures<T>(failures: FutureFailures, action: () => T): T {
   }
 }
 
-function wrapped(thrown: JavaException, failures: FutureFailures): JavaException {
+function wrapped(thrown: JavaException, failures: ExceptionWrapping): JavaException {
   if (failures === 'bare') return thrown;
   const inner = { exception: 'java.util.concurrent.ExecutionException', message: throwableText(thrown) };
   return failures === 'runtime' ? runtimeException(inner) : inner;

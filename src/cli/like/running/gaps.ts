@@ -10,7 +10,7 @@ const permissions: Readonly<Partial<Record<Part, string>>> = {
   'whole topics': 'Describe --topic',
 };
 
-/** Whether a broker has answered without an error. If not, records what the copy lacks and why. */
+/** Whether a broker has answered without an error. If not, records what the copy of the cluster lacks and why. */
 export function checkResponse(
   cluster: SavedCluster,
   errorCode: ErrorCode | undefined,
