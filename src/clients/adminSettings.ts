@@ -25,7 +25,7 @@ export interface CallOptions {
   readonly nodeId?: number;
   /**
    * Whether the caller can retry on another broker. If so, the call throws BrokerLeft when the broker `nodeId` has left
-   * the cluster, in releases with `retriesIfBrokerLeft`. Otherwise it waits for that broker.
+   * the cluster (since Kafka 4.3). Otherwise the call waits for that broker.
    */
   readonly canUseOtherBroker?: boolean;
 }

@@ -55,7 +55,6 @@ export function consumerGroupHeartbeat(
   return processHeartbeat(turn, groupId, new ConsumerGroupChange(turn, groupId, found.consumer), request);
 }
 
-/** The member that sent a heartbeat. A static member is found by its group.instance.id. */
 function knownMember(
   groupId: string,
   group: ConsumerGroup,
@@ -87,7 +86,6 @@ function joinConsumerGroup(turn: Turn, groupId: string, request: MemberHeartbeat
   return result.errorCode === 'NONE' ? processHeartbeat(turn, groupId, change, request) : result;
 }
 
-/** Returns an error if the group is full (group.consumer.max.size). */
 function capacityProblem(
   view: ClusterView,
   groupId: string,
@@ -100,7 +98,7 @@ function capacityProblem(
   return failure('GROUP_MAX_SIZE_REACHED', message);
 }
 
-/** A static member that left temporarily rejoins with a new id and keeps its assignment. */
+/** A static member rejoins with a new id. Its records (metadata, target and current assignment) move to that id. */
 function replaceStaticMember(
   change: ConsumerGroupChange,
   groupId: string,
@@ -108,6 +106,7 @@ function replaceStaticMember(
 ): Failure {
   const oldMember = change.group.staticMember(metadata.instanceId ?? null);
   if (!oldMember || oldMember.memberId === memberId) return noError;
+  // The old member must have left temporarily, unless it uses the classic protocol.
   if (oldMember.epoch !== leavingEpochs.temporary && !oldMember.metadata.classicMemberMetadata)
     return failure(
       'UNRELEASED_INSTANCE_ID',
@@ -141,15 +140,15 @@ function processHeartbeat(
   const known = change.group.members.get(request.memberId);
   const before = known?.assigned ?? [];
   const member = change.applyHeartbeat(request);
-  const isChanged =
+  const isStateChanged =
     JSON.stringify(known && currentAssignmentValue(known)) !== JSON.stringify(currentAssignmentValue(member));
   const writeResult = change.write();
   if (writeResult.errorCode !== 'NONE') return writeResult;
-  renewMemberSession(turn, groupId, member, isChanged);
-  const isSame =
+  renewMemberSession(turn, groupId, member, isStateChanged);
+  const hasSamePartitions =
     before.length === member.assigned.length &&
     before.every((old) => member.assigned.some((other) => isSamePartition(old, other)));
-  return { member, isAssignmentChanged: !isSame };
+  return { member, isAssignmentChanged: !hasSamePartitions };
 }
 
 /** A member leaves permanently. A static member may also leave temporarily and keep its partitions. */
@@ -216,6 +215,7 @@ export function classicMemberProblem(view: ClusterView, request: HeartbeatReques
   const waitsForOthers = target.some(
     (each) => !member.assigned.some((other) => isSamePartition(other, each)) && group.isOwned(each),
   );
+  // `unreleased`: the member waits for partitions of other members. `unrevoked`: it must still give up partitions.
   const canGetMore = member.state === memberStates.unreleased && !waitsForOthers;
   const mustJoin = member.epoch < group.assignmentEpoch || member.state === memberStates.unrevoked || canGetMore;
   return mustJoin ? failure('REBALANCE_IN_PROGRESS') : noError;

@@ -14,7 +14,7 @@ import { type CommittedOffset, encodeGroupRecord, type GroupMetadataValue, type 
 import { appendToCoordinator, coordinatorPartitionOf } from './internalTopics';
 import { type Group, groupsIn, newGroup, readableGroupsIn } from './loadedGroups';
 
-/** A group's state in ListGroups and DescribeGroups. `Heard` is only our marker for a consumer protocol group. */
+/** A group's state in ListGroups and DescribeGroups. `Heard` is no Kafka state: it marks a consumer protocol group. */
 export type GroupState = 'Empty' | 'Stable' | 'Assigning' | 'Reconciling' | Exclude<GroupMetadata['phase'], 'Heard'>;
 
 /** All groups whose coordinator runs, with the coordinator's id. */
@@ -86,7 +86,7 @@ export function writeRecords(
     records: records.map(encodeGroupRecord),
     producer,
     baseSequence,
-    isConfirmedLater: hasCoordinatorRuntime(turn),
+    isConfirmedLater: hasCoordinatorRuntime(turn), // If true, even an acks=1 write waits for the replicas.
   });
   return 'errorCode' in written ? written : noError;
 }
@@ -138,7 +138,7 @@ export function deleteGroup(turn: Turn, groupId: string): Failure {
   const phase = group ? groupStateOf(turn, group) : classicGroupState(turn, groupId)?.phase;
   if (phase === undefined) return failure('GROUP_ID_NOT_FOUND');
   if (phase !== 'Empty') return failure('NON_EMPTY_GROUP');
-  if (turn.groupMetadata(groupId)) storeGroupState(turn, groupId, null);
+  if (turn.groupMetadata(groupId)) storeGroupState(turn, groupId, null); // Removes it from the coordinator's memory.
   if (!group) return noError;
   return writeRecords(turn, groupId, [
     ...offsetTombstones(group, [...group.offsets.values()]),
@@ -189,7 +189,7 @@ export function expireOffsets(turn: Turn, group: Group, partitions: readonly Top
   removeOffsets(turn, group, partitions, partitions.length === group.offsets.size);
 }
 
-/** Removes offsets. Up to Kafka 3.9, an empty group is removed with its last offsets (cleanupGroupMetadata). */
+/** Removes offsets. Up to Kafka 3.9 ('go'), an empty group is removed with its last offsets (cleanupGroupMetadata). */
 function dropOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[]): Failure {
   const removesEmptyGroup =
     turn.profile.emptyGroups === 'go' && partitions.length >= group.offsets.size + group.pendingPartitions.size;
@@ -212,7 +212,7 @@ function removeOffsets(
 
 /** Whether a group has neither members nor offsets, but its coordinator has not written its tombstone yet. */
 export function isAbandoned(view: ClusterView, group: Group): boolean {
-  const { offsets, pendingPartitions } = group;
+  const { offsets, pendingPartitions } = group; // Pending offsets wait for a transaction's end or for replication.
   if (offsets.size > 0 || pendingPartitions.size > 0 || groupStateOf(view, group) !== 'Empty') return false;
   return groupTombstone(view, group).length > 0;
 }

@@ -41,7 +41,7 @@ function emptyGroupFromLog(view: ClusterView, group: string, isNew: boolean): Gr
   return found || isNew ? emptyGroup(found?.metadata) : undefined;
 }
 
-/** Whether the group can accept the member (acceptJoiningMember, group.max.size). */
+/** Checks group.max.size (acceptJoiningMember). */
 function canAcceptMember(
   view: ClusterView,
   group: string,
@@ -87,7 +87,7 @@ function joinAgain(turn: Turn, group: string, state: GroupMetadata, join: JoinIn
     return groupInstanceId === null
       ? addMember(turn, group, state, join, joiner)
       : { errorCode: 'UNKNOWN_SERVER_ERROR', memberId };
-  const errorCode = memberProblem(turn, state, memberId, groupInstanceId, 'join');
+  const errorCode = memberProblem(turn, state, memberId, groupInstanceId, /* request type */ 'join');
   if (errorCode !== 'NONE') return { errorCode, memberId };
   const member = state.members.find((each) => each.memberId === memberId)!;
   const { phase, leader, generation } = state;
@@ -119,6 +119,7 @@ function addMember(
     leader: state.leader ?? memberId,
     pendingMembers: pendingMembers.filter((pending) => pending.memberId !== memberId),
   };
+  // `hasJoined`: the member's JoinGroup request is waiting. `isNew`: the member has not been in a generation yet.
   return rebalanceWith(turn, group, updatedGroup, { ...joiner, hasJoined: true, isNew: true, heardMs: turn.nowMs });
 }
 

@@ -35,6 +35,7 @@ export function replaceStaticMember(
     const { errorCode } = writeGroup(turn, group, generationRecord(updatedGroup, assignments, turn.nowMs));
     if (errorCode !== 'NONE') return { errorCode: errorForFailedWrite(turn, errorCode), memberId: '' };
     storeGroupState(turn, group, updatedGroup);
+    // `replacedLeader` is the leader's id before this request. It also tells the caller that there is no rebalance.
     return { memberId, generation: state.generation, replacedLeader: state.leader };
   }
   startOrContinueRebalance(turn, group, groupWith({ ...member, hasJoined: true }));

@@ -81,7 +81,7 @@ function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: 
       };
 }
 
-/** A new coordinator loads the transaction from its log. If the log does not have it, the transaction is removed. */
+/** A new coordinator loads the transaction from its log. If the log does not have it, the state Dead removes it. */
 function load(turn: Turn, stored: TransactionMetadata): void {
   const coordinator = coordinatorPartitionOf(turn, 'transaction', stored.transactionalId);
   if (coordinator)
@@ -122,7 +122,7 @@ function nextExpiry(view: ClusterView, broker: ClusterNode): DueEvent | undefine
   return {
     atMs: Math.ceil(atMs / checkIntervalMs) * checkIntervalMs,
     cause: { kind: 'due', rule: 'transaction-id-expired', config: { name: expirationConfig, value: expirationMsText } },
-    periodic: true,
+    periodic: true, // The event repeats for ever, so `kafka-lab settle` does not wait for it.
     run: (turn) => {
       for (const transaction of turn.transactionsUntouchedSince(turn.nowMs - Number(expirationMsText)))
         expire(turn, transaction, broker);

@@ -79,7 +79,7 @@ function writeTags(writer: BinaryWriter, { memory }: TransactionMetadata): Binar
 
 /**
  * The transactions that a new coordinator loads from its log, by transactional id
- * (TransactionStateManager.loadTransactionMetadata). The log does not store `lastProducerEpoch`.
+ * (TransactionStateManager.loadTransactionMetadata). The log does not store `lastProducerEpoch`, so it is -1.
  */
 export function loadTransactions(
   view: ClusterView,

@@ -61,10 +61,11 @@ export function sendMarkers(turn: Turn, transactionalId: string): void {
 
 /** Writes the final state of a transaction. If the producer's epochs are used up, it continues with a new id. */
 function completeTransaction(turn: Turn, coordinator: Partition, stored: TransactionMetadata) {
-  const { nextProducerId, version } = memoryOf(stored);
+  const { nextProducerId, version } = memoryOf(stored); // `version` is the client's transaction version (KIP-890).
   const newIdentity = version >= 2 && nextProducerId >= 0 ? { producerId: nextProducerId, producerEpoch: 0 } : {};
   const state = stored.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
-  return changeState(turn, coordinator, stored, { state, nextProducerId: -1, ...newIdentity }, () => ({}));
+  const emptyAnswer = () => ({});
+  return changeState(turn, coordinator, stored, { state, nextProducerId: -1, ...newIdentity }, emptyAnswer);
 }
 
 /**
@@ -116,7 +117,7 @@ export function nextMarkerMs(
 
 /**
  * Writes an end marker as the partition's leader (WriteTxnMarkers). Returns its position or the error.
- * @param version from transaction version 2 on, the marker of an open transaction must have a higher epoch
+ * @param version the transaction version. From 2 on, the marker must have a higher epoch than the open transaction
  */
 export function writeMarker(
   turn: Turn,

@@ -46,7 +46,7 @@ export type ParsedDateTime =
   | { readonly kind: 'error'; readonly message: string };
 
 /**
- * `Utils.getDateTime` of Kafka (all profiles): "2026-11-21T12:09:09.005", followed by "Z", "+01", "+0100", "+01:00", or
+ * `Utils.getDateTime` of every Kafka release: "2026-11-21T12:09:09.005", followed by "Z", "+01", "+0100", "+01:00", or
  * nothing for UTC. The milliseconds are required. As in Kafka, "+0130" counts as "+01", and text after the zone is
  * ignored.
  */

@@ -1,7 +1,4 @@
-/**
- * Scala's `##`, the hash that its collections use. For a string, an `Int` and Kafka's Java classes it equals
- * `hashCode()`.
- */
+/** Scala's `##`, the hash for collections. For a string, an `Int` and Kafka's Java classes it equals `hashCode()`. */
 export type ScalaHash<T> = (item: T) => number;
 
 /**

@@ -82,10 +82,7 @@ export function appendBatch(
   return written;
 }
 
-/**
- * The largest batch that the leader accepts for a topic, bytes: the topic's max.message.bytes, or the leader's own
- * message.max.bytes.
- */
+/** The largest batch that the leader accepts: the topic's max.message.bytes, or else the leader's message.max.bytes. */
 function maxMessageBytes(view: ClusterView, { topic, leader }: Partition): number {
   const topicLimit = view.configs('topic', topic).get('max.message.bytes');
   return Number(topicLimit ?? brokerConfig(view, view.node(leader), 'message.max.bytes'));

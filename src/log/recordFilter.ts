@@ -9,7 +9,7 @@ import { checksumOf } from './storedBatch';
 
 /** The inputs of one run of the log cleaner. */
 interface FilterOptions {
-  /** The last offset of each key in the part of the log that was not compacted yet. */
+  /** The last offset of each key (its bytes as latin1 text) in the part of the log that was not compacted yet. */
   readonly lastOffsets: ReadonlyMap<string, number>;
   /** The first offset that this run leaves unchanged. */
   readonly endOffset: number;
@@ -81,6 +81,7 @@ export class RecordFilter {
    */
   private withoutRecords(batch: StoredBatch): CleanedBatch | undefined {
     const producer = this.producers.get(batch.producerId);
+    // `lastBatch` is the producer's last data batch in its current epoch. Without one, a marker of that epoch counts.
     const isLastOfProducer =
       producer !== undefined &&
       (producer.lastBatch

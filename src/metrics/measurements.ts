@@ -33,12 +33,12 @@ export class Measurements {
   isActiveController(node: ClusterNode): boolean {
     const { view } = this;
     const { id, lostSinceMs } = isController(node) ? view.controller.quorum.leader(view) : view.activeController();
-    // A KRaft leader that has lost its majority (at `lostSinceMs`) resigns after a timeout, even if no successor can be
-    // elected.
+    // `isController` is true only for a node with KRaft's controller role. A quorum leader that has lost its majority
+    // (at `lostSinceMs`) resigns after a timeout, even if no successor can be elected.
     if (isController(node) && lostSinceMs !== null && view.nowMs >= lostSinceMs + checkQuorumTimeoutMs(view))
       return false;
     // A controller that cannot reach ZooKeeper does not learn that its session has expired. So it still reports itself
-    // as active.
+    // as active. `incarnationRegistered` means that the broker's process has not ended since it registered.
     const isCutOff = node.sessionCutSinceMs !== undefined && node.incarnationRegistered && !isController(node);
     return id === node.id || (isCutOff && lastControllerEpoch(view, node) !== undefined);
   }

@@ -32,7 +32,7 @@ export class Meter {
     return count === 0 ? 0 : (count * 1000) / Math.max(1, this.nowMs - this.sinceMs);
   }
 
-  /** The exponentially weighted moving average of events per second. */
+  /** The exponentially weighted moving average of events per second, over a window of `minutes`. */
   movingRate(minutes: number): number {
     const ticks = Math.floor((this.nowMs - this.sinceMs) / tickMs);
     const weight = 1 - Math.exp(-tickMs / 60_000 / minutes);

@@ -20,10 +20,7 @@ export function brokerIdList(ids: BrokerIds): readonly number[] {
   return ids === '' ? [] : ids.split(',').map(Number);
 }
 
-/**
- * How many replicas must have a record before the leader answers: all in-sync replicas (-1), none (0), or the leader
- * (1).
- */
+/** The replicas that must have a record before the leader answers: the whole ISR (-1), none (0), or the leader (1). */
 export type Acks = -1 | 0 | 1;
 
 /** org.apache.kafka.common.config.ConfigResource.Type */

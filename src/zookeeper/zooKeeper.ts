@@ -32,10 +32,7 @@ export interface TopicInZooKeeper {
   readonly topicId: string;
   readonly markedForDeletion: boolean;
   readonly partitions: readonly PartitionInZooKeeper[];
-  /**
-   * In the order in which the znode's JSON lists them. A tool that needs the order of java.util.Properties must reorder
-   * them.
-   */
+  /** In the order of the znode's JSON. A tool that needs the order of java.util.Properties must reorder them. */
   readonly configs: ReadonlyMap<string, string>;
 }
 
@@ -45,6 +42,7 @@ export interface PartitionInZooKeeper {
   readonly leader: number;
   readonly replicas: string;
   readonly isr: string;
+  /** Eligible leader replicas (KIP-966) exist only with KRaft. So this list and the next one are empty. */
   readonly elr: string;
   readonly lastKnownElr: string;
 }

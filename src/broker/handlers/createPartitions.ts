@@ -7,7 +7,7 @@ import type { Handler } from '../handler';
 
 /** CreatePartitions, with a result for each topic. */
 export const createPartitionsHandler: Handler<'CreatePartitions'> = {
-  by: 'controller',
+  by: 'controller', // The active controller answers. The request waits while there is none.
   changesMetadata: true,
   errorResponse: (_view, { topics }, failed) => ({ results: topics.map(({ name }) => ({ name, ...failed })) }),
   answer(turn, { topics, validateOnly }) {
@@ -52,5 +52,6 @@ function create(
     remainingRecordLimit,
   );
   if (error) return error;
+  // With ZooKeeper, the request times out if a partition of the topic has no leader. The new partitions still exist.
   return waitsForLeaders(turn, name) ? failure('REQUEST_TIMED_OUT') : noError;
 }

@@ -23,9 +23,9 @@ const firstVersionWithNotAvailable = 5;
 
 const noOffset = { offset: -1, timestamp: -1, leaderEpoch: -1 };
 
-/** ListOffsets: the offset for a timestamp or position in each partition. */
+/** ListOffsets: the offset for a timestamp in each partition. A negative timestamp asks for a special offset. */
 export const listOffsetsHandler: Handler<'ListOffsets'> = {
-  by: 'broker',
+  by: 'broker', // The node that receives the request answers it, and only reads.
   answer: (view, { replicaId, topics, isolationLevel }, { connection, header }) => ({
     topics: topics.map(({ name, partitions }) => ({
       name,
@@ -79,10 +79,10 @@ function findOffset(
 ) {
   const end = isolation ? readableEndOffset(view, partition, isolation, log) : log.endOffset;
   const isLagging = isolation && startOfLeaderEpoch(log, partition.leaderEpoch) > log.highWatermark;
-  const isUnknownSpec =
+  const isUnsupportedSpecialOffset =
     targetTimestamp < offsetTimestamps.earliest && !hasApiVersion(view, 'ListOffsets', firstVersionWithMaxTimestamp);
-  const position = isUnknownSpec ? 0 : targetTimestamp;
-  switch (position) {
+  const searchedTimestamp = isUnsupportedSpecialOffset ? 0 : targetTimestamp;
+  switch (searchedTimestamp) {
     case offsetTimestamps.earliest:
     case offsetTimestamps['earliest-local']:
       return { offset: log.startOffset, timestamp: -1, leaderEpoch: knownEpochs(log, partition.leaderEpoch)[0].epoch };
@@ -93,7 +93,7 @@ function findOffset(
     case offsetTimestamps['earliest-pending-upload']:
       return noOffset;
   }
-  const found = recordAt(view, partition, log, position);
+  const found = recordAt(view, partition, log, searchedTimestamp);
   if (!found || found.offset >= end) return isLagging ? undefined : noOffset;
   return { offset: found.offset, timestamp: found.timestampMs, leaderEpoch: epochAt(log, found.offset) ?? -1 };
 }

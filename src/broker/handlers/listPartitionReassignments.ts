@@ -1,9 +1,9 @@
 import { topicEntries } from '../../protocol/perTopic';
 import type { Handler } from '../handler';
 
-/** ListPartitionReassignments: all current reassignments, or those of the requested topics. */
+/** ListPartitionReassignments: all current reassignments, or those of the requested partitions. */
 export const listPartitionReassignmentsHandler: Handler<'ListPartitionReassignments'> = {
-  by: 'last-controller',
+  by: 'last-controller', // The controller answers. With KRaft, the last quorum leader does so even without a majority.
   changesMetadata: false,
   errorResponse: (_view, _request, failed) => ({ ...failed, topics: [] }),
   answer: (view, { topics = null }) => {

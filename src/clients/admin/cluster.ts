@@ -4,10 +4,7 @@ import { logWithPrefix } from '../bootstrap';
 import { throwIfFailed } from '../callFailures';
 import { exceptionOf } from '../exceptions';
 
-/**
- * Errors of unregisterBroker that the admin client does not log: the node does not support the request, or no
- * controller answered in time.
- */
+/** Results of unregisterBroker that the admin client does not log. REQUEST_TIMED_OUT: no controller answered. */
 const unloggedErrors: ReadonlySet<string> = new Set(['NONE', 'UNSUPPORTED_VERSION', 'REQUEST_TIMED_OUT']);
 
 /**
@@ -16,6 +13,7 @@ const unloggedErrors: ReadonlySet<string> = new Set(['NONE', 'UNSUPPORTED_VERSIO
  */
 export function describeCluster(admin: AdminClient, includeFencedBrokers = false): DescribeClusterResponse {
   const endpointType = admin.usesControllers ? 'controller' : 'broker';
+  // 'listNodes' is the name of this call in Kafka's timeout messages.
   const described = admin.call('listNodes', 'DescribeCluster', { endpointType, includeFencedBrokers });
   throwIfFailed(described);
   return described;

@@ -16,7 +16,7 @@ export function describeConfigs<T>(
   options: CallOptions = {},
 ): T {
   const request = {
-    resources: resources.map((resource) => ({ ...resource, configurationKeys: null })),
+    resources: resources.map((resource) => ({ ...resource, configurationKeys: null })), // null means all keys
     includeSynonyms: true,
   };
   const callOptions = { ...options, ...targetNodeOptions(resources[0]) };

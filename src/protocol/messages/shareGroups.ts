@@ -1,6 +1,6 @@
 import { type Definitions, list, struct } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// In a field type, '@1+' means since version 1, '?' means nullable, and '=-1' is the default (see ../definition.ts).
 /** Share groups (KIP-932). */
 export const shareGroupMessages = {
   ShareGroupHeartbeat: {

@@ -23,12 +23,13 @@ export function describe(context: ToolContext, admin: AdminClient, options: Conf
 
 function describeResources(context: ToolContext, admin: AdminClient, type: string, options: ConfigsOptions): void {
   const [entityName] = options.entityNames;
+  const singularType = type.slice(0, -1);
   const needsNames =
     entityName === undefined || (versions[context.profile.toolVersion].checksEntityExists && !options.all);
   if (entityName !== undefined && needsNames) requireTopicName(context.profile, type, entityName);
   const existingNames = needsNames ? futureGet(() => entityNames(admin, type)) : [];
   if (entityName !== undefined && needsNames && !existingNames.includes(entityName)) {
-    context.out(`The ${type.slice(0, -1)} '${entityName}' doesn't exist and doesn't have dynamic config.`);
+    context.out(`The ${singularType} '${entityName}' doesn't exist and doesn't have dynamic config.`);
     return;
   }
   for (const name of entityName === undefined ? existingNames : [entityName]) {
@@ -36,7 +37,7 @@ function describeResources(context: ToolContext, admin: AdminClient, type: strin
     context.out(
       isDefault
         ? `Default configs for ${type} in the cluster are:`
-        : `${options.all ? 'All' : 'Dynamic'} configs for ${type.slice(0, -1)} ${name} are:`,
+        : `${options.all ? 'All' : 'Dynamic'} configs for ${singularType} ${name} are:`,
     );
     for (const entry of resourceConfigs(context.profile, admin, type, name, options.all)) {
       const synonyms = entry.synonyms?.map((each) => `${each.source}:${each.name}=${each.value}`).join(', ');

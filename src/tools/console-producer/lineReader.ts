@@ -9,7 +9,7 @@ export interface LineRecord {
   readonly headers: readonly Header[];
 }
 
-/** The reader refuses its configuration or a line (a KafkaException). */
+/** The KafkaException with which the reader refuses its configuration or a line. */
 export class ReaderError extends Error {}
 
 const noHeaders: readonly Header[] = [];

@@ -34,7 +34,7 @@ export function calculateOffsets(
     case 'to-earliest':
       return withPartitions(fetchOffsets(session, rules, partitions, 'earliest'));
     case 'to-latest':
-      return withPartitions(fetchOffsets(session, rules, partitions));
+      return withPartitions(fetchOffsets(session, rules, partitions)); // The default is 'latest'.
     case 'to-offset':
       return clampToLog(
         session,
@@ -91,9 +91,9 @@ function offsetsAt(
 ): readonly (number | undefined)[] {
   const found = fetchOffsets(session, rules, partitions, timestampMs);
   const ends = fetchOffsets(session, rules, partitions);
-  const empty = partitions.filter((_, index) => found[index] === -1);
+  const withoutRecord = partitions.filter((_, index) => found[index] === -1);
   if (rules.warnsOfEmptyPartitions)
-    for (const { topic, partition } of javaTopicPartitionOrder(empty))
+    for (const { topic, partition } of javaTopicPartitionOrder(withoutRecord))
       session.context.out(
         `\nWarn: Partition ${partition} from topic ${topic} is empty. Falling back to latest known offset.`,
       );

@@ -14,7 +14,7 @@ export const commonOptions = [
 
 /** Name, argument and description of --timeout. The default differs between releases. */
 export const timeout = ['timeout', 'timeout (ms)', 'Maximum time to wait for the cluster.'] as const;
-/** --type, since 3.8. */
+/** --type, since Kafka 3.8. `required: false` means that the option may be given without a value. */
 export const typeOption = withConditions(
   { availableIf: ['list'] },
   text('type', '', 'List groups of these types: classic, consumer.', { required: false }),

@@ -16,9 +16,7 @@ import { commandFailed, operationFailed } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { parseDeleteRecordsOptions } from './options';
 
-/**
- * kafka-delete-records (kafka.admin.DeleteRecordsCommand in 2.8, org.apache.kafka.tools.DeleteRecordsCommand since).
- */
+/** kafka-delete-records (org.apache.kafka.tools.DeleteRecordsCommand; in 2.8 kafka.admin.DeleteRecordsCommand). */
 export const deleteRecords: Tool = (context) =>
   runCommand(context, parseDeleteRecordsOptions(context.argv, context.profile), (options) => {
     const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);

@@ -3,18 +3,17 @@ import { factsByRelease } from '../../profiles/releases';
 
 const command = { name: 'command', takes: 'any', help: 'The command to run.' } as const;
 
-/** Differences between the releases of kafka-metadata-shell. */
 interface MetadataShellVersion {
   readonly parser: ArgparseParser;
-  /** The image shows the state of the migration from ZooKeeper. */
+  /** The directory /image (Kafka's MetadataImage) shows the state of the migration from ZooKeeper. */
   readonly showsMigrationState: boolean;
   /** A broker's registration shows its cordoned directories, which get no new replicas. */
   readonly showsCordonedDirectories: boolean;
-  /** metadata.version is printed as an Optional, because an image may have none. */
+  /** metadata.version is printed as an Optional, because a MetadataImage may have none. */
   readonly wrapsMetadataVersion: boolean;
   /** An access control entry is a Java record, which prints [] instead of (). */
   readonly isAclJavaRecord: boolean;
-  /** `tree` fails at a name without content, such as the default quota. */
+  /** The command `tree` throws at an entry that is listed but has no node, such as the default quota. */
   readonly treeFailsOnEmptyNode: boolean;
 }
 
@@ -29,7 +28,8 @@ const earlyParser: ArgparseParser = {
 };
 
 /**
- * The differences by release. The entry '2.8' applies up to 4.0, although the shell of 2.8 itself cannot read a log.
+ * The differences between the releases of kafka-metadata-shell. An entry applies until the next one changes it. So the
+ * entry '2.8' is also for releases up to 4.0. The shell of 2.8 itself cannot read a log.
  */
 export const versions = factsByRelease<MetadataShellVersion>({
   '2.8': {

@@ -8,10 +8,10 @@ import { clearAllThrottles } from './throttles';
 
 /** Runs --verify (verifyAssignment). Removes the throttles if no reassignment is running in the cluster. */
 export function verify(session: AdminSession, planJson: string, preservesThrottles: boolean): void {
-  const { targets, moves } = readPlan(session.context, planJson);
+  const { targets, moves: logDirMoves } = readPlan(session.context, planJson);
   const ongoing = session.reassignments();
   session.out(statusText(session, targets, new Set(ongoing.map(partitionText))));
-  const hasRunningLogDirMoves = printMoveStates(session, moves);
+  const hasRunningLogDirMoves = printMoveStates(session, logDirMoves);
   if (ongoing.length === 0 && !hasRunningLogDirMoves && !preservesThrottles) clearAllThrottles(session, targets);
 }
 

@@ -12,9 +12,7 @@ import { alreadyFormatted, type FormatOptions, format, requireKraftConfig } from
 import { parseStorageOptions, type StorageOptions } from './options';
 import { versions } from './versions';
 
-/**
- * kafka-storage (kafka.tools.StorageTool). It works on the simulated nodes' directories, not on this machine's disk.
- */
+/** kafka-storage (kafka.tools.StorageTool). It uses the simulated nodes' directories, not this machine's disk. */
 export const storage: Tool = (context) => {
   const parsed = parseStorageOptions(context.argv, context.profile);
   return runCommand(context, parsed, (options) => run(context, options), failInJvm);
@@ -82,7 +80,7 @@ function printInfo(context: ToolContext, config: Config): number {
   return 1;
 }
 
-/** `format` of 2.8, which had a preview of KRaft. */
+/** `format` before Kafka 3.3, when KRaft was a preview (`isKraftStable` is false). */
 function formatKraftPreview(context: ToolContext, config: Config, options: FormatOptions): void {
   requireKraftConfig(config);
   const clusterId = parseUuid(options.clusterId);
@@ -94,7 +92,7 @@ function formatKraftPreview(context: ToolContext, config: Config, options: Forma
   if (formatted.length === all.length) context.out('All of the log directories are already formatted.');
   const nodeId = Number(config.get('node.id') ?? config.get('broker.id') ?? -1);
   const unformatted = all.filter((directory) => !formatted.includes(directory));
-  // In 2.8 directories have no id.
+  // In these releases, directories have no id.
   if (unformatted.length > 0)
     context.disks.format(unformatted.map((path) => ({ path, clusterId: options.clusterId, nodeId, directoryId: '' })));
   for (const directory of unformatted) context.out(`Formatting ${directory}`);

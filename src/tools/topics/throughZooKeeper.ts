@@ -117,13 +117,14 @@ function describeTopic(
       name: key,
       value: topic.configs.get(key)!,
     }));
-    context.out(topicLine(topic, replicationFactorOf(topic.partitions[0]!, undefined), configs) + deletionMark);
+    const replicationFactor = replicationFactorOf(topic.partitions[0]!, /* reassignment */ undefined);
+    context.out(topicLine(topic, replicationFactor, configs) + deletionMark);
   }
   if (options.withOverrides) return;
   for (const partition of topic.partitions) {
     // The tool does not know min.insync.replicas here, so only partitions without a leader count as below it.
     if (showsHeader || isPartitionShown(options, partition, { minIsr: 0, liveBrokers, reassignment: undefined }))
-      context.out(partitionLine(context.profile, name, partition, undefined) + deletionMark);
+      context.out(partitionLine(context.profile, name, partition, /* reassignment */ undefined) + deletionMark);
   }
 }
 

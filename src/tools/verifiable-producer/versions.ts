@@ -59,14 +59,13 @@ function parser({ hasBrokerList = false, hasNewOptionNames = false }): ArgparseP
   };
 }
 
-/** Differences between the releases of kafka-verifiable-producer. */
 interface VerifiableProducerVersion {
   readonly parser: ArgparseParser;
   /** --producer.config has the new name --command-config. The old name still works, with a warning. */
   readonly hasNewOptionNames: boolean;
 }
 
-/** The differences by release. */
+/** The differences between the releases of kafka-verifiable-producer. */
 export const versions = factsByRelease<VerifiableProducerVersion>({
   '2.8': { parser: parser({ hasBrokerList: true }), hasNewOptionNames: false },
   '4.1': { parser: parser({}) },

@@ -32,7 +32,7 @@ export const get: ShellCommand = {
   deprecatedArgument: 'watch',
   run(shell, { options, args }) {
     const path = validPath(args[1]!);
-    // In some releases `get` prints errors as Java exceptions. The argument 'get' does that for connection errors.
+    // In older releases `get` prints errors as Java exceptions. Passing 'get' gives connection errors that form too.
     const client = shell.zooKeeper(path, 'get');
     const problem = !client.read(path) ? 'NoNode' : client.mayRead(path) ? undefined : 'NoAuth';
     if (problem && shell.release.getShowsExceptions)

@@ -28,7 +28,6 @@ const ownCommands: Readonly<Record<string, string>> = {
  */
 export class InteractiveShell implements Shell {
   exitCode = 0;
-  /** The user has typed `quit`. */
   hasQuit = false;
   commandCount = 0;
   private connection: ConnectString;
@@ -66,6 +65,7 @@ export class InteractiveShell implements Shell {
     return `[zk: ${this.server}(${state}) ${this.commandCount}] `;
   }
 
+  /** Returns the client, or throws if there is no session. `path` and `command` affect only the error message. */
   zooKeeper(path: string, command?: 'get'): ZooKeeperClient {
     const client = this.client ?? this.connect();
     if (client) return client;
@@ -130,8 +130,8 @@ export class InteractiveShell implements Shell {
   }
 
   /**
-   * Runs a typed line and returns its words. A line with only a quote has no words. It repeats the last command, as in
-   * the real shell.
+   * Runs a typed line and returns the words of the command that ran last. A line with only a quote has no words. Such a
+   * line repeats `lastCommand`, as in the real shell.
    */
   runLine(line: string, lastCommand: readonly string[]): readonly string[] {
     if (line === '') return lastCommand;

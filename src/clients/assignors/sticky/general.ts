@@ -5,7 +5,6 @@ import { Balancer } from './balance';
 import { type Claimant, noGeneration, type Ownership } from './owned';
 import { type PartitionPool, unassignedPartitions } from './partitions';
 
-/** A partition's owner in one generation. */
 interface Owner {
   readonly memberId: string;
   readonly generation: number;

@@ -17,7 +17,8 @@ const byNumber = (a: TopicPartition, b: TopicPartition) => a.partition - b.parti
 
 /**
  * AbstractStickyAssignor.ConstrainedAssignmentBuilder (since 3.0), for members with the same subscription. Each member
- * keeps partitions up to its quota. Members below their quota get the other partitions, round robin.
+ * keeps partitions up to its quota. Members below their quota get the other partitions, round robin. No member keeps a
+ * `contested` partition, which several members claim for the same generation.
  */
 export function assignUniformly(
   { owned, contested }: Ownership,
