@@ -7,7 +7,6 @@ const errorsPackage = 'org.apache.kafka.common.errors.';
 export interface JavaException {
   /** Full class name. */
   readonly exception: string;
-  /** Null if the exception has no message. */
   readonly message: string | null;
 }
 

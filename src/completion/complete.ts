@@ -13,7 +13,7 @@ export interface TypedLine {
   readonly current: string;
 }
 
-/** Returns the possible words at the cursor. */
+/** Returns the possible words at the cursor, or 'files' if a file name belongs there. */
 export async function complete(line: TypedLine, context: CompletionSources): Promise<Completions> {
   const completions = await allCompletions(line, context);
   return completions === 'files'
@@ -71,7 +71,7 @@ function entityType(line: TypedLine): string {
   return line.before.includes('--entity-type')
     ? optionValue(line, '--entity-type')
     : shortcutType
-      ? `${shortcutType}s`.replace(/ss$/, 's')
+      ? `${shortcutType}s`.replace(/ss$/, 's') // 'client-metrics' is already plural.
       : '';
 }
 

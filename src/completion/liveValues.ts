@@ -7,9 +7,7 @@ import { configCatalog } from '../profiles/configs/configCatalog';
 import type { ConfigDefinition, ConfigTable } from '../profiles/configs/configDefinition';
 import { type Candidate, candidatesOf, completeList } from './candidates';
 
-/**
- * Words from the cluster's current state. There can be many topics, so only those that start with `prefix` are read.
- */
+/** Words from the cluster's current state. There can be many topics, so only those starting with `prefix` are read. */
 export const liveValues = {
   topics: (view: ClusterView, prefix: string) =>
     view
@@ -40,7 +38,7 @@ const partitionsOf = (view: ClusterView, topic: Topic) =>
 /** The maximum number of partitions that are offered one by one. */
 const maxPartitions = 1000;
 
-/** The partitions of topics. Beyond the limit only "topic-" is offered, and the user types the number. */
+/** The partitions of topics. Above `maxPartitions`, it offers only "topic-". `isPartial`: no space follows the word. */
 function partitionsOrPrefixes(view: ClusterView, topics: readonly Topic[]): readonly Candidate[] {
   let budget = maxPartitions;
   for (const topic of topics) if ((budget -= view.partitionCount(topic)) < 0) break;

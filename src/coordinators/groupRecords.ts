@@ -14,11 +14,10 @@ export interface CommittedOffset {
   readonly commitTimestampMs: number;
   /** Set if an old client asked for its own retention. */
   readonly expireTimestampMs?: number;
-  /** The topic's id. Null if the release does not write it. */
+  /** Null if the release does not write the topic id. */
   readonly topicId: string | null;
 }
 
-/** A consumer of a group. */
 export interface GroupMember {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
@@ -38,6 +37,7 @@ export interface GroupMetadataValue {
   readonly generation: number;
   /** Assignor's name; null while the group is empty. */
   readonly protocol: string | null;
+  /** The member id of the group's leader. */
   readonly leader: string | null;
   readonly stateTimestampMs: number;
   readonly members: readonly GroupMember[];

@@ -36,8 +36,8 @@ export function commitProblem(
   const found = findGroup(view, group);
   if (found?.consumer) return consumerCommitProblem(view, found.consumer, committer, partitions);
   const state = classicGroupState(view, group);
-  // A client claims to be a member of an unknown group. The old coordinator creates the group for a transactional
-  // commit.
+  // A client claims to be a member of an unknown group. For a transactional commit, the old coordinator creates the
+  // group. `hasCoordinatorRuntime` is false for the old coordinator, and true for the new one of KIP-848.
   if (!found && !state && generation >= 0 && !(isTransactional && !hasCoordinatorRuntime(view)))
     return hasCoordinatorRuntime(view) && !isTransactional && apiVersion >= firstVersionWithEpochs
       ? 'GROUP_ID_NOT_FOUND'

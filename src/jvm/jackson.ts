@@ -51,7 +51,6 @@ export function parseJson(text: string, release: JacksonRelease): ParsedJson {
   }
 }
 
-/** Reads the value at the reader's position. */
 function readValue(reader: JacksonReader, depth: number): JsonNode {
   const character = reader.peek();
   switch (character) {

@@ -63,7 +63,7 @@ export class JacksonReader {
     return '';
   }
 
-  /** Formats a position: "[Source: ...; line: 1, column: 5]". */
+  /** Formats an index as "[Source: ...; line: 1, column: 5]". A `columnOffset` of 2 gives the column after it. */
   location(at: number, columnOffset = 1): string {
     const lines = this.text.slice(0, at).split(/\r\n|\r|\n/);
     return `[Source: ${this.source()}; line: ${lines.length}, column: ${lines.at(-1)!.length + columnOffset}]`;

@@ -13,8 +13,8 @@ type Apis = Readonly<Record<number, ApiVersion | undefined>>;
 
 /**
  * Parses a list of requests.
- * @param text entries such as "Fetch 1 0-12": name, API key and version range. An entry without a range is known, but
- * not offered. "removed" in place of the range deletes the entry of an earlier profile
+ * @param text entries such as "Fetch 1 0-12": name, API key and version range. Without a range, clients know the
+ * request, but the node does not offer it. "removed" in place of the range deletes the entry of an earlier profile
  */
 function parseApis(text: string): Apis {
   const rows = text
@@ -110,7 +110,7 @@ const controllerApis: ProfileValues<string> = {
 /** Parsed lists by profile and listener. Each is parsed on first use, because parsing all would delay the start. */
 const parsedLists = new Map<string, readonly ApiVersion[]>();
 
-/** The requests that a broker of this profile offers, or a controller on its own listener. */
+/** The request types of a profile's broker or controller listener. The node offers only those with a `range`. */
 export function apiVersions(profile: ProfileId, listener: 'broker' | 'controller' = 'broker'): readonly ApiVersion[] {
   const key = `${profile} ${listener}`;
   if (!parsedLists.has(key)) {

@@ -4,13 +4,14 @@ import { factsByRelease } from './releases';
 interface LogFacts {
   /** After a failed request, a fetcher waits for this multiple of replica.fetch.backoff.ms. */
   readonly fetchBackoffFactor: number;
-  /** ZooKeeper mode: the controller sends one more UpdateMetadata if a lost broker led no partition. */
+  /**
+   * ZooKeeper mode: when the controller sends one more UpdateMetadata after a broker or log directory has failed.
+   * True: if no partition went offline. False: only if the broker had no replicas.
+   */
   readonly sendsExtraUpdateMetadata: boolean;
   /** A broker ignores a StopReplica request with the leader epoch that it already knows. */
   readonly ignoresStopWithKnownEpoch: boolean;
-  /**
-   * After a controlled shutdown with ZooKeeper, a broker usually closes its port before it answers the last request.
-   */
+  /** ZooKeeper mode: in a controlled shutdown, a broker closes its port before it answers the last StopReplica. */
   readonly closesPortEarly: boolean;
 }
 

@@ -2,7 +2,7 @@ import type { ProfileId, Release } from './releases';
 
 export type { ProfileId };
 
-/** Selects rows of the table in wire/requestChecks. 'zk-2' is Kafka 2.x with ZooKeeper, and 'zk-3' is 3.x. */
+/** Which requests are refused as invalid (wire/requestChecks). 'zk-2' and 'zk-3' are 2.x and 3.x with ZooKeeper. */
 export type RequestRules = 'zk-2' | 'zk-3' | 'kraft';
 
 /**
@@ -11,7 +11,7 @@ export type RequestRules = 'zk-2' | 'zk-3' | 'kraft';
  */
 export interface Profile {
   readonly id: ProfileId;
-  /** The release of the simulated tools, such as "4.3.1". */
+  /** The full number of the simulated release, such as "4.3.1". */
   readonly kafkaVersion: string;
   /** The commit from which the release was built, as its programs print it. */
   readonly commit: string;
@@ -70,21 +70,18 @@ export interface Profile {
   readonly updatesFeaturesAtomically: boolean;
   /** The lowest metadata.version that can be set, even if `features` supports lower levels. */
   readonly minSettableMetadataVersion: number;
-  /** The epoch of a ZooKeeper cluster's finalized features; null if there is none. */
+  /** The epoch of a ZooKeeper cluster's finalized features. Null if the cluster has no such epoch. */
   readonly zooKeeperFeatureEpoch: number | null;
   /** Raising kraft.version can make a static quorum dynamic (since 4.1). */
   readonly canMakeQuorumDynamic: boolean;
   /**
-   * When the first check of the leaders' balance is due: counted from the controller's start, or from the first
-   * imbalance.
+   * KRaft: when the timer for the election of preferred leaders starts: with the controller's election, or as soon as
+   * a partition is not led by its preferred replica.
    */
   readonly leaderRebalanceTimerStart: 'since-controller' | 'since-imbalance';
   /** ZooKeeper: leaders do not move to preferred replicas while any partition is being reassigned. */
   readonly reassignmentStopsRebalance: boolean;
-  /**
-   * Random ids may start with a dash. Later releases avoid that, because command lines would parse such an id as an
-   * option.
-   */
+  /** Random ids may start with a dash. Later releases avoid that, because tools would read such an id as an option. */
   readonly idsMayStartWithDash: boolean;
   /** Version of meta.properties. Version 1 (KRaft) has the directory's id. */
   readonly metaPropertiesVersion: 0 | 1;
@@ -103,7 +100,7 @@ export interface Profile {
   readonly serverProperties: Readonly<Record<string, string>>;
   /** The broker's loggers for kafka-configs --broker-logger, as a list in the format of brokerLoggers.ts. */
   readonly brokerLoggers: string;
-  /** Further loggers after the first change of a configuration, and after the first quota. */
+  /** Loggers that a broker has only after the first change of a configuration, or after the first quota was set. */
   readonly extraBrokerLoggers: { readonly configChange: string; readonly quota: string };
   /** The broker's error for an invalid log level. */
   readonly badLogLevel: {
@@ -120,9 +117,10 @@ export interface Profile {
   readonly znodes: {
     /** When a broker claims a block of producer ids: at its start, or for the first request. */
     readonly producerIdBlocks: 'at-start' | 'when-needed';
+    /** This field and the next are the "version" in the JSON of the znodes /controller and /feature. */
     readonly controllerVersion: 1 | 2;
     readonly featureVersion: 1 | 2;
-    /** IBP 3.2: a partition's znode shows that its leader was elected from outside the ISR. */
+    /** Since inter.broker.protocol.version 3.2, a partition's znode shows that its leader came from outside the ISR. */
     readonly hasLeaderRecoveryState: boolean;
     /** Resource types with a znode of the authorizer, in the order of ResourceType. */
     readonly aclTypes: readonly string[];

@@ -16,9 +16,7 @@ export interface ConsumerSubscription {
   readonly generation: number | null;
 }
 
-/**
- * ConsumerProtocolSubscription. Version 1 adds the owned partitions, 2 the generation, 3 the rack (always null here).
- */
+/** ConsumerProtocolSubscription. Version 1 adds the owned partitions, 2 the generation, 3 the rack (here null). */
 export function encodeSubscription(subscription: ConsumerSubscription, version: number): Uint8Array {
   const writer = new BinaryWriter().int16(version).int32(subscription.topics.length);
   for (const topic of [...subscription.topics].sort()) writer.text(topic);

@@ -13,12 +13,11 @@ type NamedType = keyof typeof fixedTypes | 'string' | 'bytes' | '[]string' | '[]
 /** The type of a field. `each` means an array of structures. */
 export type FieldType = NamedType | { readonly each: MessageDefinition } | { readonly struct: MessageDefinition };
 
-/** Types of fields by name, in order. A tagged field is omitted if it is null or 0. `writesZero` keeps a 0. */
+/** Field types by name, in order. A tagged field is not written if its value is falsy. `writesZero` writes a 0. */
 export interface MessageDefinition {
   readonly [name: string]: FieldType | { readonly tag: number; readonly type: FieldType; readonly writesZero?: true };
 }
 
-/** A field of a definition. */
 interface Field {
   readonly name: string;
   readonly type: FieldType;
@@ -48,7 +47,7 @@ export function encodeMessage(definition: MessageDefinition, value: MessageField
 }
 
 /**
- * Reads the output of encodeMessage. Missing tagged structures are null, other missing tagged fields are absent.
+ * Reads the output of encodeMessage. A missing tagged field is null if its type is `struct` or `each`, else absent.
  * @throws BufferUnderflow
  */
 export function decodeMessage(definition: MessageDefinition, bytes: Uint8Array): MessageFields {

@@ -5,7 +5,7 @@ import type { AclCreation } from '../../protocol/messages/security';
 import { groupByKey } from '../../protocol/perTopic';
 import type { Handler } from '../handler';
 
-/** DescribeAcls: the authorizer's entries by resource (AclApis.handleDescribeAcls). */
+/** DescribeAcls: the node that receives the request returns the ACLs by resource (AclApis.handleDescribeAcls). */
 export const describeAclsHandler: Handler<'DescribeAcls'> = {
   by: 'broker',
   answer: (view, filter) => {
@@ -24,7 +24,7 @@ export const describeAclsHandler: Handler<'DescribeAcls'> = {
   },
 };
 
-/** CreateAcls: an entry that exists already is not added again (AclControlManager.createAcls). */
+/** CreateAcls: the active controller adds the ACLs that do not exist yet (AclControlManager.createAcls). */
 export const createAclsHandler: Handler<'CreateAcls'> = {
   by: 'controller',
   changesMetadata: true,
@@ -39,7 +39,7 @@ function create(turn: Turn, { resourcePatternType: patternType, ...acl }: AclCre
   return addAcl(turn, { ...acl, patternType });
 }
 
-/** DeleteAcls: deletes all entries that match a filter. */
+/** DeleteAcls: the active controller deletes all ACLs that match a filter. */
 export const deleteAclsHandler: Handler<'DeleteAcls'> = {
   by: 'controller',
   changesMetadata: true,

@@ -13,7 +13,7 @@ import type { Handler } from '../handler';
 /** In a request, this count means: use the cluster's default. */
 const defaultCount = -1;
 
-/** CreateTopics. With `validateOnly`, it creates the topics and then rolls the changes back. */
+/** CreateTopics, answered by the active controller. With `validateOnly`, it rolls each new topic back. */
 export const createTopicsHandler: Handler<'CreateTopics'> = {
   by: 'controller',
   changesMetadata: true,
@@ -24,7 +24,7 @@ export const createTopicsHandler: Handler<'CreateTopics'> = {
     topics: topics.map((topic) => {
       if (!validateOnly) return create(turn, topic);
       const outcome = turn.dryRun(() => create(turn, topic));
-      // With ZooKeeper the broker chooses the id later, when it creates the topic.
+      // `holdsMetadata` is true in KRaft mode. With ZooKeeper, a topic gets its id only when it is really created.
       return turn.controller.quorum.holdsMetadata ? outcome : { ...outcome, topicId: zeroUuid };
     }),
   }),
@@ -36,6 +36,7 @@ function create(turn: Turn, topic: CreatableTopic): CreatableTopicResult {
     validateNewTopicConfigs(catalogOf(turn), new Map(Object.entries(configs)), effectiveControllerConfigs(turn)),
   );
   if ('errorCode' in outcome) return { name, ...outcome };
+  // With ZooKeeper, the request times out if a partition has no leader. The topic exists nevertheless.
   if (waitsForLeaders(turn, name)) return { name, ...failure('REQUEST_TIMED_OUT') };
   const createdTopic = turn.topic(name)!;
   const overrides = new Map(turn.configs('topic', name));

@@ -26,7 +26,7 @@ export const describeLogDirsHandler: Handler<'DescribeLogDirs'> = {
     const deleting = new Set(view.deletingTopics().map(({ name }) => name));
     const isNotDeleting = ({ topic }: TopicPartition) => !deleting.has(topic);
     const partitions = [...view.partitionsOnBroker(broker.id)].flat().filter(isRequested).filter(isNotDeleting);
-    const copies = futureReplicasOn(view, broker.id).filter(isRequested);
+    const futureReplicas = futureReplicasOn(view, broker.id).filter(isRequested);
     const dirs = logDirsOf(broker);
     const failedDirs = view.failedDirs(broker.id);
     const isIn = (dir: string) => (partition: Partition) =>
@@ -37,7 +37,7 @@ export const describeLogDirsHandler: Handler<'DescribeLogDirs'> = {
         if (failedDirs.has(logDir)) return { errorCode: 'KAFKA_STORAGE_ERROR', logDir, topics: [] };
         const replicas = [
           ...partitions.filter(isIn(logDir)).map((partition) => describeReplica(view, broker, partition)),
-          ...copies.filter(({ dir }) => dir === logDir).map((copy) => describeFutureReplica(view, copy)),
+          ...futureReplicas.filter(({ dir }) => dir === logDir).map((copy) => describeFutureReplica(view, copy)),
         ];
         return { errorCode: 'NONE', logDir, topics: topicEntries(replicas, ({ topic: _, ...fields }) => fields) };
       }),
@@ -67,7 +67,7 @@ function describeFutureReplica(view: ClusterView, copy: FutureReplica) {
  * earlier copy to another directory. If the broker has no such replica yet, it will create it in that directory.
  */
 export const alterReplicaLogDirsHandler: Handler<'AlterReplicaLogDirs'> = {
-  by: 'leader',
+  by: 'leader', // The broker that receives the request answers it and may write. It need not lead the partitions.
   answer: (turn, { dirs }, { connection }) => {
     const moves = dirs.flatMap(({ path, topics }) =>
       topics.flatMap(({ name, partitions }) => partitions.map((partition) => ({ topic: name, partition, path }))),
@@ -77,6 +77,7 @@ export const alterReplicaLogDirsHandler: Handler<'AlterReplicaLogDirs'> = {
       partitionIndex: move.partition,
       errorCode: alterDir(turn, broker, findPartition(turn, move), move.path),
     }));
+    // The broker copies at once, unless its quota makes it wait.
     if ((nextCopyMs(turn, broker) ?? Number.POSITIVE_INFINITY) <= turn.nowMs) copyReplicas(turn, broker);
     return { results: results.map(([topicName, partitions]) => ({ topicName, partitions })) };
   },

@@ -18,7 +18,7 @@ import { errorForVersion, errorOf, respondTo, respondToAll } from '../transactio
 
 /*
  * The node that receives a request runs each of these handlers. A handler with `by: 'leader'` may write. A handler with
- * `by: 'broker'` only reads.
+ * `by: 'broker'` only reads. `respondTo` and `respondToAll` delay the response until the change is replicated.
  */
 
 /** From these versions on, clients support transaction version 2 (KIP-890). */
@@ -58,15 +58,12 @@ export const addPartitionsToTxnHandler: Handler<'AddPartitionsToTxn'> = {
 const partitionsOf = ({ topics }: AddPartitionsToTxnTransaction): readonly TopicPartition[] =>
   topics.flatMap(({ name, partitions }) => partitions.map((partition) => ({ topic: name, partition })));
 
-/**
- * Adds partitions to a transaction, and returns an error code for each. If one is unknown, none is added.
- * @param version the level of the feature transaction.version that applies to this request
- */
+/** Adds partitions to a transaction, and returns an error code for each. If one is unknown, none is added. */
 function add(
   turn: Turn,
   nodeId: number,
   transaction: AddPartitionsToTxnTransaction,
-  version: number,
+  transactionVersionLevel: number,
 ): Answer<readonly ErrorCode[]> {
   const { transactionalId, verifyOnly = false } = transaction;
   const partitions = partitionsOf(transaction);
@@ -74,7 +71,7 @@ function add(
   if (isUnknown.includes(true))
     return isUnknown.map((unknown) => (unknown ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'OPERATION_NOT_ATTEMPTED'));
   if (verifyOnly) return verifyPartitions(turn, nodeId, transactionalId, transaction, partitions).map(errorOf);
-  const added = addPartitions(turn, nodeId, transactionalId, transaction, partitions, version);
+  const added = addPartitions(turn, nodeId, transactionalId, transaction, partitions, transactionVersionLevel);
   return mapAnswer(added, () => partitions.map(() => 'NONE' as const));
 }
 

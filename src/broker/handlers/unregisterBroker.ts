@@ -1,10 +1,10 @@
 import { noError } from '../../protocol/errors';
 import type { Handler } from '../handler';
 
-/** UnregisterBroker: removes a broker permanently (KRaft; QuorumController.unregisterBroker). */
+/** UnregisterBroker: the active KRaft controller removes a broker permanently (QuorumController.unregisterBroker). */
 export const unregisterBrokerHandler: Handler<'UnregisterBroker'> = {
   by: 'controller',
   changesMetadata: true,
-  errorResponse: (_view, _request, failed) => failed,
+  errorResponse: (_view, _request, noControllerTimeout) => noControllerTimeout,
   answer: (turn, { brokerId }) => turn.controller.sessions.unregister(turn, brokerId) ?? noError,
 };

@@ -36,14 +36,14 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
   }
 
   /**
-   * The consumer's current partitions. It waits for no other member. Partitions that others must release first come
-   * with a later heartbeat.
+   * The consumer's current partitions, or undefined if the caller must try again. The method waits for no other member.
+   * Partitions that others must release first come with a later heartbeat.
    */
   override pollAssignment(
     _connection: NodeConnection,
     topics: readonly string[],
     _limitMs: number,
-    beforeRejoin: () => void,
+    beforeLosingPartitions: () => void,
   ): readonly TopicPartition[] | undefined {
     for (let round = 0; round < maxHeartbeats; round++) {
       const answer = this.sendHeartbeat(topics);
@@ -58,7 +58,7 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
       this.generation = answer.memberEpoch;
       if (!answer.assignment) return this.owned;
       const assigned = this.withTopicNames(answer.assignment.topicPartitions);
-      if (!this.keepsAllPartitions(assigned)) beforeRejoin();
+      if (!this.keepsAllPartitions(assigned)) beforeLosingPartitions();
       this.owned = assigned;
     }
     return this.owned;

@@ -10,36 +10,36 @@ import { type Assignor, type LastAssignment, type PartitionCounts, subscribedTop
 /** The data of a joining member. */
 export interface JoinState {
   readonly topics: readonly string[];
-  /** The partitions that it keeps during the rebalance. */
+  /** The partitions that the member keeps during the rebalance. */
   readonly ownedPartitions: readonly TopicPartition[];
-  /** Its last generation, or -1. */
+  /** The member's last generation, or -1 if it has none. */
   readonly generation: number;
   /** For each assignor's name: the last assignment that the member got from this assignor. */
   readonly last: ReadonlyMap<string, LastAssignment>;
 }
 
-/** The member's assignors with their subscriptions (ConsumerCoordinator.metadata). */
+/** The protocols of a JoinGroup request: one subscription for each assignor (ConsumerCoordinator.metadata). */
 export function offeredProtocols(
   assignors: readonly Assignor[],
   { topics, ownedPartitions: owned, generation, last }: JoinState,
-  version: number,
+  subscriptionVersion: number,
 ): readonly JoinGroupRequestProtocol[] {
   return assignors.map((assignor) => {
     const userData = assignor.userData(last.get(assignor.name));
     const subscription = { topics, userData, ownedPartitions: owned, generation: generation < 0 ? null : generation };
-    return { name: assignor.name, metadata: encodeSubscription(subscription, version) };
+    return { name: assignor.name, metadata: encodeSubscription(subscription, subscriptionVersion) };
   });
 }
 
 /**
  * The assignments of all members, which the group's leader computes (ConsumerCoordinator.onLeaderElected).
- * @param countsOf returns the number of partitions of these topics
+ * @param assignor undefined if the leader does not have the assignor that the coordinator chose
  */
 export function assignmentsOf(
   assignor: Assignor | undefined,
   members: readonly JoinGroupResponseMember[],
-  countsOf: (topics: readonly string[]) => PartitionCounts,
-  version: number,
+  partitionCountsOf: (topics: readonly string[]) => PartitionCounts,
+  assignmentVersion: number,
 ): readonly SyncGroupRequestAssignment[] {
   const subscriptions = new Map(
     members.map(({ memberId, groupInstanceId = null, metadata }) => [
@@ -47,10 +47,10 @@ export function assignmentsOf(
       { ...decodeSubscription(metadata), groupInstanceId },
     ]),
   );
-  const counts = countsOf([...subscribedTopics(subscriptions)].sort());
+  const counts = partitionCountsOf([...subscribedTopics(subscriptions)].sort());
   const assignment = members.length === 0 ? [] : (assignor?.assign(subscriptions, counts) ?? []);
   return [...assignment].map(([memberId, partitions]) => ({
     memberId,
-    assignment: encodeAssignment(partitions, version),
+    assignment: encodeAssignment(partitions, assignmentVersion),
   }));
 }

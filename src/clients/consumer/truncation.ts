@@ -7,7 +7,10 @@ import { optionalText, type Position } from './position';
 export interface Truncation {
   /** The consumer's position. */
   readonly at: Position;
-  /** The first different offset and the last epoch before it; undefined if the leader does not know them. */
+  /**
+   * The first offset at which the leader's log differs from what the consumer read, and the last epoch before it.
+   * Undefined if the leader does not know them.
+   */
   readonly diverging: DivergentOffset | undefined;
 }
 

@@ -3,7 +3,7 @@ import { atLeast, between, type ConfigRow, changeRows, listOf } from './configDe
 
 /**
  * Broker configurations of 4.1. The new settings are listed at the end, so the order differs from Kafka's. A row has
- * the name, type, default (null for none), validator and options.
+ * the name, type, default (null for none), validator and options. `isInternal`: described only if it is set.
  */
 export const brokerConfigs41 = (): readonly ConfigRow[] =>
   changeRows(brokerConfigs39(), {

@@ -1,6 +1,6 @@
 import { type Definitions, list, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// 'string?' may be null. '!@1+=3' means: required in TypeScript, since version 1, default 3. See ../definition.ts.
 const aclCreation = {
   resourceType: 'aclResourceType',
   resourceName: 'string',
@@ -96,7 +96,7 @@ export const securityMessages = {
       }),
     },
   },
-  /** Null or an empty list means all users. */
+  /** If `users` is null or empty, the request asks for all users. */
   DescribeUserScramCredentials: {
     key: 50,
     flexibleFrom: 0,

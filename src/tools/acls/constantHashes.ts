@@ -22,9 +22,8 @@ export interface ConstantHashes {
 
 /**
  * Returns the hash codes for one run of the tool.
- * `resources` and `operations` are the positions of the constants with the code 0 in the hash sequence.
- * @param permissions positions of the permission types in the hash sequence
- * @param patterns positions of the pattern types in the hash sequence
+ * A resource type's position in the hash sequence is `resources` plus its code in Kafka's protocol. The same holds for
+ * `operations`. `permissions` and `patterns` give the position of the first used constant and the step to the next.
  */
 export function constantHashes({ resources, operations }: HashPositions, permissions: Positions, patterns: Positions) {
   const byFirstUse = <T extends string>([first, step]: Positions) => {

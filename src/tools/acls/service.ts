@@ -40,7 +40,7 @@ function adminService(context: ToolContext, options: AclsOptions): AclService {
   };
 }
 
-/** Authorizer classes of the release. Other classes cannot be loaded. */
+/** The only authorizer classes that the simulated tool can load. */
 const authorizerClasses = new Set(['kafka.security.authorizer.AclAuthorizer']);
 
 const invalidPathMessage = 'java.lang.IllegalArgumentException: Path must not end with / character';

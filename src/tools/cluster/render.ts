@@ -9,8 +9,8 @@ import { columnWidth, formatRow } from '../output';
 export function endpointTable(nodes: readonly DescribeClusterBroker[], endpointType: EndpointType): readonly string[] {
   const hosts = nodes.map(({ host }) => host);
   const racks = nodes.flatMap(({ rack }) => rack ?? []);
-  const hostWidth = hosts.length === 0 ? 100 : columnWidth(hosts, 0);
-  const rackWidth = racks.length === 0 ? 10 : columnWidth(racks, 0);
+  const hostWidth = hosts.length === 0 ? 100 : columnWidth(hosts, /* minWidth */ 0);
+  const rackWidth = racks.length === 0 ? 10 : columnWidth(racks, /* minWidth */ 0);
   const line = (id: string, host: string, port: string, rack: string, state: string, type: string) =>
     endpointType === 'controller'
       ? formatRow([10, hostWidth, 10, rackWidth, 15], [id, host, port, rack, type])

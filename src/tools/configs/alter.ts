@@ -48,11 +48,11 @@ export function alter(context: ToolContext, admin: AdminClient, options: Configs
 
 function alterResource(context: ToolContext, admin: AdminClient, change: Change): void {
   const { type, name, added, deleted } = change;
-  const entries = ({ all }: { readonly all: boolean }) => resourceConfigs(context.profile, admin, type, name, all);
-  if (type === 'broker-loggers') requireKnown([...deleted, ...added.keys()], entries({ all: true }), 'broker logger');
+  const entries = (which: 'all' | 'dynamic') => resourceConfigs(context.profile, admin, type, name, which === 'all');
+  if (type === 'broker-loggers') requireKnown([...deleted, ...added.keys()], entries('all'), 'broker logger');
   const { checksDeletions, replacesAllBrokerConfigs } = versions[context.profile.toolVersion];
   const isChecked = checksDeletions && type !== 'broker-loggers';
-  const old = isChecked ? entries({ all: false }) : [];
+  const old = isChecked ? entries('dynamic') : [];
   if (isChecked) requireKnown(deleted, old, 'config');
   if (replacesAllBrokerConfigs && type === 'brokers') replaceBrokerConfigs(admin, change, old);
   else alterIncrementally(admin, change);

@@ -20,27 +20,27 @@ export function addedNames(added: ReadonlyMap<string, string>): readonly string[
 /**
  * Checks the configuration names for users, clients or IP addresses (ConfigCommand.alterConfig). Returns the error
  * message if a name is not allowed, or if names cannot be combined.
- * @param names the names of the entities; '' is the default entity
+ * @param entityNames '' is the default entity
  * @param added the names of the added configurations, in the order of `addedNames`
  */
 export function quotaProblem(
-  types: readonly string[],
-  names: readonly string[],
+  entityTypes: readonly string[],
+  entityNames: readonly string[],
   added: readonly string[],
   deleted: readonly string[],
 ): string | undefined {
-  if (types[0] === 'ips') {
+  if (entityTypes[0] === 'ips') {
     const unknown = [...new Set([...added, ...deleted])].filter((name) => name !== 'connection_creation_rate');
     return unknown.length === 0
       ? undefined
       : `Only connection quota configs can be added for 'ips' using --bootstrap-server. Unexpected config names: ` +
           `${unknown.join()}`;
   }
-  // Two types mean the clients of a user.
-  const isClient = types[0] === 'clients' || types.length === 2;
+  // Two entity types are 'users' and 'clients'. Together they select a client of a user.
+  const isClient = entityTypes[0] === 'clients' || entityTypes.length === 2;
   const problem = isClient ? namesProblem('clients', added, deleted) : namesProblem('users', added, deleted);
   if (problem !== undefined || isClient || ![...added, ...deleted].some(isScram)) return problem;
-  if (names.includes(''))
+  if (entityNames.includes(''))
     return (
       'The use of --entity-default or --user-defaults is not allowed with User SCRAM Credentials using ' +
       '--bootstrap-server.'

@@ -39,7 +39,7 @@ function alterPasswords(
   mechanisms: readonly ScramMechanism[],
   added: ReadonlyMap<string, string>,
 ): void {
-  const passwords = mechanisms.map((mechanism) => parsePassword(mechanism, added.get(mechanism)!, 'broker'));
+  const passwords = mechanisms.map((name) => parsePassword(name, added.get(name)!, /* target */ 'broker'));
   const deleted = deleteConfig.filter(isScram);
   futureGet(() =>
     alterUserScramCredentials(admin, entityNames[0]!, deleted, passwords, { getTimeoutMs: alterTimeoutMs }),

@@ -86,7 +86,7 @@ function floatText(value: number): string {
   return javaDoubleText(value);
 }
 
-/** The release's deserializer with this class name. Undefined if there is none. */
+/** Kafka's deserializer with this full class name. Undefined if there is none. */
 export function deserializerNamed(className: string): Deserialize | undefined {
   const name = className.startsWith(packagePrefix) ? className.slice(packagePrefix.length) : '';
   return Object.hasOwn(deserializers, name) ? deserializers[name] : undefined;

@@ -39,7 +39,7 @@ const memory = ['memory in bytes per partition', 'Bytes of a batch (batch.size).
 const backoffHelp = 'Pause before a retry.';
 const linger = ['timeout_ms', 'Maximum time to wait for a full batch (linger.ms).'] as const;
 
-/** The options for servers up to 3.9, with the old `--broker-list`. */
+/** Options that the tool has in this form up to 3.9. They include the old `--broker-list`. */
 const brokerListOptions = [
   withConditions({ requiredUnless: 'broker-list' }, text('bootstrap-server', serverPlaceholder, brokersHelp)),
   text('broker-list', 'broker-list', 'DEPRECATED: use --bootstrap-server.'),
@@ -92,7 +92,7 @@ interface ConsoleProducerVersion {
   readonly wrongReaderException: (className: string) => JavaException & { readonly message: string };
   /** --batch-size sets the size of batches. In 2.8 it has no effect. */
   readonly usesBatchSize: boolean;
-  /** Options have new names, and the old ones work with a warning. */
+  /** The tool has --command-config, --command-property and --reader-property. Their old names work with a warning. */
   readonly hasNewOptionNames: boolean;
   /** The tool accepts --broker-list for --bootstrap-server. */
   readonly hasBrokerList: boolean;

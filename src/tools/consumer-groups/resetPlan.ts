@@ -8,14 +8,13 @@ import { ToolError } from './messages';
 import { type ConsumerGroupsOptions, usageError } from './options';
 import type { OutputRules } from './versions';
 
-/** A new offset for a group. */
 export type NewOffset = TopicPartition & { readonly offset: number };
 
 interface PlannedOffset extends NewOffset {
   readonly group: string;
 }
 
-/** The error for a checked Java exception of --reset-offsets. Since 3.9 the tool wraps it in a RuntimeException. */
+/** The error for a checked exception in the tool's own code, not in a future. Since 3.9 a RuntimeException wraps it. */
 export function resetError(rules: OutputRules, thrown: JavaException): ToolError {
   return new ToolError(rules.resetExceptionWrapping.own === 'runtime' ? runtimeException(thrown) : thrown);
 }
@@ -52,7 +51,7 @@ export function readPlan(
   return [...(groupOffsets?.values() ?? [])];
 }
 
-/** A file with new offsets. */
+/** A parsed CSV file with new offsets. */
 interface Plan {
   readonly text: string;
   /** The error from parsing the first line as "topic,partition,offset". Usually it means that the line has a group. */

@@ -56,9 +56,9 @@ function run(context: ToolContext, options: MetadataQuorumOptions): void {
 function describeLines(
   { profile, environment }: ToolContext,
   admin: AdminClient,
-  { status, humanReadable }: MetadataQuorumOptions & { command: 'describe' },
+  { status: showsStatus, humanReadable }: MetadataQuorumOptions & { command: 'describe' },
 ): readonly string[] {
-  if (!status) {
+  if (!showsStatus) {
     const quorum = futureGet(() => describeMetadataQuorum(admin));
     return replicationTable(quorum, humanReadable, environment.clock.nowMs);
   }

@@ -11,16 +11,13 @@ export interface OtherGroupsOptions {
   readonly timeoutMs: number;
   /** An empty list means all groups. */
   readonly groups: readonly string[];
-  /** --list also shows states. */
+  /** Whether --state was given. --list then also prints the state of each group. */
   readonly showsStates: boolean;
 }
 
 const actions = ['list', 'describe', 'delete', 'reset-offsets', 'delete-offsets'] as const;
 
-/**
- * Reads the arguments of kafka-share-groups and kafka-streams-groups (ShareGroupCommandOptions,
- * StreamsGroupCommandOptions).
- */
+/** Reads the arguments of the tool that `kind` selects (ShareGroupCommandOptions, StreamsGroupCommandOptions). */
 export function parseOtherGroupsOptions(
   kind: GroupKind,
   argv: readonly string[],

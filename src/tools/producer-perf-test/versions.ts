@@ -21,7 +21,7 @@ const throughput = {
   required: true,
   help: 'records per second; -1 for no limit',
 } as const;
-const pairs = { metavar: 'PROP-NAME=PROP-VALUE', many: true } as const;
+const pairs = { metavar: 'PROP-NAME=PROP-VALUE', many: true } as const; // `many`: one or more values.
 const file = { metavar: 'CONFIG-FILE', help: 'properties file for the producer' } as const;
 const printMetrics = { flags: ['--print-metrics'], action: 'store-true', help: 'print metrics at the end' } as const;
 const configsHelp = 'configurations of the producer, as key=value';
@@ -55,7 +55,7 @@ function payload(...payloads: readonly ArgparseArgument[]) {
 }
 
 const parserDefaults = {
-  defaultHelp: true,
+  defaultHelp: true, // Help texts end in "(default: x)".
   description: 'Measures how fast records are written.',
 } as const;
 
@@ -76,7 +76,7 @@ const earlyTransactions = [
   { ...duration, defaultValue: 0 },
 ] as const;
 
-const laterParser: ArgparseParser = {
+const parser43: ArgparseParser = {
   ...parserDefaults,
   arguments: [
     { flags: ['--bootstrap-server'], metavar: 'BOOTSTRAP-SERVER', help: 'brokers to connect to' },
@@ -161,7 +161,7 @@ export const versions = factsByRelease<PerfTestVersion>({
   },
   '4.3': {
     prog: 'kafka-producer-perf-test',
-    parser: laterParser,
+    parser: parser43,
     hasNewOptionNames: true,
     recordNoun: 'records',
     rateDecimals: 6,

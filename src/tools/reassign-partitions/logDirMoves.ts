@@ -11,7 +11,7 @@ import type { AdminSession } from './session';
 /** Pause before retrying moves whose replicas do not exist yet, ms. */
 const retryMs = 100;
 
-/** The current directory of a replica, and the directory that it moves to. */
+/** `current` is undefined if no live directory has the replica. `future` is the target of a running move, if any. */
 export interface ReplicaDirs {
   readonly current: string | undefined;
   readonly future: string | undefined;
@@ -40,9 +40,7 @@ export function describeReplicaDirs(
   return replicaDirs;
 }
 
-/**
- * Prints the status of directory moves for --verify (replicaMoveStatesToString). Returns whether one is still running.
- */
+/** Prints the status of the moves for --verify (replicaMoveStatesToString). Returns whether a move is not done. */
 export function printMoveStates(session: AdminSession, moves: readonly LogDirMove[]): boolean {
   const replicaDirs = describeReplicaDirs(session, moves);
   const states = sortedReplicas(moves).map((move) => moveState(move, replicaDirs.get(replicaText(move))!));

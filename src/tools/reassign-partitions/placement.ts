@@ -4,8 +4,8 @@ import { type Failure, failure } from '../../protocol/errors';
 import type { ToolContext } from '../tool';
 
 /**
- * Places the replicas of one topic with the tool's own algorithm: AdminUtils (shifted, up to 3.9) or
- * StripedReplicaPlacer (since 4.x).
+ * Returns the broker ids for each partition of one topic. The tool chooses them itself, like AdminUtils ('shifted',
+ * up to 3.9) or like StripedReplicaPlacer ('striped', since 4.x).
  */
 export function proposePlacement(
   { environment: { random }, profile: { messages } }: ToolContext,

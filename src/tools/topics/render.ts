@@ -86,6 +86,6 @@ export function isPartitionShown(
   );
 }
 
-function countIds(ids: string): number {
-  return ids === '' ? 0 : ids.split(',').length;
+function countIds(commaSeparatedIds: string): number {
+  return commaSeparatedIds === '' ? 0 : commaSeparatedIds.split(',').length;
 }

@@ -22,7 +22,7 @@ export interface Ownership {
   readonly maxGeneration: number;
 }
 
-/** A member with its subscription and its claim. */
+/** A member. The assignor reads `claim` from `subscription` or from its user data, so their generations may differ. */
 export interface Claimant {
   readonly memberId: string;
   readonly subscription: MemberSubscription;
