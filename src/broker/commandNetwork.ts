@@ -20,13 +20,12 @@ import type { ClusterHost } from './host';
 
 /** How long a waiting request lets other clients work first, ms of real time. */
 const waitForClientsMs = 1000;
-/** How long a long-running command waits for an answer before it continues with other work, ms of real time. */
+/** A long-running command (a consumer that runs until Ctrl-C) waits at most this long in `poll`, ms of real time. */
 const briefPollMs = 100;
 
 /** Any node can answer these requests. So they do not time out on one slow link: a client would ask another node. */
 const anyNodeApis: ReadonlySet<ApiName> = new Set(['Metadata', 'InitProducerId', 'FindCoordinator']);
 
-/** A request with its latest result. */
 class SentRequest<T> implements InFlight<T> {
   private hasWaitedForClients = false;
 
@@ -40,7 +39,7 @@ class SentRequest<T> implements InFlight<T> {
     return this.answer.kind === 'response' ? this.answer.value : undefined;
   }
 
-  /** Cluster time (ms) at which the request continues in any case. */
+  /** Cluster time (ms) at which the wait times out. */
   get untilMs(): number {
     return this.answer.kind === 'waiting' ? this.answer.untilMs : Number.NEGATIVE_INFINITY;
   }
@@ -172,8 +171,8 @@ export class CommandNetwork implements Network, ClientClock {
     this.trackMember(apiKey, request);
     const apiVersion = this.versions.get(apiKey) ?? 0;
     const header = { apiKey, apiVersion, clientId, correlationId, deadlineMs: this.nowMs + timeoutMs };
-    // Network latency moves the clock, with two exceptions: ApiVersions, which clients use here only to find a live
-    // node, and a long-running command, which must not move the clock while it polls.
+    // A slow link moves the clock, with two exceptions. Clients send ApiVersions mainly to find a live node.
+    // A long-running command must not move the clock while it polls.
     const isDelayed = apiKey !== 'ApiVersions' && !this.host.isLongRunning;
     const tripMs = isDelayed ? roundTripMs(this.host.view, 'clients', connection.nodeId) : 0;
     if (tripMs > timeoutMs && !anyNodeApis.has(apiKey)) return new SentRequest(neverAnswered);

@@ -5,7 +5,6 @@ import { DelayedAnswer, type Outcome } from './handler';
 /**
  * Delays an answer until every item, such as one partition's write, has a result (DelayedOperation).
  * @param outcomeOf returns 'waiting' until the item is done. The first result is kept, even if the leader changes later
- * @param timeoutMs how long the broker waits at most
  * @param finish creates the response from the outcomes in the order of `items`. An item that timed out has the outcome
  * undefined
  */

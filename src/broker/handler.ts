@@ -13,7 +13,6 @@ export interface BrokerConnection {
   readonly clientHost: string;
 }
 
-/** The connection and header of a request. */
 export interface RequestContext<A extends ApiName = ApiName> {
   readonly connection: BrokerConnection;
   readonly header: RequestHeader<A>;
@@ -45,7 +44,7 @@ export type Outcome<A extends ApiName> = Response<A> | DelayedAnswer<A> | 'disco
  * - leader: the node that receives the request, usually a partition's leader or a coordinator. The handler may write.
  *   If the node must be the leader, the handler checks that itself.
  * - controller: the active controller. The request waits while there is none.
- * - last-controller: like `controller`, for a read that the quorum's last leader answers even without a majority.
+ * - last-controller: like `controller`, but the handler only reads. A quorum leader that lost its majority answers too.
  */
 export type Handler<A extends ApiName> =
   | {

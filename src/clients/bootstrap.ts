@@ -44,9 +44,7 @@ function parseBootstrap(
   return { addresses, unresolved };
 }
 
-/**
- * Whether a client reaches the simulated ZooKeeper at `host`. To keep it simple, every IPv4 address counts as local.
- */
+/** Whether `host` is this computer, where the simulated ZooKeeper runs. For simplicity, any IPv4 address counts. */
 export function isLocal(host: string): boolean {
   return host === '' || host === 'localhost' || host === '::1' || /^\d+\.\d+\.\d+\.\d+$/.test(host);
 }
@@ -99,8 +97,8 @@ export function bootstrapNodes({ addresses }: ClientContext): readonly MetadataR
 }
 
 /**
- * Connects to the first address of the list that answers. If none does, the client logs its warnings until the timeout
- * (ms). If a node accepts the connection but does not answer, the client tries the next node without waiting.
+ * Connects to the first node that answers. If none does, the client retries and logs warnings for `timeoutMs`.
+ * If a node accepts the connection but does not answer, the client tries the next node without waiting.
  * @param nodes nodes from the metadata, to use instead of the bootstrap list
  */
 export function connectToAny(

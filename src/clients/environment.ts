@@ -22,7 +22,6 @@ export interface ClientEnvironment {
 export interface ClientRandom {
   /** A random integer from 0 to `bound - 1`. */
   nextInt(bound: number): number;
-  /** Random bytes, as for a Uuid. */
   bytes(count: number): Uint8Array;
 }
 

@@ -48,7 +48,7 @@ function decideBeforeV2(stored: TransactionMetadata, producer: ProducerIdentity,
  */
 function decideV2(stored: TransactionMetadata, producer: ProducerIdentity, outcome: Outcome): Decision {
   if (isInTransition(stored)) return failure('CONCURRENT_TRANSACTIONS');
-  // The producer has used up its epochs and got a new id, but it has missed that response.
+  // The producer used up its epochs. The coordinator gave it a new id, but the response was lost.
   const hasNewId =
     memoryOf(stored).previousProducerId === producer.producerId &&
     producer.producerEpoch === maxClientEpoch &&

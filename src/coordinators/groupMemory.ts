@@ -16,7 +16,7 @@ export function classicGroupState(view: ClusterView, group: string): GroupMetada
 
 /** Returns the group with the phase Stable if its assignments have been replicated by now. */
 export function withCurrentPhase(view: ClusterView, stored: GroupMetadata): GroupMetadata {
-  // `written` is the record with the leader's assignments, while it waits for replication.
+  // `written` is set while the record with the members' assignments waits for replication.
   const { written, ...rest } = stored;
   if (!written || stored.phase !== 'CompletingRebalance') return stored;
   const outcome = coordinatorWriteStatus(view, written);
@@ -49,7 +49,7 @@ export function storeGroupState(turn: Turn, group: string, metadata: GroupMetada
 
 /** Stores the sessions of consumer protocol members. An empty list removes the group's in-memory state. */
 export function storeSessions(turn: Turn, group: string, members: readonly JoiningMember[]): void {
-  // The phase `Heard` marks a consumer protocol group. Such a group does not use the other fields of this line.
+  // The phase `Heard` ("heartbeats were heard") marks a consumer protocol group. The other values are unused.
   const fields = { phase: 'Heard', generation: 0, isInitial: false, leader: null, protocol: null, untilMs: 0 } as const;
   storeGroupState(turn, group, members.length === 0 ? null : { ...fields, members });
 }
@@ -131,7 +131,7 @@ function loadedMember(member: GroupMember, protocol: string, nowMs: number): Joi
     sessionTimeoutMs,
     rebalanceTimeoutMs,
     protocols: [{ name: protocol, metadata }],
-    hasJoined: false,
-    heardMs: nowMs,
+    hasJoined: false, // No JoinGroup request of the member is waiting.
+    heardMs: nowMs, // The time of the last heartbeat.
   };
 }

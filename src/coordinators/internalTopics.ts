@@ -85,7 +85,7 @@ export interface CoordinatorRecords {
   readonly producer?: ProducerIdentity | undefined;
   /** Only for the batch header: Kafka's coordinators write 0 in some batches and -1 (the default) in others. */
   readonly baseSequence?: number;
-  /** Even with acks=1, the coordinator waits for the replicas before it confirms the write. */
+  /** If true, even a write with acks=1 counts as acknowledged only after it is replicated. */
   readonly isConfirmedLater?: boolean;
 }
 
@@ -99,7 +99,7 @@ export function appendToCoordinator(
   acks: Acks,
   { records, producer, baseSequence = -1, isConfirmedLater = false }: CoordinatorRecords,
 ): WritePosition | Failure {
-  const builder = new BatchBuilder(Number.MAX_SAFE_INTEGER);
+  const builder = new BatchBuilder(/* batchSize */ Number.MAX_SAFE_INTEGER);
   for (const record of records) builder.add(turn.nowMs, record.key, record.value);
   const { recordCount, baseTimestampMs, maxTimestampMs } = builder;
   const batch: ProducedBatch = {

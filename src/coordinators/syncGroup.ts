@@ -28,6 +28,7 @@ export function syncGroup(turn: Turn, request: SyncGroupRequest): SyncAnswer | '
   const state = classicGroupState(turn, groupId);
   const problem = syncProblem(turn, state, request);
   if (problem !== 'NONE' || !state) return { errorCode: problem === 'NONE' ? 'UNKNOWN_MEMBER_ID' : problem };
+  // `heardMs` is the time of the member's last heartbeat. SyncGroup counts as one.
   const members = state.members.map((each) =>
     each.memberId === memberId ? { ...each, hasSynced: true, heardMs: turn.nowMs } : each,
   );
@@ -51,7 +52,7 @@ function syncProblem(view: ClusterView, state: GroupMetadata | undefined, reques
   return state.phase === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : 'NONE';
 }
 
-/** Writes the generation, which becomes stable once its record is replicated. */
+/** Writes the assignments to __consumer_offsets. The group is stable once they are replicated. */
 function storeAssignments(turn: Turn, state: GroupMetadata, { groupId, assignments }: SyncGroupRequest): void {
   const byMember = new Map(assignments.map((each) => [each.memberId, each.assignment]));
   const { errorCode } = writeGroup(turn, groupId, generationRecord(state, byMember, turn.nowMs));

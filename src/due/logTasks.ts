@@ -16,12 +16,9 @@ import { nextTickMs } from './ticks';
  */
 type LogTask = 'retention' | 'size-limit' | 'compaction' | 'offset-retention';
 
-/** For one log: the time (ms) from which each task may have work to do, or Infinity. */
+/** For one log: the time (ms) from which each task may have work to do. 0 means at once, Infinity means never. */
 interface TaskTimes extends Readonly<Record<LogTask, number>> {
-  /**
-   * The cleaner handles compacted logs, including the deletion of their old segments. The log manager handles the
-   * others.
-   */
+  /** If true, the log cleaner deletes the old segments. Otherwise the log manager does. */
   readonly isCompacted: boolean;
 }
 

@@ -25,7 +25,7 @@ export function* batchesOf(
   fromOffset = log.startOffset,
   toOffset = log.endOffset,
 ): Iterable<StoredBatch> {
-  // `cleaning` selects the batches as they were after this log's last compaction.
+  // `cleaning` is the number of this log's last compaction. It selects the batches as they were afterwards.
   for (const range of epochRanges(log, fromOffset, toOffset))
     yield* view.batches({ topicKey, partition: partitionId, cleaning: log.cleaned?.cleaning, ...range });
 }
@@ -67,8 +67,8 @@ export function readableEndOffset(
  * (ProducerStateManager.firstUnstableOffset).
  */
 function lastStableOffset({ highWatermark, startOffset }: ReplicaLog, transactions: readonly BatchHeader[]): number {
-  const confirmed = transactions.filter(({ baseOffset }) => baseOffset < highWatermark);
-  return Math.min(highWatermark, Math.max(startOffset, Math.min(...openTransactions(confirmed).values())));
+  const replicated = transactions.filter(({ baseOffset }) => baseOffset < highWatermark);
+  return Math.min(highWatermark, Math.max(startOffset, Math.min(...openTransactions(replicated).values())));
 }
 
 /** End markers of a partition's transactions, by producer. */

@@ -15,7 +15,7 @@ export interface Segment {
   /** The start of the next segment, or the log's end. */
   readonly endOffset: number;
   readonly bytes: number;
-  /** The first batch's timestamp, and the greatest one, ms; -1 if the segment has no batch. */
+  /** The greatest timestamp of the first batch, and of all batches, ms; -1 if the segment has no batch. */
   readonly firstTimestampMs: number;
   readonly maxTimestampMs: number;
   /** The log appends to this segment, which is the last one. */
@@ -85,7 +85,7 @@ function emptySegment(baseOffset: number) {
   return { baseOffset, bytes: 0, firstTimestampMs: -1, maxTimestampMs: -1 };
 }
 
-/** The active segment: its base offset, bytes, and the timestamp of its first batch, ms. */
+/** The log's last segment. */
 export function activeSegment(
   view: ClusterView,
   key: PartitionKey,
@@ -104,9 +104,7 @@ export function activeSegment(
   return { baseOffset, bytes: last.position + last.bytes, firstTimestampMs };
 }
 
-/**
- * The size of a log's segments, bytes. In a copy of a real cluster it includes the real log's size (`originalBytes`).
- */
+/** The size of a log's segments. If the cluster was copied from a real one, the real log's size is added. */
 export function bytesOfLog(view: ClusterView, { topicKey, partition }: PartitionKey, log: ReplicaLog): number {
   let bytes = originalBytes(log);
   for (const range of epochRanges(log, log.firstSegment))

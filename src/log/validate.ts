@@ -12,12 +12,10 @@ export interface RecordError {
   readonly batchIndexErrorMessage: string;
 }
 
-/** The error for a batch with invalid records. */
 export interface InvalidRecords extends Failure {
   readonly recordErrors: readonly RecordError[];
 }
 
-/** How many record errors the message lists. */
 const maxListedErrors = 3;
 
 /** LogValidator.validateKey: a compacted log accepts no record without a key. */

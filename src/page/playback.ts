@@ -1,6 +1,5 @@
 import { useCallback, useEffect, useState } from 'preact/hooks';
 
-/** How long each frame is shown during playback. */
 const frameDurationMs = 900;
 
 /** The frame of the cluster's history that is shown, and functions to change it. */
@@ -13,7 +12,7 @@ export interface Playback {
   readonly togglePlay: () => void;
 }
 
-/** Moves through the frames: by dragging, with keys (arrows, Home, End, space), and automatically during playback. */
+/** Selects the shown frame. It changes with `seek`, with keys (arrows, Home, End, space), and during playback. */
 export function usePlayback(frameCount: number): Playback {
   const [pastIndex, setPastIndex] = useState<number>();
   const [isPlaying, setPlaying] = useState(false);

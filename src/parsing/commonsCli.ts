@@ -6,7 +6,7 @@ export type CommonsOutcome =
   | { readonly kind: 'ok'; readonly options: ReadonlyMap<string, string>; readonly args: readonly string[] }
   | { readonly kind: 'error'; readonly exception: string; readonly message: string };
 
-/** Reads short options like org.apache.commons.cli. For our options, DefaultParser and PosixParser work the same. */
+/** Reads short options like org.apache.commons.cli. DefaultParser and PosixParser read ZooKeeper's options alike. */
 export function parseCommonsCli(knownOptions: CommonsOptions, argv: readonly string[]): CommonsOutcome {
   const options = new Map<string, string>();
   const args: string[] = [];

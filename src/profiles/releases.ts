@@ -18,7 +18,7 @@ const kafkaReleases = [
 ] as const;
 type KafkaRelease = (typeof kafkaReleases)[number];
 
-/** The simulated releases, each with its mode, oldest first. */
+/** Oldest first. */
 const profileIds = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.1-kraft', '4.3-kraft'] as const;
 /** A simulated release with its mode. */
 export type ProfileId = (typeof profileIds)[number];

@@ -1,6 +1,5 @@
 import type { ApiName, Request, Response } from './messages';
 
-/** The address that a client connects to. */
 export interface Address {
   /** The host name or IP address as the user typed it. Empty for ":9092". */
   readonly host: string;
@@ -30,7 +29,7 @@ export interface RequestHeader<A extends ApiName = ApiName> {
 /**
  * A request that was sent.
  *
- * - unsupported: the listener does not support this request (ApiVersions).
+ * - unsupported: the listener does not support this type of request.
  * - disconnected: the node stopped or closed the connection before it answered.
  */
 export interface InFlight<T> {
@@ -39,7 +38,6 @@ export interface InFlight<T> {
   readonly value: T | undefined;
 }
 
-/** The client's settings for a request. */
 export interface SendOptions {
   readonly clientId: string;
   readonly correlationId: number;
@@ -76,9 +74,8 @@ export interface Network {
 
 /** The clock of a simulated client. When the client sleeps, the cluster's clock moves forward. */
 export interface ClientClock {
-  /** ms since the epoch. */
+  /** Unix time. */
   readonly nowMs: number;
-  /** Waits for this long (ms). */
   sleep(ms: number): void;
   /** Waits until the cluster changes, for at most `limitMs`. Afterwards a retry may succeed. */
   sleepUntilChange(limitMs: number): void;

@@ -8,7 +8,7 @@ import type { Handler } from '../handler';
 export const alterPartitionReassignmentsHandler: Handler<'AlterPartitionReassignments'> = {
   by: 'controller',
   changesMetadata: true,
-  errorResponse: (_view, _request, failed) => ({ ...failed, responses: [] }),
+  errorResponse: (_view, _request, failed) => ({ ...failed, responses: [] }), // If no controller answers.
   answer: (turn, { topics, allowReplicationFactorChange = true }) => ({
     errorCode: 'NONE',
     errorMessage: null,

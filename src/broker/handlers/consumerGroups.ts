@@ -25,7 +25,7 @@ function supportsConsumerProtocol(view: ClusterView): boolean {
 
 /** ConsumerGroupHeartbeat: the answer never waits for other members. Later heartbeats deliver later changes. */
 export const consumerGroupHeartbeatHandler: Handler<'ConsumerGroupHeartbeat'> = {
-  by: 'leader',
+  by: 'leader', // The receiving broker answers and may write.
   answer: (turn, request, call) => {
     const { groupId, memberEpoch } = request;
     if (!supportsConsumerProtocol(turn)) return errorResponse(failure('UNSUPPORTED_VERSION'));
@@ -157,13 +157,12 @@ function describeMember(
     subscribedTopicRegex,
     assignment: withTopicNames(view, assigned),
     targetAssignment: withTopicNames(view, target),
-    // Only releases with the record format of the new group coordinator ('later') report the member's protocol:
-    // 0 is the classic protocol, and 1 is the consumer protocol.
+    // Only Kafka 4.x (the format 'later') reports the member's protocol: 0 is classic, 1 is consumer.
     ...(view.profile.groupRecordFormat === 'later' ? { memberType: metadata.classicMemberMetadata ? 0 : 1 } : {}),
   };
 }
 
-/** Adds the topics' names to partitions. Partitions of deleted topics are left out. */
+/** Partitions of deleted topics are left out. */
 function withTopicNames(view: ClusterView, partitions: readonly OwnedPartition[]): MemberPartitions {
   return {
     topicPartitions: numbersByTopicId(partitions).flatMap(({ topicId, partitions: numbers }) => {

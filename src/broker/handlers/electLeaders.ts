@@ -60,8 +60,8 @@ function elect(turn: Turn, type: ElectionType, name: string, partitionIndex: num
   return { topic: name, partition: partitionIndex, ...(error ?? noError) };
 }
 
-/** Partitions that may need an election: those without a leader, or not led by the preferred replica. */
 function candidates(turn: Turn, type: ElectionType): readonly { readonly topic: string; readonly partition: number }[] {
-  const pages = type === 'preferred' ? turn.partitionsWithoutPreferredLeader() : turn.partitionsWithoutLeader();
-  return [...pages].flat();
+  const partitionLists =
+    type === 'preferred' ? turn.partitionsWithoutPreferredLeader() : turn.partitionsWithoutLeader();
+  return [...partitionLists].flat();
 }

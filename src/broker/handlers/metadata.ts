@@ -20,9 +20,9 @@ export const metadataHandler: Handler<'Metadata'> = {
     ),
 };
 
-/** Like `metadataHandler`, but as a write, because it may create a missing topic. */
+/** Like `metadataHandler`, but it may create a missing topic. */
 export const autoCreateMetadataHandler: Handler<'Metadata'> = {
-  by: 'leader',
+  by: 'leader', // This only allows the handler to write. Any broker answers.
   answer: (turn, request, { connection, connection: { nodeId } }) =>
     metadataForListener(turn, connection, request, () =>
       respond(turn, nodeId, request, (name) => createMissingTopic(turn, nodeId, name)),

@@ -41,16 +41,16 @@ export const describeProducersHandler: Handler<'DescribeProducers'> = {
 
 /** WriteTxnMarkers: the answer waits until the in-sync replicas have the markers. */
 export const writeTxnMarkersHandler: Handler<'WriteTxnMarkers'> = {
-  by: 'leader',
+  by: 'leader', // The receiving broker answers and may write.
   answer: (turn, { markers }, { connection: { nodeId } }) => {
-    const written = markers.flatMap((marker) => writeMarkers(turn, nodeId, marker));
-    const positions = written.flatMap(({ outcome }) => ('errorCode' in outcome ? [] : [outcome]));
+    const attempts = markers.flatMap((marker) => writeMarkers(turn, nodeId, marker));
+    const positions = attempts.flatMap(({ outcome }) => ('errorCode' in outcome ? [] : [outcome]));
     const timeoutMs = brokerConfigMs(turn, turn.node(nodeId), 'request.timeout.ms');
     return answerWhenConfirmedByIsr(turn, positions, timeoutMs, (_, outcomes) => ({
       markers: markers.map((marker) => ({
         producerId: marker.producerId,
         topics: topicEntries(
-          written.filter((each) => each.marker === marker),
+          attempts.filter((each) => each.marker === marker),
           ({ partition, outcome }) => ({
             partitionIndex: partition,
             errorCode: ('errorCode' in outcome ? outcome : outcomes[positions.indexOf(outcome)]!).errorCode,
@@ -76,7 +76,7 @@ function writeMarkers(turn: Turn, nodeId: number, marker: WritableTxnMarker) {
           : writeMarker(
               turn,
               partitionOrError,
-              marker,
+              /* producer */ marker,
               control,
               marker.coordinatorEpoch,
               marker.transactionVersion ?? 0,

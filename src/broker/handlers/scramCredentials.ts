@@ -11,7 +11,7 @@ export const describeUserScramCredentialsHandler: Handler<'DescribeUserScramCred
   by: 'broker',
   answer: (view, { users }) => {
     const credentials = view.scramCredentials();
-    const { userOrder, mechanisms } = view.controller.users;
+    const { userOrder, mechanisms } = view.controller.users; // ZooKeeper mode and KRaft order the response differently.
     const requestedUsers = (users ?? []).map(({ name }) => name);
     const listsAllUsers = requestedUsers.length === 0;
     const names = new Set(listsAllUsers ? credentials.map(({ name }) => name) : requestedUsers);

@@ -10,7 +10,7 @@ import { throwIfFailed } from '../callFailures';
 export interface FeatureMetadata {
   readonly supported: ReadonlyMap<string, { readonly min: number; readonly max: number }>;
   readonly finalized: ReadonlyMap<string, number>;
-  /** The epoch of the finalized features. Null if the cluster does not report one. */
+  /** The epoch of `finalized`. Null if the cluster reports none. */
   readonly epoch: number | null;
 }
 

@@ -23,7 +23,7 @@ export type CommittedOffset = TopicPartition &
   Pick<OffsetFetchResponsePartitions, 'committedOffset' | 'committedLeaderEpoch'>;
 
 /**
- * A consumer's connection to its group's coordinator, with the parts that both protocols share
+ * A consumer's connection to its group's coordinator. The classic and the consumer protocol (KIP-848) share this class
  * (org.apache.kafka.clients.consumer.internals.AbstractCoordinator).
  */
 export abstract class GroupCoordinatorClient {
@@ -31,7 +31,6 @@ export abstract class GroupCoordinatorClient {
   protected memberId = '';
   /** The member's generation or epoch; -1 outside the group. */
   generation = -1;
-  /** The member's partitions. */
   protected owned: readonly TopicPartition[] = [];
 
   constructor(
@@ -128,7 +127,6 @@ export abstract class GroupCoordinatorClient {
     return found.filter(({ committedOffset }) => committedOffset >= 0);
   }
 
-  /** Whether the new assignment includes all current partitions. */
   protected keepsAllPartitions(assignment: readonly TopicPartition[]): boolean {
     return this.owned.every((owned) =>
       assignment.some(({ topic, partition }) => topic === owned.topic && partition === owned.partition),
@@ -141,6 +139,7 @@ export abstract class GroupCoordinatorClient {
     this.owned = [];
   }
 
+  /** For JoinGroup and SyncGroup, which may wait for a whole rebalance. */
   protected send<A extends ApiName>(apiKey: A, request: Request<A>): InFlight<Response<A>> | undefined {
     return (
       this.coordinator &&

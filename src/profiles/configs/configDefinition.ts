@@ -43,7 +43,7 @@ export interface ConfigDefinition {
   readonly brokerName: string | undefined;
 }
 
-/** A row of the tables: name, type, default, validator, and optional properties. */
+/** The short form of a ConfigDefinition. `more.broker` becomes `brokerName`. */
 export type ConfigRow = readonly [
   name: string,
   type: ConfigType,

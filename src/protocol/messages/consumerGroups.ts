@@ -58,7 +58,7 @@ export const consumerGroupMessages = {
       /** The partitions that the member owns. */
       topicPartitions: list(heartbeatTopicPartitions).with('?=null'),
     },
-    /** The assignment is included only if it has changed. */
+    /** `assignment` is null unless it has changed, the member joins, or the request has all main fields. */
     response: {
       throttleTimeMs: 'int32',
       errorCode: 'error',
@@ -69,7 +69,7 @@ export const consumerGroupMessages = {
       assignment: struct({ topicPartitions: list(heartbeatTopicPartitions) }).with('!?=null'),
     },
   },
-  /** Describes groups of the consumer protocol. The coordinator answers. */
+  /** The group's coordinator answers. */
   ConsumerGroupDescribe: {
     key: 69,
     flexibleFrom: 0,

@@ -25,9 +25,9 @@ export type DescribeQuorumPartitionData = ValuesOf<typeof describeQuorumPartitio
 const listener = { name: 'string', host: 'string', port: 'uint16' } as const;
 export type Listener = ValuesOf<typeof listener>;
 
-/** The KRaft quorum, features and registrations. */
+/** Requests about the KRaft quorum, feature levels and broker registrations. */
 export const quorumMessages = {
-  /** Describes the KRaft quorum. Its leader answers. */
+  /** The quorum's leader answers. */
   DescribeQuorum: {
     key: 55,
     flexibleFrom: 0,
@@ -40,7 +40,6 @@ export const quorumMessages = {
       nodes: list({ nodeId: 'int32', listeners: list(listener) }).with('!@2+'),
     },
   },
-  /** Changes feature levels. */
   UpdateFeatures: {
     key: 57,
     flexibleFrom: 0,

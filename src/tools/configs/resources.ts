@@ -27,7 +27,7 @@ const knownTypes: Readonly<Record<string, KnownType>> = {
   groups: { resourceType: 'group', dynamicSource: 'DYNAMIC_GROUP_CONFIG' },
 };
 
-/** The resource for a request. `entityType` is the option's name for it, and '' is the name of the default entity. */
+/** The resource for a request. `entityType` is the value of --entity-type. The `name` '' means --entity-default. */
 export function configResource(entityType: string, name: string): ConfigResource {
   return { resourceType: knownTypes[entityType]!.resourceType, resourceName: name };
 }

@@ -24,9 +24,7 @@ const protocolHint =
   'The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See ' +
   'https://kafka.apache.org/documentation/#consumer_rebalance_protocol';
 
-/**
- * kafka-console-consumer (kafka.tools.ConsoleConsumer in 2.8, org.apache.kafka.tools.consumer.ConsoleConsumer since).
- */
+/** kafka-console-consumer (kafka.tools.ConsoleConsumer in 2.8, later in org.apache.kafka.tools.consumer). */
 export const consoleConsumer: Tool = (context) =>
   runCommand(
     context,
@@ -49,6 +47,7 @@ async function run(context: ToolContext, options: ConsoleConsumerOptions): Promi
       'org.apache.kafka.tools.consumer.DefaultMessageFormatter',
     ),
   );
+  // `topic`, `include` and `maxMessages` each hold a `value`, or an exception (`thrown`) that the tool throws later.
   const pattern = compileJavaPattern(('value' in options.include ? options.include.value : '') ?? '');
   const matches = pattern.kind === 'pattern' ? pattern.matches : () => false;
   const consumer = orThrow(
@@ -118,7 +117,7 @@ async function consume(
       });
       return { count, exitCode: 0 };
     } else {
-      // Wait in real time from now on, so that other processes can produce. `pause` returns an exit code after Ctrl-C.
+      // Wait in real time until another process changes the cluster. `pause` returns an exit code after Ctrl-C.
       context.isLongRunning = true;
       exitCode = await context.pause(pollIntervalMs, () => context.hasChanged());
     }

@@ -27,7 +27,7 @@ export function printMembers(
   const instanceCell = (name: string) => (hasInstanceIds ? [name] : []);
   const widthOf = (textOf: (member: MemberDescription) => string, minWidth: number) =>
     columnWidth(shown.map(textOf), minWidth);
-  // The numbers in this file are the column widths in the real tool's format strings.
+  // The numbers are the column widths in the real tool's format strings. 0 means no padding.
   const widths = [
     widthOf(() => group, 15),
     widthOf(({ memberId }) => memberId, 15),
@@ -37,7 +37,7 @@ export function printMembers(
     15,
     0,
   ];
-  // The last cell of each row, starting with the header. The releases with the format 'colon' print more columns there.
+  // The last cell of each row, starting with the header. Kafka 4.x (the format 'colon') prints several columns there.
   const assignments = !options.verbose
     ? ['', ...shown.map(() => '')]
     : rules.assignmentFormat === 'colon'
@@ -109,6 +109,7 @@ export function printState(
   const coordinator = `${broker?.host}:${broker?.port}${rules.coordinatorSeparator}(${description.coordinator})`;
   const coordinatorWidth = Math.max(25, coordinator.length);
   const verbose = options.verbose && rules.hasEpochColumns;
+  // Before 4.x, the real tool uses the coordinator's width for the column GROUP.
   const widths =
     rules.stateGroupWidth === 'fitted' ? [columnWidth([group], 15), coordinatorWidth] : [coordinatorWidth, 25];
   const columns = [...widths, 20, rules.stateWidth, ...(verbose ? [15, 25] : []), 0];

@@ -24,7 +24,7 @@ const rateColumns =
   'MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec';
 
 /**
- * kafka-consumer-perf-test (kafka.tools.ConsumerPerformance in 2.8, org.apache.kafka.tools.ConsumerPerformance since).
+ * kafka-consumer-perf-test (kafka.tools.ConsumerPerformance in 2.8, org.apache.kafka.tools.ConsumerPerformance later).
  * Reading takes no time here. Waiting for a group or for records moves the cluster's clock.
  */
 export const consumerPerfTest: Tool = (context) => {
@@ -46,6 +46,7 @@ function runTest(context: ToolContext, options: ConsumerPerfTestOptions): void {
   const consumer = orThrow(
     ConsumerClient.create(context.environment, options.consumerProperties, subscriptionOf(options)),
   );
+  // After 2.8, the tool reports an invalid --reporting-interval only here.
   const intervalMs = orThrow(options.reportingIntervalMs).value;
   const dateText = orThrow(simpleDateFormat(options.dateFormat)).format;
   const progress = new ConsumerProgress(clock.nowMs, dateText);
@@ -71,10 +72,7 @@ function runTest(context: ToolContext, options: ConsumerPerfTestOptions): void {
   consumer.close();
 }
 
-/**
- * The metrics that the simulation can provide: the read records and their partitions. There are no values for time and
- * bytes on the network.
- */
+/** Only the numbers of records and partitions are measured. Network times and bytes keep their initial values. */
 function consumerMetricGroups(
   { cluster }: ConsumerClient,
   partitions: readonly TopicPartition[],
@@ -104,7 +102,6 @@ function consumerMetricGroups(
   ];
 }
 
-/** Reads until there are enough records or none arrives in time. */
 function readRecords(
   context: ToolContext,
   consumer: ConsumerClient,

@@ -67,9 +67,8 @@ export const consumerPerfTestOptions = byRelease({
   ],
 });
 
-/** Differences between the releases of kafka-consumer-perf-test. */
 interface ConsumerPerfTestVersion {
-  /** Options have new names. The old ones still work, with a warning. */
+  /** Options have new names, such as --num-records for --messages. The old ones still work, with a warning. */
   readonly hasNewOptionNames: boolean;
   /** The word for records in the output. */
   readonly recordNoun: 'messages' | 'records';
@@ -83,7 +82,7 @@ interface ConsumerPerfTestVersion {
 
 const about = 'This tool is used to verify the consumer performance.';
 
-/** The differences by release. */
+/** Differences between the releases of kafka-consumer-perf-test. */
 export const versions = factsByRelease<ConsumerPerfTestVersion>({
   '2.8': {
     hasNewOptionNames: false,

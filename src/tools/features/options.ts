@@ -6,7 +6,6 @@ import type { ToolProfile } from '../../parsing/toolVersion';
 import type { BootstrapOptions } from '../adminSession';
 import { joptOptions, versions } from './versions';
 
-/** The options of kafka-features. */
 export type FeaturesOptions = BootstrapOptions &
   (
     | { readonly command: 'describe'; readonly nodeId: number | undefined }
@@ -79,8 +78,7 @@ function readArgparse(line: ArgparseCommandLine<FeaturesOptions>): FeaturesOptio
   };
 }
 
-/** The program's name in the usage text. */
-const prog = 'kafka-features';
+const programName = 'kafka-features';
 
 function shortError({ message }: ArgparseError): readonly OutputLine[] {
   return [{ stream: 'stderr', text: `Command line error: ${message}. Type --help for help.`, unterminated: true }];
@@ -91,5 +89,5 @@ export function parseFeaturesOptions(argv: readonly string[], profile: ToolProfi
   const { parser, helpStatus, shortensErrors } = versions[profile.toolVersion];
   if (!parser) return parseWithJopt(argv, profile);
   const errorFormat = shortensErrors ? { showError: shortError } : {};
-  return parseArgparseTool(argv, { prog, parser, helpStatus, ...errorFormat, read: readArgparse });
+  return parseArgparseTool(argv, { prog: programName, parser, helpStatus, ...errorFormat, read: readArgparse });
 }

@@ -69,7 +69,7 @@ function parserOf(commands: readonly ArgparseCommand[], { connectionRequired = t
 
 const describeHelp = 'Describes the current active feature flags.';
 
-const parserUpTo39 = parserOf([
+const parserBefore41 = parserOf([
   { name: 'describe', help: describeHelp, arguments: [] },
   { name: 'upgrade', help: upgradeHelp, arguments: [metadata('upgrade'), feature('upgrade'), dryRun('upgrade')] },
   // The real tool also shows the help text of `upgrade` for `downgrade`.
@@ -145,7 +145,6 @@ const laterCommands = (
   },
 ];
 
-/** Differences between the releases of kafka-features. */
 interface FeaturesVersion {
   /** Undefined if the tool uses joptsimple. */
   readonly parser: ArgparseParser | undefined;
@@ -155,11 +154,11 @@ interface FeaturesVersion {
   readonly shortensErrors: boolean;
   /** --metadata works with a warning (since 4.0). */
   readonly deprecatesMetadata: boolean;
-  /** The column widths and the separator of `describe`. */
+  /** The columns of `describe`. A column without a width is not padded. */
   readonly columns: { readonly widths: readonly number[]; readonly separator: string };
 }
 
-/** The differences by release. */
+/** Differences between the releases of kafka-features. */
 export const versions = factsByRelease<FeaturesVersion>({
   '2.8': {
     parser: undefined,
@@ -168,7 +167,7 @@ export const versions = factsByRelease<FeaturesVersion>({
     deprecatesMetadata: false,
     columns: { widths: [], separator: '\t' },
   },
-  '3.9': { parser: parserUpTo39 },
+  '3.9': { parser: parserBefore41 },
   '4.0': { deprecatesMetadata: true },
   '4.1': { parser: parserOf(laterCommands('4.1-IV1', upgradeHelp, [])) },
   '4.3': {

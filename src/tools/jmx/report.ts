@@ -5,7 +5,6 @@ import type { JmxOptions } from './options';
 
 /** The JMX objects (MBeans) that match a query, with the requested attributes. */
 export interface QueryResult {
-  /** Names of the objects. */
   readonly names: ReadonlySet<string>;
   /** Queries that match an object. */
   readonly matchedQueries: ReadonlySet<ObjectQuery>;

@@ -4,13 +4,12 @@ import type { ToolProfile } from '../../parsing/toolVersion';
 import { readInt } from '../optionChecks';
 import { logDirsOptions, versions } from './versions';
 
-/** The options of kafka-log-dirs. */
 export interface LogDirsOptions {
   readonly bootstrapServer: string;
   readonly commandConfig: string | undefined;
   /** The topics to describe. An empty list means all. */
   readonly topics: readonly string[];
-  /** The brokers to describe, in the given order. Undefined means all. 2.8 reads `--broker-list ,` as an empty list. */
+  /** The brokers to describe, in the given order. Undefined means all. Only in 2.8, `--broker-list ,` means none. */
   readonly brokers: readonly number[] | undefined;
 }
 
@@ -25,7 +24,7 @@ export function parseLogDirsOptions(argv: readonly string[], profile: ToolProfil
       line.require('bootstrap-server', 'describe');
       const commandConfig = line.text('command-config');
       const bootstrapServer = line.text('bootstrap-server')!;
-      line.enterCommand();
+      line.enterCommand(); // Later exceptions are printed as errors of the command, not of its options.
       const topics = splitList(line.text('topic-list')!);
       const list = line.text('broker-list');
       const ids = list === undefined ? undefined : splitList(list).map((piece) => readInt(line, piece));

@@ -17,7 +17,7 @@ import type { ToolContext } from '../tool';
 import { duplicates, type Replica } from './partitions';
 import { type ReassignVersion, versions } from './versions';
 
-/** The new replicas of a partition. */
+/** The current or the planned replicas of a partition. */
 export interface PartitionAssignment extends TopicPartition {
   readonly replicas: readonly number[];
 }
@@ -35,7 +35,7 @@ export interface Plan {
   readonly moves: readonly LogDirMove[];
 }
 
-/** The directory "any" in a plan. The broker chooses the directory. */
+/** In a plan, this name lets the broker choose the log directory. */
 export const anyLogDir = 'any';
 
 /** Reads a reassignment file (parsePartitionReassignmentData). */

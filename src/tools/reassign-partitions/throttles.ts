@@ -16,7 +16,7 @@ const logDirRate = 'replica.alter.log.dirs.io.max.bytes.per.second';
 const leaderReplicas = 'leader.replication.throttled.replicas';
 const followerReplicas = 'follower.replication.throttled.replicas';
 
-/** The source and target brokers of one partition. */
+/** `sources` are the brokers that have the partition already. `destinations` must still copy it. */
 interface PartitionMove {
   readonly topic: string;
   readonly partition: number;

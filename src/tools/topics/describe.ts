@@ -83,8 +83,8 @@ function inAnswerOrder(names: readonly string[]): readonly string[] {
 }
 
 /**
- * The running reassignments. The call fails if the cluster has no controller. The tool of 2.8, whose uncaught
- * exceptions the JVM prints, passes that exception on. Later tools wrap it in a RuntimeException.
+ * The call fails if the cluster has no controller. The tool of 2.8 (`uncaughtPrintedBy` is 'jvm') rethrows that
+ * exception. Later releases wrap it in a RuntimeException.
  */
 function ongoingReassignments({ admin, context }: Session): readonly OngoingReassignment[] {
   try {

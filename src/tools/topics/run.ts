@@ -24,13 +24,14 @@ import { existingTopics, matchingTopics } from './selection';
 import { topicsThroughZooKeeper } from './throughZooKeeper';
 import { versions } from './versions';
 
-/** kafka-topics (kafka.admin.TopicCommand in 2.8, org.apache.kafka.tools.TopicCommand since). */
+/** kafka-topics (kafka.admin.TopicCommand in 2.8, org.apache.kafka.tools.TopicCommand later). */
 export const topics: Tool = (context) =>
   runCommand(
     context,
     parseTopicsOptions(context.argv, context.profile),
     (options) => {
       const { action, zookeeper, bootstrapServer = '', commandConfig } = options;
+      // An exception inside `beforeCommand` reaches `fail` as thrown in 'options'.
       if (zookeeper !== undefined) {
         const admin = beforeCommand(() => orThrow(ZooKeeperAdmin.connect(context, zookeeper)));
         topicsThroughZooKeeper[action](context, admin, options);

@@ -10,9 +10,7 @@ import { PartitionPool, removeFrom } from './partitions';
 import { assignUniformly, type StickyAssignment } from './uniform';
 import { assignUniformlyLegacy } from './uniformLegacy';
 
-/**
- * Which members keep their partitions: only members of the latest generation (2.8), or those of any generation (3.x).
- */
+/** Which members keep their partitions: only those of the latest generation (2.8), or of any generation (later). */
 export type StickyRules = 'latest-generation' | 'each-generation';
 
 /** org.apache.kafka.clients.consumer.StickyAssignor: members report their previous partitions in their user data. */
@@ -36,6 +34,7 @@ export function cooperativeStickyAssignor(rules: StickyRules): Assignor {
     userData: (last) => new BinaryWriter().int32(last?.generation ?? noGeneration).toBuffer(),
     assign: (subscriptions, counts) => {
       const { assignment, moved } = assignSticky(rules, subscriptions, counts, cooperativeClaim);
+      // `moved` has the new owner of each moved partition. It is undefined if the subscriptions differ.
       for (const [partition, memberId] of moved ?? transferredPartitions(subscriptions, assignment))
         removeFrom(assignment.get(memberId)!, partition);
       return assignment;
