@@ -47,8 +47,8 @@ export class Brokers {
   ) {}
 
   /**
-   * Opens a connection; undefined if no node listens at the port. A frozen process still accepts connections, because
-   * the kernel does that.
+   * Opens a connection; undefined if no node listens at the port. A frozen ('paused') process still accepts
+   * connections, because the kernel does that.
    */
   connect(address: Address, place: ClientPlace = 'here'): BrokerConnection | undefined {
     return this.host.read((view) => connectionTo(view, new Addresses(view).route(place, address).end, place));
@@ -60,7 +60,8 @@ export class Brokers {
   }
 
   /**
-   * Answers a request in one database transaction, which first runs all due events (expired timers).
+   * Answers a request in one database transaction, which first runs all due events (expired timers). A handler `by`
+   * 'broker' (reads) or 'leader' (may write) runs on the receiving node. The other handlers need a controller.
    * @param extract copies the needed parts of the response while the transaction is still open
    */
   answer<A extends ApiName, T>(
@@ -128,7 +129,7 @@ export class Brokers {
     if (isReady(view)) return undefined;
     const resume = (): Answer<T> => {
       if (this.host.read(isReady)) return retry();
-      // A quorum leader without a majority has refused the change. So brokers stop asking it, even for reads.
+      // If the quorum's leader has lost its majority, it refuses the change. Brokers then stop asking it, even to read.
       if (handler.changesMetadata)
         this.host.change(this.cause, (turn) => turn.controller.quorum.forgetLastLeader(turn));
       return this.host.read((laterView): Answer<T> => {
@@ -156,7 +157,7 @@ function answerIfUnreachable<T>(
   return { kind: 'waiting', isReady, untilMs: Number.POSITIVE_INFINITY, waitsFor: 'cluster', resume: retry };
 }
 
-/** Kafka would answer only after every client's timeout, so the request never gets an answer. */
+/** The result of a request whose client times out before real Kafka would answer. */
 export const neverAnswered: Answer<never> = {
   kind: 'waiting',
   isReady: () => false,
@@ -181,7 +182,6 @@ function connectionTo(
   return { nodeId: destination.node.id, listener, listenerName: destination.name, clientHost: clientHosts[place] };
 }
 
-/** Requests that a controller's listener does not support. */
 const brokerOnlyApis: ReadonlySet<ApiName> = new Set([
   'Metadata',
   'DescribeTopicPartitions',

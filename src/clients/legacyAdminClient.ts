@@ -51,11 +51,9 @@ export class LegacyAdminClient {
     return bootstrapNodes(this.identity);
   }
 
-  /**
-   * The live brokers in the metadata of the first broker that answers. It tries each address once. Undefined if none
-   * answers.
-   */
+  /** The live brokers in the metadata of the first broker that answers. Undefined if none answers. */
   findAllBrokers(): readonly MetadataResponseBroker[] | undefined {
+    // The timeout is so short that the client tries each address only once.
     const connection = connectToAny(this.identity, /* timeoutMs */ 1);
     if (!connection) return undefined;
     const request = connection.send('Metadata', { topics: [] }, this.sendOptions(), ({ brokers }) => brokers);

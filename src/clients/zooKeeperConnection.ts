@@ -6,7 +6,6 @@ import type { JavaException } from './exceptions';
 import { clientVersions } from './versions';
 import { zooKeeperAnswers } from './zooKeeper';
 
-/** How long the tools wait for a connection to ZooKeeper, ms. */
 const connectionTimeoutMs = 30_000;
 
 /** The interval between connection attempts, ms: a little more than the one second that ZooKeeper's client pauses. */

@@ -22,7 +22,7 @@ export interface ConsumerMember {
   readonly metadata: ConsumerRecordValues['member'];
   readonly epoch: number;
   readonly previousEpoch: number;
-  readonly state: number;
+  readonly state: number; // a value of `memberStates`
   readonly assigned: readonly OwnedPartition[];
   /** Partitions that the member must release before its next epoch. */
   readonly revoking: readonly OwnedPartition[];
@@ -51,7 +51,6 @@ export function isSamePartition(
   return a.topicId === b.topicId && a.partition === b.partition;
 }
 
-/** Groups partitions by topic, as in records and requests. */
 function byTopicId<P extends Pick<OwnedPartition, 'topicId' | 'partition'>>(
   partitions: readonly P[],
 ): readonly { readonly topicId: string; readonly partitions: readonly P[] }[] {
@@ -93,7 +92,7 @@ export class ConsumerGroup {
     this.epoch = epoch;
   }
 
-  /** Applies a record that the coordinator writes or loads. */
+  /** Applies a record of __consumer_offsets. A null value is a tombstone. consumerGroupRecords.ts defines the kinds. */
   apply(record: ConsumerGroupRecord): void {
     // `id` is a member's id. In a `regex` record it is the regular expression.
     const { value, member: id } = record;
@@ -128,23 +127,19 @@ export class ConsumerGroup {
     }
   }
 
-  /** The topics that a member reads, by name or by pattern. */
   topicsOf({ subscribedTopicNames, subscribedTopicRegex }: ConsumerMember['metadata']): readonly string[] {
     return [...new Set([...subscribedTopicNames, ...(this.patterns.get(subscribedTopicRegex ?? '')?.topics ?? [])])];
   }
 
-  /** The topics that at least one member reads. */
   get topicNames(): ReadonlySet<string> {
     return new Set([...this.members.values()].flatMap(({ metadata }) => this.topicsOf(metadata)));
   }
 
-  /** The static member with this group.instance.id. */
   staticMember(instanceId: string | null): ConsumerMember | undefined {
     if (instanceId === null) return undefined;
     return [...this.members.values()].find(({ metadata }) => metadata.instanceId === instanceId);
   }
 
-  /** Whether any member owns the partition or is still revoking it. */
   isOwned(partition: Pick<OwnedPartition, 'topicId' | 'partition'>): boolean {
     const matches = (each: OwnedPartition) => isSamePartition(each, partition);
     return [...this.members.values()].some(
@@ -214,12 +209,12 @@ function flattenPartitions(topics: readonly TopicPartitions[]): readonly OwnedPa
   );
 }
 
-/** Tombstones that remove a member from its group (removeMember). */
+/** Tombstones that remove a member from its group (GroupMetadataManager.removeMember). */
 export function memberTombstones(group: string, member: string): readonly ConsumerGroupRecord[] {
   return (['current', 'target', 'member'] as const).map((kind) => ({ kind, group, member, value: null }));
 }
 
-/** Tombstones that remove a group and all its members (createGroupTombstoneRecords). */
+/** Tombstones that remove a group and all its members (ConsumerGroup.createGroupTombstoneRecords). */
 export function consumerTombstones(
   group: string,
   { members, patterns }: ConsumerGroup,

@@ -75,8 +75,8 @@ export function visibleEndOffset(view: ClusterView, partition: Partition): numbe
 }
 
 /**
- * The error for members whose assignments could not be written (GroupMetadataManager.storeGroup,
- * appendGroupMetadataErrorToResponseError).
+ * Converts the error of a write to __consumer_offsets into the error that the client gets
+ * (GroupMetadataManager.storeGroup, appendGroupMetadataErrorToResponseError).
  */
 export function errorForFailedWrite(view: ClusterView, errorCode: ErrorCode): ErrorCode {
   switch (errorCode) {

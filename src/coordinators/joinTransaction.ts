@@ -63,7 +63,7 @@ export function ensureInTransaction(turn: Turn, write: TransactionalWrite): Answ
   return new PendingResult(answer.isReady, answer.untilMs, (laterTurn) => errorLookupFor(answer.finish(laterTurn)));
 }
 
-/** The coordinator's error for each partition. */
+/** The coordinator's error for each partition, in the order of the request. A missing entry means no error. */
 type PartitionErrors = readonly (Failure | undefined)[];
 
 function askCoordinator(turn: Turn, write: TransactionalWrite, leaderAdds: boolean): Answer<PartitionErrors> {

@@ -11,6 +11,7 @@ import { coordinatorPartitionOf } from './internalTopics';
 /** A group that was loaded from the records of __consumer_offsets. If these records are lost, the group is lost. */
 export interface Group {
   readonly id: string;
+  /** The last stored generation of a classic group, with its members. */
   readonly metadata: GroupMetadataValue | undefined;
   readonly offsets: ReadonlyMap<string, TopicPartition & CommittedOffset>;
   /** Partitions whose new offsets wait for the end of a transaction or for replication. */
@@ -130,6 +131,7 @@ function getOrCreateGroup(groups: Map<string, LoadedGroup>, id: string): LoadedG
 
 function applyRecord(view: ClusterView, groups: Map<string, LoadedGroup>, record: GroupRecord): void {
   const group = getOrCreateGroup(groups, record.group);
+  // A null value is a tombstone. Kinds other than 'group' and 'offset' belong to a consumer protocol group.
   if (record.kind === 'group') group.metadata = record.value ?? undefined;
   else if (record.kind === 'offset') {
     const { topic, partition, value } = record;

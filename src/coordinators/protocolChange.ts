@@ -18,13 +18,13 @@ import type { Group } from './loadedGroups';
 
 /*
  * Converts a group with members from the classic protocol to the consumer protocol (KIP-848), and back.
- * group.consumer.migration.policy decides which directions are allowed.
+ * group.consumer.migration.policy decides which directions are allowed. `findGroup` reads a group from the records of
+ * __consumer_offsets, and `groupMetadata` from the coordinator's memory.
  */
 
 const policyOf = (view: ClusterView, groupId: string) =>
   coordinatorConfig(view, groupId, 'group.consumer.migration.policy').toLowerCase();
 
-/** Whether a group may be converted in this direction. */
 function policyAllows(view: ClusterView, groupId: string, change: 'upgrade' | 'downgrade'): boolean {
   const policy = policyOf(view, groupId);
   return policy === 'bidirectional' || policy === change;
@@ -52,7 +52,7 @@ export function groupToJoin(turn: Turn, groupId: string): ConsumerGroupChange | 
       'GROUP_ID_NOT_FOUND',
       `Cannot upgrade classic group ${groupId} to consumer group because ${reason}.`,
     );
-  change.add({ kind: 'group', group: groupId, value: null });
+  change.add({ kind: 'group', group: groupId, value: null }); // the tombstone of the classic group
   if (!isEmpty) convertMembers(turn, groupId, found, change);
   return change;
 }
@@ -167,7 +167,7 @@ export function convertToClassic(
         metadata: Buffer.from(metadata).toString('base64'),
       })),
       hasJoined: false,
-      heardMs: turn.nowMs,
+      heardMs: turn.nowMs, // the time of the member's last request
     };
   });
   const protocol = members[0]?.protocols[0]?.name ?? null;

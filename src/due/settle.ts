@@ -26,10 +26,8 @@ interface ChangedLog {
  * let followers fetch or truncate. Call `note` for each record, and `settle` at the end of the turn.
  */
 export class PendingBrokerWork {
-  /**
-   * Changed partitions by topic id, number and kind of change. These are three parallel arrays, because a hundred
-   * thousand record objects would need too much memory.
-   */
+  // The topic id, partition number and kind of each change. These are three parallel arrays, because a hundred thousand
+  // objects would need too much memory.
   private readonly changedTopics: string[] = [];
   private readonly changedPartitions: number[] = [];
   private readonly changes: Change[] = [];
@@ -40,7 +38,7 @@ export class PendingBrokerWork {
   private readonly removedTopics = new Set<string>();
   /** Topics with replicas that brokers have to create. */
   private readonly topicsToCreate = new Set<string>();
-  /** Stepwise replication has ended, so the followers of all partitions fetch. */
+  /** The fault `stepwise` (followers fetch one at a time) has ended, so the followers of all partitions fetch. */
   private replicatesAll = false;
   /** Changes after which brokers open new connections. Only then does a wrong advertised address have an effect. */
   private readonly connections = new NewConnections();
@@ -50,10 +48,7 @@ export class PendingBrokerWork {
    */
   private isLinkRepaired = false;
 
-  /**
-   * Collects the work that follows from a record.
-   * @param before the partition's state before the record, if the record changes a partition
-   */
+  /** @param before the partition's state before the record, if the record changes a partition */
   note(record: ClusterRecord, before?: Partition): void {
     readRecord(PendingBrokerWork.readers, record, this, before);
   }
@@ -145,6 +140,7 @@ export class PendingBrokerWork {
     for (const broker of this.recoveredBrokers) turn.laggingFollowers.add(broker);
     for (const topic of this.removedTopics) removeTopicOffsets(turn, topic);
     if (this.topicsToCreate.size > 0 || this.changedBrokers.size > 0)
+      // For a changed broker, the replicas of all topics are checked (`undefined`).
       for (const broker of brokersWithMultipleDirs(turn))
         createReplicas(turn, broker, this.changedBrokers.has(broker.id) ? undefined : this.topicsToCreate);
     const hasChanges = this.changes.length + this.changedBrokers.size + this.recoveredBrokers.size > 0;

@@ -42,7 +42,7 @@ function attributesOf(cluster: Measurements, node: ClusterNode, metric: Metric):
   return value instanceof Meter ? meterAttributes(value) : [['Value', value]];
 }
 
-/** com.yammer.metrics.reporting.JmxReporter.Meter */
+/** com.yammer.metrics.reporting.JmxReporter.Meter. `{ double }` marks a Java Double, which is printed as "3.0". */
 function meterAttributes(meter: Meter): MetricAttributes {
   return [
     ['Count', meter.count],

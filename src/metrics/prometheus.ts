@@ -1,6 +1,5 @@
 import type { JmxName, MetricBean, MetricValue } from './metric';
 
-/** Labels of a sample by name. */
 type Labels = Readonly<Record<string, string>>;
 
 /** A metric family of Prometheus: all samples with the same name. Each sample is a line of the output. */
@@ -39,7 +38,6 @@ export class PrometheusText {
     family.samples.push(`${name}{${texts.join()}} ${value}`);
   }
 
-  /** The whole text: the samples of a metric follow each other. */
   toString(): string {
     return [...this.families]
       .map(

@@ -22,6 +22,7 @@ export function Log({ partition, broker, groups }: LogProps) {
   if (!log) return <div class="log" />;
   const first = Math.min(...logs.map(({ startOffset }) => startOffset));
   const end = Math.max(...logs.map(({ endOffset }) => endOffset));
+  // `records` is empty if the partition has too many records to draw. A slot is the space for one offset.
   const drawsRecords = end - first <= maxSlots && records.length > 0;
   const slots = drawsRecords ? Math.max(minSlots, end - first) : Math.max(1, end - first);
   const leftOf = (offset: number) => `${((offset - first) / slots) * 100}%`;

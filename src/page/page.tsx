@@ -13,7 +13,7 @@ import { initialData, translate } from './start';
 import { emptyStory, type Story, sceneAt, withNextPart } from './story';
 import { Timeline } from './timeline';
 
-/** The URL of a request to the server. It contains the token from the page's own address. */
+/** The URL of a request to the server. It repeats the query of the page's own address, which has the access token. */
 const requestUrl = (path: string) => `${path}${location.search}`;
 
 /**
@@ -51,7 +51,7 @@ function useCluster(): { scene: Scene | null | undefined; story: Story; isConnec
 function Page() {
   const { scene: present, story, isConnected } = useCluster();
   const { pastIndex, seek, isPlaying, togglePlay } = usePlayback(story.frames.length);
-  const [answer, setAnswer] = useState<ActionAnswer>();
+  const [answer, setAnswer] = useState<ActionAnswer>(); // The command of the last pressed button, and its output.
   const [hint, setHint] = useState('');
   const isBusy = useRef(false);
   const past = useMemo(() => (pastIndex === undefined ? undefined : sceneAt(story, pastIndex)), [story, pastIndex]);

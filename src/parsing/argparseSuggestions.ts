@@ -1,4 +1,4 @@
-/** argparse4j suggests no word whose edit distance is greater. */
+/** argparse4j suggests only words up to this edit distance. */
 const maxDistance = 6;
 
 /** The edit distance with the weights of ArgumentParserImpl: swap 0, replace 2, add 1, remove 4. */

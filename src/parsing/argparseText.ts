@@ -49,7 +49,6 @@ export function wrapAndJustify(text: string, offset = 0, indent = ''): readonly 
   return [...lines, start() + line];
 }
 
-/** The column in which the help of an argument starts. */
 const helpColumn = 25;
 
 /** An argument or a command with its help, in the two columns of a help text (TextHelper.printHelp). */

@@ -30,7 +30,6 @@ export class CommandLine<N extends string> extends OptionsReader {
     return this.optionSet.has(name);
   }
 
-  /** The number of these options that were given. */
   count(...names: readonly N[]): number {
     return names.filter((name) => this.has(name)).length;
   }
@@ -46,12 +45,10 @@ export class CommandLine<N extends string> extends OptionsReader {
     return value === undefined ? undefined : String(value);
   }
 
-  /** All values of an option. */
   texts(name: N): readonly string[] {
     return this.valueOrFail(this.optionSet.valuesOf(name)).map(String);
   }
 
-  /** The only value of an option, as a number. */
   number(name: N): number | undefined {
     const value = this.valueOrFail(this.optionSet.valueOf(name));
     return value === undefined ? undefined : Number(value);

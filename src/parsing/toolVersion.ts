@@ -9,11 +9,10 @@ export interface ToolProfile {
   readonly toolVersion: ToolVersion;
   /** Such as "4.3.1". */
   readonly kafkaVersion: string;
-  /** The commit of the release. */
   readonly commit: string;
 }
 
-/** The release and its commit, as `--version` prints them (`VersionInfo.getVersionString` in 2.8, ToolsUtils). */
+/** The output of `--version` in 2.8 (`VersionInfo.getVersionString`) and of kafka-transactions (ToolsUtils). */
 export function versionWithCommit({ kafkaVersion, commit }: ToolProfile): string {
   return `${kafkaVersion} (Commit:${commit})`;
 }

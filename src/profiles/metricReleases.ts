@@ -1,6 +1,6 @@
 import { profilesSince } from './releases';
 
-/** Groups of profiles. Each metric in metrics/table names the group in which it exists. */
+/** Sets of profiles. Each metric in metrics/table names the set of profiles that have it. */
 export const metricReleases = { all: profilesSince('2.8-zk'), since39: profilesSince('3.9-zk') } as const;
 
 /** In these profiles the JMX metrics of the group raft-metrics are printed as integers: "3" and not "3.0". */

@@ -35,7 +35,7 @@ export class MetadataImage {
   readonly credentials = new Map<number, Map<string, MessageFields>>();
   nextProducerId = -1;
 
-  /** Replays the batches of a file. Control batches contain no metadata. */
+  /** Replays the batches of a metadata log or snapshot. Control batches contain no metadata. */
   constructor(batches: readonly RecordBatch[] = []) {
     for (const batch of batches) {
       if (batch.isControl) continue;
@@ -47,7 +47,6 @@ export class MetadataImage {
     }
   }
 
-  /** Applies the next record. */
   replay({ type, fields }: Pick<MetadataRecord, 'type' | 'fields'>): void {
     this.readers[type]?.(fields);
   }
@@ -113,7 +112,6 @@ export class MetadataImage {
   }
 }
 
-/** Sets a value. Null deletes it. */
 function setOrDelete<K, V>(map: Map<K, V>, key: K, value: V | null): void {
   if (value === null) map.delete(key);
   else map.set(key, value);

@@ -27,7 +27,7 @@ export function failOnStdout(context: ToolContext, message: string, thrown: Java
   return 1;
 }
 
-/** Logs an exception like logger.error(Utils.stackTrace(e)). The logger's name follows on the next line. */
+/** Logs an exception like logger.error(Utils.stackTrace(e)). The logger's name is printed below the stack trace. */
 export function logStackTrace(context: ToolContext, thrown: JavaException, logger: string): void {
   printLog(context, 'ERROR', `${throwableText(thrown)}\n`, logger);
 }

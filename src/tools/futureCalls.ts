@@ -24,8 +24,8 @@ export function futureGetUnchecked<T>(call: () => T): T {
 }
 
 /**
- * Wraps an exception in a java.util.concurrent.ExecutionException. A TimeoutException of the wait itself is not
- * wrapped.
+ * Wraps an exception in a java.util.concurrent.ExecutionException. An exception of that package, such as the
+ * TimeoutException of Future.get itself, stays unchanged.
  */
 export function executionException(thrown: JavaException): JavaException {
   return thrown.exception.startsWith('java.util.concurrent.')

@@ -90,7 +90,7 @@ function groupData(group: GroupMetadataValue, bytes: BytesFormat): object {
   };
 }
 
-/** Decodes bytes for printing. Bytes that cannot be decoded stay base64. */
+/** Bytes that cannot be decoded stay base64. */
 function formatBytes(value: Uint8Array, bytes: BytesFormat, read: (value: Uint8Array) => object): object | string {
   const base64 = () => Buffer.from(value).toString('base64');
   if (bytes === 'base64') return base64();

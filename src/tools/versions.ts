@@ -1,12 +1,10 @@
 import { factsByRelease } from '../profiles/releases';
 
-/** Why a release does not have a tool, and which tool to use there. */
 interface MissingTool {
   readonly reason: string;
   readonly replacement?: string;
 }
 
-/** Differences between releases that concern several tools. */
 interface ToolsVersion {
   /** Tools that the release does not have, by name. */
   readonly missingTools: Readonly<Record<string, MissingTool>>;
@@ -46,7 +44,7 @@ const messageFormatIgnored = (value: string) =>
 const removedWithZooKeeper: MissingTool = { reason: 'was removed together with ZooKeeper' };
 const preferredElection: MissingTool = { reason: 'was removed in Kafka 3.0', replacement: 'kafka-leader-election' };
 
-/** The differences by release. */
+/** Differences between releases that concern several tools. */
 export const toolsVersions = factsByRelease<ToolsVersion>({
   '2.8': {
     missingTools: {

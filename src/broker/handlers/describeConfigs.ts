@@ -21,7 +21,7 @@ type Describer = (name: string) => readonly ConfigDescription[] | Failure;
 
 /** DescribeConfigs. Resources are read one by one, when the iterator reaches them. */
 export const describeConfigsHandler: Handler<'DescribeConfigs'> = {
-  by: 'broker',
+  by: 'broker', // The receiving node answers, and the handler only reads.
   answer: (view, { resources }) => ({ results: describe(view, resources) }),
 };
 
@@ -98,12 +98,12 @@ function loggersOf(view: ClusterView): readonly (readonly [string, string])[] {
     for (const _ of view.history(types)) return true;
     return false;
   };
-  const list = [
+  const spaceSeparatedLoggers = [
     brokerLoggers,
     historyHas('ConfigRecord', 'ClientQuotaRecord') ? extraBrokerLoggers.configChange : '',
     historyHas('ClientQuotaRecord') ? extraBrokerLoggers.quota : '',
   ].join(' ');
-  const levels = [...loggerLevels(list)];
+  const levels = [...loggerLevels(spaceSeparatedLoggers)];
   return brokerLoggerOrder === 'name'
     ? levels.sort(([a], [b]) => (a < b ? -1 : 1))
     : scalaMutableOrder(levels, ([name]) => javaStringHash(name));

@@ -14,7 +14,7 @@ import { answerWhenAllReplicated } from './replicatedAnswer';
  * (KIP-848), and not the classic one.
  */
 export const listGroupsHandler: Handler<'ListGroups'> = {
-  by: 'broker',
+  by: 'broker', // The receiving node answers, and the handler only reads.
   answer: (view, { statesFilter, typesFilter }, { connection }) => ({
     errorCode: 'NONE',
     groups: groupsOf(view, connection.nodeId)
@@ -90,7 +90,7 @@ const notFound = (message: string) => failure('GROUP_ID_NOT_FOUND', message);
 
 /** DeleteGroups, with a result for each group. */
 export const deleteGroupsHandler: Handler<'DeleteGroups'> = {
-  by: 'leader',
+  by: 'leader', // The receiving node answers, and the handler may write.
   answer: (turn, { groupsNames }, { connection }) => {
     const results = [...new Set(groupsNames)].map((groupId) => {
       const problem = coordinatorProblem(turn, groupId, connection.nodeId, /* allowsEmptyId */ true);

@@ -28,12 +28,12 @@ import { answerWhenReplicated } from './replicatedAnswer';
 const firstVersionWithRequiredIds = 4;
 /** From this version of JoinGroup on, a static leader that rejoins a stable group is asked to skip the assignment. */
 const firstVersionWithSkippedAssignment = 9;
-/** From this version of SyncGroup on, members send the protocol of their generation. */
+/** From this version of SyncGroup on, a request must contain `protocolType` and `protocolName`. */
 const firstVersionWithProtocols = 5;
 
 /** JoinGroup: the answer waits until all members have joined or the rebalance times out. */
 export const joinGroupHandler: Handler<'JoinGroup'> = {
-  by: 'leader',
+  by: 'leader', // The receiving node answers and may write. This does not mean the group's leader.
   answer: (turn, request, call) => {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const problem = coordinatorProblem(turn, groupId, call.connection.nodeId);
@@ -41,8 +41,8 @@ export const joinGroupHandler: Handler<'JoinGroup'> = {
     const limitMs = (name: string) => Number(coordinatorConfig(turn, groupId, name));
     const [minMs, maxMs] = [limitMs('group.min.session.timeout.ms'), limitMs('group.max.session.timeout.ms')];
     if (sessionTimeoutMs < minMs || sessionTimeoutMs > maxMs) return refuseJoin('INVALID_SESSION_TIMEOUT', memberId);
-    const conversion = deleteEmptyConsumerGroup(turn, groupId);
-    if (conversion.errorCode !== 'NONE') return refuseJoin(errorForFailedWrite(turn, conversion.errorCode), memberId);
+    const deletion = deleteEmptyConsumerGroup(turn, groupId);
+    if (deletion.errorCode !== 'NONE') return refuseJoin(errorForFailedWrite(turn, deletion.errorCode), memberId);
     const join = toJoinInput(turn, request, call);
     if (findGroup(turn, groupId)?.consumer) return joinConsumerGroup(turn, groupId, join);
     if (memberId === '') writeGroupIfNew(turn, groupId);
@@ -204,8 +204,8 @@ function refuseSync(errorCode: ErrorCode): SyncGroupResponse {
 }
 
 /**
- * Heartbeat. The handler only reads, because most heartbeats need not be stored to detect an expired session. For the
- * others it returns a delayed answer that is ready at once and runs in a write transaction.
+ * Heartbeat. The handler only reads (`by: 'broker'`), because most heartbeats need not be stored to detect an expired
+ * session. To store one, it returns a delayed answer that is ready at once and runs in a write transaction.
  */
 export const heartbeatHandler: Handler<'Heartbeat'> = {
   by: 'broker',

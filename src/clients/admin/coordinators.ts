@@ -53,6 +53,7 @@ export function askCoordinator<T>(
   for (let retries = 0; ; retries++) {
     const { errorCode, nodeId } = findCoordinator(admin, method, keyType, key);
     if (errorCode !== 'NONE') return failure(errorCode);
+    // With `canUseOtherBroker`, a call may throw BrokerLeft instead of waiting for a broker that has left the cluster.
     const answer = unlessBrokerLeft(() => ask({ nodeId, timeoutMs: deadline.leftMs, canUseOtherBroker: true }));
     if (answer !== undefined && !retriableErrors.has(errorOf(answer))) return answer;
     if (!deadline.pause(admin.backoffMs(retries))) throw timedOut(admin, method);
@@ -75,7 +76,7 @@ function errorOf(answer: unknown): ErrorCode {
     : 'NONE';
 }
 
-/** The timeout of a client that found no coordinator. `noNodeTimeout` builds the release's message for it. */
+/** The exception after the last retry. `noNodeTimeout` builds the release's message for it. */
 function timedOut({ environment: { clock, profile } }: AdminClient, method: string): CallFailed {
   const { callName, noNodeTimeout } = clientVersions[profile.toolVersion];
   return new CallFailed(timeoutException(noNodeTimeout(callName(method, 'FindCoordinator'), clock.nowMs)));

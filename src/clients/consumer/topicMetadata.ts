@@ -29,7 +29,7 @@ export class TopicMetadata {
   private topics = new Map<string, MetadataResponseTopic>();
   /** The cluster time (ms) of the last complete metadata; undefined if it must be read again. */
   private lastRefreshMs: number | undefined;
-  /** `cluster.staleCount` at the last refresh. If the two differ, the metadata is stale. */
+  /** `cluster.staleCount` at the last refresh. That count grows each time a connection is dropped. */
   private staleCount = 0;
   /** A cache of partitions with their leaders, by topic name and partition number. `forgetLeaders` clears it. */
   private readonly leaders = new Map<string, ReadonlyMap<number, MetadataResponsePartition>>();
@@ -76,12 +76,10 @@ export class TopicMetadata {
     }
   }
 
-  /** Marks the metadata as old, so that it is read again. */
   expire(): void {
     this.lastRefreshMs = undefined;
   }
 
-  /** The id of a subscribed topic. `nameOf` is the reverse. */
   idOf(name: string): string | undefined {
     return this.topics.get(name)?.topicId;
   }
@@ -92,7 +90,7 @@ export class TopicMetadata {
     return found;
   }
 
-  /** The number of partitions of each existing topic. For topics outside its subscription it reads the metadata. */
+  /** The number of partitions of each existing topic. Requests the metadata of topics that are not subscribed. */
   partitionCounts(connection: NodeConnection, names: readonly string[]): ReadonlyMap<string, number> {
     const others = names.filter((name) => !this.topics.has(name));
     const answers =

@@ -24,8 +24,8 @@ export function initialMetrics(names: MetricNames, version?: Profile['toolVersio
 }
 
 /**
- * A client's metrics for its connections to these nodes. The id -1 is the first node of the bootstrap list. Its request
- * latencies are NaN.
+ * A client's metrics for its connections to these nodes. The result also includes node -1, the first address of the
+ * bootstrap list. That node's request latencies are NaN.
  */
 export function nodeMetricGroups(group: string, nodeIds: readonly number[]): readonly MetricGroup[] {
   const latency = { 'request-latency-avg': Number.NaN, 'request-latency-max': Number.NaN };

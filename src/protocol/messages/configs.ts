@@ -71,7 +71,7 @@ export const configMessages = {
     },
     response: alterConfigsResponse,
   },
-  /** Changes single configurations: sets or deletes them, or changes a list. */
+  /** Sets or deletes single configurations. It can also add items to a list value, or remove them. */
   IncrementalAlterConfigs: {
     key: 44,
     flexibleFrom: 1,
@@ -85,9 +85,7 @@ export const configMessages = {
     },
     response: alterConfigsResponse,
   },
-  /**
-   * Quotas of the matching entities. `strict`: only entities with exactly these types (ClientQuotaFilter.containsOnly).
-   */
+  /** With `strict`, an entity must have exactly the types in `components` (ClientQuotaFilter.containsOnly). */
   DescribeClientQuotas: {
     key: 48,
     flexibleFrom: 1,
@@ -111,7 +109,7 @@ export const configMessages = {
       entries: list({ errorCode: 'error', errorMessage: 'string?', entity: list(entityData) }),
     },
   },
-  /** Lists resources that have configurations. An empty `resourceTypes` means all types. */
+  /** An empty `resourceTypes` means all types. */
   ListConfigResources: {
     key: 74,
     flexibleFrom: 0,

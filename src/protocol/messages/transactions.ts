@@ -65,7 +65,6 @@ export const transactionMessages = {
       ongoingTxnProducerEpoch: 'int16@6+=-1',
     },
   },
-  /** Adds partitions to a transaction. */
   AddPartitionsToTxn: {
     key: 24,
     flexibleFrom: 3,
@@ -92,7 +91,6 @@ export const transactionMessages = {
       }).with('@0-3'),
     },
   },
-  /** Adds a group's offsets to a transaction. */
   AddOffsetsToTxn: {
     key: 25,
     flexibleFrom: 3,
@@ -146,12 +144,12 @@ export const transactionMessages = {
       topics: list({ name: 'string', partitions: list({ partitionIndex: 'int32', errorCode: 'error' }) }),
     },
   },
-  /** Describes the active producers of partitions. The partitions' leader answers. */
+  /** The partitions' leader answers. */
   DescribeProducers: {
     key: 61,
     flexibleFrom: 0,
     request: { topics: list({ name: 'string', partitionIndexes: '[]int32' }) },
-    /** Times are in ms. currentTxnStartOffset is -1 without an open transaction. */
+    /** A producer's lastTimestamp is in ms. Its currentTxnStartOffset is -1 without an open transaction. */
     response: {
       throttleTimeMs: 'int32',
       topics: list({
@@ -165,12 +163,11 @@ export const transactionMessages = {
       }),
     },
   },
-  /** Describes transactions. The coordinator answers. */
+  /** The coordinator answers. */
   DescribeTransactions: {
     key: 65,
     flexibleFrom: 0,
     request: { transactionalIds: '[]string' },
-    /** Times are in ms. */
     response: { throttleTimeMs: 'int32', transactionStates: list(transactionState) },
   },
   /** Lists the transactions of the receiving coordinator. */

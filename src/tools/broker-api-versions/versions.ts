@@ -1,12 +1,11 @@
 import { factsByRelease } from '../../profiles/releases';
 
-/** Differences between the releases of kafka-broker-api-versions. */
 interface BrokerApiVersionsVersion {
   /** The tool is written in Scala. The JVM prints its exceptions, and lists are printed as List(...). */
   readonly isScala: boolean;
 }
 
-/** The differences by release. */
+/** Differences between the releases of kafka-broker-api-versions. */
 export const versions = factsByRelease<BrokerApiVersionsVersion>({
   '2.8': { isScala: true },
   '4.1': { isScala: false },

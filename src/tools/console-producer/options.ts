@@ -14,7 +14,6 @@ export interface ConsoleProducerOptions {
   readonly bootstrapServer: string;
   /** Wait for the answer to each record before the next one. */
   readonly sync: boolean;
-  /** Whether --timeout or linger.ms was given. */
   readonly isLingerGiven: boolean;
   /** Properties of the reader, merged from the file and the command line. */
   readonly readerProperties: Properties;
@@ -107,14 +106,15 @@ export function parseConsoleProducerOptions(
       if (versions[line.version].hasNewOptionNames) checkRenamedOptions(line);
       if (versions[line.version].hasBrokerList) checkBrokerList(line);
       else requireServers(line, line.text('bootstrap-server') ?? '');
-      line.enterCommand();
+      line.enterCommand(); // The real tool's option checks end here.
       // Refuses a value that is not a number, even if the release ignores the option.
       line.number('batch-size');
       const topic = line.text('topic')!;
       const readerClass = line.text('line-reader')!;
       const { readerClass: supportedClass, wrongReaderException } = versions[line.version];
       if (readerClass !== supportedClass) {
-        const { exception, message } = isWrongTypeClass(readerClass)
+        const existsButIsNoReader = isWrongTypeClass(readerClass);
+        const { exception, message } = existsButIsNoReader
           ? wrongReaderException(readerClass)
           : classNotFound(readerClass);
         line.fail(exception, message);

@@ -17,7 +17,7 @@ export class ToolError extends Thrown {}
  */
 export type ExceptionWrapping = 'execution' | 'runtime' | 'bare';
 
-/** Runs `action`, and wraps its exception as the release does. @throws Thrown */
+/** Runs `action`, and wraps its exception as `wrapping` says. A ToolError stays unchanged. @throws Thrown */
 export function wrapFailures<T>(wrapping: ExceptionWrapping, action: () => T): T {
   try {
     return action();

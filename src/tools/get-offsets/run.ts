@@ -17,7 +17,7 @@ import { toolsVersions } from '../versions';
 import { type GetOffsetsOptions, type OffsetsRule, parseGetOffsetsOptions, terseException } from './options';
 
 const clientId = 'GetOffsetShell';
-/** How long the consumer of 2.8 waits for leaders. A search by timestamp has the longer timeout. */
+/** How long the consumer of 2.8 waits for leaders. A special offset is one like "latest". */
 const consumerTimeoutsMs = { byTimestamp: 60_000, specialOffset: 30_000 };
 
 interface PartitionInfo extends TopicPartition {
@@ -106,11 +106,11 @@ function printMatching(
   rules: readonly OffsetsRule[],
 ): number {
   const { context } = session;
-  const matches = rules.map(matcher);
+  const matchers = rules.map(matcher);
   const names = futureGet(() => listTopics(session.admin))
     .filter(({ isInternal }) => !(excludeInternalTopics && isInternal))
     .map(({ name }) => name);
-  const found = partitionsOf(session, names).filter((each) => matches.some((match) => match(each)));
+  const found = partitionsOf(session, names).filter((each) => matchers.some((matches) => matches(each)));
   if (found.length === 0)
     throw new Thrown({
       exception: terseException,

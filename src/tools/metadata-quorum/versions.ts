@@ -68,16 +68,13 @@ const parserOf = (commandConfigHelp: string): ArgparseParser => ({
 
 const commandConfig = 'Property file containing configs to be passed to Admin Client.';
 
-/** Differences between the releases of kafka-metadata-quorum. */
 interface MetadataQuorumVersion {
   readonly parser: ArgparseParser;
   /** An unknown directory id, as in a static quorum, is printed as null. Later releases omit the field. */
   readonly showsUnknownDirectory: boolean;
 }
 
-/**
- * The differences by release. 2.8 does not have the tool, but the table must start there. That entry applies up to 4.0.
- */
+/** Differences by release. The table must start with '2.8', which has no such tool. That entry applies up to 4.0. */
 export const versions = factsByRelease<MetadataQuorumVersion>({
   '2.8': { parser: parserOf(commandConfig), showsUnknownDirectory: true },
   '4.1': {

@@ -17,11 +17,13 @@ const nullNodeException = {
   message: `Cannot invoke "${printMethod}" because "child" is null`,
 };
 
-/** Runs commands such as `ls` and `cat` on the metadata, shown as a tree of files. It keeps the history of commands. */
+/**
+ * Runs commands such as `ls` and `cat` on the metadata, shown as a tree of files. A `ShellNode` is a string (a file's
+ * text), a function (a folder), or null (a listed name without content).
+ */
 export class MetadataShell {
   private workingFolder = '/';
   private readonly history: string[] = [];
-  /** The user has typed `exit`. */
   hasExited = false;
 
   constructor(
@@ -111,7 +113,6 @@ export class MetadataShell {
       }),
   };
 
-  /** Runs an action for all nodes that match the paths, one path after the other. */
   private forEachNode(
     targets: readonly string[],
     command: string,

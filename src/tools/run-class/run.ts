@@ -1,7 +1,7 @@
 import type { Tool, ToolContext } from '../tool';
 import { mainClasses } from './versions';
 
-/** Options of kafka-run-class.sh, which come before the class name. The number counts the option and its value. */
+/** Options of kafka-run-class.sh, which come before the class name. 2 means that a value follows the option. */
 const scriptOptions: ReadonlyMap<string, number> = new Map([
   ['-name', 2],
   ['-loggc', 1],
