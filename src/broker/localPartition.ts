@@ -18,6 +18,7 @@ export function partitionIfLeader(
   knownEpoch = -1,
 ): Partition | ErrorCode {
   const current = findPartition(view, name);
+  // A node that is cut off from the controller knows only an earlier state of the partition.
   const partition = current && view.partitionKnownTo(nodeId, current);
   if (!partition) return 'UNKNOWN_TOPIC_OR_PARTITION';
   const { leader, leaderEpoch, replicas } = partition;

@@ -16,7 +16,7 @@ const controllerApis: ReadonlySet<ApiName> = new Set([
 /**
  * After its first Metadata response, an admin client uses the brokers' advertised addresses. Returns the brokers that
  * it may send this request to. Returns undefined if the client can keep using the bootstrap list, because there is no
- * metadata yet or the list already has an advertised address.
+ * metadata yet, or one broker advertises a port of the list and the host that all entries of the list have.
  */
 export function candidateBrokers(
   { addresses, environment: { network, profile } }: ClientContext,

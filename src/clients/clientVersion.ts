@@ -4,18 +4,19 @@ import type { CallName } from './callNames';
 
 /** Differences in behaviour and messages between the releases of Kafka's Java clients. */
 export interface ClientVersion {
+  /** Which settings the admin client knows and checks. */
   readonly adminClient: AdminClientDefinitions;
-  /** The admin client also logs an error when a broker refuses to delete records (DeleteRecordsHandler, 3.x). */
+  /** The admin client also logs an error when a broker refuses to delete records (DeleteRecordsHandler, since 3.x). */
   readonly logsFailedDeletions: boolean;
-  /** An admin client looks up a partition's leader again until its timeout (AdminApiDriver, 3.x). */
+  /** An admin client looks up a partition's leader again until its timeout (AdminApiDriver, since 3.x). */
   readonly retriesLeaderLookup: boolean;
   /** The name of the method that lists groups, also in timeout messages. */
   readonly listGroupsMethod: 'listConsumerGroups' | 'listGroups';
   /** If a broker leaves the metadata while a call waits for it, the client looks up another broker (4.3). */
   readonly retriesIfBrokerLeft: boolean;
-  /** Each record of a refused batch gets its own error (3.x). In 2.8 all get the batch's error. */
+  /** Each record of a refused batch gets its own error (since 3.x). In 2.8 all get the batch's error. */
   readonly reportsRecordErrors: boolean;
-  /** Producers are idempotent by default (3.0). */
+  /** Producers are idempotent by default (since 3.0). */
   readonly idempotentByDefault: boolean;
   /**
    * How an idempotent producer refuses more than five requests in flight. `constructor`: KafkaProducer fails. `always`:
@@ -42,7 +43,7 @@ export interface ClientVersion {
   readonly groupProtocols: 'classic' | 'preview' | 'both';
   /** Parts of the log lines that a member of the consumer protocol (KIP-848) prints after a fatal heartbeat error. */
   readonly heartbeats: {
-    /** The name of the heartbeat request. */
+    /** The request's name. */
     readonly request: string;
     /** The class that logs the failed request. */
     readonly manager: string;
@@ -59,7 +60,7 @@ export interface ClientVersion {
   readonly sessionTimeoutMs: number;
   /** The message if an address in bootstrap.controllers belongs to a broker. */
   readonly mismatchedEndpointMessage: string;
-  /** The client logs this line before each error if it sent Metadata to a controller. Null if there is no such line. */
+  /** An extra log line before each warning that a controller does not support Metadata. Null for none. */
   readonly fatalMetadataMessage: string | null;
   /** NetworkClient's word for a node to which it cannot connect. */
   readonly nodeNoun: 'Broker' | 'Node';
@@ -73,11 +74,11 @@ export interface ClientVersion {
   readonly keepsRecordsSentBeforeInit: boolean;
   /** The default messages of error codes, if they differ from the messages of release 4.3. */
   readonly errorTexts: Partial<Record<ErrorCode, string>>;
-  /** There is a limit for the pause between attempts (retry.backoff.max.ms, 3.7). */
+  /** There is a limit for the pause between attempts (retry.backoff.max.ms, since 3.7). */
   readonly hasMaxBackoff: boolean;
   /** ZooKeeper's client logs a warning for each refused connection (since ZooKeeper 3.6). */
   readonly warnsOfRefusedZooKeeper: boolean;
-  /** A tool that writes configurations to ZooKeeper warns that no controller checks them (3.4). */
+  /** A tool that writes configurations to ZooKeeper warns that no controller checks them (since 3.4). */
   readonly warnsOfUncheckedConfigs: boolean;
   /** The class that warns of an empty group.id; undefined if the release refuses an empty group.id. */
   readonly emptyGroupLogger: string | undefined;
@@ -95,7 +96,7 @@ export interface ClientVersion {
   readonly producerTimesOutFirst: boolean;
   /** The message if a transaction request times out. `step` names the request, such as "EndTxn(true)". */
   readonly transactionTimeout: (ms: number, step: string) => string;
-  /** auto.offset.reset may be a duration (KIP-1106, 4.0). */
+  /** auto.offset.reset may be a duration (KIP-1106, since 4.0). */
   readonly resetsByDuration: boolean;
   /** The error for an invalid auto.offset.reset. {} is replaced by the value. */
   readonly invalidOffsetResetMessage: string;

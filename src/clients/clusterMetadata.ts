@@ -18,7 +18,6 @@ import { clientVersions } from './versions';
 /** After the clock jumps forward, the client logs only the failed connection attempts of the last 5 minutes. */
 const warningWindowMs = 300_000;
 
-/** A node with its open connection. */
 export interface ConnectedNode {
   readonly nodeId: number;
   readonly connection: NodeConnection;
@@ -39,7 +38,7 @@ export class ClusterMetadata {
   /** Set when the connected node is a controller, which does not serve metadata to clients. */
   fatalError: JavaException | undefined;
 
-  /** @param identity the client's id, its bootstrap list and its environment */
+  /** @param identity the client's id, bootstrap list and environment */
   constructor(readonly identity: ClientContext) {}
 
   /** Ids of connected nodes, in the order of their first connection. */
@@ -47,7 +46,6 @@ export class ClusterMetadata {
     return [...this.connections.keys()];
   }
 
-  /** The correlation id of the last request. */
   get correlationId(): number {
     return this.lastCorrelationId;
   }
@@ -70,7 +68,7 @@ export class ClusterMetadata {
     return undefined;
   }
 
-  /** Sends a request and waits for its answer, for at most `timeoutMs`. */
+  /** Sends a request and waits at most `timeoutMs`. `extract` converts the response to the result's `value`. */
   sendAndWait<A extends ApiName, T = Response<A>>(
     connection: NodeConnection,
     apiKey: A,
@@ -108,7 +106,7 @@ export class ClusterMetadata {
     const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation };
     const inFlight = this.sendAndWait(connection, 'Metadata', request, timeoutMs, ({ brokers, topics }) => {
       this.nodes = brokers;
-      // The response is read lazily from the database, so copy it while the transaction is open.
+      // `topics` and the getter `partitions` read the database lazily, so copy them while the transaction is open.
       return Array.from(topics, (topic) => ({ ...topic, partitions: topic.partitions }));
     });
     return inFlight.value ?? [];
@@ -146,10 +144,7 @@ export class ClusterMetadata {
     return { nodeId, connection };
   }
 
-  /**
-   * A new connection to a coordinator. A failure is logged, with `node.nodeId`, only if the address belongs to no node
-   * (`hasNoNode`).
-   */
+  /** A new connection to a coordinator. The client logs a failure only if no node has that address (`hasNoNode`). */
   connectToCoordinator(node: MetadataResponseBroker): NodeConnection | undefined {
     const { network } = this.identity.environment;
     const connection = network.connect(node);
@@ -179,9 +174,7 @@ export class ClusterMetadata {
       warnUnreachable(this.identity, each.nodeId, each, atMs);
   }
 
-  /**
-   * Drops the connection and marks the metadata as stale. Call it if the connection closed or the node's role changed.
-   */
+  /** Drops the connection and marks the metadata as stale, after the connection closed or the node's role changed. */
   disconnect(nodeId: number): void {
     this.staleCount++;
     this.connections.delete(nodeId);

@@ -33,9 +33,7 @@ export class ZooKeeperAdmin {
     private readonly hasChroot: boolean,
   ) {}
 
-  /**
-   * Connects to ZooKeeper. Returns the tool's exception for an invalid connect string, or if ZooKeeper does not answer.
-   */
+  /** Returns the tool's exception for an invalid connect string, or if ZooKeeper does not answer. */
   static connect(
     context: ZooKeeperEnvironment,
     connectString: string,
@@ -134,8 +132,8 @@ export class ZooKeeperAdmin {
   }
 
   /** Asks the controller for a preferred leader election. Returns false if one is already requested. */
-  requestPreferredElection(data: string): boolean {
-    return this.createAdminZnode('/admin/preferred_replica_election', data);
+  requestPreferredElection(partitionsJson: string): boolean {
+    return this.createAdminZnode('/admin/preferred_replica_election', partitionsJson);
   }
 
   configs(type: 'topic' | 'broker', name: string): ReadonlyMap<string, string> {
@@ -157,7 +155,7 @@ export class ZooKeeperAdmin {
     this.zooKeeper.writeConfigs(type, name, configs);
   }
 
-  /** Changes an entity's quotas. A value of null removes that quota. */
+  /** A value of null removes that quota. */
   setQuotas(entity: QuotaEntity, changes: ReadonlyMap<string, number | null>): void {
     this.warnUnchecked();
     this.zooKeeper.writeQuotas(entity, changes);
@@ -168,7 +166,6 @@ export class ZooKeeperAdmin {
     return this.zooKeeper.credentials(user);
   }
 
-  /** Removes and adds credentials of a user. */
   setCredentials(user: string, deleted: readonly ScramMechanism[], passwords: readonly NewPassword[]): void {
     if (deleted.length + passwords.length === 0) return;
     const upsertions = passwords.map((password) => saltedCredential(user, password, this.environment.random));
@@ -185,6 +182,7 @@ export class ZooKeeperAdmin {
       logNow(this.environment, 'WARN', message, 'kafka.zk.KafkaZkClient');
   }
 
+  /** Creates a persistent znode (no `session`) that is open to all (no `acl`), as a client without identities. */
   private createAdminZnode(path: string, data: string | null): boolean {
     return !('failed' in this.zooKeeper.create({ path, data, isSequential: false, acl: null, session: null }, []));
   }

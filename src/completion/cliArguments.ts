@@ -11,7 +11,7 @@ const fromCluster =
   (sources, prefix) =>
     sources.read((view) => read(view, prefix)) ?? [];
 
-/** Offers the nodes whose process state matches. A node's candidate has that state as its description. */
+/** Offers the nodes whose process state matches. That state is the candidate's `description`. */
 const nodesWhere = (kind: 'brokers' | 'controllers', matches: (process: string) => boolean): Source =>
   fromCluster((view) => liveValues[kind](view).filter(({ description }) => matches(description)));
 /** The process is running or frozen. */
@@ -19,7 +19,7 @@ const isUp = (process: string) => hasProcess({ process });
 
 const allNodes = fromCluster((view) => [...liveValues.brokers(view), ...liveValues.controllers(view)]);
 
-/** Sources of arguments, by kafka-lab command. */
+/** Sources of arguments, by kafka-lab command. The result 'files' means: offer file names. */
 const argumentSources: Readonly<Record<string, Source>> = {
   'broker stop': nodesWhere('brokers', isUp),
   'broker kill': nodesWhere('brokers', isUp),

@@ -2,7 +2,6 @@ import type { ClusterView } from '../model/turn';
 import type { Candidate } from './candidates';
 import type { ToolHelp } from './toolHelp';
 
-/** Data that a completion can use. */
 export interface CompletionSources {
   /** Reads the help of a command. The command may include subcommands. */
   readonly help: (command: readonly string[]) => Promise<ToolHelp>;
@@ -10,7 +9,6 @@ export interface CompletionSources {
   readonly read: <T>(action: (view: ClusterView) => T) => T | undefined;
   /** All commands that can start a line. */
   readonly commands: readonly string[];
-  /** Names of snapshots. */
   readonly snapshots: () => readonly string[];
   readonly labs: () => readonly Candidate[];
 }

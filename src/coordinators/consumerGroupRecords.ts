@@ -35,7 +35,6 @@ export interface ClassicMemberMetadata {
   readonly supportedProtocols: readonly { readonly name: string; readonly metadata: Uint8Array }[];
 }
 
-/** The value of each kind of record. */
 export interface ConsumerRecordValues {
   readonly epoch: { readonly epoch: number; readonly metadataHash?: number };
   readonly topics: {
@@ -57,10 +56,7 @@ export interface ConsumerRecordValues {
     readonly serverAssignor: string | null;
     readonly classicMemberMetadata?: ClassicMemberMetadata | null;
   };
-  /**
-   * The topics that match a regular expression. `version` is the metadata offset at the match, and `timestamp` its time
-   * (ms).
-   */
+  /** The topics that matched a regular expression at the metadata offset `version` and the time `timestamp` (ms). */
   readonly regex: { readonly topics: readonly string[]; readonly version: number; readonly timestamp: number };
   readonly targetEpoch: { readonly assignmentEpoch: number; readonly assignmentTimestamp?: number };
   readonly target: { readonly topicPartitions: readonly TopicPartitions[] };
@@ -85,6 +81,7 @@ export type ConsumerGroupRecord = {
   };
 }[ConsumerRecordKind];
 
+// In a definition, `each` is an array of structures, and `tag` marks a tagged field (KIP-482).
 const topicPartitions: MessageDefinition = { topicId: 'uuid', partitions: '[]int32' };
 const partitionsWithEpochs: MessageDefinition = { ...topicPartitions, assignmentEpochs: { tag: 0, type: '[]int32' } };
 const topic: MessageDefinition = {

@@ -11,9 +11,9 @@ type PartitionId = Pick<OwnedPartition, 'topicId' | 'partition'>;
 /**
  * Moves a member towards its target assignment
  * (org.apache.kafka.coordinator.group.modern.consumer.CurrentAssignmentBuilder). First the member releases the
- * partitions that it loses. Then it enters the new epoch, and gets those new partitions that no other member owns.
- * @param subscribedTopicIds the ids of the topics to which the member subscribes
- * @param owned the partitions that the member reports; null if it does not report any
+ * partitions that it loses (state `unrevoked`). Then it enters the new epoch, and gets those new partitions that no
+ * other member owns. While it waits for the others, its state is `unreleased`.
+ * @param owned the partitions in the member's heartbeat; null if it omits the list, which releases nothing
  * @returns the same object if nothing changes
  */
 export function reconcile(

@@ -19,7 +19,8 @@ export function fullDiskEvents(fullDir: BrokerDir, view: ClusterView): readonly 
   const { broker: id, dir } = fullDir;
   const broker = view.node(id);
   if (broker?.process !== 'running' || view.failedDirs(id).has(dir)) return [];
-  // A broker that survives the failure reports it to the controller only once. So the event waits for a controller.
+  // The broker survives if it has another directory and `dir` lacks the metadata log. It then reports the failure
+  // to the controller only once. So the event waits for a controller.
   if (logDirsOf(broker).length > 1 && dir !== metadataDirOf(broker) && !view.controller.isAvailable(view)) return [];
   const fullSinceMs = view.faultSinceMs('full-disk', dirTargetFormat.write(fullDir))!;
   const checkpointMs = nextTickMs(broker.processSinceMs + firstCheckpointMs, checkpointIntervalMs, fullSinceMs);
@@ -27,7 +28,7 @@ export function fullDiskEvents(fullDir: BrokerDir, view: ClusterView): readonly 
     {
       atMs: isAlive(broker) && hasLogs(view, broker, dir) ? view.nowMs : Math.max(checkpointMs, view.nowMs),
       cause: { kind: 'due', rule: 'disk-full', ...causeBroker(id), dir },
-      run: (turn) => failDir(turn, turn.node(id)!, dir, 'offline-dir'),
+      run: (turn) => failDir(turn, turn.node(id)!, dir, 'offline-dir'), // A restart of the broker ends this fault.
     },
   ];
 }

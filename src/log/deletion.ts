@@ -15,7 +15,7 @@ export function raiseLogStart(turn: Turn, partition: Partition, beforeOffset: nu
   const target = beforeOffset === -1 ? leaderLog.highWatermark : beforeOffset;
   if (target < 0 || target > leaderLog.highWatermark) return undefined;
   if (target > leaderLog.startOffset) {
-    const deletion = { fromOffset: leaderLog.startOffset, endOffset: target };
+    const deletion = { fromOffset: leaderLog.startOffset, endOffset: target }; // The history stores it as the reason.
     replicateFrom(turn, partition, before, { ...leaderLog, startOffset: target }, { deletion });
   }
   return target;

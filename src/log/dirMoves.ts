@@ -67,16 +67,16 @@ export function copyReplicas(turn: Turn, broker: ClusterNode): void {
   }
 }
 
-/** Replaces the replica with its complete copy. */
 function replaceWithCopy(turn: Turn, copy: FutureReplica): void {
   const { partition, log } = sourceOf(turn, copy);
   const before = turn.replicaLogs(partition).get(copy.brokerId);
   emitAssignment(turn, copy, { moved: true });
-  // The copy lacks the records before the log start offset, so the first segment may now begin later.
+  // The copy lacks the records before the log start offset, so the base offset of its `firstSegment` may be higher.
   if (before && before.firstSegment < log.firstSegment)
     turn.emit({ type: 'ReplicaLogsRecord', topicId: copy.topicId, partitionId: copy.partition, logs: [log] });
 }
 
+/** Stores that the replica is now in `dir` (`moved`), or the progress of its unfinished copy (`future`). */
 function emitAssignment(
   turn: Turn,
   { brokerId, topicId, dir, partition }: FutureReplica,

@@ -10,9 +10,7 @@ import { containsRecord } from './lineage';
 import { leaderLog } from './read';
 import { markerEpoch } from './storedBatch';
 
-/**
- * How many batches of a producer a leader remembers to detect duplicates (ProducerStateEntry.NUM_BATCHES_TO_RETAIN).
- */
+/** A leader remembers this many batches of a producer to find duplicates (ProducerStateEntry.NUM_BATCHES_TO_RETAIN). */
 const maxRememberedBatches = 5;
 /**
  * How many of a producer's latest batches we read from the storage at first. It is more than a leader remembers,
@@ -22,7 +20,7 @@ export const firstReadLimit = 2 * maxRememberedBatches;
 /** Sequence numbers start again at 0 when they reach this value. */
 const int32Range = 2 ** 31;
 
-/** The fields that are checked before a batch gets its position in the log. */
+/** A batch before it gets its position in the log. */
 type NewBatch = Omit<StoredBatch, 'baseOffset' | 'lastOffset' | 'leaderEpoch' | 'acks' | FieldsSetOnAppend>;
 type FieldsSetOnAppend = 'compression' | 'hasAppendTime' | 'deleteHorizonMs' | 'segment' | 'position' | 'checksum';
 
@@ -79,6 +77,7 @@ export function rememberedProducer(
   const { inLog } = latest.isComplete ? latest : find(Number.MAX_SAFE_INTEGER);
   const [last] = inLog;
   if (!last) return undefined;
+  // `control` is 'none' for a batch of data, and 'commit' or 'abort' for an end marker.
   const isInTransaction = last.control === 'none' && last.isTransactional;
   if (!isInTransaction && isProducerExpired(view, partition, partition.leader, last)) return undefined;
   const { producerEpoch } = last;
@@ -89,7 +88,7 @@ export function rememberedProducer(
 
 /**
  * Checks that a producer's batch follows its earlier ones (UnifiedLog.analyzeAndValidateProducerState,
- * ProducerAppendInfo). Returns the error, or the earlier batch of which this one is a duplicate.
+ * ProducerAppendInfo). Returns the error, the earlier batch if this one is a duplicate, or undefined to accept it.
  */
 export function checkProducer(
   view: ClusterView,

@@ -12,7 +12,7 @@ export interface TimeEntry {
   readonly offset: number;
 }
 
-/** The indexes of a segment (OffsetIndex, TimeIndex). */
+/** A segment's OffsetIndex and TimeIndex. */
 export interface Indexes {
   readonly offsets: readonly OffsetEntry[];
   readonly times: readonly TimeEntry[];

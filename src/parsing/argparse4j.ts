@@ -43,7 +43,7 @@ class ParseRun {
   private index = 0;
   /** After the word "--", no word is an option. */
   private isAfterSeparator = false;
-  /** The first missing argument. It is reported at the end, because other errors come first. */
+  /** The first error that `checkRequired` found. It is reported at the end, because other errors come first. */
   private missingArgumentError: ArgparseError | undefined;
   private command: string | undefined;
   private readonly values = new Map<string, ArgparseValue>();
@@ -216,8 +216,8 @@ class ParseRun {
   }
 
   /**
-   * Stores the error for a missing argument (checkRequiredArgument, checkRequiredMutex). argparse4j reports the last
-   * missing one.
+   * Stores the error for a missing argument (checkRequiredArgument, checkRequiredMutex). If one parser has several
+   * missing arguments, argparse4j reports the last one.
    */
   private checkRequired(path: ParserPath, used: ReadonlySet<ArgparseArgument>): void {
     const missing = argumentsOf(path.parser)

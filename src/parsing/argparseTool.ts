@@ -6,8 +6,8 @@ import type { ArgparseValue } from './argparseValues';
 import { OptionsReader, readOptions } from './optionsReader';
 import type { OutputLine, ParseOutcome } from './parseOutcome';
 
-/** A tool that uses argparse4j: its parser, and the function that reads the values. */
 export interface ArgparseTool<O> {
+  /** The tool's name in messages. */
   readonly prog: string;
   readonly parser: ArgparseParser;
   /** Exit status after the help text. Most of Kafka's tools return 1, as after an error. */
@@ -26,7 +26,7 @@ const toLines = (texts: readonly string[], stream: OutputLine['stream']): readon
 export class ArgparseCommandLine<O> extends OptionsReader {
   constructor(
     private readonly tool: ArgparseTool<O>,
-    readonly command: string | undefined,
+    readonly command: string | undefined, // The subcommand, if the tool has any.
     private readonly values: ReadonlyMap<string, ArgparseValue>,
   ) {
     super();

@@ -5,7 +5,6 @@ import type { OutputLine, ParseError, ParseOutcome } from './parseOutcome';
 /** Reads a text file; undefined if there is none. Java reads properties as ISO-8859-1 (`latin1`). */
 export type ReadFile = (path: string, encoding?: 'utf8' | 'latin1') => string | undefined;
 
-/** A value, or the exception that reading it throws. */
 export type ValueOrThrown<T> =
   | { readonly value: T }
   | { readonly thrown: { readonly exception: string; readonly message: string | null } };
@@ -24,7 +23,6 @@ export class OptionsReader {
   readonly lines: OutputLine[] = [];
   private phase: ParseError['thrownIn'] = 'options';
 
-  /** Adds a line to the output. */
   print(text: string, stream: OutputLine['stream'] = 'stdout'): void {
     this.lines.push({ stream, text });
   }
@@ -41,7 +39,7 @@ export class OptionsReader {
     return this.phase === 'command';
   }
 
-  /** Throws a Java exception. */
+  /** Ends the tool with a Java exception of the class `exception`. */
   fail(exception: string, message: string): never {
     throw new ReadingEnded({ kind: 'error', lines: this.lines, exception, message, thrownIn: this.phase });
   }
@@ -59,12 +57,11 @@ export class OptionsReader {
     }
   }
 
-  /** Throws an IllegalArgumentException. */
   illegalArgument(message: string): never {
     this.fail('java.lang.IllegalArgumentException', message);
   }
 
-  /** Ends the tool after its output, as `Exit.exit` does. */
+  /** Ends the tool after its output, as `Exit.exit` does. Every exit without an exception has the kind 'usage'. */
   exit(exitCode: number): never {
     throw new ReadingEnded({ kind: 'usage', lines: this.lines, exitCode });
   }

@@ -23,7 +23,7 @@ export const kafka41kraft: Profile = {
     'group.consumer.migration.policy': 'bidirectional',
     'log.message.timestamp.after.max.ms': '3600000',
   },
-  migration: null,
+  migration: null, // This release cannot migrate from ZooKeeper.
   featureDependencies: { 'eligible.leader.replicas.version=1': 23 }, // ELR needs metadata.version 23 (4.0-IV1).
   updatesFeaturesAtomically: true,
   minSettableMetadataVersion: 7, // 3.3-IV3

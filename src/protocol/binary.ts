@@ -12,7 +12,6 @@ export class BinaryWriter {
     this.buffer = Buffer.allocUnsafe(sizeHint);
   }
 
-  /** Number of bytes written so far. */
   get length(): number {
     return this.position;
   }
@@ -96,7 +95,6 @@ export class BinaryWriter {
     this.buffer.writeInt32BE(value, position);
   }
 
-  /** The written bytes. */
   toBuffer(): Buffer {
     return this.buffer.subarray(0, this.position);
   }
@@ -122,7 +120,6 @@ export class BinaryReader {
     this.buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
-  /** Number of bytes that are not read yet. */
   get remaining(): number {
     return this.buffer.length - this.position;
   }
@@ -193,7 +190,6 @@ export class BinaryReader {
     return this.buffer.subarray(start, start + length);
   }
 
-  /** Returns all bytes that are not read yet. */
   rest(): Buffer {
     return this.readBytes(this.remaining);
   }
@@ -206,7 +202,6 @@ export class BinaryReader {
     return Array.from({ length }, () => read(this));
   }
 
-  /** The error for malformed bytes. */
   protected malformed(reason: string): Error {
     return new BufferUnderflow(reason);
   }

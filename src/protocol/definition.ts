@@ -73,7 +73,6 @@ export interface Fields {
   readonly [name: string]: `${'' | '[]'}${keyof Scalars}${Marks}` | Nested;
 }
 
-/** A request with its response. */
 export interface Definition {
   /** Its number on the wire (ApiKeys). */
   readonly key: number;

@@ -151,7 +151,7 @@ export interface Failure {
 /** The value for a part of a response without an error. */
 export const noError: Failure = { errorCode: 'NONE', errorMessage: null };
 
-/** Creates a failure. Without a message, clients print the error's standard text. */
+/** Without a message, clients print the error's standard text. */
 export function failure(errorCode: ErrorCode, errorMessage: string | null = null): Failure {
   return { errorCode, errorMessage };
 }

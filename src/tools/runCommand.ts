@@ -36,7 +36,7 @@ export function runCommand<O>(
   fail: ExceptionHandler<O> = failUncaught,
 ): number | Promise<number> {
   print(context, parsed.lines);
-  if (parsed.kind === 'usage') return parsed.exitCode;
+  if (parsed.kind === 'usage') return parsed.exitCode; // Any early exit: --help, --version or an invalid option.
   if (parsed.kind !== 'ok') return fail(context, parsed, parsed.thrownIn);
   const { options } = parsed;
   const handleError = (error: unknown): number => {

@@ -12,7 +12,7 @@ export function readInput(context: ToolContext): { readonly bytes: Uint8Array; r
   }
 }
 
-/** Standard input, read in chunks without waiting. A chunk is 'nothing' if no bytes have arrived yet. */
+/** Standard input, read in chunks without waiting. A chunk is bytes, 'nothing' (no new bytes yet) or 'end'. */
 export class InputChunks {
   private peeked: ReturnType<ToolContext['pollInput']> = 'nothing';
   /** The error that stopped reading. */
@@ -20,13 +20,11 @@ export class InputChunks {
 
   constructor(private readonly context: ToolContext) {}
 
-  /** Returns the next chunk without removing it. */
   peek(): ReturnType<ToolContext['pollInput']> {
     if (this.peeked === 'nothing') this.peeked = this.readError ? 'end' : this.read();
     return this.peeked;
   }
 
-  /** Returns the next chunk and removes it. */
   nextChunk(): ReturnType<ToolContext['pollInput']> {
     const chunk = this.peek();
     if (chunk !== 'end') this.peeked = 'nothing';

@@ -32,16 +32,15 @@ interface WriteResult extends Failure {
   readonly logStartOffset?: number;
   /** The position of the records, if in-sync replicas still have to fetch them. */
   readonly waiting?: WritePosition;
-  /** The errors of single records. */
   readonly recordErrors?: readonly RecordError[];
 }
 
 /**
- * Produce (KafkaApis.handleProduceRequest, ReplicaManager.appendRecords, DelayedProduce). With acks=all the answer
+ * Produce (KafkaApis.handleProduceRequest, ReplicaManager.appendRecords, DelayedProduce). With acks=-1 (all) the answer
  * waits until the ISR has the records, at most timeoutMs.
  */
 export const produceHandler: Handler<'Produce'> = {
-  by: 'leader',
+  by: 'leader', // The node that receives the request answers it and may write. `write` checks that it is the leader.
   answer: (turn, { acks, timeoutMs, topicData, transactionalId = null }, { connection, header }) => {
     const { nodeId } = connection;
     const txnSupport = transactionSupport(header.apiVersion);
@@ -81,7 +80,8 @@ export const produceHandler: Handler<'Produce'> = {
     const partitions = txnBatches.map(({ partition }) => partition);
     return whenAddedToTransaction(turn, { transactionalId, producer, partitions, clientSupport: txnSupport }, writeAll);
   },
-  // With acks=0 the producer assumes that the records are written, so the history must show that they were not.
+  // A frozen broker does not read the request. With acks=0 the producer still assumes that the records are written, so
+  // the history must show that they were not.
   onUnreadRequest: (turn, { acks, topicData }) => {
     if (acks !== 0) return;
     for (const { name = '', partitionData } of topicData)
@@ -103,7 +103,6 @@ function transactionSupport(apiVersion: number): TransactionSupport {
   return apiVersion >= 11 ? 'knows-abortable' : 'earlier';
 }
 
-/** The client and node of a write. */
 interface WriteContext {
   readonly nodeId: number;
   readonly clientId: string;
@@ -114,10 +113,7 @@ interface WriteContext {
   readonly timeoutMs: number;
 }
 
-/**
- * The client id that may write to internal topics (AdminUtils.AdminClientId). Other writes would confuse the
- * coordinators.
- */
+/** Only this client id (AdminUtils.AdminClientId) may write to internal topics. Others would confuse coordinators. */
 const adminClientId = '__admin_client';
 
 /** Whether a fault drops the answer to this write (kafka-lab fault lose-ack). The fault happens only once. */
@@ -158,22 +154,25 @@ function write(
   if (hasSequenceGap) return { ...refused(failure('OUT_OF_ORDER_SEQUENCE_NUMBER')), logStartOffset };
   // With a timeout of 0, the broker answers before a follower can fetch the new records.
   const cannotWait = acks === -1 && timeoutMs <= 0 && partition.isr.length > 1;
-  const skipAcknowledge = losesAnswer || cannotWait;
+  const skipAcknowledge = losesAnswer || cannotWait; // Do not store the write as acknowledged yet.
   const outcome = appendBatch(turn, partition, acks, producedBatch(batch), skipAcknowledge);
   if ('errorCode' in outcome) {
     emitRefusal(turn, partition, acks, batch, outcome);
     return { ...refused(outcome), ...(!outcome.errorCode.endsWith('TOO_LARGE') && { logStartOffset }) };
   }
-  const { status, position: written, ...time } = outcome;
+  const { status, position: written, ...appendTime } = outcome;
   const { baseOffset } = written;
-  const answer = { ...topicPartition, ...noError, ...time, baseOffset, logStartOffset };
+  const answer = { ...topicPartition, ...noError, ...appendTime, baseOffset, logStartOffset };
   if (cannotWait && baseOffset >= endOffset) return { ...answer, ...failure('REQUEST_TIMED_OUT') };
   // If `cannotWait` is true here, the batch is a retry of an earlier write. It succeeds if the replicas have it by now.
   if (cannotWait && status === 'written' && !losesAnswer) acknowledge(turn, written);
   return { ...answer, ...(status === 'waiting' && { waiting: written }) };
 }
 
-/** Writes a refused batch to the history, but only once, because producers retry the same batch. */
+/**
+ * Writes a refused batch to the history, but only once, because producers retry the same batch. With
+ * NOT_ENOUGH_REPLICAS_AFTER_APPEND the batch is in the log, so it does not count as refused.
+ */
 function emitRefusal(turn: Turn, partition: Partition, acks: Acks, batch: RecordBatch, refusal: Failure): void {
   const { checksum, recordCount, baseTimestampMs } = batch;
   if (refusal.errorCode === 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' || turn.wasRefused(partition, checksum)) return;

@@ -18,7 +18,6 @@ export type StartAt = 'committed' | OffsetReset | number;
 export interface ConsumerSettings {
   readonly isolation: IsolationLevel;
   readonly offsetReset: OffsetReset;
-  /** enable.auto.commit */
   readonly isAutoCommitEnabled: boolean;
   readonly autoCommitIntervalMs: number;
   readonly sessionTimeoutMs: number;
@@ -36,13 +35,11 @@ export interface ConsumerSettings {
   readonly metadataMaxAgeMs: number;
   /** allow.auto.create.topics: whether a request for a missing topic may create it. */
   readonly allowsAutoCreateTopics: boolean;
-  /** exclude.internal.topics: whether patterns ignore internal topics. */
+  /** exclude.internal.topics: whether a subscription by pattern ignores internal topics. */
   readonly excludesInternalTopics: boolean;
-  /** check.crcs: whether the consumer checks the checksums of fetched batches. */
   readonly checksCrcs: boolean;
   /** group.instance.id of a static member. */
   readonly groupInstanceId: string | null;
-  /** group.protocol: the protocol of the consumer's group. */
   readonly protocol: 'classic' | 'consumer';
   /** group.remote.assignor: the requested assignor on the broker; null for the broker's default. */
   readonly remoteAssignor: string | null;

@@ -115,7 +115,7 @@ export class OffsetFetcher {
     if (truncations.length > 0) throw new ConsumerFailure(truncationError(truncations, this.version));
   }
 
-  /** Asks one leader. Positions without an answer still need validation. */
+  /** Asks one leader. A position keeps `needsValidation` if the leader does not answer or returns an error for it. */
   private validateAtLeader(
     connection: NodeConnection,
     leader: number,

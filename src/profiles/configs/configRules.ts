@@ -28,7 +28,7 @@ export interface ConfigRules {
    * for a broker's password that cannot be stored. For a new topic the error is always INVALID_CONFIG.
    */
   readonly storingNodeError: ConfigErrorFormat;
-  /** The error for a broker's own dynamic configurations. */
+  /** The error for an invalid dynamic configuration of one broker, or an invalid default for all brokers. */
   readonly brokerError: ConfigErrorFormat;
   /**
    * What the client gets for an unexpected exception in a broker, such as a division by zero: the exception's message
@@ -45,13 +45,13 @@ export interface ConfigRules {
    */
   readonly checksOverridesWithBroker: boolean;
   /**
-   * Tiered storage (KIP-405); undefined if the release lacks it. `cleanupPolicies`: the cleanup.policy that it
-   * needs ("none" is an empty list). `canBeDisabled`: a topic can turn tiered storage off again (KIP-950, KRaft).
+   * Tiered storage (KIP-405); undefined if the release lacks it. `cleanupPolicies`: the cleanup.policy that a tiered
+   * topic needs ("none" is an empty list). `canBeDisabled`: a topic can turn tiered storage off again (KIP-950, KRaft).
    */
   readonly remoteStorage:
     | { readonly cleanupPolicies: 'not-compact' | 'only-delete' | 'delete-or-none'; readonly canBeDisabled: boolean }
     | undefined;
-  /** The longest value that the controller stores, in characters. Undefined if there is no limit. */
+  /** The longest value that the controller stores, in characters. Undefined for no limit. */
   readonly maxValueLength: number | undefined;
   /** ELR (KIP-966) needs a cluster-wide min.insync.replicas, which cannot be removed or overridden for a broker. */
   readonly requiresClusterWideMinIsr: boolean;
@@ -69,10 +69,7 @@ export interface ConfigRules {
   readonly setFormat: 'scala' | 'java';
   /** If only one of broker.id and node.id is set, the other gets its value. */
   readonly copiesNodeIdAndBrokerId: boolean;
-  /**
-   * Internal configurations appear in descriptions after a dynamic configuration has changed the broker since its
-   * start.
-   */
+  /** DescribeConfigs also lists Kafka's hidden (internal) configurations once the broker has had a dynamic one. */
   readonly showsInternalsOnceReconfigured: boolean;
   /** The order of a resource's configurations in a broker's response. */
   readonly responseOrder: 'scala-map' | 'java-map';

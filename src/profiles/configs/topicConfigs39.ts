@@ -4,7 +4,7 @@ import { topicConfigs28 } from './topicConfigs28';
 
 /**
  * Topic configurations of 3.9. A row has the name, type, default and validator. `broker` names the broker configuration
- * that gives the default. `after` inserts new rows after the row with that name.
+ * that gives the default. `changed` replaces rows of 2.8. `after` inserts new rows after the row with that name.
  */
 export const topicConfigs39 = (): readonly ConfigRow[] =>
   changeRows(topicConfigs28(), {

@@ -13,7 +13,6 @@ import {
 import type { BootstrapOptions } from '../adminSession';
 import { type AclsVersion, type OptionName, operationName, versions } from './versions';
 
-/** A resource with its ACL entries. */
 export interface ResourceAcls extends AclResource {
   readonly entries: readonly AclEntry[];
 }
@@ -23,14 +22,13 @@ export interface RequestedAcls extends AclResource {
   readonly sets: readonly (readonly AclEntry[])[];
 }
 
-/** The options of kafka-acls. */
 export interface AclsOptions extends BootstrapOptions {
   readonly action: 'add' | 'remove' | 'list';
   /** The authorizer class that runs within the tool, instead of a server. */
   readonly authorizer: { readonly className: string; readonly properties: ReadonlyMap<string, string> } | undefined;
   /** The resources with the entries to add or remove. For --list they have no entries, and an empty list means all. */
   readonly resources: readonly RequestedAcls[];
-  /** The principals whose entries are listed. An empty list means all. */
+  /** The principals for --list. An empty list means all. */
   readonly principals: readonly string[];
   readonly force: boolean;
   /**
@@ -130,7 +128,7 @@ const producerOperations: RoleOperations = {
 };
 const consumerOperations: RoleOperations = { TOPIC: ['READ', 'DESCRIBE'], GROUP: ['READ'] };
 
-/** The entries for --producer and --consumer. If both are given, the topic has the consumer's entries first. */
+/** The entries for --producer and --consumer. If both are given, a topic has the consumer's entries first. */
 function readRoleAcls(line: Line, resources: readonly AclResource[]): readonly RequestedAcls[] {
   const found: { readonly resource: AclResource; readonly sets: (readonly AclEntry[])[] }[] = [];
   const read = (operations: RoleOperations): void => {
@@ -188,7 +186,7 @@ function checkActions(line: Line): void {
     );
 }
 
-/** Reads the arguments of kafka-acls (AclCommand.AclCommandOptions). */
+/** Reads the arguments (AclCommand.AclCommandOptions). `line.usage` and a conflict in `line.reject` end the tool. */
 export function parseAclsOptions(argv: readonly string[], profile: ToolProfile): ParseOutcome<AclsOptions> {
   const version = versions[profile.toolVersion];
   return parseCommandLine<OptionName, AclsOptions>(argv, profile, {

@@ -14,7 +14,6 @@ export interface AclOrders {
   orderRequested(resources: readonly RequestedAcls[]): readonly ResourceAcls[];
   /** Orders the printed entries, which the tool collects in a set. */
   orderLines(lines: readonly string[]): readonly string[];
-  /** Groups the entries of an answer by resource. */
   groupByResource(acls: readonly AclBinding[]): readonly ResourceAcls[];
 }
 
@@ -60,7 +59,6 @@ const isSameEntry = (a: AclEntry, b: AclEntry) =>
   a.operation === b.operation &&
   a.permissionType === b.permissionType;
 
-/** Merges sets. Equal entries appear once. */
 function union(sets: readonly (readonly AclEntry[])[]): readonly AclEntry[] {
   const all = sets.flat();
   return all.filter((entry, index) => all.findIndex((other) => isSameEntry(entry, other)) === index);

@@ -21,7 +21,6 @@ function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): 
   return failOnStdout(context, `Error while executing ACL command: ${thrown.message}`, thrown);
 }
 
-/** The state of one run. */
 interface Session {
   readonly context: ToolContext;
   readonly options: AclsOptions;

@@ -5,6 +5,7 @@ import { defaultOptions, flag, text } from '../../parsing/joptOption';
 import { factsByRelease } from '../../profiles/releases';
 import { type AclOperation, type AclResourceType, aclOperations } from '../../protocol/security';
 
+// `required: false` means that the option may be given without its argument.
 const commonOptions = [
   ...defaultOptions,
   flag('add', 'Add ACLs.'),
@@ -57,7 +58,6 @@ const laterOptions = [
 ] as const;
 
 type Option = (typeof authorizerOptions | typeof laterOptions)[number];
-/** Names of the options of any release. */
 export type OptionName = Option['name'];
 
 type Operations = Readonly<Partial<Record<AclResourceType, readonly AclOperation[]>>>;
@@ -70,9 +70,7 @@ export type Positions = readonly [first: number, step: number];
 
 /** Properties of the command line that influence when the tool's JVM assigns hash codes. */
 export interface HashingOptions {
-  /** The given options, and how often each was given. */
   readonly optionCounts: ReadonlyMap<OptionName, number>;
-  /** The number of resources on the command line. */
   readonly resourceCount: number;
 }
 
@@ -135,7 +133,6 @@ const positions39: HashPositions = {
   },
 };
 
-/** Differences between the releases of kafka-acls. */
 export interface AclsVersion {
   readonly options: readonly Option[];
   /** The tool can use an authorizer on ZooKeeper instead of a broker (up to 3.9). */
@@ -182,7 +179,7 @@ export function operationName(operation: string): string {
     .join('');
 }
 
-/** The differences by release. Each release lists only the fields that it changes. */
+/** Each release lists only the fields that it changes. */
 export const versions = factsByRelease<AclsVersion>({
   '2.8': {
     options: authorizerOptions,
@@ -217,7 +214,7 @@ export const versions = factsByRelease<AclsVersion>({
     options: laterOptions,
     hasLocalAuthorizer: false,
     authorizerWarning: undefined,
-    // The order of a set of enum constants in the tool's JVM, as recorded.
+    // The real tool printed these orders. They come from the hash codes of the enum constants.
     operations: {
       TOPIC: ['ALTER_CONFIGS', 'WRITE', 'ALL', 'DESCRIBE', 'ALTER', 'CREATE', 'READ', 'DESCRIBE_CONFIGS', 'DELETE'],
       GROUP: ['ALTER_CONFIGS', 'ALL', 'DESCRIBE', 'READ', 'DESCRIBE_CONFIGS', 'DELETE'],

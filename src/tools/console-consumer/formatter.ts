@@ -42,7 +42,7 @@ function groupFormatter(kind: GroupRecord['kind'], version: ToolVersion): Format
   };
 }
 
-/** Reports the name of a deserializer class that does not exist. */
+/** Reports a deserializer class that does not exist. */
 type ReportMissingClass = (className: string) => void;
 
 /**
@@ -82,7 +82,7 @@ function defaultFormatter(
   const lineSeparator = text('line.separator', '\n');
   const headersSeparator = text('headers.separator', ',');
   const nullLiteral = text('null.literal', 'null');
-  /** Returns a function that deserializes and prints a field. For a null field it gets the text of null.literal. */
+  /** Returns a function that gives a field's printed bytes. For a null field it deserializes null.literal instead. */
   const fieldPrinter = (name: string) => {
     const className = properties.get(name);
     const deserialize = className === undefined ? undefined : deserializerNamed(className);

@@ -5,9 +5,8 @@ import type { ToolVersion } from '../../parsing/toolVersion';
 import { classLoadingException } from '../namedClass';
 import { type consoleConsumerOptions, versions } from './versions';
 
-/** Names of the options of kafka-console-consumer. */
 export type OptionName = (typeof consoleConsumerOptions)[ToolVersion][number]['name'];
-/** The command line of kafka-console-consumer. */
+/** The command line of kafka-console-consumer. Its method `usage` prints an error and ends the tool. */
 export type Line = CommandLine<OptionName>;
 
 /** The deserializers from the options, as properties of the formatter. */

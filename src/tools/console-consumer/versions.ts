@@ -61,7 +61,6 @@ export const consoleConsumerOptions = byRelease({
   ],
 });
 
-/** Differences between the releases of kafka-console-consumer. */
 interface ConsoleConsumerVersion {
   /** The class name in the tool's log lines. */
   readonly logger: string;
@@ -83,7 +82,7 @@ interface ConsoleConsumerVersion {
 
 const laterFormatters = ['Default', 'Logging', 'NoOp', 'Offsets', 'GroupMetadata', 'TransactionLog'];
 
-/** The differences by release. */
+/** Each release lists only the fields that it changes. */
 export const versions = factsByRelease<ConsoleConsumerVersion>({
   '2.8': {
     logger: 'kafka.tools.ConsoleConsumer$',
@@ -109,7 +108,7 @@ export const versions = factsByRelease<ConsoleConsumerVersion>({
       'kafka.coordinator.group.GroupMetadataManager$GroupMetadataMessageFormatter',
       'kafka.coordinator.transaction.TransactionLog$TransactionLogMessageFormatter',
     ],
-    // The first three classes are replaced by their new ones. The others only cause the warning.
+    // For a name in kafka.tools the tool uses the new class. For the other names it warns but keeps the old class.
     movedFormatters: {
       'kafka.tools.DefaultMessageFormatter': 'DefaultMessageFormatter',
       'kafka.tools.LoggingMessageFormatter': 'LoggingMessageFormatter',

@@ -16,12 +16,12 @@ import {
 } from './texts';
 import { versions } from './versions';
 
+/** A folder is a function that returns its content by name. A file is a string with the file's text. */
 const folder =
   (nodes: Iterable<readonly [name: string, node: ShellNode]>): ShellNode =>
   () =>
     new Map(nodes);
 
-/** Creates a folder with a node for each entry of a map. */
 function folderOf<K, V>(map: ReadonlyMap<K, V>, name: (key: K) => string, node: (value: V) => ShellNode): ShellNode {
   return () => new Map(Array.from(map, ([key, value]) => [name(key), node(value)]));
 }
@@ -94,9 +94,7 @@ function topicNode({ name, id, partitions }: TopicImage): ShellNode {
   return folder([['name', name], ['id', id], ...nodes]);
 }
 
-/**
- * Converts a key of `image.configs`, "<type number>/<name>", to a text like "TOPIC:t". An empty name gives "BROKER".
- */
+/** Converts a key of `image.configs`, "<type number>/<name>", to "TOPIC:t". Without a name only the type remains. */
 function resourceName(resource: string): string {
   const slash = resource.indexOf('/');
   const name = resource.slice(slash + 1);
@@ -107,7 +105,7 @@ function resourceName(resource: string): string {
 /**
  * A folder for each quota entity, with a name like "clientId(c)_user(u)" (ClientQuotasImageNode). The name omits a
  * default user or a default client. So the entity "user u with the default client" gets the name "user(u)". As in the
- * real shell, that name shows the quotas of the entity "user u". If that entity has no quotas, the node is null.
+ * real shell, that name shows the quotas of the entity "user u". If it has none, the name has no content (null).
  */
 function quotaNodes({ quotas }: MetadataImage): ReadonlyMap<string, ShellNode> {
   const nodes = new Map<string, ShellNode>();

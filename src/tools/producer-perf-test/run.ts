@@ -75,9 +75,8 @@ function producerMetricGroups(
   ];
 }
 
-/** Refuses a run that is too large to simulate. */
 function checkLimits({ numRecords, payload, throughput }: ProducerPerfTestOptions): void {
-  // Such a run writes nothing, because it fails with an OutOfMemoryError (see `allocationError`).
+  // A record larger than the heap needs no limit: the run fails before it writes (see `allocationError`).
   if (payload.kind === 'size' && payload.bytes > heapBytes) return;
   const bytes = payload.kind === 'size' ? numRecords * payload.bytes : 0;
   const seconds = throughput > 0 ? numRecords / throughput : 0;

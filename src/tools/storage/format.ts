@@ -75,7 +75,7 @@ export function format(context: ToolContext, config: Config, options: FormatOpti
   }
 }
 
-/** Only a KRaft node has directories to format. @throws ToolExit */
+/** Refuses the configuration of a ZooKeeper broker, which has no directories to format. @throws ToolExit */
 export function requireKraftConfig(config: Config): void {
   if (config.has('process.roles')) return;
   throw exitError(
@@ -195,7 +195,7 @@ function bootstrapMetadataText(level: number, levels: ReadonlyMap<string, number
   return `BootstrapMetadata(records=[${records.join(', ')}], metadataVersionLevel=${level}, source=format command)`;
 }
 
-/** Runs `read`. Its one-line error (ToolExit) becomes a RuntimeException, because kafka-storage does not catch it. */
+/** Runs `read` and converts its ToolExit to a RuntimeException, because the real tool does not catch that error. */
 function asRuntimeException<T>(read: () => T): T {
   try {
     return read();

@@ -18,7 +18,7 @@ export function hangingTransactions(
   nowMs: number,
 ) {
   const names = topic === undefined ? listTopics(admin).map(({ name }) => name) : [topic];
-  const descriptions = describeTopics(admin, names, (described) => [...described]);
+  const descriptions = describeTopics(admin, names, (lazyTopics) => [...lazyTopics]);
   const failed = descriptions.find(({ errorCode }) => errorCode !== 'NONE');
   if (failed) throw requestFailed(`Failed to describe ${names.length} topics`, failed);
   const targets = descriptions.flatMap(({ name, partitions }) =>

@@ -12,10 +12,8 @@ import { orThrow } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { versions } from './versions';
 
-/** The maximum number of records in one run. */
-const maxRecords = 1_000_000;
+const maxRecordsPerRun = 1_000_000;
 
-/** The options of kafka-verifiable-producer. */
 interface VerifiableProducerOptions {
   readonly topic: string;
   /** A negative number means no limit, which the simulation refuses. */
@@ -66,7 +64,7 @@ export const verifiableProducer: Tool = (context) => {
 
 function produce(context: ToolContext, options: VerifiableProducerOptions): void {
   const { maxMessages, throughput, topic } = options;
-  if (maxMessages < 0 || maxMessages > maxRecords)
+  if (maxMessages < 0 || maxMessages > maxRecordsPerRun)
     throw new LimitReached('A simulated producer cannot run forever. Set --max-messages to at most 1,000,000.');
   const { clock } = context.environment;
   const printEvent = (name: string, fields: object = {}) => {

@@ -17,10 +17,7 @@ export interface ShellCommand {
   readonly minArgs: number;
   /** Options that exclude each other. */
   readonly optionGroup?: OptionGroup;
-  /**
-   * The command accepts a deprecated form with one more word, and prints a warning. "ls path watch" then means "ls -w
-   * path".
-   */
+  /** The command accepts one more word, with a deprecation warning. "ls path watch" then means "ls -w path". */
   readonly deprecatedArgument?: 'watch' | 'version';
   /** The shell passes the arguments to the command without parsing or checking them. */
   readonly skipsParsing?: true;
@@ -29,7 +26,6 @@ export interface ShellCommand {
 
 /** Differences between ZooKeeper's releases. */
 export interface ShellRelease {
-  /** Commands that talk to the server. */
   readonly commands: Readonly<Record<string, ShellCommand>>;
   /** `get` prints Java's exceptions. Later releases print a message instead. */
   readonly getShowsExceptions: boolean;
@@ -45,13 +41,13 @@ export interface ShellRelease {
   readonly reconnectMessage: string;
 }
 
-/** The kinds of watches. */
 export type WatchKind = 'data' | 'children' | 'persistent' | 'recursive';
 
 /** The functions of a running shell that its commands can use. */
 export interface Shell {
   readonly release: ShellRelease;
   out(line: string): void;
+  /** Like `out`, without a line end. */
   write(text: string): void;
   err(line: string): void;
   /**
@@ -60,6 +56,7 @@ export interface Shell {
    * @param command `get` passes its name, because its error message differs (see `getShowsExceptions`)
    */
   zooKeeper(path: string, command?: 'get'): ZooKeeperClient;
+  /** Ends the ZooKeeper session. The shell keeps running. */
   close(): void;
   /** Ends the session, because the server has refused an authentication. */
   failAuthentication(): void;

@@ -36,7 +36,7 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
   }
   context.out('Welcome to ZooKeeper!');
   context.out('JLine support is disabled');
-  let lastCommand: readonly string[] = [];
+  let lastCommand: readonly string[] = []; // A line with only a quote character repeats this command.
   if (context.isTerminal) {
     shell.connect();
     for (;;) {
@@ -53,8 +53,8 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
   for (;;) {
     const chunk = input.nextChunk();
     if (chunk === 'nothing') {
-      const exitCode = await context.pause(watchPollMs, () => input.peek() !== 'nothing');
-      if (exitCode !== undefined) return exitCode;
+      const ctrlCExitCode = await context.pause(watchPollMs, () => input.peek() !== 'nothing');
+      if (ctrlCExitCode !== undefined) return ctrlCExitCode;
       shell.printChanges();
       continue;
     }

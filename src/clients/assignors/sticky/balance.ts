@@ -3,13 +3,12 @@ import type { PartitionCounts } from '../assignor';
 import { Movements } from './movements';
 import { removeFrom } from './partitions';
 
-/** The state of `generalAssign` while it runs. */
+/** The sticky assignor's state if the members have different subscriptions. `generalAssign` (general.ts) creates it. */
 interface AssignmentState {
-  /** The current partitions of each member. */
+  /** The partitions of each member. */
   readonly current: Map<string, TopicPartition[]>;
   /** The owner of each partition in an earlier generation. */
   readonly previous: ReadonlyMap<TopicPartition, string>;
-  /** The current owner of each partition. */
   readonly owners: Map<TopicPartition, string>;
   /** The members that subscribed to each topic. */
   readonly subscribers: ReadonlyMap<string, readonly string[]>;
@@ -69,7 +68,6 @@ export class Balancer {
     return this.state.subscribers.get(topic)!.includes(memberId);
   }
 
-  /** How many partitions a member could have at most. */
   private maxPartitionsOf(memberId: string): number {
     let total = 0;
     for (const [topic, subscribers] of this.state.subscribers)
