@@ -100,7 +100,7 @@ const handlers: { readonly [A in ApiName]: Handler<A> } = {
   OffsetDelete: offsetDeleteHandler,
 };
 
-/** The handler of a request. A Metadata request is a write if it may create a topic. */
+/** The handler of a request. A Metadata request that may create a topic needs a handler that can write. */
 export function handlerOf<A extends ApiName>(apiKey: A, request: Request<A>): Handler<A> {
   return apiKey === 'Metadata' && mayCreateTopic(request as Request<'Metadata'>)
     ? (autoCreateMetadataHandler as unknown as Handler<A>)

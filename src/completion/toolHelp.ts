@@ -1,4 +1,3 @@
-/** An option as a tool's help shows it. */
 export interface HelpOption {
   /** With its hyphens: "--topic". */
   readonly name: string;
@@ -8,7 +7,6 @@ export interface HelpOption {
   readonly choices: readonly string[];
 }
 
-/** The options and subcommands in a command's help. */
 export interface ToolHelp {
   readonly options: readonly HelpOption[];
   readonly commands: readonly { readonly name: string; readonly description: string }[];

@@ -22,10 +22,7 @@ function sessionTimeoutMs(view: ClusterView, group: string, { metadata }: Consum
 const mustReleasePartitions = ({ state, metadata }: ConsumerMember) =>
   state === memberStates.unrevoked && !metadata.classicMemberMetadata;
 
-/**
- * The coordinator's entry for a member's timeouts, with the same TypeScript type as a classic member. `heardMs` is the
- * time of the last heartbeat.
- */
+/** A member's timeouts, stored in the type for classic members. `heardMs` is the time of the last heartbeat. */
 function memberSession(
   view: ClusterView,
   group: string,
@@ -48,8 +45,8 @@ function memberSession(
 }
 
 /**
- * Restarts a member's session timeout after a heartbeat. To keep the history small, not every heartbeat is stored. A
- * heartbeat is always stored if it changes the session timeout or the deadline for releasing partitions.
+ * Restarts a member's session timeout after a heartbeat. To keep the history small, it stores only
+ * `maxStoredHeartbeats` per session timeout, and those that change that timeout or the deadline to release partitions.
  * @param isChanged whether the heartbeat changed the member's partitions (maybeReconcile)
  */
 export function renewMemberSession(turn: Turn, group: string, member: ConsumerMember, isChanged: boolean): void {
@@ -69,7 +66,7 @@ export function renewMemberSession(turn: Turn, group: string, member: ConsumerMe
   storeSessions(turn, group, [...others, session]);
 }
 
-/** A classic member in a group of the consumer protocol must join again, within its rebalance timeout. */
+/** A classic member of a consumer protocol group must join again. `releaseUntilMs` stores this deadline too. */
 export function startRejoinTimeout(turn: Turn, group: string, memberId: string): void {
   const members = turn.groupMetadata(group)?.members ?? [];
   const untilMs = (member: JoiningMember) => member.releaseUntilMs ?? turn.nowMs + member.rebalanceTimeoutMs;

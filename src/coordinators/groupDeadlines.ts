@@ -10,7 +10,7 @@ import { completeJoin, prepareRebalance, removeMembers } from './rebalance';
 /** How long (ms) a new member waits for its first generation (GroupCoordinator.NewMemberJoinTimeoutMs). */
 const newMemberJoinTimeoutMs = 300_000;
 
-/** The next due events of a group: the load by a new coordinator, a rebalance deadline, and a session timeout. */
+/** The next timers of a group: a new coordinator loads it, a rebalance deadline passes, or a session expires. */
 export function* groupEvents(view: ClusterView, group: string, stored: GroupMetadata): Iterable<DueEvent> {
   if (!coordinatorPartitionOf(view, 'group', group)) return;
   if (isFromOldCoordinator(view, group, stored)) {
@@ -26,13 +26,13 @@ export function* groupEvents(view: ClusterView, group: string, stored: GroupMeta
 }
 
 /**
- * A new coordinator loads the group from its log (GroupCoordinator.onGroupLoaded). An unfinished rebalance is lost.
- * Each member's session timeout starts again.
+ * A new coordinator reads the group from __consumer_offsets (GroupCoordinator.onGroupLoaded). An unfinished rebalance
+ * is lost. Each member's session timeout starts again.
  */
 function load(turn: Turn, group: string): void {
   const found = findGroup(turn, group);
   if (found?.consumer) return loadConsumerGroup(turn, group, found.consumer);
-  if (!found?.metadata) return storeGroupState(turn, group, null);
+  if (!found?.metadata) return storeGroupState(turn, group, null); // Removes the group from memory.
   const loaded = loadedGroup(found.metadata, turn.nowMs);
   storeGroupState(turn, group, loaded);
   const isOverCapacity = loaded.members.length > Number(coordinatorConfig(turn, group, 'group.max.size'));
@@ -83,6 +83,7 @@ function sessionEndMs(phase: GroupMetadata['phase'], member: JoiningMember): num
 /** The event that removes the member whose session ends first (GroupCoordinator.onExpireHeartbeat). */
 function nextExpiry(view: ClusterView, group: string, state: GroupMetadata): DueEvent | undefined {
   const { phase, members, pendingMembers = [] } = state;
+  // Pending members got a member id, but have not joined with it yet (KIP-394).
   const ends = [
     ...members.map((member) => ({
       memberId: member.memberId,

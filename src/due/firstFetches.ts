@@ -26,7 +26,7 @@ export function* firstFetches(view: ClusterView): Iterable<DueEvent> {
 }
 
 /**
- * Followers outside the ISR fetch immediately or at their throttle's rate, so this event is not for them. Stepwise
+ * `firstFetches` skips followers outside the ISR, because they fetch immediately or at their throttle's rate. Stepwise
  * fetches (`kafka-lab replication stepwise`) have their own event.
  */
 function canFetch(view: ClusterView, partition: Partition, broker: number): boolean {

@@ -4,7 +4,7 @@ import type { ClusterView } from '../model/turn';
 
 /** The kinds of due events (a cause's `rule`) that run at fixed intervals. One such run is a tick. */
 const tickRules: ReadonlySet<DueCause['rule']> = new Set([
-  'stopped-fetching', // The leader removes a follower that no longer fetches from the ISR.
+  'stopped-fetching', // The leader shrinks the ISR, because a follower no longer fetches.
   'fetched', // A follower fetches once, after `kafka-lab replication stepwise`.
   'leader-imbalance-check',
   'unclean-election-check',

@@ -28,7 +28,6 @@ export function parseJavaLong(text: string): ParsedNumber<bigint> {
   return parseInteger(text, 64);
 }
 
-/** Parses a decimal integer that must fit into a signed type with this number of bits. */
 function parseInteger(text: string, bits: number): ParsedNumber<bigint> {
   const value = /^[+-]?\d+$/.test(text) ? BigInt(text) : undefined;
   return value !== undefined && BigInt.asIntN(bits, value) === value

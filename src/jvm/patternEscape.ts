@@ -32,7 +32,7 @@ const nodeEscapes: Readonly<Record<string, PatternNode>> = {
   Z: { kind: 'assertion', at: 'end' },
   z: { kind: 'assertion', at: 'end' },
   b: { kind: 'assertion', at: 'boundary' },
-  B: { kind: 'assertion', at: 'inside' },
+  B: { kind: 'assertion', at: 'inside' }, // Not at a word boundary.
   R: alternatives([sequence([characterSet('\\r'), characterSet('\\n')]), characterSet('[\\n-\\r\\x85\\u2028\\u2029]')]),
   X: characterSet('[^]'),
 };
@@ -66,8 +66,8 @@ const properties: Readonly<Record<string, string>> = {
 };
 
 /**
- * The JavaScript source for one code point, valid inside and outside a character class. With (?i) it has both cases of
- * an ASCII letter.
+ * The JavaScript pattern for one code point, valid inside and outside a character class. With `ignoresCase` it matches
+ * both cases of an ASCII letter.
  */
 export function literal(code: number, ignoresCase = false): string {
   const character = String.fromCodePoint(code);

@@ -68,7 +68,7 @@ export function compactableAtMs(view: ClusterView, partition: Partition, log: Re
 
 /**
  * Compacts a partition's log (Cleaner.clean). The last record of each key before the active segment remains. Tombstones
- * remain for delete.retention.ms. Small segments are merged. Followers do the same as their leader.
+ * remain for delete.retention.ms. Small segments are merged. Followers copy the leader's result.
  */
 export function compactLog(turn: Turn, partition: Partition): void {
   const before = turn.replicaLogs(partition);
@@ -89,7 +89,7 @@ export function compactLog(turn: Turn, partition: Partition): void {
   });
   // Replicas share the stored batches. If another replica was compacted later than this log, the newest stored form of
   // a batch may lack records that this log still has. Then unchanged batches must be stored again too.
-  // A cleaning is one run of the log cleaner. Its number is the offset of its record in the history.
+  // A cleaning is one run of the log cleaner. It is identified by its offset in the cluster's history.
   const hasDiverged = turn.lastCleaning(partition) > (log.cleaned?.cleaning ?? -1);
   let removedRecords = 0;
   const changes: CleanedBatch[] = [];

@@ -15,15 +15,15 @@ import { slowFetch } from './slowLinks';
 
 /**
  * Returns a follower's log after one fetch (kafka.server.ReplicaFetcherThread). The follower truncates records that the
- * leader does not have, and appends the missing ones. It gets the high watermark from before this fetch.
+ * leader does not have, and appends the missing ones. It gets the high watermark that the leader had before the fetch.
  * @param deletedUpTo the offset up to which the leader has deleted segments
  */
 export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedUpTo = leader.firstSegment): ReplicaLog {
   // Records before the leader's log start cannot be fetched. The follower starts a new log there.
   const fetchOffset = Math.max(commonEndOffset(leader, follower), leader.startOffset);
   const { endOffset } = leader;
-  // In a copy of a real cluster, `original` is the size of the real log. A follower keeps its own size if both logs
-  // ended at the same offset there.
+  // `kafka-lab init --like` copies a real cluster. `original` has the real log's end offset and size. A follower keeps
+  // its own `original` if both real logs ended at the same offset.
   const { original } = follower.original?.endOffset === leader.original?.endOffset ? follower : leader;
   return {
     broker: follower.broker,
@@ -43,7 +43,7 @@ export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedUpTo 
 /**
  * The leader's high watermark (Partition.maybeIncrementLeaderHW): the lowest end of the in-sync logs that the leader
  * knows. It never decreases.
- * @param isBlocked the high watermark may not move now, for example because the ISR is too small (KIP-966)
+ * @param isBlocked the high watermark must not move now, for example because the ISR is too small (KIP-966)
  */
 export function nextHighWatermark(
   leader: ReplicaLog,
@@ -88,7 +88,7 @@ export function resetFollowerOffsets(turn: Turn, partition: Partition): void {
   if (!leader) return;
   const hasUncommittedRecords = leader.highWatermark < leader.endOffset;
   const after = new Map(logs);
-  // A log in a copy of a real cluster has offsets but no records. Its followers count as caught up at once, because
+  // A log from `kafka-lab init --like` has offsets but no records. Its followers count as caught up at once, because
   // simulating their first fetches would be slow in a large cluster.
   const isCopied = leader.lineage.length === 0 && leader.endOffset > 0;
   for (const [id, log] of logs)
@@ -113,7 +113,7 @@ export function isFetchingFrom(view: ClusterView, partition: Partition, brokerId
   );
 }
 
-/** Whether followers fetch one at a time (`kafka-lab replication stepwise`). Never true for internal topics. */
+/** Whether followers fetch step by step (`kafka-lab replication stepwise`). It is stored as a fault with no target. */
 export function isStepwise(view: ClusterView, partition: Pick<Partition, 'topic'>): boolean {
   return view.faultSinceMs('stepwise', '') !== undefined && !isInternalTopic(partition.topic);
 }
@@ -151,7 +151,7 @@ export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: nu
   const requiredEnd = isFetchingFrom(view, partition, brokerId)
     ? Math.max(leader.highWatermark, startOfLeaderEpoch(leader, partition.leaderEpoch))
     : leader.endOffset;
-  const slow = slowFetch(view, partition, leader, follower);
+  const slow = slowFetch(view, partition, leader, follower); // The next fetch, if a fault delays the network link.
   const lagMs = (): number => brokerConfigMs(view, view.node(brokerId), 'replica.lag.time.max.ms');
   if (slow && (follower.fetchedOffset < requiredEnd || slow.caughtUpMs + lagMs() <= view.nowMs)) return false;
   return follower.endOffset >= requiredEnd && commonEndOffset(leader, follower) === follower.endOffset;

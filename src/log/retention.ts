@@ -52,7 +52,7 @@ function oldSegments(
     config.hasDeletePolicy && config.number(name) >= 0 ? config.number(name) : Number.POSITIVE_INFINITY;
   const retentionMs = limitOf('retention.ms');
   const retentionBytes = limitOf('retention.bytes');
-  // In a copy of a real cluster, `originalBytes` is the size of the records that were not copied. They do not count.
+  // `kafka-lab init --like` copies a real cluster without its records. Their size (`originalBytes`) does not count.
   let excessBytes =
     retentionBytes === Number.POSITIVE_INFINITY
       ? Number.NEGATIVE_INFINITY

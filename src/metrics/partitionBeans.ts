@@ -40,7 +40,6 @@ function logMetric(
   };
 }
 
-/** The number of replicas without those that a reassignment is adding. */
 const originalReplicaCount = ({ replicas, addingReplicas }: Partition) => replicas.length - addingReplicas.length;
 
 const minIsrOf = (view: ClusterView, { topic, leader, replicas }: Partition) =>

@@ -1,6 +1,7 @@
 import { brokerLoggers28zk, loggersOfConfigChanges, loggersOfQuotas28zk } from './brokerLoggers';
 import type { Profile } from './profile';
 
+// In the properties, `{id}` and `{port}` stand for the node's id and port.
 const commonProperties = {
   'log.dirs': '/var/kafka/data-{id}',
   'num.network.threads': '3',
@@ -129,7 +130,7 @@ export const kafka28zk: Profile = {
   controllerProperties: {},
   migration: null, // This release cannot migrate to KRaft.
   znodes: {
-    producerIdBlocks: 'at-start',
+    producerIdBlocks: 'at-start', // A broker claims its block when it starts.
     controllerVersion: 1,
     featureVersion: 1,
     hasLeaderRecoveryState: false,

@@ -17,7 +17,7 @@ export const kafka39kraft: Profile = {
   mode: 'kraft',
   offersConsumerProtocol: 'by-config', // Only if group.coordinator.rebalance.protocols includes it.
   brokerLoggers: brokerLoggers39kraft,
-  extraBrokerLoggers: { configChange: '', quota: '' }, // These events add no loggers.
+  extraBrokerLoggers: { configChange: '', quota: '' }, // Changes of configurations or quotas add no loggers.
   brokerLoggerOrder: 'name',
   metaPropertiesVersion: 1,
   metadataRecordVersions: { RegisterBrokerRecord: 3, PartitionRecord: 1, PartitionChangeRecord: 1 },
@@ -25,6 +25,7 @@ export const kafka39kraft: Profile = {
   features: { 'kraft.version': { min: 0, max: 1, initial: 0 }, 'metadata.version': { min: 1, max: 21, initial: 21 } },
   leaderRebalanceTimerStart: 'since-imbalance', // The timer starts when a leader is not the preferred replica.
   clusterId: 'MkU3OEVBNTcwNTJENDM2Qg',
+  // `{id}`, `{port}` and `{voters}` stand for the node's id, its port and the quorum's voters.
   serverProperties: {
     ...shared,
     'node.id': '{id}',

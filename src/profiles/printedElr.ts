@@ -6,10 +6,7 @@ import { byProfile } from './releases';
  */
 export type PrintedElr = 'absent' | 'not-available' | 'shown';
 
-/**
- * The ELR format of each profile; later profiles keep the last value. It helps to identify the release that printed a
- * saved output.
- */
+/** Helps to identify the release that printed a saved output. Later profiles inherit the last listed value. */
 export const printedElr = byProfile<PrintedElr>({
   '2.8-zk': 'absent',
   '3.9-zk': 'not-available',

@@ -1,6 +1,5 @@
 import type { BinaryReader, BinaryWriter } from './binary';
 
-/** Writes and reads one type of value. */
 export interface FixedCodec {
   readonly write: (to: BinaryWriter, value: unknown) => unknown;
   readonly read: (from: BinaryReader) => string | number | boolean;
@@ -8,7 +7,7 @@ export interface FixedCodec {
 
 const uuidBytes = 16;
 
-/** Kafka's types that have the same encoding in every message, by their names in its definitions. */
+/** Kafka's types that have the same encoding in every message, by their names in Kafka's message schemas. */
 export const fixedTypes = {
   bool: { write: (to, value) => to.int8(value ? 1 : 0), read: (from) => from.int8() !== 0 },
   int8: { write: (to, value) => to.int8(value as number), read: (from) => from.int8() },

@@ -6,7 +6,7 @@ import { bodySize, type Header, noHeaders, serializedSize, varintSize } from './
 export interface LogRecord {
   readonly offset: number;
   readonly timestampMs: number;
-  /** The leader set the timestamp (TimestampType.LOG_APPEND_TIME). */
+  /** True if the leader set the timestamp (TimestampType.LOG_APPEND_TIME). */
   readonly hasAppendTime?: boolean;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
@@ -73,7 +73,6 @@ export class BatchBuilder {
     return true;
   }
 
-  /** The encoded records. */
   records(): Uint8Array {
     return this.buffer.subarray(0, this.length);
   }
@@ -173,12 +172,11 @@ export function* decodeRecords(
 /** The error if bytes remain after the last record. Kafka 2.8 also prints it for a record that is cut off. */
 export const recordsRemainMessage = 'Incorrect declared batch size, records still remaining in file';
 
-/** Maximum length of a varint, bytes. */
 const maxVarintBytes = 5;
 /** The weight of a varlong's eighth byte. Kafka allows ten bytes, but eight are enough for our numbers below 2^53. */
 const maxFactor = 128 ** 7;
 
-/** Checks that a record starts here with a valid size. */
+/** Checks that bytes remain at `start`, and that the varint with the record's size is not too long. */
 function requireSize(bytes: Buffer, start: number): void {
   if (start >= bytes.length) throw invalidRecordError('Incorrect declared batch size, premature EOF reached');
   let bits = 0;

@@ -20,7 +20,6 @@ export function printLog(
   if (thrown) context.err(throwableText(thrown));
 }
 
-/** The cells of one row of a table. */
 export type Row = readonly (string | number)[];
 
 /** The length of the longest text, but at least `minWidth`. */

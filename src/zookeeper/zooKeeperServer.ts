@@ -81,6 +81,7 @@ export class ZooKeeperServer implements ZooKeeper {
       if (!znodeAt(view, path)) return { failed: 'NoNode' };
       if (!isAllowed(view, path, ['r', 'a'], identities)) return { failed: 'NoAuth' };
       const { acl } = znodeAcl(view, path);
+      // Only a client with the admin permission ('a') sees password hashes. The others see "user:x".
       if (isAllowed(view, path, ['a'], identities)) return { ok: acl };
       return {
         ok: acl.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:.*/, ':x') } : entry)),
@@ -106,7 +107,7 @@ export class ZooKeeperServer implements ZooKeeper {
     );
   }
 
-  /** A shell pings with every command. To write fewer records, this renews a session only after half its timeout. */
+  /** zookeeper-shell pings with every command. To write fewer records, a session is renewed after half its timeout. */
   ping(session: string, timeoutMs: number): void {
     const expiringZnodes = (view: ClusterView) =>
       view

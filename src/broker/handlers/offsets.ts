@@ -27,9 +27,9 @@ import type { Handler, Outcome } from '../handler';
 import { whenAddedToTransaction } from '../transactionAnswers';
 import { answerWhenAllReplicated, answerWhenReplicated } from './replicatedAnswer';
 
-/** OffsetCommit, from a member of the generation or from a client outside the group. */
+/** OffsetCommit, from a group member or from a client outside the group (generation -1). */
 export const offsetCommitHandler: Handler<'OffsetCommit'> = {
-  by: 'leader',
+  by: 'leader', // The receiving node answers, and the handler may write.
   answer: (turn, request, { connection, header }) => {
     const { groupId, memberId = '', groupInstanceId = null, generationIdOrMemberEpoch: generation = -1 } = request;
     const { apiVersion } = header;
@@ -146,7 +146,7 @@ class Commit {
     );
   }
 
-  /** Builds the response. Each partition gets `outcome`, the result of the write, or its own error. */
+  /** Each partition gets its own error or `outcome`, which is the result of the write. */
   response(outcome: ErrorCode): TxnOffsetCommitResponse {
     const keepsOwnError = (refusal: ErrorCode) =>
       refusal === 'UNKNOWN_TOPIC_OR_PARTITION' || (refusal !== 'NONE' && outcome === 'NONE');
@@ -158,7 +158,7 @@ class Commit {
   }
 }
 
-/** OffsetDelete: deletes committed offsets of a group. */
+/** Deletes committed offsets of a group. */
 export const offsetDeleteHandler: Handler<'OffsetDelete'> = {
   by: 'leader',
   answer: (turn, { groupId, topics }, { connection }) => {

@@ -9,7 +9,6 @@ import type { CallOptions } from '../adminSettings';
 import { CallFailed, throwIfFailed } from '../callFailures';
 import type { ClientRandom } from '../environment';
 
-/** A new password for a mechanism, with the number of hash iterations. */
 export interface NewPassword {
   readonly mechanism: ScramMechanism;
   readonly iterations: number;

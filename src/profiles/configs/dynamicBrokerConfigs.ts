@@ -103,6 +103,7 @@ const perBrokerNames = [
   'ssl.engine.factory.class',
 ];
 
+// The digits in a name are a release: 28 means Kafka 2.8.
 const names28 = [
   'message.max.bytes',
   'num.network.threads',

@@ -44,7 +44,7 @@ export type DescribedGroup = ValuesOf<typeof describedGroup>;
 
 /** Coordinators, and groups of the classic protocol. */
 export const groupMessages = {
-  /** Finds the coordinators of groups or transactional ids. */
+  /** The keys are group ids or transactional ids. */
   FindCoordinator: {
     key: 10,
     flexibleFrom: 3,
@@ -73,7 +73,7 @@ export const groupMessages = {
       protocols: list(joinGroupRequestProtocol),
       reason: 'string@8+?=null',
     },
-    /** Only the leader gets the members with their metadata. The others get an empty list. */
+    /** Only the group's leader gets the members with their metadata. The others get an empty list. */
     response: {
       throttleTimeMs: 'int32@2+',
       errorCode: 'error',
@@ -86,7 +86,6 @@ export const groupMessages = {
       members: list(joinGroupResponseMember),
     },
   },
-  /** A member reports that it is alive. */
   Heartbeat: {
     key: 12,
     flexibleFrom: 4,
@@ -105,7 +104,7 @@ export const groupMessages = {
     },
   },
   /**
-   * The leader sends the assignments, and the other members ask for theirs. The coordinator answers all members
+   * The group's leader sends the assignments, and the other members ask for theirs. The coordinator answers all members
    * after the leader has sent the assignments.
    */
   SyncGroup: {
@@ -128,7 +127,7 @@ export const groupMessages = {
       assignment: 'bytes',
     },
   },
-  /** Describes groups of the classic protocol. The coordinator answers. */
+  /** Only for groups of the classic protocol. */
   DescribeGroups: {
     key: 15,
     flexibleFrom: 5,

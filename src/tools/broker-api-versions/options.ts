@@ -3,7 +3,6 @@ import { defaultOptions, text } from '../../parsing/joptOption';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
 
-/** The options of kafka-broker-api-versions. */
 export interface BrokerApiVersionsOptions {
   readonly bootstrapServer: string;
   readonly commandConfig: string | undefined;

@@ -32,7 +32,7 @@ const laterArguments = [
   connection,
   { flags: ['--config', '-c'], help: 'A property file containing configurations for the Admin client.' },
 ] as const;
-const renamedArguments = [
+const argumentsWithCommandConfig = [
   connection,
   {
     flags: ['--config'],
@@ -75,5 +75,5 @@ export const versions = byRelease<ClusterVersion>({
     { ...unregister, arguments: [...laterArguments, { ...brokerId, required: true }] },
   ]),
   '4.1': version(commandsWithListEndpoints(laterArguments)),
-  '4.3': version(commandsWithListEndpoints(renamedArguments), { configIsDeprecated: true }),
+  '4.3': version(commandsWithListEndpoints(argumentsWithCommandConfig), { configIsDeprecated: true }),
 });

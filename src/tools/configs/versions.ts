@@ -43,9 +43,7 @@ const laterOptions = [
   text('group', '', 'Id of a group.'),
 ] as const;
 
-/** Names of the options of any release. */
 export type OptionName = (typeof zookeeperOptions | typeof laterOptions)[number]['name'];
-/** A command line of kafka-configs. */
 export type Line = CommandLine<OptionName>;
 
 /**
@@ -68,9 +66,9 @@ export interface ConfigsVersion {
   readonly configNamePattern: RegExp | undefined;
   /** Options that select one entity, such as --topic, each with its entity type. */
   readonly entityOptions: readonly (readonly [OptionName, string])[];
-  /** Entries are sorted by name. 2.8 has the order of its hash map. */
+  /** The tool prints configurations sorted by name. If false, it uses the order of a hash map. */
   readonly sortsEntries: boolean;
-  /** The tool replaces all dynamic configurations of a broker (up to 3.9). */
+  /** --alter sends all dynamic configurations of a broker, not only the changes (up to 3.9). */
   readonly replacesAllBrokerConfigs: boolean;
   /** The tool refuses to delete a configuration that is not set. */
   readonly checksDeletions: boolean;

@@ -15,7 +15,6 @@ import {
   type OptionName,
 } from './versions';
 
-/** The options of kafka-consumer-groups. */
 export interface ConsumerGroupsOptions {
   readonly action: ConsumerGroupsAction;
   /** Undefined only for `validate-regex`. */
@@ -35,10 +34,7 @@ export interface ConsumerGroupsOptions {
   readonly verbose: boolean;
   readonly dryRun: boolean;
   readonly export: boolean;
-  /**
-   * The target of a reset. If it is missing, the real tool reports that only while the command runs (see
-   * resetScenarioMissing).
-   */
+  /** The target of a reset, such as --to-earliest. The real tool reports a missing one only while the command runs. */
   readonly scenario: ResetScenario | undefined;
   readonly regex: string | undefined;
 }
@@ -155,7 +151,7 @@ export function resetScenarioMissing(profile: ToolProfile): string {
   return `Option '[reset-offsets]' requires one of the following scenarios: ${set}`;
 }
 
-/** The options of an action that does not use the cluster. */
+/** For --validate-regex, which needs no cluster. */
 const emptyOptions: Omit<ConsumerGroupsOptions, 'action' | 'regex'> = {
   bootstrapServer: undefined,
   commandConfig: undefined,

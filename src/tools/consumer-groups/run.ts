@@ -32,6 +32,7 @@ export const consumerGroups: Tool = (context) =>
       if (options.action === 'validate-regex') return validateRegex(context, options.regex ?? '');
       const rules = outputRules[context.profile.toolVersion];
       const open = () => openAdmin(context, options.bootstrapServer ?? '', options.commandConfig);
+      // An exception inside `beforeCommand` reaches `fail` as thrown in 'options', so it counts as uncaught.
       const admin = rules.createsClientBeforeTry ? beforeCommand(open) : wrapFileErrors(open);
       admin.timeoutMs = options.timeoutMs;
       // How the exception of an admin call is printed. 'execution' means inside an ExecutionException.
@@ -42,7 +43,7 @@ export const consumerGroups: Tool = (context) =>
     fail,
   );
 
-/** Runs `open`. Wraps an error of the properties file in a RuntimeException, as ConsumerGroupService does. */
+/** Wraps an error of the properties file in a RuntimeException, as ConsumerGroupService does. */
 function wrapFileErrors<T>(open: () => T): T {
   try {
     return open();
@@ -52,7 +53,7 @@ function wrapFileErrors<T>(open: () => T): T {
   }
 }
 
-/** Prints the exception. As in the real tool, the exit code is 0 if the command itself fails. */
+/** As in the real tool, the exit code is 0 if the command itself fails. */
 function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
   if (thrownIn === 'options') return failInJvm(context, thrown);
   printError(context, `Executing consumer group command failed due to ${thrown.message}`, thrown);

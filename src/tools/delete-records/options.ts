@@ -3,7 +3,6 @@ import { defaultOptions, text } from '../../parsing/joptOption';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
 
-/** The options of kafka-delete-records. */
 export interface DeleteRecordsOptions {
   readonly bootstrapServer: string;
   readonly commandConfig: string | undefined;
@@ -37,7 +36,7 @@ export function parseDeleteRecordsOptions(
         commandConfig: line.text('command-config'),
         bootstrapServer: line.text('bootstrap-server')!,
       };
-      line.enterCommand();
+      line.enterCommand(); // Later exceptions count as errors of the command, not of its options.
       return { ...connection, offsetJsonFile: line.text('offset-json-file')! };
     },
   });

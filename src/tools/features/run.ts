@@ -60,7 +60,7 @@ function update(context: ToolContext, admin: AdminClient, options: UpdateOptions
   if (errors.size > 0) throw exitError(`${errors.size} out of ${updates.length} operation(s) failed.`);
 }
 
-/** Sends the updates. Returns the error messages by feature. If the whole call fails, each update gets its message. */
+/** Returns the error messages by feature. If the whole call fails, each update gets its message. */
 function sendUpdates(
   admin: AdminClient,
   updates: readonly FeatureUpdate[],
@@ -76,8 +76,8 @@ function sendUpdates(
 }
 
 /**
- * Prints the message of an exception in one line. The Scala tool of 2.8 prints the stack trace instead. It does not
- * catch an exception that is thrown while it reads its options, so the JVM prints that one.
+ * Prints the message of an exception in one line. The Scala tool of 2.8 prints the stack trace instead. That tool does
+ * not catch exceptions while it reads its options, so the JVM prints those.
  */
 function fail(context: ToolContext, thrown: JavaException, thrownIn: 'options' | 'command'): number {
   const isScala = toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm';

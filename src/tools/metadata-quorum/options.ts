@@ -4,7 +4,6 @@ import type { ToolProfile } from '../../parsing/toolVersion';
 import type { BootstrapOptions } from '../adminSession';
 import { versions } from './versions';
 
-/** The options of kafka-metadata-quorum. */
 export type MetadataQuorumOptions = BootstrapOptions &
   (
     | {
@@ -31,7 +30,7 @@ export function parseMetadataQuorumOptions(
   return parseArgparseTool<MetadataQuorumOptions>(argv, {
     prog: 'kafka-metadata-quorum',
     parser: versions[profile.toolVersion].parser,
-    helpStatus: 0,
+    helpStatus: 0, // The exit code after --help.
     read: (line) => {
       const connection = {
         commandConfig: line.text('command-config'),

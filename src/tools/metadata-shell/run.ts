@@ -16,7 +16,6 @@ import { rootOf } from './nodes';
 import { MetadataShell } from './shell';
 import { commands, nonInteractiveCommands, versions } from './versions';
 
-/** The options of kafka-metadata-shell. */
 interface MetadataShellOptions {
   readonly snapshot: string | undefined;
   /** Empty for an interactive shell. */
@@ -28,7 +27,7 @@ export const metadataShell: Tool = (context) => {
   const tool: ArgparseTool<MetadataShellOptions> = {
     prog: 'kafka-metadata-shell',
     parser: versions[context.profile.toolVersion].parser,
-    helpStatus: 1,
+    helpStatus: 1, // The exit code after --help.
     read: (line) => ({ snapshot: line.text('snapshot'), command: line.texts('command') ?? [] }),
   };
   return runCommand(context, parseArgparseTool(context.argv, tool), (options) => run(context, options), fail);
@@ -55,7 +54,7 @@ async function run(context: ToolContext, { snapshot, command }: MetadataShellOpt
   return 0;
 }
 
-/** Reads the file's batches. Logs an error for each control record except LEADER_CHANGE (SnapshotFileReader). */
+/** Logs an error for each control record except LEADER_CHANGE (SnapshotFileReader). */
 function readBatches(context: ToolContext, snapshot: string | undefined): readonly FileBatch[] {
   if (snapshot === undefined)
     throw new Thrown(runtimeException('You must specify either a raft manager or a snapshot file reader.'));
@@ -95,7 +94,7 @@ function warnOfMissingTerminal(context: ToolContext): void {
   );
 }
 
-/** Reads lines from standard input. Text after the last line end is ignored. */
+/** Text after the last line end is ignored. */
 function readInputLines(context: ToolContext): string[] {
   const { bytes, readError } = readInput(context);
   if (readError)

@@ -7,7 +7,6 @@ import type { ToolProfile } from '../../parsing/toolVersion';
 import { parseOrShowHelp, warnOfRenamedOption } from '../optionChecks';
 import { versions } from './versions';
 
-/** The options of kafka-producer-perf-test. */
 export interface ProducerPerfTestOptions {
   readonly topic: string;
   readonly numRecords: number;
@@ -18,7 +17,6 @@ export interface ProducerPerfTestOptions {
     | { readonly kind: 'monotonic' };
   /** Records per second. -1 means no limit. */
   readonly throughput: number;
-  /** Print the producer's metrics at the end. */
   readonly printsMetrics: boolean;
   /** Properties of the producer, merged from the file and the command line, with the transactional id. */
   readonly producerProperties: Properties;
@@ -139,10 +137,7 @@ function readNewOptions(line: Line, readFile: ReadFile, hasNewOptionNames: boole
   };
 }
 
-/**
- * Reads the arguments of kafka-producer-perf-test (ProducerPerformance). Without arguments it prints its help and
- * returns 0.
- */
+/** Reads the arguments of kafka-producer-perf-test (ProducerPerformance). With none, the tool prints its help. */
 export function parseProducerPerfTestOptions(
   argv: readonly string[],
   profile: ToolProfile,
@@ -152,7 +147,7 @@ export function parseProducerPerfTestOptions(
   const tool: ArgparseTool<ProducerPerfTestOptions> = {
     prog,
     parser,
-    helpStatus: 1,
+    helpStatus: 1, // The exit code after --help.
     read: (line) =>
       hasOldOptions
         ? readOldOptions(line, readFile, setsDefaultClientId)

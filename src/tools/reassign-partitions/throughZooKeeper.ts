@@ -20,8 +20,9 @@ import { clearAllThrottles, partitionMoves, throttleReassignment } from './throt
 import { statusLines } from './verify';
 
 const sessionTimeoutMs = 30_000;
+const noLogDirs: ReadonlyMap<string, string> = new Map();
 
-/** Reaches the cluster through ZooKeeper. */
+/** One run of the tool. This is not a session of ZooKeeper's protocol. */
 class ZooKeeperSession extends Session {
   constructor(
     context: ToolContext,
@@ -58,8 +59,8 @@ class ZooKeeperSession extends Session {
 }
 
 /**
- * Runs the tool of 2.8 with `--zookeeper` and without a bootstrap server. It reads ZooKeeper, and writes the
- * reassignment to a znode that the controller watches.
+ * Runs kafka-reassign-partitions of Kafka 2.8 with only `--zookeeper`. It reads ZooKeeper, and writes the reassignment
+ * to a znode that the controller watches.
  */
 export function runOnZooKeeper(context: ToolContext, connectString: string, options: ReassignPartitionsOptions): void {
   const connection = orThrow(connectToZooKeeper(context, connectString));
@@ -114,7 +115,7 @@ function generate(session: Session, options: ReassignPartitionsOptions): void {
     session,
     topics.map((topic) => ({ topic })),
   );
-  printProposal(session, current, new Map(), brokersWithRacks(session, brokers, options.rackAware));
+  printProposal(session, current, noLogDirs, brokersWithRacks(session, brokers, options.rackAware));
 }
 
 function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, throttle: number): void {
@@ -141,10 +142,10 @@ function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, thr
   if (zooKeeper.read(reassignmentZnode)) throw terseError(alreadyRunningText);
   const planNames = new Set(targets.map(partitionText));
   const current = found.filter((each) => planNames.has(partitionText(each)));
-  session.out(rollbackText(assignmentJson(current, new Map())));
+  session.out(rollbackText(assignmentJson(current, noLogDirs)));
   if (throttle >= 0) {
     session.out(verifyWarning);
-    throttleReassignment(session, partitionMoves([], targets, found), throttle);
+    throttleReassignment(session, partitionMoves(/* ongoing */ [], targets, found), throttle);
   }
   zooKeeper.create({
     path: reassignmentZnode,

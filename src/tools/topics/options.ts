@@ -10,7 +10,6 @@ import { type OptionName, responseLimitOption, type TopicsVersion, topicsOptions
 const actions = ['create', 'list', 'alter', 'describe', 'delete'] as const;
 type TopicsAction = (typeof actions)[number];
 
-/** The options of kafka-topics. */
 export interface TopicsOptions {
   readonly action: TopicsAction;
   readonly bootstrapServer: string | undefined;
@@ -171,10 +170,7 @@ function readReplicaAssignment(line: Line, version: ToolVersion): TopicsOptions[
   return assignment.length > 0 || versions[version].keepsEmptyAssignment ? assignment : undefined;
 }
 
-/**
- * Reads the arguments of kafka-topics (TopicCommand.TopicCommandOptions). It splits configurations but does not
- * validate them.
- */
+/** Reads the arguments of kafka-topics (TopicCommandOptions). It does not validate the topic's configurations. */
 export function parseTopicsOptions(argv: readonly string[], profile: ToolProfile): ParseOutcome<TopicsOptions> {
   const version = profile.toolVersion;
   return parseCommandLine<OptionName, TopicsOptions>(argv, profile, {
@@ -192,7 +188,7 @@ export function parseTopicsOptions(argv: readonly string[], profile: ToolProfile
         commandConfig: line.text('command-config'),
         bootstrapServer: line.text('bootstrap-server'),
       };
-      line.enterCommand();
+      line.enterCommand(); // Later exceptions count as errors of the command, not of its options.
       const changesTopic = line.has('create') || line.has('alter');
       // --partition-size-limit-per-response has no effect here, but the tool refuses a value that is not a number.
       if (line.has('describe')) line.number(responseLimitOption);

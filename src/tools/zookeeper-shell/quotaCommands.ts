@@ -7,7 +7,7 @@ import { readZnode, subtree, validPath } from './paths';
 
 const quotaRoot = '/zookeeper/quota';
 
-/** The limits or the usage of a quota, by the names in its znodes (org.apache.zookeeper.StatsTrack). */
+/** A quota's limits or usage, by the names in its znodes (org.apache.zookeeper.StatsTrack). -1 means no limit. */
 type StatsTrack = ReadonlyMap<string, number>;
 
 /**
@@ -21,13 +21,12 @@ const limitNames: Readonly<Record<string, string>> = {
   B: 'byteHardLimit',
 };
 
-/** Differences between ZooKeeper's releases for quotas. */
 interface QuotaRelease {
   /** Options with their descriptions, in the order of the output. */
   readonly options: Readonly<Record<string, string>>;
   /**
-   * The newer commands, which have hard limits. A quota can be changed, and a quota below the current usage causes a
-   * warning. Errors are printed in one line. In the older commands they end the shell.
+   * True for the newer commands, which have hard limits. A quota can be changed, and a quota below the current usage
+   * causes a warning. Errors are printed in one line. In the older commands they end the shell (ShellCrash).
    */
   readonly hasHardLimits: boolean;
 }
@@ -35,7 +34,7 @@ interface QuotaRelease {
 /** Limits the number of znodes at and below a path, or their bytes. */
 const setQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => ({
   usage: hasHardLimits ? '-n|-b|-N|-B val path' : '-n|-b val path',
-  options: Object.fromEntries(Object.keys(options).map((letter) => [letter, true])),
+  options: Object.fromEntries(Object.keys(options).map((letter) => [letter, /* takesValue */ true])),
   optionGroup: { options, isRequired: true },
   minArgs: 2,
   run(shell, { options: givenOptions, args }) {
@@ -122,7 +121,6 @@ function writeLimit(
   }
 }
 
-/** Prints a quota and its usage. */
 const listQuota: ShellCommand = {
   usage: 'path',
   options: {},
@@ -142,7 +140,7 @@ const listQuota: ShellCommand = {
 /** Removes a limit, or the whole quota with its empty parent znodes. */
 const deleteQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => ({
   usage: hasHardLimits ? '[-n|-b|-N|-B] path' : '[-n|-b] path',
-  options: Object.fromEntries(Object.keys(options).map((letter) => [letter, false])),
+  options: Object.fromEntries(Object.keys(options).map((letter) => [letter, /* takesValue */ false])),
   optionGroup: { options, isRequired: false },
   minArgs: 2,
   run(shell, { options: givenOptions, args }) {
@@ -184,7 +182,7 @@ function parseStatsTrack(text: string): StatsTrack {
   );
 }
 
-/** Formats a quota. Hard limits follow a "=", because older ZooKeeper releases ignore that part. */
+/** Hard limits follow a "=", because older ZooKeeper releases ignore that part. */
 function statsTrackText(track: StatsTrack): string {
   const hardLimits = [...track].filter(([name]) => name !== 'count' && name !== 'bytes');
   const softLimitsText = `count=${track.get('count') ?? -1},bytes=${track.get('bytes') ?? -1}`;

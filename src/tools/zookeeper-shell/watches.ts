@@ -2,7 +2,7 @@ import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import type { WatchKind } from './command';
 import { childPath } from './paths';
 
-/** An event of a watch: its type in org.apache.zookeeper.Watcher.Event, and the path. */
+/** `type` is from org.apache.zookeeper.Watcher.Event. */
 export interface WatchEvent {
   readonly type: string;
   readonly path: string;

@@ -1,6 +1,7 @@
 import { javaTopicPartitionOrder } from '../../../jvm/hashOrder';
 import type { TopicPartition } from '../../../protocol/topicPartition';
 
+/** `from` and `to` are ids of group members. */
 interface Movement {
   readonly from: string;
   readonly to: string;
@@ -13,7 +14,7 @@ interface Movement {
 export class Movements {
   private readonly moved = new Map<TopicPartition, Movement>();
 
-  /** Adds a movement. If the partition has moved before, the two movements are merged. */
+  /** If the partition has moved before, the two movements are merged. */
   add(partition: TopicPartition, from: string, to: string): void {
     const earlierMove = this.moved.get(partition);
     this.moved.delete(partition);
