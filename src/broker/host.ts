@@ -1,7 +1,7 @@
 import type { CommandCause } from '../model/causes';
 import type { ClusterView, Turn } from '../model/turn';
 
-/** Access to the cluster's transactions and clock. Implemented by runtime/clusterSession. */
+/** Access to the cluster's SQLite transactions and to its clock. Implemented by runtime/clusterSession. */
 export interface ClusterHost {
   /** The values that can be read without a transaction. `delays` are the slow links of `kafka-lab fault delay`. */
   readonly view: Pick<ClusterView, 'profile' | 'clusterId' | 'nowMs' | 'delays'>;
@@ -20,7 +20,7 @@ export interface ClusterHost {
   waitForOtherProcesses(done: (view: ClusterView) => boolean, wallMs: number): boolean;
   /** Moves the cluster's clock forward until `done` is true, at most by `limitMs`. Returns whether it became true. */
   advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean;
-  /** Tracks whether a group member runs in this process. Its heartbeats continue while the clock moves. */
+  /** Tracks which consumer group members run in this process. Their heartbeats continue while the clock moves. */
   readonly clients: { trackMember(memberId: string, isInThisProcess: boolean): void };
   /** Moves the cluster's clock forward until something in the cluster changes, at most by `limitMs`. */
   advanceUntilChange(limitMs: number): void;

@@ -5,10 +5,7 @@ import type { BrokerIds } from '../protocol/fields';
 /** Takes a partition's replicas and returns those whose brokers are not alive. Both lists are texts such as "1,2,3". */
 export type OfflineReplicas = (replicas: BrokerIds) => BrokerIds;
 
-/**
- * Finds offline replicas (MetadataCache.getOfflineReplicas). Many partitions have the same replica list, so the results
- * are cached.
- */
+/** Finds offline replicas (MetadataCache.getOfflineReplicas). Results are cached, because replica lists repeat. */
 export function offlineReplicas(view: ClusterView): OfflineReplicas {
   const alive = new Set(view.nodes().flatMap((node) => (isAlive(node) ? [String(node.id)] : [])));
   const cache = new Map<BrokerIds, BrokerIds>();

@@ -97,7 +97,8 @@ export class AdminClient {
   /**
    * Sends a request and waits for the response. Retries if the node closes the connection.
    * @param method the method of Kafka's Admin, for timeout messages
-   * @param extract copies the needed parts of the response while the database transaction is still open
+   * @param extract copies the needed parts of the response. Lazy fields must be read here: they need the open database
+   * transaction of the simulated cluster
    * @throws CallFailed
    */
   call<A extends ApiName, T = Response<A>>(
@@ -109,8 +110,7 @@ export class AdminClient {
   ): T {
     if (this.usesControllers && !apisSupportedByControllers.has(apiKey)) throw new CallFailed(brokerOnlyError);
     const callTimeoutMs = options.timeoutMs ?? this.timeoutMs;
-    // `getTimeoutMs` is the tool's limit for Future.get. If it expires first, the tool gets Java's own
-    // TimeoutException.
+    // `getTimeoutMs` is the tool's limit for Future.get. If it expires first, Java's own TimeoutException is thrown.
     const limitMs = Math.min(callTimeoutMs, options.getTimeoutMs ?? callTimeoutMs);
     const timeoutError = (messageKey: TimeoutKind): CallFailed =>
       new CallFailed(
@@ -126,9 +126,9 @@ export class AdminClient {
       if (!bootstrapNode) throw timeoutError('noNodeTimeout');
       this.isConnected = true;
       if (!this.firstMetadata && !this.usesControllers) this.checkBroker(bootstrapNode, leftMs);
-      const brokers = options.nodeId === undefined && candidateBrokers(this.identity, this.firstMetadata, apiKey);
-      const chosenNode = brokers ? connectToAny(this.identity, deadline.leftMs, brokers) : bootstrapNode;
-      if (!chosenNode) throw timeoutError(whyNotSent(this.identity, brokers || []));
+      const advertised = options.nodeId === undefined && candidateBrokers(this.identity, this.firstMetadata, apiKey);
+      const chosenNode = advertised ? connectToAny(this.identity, deadline.leftMs, advertised) : bootstrapNode;
+      if (!chosenNode) throw timeoutError(whyNotSent(this.identity, advertised || []));
       const found = this.connectForCall(chosenNode, options, deadline);
       if (found && 'failed' in found) throw timeoutError(found.failed);
       const sent = found && this.send(found.connection, apiKey, request, deadline.leftMs, extract);
@@ -168,7 +168,7 @@ export class AdminClient {
     const brokers = () => this.requestMetadata(bootstrapNode, 'Metadata', { topics: [] }, deadline.leftMs)?.brokers;
     const waitsForReturn = !(canUseOtherBroker && this.versions.retriesIfBrokerLeft);
     const found = findBroker(this.identity, nodeId, brokers, deadline, this.settings.requestTimeoutMs, waitsForReturn);
-    if (found === 'left') throw new BrokerLeft();
+    if (found === 'left') throw new BrokerLeft(); // The broker is no longer in the metadata.
     if (typeof found === 'string') return { failed: found };
     return found && { connection: found };
   }

@@ -19,7 +19,7 @@ const initialDelayMs = (view: ClusterView, group: string) =>
  * @param syncError the error for members that wait for their partitions; default: REBALANCE_IN_PROGRESS
  */
 export function prepareRebalance(turn: Turn, group: string, state: GroupMetadata, syncError?: ErrorCode): void {
-  // Drop the fields of the previous rebalance.
+  // `rest` is the state without the fields of the previous rebalance.
   const { written: _written, syncError: _oldError, delay: _delay, ...rest } = state;
   const isInitial = state.phase === 'Empty';
   const timeoutMs = rebalanceTimeoutMs(state.members);
@@ -112,7 +112,7 @@ function becomeEmpty(turn: Turn, group: string, state: GroupMetadata): void {
   });
 }
 
-/** Removes members from a group. The others start a new generation (removeMemberAndUpdateGroup). */
+/** Removes members from a group. The remaining members rebalance (removeMemberAndUpdateGroup). */
 export function removeMembers(turn: Turn, group: string, ids: ReadonlySet<string>): void {
   const state = classicGroupState(turn, group);
   if (!state) return;

@@ -11,14 +11,13 @@ export interface SubscribedMember {
   readonly target: readonly OwnedPartition[];
 }
 
-/** Partitions by member id. Their `epoch` is not used. */
+/** Partitions by member id. The field `epoch` of a partition is not used here. */
 export type TargetAssignment = ReadonlyMap<string, readonly OwnedPartition[]>;
 
 type Members = readonly SubscribedMember[];
 /** The number of partitions by topic id. */
 type PartitionCounts = ReadonlyMap<string, number>;
 
-/** Assigns the partitions of topics to members. */
 export type ServerAssignor = (members: Members, partitionCounts: PartitionCounts) => TargetAssignment;
 
 /** Assignors by their names in group.remote.assignor and group.consumer.assignors. */
@@ -87,8 +86,8 @@ function assignHomogeneous(members: Members, allPartitions: readonly OwnedPartit
     const keptPartitions = previous.slice(0, maxCount);
     free.push(...previous.slice(maxCount));
     let missingCount = maxCount - keptPartitions.length;
-    // This member does not need the extra partition to keep its old ones, but a later member may. So this member takes
-    // it only if the later members are too few to take all extra partitions.
+    // A later member may need an extra partition to keep all its old partitions, but this member does not. So this
+    // member takes one only if the later members are too few to take all extra partitions.
     if (missingCount > 0 && takesExtra && members.length - index > extras) {
       missingCount--;
       takesExtra = false;

@@ -18,7 +18,8 @@ import { nextTickMs } from './ticks';
 
 /**
  * Computes all due events from the cluster's state, earliest first. A due event is a timer: it changes the cluster
- * without a command. Events at the same time keep the order of the list below. An event whose time is NaN is dropped.
+ * without a command. Events at the same time keep the order of the list below. A setting that is not a number gives the
+ * time NaN. Such an event is dropped.
  */
 export function dueEvents(view: ClusterView): DueEvent[] {
   const events = [
@@ -57,7 +58,7 @@ function* shellSessions(view: ClusterView): Iterable<DueEvent> {
   };
 }
 
-/** For each broker: its session expires, it leaves ISRs, it registers, or it catches up and joins ISRs. */
+/** The timers of each broker: session expiry, removal from ISRs, registration, and catching up to join ISRs. */
 function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
   const { controller } = view;
   // Leaders send ISR changes to the controller (KIP-497), in ZooKeeper clusters too.
@@ -103,7 +104,8 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         run: (turn) => registerBroker(turn, turn.node(node.id)!),
       };
     if (!isAlive(node) || !isHeartbeating(node) || !canChangeIsrs) continue;
-    // The broker follows partitions without being in their ISR. It catches up, except where a throttle slows it.
+    // The broker catches up on partitions where it is outside the ISR, except throttled ones.
+    // In the records below, `sinceMs: null` means that the catch-up or the throttled fetch has ended.
     if (node.catchUpSinceMs !== null) {
       const atMs = Math.max(node.catchUpSinceMs, view.nowMs);
       yield {
@@ -117,7 +119,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         },
       };
     }
-    // The throttled part of the catch-up ends after `throttledFetchMs`. In both records, `sinceMs: null` means "ended".
+    // The throttled part of the catch-up ends after `throttledFetchMs`.
     if (node.throttledSinceMs !== null) {
       yield {
         atMs: Math.max(node.throttledSinceMs + (throttledFetchMs(view, node.id) ?? 0), view.nowMs),
@@ -146,7 +148,7 @@ function* dirMoves(view: ClusterView): Iterable<DueEvent> {
   }
 }
 
-/** The session timeouts and rebalance deadlines of all groups. */
+/** The session timeouts and rebalance deadlines of consumer groups. */
 function* allGroupEvents(view: ClusterView): Iterable<DueEvent> {
   for (const { group, metadata } of view.groupsInMemory()) yield* groupEvents(view, group, metadata);
 }

@@ -12,7 +12,7 @@ const escapes: Readonly<Record<string, string>> = {
   t: '\t',
 };
 
-/** Reads a string or a field name, including both quotes. */
+/** Reads a JSON string or field name, from its opening to its closing quote. Returns the text without the quotes. */
 export function readString(reader: JacksonReader, kind: 'string value' | 'name'): string {
   reader.position++;
   let value = '';

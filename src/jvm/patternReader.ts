@@ -15,8 +15,8 @@ export class PatternSyntaxError extends Error {
 export type PatternFlag = 'i' | 'm' | 's' | 'd' | 'u' | 'c' | 'x' | 'U';
 
 /**
- * The limit for nested groups and classes. JDK 17 overflows its stack at a depth that differs between runs: 900 to 1600
- * groups, or 3000 to 4000 classes.
+ * The limit for nested groups `(...)` and character classes `[...]`. JDK 17 overflows its stack at a depth that differs
+ * between runs: 900 to 1600 groups, or 3000 to 4000 classes.
  */
 const maxDepth = 1200;
 
@@ -36,7 +36,7 @@ export class PatternReader {
     return this.position >= this.characters.length;
   }
 
-  /** Returns the character at an offset from the current position, without moving. It ignores the flag (?x). */
+  /** Returns the character at an offset from the current position. It skips nothing, even with the flag (?x). */
   peekRaw(offset = 0): string {
     return this.characters[this.position + offset] ?? '';
   }
@@ -71,7 +71,6 @@ export class PatternReader {
     return new PatternSyntaxError(description, this.pattern, this.position - 1);
   }
 
-  /** Skips white space and comments, which have no meaning under (?x). */
   private skipWhitespace(): void {
     if (!this.flags.has('x')) return;
     while (/^[\t-\r ]$/.test(this.peekRaw()) || this.peekRaw() === '#') {
@@ -82,11 +81,11 @@ export class PatternReader {
 }
 
 /**
- * Puts a backslash before each character between \Q and \E, as Java does before parsing. Positions in later errors
- * therefore count these backslashes.
+ * Removes \Q and \E, and puts a backslash before each ASCII character between them, except letters and digits. Java
+ * does this before parsing, so positions in later errors count these backslashes.
  */
 function expandQuotedParts(pattern: string): string {
-  // A digit directly after \Q is written as a hexadecimal escape. Otherwise `\1\Q2` would become `\12`.
+  // A digit directly after \Q becomes a hexadecimal escape: 2 is `\x32`. Otherwise `\1\Q2` would become `\12`.
   const escapeAll = (text: string) => text.replace(/(?![a-zA-Z0-9])[\0-\x7f]/g, '\\$&').replace(/^\d/, '\\x3$&');
   return pattern.replace(/\\Q(.*?)(?:\\E|$)|\\./gs, (otherEscape, quoted: string | undefined) =>
     quoted === undefined ? otherEscape : escapeAll(quoted),

@@ -24,7 +24,7 @@ export class PartitionCounts {
   /** Partitions whose leader is not their first replica, except in topics that wait for their deletion. */
   withoutPreferredLeader = 0;
   private readonly byBroker = new Map<number, { -readonly [Name in keyof BrokerPartitions]: number }>();
-  /** Caches parsed lists such as "1,2,3". Even a big cluster has few different ones. */
+  /** A partition stores its broker ids as texts such as "1,2,3". Few texts differ, so the parsed lists are cached. */
   private readonly idLists = new Map<string, readonly number[]>([['', []]]);
 
   /** By broker id, for brokers with stale metadata: the counts from that metadata, not from the current state. */

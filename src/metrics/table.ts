@@ -9,7 +9,8 @@ const controller = { domain: 'kafka.controller', type: 'KafkaController', owner:
 /**
  * The metrics with one value per node, the most urgent first. Their names and values follow Kafka's
  * ReplicaManager, AbstractFetcherManager, LogManager, KafkaController, ControllerMetadataMetrics and
- * QuorumControllerMetrics.
+ * QuorumControllerMetrics. `totalsOf` is undefined at a ZooKeeper-mode broker that is not the controller. The second
+ * argument of `meter` is the value of the JMX attribute EventType.
  */
 export const metrics: readonly Metric[] = [
   {

@@ -9,11 +9,8 @@ export type ActionHandler = ((action: PageAction) => void) | undefined;
 
 interface BarProps {
   readonly scene: Scene;
-  /**
-   * The page shows the present state from a server. False for a past frame, and for a page that was saved as a file.
-   */
+  /** The page shows the present state from a server. False for a past state, and for a page saved as a file. */
   readonly isLive: boolean;
-  /** The page is connected to the server. */
   readonly isConnected: boolean;
   readonly onAction: ActionHandler;
 }
@@ -149,6 +146,7 @@ function Theme() {
     }
   }, [theme]);
   const next = themes[(themes.indexOf(theme) + 1) % themes.length]!;
+  // A value in its own brackets, such as `[theme]`, is translated too.
   return (
     <button
       type="button"

@@ -7,7 +7,6 @@ export interface ArgparseArgument {
   readonly help: string;
   readonly action?: 'store' | 'append' | 'store-true' | 'version' | 'help';
   readonly type?: ArgparseType;
-  /** The allowed values. */
   readonly choices?: readonly (string | number)[];
   /** The option has one or more values, `nargs("+")`. */
   readonly many?: true;
@@ -17,7 +16,7 @@ export interface ArgparseArgument {
   readonly defaultValue?: string | number;
 }
 
-/** Words that belong to no option. A parser of Kafka's tools has either commands or at most one such argument. */
+/** An argument without a flag. A parser of Kafka's tools has either commands or at most one such argument. */
 export interface ArgparsePositional {
   readonly name: string;
   readonly help: string;
@@ -46,7 +45,6 @@ export interface ArgparseParser {
   readonly arguments: readonly (ArgparseArgument | ArgparseGroup)[];
   readonly commands?: ArgparseCommands;
   readonly positional?: ArgparsePositional;
-  /** The parser has no --help. */
   readonly withoutHelp?: true;
 }
 
@@ -64,7 +62,7 @@ export interface ArgparseCommand extends ArgparseParser {
   readonly help: string;
 }
 
-/** The parser that reads the next words, with the tool's name. The parser of a command also has parent parsers. */
+/** The parser that reads the next words of the command line. `prog` is the tool's name. Only commands have parents. */
 export interface ParserPath {
   readonly prog: string;
   readonly parents: readonly (ArgparseParser | ArgparseCommand)[];

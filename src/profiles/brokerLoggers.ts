@@ -1,8 +1,8 @@
 /**
- * The loggers of a broker that has just become leader of the first topic. With ZooKeeper it is also the controller.
- * The lists and their order come from the saved output of a real broker (the recording `loggers`). A real broker gets
- * more loggers when it loads further classes. "name=LEVEL" sets a level other than INFO. "-name" removes a logger of
- * the previous release.
+ * The loggers of 2.8. This list and those of the other releases come, with their order, from the saved output of a real
+ * broker (the recording `loggers`). That broker had just become a leader in the cluster's first topic. With ZooKeeper
+ * it was also the controller. A real broker gets more loggers when it loads further classes.
+ * "name=LEVEL" sets a level other than INFO. "-name" removes a logger of the previous release.
  */
 export const brokerLoggers28zk = `
 org.apache.zookeeper.CreateMode=WARN org.apache.kafka.common.requests.FetchMetadata kafka.server.FetchSessionCache
@@ -195,8 +195,8 @@ org.apache.kafka.server.quota.ControllerMutationQuotaManager org.apache.kafka.se
 export const loggersOfConfigChanges = 'kafka.common.ZkNodeChangeNotificationListener kafka.server.DynamicConfigManager';
 
 /**
- * Further loggers of 2.8 for quotas and fetch sessions. The broker of the same recording had them once a quota was set.
- * The exact time at which they appear is not known.
+ * Further loggers of 2.8 for quotas and fetch sessions. In the recording `configs-brokers`, the broker had them after a
+ * quota was set. The exact time at which they appear is not known.
  */
 export const loggersOfQuotas28zk = `
 kafka.server.ClientQuotaManager kafka.server.ClientRequestQuotaManager kafka.server.ControllerMutationQuotaManager

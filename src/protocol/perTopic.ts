@@ -14,10 +14,7 @@ export function groupByKey<T, K, P>(
   return [...keys];
 }
 
-/**
- * Groups items about partitions by topic, as Kafka's requests and responses do. The topics have the order of their
- * first items.
- */
+/** Groups items by topic, as Kafka's requests and responses do. The topics have the order of their first items. */
 export function groupByTopic<T extends { readonly topic: string }, P>(
   items: Iterable<T>,
   toValue: (item: T) => P,

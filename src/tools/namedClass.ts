@@ -1,9 +1,7 @@
 import type { JavaException } from '../clients/exceptions';
 import { classNotFound } from './javaExceptions';
 
-/*
- * Errors of options whose value is the name of a Java class, such as --formatter.
- */
+// Errors of options whose value is the name of a Java class, such as --formatter.
 
 /** Common JDK classes with a constructor without arguments. The real tool can create one, but its cast then fails. */
 const jvmClasses =

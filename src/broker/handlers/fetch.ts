@@ -15,7 +15,6 @@ import { partitionIfLeader, partitionIfReplica } from '../localPartition';
 /** From this version on a consumer sends its rack, and followers answer consumers (KIP-392). */
 const firstVersionWithRack = 11;
 
-/** A Fetch request with the broker that handles it. */
 interface FetchContext {
   readonly nodeId: number;
   readonly clientId: string;
@@ -23,7 +22,7 @@ interface FetchContext {
   readonly mayReadFromFollower: boolean;
 }
 
-/** The log for a consumer's offset, or the follower from which the consumer should read instead. */
+/** The log to read. If `preferredReplica` is set, the consumer should read from that follower instead. */
 interface ReadSource {
   readonly partition: Partition;
   readonly log: ReplicaLog;
@@ -35,7 +34,7 @@ interface ReadSource {
  * broker waits for minBytes, at most maxWaitMs. It reports errors of partitions immediately.
  */
 export const fetchHandler: Handler<'Fetch'> = {
-  by: 'broker',
+  by: 'broker', // The broker that receives the request answers it. The handler only reads.
   answer: (view, request, call) => {
     const context = contextOf(request, call);
     const neededBytes = Math.min(request.minBytes, request.maxBytes ?? request.minBytes);

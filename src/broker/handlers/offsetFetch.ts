@@ -10,20 +10,20 @@ import type { Handler } from '../handler';
 import { answerWhenAllReplicated } from './replicatedAnswer';
 
 /**
- * OffsetFetch: the requested partitions, or all of a group. If a client wants stable offsets from the new group
- * coordinator, the answer waits until all offsets are replicated.
+ * OffsetFetch: a group's committed offsets, for the requested partitions or for all. With `requireStable`, the new
+ * group coordinator (CoordinatorRuntime) answers only when its earlier writes are replicated.
  */
 export const offsetFetchHandler: Handler<'OffsetFetch'> = {
-  by: 'broker',
+  by: 'broker', // The broker that receives the request answers it. The handler only reads.
   answer: (view, { groups, requireStable = false }, { connection }) => {
     const isCoordinatedHere = (id: string) =>
       coordinatorProblem(view, id, connection.nodeId, /* allowsEmptyId */ true) === 'NONE';
     const groupsToAwait = requireStable && hasCoordinatorRuntime(view) ? groups.map(({ groupId }) => groupId) : [];
-    return answerWhenAllReplicated(view, groupsToAwait.filter(isCoordinatedHere), (errorOf, laterView) => ({
+    return answerWhenAllReplicated(view, groupsToAwait.filter(isCoordinatedHere), (writeErrorOf, laterView) => ({
       groups: groups.map((group) =>
         // If replication failed, an older offset would make the consumer read records twice. NOT_COORDINATOR makes it
         // retry instead (handleOffsetFetchException).
-        errorOf(group.groupId) === 'NONE'
+        writeErrorOf(group.groupId) === 'NONE'
           ? fetch(laterView, group, requireStable, connection.nodeId)
           : { groupId: group.groupId, topics: [], errorCode: 'NOT_COORDINATOR' },
       ),

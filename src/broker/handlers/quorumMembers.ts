@@ -9,7 +9,10 @@ import { failure } from '../../protocol/errors';
 import { zeroUuid } from '../../protocol/fields';
 import type { Handler } from '../handler';
 
-/** AddRaftVoter (AddVoterHandler): a controller that is an observer becomes a voter if it answers and has caught up. */
+// In both handlers, `changesMetadata: false` means that a quorum leader without a majority does not refuse the request
+// as a change of metadata. `failure('NONE')` means success.
+
+/** AddRaftVoter (AddVoterHandler): an observer becomes a voter if it is a running controller with that directory id. */
 export const addRaftVoterHandler: Handler<'AddRaftVoter'> = {
   by: 'controller',
   changesMetadata: false,

@@ -33,7 +33,7 @@ export function readAssignors(
   if (text === undefined)
     return defaultAssignors.flatMap((name) => [...classes.values()].filter((each) => each.name === name));
   const classNames = text.trim() === '' ? [] : text.trim().split(/\s*,\s*/);
-  // If an assignor is listed twice, a release uses it twice, refuses the list, or leaves out the duplicate.
+  // An assignor may be listed twice. Depending on the release, the duplicate is 'used', 'refused' or 'left-out'.
   const removesDuplicates = duplicateAssignors === 'left-out';
   if (removesDuplicates && classNames.includes('')) return { thrown: emptyNameError };
   const requested = (removesDuplicates ? [...new Set(classNames)] : classNames).map((name) => classes.get(name));

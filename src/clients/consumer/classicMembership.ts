@@ -26,7 +26,7 @@ export class ClassicMembership extends GroupCoordinatorClient {
   private readonly lastAssignments = new Map<string, LastAssignment>();
   private pendingJoin: InFlight<Response<'JoinGroup'>> | undefined;
   private pendingSync: InFlight<Response<'SyncGroup'>> | undefined;
-  /** The topics of its subscription when it joined. */
+  /** The subscribed topics at the member's last join. */
   private topics: readonly string[] = [];
   /** The topics' partition counts at the last assignment. Undefined if this member was not the group's leader. */
   private countsAtAssignment: string | undefined;
@@ -67,7 +67,7 @@ export class ClassicMembership extends GroupCoordinatorClient {
     return this.settings.assignors.every(({ isCooperative }) => isCooperative);
   }
 
-  /** Leaves the group, if the consumer is a member. A static member remains until its session ends or it returns. */
+  /** Leaves the group, if the consumer is a member. A static member stays in it until its session expires. */
   leave(): void {
     if (this.generation < 0 || !this.coordinator || this.settings.groupInstanceId !== null) return;
     this.sendAndWait('LeaveGroup', { groupId: this.group, members: [{ memberId: this.memberId }] });
@@ -205,6 +205,7 @@ export class ClassicMembership extends GroupCoordinatorClient {
     return new ConsumerFailure(exceptionOf(failure(errorCode, errorTexts[errorCode])));
   }
 
+  /** Returns 'waiting' if the request is still open after `limitMs`, and undefined if it ended without a response. */
   private awaitResponse<T>(request: InFlight<T> | undefined, limitMs: number): T | 'waiting' | undefined {
     if (!request) return undefined;
     if (request.state === 'waiting') this.cluster.identity.environment.network.poll([request], limitMs);

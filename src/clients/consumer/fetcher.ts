@@ -10,7 +10,6 @@ import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
 import type { Position } from './position';
 
-/** A record that the consumer returns. */
 export interface ConsumedRecord extends LogRecord, TopicPartition {}
 
 /** org.apache.kafka.clients.consumer.internals.Fetcher: fetches batches and returns records one by one. */
@@ -76,7 +75,7 @@ export class Fetcher {
   }
 
   /**
-   * Seeks back to the first fetched record that `next` has not returned. It restores the offset, not the leader epoch.
+   * Seeks back to the first fetched record that `next` has not returned. The leader epoch becomes unknown (-1).
    * Control records after the last returned record, such as a transaction's end marker, still count as consumed.
    */
   seekToUnconsumed(positions: readonly Position[]): void {
@@ -116,6 +115,7 @@ export class Fetcher {
     return [{ positions, request: sent }];
   }
 
+  /** Stores the fetched records in the positions. Returns the positions whose offset is not in the leader's log. */
   private handleResponse(
     positions: readonly Position[],
     { state, value }: InFlight<FetchResponse>,
@@ -185,7 +185,7 @@ function hasNext(records: Iterator<LogRecord>): boolean {
   }
 }
 
-/** CompletedFetch.fetchRecords */
+/** The exception for damaged data (CompletedFetch.fetchRecords). */
 function corruptRecordError({ topic, partition }: TopicPartition): JavaException {
   return {
     exception: 'org.apache.kafka.common.KafkaException',

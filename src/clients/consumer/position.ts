@@ -12,7 +12,6 @@ export interface LeaderAndEpoch {
   readonly epoch: number;
 }
 
-/** An offset to be committed. */
 export interface OffsetToCommit extends TopicPartition {
   readonly offset: number;
   readonly leaderEpoch: number;
@@ -26,7 +25,7 @@ export interface Position extends TopicPartition {
   leaderEpoch: number;
   /** The leader for which the offset is valid; undefined until metadata has one. */
   currentLeader: LeaderAndEpoch | undefined;
-  /** A new leader may have truncated the log before `offset`. The consumer must ask it before the next fetch. */
+  /** A new leader may have truncated the log before `offset`. The consumer must check this before it fetches. */
   needsValidation: boolean;
   /** The follower to which the leader has redirected the consumer (KIP-392), until this cluster time (ms). */
   preferredReplica: { readonly nodeId: number; readonly untilMs: number } | undefined;

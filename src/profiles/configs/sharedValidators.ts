@@ -1,8 +1,8 @@
 import { type ConfigValidator, oneOf } from './configDefinition';
 
-/** `BrokerCompressionType`. */
+/** The values of compression.type (`BrokerCompressionType`). */
 export const compressions = oneOf('uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer');
-/** `GzipCompression.LevelValidator`. -1 is Java's own default. */
+/** `GzipCompression.LevelValidator`. The level `fallback` is valid too: it selects Java's default level. */
 export const gzipLevel: ConfigValidator = { kind: 'levelOrDefault', min: 1, max: 9, fallback: -1 };
 
 const versions28 = [

@@ -97,7 +97,7 @@ export const metadataMessages = {
       clusterAuthorizedOperations: 'int32=-2147483648',
     },
   },
-  /** Asks for the brokers, the controller, and topics with their leaders. Null means all topics, an empty list none. */
+  /** Asks for the brokers, the controller, and topics with their leaders. `topics: null` means all, `[]` means none. */
   Metadata: {
     key: 3,
     flexibleFrom: 9,
@@ -107,7 +107,7 @@ export const metadataMessages = {
       includeClusterAuthorizedOperations: 'bool@8-10',
       includeTopicAuthorizedOperations: 'bool@8+',
     },
-    /** The metadata of the receiving broker. */
+    /** The cluster as the answering broker knows it. */
     response: {
       throttleTimeMs: 'int32@3+',
       brokers: list(metadataResponseBroker),

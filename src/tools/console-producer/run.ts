@@ -31,7 +31,7 @@ export const consoleProducer: Tool = (context) =>
     fail,
   );
 
-/** Prints only the message of joptsimple's exceptions. The tool does not catch Java errors, so the JVM prints them. */
+/** Prints an exception; for joptsimple's, only the message. A java.lang.Error is not caught, so the JVM prints it. */
 function fail(context: ToolContext, thrown: JavaException): number {
   if (thrown.exception.endsWith('Error')) return failInJvm(context, thrown);
   context.err(thrown.exception.startsWith('joptsimple.') ? String(thrown.message) : throwableText(thrown));
@@ -92,7 +92,7 @@ async function sendLines(
     if (chunk === 'end') return send(splitter.end());
     // After the end of the input, the producer may wait by moving the cluster's clock. Before that, it uses real time.
     producer.isBlocking = input.peek() === 'end';
-    context.isLongRunning = !producer.isBlocking;
+    context.isLongRunning = !producer.isBlocking; // True makes the clients wait in real time.
     const exitCode =
       chunk === 'nothing'
         ? await waitForInput(context, producer, input, isLingerGiven)
@@ -101,7 +101,10 @@ async function sendLines(
   }
 }
 
-/** Handles unsent records until more input arrives. Returns an exit code if the user stopped the tool. */
+/**
+ * Sends the unsent records until more input arrives. Returns an exit code if the user stopped the tool.
+ * @param usesLinger true if the user has set linger.ms. Otherwise batches are sent without that delay
+ */
 async function waitForInput(
   context: ToolContext,
   producer: ProducerClient,

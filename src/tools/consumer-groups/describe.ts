@@ -120,8 +120,8 @@ function offsetRows(
     committed.filter((each) => !isAssigned(each)),
   ).map((each): OffsetRow => ({ ...each, committed: each, member: undefined }));
   const rows = [...assignedRows, ...unassignedRows];
-  const ends = rows.length > 0 ? fetchOffsets(session, rules, rows) : [];
-  return rows.map((row, index) => ({ ...row, end: ends[index] }));
+  const logEndOffsets = rows.length > 0 ? fetchOffsets(session, rules, rows) : [];
+  return rows.map((row, index) => ({ ...row, end: logEndOffsets[index] }));
 }
 
 function printOffsets(
@@ -177,8 +177,10 @@ export function committedOffsets({ admin }: Session, group: string): readonly Co
 
 /**
  * Fetches an offset for each partition. `rules.unavailablePartitions` decides what happens if a partition does not
- * exist or has no leader. 'check-first': its offset is undefined (a reset has refused it before). 'time-out': throws
- * after the timeout. 'fail-at-once': throws at once, unless the topic is missing.
+ * exist or has no leader:
+ * - 'check-first': its offset is undefined. --reset-offsets refuses such a partition before it calls this function.
+ * - 'time-out': throws after the client's timeout.
+ * - 'fail-at-once': throws at once. If the whole topic is missing, it throws after the timeout.
  * @param at 'earliest', 'latest', or a timestamp (ms)
  * @throws Thrown
  */

@@ -12,7 +12,7 @@ export interface ConsumerPerfTestOptions {
   readonly numRecords: number;
   /** Longest wait for a record, ms. */
   readonly timeoutMs: number;
-  /** The value, or its exception. Releases after 2.8 throw the exception only after they have created the consumer. */
+  /** An invalid value gives an exception. Releases after 2.8 throw it only after they have created the consumer. */
   readonly reportingIntervalMs: ValueOrThrown<number>;
   readonly showsDetailedStats: boolean;
   readonly hidesHeader: boolean;

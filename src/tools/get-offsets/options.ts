@@ -45,7 +45,7 @@ type Line = CommandLine<OptionName>;
 /** The tool prints only the message of this exception. */
 export const terseException = 'org.apache.kafka.tools.TerseException';
 
-/** Names of the special offsets, for -1, -2 and so on. */
+/** Names of the special offsets, in the order of their numbers: 'latest' (-1), 'earliest' (-2) and so on. */
 const specialOffsets = Object.keys(offsetTimestamps) as readonly SpecialOffset[];
 
 /** Converts -1, -2 and so on to the special offsets that the release knows. Any other number stays a timestamp. */
@@ -98,8 +98,8 @@ function readScalaOptions(line: Line): GetOffsetsOptions {
   if (line.argv.length === 0) line.usage('An interactive shell for getting topic offsets.');
   line.require('broker-list', 'topic');
   const bootstrapServer = line.text('broker-list')!;
-  const messageSuffix = ' ';
-  requirePorts(line, bootstrapServer, messageSuffix);
+  const errorMessageSuffix = ' ';
+  requirePorts(line, bootstrapServer, errorMessageSuffix);
   const topic = line.text('topic')!;
   const partitions = readPartitions(line, (message) => {
     line.print(message, 'stderr');
@@ -123,7 +123,7 @@ function readJavaOptions(line: Line): GetOffsetsOptions {
   if (!line.has('broker-list')) line.require('bootstrap-server');
   const bootstrapServer = line.text(line.has('bootstrap-server') ? 'bootstrap-server' : 'broker-list')!;
   requireServers(line, bootstrapServer);
-  line.enterCommand();
+  line.enterCommand(); // Later exceptions count as errors of the tool's work, not of its options.
   if (line.has('topic-partitions') && line.count('topic', 'partitions') > 0) {
     line.fail(terseException, '--topic-partitions cannot be used with --topic or --partitions');
   }

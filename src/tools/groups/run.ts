@@ -42,7 +42,7 @@ function matchesFilter(
 ): boolean {
   if (groupType !== undefined || requested !== undefined)
     return (groupType === undefined || type === groupType) && (requested === undefined || protocol === requested);
-  // A group with an empty protocol is a simple consumer group: it only stores offsets.
+  // `kind` is the flag --consumer, --share or --streams. An empty protocol means a group that only stores offsets.
   if (kind === 'consumer') return protocol === 'consumer' || protocol === '' || type === 'consumer';
   return kind === undefined || type === kind;
 }

@@ -18,6 +18,7 @@ const common = [
   flag('wait', 'Wait until the objects exist. Not for names with wildcards.'),
 ] as const;
 
+// The name, placeholder and help of --one-time. With `required: false`, the option may be given without a value.
 const oneTime = ['one-time', 'one-time', 'Report once.'] as const;
 
 /** Options of kafka-jmx by release. */
@@ -30,13 +31,10 @@ export const jmxOptions = byRelease({
 interface JmxRules {
   /** `--help` prints to standard output and exits with code 0. */
   readonly printsHelpToStdout: boolean;
-  /** The line before each attempt to connect. */
   readonly connectingMessage: (url: string) => string;
-  /** The line after a failed attempt. */
   readonly connectFailedMessage: (url: string, message: string) => string;
   /** The last line before the tool gives up; undefined for none. */
   readonly exitMessage: string | undefined;
-  /** The exception for a malformed object name. */
   readonly malformedNameException: (message: string) => JavaException;
   /** The message of the NullPointerException that 2.8 throws for a name with wildcards. Undefined if wildcards work. */
   readonly wildcardErrorMessage: ((hasAttributes: boolean) => string) | undefined;

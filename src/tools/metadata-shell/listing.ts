@@ -1,4 +1,4 @@
-/** The result of one `ls`: files by name, and the content of each folder. */
+/** The result of one `ls`: the names of files, and the content of each folder. */
 export interface Listing {
   readonly files: readonly string[];
   readonly folders: readonly { readonly name: string; readonly children: readonly string[] }[];

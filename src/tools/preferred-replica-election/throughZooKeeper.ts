@@ -10,7 +10,7 @@ import type { ToolContext } from '../tool';
  * Writes the partitions to ZooKeeper, so that the controller elects their leaders
  * (PreferredReplicaLeaderElectionCommand.ZkCommand).
  * @param requested null means all partitions
- * @throws Thrown
+ * @throws Thrown if the connection fails, or if an election is already requested
  */
 export function electThroughZooKeeper(
   context: ToolContext,

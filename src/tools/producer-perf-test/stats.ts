@@ -36,14 +36,14 @@ export class PerfStats {
     return line;
   }
 
-  totalLine(nowMs: number, decimals: number): string {
+  totalLine(nowMs: number, rateDecimals: number): string {
     const elapsedMs = Math.max(1, nowMs - this.startMs);
     const sorted = Int32Array.from(this.latenciesMs).sort();
     const records = sorted.length;
     const latency = latencyText(this.latenciesMs, 2);
     const percentiles = [50, 95, 99, 99.9].map((n) => `${sorted[Math.floor((n / 100) * records)] ?? 0} ms ${n}th`);
     return (
-      `${records}${this.label} records sent, ${perSecond(records, elapsedMs).toFixed(decimals)} records/sec ` +
+      `${records}${this.label} records sent, ${perSecond(records, elapsedMs).toFixed(rateDecimals)} records/sec ` +
       `(${megabytesPerSecond(this.bytes, elapsedMs)} MB/sec), ${latency}, ${percentiles.join(', ')}.`
     );
   }

@@ -42,6 +42,7 @@ const zookeeperOptions = [
   text('zookeeper', 'urls', 'DEPRECATED: connect to ZooKeeper directly.'),
 ] as const;
 
+// `required: false` means that the option may be given without a value.
 const controllerOptions = [
   ...commonOptions,
   text(
@@ -65,7 +66,7 @@ export const reassignPartitionsOptions = byRelease({
 
 /** Differences between the releases of kafka-reassign-partitions. */
 export interface ReassignVersion {
-  /** The connection options, and the message if none is given. */
+  /** The options that say where to connect. If none of them is given, the tool prints `noConnectionMessage`. */
   readonly connectionOptions: readonly OptionName[];
   readonly noConnectionMessage: string;
   /** The language of the tool's sets and maps, which decides the order of its output. */
@@ -80,9 +81,9 @@ export interface ReassignVersion {
   readonly hasNewlineAfterNoMoves: boolean;
   /** The current assignment includes the directories of replicas on running brokers. */
   readonly showsLogDirs: boolean;
-  /** The tool checks all topics and partitions before it prints anything, with its own message. */
+  /** The tool refuses a missing partition, and its error message names the missing topic or partition. */
   readonly checksPartitionsExist: boolean;
-  /** Whether --cancel cancels a reassignment. 3.9 ignores one that only adds replicas. This bug is reproduced. */
+  /** Whether --cancel cancels a reassignment. Kafka 3.9 has a bug: it ignores one that only adds replicas. */
   readonly canCancel: (adding: readonly number[], removing: readonly number[]) => boolean;
   /** Directory moves are reported in one line, or each in its own. */
   readonly reportsMoves: 'together' | 'each';

@@ -27,7 +27,7 @@ export const replicaVerificationOptions = byRelease({
 interface ReplicaVerificationVersion {
   readonly logger: string;
   readonly isDeprecated: boolean;
-  /** The option for topics. 3.x has a new name for it, and still accepts the old one. */
+  /** The option that selects topics. 3.9 has the new name --topics-include, and still accepts the old one. */
   readonly topicsOption: 'topic-white-list' | 'topics-include';
   /** The punctuation after "verification process is started". */
   readonly startMessageEnd: '.' | '';

@@ -9,7 +9,6 @@ export type TransactionsOptions = {
   readonly commandConfig: string | undefined;
 } & TransactionsCommand;
 
-/** The commands with their options. */
 type TransactionsCommand =
   | {
       readonly command: 'list';
@@ -114,9 +113,9 @@ export function parseTransactionsOptions(
     prog: 'kafka-transactions.sh',
     parser: parsers[profile.toolVersion],
     versionLine: versionWithCommit(profile),
-    helpStatus: 1,
+    helpStatus: 1, // The exit code after --help.
     read: (line) => {
-      line.enterCommand();
+      line.enterCommand(); // Later exceptions count as errors of the tool's work, not of its options.
       return {
         bootstrapServer: line.text('bootstrap-server')!,
         commandConfig: line.text('command-config'),
