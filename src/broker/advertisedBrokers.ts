@@ -8,7 +8,7 @@ import type { BrokerConnection } from './handler';
 
 /**
  * The brokers with the host and port that they advertise for the listener of a connection. A broker without this
- * listener is left out.
+ * listener is left out. `areDefault`: all brokers are local and advertise their only listener.
  */
 export function advertisedBrokers(
   view: ClusterView,
@@ -33,8 +33,8 @@ export function brokersWithoutListener(view: ClusterView, { listenerName }: Brok
 }
 
 /**
- * Calls `respond` and puts in the addresses that the brokers advertise for the connection's listener. If a leader does
- * not have this listener, its partitions get LISTENER_NOT_FOUND.
+ * The response of `respond`, with the addresses that the brokers advertise for the connection's listener. If a leader
+ * does not have this listener, its partitions get LISTENER_NOT_FOUND.
  */
 export function metadataForListener(
   view: ClusterView,
@@ -63,7 +63,7 @@ export function metadataForListener(
   return { ...response, brokers, topics };
 }
 
-/** The answer of a broker that the controller has never reached. It does not even list itself. */
+/** The answer of a broker without metadata since its start (`neverInformedMs`). It knows no broker, not even itself. */
 function emptyMetadata(
   { clusterId }: ClusterView,
   { topics, allowAutoTopicCreation }: MetadataRequest,

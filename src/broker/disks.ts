@@ -29,7 +29,6 @@ export interface FileIndexes extends Indexes {
   readonly isActive: boolean;
 }
 
-/** The replica's segment that belongs to a path. */
 interface FoundSegment {
   readonly partition: Partition;
   readonly log: ReplicaLog;
@@ -56,7 +55,7 @@ export class Disks {
     return this.host.read((view) => metaPropertiesOf(view, directory));
   }
 
-  /** Whether the directory is a new disk that is not formatted yet. `formattedDir` returns null for such a disk. */
+  /** Whether the directory is a new disk that is not formatted yet (null). False for an unknown path (undefined). */
   isEmpty(directory: string): boolean {
     return this.host.read((view) => view.formattedDir(directory) === null);
   }
@@ -67,7 +66,7 @@ export class Disks {
     return found && ownerProblem(directory, found, clusterId, nodeId);
   }
 
-  /** Whether a node's process holds the directory's lock. A frozen process still does. */
+  /** Whether a node's process holds the directory's lock. A paused process still does. */
   isLocked(directory: string): boolean {
     return this.host.read((view) =>
       view.nodes().some((node) => hasProcess(node) && logDirsOf(node).includes(directory)),
@@ -97,7 +96,8 @@ export class Disks {
       const interval = new LogConfig(view, partition.topic, log.broker).number('index.interval.bytes');
       const batches = fileBatches(view, found);
       const sizedBatches = batches.map((batch) => ({ ...batch, bytes: batchSize(batch) }));
-      return { ...indexesOf(sizedBatches, interval, !segment.isActive), batches, isActive: segment.isActive };
+      const { isActive } = segment;
+      return { ...indexesOf(sizedBatches, interval, /* isClosed */ !isActive), batches, isActive };
     });
   }
 

@@ -2,8 +2,8 @@ import { maxDurationMs } from '../model/time';
 import type { ClientClock } from '../protocol/network';
 
 /**
- * After this many attempts with the normal backoff, the pause doubles each time. Kafka does not do this. It limits the
- * number of attempts, so that the simulation of a long timeout is fast.
+ * After this many attempts with the normal backoff, the pause doubles each time. Kafka does not do this. kafka-lab does
+ * it to need fewer attempts, so that the simulation of a long timeout is fast.
  */
 const maxNormalAttempts = 2000;
 /** After this many calls, `pauseUntilChange` waits at least 2 ms, then 4, 8, and so on. */
@@ -22,7 +22,6 @@ export class RetryDeadline {
     this.untilMs = clock.nowMs + Math.min(timeoutMs, maxDurationMs);
   }
 
-  /** The remaining time, ms. */
   get leftMs(): number {
     return Math.max(0, this.untilMs - this.clock.nowMs);
   }
@@ -58,7 +57,6 @@ export class RetryDeadline {
   }
 }
 
-/** The pause (ms) before a client's n-th retry. */
 function retryPauseMs(backoffMs: number, attempts: number): number {
   return Math.max(1, backoffMs) * 2 ** Math.max(0, attempts - maxNormalAttempts);
 }

@@ -18,7 +18,7 @@ import { coordinatorConfig } from './internalTopics';
 import { reconcile } from './reconciliation';
 import { serverAssignors } from './serverAssignors';
 
-/** The fields of a member's ConsumerGroupHeartbeat request. A field that `metadata` lacks is unchanged. */
+/** A ConsumerGroupHeartbeat request. A field that `metadata` lacks is unchanged. */
 export interface MemberHeartbeat {
   readonly memberId: string;
   /** 0 if the member joins. */
@@ -27,6 +27,7 @@ export interface MemberHeartbeat {
     readonly clientId: string;
     readonly clientHost: string;
   };
+  /** Null if the heartbeat omits the list. The member then releases no partition. */
   readonly ownedPartitions: readonly Pick<OwnedPartition, 'topicId' | 'partition'>[] | null;
 }
 
@@ -62,7 +63,6 @@ export class ConsumerGroupChange {
     readonly group: ConsumerGroup,
   ) {}
 
-  /** Adds records to the batch and applies them to the group. */
   add(...records: readonly GroupRecord[]): void {
     for (const record of records) {
       this.records.push(record);
@@ -72,7 +72,7 @@ export class ConsumerGroupChange {
 
   /**
    * Handles the heartbeat of a new or known member (GroupMetadataManager.consumerGroupHeartbeat). If necessary the
-   * group gets a new target assignment. Then the member's assignment is reconciled with its target.
+   * group gets a new target assignment. Then the member's assignment (the record `current`) moves towards its target.
    */
   applyHeartbeat({ memberId, metadata, ownedPartitions }: MemberHeartbeat): ConsumerMember {
     const { group, groupId } = this;
@@ -104,7 +104,6 @@ export class ConsumerGroupChange {
     this.bumpEpoch();
   }
 
-  /** Writes all records. */
   write(): Failure {
     return this.records.length === 0 ? noError : writeRecords(this.turn, this.groupId, this.records);
   }
@@ -134,7 +133,8 @@ export class ConsumerGroupChange {
       return { regex, topics, before: group.patterns.get(regex)?.topics.join() };
     });
     if (matches.every(({ topics, before }) => topics.join() === before)) return;
-    const versionAndTime = { version: turn.nextOffset() - 1, timestamp: turn.nowMs };
+    const lastHistoryOffset = turn.nextOffset() - 1;
+    const versionAndTime = { version: lastHistoryOffset, timestamp: turn.nowMs };
     for (const { regex, topics } of matches)
       this.add({ kind: 'regex', group: groupId, member: regex, value: { topics, ...versionAndTime } });
     if (matches.some(({ topics, before = '' }) => topics.join() !== before)) this.bumpEpoch();
@@ -144,7 +144,7 @@ export class ConsumerGroupChange {
     const { group, groupId } = this;
     const metadataHash = hashOfTopics(this.topics());
     const hashChanged = metadataHash !== group.metadataHash;
-    // Newer releases store a hash of the topics in the epoch record. Older ones write a record that lists the topics.
+    // The format 'later' of newer releases has a hash of the topics in the epoch record. Older ones list the topics.
     const hasHash = this.turn.profile.groupRecordFormat === 'later';
     if (!hasHash && hashChanged)
       this.add({ kind: 'topics', group: groupId, member: null, value: { topics: this.topics() } });

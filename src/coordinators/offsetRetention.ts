@@ -9,7 +9,7 @@ import { type Group, groupsIn } from './loadedGroups';
 
 /**
  * The earliest expiry time (ms) of the committed offsets that this partition of __consumer_offsets stores. Returns 0 if
- * a group has neither members nor offsets, because the next check must remove such a group.
+ * a group has neither members nor offsets, because the next check must remove it. Infinity if no offset expires.
  */
 export function firstOffsetExpiryMs(view: ClusterView, partition: Partition): number {
   let earliestMs = Number.POSITIVE_INFINITY;
@@ -32,13 +32,14 @@ export function expireOffsetsIn(turn: Turn, partition: Partition): void {
 /**
  * The time (ms) at which each offset expires (offsetExpirationCondition). The retention starts at the commit, or when
  * the group's last member left. Offsets of subscribed topics do not expire. No offset expires while a classic group
- * rebalances, or if its subscriptions are not known.
+ * rebalances, or if its subscriptions are not known. An offset stays while a newer commit waits (`pendingPartitions`).
  */
 function expiries(view: ClusterView, group: Group): readonly (TopicPartition & { readonly atMs: number })[] {
   const state = groupStateOf(view, group);
   const keepsAllOffsets = state !== 'Empty' && (state !== 'Stable' || group.metadata?.protocolType !== 'consumer');
   const subscribed = subscribedTopics(view, group);
-  if (!subscribed || (keepsAllOffsets && !group.consumer)) return [];
+  const isClassicGroup = !group.consumer;
+  if (!subscribed || (keepsAllOffsets && isClassicGroup)) return [];
   const retentionMs = Number(coordinatorConfig(view, group.id, 'offsets.retention.minutes')) * 60_000;
   const hadMembers = state === 'Empty' && group.metadata !== undefined && group.metadata.protocolType !== '';
   const sinceMs = ({ commitTimestampMs }: CommittedOffset) =>

@@ -13,7 +13,10 @@ export function allocateProducerId(turn: Turn, brokerId: number): number | undef
   return producerId;
 }
 
-/** Returns the first id of the broker's new block. In some releases the broker has already claimed one at its start. */
+/**
+ * Returns the first id of the broker's new block. In some releases the broker has already claimed one at its start.
+ * `claimedBlocks` lists the id of the claiming broker for each block.
+ */
 function claimBlock(turn: Turn, brokerId: number, hasJustStarted: boolean): number | undefined {
   const claimsAtStart = turn.profile.znodes.producerIdBlocks === 'at-start';
   if (claimsAtStart && hasJustStarted) return claimedBlocks(turn).lastIndexOf(brokerId) * producerIdBlockSize;

@@ -25,7 +25,7 @@ export const maxClientEpoch = 32766;
 /** The timeout that means "none" (Integer.MAX_VALUE). Transactions with two-phase commit (KIP-939) have it. */
 export const noTimeoutMs = 2147483647;
 
-/** An InitProducerId request: the producer starts, or continues after an error. */
+/** The producer starts, or continues after an error. */
 export interface InitProducerInput {
   readonly transactionalId: string;
   readonly timeoutMs: number;
@@ -134,7 +134,7 @@ export function addPartitions(
 ): Answer<'added'> {
   const partition = localCoordinator(turn, nodeId, transactionalId);
   const stored = 'errorCode' in partition ? undefined : knownTransaction(turn, partition, transactionalId);
-  // Since KIP-890 this check comes first, because the producer may already use an id that is not stored yet.
+  // Since KIP-890 this check comes before the check of the id, because the producer may use an id not stored yet.
   if (stored && isInTransition(stored) && turn.profile.features['transaction.version'])
     return failure('CONCURRENT_TRANSACTIONS');
   const found = findForProducer(turn, nodeId, transactionalId, producer);
@@ -188,7 +188,10 @@ function findForProducer(
 const containsPartition = (partitions: readonly TopicPartition[], { topic, partition }: TopicPartition) =>
   partitions.some((each) => each.topic === topic && each.partition === partition);
 
-/** Writes the state PrepareCommit or PrepareAbort, and sends the end markers once this record is replicated. */
+/**
+ * Writes the state PrepareCommit or PrepareAbort, and sends the end markers once this record is replicated.
+ * @param version the transaction version. From 2 on (KIP-890), the end of a transaction raises the producer's epoch.
+ */
 export function prepareEnd(
   turn: Turn,
   coordinator: Partition,
@@ -216,7 +219,7 @@ export function prepareEnd(
   });
 }
 
-/** Aborts an open transaction with a higher epoch, which fences its producer (prepareFenceProducerEpoch). */
+/** Raises the epoch, which fences the producer, and aborts its open transaction (prepareFenceProducerEpoch). */
 function fence(turn: Turn, coordinator: Partition, transaction: TransactionMetadata): Answer<ProducerIdentity> {
   const version = transactionVersion(turn);
   if (version >= 2) return prepareEnd(turn, coordinator, transaction, 'abort', version);

@@ -18,7 +18,6 @@ export class PendingResult<T> {
   ) {}
 }
 
-/** A coordinator's answer: a result, an error, or a delayed answer. */
 export type Answer<T> = T | Failure | PendingResult<T>;
 
 /** Whether an outcome is an error. */
@@ -58,8 +57,8 @@ export function knownTransaction(
 }
 
 /**
- * Whether the current coordinator has written or loaded this state. A state with a pending write stays current if only
- * the leader epoch has changed. With ZooKeeper the leader epoch changes when a follower dies.
+ * Whether the current coordinator has written or loaded this state. A state with a pending write stays current while
+ * the broker that wrote it (`place.leader`) leads. Its leader epoch may change: with ZooKeeper, when a follower dies.
  */
 export function isFromCurrentCoordinator({ memory }: TransactionMetadata, { leader, leaderEpoch }: Partition): boolean {
   return !memory || memory.coordinatorEpoch === leaderEpoch || memory.pending?.place.leader === leader;
@@ -73,7 +72,7 @@ export function isInTransition({ state, memory }: TransactionMetadata): boolean 
 /**
  * The rest of the coordinator's state for a transaction, such as its previous producer id. The field is named `memory`,
  * but a new coordinator loads most of it from the log. Returns defaults if the field is missing: for a new
- * transactional id, or a state from version 5 of our file format.
+ * transactional id, or a state from a cluster file with format version 5.
  */
 export function memoryOf({ memory, startMs }: TransactionMetadata): TransactionExtraState {
   const defaults = { lastProducerEpoch: -1, previousProducerId: -1, nextProducerId: -1, version: 0 };
@@ -177,12 +176,13 @@ export function appendTransactionState(
   coordinator: Partition,
   transaction: TransactionMetadata,
 ): WritePosition | Failure {
-  const value = transaction.state === 'Dead' ? null : transactionValue(transaction, transactionVersion(turn) > 0);
+  const isDead = transaction.state === 'Dead';
+  const value = isDead ? null : transactionValue(transaction, /* isFlexible */ transactionVersion(turn) > 0);
   const records = [{ key: transactionKey(transaction.transactionalId), value }];
   return appendToCoordinator(turn, coordinator, /* acks */ -1, { records });
 }
 
-/** Converts the log's errors to those that the coordinator's clients get. */
+/** The error that clients get for an error of the log. */
 function appendError(errorCode: ErrorCode): ErrorCode {
   if (errorCode === 'MESSAGE_TOO_LARGE' || errorCode === 'RECORD_LIST_TOO_LARGE') return 'UNKNOWN_SERVER_ERROR';
   return errorCode.startsWith('NOT_ENOUGH_REPLICAS') ? 'COORDINATOR_NOT_AVAILABLE' : errorCode;

@@ -31,7 +31,7 @@ export function compileJavaPattern(pattern: string): CompiledPattern {
   }
 }
 
-/** The capturing groups that were read so far: their count, and the number of each named group. */
+/** The capturing groups read so far. `names` has the number of each named group. */
 interface Groups {
   count: number;
   readonly names: Map<string, number>;
@@ -92,8 +92,8 @@ function readEscaped(reader: PatternReader, groups: Groups): PatternNode {
     case 'node':
       return escape.node;
     case 'group': {
+      // A back reference such as \1. Further digits belong to its number only if a group with that number exists.
       let number = escape.number;
-      // Further digits belong to the number only if a group with that number exists.
       while (/^\d$/.test(reader.peek()) && number * 10 + Number(reader.peek()) <= groups.count) {
         number = number * 10 + Number(reader.read());
       }
@@ -177,7 +177,7 @@ const quantifiers: Readonly<Record<string, RepeatCounts>> = {
   '+': { min: 1, max: Number.POSITIVE_INFINITY },
 };
 
-/** Reads ?, *, +, {n}, {n,} or {n,m}, if there is one. Afterwards the reader is at its last character. */
+/** Reads ?, *, +, {n}, {n,} or {n,m}, if there is one. The reader stops at the quantifier's last character. */
 function readCounts(reader: PatternReader): RepeatCounts | undefined {
   if (reader.peek() !== '{') return quantifiers[reader.peek()];
   reader.position++;

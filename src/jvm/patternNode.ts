@@ -12,13 +12,10 @@ export type PatternNode =
   | { readonly kind: 'atomic'; readonly part: PatternNode }
   | { readonly kind: 'look'; readonly isBehind: boolean; readonly isNegative: boolean; readonly part: PatternNode };
 
-/**
- * A condition between two characters: the start or the end of the text, a word boundary, or no word boundary
- * (`inside`).
- */
+/** A condition on a position: the start or end of the text, a word boundary, or no word boundary (`inside`). */
 export type Assertion = 'start' | 'end' | 'boundary' | 'inside';
 
-/** The number of repetitions. `max` is Infinity without a limit. */
+/** `max` is Infinity without a limit. */
 export interface RepeatCounts {
   readonly min: number;
   readonly max: number;

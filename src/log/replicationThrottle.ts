@@ -6,7 +6,7 @@ import { commonEndOffset, epochRanges } from './lineage';
 
 /**
  * Kafka measures the fetch rate as an average over a time window (SimpleRate). The window grows from `minWindowMs` to
- * `maxWindowMs`. These are the defaults of replication.quota.window.size.seconds and replication.quota.window.num.
+ * `maxWindowMs`. By default, replication.quota.window.size.seconds is 1 and replication.quota.window.num is 11.
  */
 const minWindowMs = 1000;
 const maxWindowMs = 11_000;
@@ -15,9 +15,8 @@ const defaultResponseMaxBytes = 10_485_760;
 /**
  * How long a throttled broker needs to fetch its missing records, ms; null if no records are missing or there is no
  * throttle. Kafka checks the quota before a fetch, not during it
- * (kafka.server.ReplicationQuotaManager.isQuotaExceeded). So the first fetch of each partition is complete, and the
- * first second's bytes are not throttled. The rest arrives at the throttle's rate, or at one fetch per `maxWindowMs`
- * if that is faster.
+ * (kafka.server.ReplicationQuotaManager.isQuotaExceeded). So neither the first fetch nor the first second's bytes are
+ * throttled. The rest arrives at the throttle's rate, or at one fetch per `maxWindowMs` if that is faster.
  */
 export function throttledFetchMs(view: ClusterView, brokerId: number): number | null {
   if (view.hasNoLogs()) return null;

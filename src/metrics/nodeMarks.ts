@@ -30,11 +30,11 @@ export class NodeHistory {
   private readonly marks = new Map<number, { sinceMs: number } & { [Name in CounterName]: Mark[] }>();
   /** The latest state of each node's process, such as 'paused', by node id. */
   private readonly processes = new Map<number, string>();
-  /** Leader and size of the ISR, by topic id and partition. */
+  /** The leader's node id and the size of the ISR, by "topicId-partition". */
   private readonly partitions = new Map<string, { leader: number; isr: number }>();
   /**
-   * The cause ids of the timers that made a leader remove a slow follower from an ISR. Each record of the history has
-   * a cause id. Shrinks by the controller have other causes, and are not counted.
+   * The ids of the causes (timers) that made a leader remove a slow follower from an ISR. Shrinks by the controller
+   * have other causes, and are not counted.
    */
   private readonly shrinksByLeaders: ReadonlySet<number>;
 
@@ -91,8 +91,8 @@ export class NodeHistory {
   }
 
   /**
-   * All KRaft controllers count an unclean election, because they read the metadata log. With ZooKeeper only the active
-   * controller counts it.
+   * All KRaft controllers read the metadata log, so they all count an unclean election. The code counts it for every
+   * node, but only controllers have this metric. With ZooKeeper only the active controller counts it.
    */
   private countUnclean(timeMs: number): void {
     const ids = this.hasMetadataLog ? this.marks.keys() : [this.activeController];

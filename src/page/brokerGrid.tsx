@@ -24,8 +24,8 @@ function density(rows: number): 'few' | 'some' | 'many' {
 }
 
 /**
- * A grid with a column for each broker, and a row for each partition. A broker is drawn as a house; its header is the
- * roof.
+ * A grid with a column for each broker, and a row for each partition. A broker is drawn as a house. CSS counts from 1:
+ * row 1 has the roofs (the headers), and column 1 has the partition names. So partitions and brokers start at 2.
  */
 export function BrokerGrid({ scene, story, frameIndex, onAction }: BrokerGridProps) {
   const { brokers, groups, partitions, partitionCount, controller, controllers } = scene;
@@ -92,8 +92,7 @@ interface BrokerColumnProps {
 
 function BrokerColumn({ broker, column, rows, isController, lastEvent, onAction }: BrokerColumnProps) {
   const { id, process, state, sessionLeftMs } = broker;
-  // `state` is the broker's state in the cluster. 'silent' means that the broker sends no heartbeats but still has a
-  // session.
+  // `state` is how the cluster sees the broker. 'silent': the broker sends no heartbeats but still has a session.
   const status = process === 'running' ? (state === 'alive' ? 'alive' : 'joining') : process;
   const label = translate(
     state === 'silent' && sessionLeftMs !== null

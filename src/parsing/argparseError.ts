@@ -16,7 +16,7 @@ export interface ArgparseError {
  */
 export function argparseError(path: ParserPath, message: string, suggestions: readonly string[] = []): ArgparseError {
   const didYouMean = suggestions.length === 0 ? [] : ['', 'Did you mean:', ...suggestions.map((word) => `\t${word}`)];
-  // When argparse4j breaks the text into lines, it counts the final newline as part of the last word.
+  // argparse4j counts the final newline as part of the last word. `slice` removes the empty line after that newline.
   const errorLines = wrapAndJustify(`${path.prog}: error: ${message}\n`).slice(0, -1);
   return { kind: 'error', message, lines: [...argparseUsage(path), ...errorLines, ...didYouMean] };
 }

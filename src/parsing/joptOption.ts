@@ -1,14 +1,13 @@
 /** Java types that joptsimple converts an argument to. */
 export type JoptType = 'String' | 'Boolean' | 'Integer' | 'Long';
 
-/** The argument of an option. */
 export interface JoptArgument {
   /** False if the option may also be given without an argument. */
   readonly required: boolean;
   readonly type: JoptType;
   /**
-   * The accepted names, in upper or lower case (joptsimple.util.EnumConverter). The usage text shows them instead of
-   * the type.
+   * The accepted values. The parser ignores their case (joptsimple.util.EnumConverter). The usage text shows them
+   * instead of the type.
    */
   readonly oneOf?: readonly string[];
   /** The placeholder in the usage text. */
@@ -18,7 +17,7 @@ export interface JoptArgument {
   readonly defaultValue?: string | number;
 }
 
-/** One option of a joptsimple parser, as data. Options of Kafka's tools have only one name. */
+/** One option of a joptsimple parser. Options of Kafka's tools have only one name. */
 export interface JoptOption<N extends string = string> {
   readonly name: N;
   readonly description: string;
@@ -53,7 +52,7 @@ export function flag<const N extends string>(name: N, description: string): Jopt
   return { name, description };
 }
 
-/** Returns a copy of the option with these conditions. */
+/** A copy of the option with these conditions. */
 export function withConditions<N extends string>(conditions: JoptConditions, option: JoptOption<N>): JoptOption<N> {
   return { ...option, conditions };
 }

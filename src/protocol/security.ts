@@ -1,6 +1,5 @@
 /** org.apache.kafka.clients.admin.ScramMechanism, with its numbers on the wire. */
 export const scramMechanisms = { 'SCRAM-SHA-256': 1, 'SCRAM-SHA-512': 2 } as const;
-/** How a user authenticates with a password. */
 export type ScramMechanism = keyof typeof scramMechanisms;
 
 /** The stored form of a user's password (ScramCredential). Salt and keys are in base64. */
@@ -23,12 +22,10 @@ export const aclResourceTypes = {
   DELEGATION_TOKEN: 6,
   USER: 7,
 } as const;
-/** The type of a resource with access control. */
 export type AclResourceType = keyof typeof aclResourceTypes;
 
-/** org.apache.kafka.common.resource.PatternType */
+/** org.apache.kafka.common.resource.PatternType: how the resource name of an ACL is compared. */
 export const patternTypes = { ANY: 1, MATCH: 2, LITERAL: 3, PREFIXED: 4 } as const;
-/** How an entry's resource name is compared. */
 export type PatternType = keyof typeof patternTypes;
 
 /** org.apache.kafka.common.acl.AclOperation */
@@ -49,12 +46,10 @@ export const aclOperations = {
   DESCRIBE_TOKENS: 14,
   TWO_PHASE_COMMIT: 15,
 } as const;
-/** An operation on a resource. */
 export type AclOperation = keyof typeof aclOperations;
 
 /** org.apache.kafka.common.acl.AclPermissionType */
 export const aclPermissionTypes = { ANY: 1, DENY: 2, ALLOW: 3 } as const;
-/** Whether an entry allows or denies. */
 export type AclPermissionType = keyof typeof aclPermissionTypes;
 
 /** org.apache.kafka.common.resource.ResourcePattern: one resource, or all resources whose names have this prefix. */

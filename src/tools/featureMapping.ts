@@ -14,7 +14,7 @@ export function defaultLevels(profile: Profile, level: number): readonly (readon
   );
 }
 
-/** The output of `version-mapping`: the default feature levels of a release. */
+/** The output of `version-mapping`: the default feature levels of a release such as "3.5" or "3.5-IV2". */
 export function versionMapping(profile: Profile, release: string | undefined): readonly string[] {
   const latest = metadataVersionText(profile, profile.features[metadataVersion]!.max);
   const name = release ?? latest;
@@ -65,7 +65,7 @@ export function throwUnknownVersion(
   throw exitError(unknownMetadataVersion(name, settable.map((version) => version.name).join(', ')));
 }
 
-/** Reads "name=level". The level must fit into a Java short. @throws ToolExit */
+/** Reads "name=level". The level must fit into a Java short. Other input ends the tool. */
 export function parseFeatureLevel(text: string): { readonly name: string; readonly level: number } {
   const at = text.indexOf('=');
   if (at < 0) throw exitError(`Can't parse feature=level string ${text}: equals sign not found.`);

@@ -9,7 +9,6 @@ import { answerWhenAllDone } from '../delayedAnswer';
 import type { Handler } from '../handler';
 import { partitionIfLeader } from '../localPartition';
 
-/** A partition and the offset below which its records are deleted, or the error. */
 interface Deletion {
   readonly topic: string;
   readonly partition: number;
@@ -22,7 +21,7 @@ interface Deletion {
  * deleted the records, at most timeoutMs.
  */
 export const deleteRecordsHandler: Handler<'DeleteRecords'> = {
-  by: 'leader',
+  by: 'leader', // The receiving node answers. `partitionIfLeader` checks that it is the leader.
   answer: (turn, { topics, timeoutMs }, { connection: { nodeId } }) => {
     const deletions = topics.flatMap(({ name, partitions }) =>
       partitions.map((requested) => deleteRecords(turn, nodeId, name, requested)),

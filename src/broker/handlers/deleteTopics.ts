@@ -8,8 +8,8 @@ import type { Handler } from '../handler';
 const firstVersionWithDeletionDisabled = 3;
 
 /**
- * DeleteTopics. The handler finds each topic by its name. If a client sends only a topic's id, wire/topicIds.ts adds
- * the name before the handler runs.
+ * DeleteTopics. The active controller answers, and finds each topic by its name. If a client sends only a topic's id,
+ * wire/topicIds.ts adds the name before the handler runs.
  */
 export const deleteTopicsHandler: Handler<'DeleteTopics'> = {
   by: 'controller',

@@ -17,7 +17,7 @@ export const listConfigResourcesHandler: Handler<'ListConfigResources'> = {
   }),
 };
 
-/** All topics and live brokers. For other types, only resources with configurations. */
+/** The names of the topics that brokers know, of the live brokers, or of other resources that have configurations. */
 function resourcesOf(view: ClusterView, type: ConfigResourceType): readonly string[] {
   if (type === 'topic') return announcedTopics(view).map(({ name }) => name);
   if (type === 'broker' || type === 'broker-logger')

@@ -71,7 +71,8 @@ export function askLeaders<P extends TopicPartition, R>(
     const options = { nodeId: leader, timeoutMs: deadline.leftMs, canUseOtherBroker: true };
     const results =
       resultOrFailure(() => unlessBrokerLeft(() => ask(options, leaderPartitions))) ??
-      // Undefined means that the leader has left the cluster meanwhile. There may be a new leader, so try once more.
+      // Undefined means that the leader has left the cluster. `canUseOtherBroker` lets the call stop waiting for such
+      // a broker. There may be a new leader, so try once more.
       (isRetry
         ? failure('LEADER_NOT_AVAILABLE')
         : askLeaders(admin, callName, leaderPartitions, ask, /* isRetry */ true));
@@ -85,12 +86,12 @@ export function askLeaders<P extends TopicPartition, R>(
     else if (admin.isBrokerReachable(leader)) askLeader(leader, indexes);
     else callsToUnreachableLeaders.push(() => askLeader(leader, indexes));
   }
-  // Kafka sends the requests in parallel, so all leaders that do not answer share one timeout.
+  // Kafka sends the requests in parallel, with one shared timeout. These calls use up that time, so they come last.
   for (const call of callsToUnreachableLeaders) call();
   return answers;
 }
 
-/** Errors after which a leader is looked up again. After other errors the partition has failed. */
+/** Errors after which the client looks up a partition's leader again. Other errors are final. */
 export const leaderLookupErrors: ReadonlySet<string> = new Set([
   'UNKNOWN_TOPIC_OR_PARTITION',
   'LEADER_NOT_AVAILABLE',

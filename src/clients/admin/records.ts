@@ -39,7 +39,7 @@ const unloggedErrors: ReadonlySet<string> = new Set([
   'LEADER_NOT_AVAILABLE',
 ]);
 
-/** DeleteRecordsHandler.handlePartitionError */
+/** Like Kafka's DeleteRecordsHandler.handlePartitionError. */
 function logFailedDeletion({ environment, identity }: AdminClient, partitionName: string, errorCode: string): void {
   if (!clientVersions[environment.profile.toolVersion].logsFailedDeletions) return;
   const request = `DeleteRecords request for topic partition ${partitionName}`;

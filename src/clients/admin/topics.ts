@@ -5,7 +5,7 @@ import type { AdminClient } from '../adminClient';
 import { CallFailed } from '../callFailures';
 import { exceptionOf } from '../exceptions';
 
-/** A topic in a list (org.apache.kafka.clients.admin.TopicListing). */
+/** org.apache.kafka.clients.admin.TopicListing */
 export interface TopicListing {
   readonly name: string;
   readonly topicId: Uuid;

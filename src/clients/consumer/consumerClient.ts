@@ -60,7 +60,7 @@ export class ConsumerClient {
     if (subscription.kind === 'partition') this.positions = [newPosition(subscription, subscription.offset)];
   }
 
-  /** Creates a consumer. Returns its construction error for invalid settings or a list without a usable address. */
+  /** Creates a consumer. Returns an exception if a setting is invalid or bootstrap.servers has no usable address. */
   static create(
     environment: ClientEnvironment,
     properties: Properties,
@@ -139,7 +139,6 @@ export class ConsumerClient {
     }
   }
 
-  /** Like `commitSync`, but only if enable.auto.commit is on. */
   private autoCommit(): void {
     if (this.settings.isAutoCommitEnabled) this.commitSync();
   }
@@ -150,12 +149,13 @@ export class ConsumerClient {
       const topics = this.metadata.subscribedTopics(connection, this.subscription);
       this.throwIfRefused();
       if (!this.membership.findCoordinator(connection)) return false;
-      const assignment = this.membership.pollAssignment(connection, topics, limitMs, () => {
+      const beforeRejoin = () => {
         this.autoCommit();
         this.listener?.revoked(this.positions);
         // With a pattern, the consumer looks for new topics before it rejoins.
         if (this.subscription.kind === 'pattern') this.metadata.expire();
-      });
+      };
+      const assignment = this.membership.pollAssignment(connection, topics, limitMs, beforeRejoin);
       if (!assignment) return false;
       this.applyAssignment(assignment);
       if (this.membership.generation !== this.notifiedGeneration) this.listener?.assigned(assignment);
@@ -174,9 +174,7 @@ export class ConsumerClient {
     if (this.cluster.fatalError) throw new ConsumerFailure(this.cluster.fatalError);
   }
 
-  /**
-   * Keeps the positions of the assigned partitions and drops the others. New partitions start at the committed offset.
-   */
+  /** Keeps only the positions of the assigned partitions. New partitions start at the committed offset. */
   private applyAssignment(assignment: readonly TopicPartition[]): void {
     const isSame = (a: TopicPartition, b: TopicPartition) => a.topic === b.topic && a.partition === b.partition;
     const keptPositions = this.positions.filter((each) => assignment.some((name) => isSame(name, each)));
@@ -199,10 +197,7 @@ export class ConsumerClient {
     return this.metadata.connectToLeader(connection, topic, partition)?.nodeId;
   }
 
-  /**
-   * Fetches records. If an offset is not in the log, the reset policy decides where to continue. Returns whether it got
-   * any data.
-   */
+  /** Returns whether any data came. If an offset is not in the log, auto.offset.reset decides where to continue. */
   private fetch(connection: NodeConnection, limitMs: number): boolean {
     const nodeOf = (position: Position) => this.replicaToRead(connection, position);
     // The second round fetches from the offsets that the first round has reset.

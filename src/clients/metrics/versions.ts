@@ -1,15 +1,15 @@
 import { byRelease, type Release } from '../../profiles/releases';
 
 /**
- * The names of a group's metrics, separated by white space. Every release has those in `all`. `only` has the additional
- * names of each release. A release that is not listed there has the names of the release before it.
+ * The names in a metric group, separated by white space. Every release has those in `all`. `only` has the additional
+ * names of each release. A release that is not listed in `only` has the names of the release before it.
  */
 export interface MetricNames {
   readonly all: string;
   readonly only?: Readonly<Record<Release, string>>;
 }
 
-/** producer-metrics */
+/** The metric group producer-metrics. */
 export const producerMetrics: MetricNames = {
   all: `
     batch-size-avg batch-size-max batch-split-rate batch-split-total buffer-available-bytes
@@ -42,7 +42,7 @@ export const producerMetrics: MetricNames = {
   }),
 };
 
-/** consumer-metrics */
+/** The metric group consumer-metrics. */
 export const consumerMetrics: MetricNames = {
   all: `
     connection-close-rate connection-close-total connection-count connection-creation-rate
@@ -64,7 +64,7 @@ export const consumerMetrics: MetricNames = {
   }),
 };
 
-/** consumer-coordinator-metrics */
+/** The metric group consumer-coordinator-metrics. */
 export const coordinatorMetrics: MetricNames = {
   all: `
     assigned-partitions commit-latency-avg commit-latency-max commit-rate commit-total
@@ -77,7 +77,7 @@ export const coordinatorMetrics: MetricNames = {
     sync-time-max sync-total`,
 };
 
-/** consumer-fetch-manager-metrics */
+/** The metric group consumer-fetch-manager-metrics. */
 export const fetchMetrics: MetricNames = {
   all: `
     bytes-consumed-rate bytes-consumed-total fetch-latency-avg fetch-latency-max fetch-rate

@@ -6,7 +6,6 @@ import type { BootstrapOptions } from '../adminSession';
 import { warnOfRenamedOption } from '../optionChecks';
 import { versions } from './versions';
 
-/** The options of kafka-cluster. */
 export interface ClusterOptions extends BootstrapOptions {
   readonly command: 'cluster-id' | 'unregister' | 'list-endpoints';
   /** The broker to unregister. 2.8 does not require it. */

@@ -7,7 +7,6 @@ import type { BootstrapOptions } from '../adminSession';
 import { warnOfZooKeeperOption } from '../optionChecks';
 import { type ConfigsVersion, defaultEntityFlags, type Line, type OptionName, versions } from './versions';
 
-/** The options of kafka-configs. */
 export interface ConfigsOptions extends BootstrapOptions {
   readonly action: 'describe' | 'alter';
   readonly zookeeper: string | undefined;
@@ -23,7 +22,7 @@ export interface ConfigsOptions extends BootstrapOptions {
   readonly entityNames: readonly string[];
   readonly all: boolean;
   readonly addConfig: readonly (readonly [key: string, value: string])[];
-  /** Path of a properties file that replaces `--add-config`. */
+  /** Path of a properties file to use instead of `addConfig`. */
   readonly addConfigFile: string | undefined;
   readonly deleteConfig: readonly string[];
 }
@@ -43,9 +42,7 @@ function readEntityNames(line: Line, version: ConfigsVersion): readonly string[]
   ];
 }
 
-/**
- * Whether the host exists. Kafka resolves the name. The simulated cluster knows only the local host and IP addresses.
- */
+/** Whether the host exists. Kafka resolves the name. kafka-lab accepts only localhost, '' and IP addresses. */
 function isHost(name: string): boolean {
   return /^\d{1,10}(\.\d{1,3}){0,3}$|^[\da-f.]*:[\da-f:.]*$|^localhost$|^$/i.test(name);
 }
@@ -140,7 +137,7 @@ export function parseConfigsOptions(argv: readonly string[], profile: ToolProfil
       const hasName = names.some((name) => name !== '');
       checkNames(line, version, types, hasName);
       if (line.has('zookeeper')) warnOfZooKeeperOption(line);
-      // The real tool makes the following checks while its command runs, not while it checks the options.
+      // The real tool makes the next checks after it has started its work, so their errors count as command errors.
       line.enterCommand();
       const connection = {
         zookeeper: line.text('zookeeper'),

@@ -8,10 +8,7 @@ import { type ConfigsOptions, parseConfigsOptions } from './options';
 import { configsThroughZooKeeper } from './throughZooKeeper';
 import { versions } from './versions';
 
-/**
- * Exceptions about wrong input. They are printed in one line. Others are printed with the arguments and the stack
- * trace.
- */
+/** Exceptions about wrong input, printed in one line. For others, the tool prints its arguments and the stack trace. */
 const inputExceptions = new Set([
   'java.lang.IllegalArgumentException',
   'org.apache.kafka.common.errors.InvalidConfigurationException',

@@ -16,7 +16,6 @@ import {
 } from './formatterOptions';
 import { consoleConsumerOptions, versions } from './versions';
 
-/** The options of kafka-console-consumer. */
 export interface ConsoleConsumerOptions {
   readonly bootstrapServer: string;
   /** Exactly one of `topic` and `include` is given. Each holds a value, or an exception that the tool throws later. */
@@ -32,12 +31,9 @@ export interface ConsoleConsumerOptions {
   /** --skip-message-on-error: continue after a record that the formatter cannot print. */
   readonly skipsUnprintable: boolean;
   readonly formatter: string;
-  /** Properties of the formatter, merged from the file and the command line. */
+  /** Merged from the formatter's file and the command line. */
   readonly formatterProperties: Properties;
-  /**
-   * Properties of the consumer, merged from the file, the properties and the options. Without group.id the tool creates
-   * a group name.
-   */
+  /** Merged from --consumer.config, --consumer-property and other options. Without group.id, the group is random. */
   readonly consumerProperties: Properties;
 }
 
@@ -67,8 +63,8 @@ function readOffset(line: Line): ConsoleConsumerOptions['offset'] {
 }
 
 /**
- * The group's name can come from --group, the properties file, or a property on the command line. All names must be
- * equal.
+ * Reads the group's name from --group, the properties file and the properties on the command line. All must agree.
+ * @param order sorts different names for the error message
  */
 function readGroup(
   line: Line,
@@ -174,7 +170,7 @@ function readScalaOptions(line: Line, readFile: ReadFile): ConsoleConsumerOption
   };
 }
 
-/** Reads the options like ConsoleConsumerOptions since 3.x. */
+/** Reads the options like Kafka's ConsoleConsumerOptions since 3.x. `hasNewNames`: --command-config etc. exist. */
 function readJavaOptions(line: Line, readFile: ReadFile, hasNewNames: boolean): ConsoleConsumerOptions {
   const readInclude = (): string | undefined => (line.has('include') ? line.text('include') : line.text('whitelist'));
   if (hasNewNames) {

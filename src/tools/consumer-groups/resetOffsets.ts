@@ -26,7 +26,7 @@ export function resetOffsets(
   const { context } = session;
   const results = new Map<string, readonly NewOffset[]>();
   const hashedGroups = javaHashMapOrder(groups);
-  // The tool keeps the groups in a HashMap. 2.8 copies that map, which can change the order.
+  // The real tool keeps the groups in a HashMap. The Scala tool of 2.8 copies that map, which can change the order.
   const ids =
     rules.resetOrder === 'scala'
       ? javaHashMapOrder(hashedGroups, javaMapCopyCapacity(hashedGroups.length))
@@ -44,8 +44,8 @@ export function resetOffsets(
       continue;
     }
     const targets = partitionsToReset(session, options, group);
-    // In all releases, the admin client returns the committed offsets in a Java map. The tool copies them into its own
-    // map. So the order of both maps is applied.
+    // In all releases, the admin client returns the committed offsets in a Java map. The real tool copies them into a
+    // Scala or Java map (`inMapOrder`). So the partitions are sorted twice.
     const partitions = options.allTopics ? inMapOrder(rules, javaTopicPartitionOrder(targets)) : targets;
     if (rules.unavailablePartitions === 'check-first') requireLeaders(session, partitions);
     const newOffsets = inMapOrder(
@@ -74,7 +74,7 @@ export function resetOffsets(
   const rows = [...results].flatMap(([group, offsets]) =>
     offsets.map(({ topic, partition, offset }) => [group, topic, partition, offset] as const),
   );
-  // The numbers are the real tool's column widths. Groups without new offsets also count for the width of GROUP.
+  // These are the real tool's column widths (0: no padding). Groups without new offsets count for the width of GROUP.
   const nameWidths = [[...results.keys()], rows.map(([, topic]) => topic)].map((each) => columnWidth(each, 15));
   const widths = rules.resetWidths === 'fixed' ? [30, 30, 10, 15] : [...nameWidths, 10, 0];
   if (results.size > 0)
@@ -114,7 +114,6 @@ export function findPartitions({ admin }: Session, topic: string): readonly numb
   return [...partitionLeaders(admin, 'describeTopics', [topic]).values()].map(({ partition }) => partition);
 }
 
-/** The partition numbers of a topic. @throws Thrown if the topic does not exist */
 function partitionsOf(session: Session, topic: string): readonly number[] {
   const found = findPartitions(session, topic);
   if (found.length === 0) throw new Thrown(exceptionOf(failure('UNKNOWN_TOPIC_OR_PARTITION')));

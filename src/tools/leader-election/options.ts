@@ -4,7 +4,6 @@ import { adminExceptions, type ToolProfile, type ToolVersion } from '../../parsi
 import { warnOfRenamedOption } from '../optionChecks';
 import { leaderElectionOptions, type OptionName, versions } from './versions';
 
-/** The options of kafka-leader-election. */
 export interface LeaderElectionOptions {
   readonly bootstrapServer: string;
   readonly electionType: 'PREFERRED' | 'UNCLEAN';

@@ -22,7 +22,6 @@ const commonOptions = [
 
 const commandConfigOption = text('command-config', 'Config file', 'Properties file for the admin client.');
 
-/** Names of the options of any release. */
 export type OptionName = (typeof commonOptions)[number]['name'] | typeof commandConfigOption.name;
 
 /** Options of kafka-leader-election by release. */
@@ -31,7 +30,6 @@ export const leaderElectionOptions = byRelease({
   '4.3': [...commonOptions, commandConfigOption],
 });
 
-/** Differences between the releases of kafka-leader-election. */
 interface LeaderElectionVersion {
   readonly fileTexts: ElectionFileTexts;
   readonly isScala: boolean;

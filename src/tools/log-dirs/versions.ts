@@ -17,7 +17,6 @@ export const logDirsOptions = byRelease({
   '3.9': [...options, text(...brokers, { defaultValue: '' })],
 });
 
-/** Differences between the releases of kafka-log-dirs. */
 interface LogDirsVersion {
   /**
    * The tool is the old Scala version. It prints the keys of its JSON in another order. It does not check that the

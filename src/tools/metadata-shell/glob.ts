@@ -1,13 +1,12 @@
 import { compileJavaPattern } from '../../jvm/pattern';
 
 /**
- * An entry in the shell's tree of files and folders. A string is a file's text. A function is a folder, and returns its
+ * An entry in the shell's tree. A string is a file's text. A function is a folder, and returns its
  * content by name. Null is a name that a folder lists but that has no content, as for a default quota.
  */
 export type ShellNode = string | ShellFolder | null;
 export type ShellFolder = () => ReadonlyMap<string, ShellNode>;
 
-/** A node with its path. */
 export interface FoundNode {
   readonly path: readonly string[];
   readonly node: ShellNode;
@@ -53,7 +52,7 @@ function matcherOf(component: string): (name: string) => boolean {
   return compiled.matches;
 }
 
-/** Converts a glob to a Java pattern. Undefined if it is a plain name. */
+/** Converts a glob to a Java pattern. Undefined for a plain name, and if a `{` is nested or not closed. */
 function patternOf(glob: string): string | undefined {
   let pattern = '';
   let isPattern = false;

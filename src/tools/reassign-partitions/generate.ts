@@ -9,7 +9,7 @@ import { proposePlacement } from './placement';
 import { type PartitionAssignment, readMoveRequest } from './plan';
 import type { AdminSession, Session } from './session';
 
-/** Runs --generate (generateAssignment). Prints a proposal and changes nothing. */
+/** Runs --generate (generateAssignment). Only prints a proposal. */
 export function generate(session: AdminSession, options: ReassignPartitionsOptions): void {
   const topicsJson = readTextFile(session.context, options.topicsToMoveJsonFile!);
   const { topics, brokers } = readMoveRequest(session.context, topicsJson, options.brokerList!);
@@ -52,8 +52,8 @@ export function brokersWithRacks(
 }
 
 /**
- * Places the replicas of each topic again (calculateAssignment). The tool takes the replication factor from the first
- * partition in its map.
+ * Places the replicas of each topic again (calculateAssignment). The replication factor comes from the first partition
+ * in the real tool's hash map.
  */
 function propose(
   session: Session,

@@ -1,6 +1,6 @@
 import { byRelease } from '../../profiles/releases';
 
-/** The name of the command for each main class. */
+/** Maps a Java main class to the tool that runs it. */
 type Classes = Readonly<Record<string, string>>;
 
 const commonClasses: Classes = {
@@ -13,7 +13,7 @@ const commonClasses: Classes = {
   'org.apache.kafka.tools.VerifiableProducer': 'kafka-verifiable-producer',
 };
 
-/** Classes of the releases that support ZooKeeper: up to 3.9. */
+/** Releases up to 3.9. */
 const withZooKeeper: Classes = {
   ...commonClasses,
   'kafka.admin.AclCommand': 'kafka-acls',
@@ -43,7 +43,7 @@ const movedClasses: Classes = {
   'org.apache.kafka.tools.reassign.ReassignPartitionsCommand': 'kafka-reassign-partitions',
 };
 
-/** Classes of the releases since 4.0. */
+/** Releases since 4.0. */
 const withoutZooKeeper: Classes = {
   ...commonClasses,
   ...movedClasses,

@@ -16,10 +16,7 @@ const maxPollRecords = 500;
 /** While the tool waits for records, it checks for them at least this often (wall time, ms). */
 const pollIntervalMs = 1000;
 
-/**
- * kafka-verifiable-consumer (org.apache.kafka.tools.VerifiableConsumer): prints each of its actions as an event in
- * JSON.
- */
+/** kafka-verifiable-consumer (org.apache.kafka.tools.VerifiableConsumer): prints each action as a JSON event. */
 export const verifiableConsumer: Tool = (context) => {
   const parsed = parseVerifiableConsumerOptions(context.argv, context.profile, context.readFile);
   return runCommand(context, parsed, (options) => consume(context, options), failInJvm);
@@ -54,7 +51,7 @@ async function consume(context: ToolContext, options: VerifiableConsumerOptions)
     printLog(context, 'ERROR', message, logger, error.thrown);
   }
   revoke();
-  context.isLongRunning = false;
+  context.isLongRunning = false; // From now on, waiting moves the cluster's clock.
   consumer.close();
   printEvent('shutdown_complete');
   if (versions[context.profile.toolVersion].printsShutdownRequested) printEvent('shutdown_requested');
@@ -103,7 +100,6 @@ async function readRecords(
   return 0;
 }
 
-/** The first `maxCount` records, grouped by partition. */
 function groupByPartition(
   records: readonly ConsumedRecord[],
   maxCount: number,
