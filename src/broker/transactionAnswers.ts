@@ -9,7 +9,7 @@ import type { ErrorCode, Failure } from '../protocol/errors';
 import type { ApiName, Response } from '../protocol/messages';
 import { DelayedAnswer, type Outcome } from './handler';
 
-/** Answers once the coordinators have replicated the requested changes. The results have the order of `answers`. */
+/** Responds once the coordinators have replicated every PendingResult. `outcomes` has the order of `answers`. */
 export function respondToAll<A extends ApiName, T>(
   answers: readonly Answer<T>[],
   respond: (outcomes: readonly (T | Failure)[]) => Response<A>,
@@ -36,7 +36,7 @@ export function errorOf(outcome: unknown): ErrorCode {
   return isFailure(outcome) ? outcome.errorCode : 'NONE';
 }
 
-/** Older clients do not know PRODUCER_FENCED (90) and get INVALID_PRODUCER_EPOCH (47) instead. */
+/** Older clients do not know PRODUCER_FENCED (code 90) and get INVALID_PRODUCER_EPOCH (code 47) instead. */
 export function errorForVersion(errorCode: ErrorCode, apiVersion: number, firstVersionWithFenced: number): ErrorCode {
   return errorCode === 'PRODUCER_FENCED' && apiVersion < firstVersionWithFenced ? 'INVALID_PRODUCER_EPOCH' : errorCode;
 }

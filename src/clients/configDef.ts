@@ -57,8 +57,8 @@ export function readFlag(properties: Properties, name: string, fallback: boolean
 }
 
 /**
- * Checks that a value is in the allowed list (ConfigDef.ValidString, or CaseInsensitiveValidString).
- * @throws ConfigError
+ * Checks that a value is in `allowed` (ConfigDef.ValidString). With `ignoringCase`, `allowed` must be in upper case
+ * (CaseInsensitiveValidString). @throws ConfigError
  */
 export function checkOneOf(
   properties: Properties,
@@ -90,8 +90,8 @@ export function checkPartitioner(properties: Properties): void {
 }
 
 /**
- * The constructor's exception if a setting such as interceptor.classes names a custom Java class
- * (AbstractConfig.getConfiguredInstances). The simulator cannot load such classes.
+ * The exception of `new KafkaProducer` or `new KafkaConsumer` if a setting such as interceptor.classes names a custom
+ * Java class (AbstractConfig.getConfiguredInstances). The simulator cannot load such classes.
  */
 export function missingClassError(properties: Properties, client: 'producer' | 'consumer'): JavaException | undefined {
   for (const setting of ['metric.reporters', 'interceptor.classes']) {

@@ -34,7 +34,7 @@ export class ZooKeeperClient {
     return this.server.stat(this.withChroot(path));
   }
 
-  /** Creates a znode and returns its path. The path of a sequential znode ends with its sequence number. */
+  /** Creates a znode and returns its path, with the number of a sequential znode. Without `acl`, it is open to all. */
   create(znode: {
     readonly path: string;
     readonly data: string | null;
@@ -98,7 +98,7 @@ export class ZooKeeperClient {
     return paths.map((path) => path.slice(this.chroot.length)).filter((path) => path.startsWith(prefix));
   }
 
-  /** Keeps the session alive, if it has ephemeral znodes. */
+  /** Keeps the session alive. Does nothing before the client has created an ephemeral znode. */
   ping(): void {
     if (this.session !== undefined) this.server.ping(this.session, this.sessionTimeoutMs);
   }

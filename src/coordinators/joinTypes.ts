@@ -1,7 +1,7 @@
 import type { JoiningMember } from '../model/groups';
 import type { ErrorCode } from '../protocol/errors';
 
-/** A joining member, with the fields of its request. */
+/** The fields of a member that come from its JoinGroup request. The coordinator sets the omitted fields. */
 export type JoinRequestMember = Omit<JoiningMember, 'hasJoined' | 'isNew' | 'hasSynced' | 'heardMs' | 'releaseUntilMs'>;
 
 /** A JoinGroup request that fails immediately, with the member id for the response. */

@@ -2,12 +2,12 @@ import type { ClusterNode } from '../model/cluster';
 import { brokerConfig } from '../model/effectiveConfig';
 import type { ClusterView } from '../model/turn';
 
-/** The `node` field of an event's cause (DueCause): the broker that the event is about. */
+/** The `node` field of a timer's cause (DueCause): the broker that the timer is about. */
 export function causeBroker(id: number): { readonly node: { readonly role: 'broker'; readonly id: number } } {
   return { node: { role: 'broker', id } };
 }
 
-/** The `config` field of an event's cause: the setting that decides the event's time, and its value on the broker. */
+/** The `config` field of a timer's cause: the setting that decides its time. Without `broker`, the default value. */
 export function causeConfig(
   view: ClusterView,
   name: string,

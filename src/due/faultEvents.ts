@@ -14,14 +14,15 @@ import { causeBroker, causeConfig } from './eventCauses';
 import { fullDiskEvents } from './fullDiskEvents';
 import { nextFetchMs } from './ticks';
 
-/** The due events that follow from the cluster's current faults. */
+/** The timers (due events) that the cluster's current faults cause. */
 export function faultEvents(view: ClusterView): readonly DueEvent[] {
   return view.faults().flatMap((fault) => [...(readFault(eventsByFault, fault, view) ?? [])]);
 }
 
+/** The timers for each kind of fault. 'nothing' means that this kind causes no timers. */
 const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   // The first wrong-address fault returns the events of all brokers. Later ones return none, to avoid duplicates.
-  // `view.cuts()` lists wrong addresses too: they are the entries with `affectedPeer`.
+  // `view.cuts()` lists the cut network links. A wrong address counts as a cut: an entry with `affectedPeer`.
   'wrong-address': ({ broker }, view) =>
     view.cuts().find(({ affectedPeer }) => affectedPeer)?.node === broker
       ? view.nodes().flatMap(({ id }) => lagEvent(view, id))
@@ -37,6 +38,7 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
     brokers(view)
       .filter((node) => node.metadataCutSinceMs !== undefined || brokers(view).some((to) => isCutBy(fault, node, to)))
       .flatMap(({ id }) => lagEvent(view, id)),
+  // The link between the broker `node` and `other` is slow. `other` is a broker id, 'clients' or 'all'.
   delay: ({ node, other }, view) =>
     brokers(view)
       .filter(({ id }) => other === 'all' || id === node || id === other)

@@ -15,10 +15,7 @@ export type Encodable =
   | ReadonlyMap<string, Encodable>
   | { readonly [key: string]: Encodable };
 
-/**
- * `ObjectMapper.writeValueAsString` with default settings: no spaces, and no escapes for slashes and non-ASCII
- * characters.
- */
+/** Jackson's `ObjectMapper.writeValueAsString`. By default it adds no spaces and escapes neither "/" nor non-ASCII. */
 export function jacksonText(value: Encodable): string {
   if (typeof value === 'string') return quoted(value);
   if (typeof value === 'number') return Number.isInteger(value) ? String(value) : numberText(value);

@@ -42,7 +42,7 @@ function statusOnLeader(view: ClusterView, partition: Partition, { leaderEpoch, 
     : 'confirmed';
 }
 
-/** Records in the history that the producer got a successful response for this write. */
+/** Adds a record to the history, which says that the producer got a successful response for this write. */
 export function acknowledge(turn: Turn, { topicId, partition, leaderEpoch, baseOffset }: WritePosition): void {
   turn.emit({ type: 'AcknowledgeRecord', topicId, partitionId: partition, leaderEpoch, baseOffset });
 }

@@ -4,10 +4,10 @@ import type { RecordOf } from '../model/records';
 import type { Turn } from '../model/turn';
 import { commonEndOffset } from './lineage';
 
-/** The fields of a ReplicaLogsRecord that explain a change. */
+/** Why records were removed from a log: by retention or DeleteRecords (`deletion`), or by the log cleaner. */
 export type LogChangeReason = Pick<RecordOf<'ReplicaLogsRecord'>, 'deletion' | 'compaction'>;
 
-/** Emits one record with the replica logs that differ between `before` and `after` (both by broker id). */
+/** Adds one record to the history, with the logs that differ between `before` and `after` (both by broker id). */
 export function writeLogs(
   turn: Turn,
   partition: Partition,

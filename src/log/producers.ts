@@ -39,7 +39,8 @@ export function producersAt(
   const log = { ...fullLog, endOffset, startOffset: 0 };
   const open = openTransactions(transactionalBatches(view, partition, log));
   const states = view.producerIds(partition).flatMap((producerId): ProducerState[] => {
-    // Newest first. For the present end of the log, the latest few batches are enough. For an earlier offset, read all.
+    // The batches come newest first. At the log's current end, the latest few (`firstReadLimit`) are enough.
+    // For an earlier offset, read all. `control` is 'none' in a data batch, and otherwise marks a transaction's end.
     const batchesInLog = view
       .producerBatches(partition, producerId, endOffset < fullLog.endOffset ? Number.MAX_SAFE_INTEGER : firstReadLimit)
       .filter((batch) => containsRecord(log, batch.leaderEpoch, batch.baseOffset));

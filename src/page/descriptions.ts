@@ -5,7 +5,7 @@ import { translate } from './start';
 
 type Broker = Scene['brokers'][number];
 
-/** The broker runs, but a cut network link has ended its session. The state 'gone' means that it is not registered. */
+/** The broker runs, but a cut link keeps it without a session. It is still registered ('fenced') or not ('gone'). */
 export function isCutOff({ process, state }: Broker): boolean {
   return process === 'running' && (state === 'fenced' || state === 'gone');
 }
@@ -15,7 +15,7 @@ export function describeBroker(broker: Broker): string {
   const { id, address, process, state, sessionLeftMs, leaders, replicas } = broker;
   if (isCutOff(broker)) return translate(['{0} runs, but a cut link blocks its heartbeats', ['broker {0}', id]]);
   // A phrase is a sentence, followed by the values for its placeholders. A value in brackets is translated too.
-  const silent: Phrase = [
+  const notNoticed: Phrase = [
     'Broker {0} is {1}, but the cluster has not noticed yet. Clients get no answer from it.',
     id,
     [process],
@@ -28,8 +28,11 @@ export function describeBroker(broker: Broker): string {
       leaders,
       replicas,
     ],
+    // The broker sends no heartbeats, but still has its session. Null means that the session cannot expire now.
     silent:
-      sessionLeftMs === null ? silent : ['{0} Its session expires in {1} s.', silent, Math.ceil(sessionLeftMs / 1000)],
+      sessionLeftMs === null
+        ? notNoticed
+        : ['{0} Its session expires in {1} s.', notNoticed, Math.ceil(sessionLeftMs / 1000)],
     joining: ['Broker {0} has started. It registers and fetches the records that it missed.', id],
     fenced: ['Broker {0} is {1}. The cluster knows it, but it leads nothing.', id, [process]],
     gone: ['Broker {0} is {1}. Its records are on its disk, where clients cannot read them.', id, [process]],

@@ -6,6 +6,7 @@ import { clockText, type Story } from './story';
 const maxAnswerLength = 300;
 
 interface TimelineProps extends Playback {
+  /** The cluster's history, as far as the page has received it. */
   readonly story: Story;
   /** The page has a server. False for a page that was saved as a file. */
   readonly isLive: boolean;
@@ -15,10 +16,7 @@ interface TimelineProps extends Playback {
   readonly answer: ActionAnswer | undefined;
 }
 
-/**
- * The footer of the page: the description of the element under the pointer, and the timeline, which users can drag and
- * play.
- */
+/** The footer: a line of text, and a timeline to drag or play. `pastIndex` is undefined while the present is shown. */
 export function Timeline({ story, pastIndex, seek, isPlaying, togglePlay, isLive, hint, answer }: TimelineProps) {
   const { frames } = story;
   const last = frames.length - 1;
@@ -45,7 +43,7 @@ export function Timeline({ story, pastIndex, seek, isPlaying, togglePlay, isLive
         </button>
         <div class="track">
           <svg viewBox={`0 0 ${Math.max(1, last)} 10`} preserveAspectRatio="none" aria-hidden="true">
-            {/* Each frame gets a coloured mark. `weight` says how serious the frame's events are. */}
+            {/* `weight` says how serious a frame's events are, and selects the colour of the frame's mark. */}
             {frames.map(({ weight }, index) =>
               weight === 'quiet' ? null : <path key={index} class={weight} d={`M${index} 0V10`} />,
             )}

@@ -37,7 +37,7 @@ export function metadataVersions(profile: Profile): readonly MetadataVersion[] {
   return all.filter(({ level }) => level >= oldest);
 }
 
-/** A level by its name or release (MetadataVersion.fromVersionString). "3.5" means its last released level. */
+/** A level by its name or release (MetadataVersion.fromVersionString). "3.5" means the last released level of 3.5. */
 export function metadataVersionNamed(profile: Profile, name: string): MetadataVersion | undefined {
   const all = metadataVersions(profile);
   const segments = name.split('.');

@@ -1,9 +1,9 @@
-/** Number of bytes in one step. Each of them has its own table (slicing-by-8). */
+/** The algorithm (slicing-by-8) reads this many bytes in one step. Each of them has its own lookup table. */
 const bytesPerStep = 8;
 
 let tables: Uint32Array | undefined;
 
-/** The tables in one array. Table n has the effect of a byte on the checksum if n more bytes follow. */
+/** The tables in one array. Table n stores how a byte changes the checksum if n more bytes follow. */
 function makeTables(): Uint32Array {
   const table = new Uint32Array(256 * bytesPerStep);
   const reversedPolynomial = 0x82f63b78;

@@ -1,7 +1,7 @@
 import { BinaryReader, BinaryWriter } from './binary';
 import { decodeMessage, encodeMessage, type MessageDefinition, type MessageFields } from './flexibleMessage';
 
-/** A record type of __cluster_metadata: its number and its fields in order. */
+/** A record type of __cluster_metadata: its number (`key`, Kafka's apiKey) and its fields in order. */
 interface MetadataRecordType {
   readonly key: number;
   readonly fields: MessageDefinition;
@@ -132,10 +132,7 @@ const typesByKey = new Map(Object.entries(types).map(([type, { key, fields }]) =
 
 const frameVersion = 1;
 
-/**
- * Encodes the value of a record (MetadataRecordSerde): the frame version, the type's number, its version, and the
- * fields.
- */
+/** Encodes a record's value (MetadataRecordSerde): frame version, type number, type version, and then the fields. */
 export function encodeMetadataRecord({ type, version, fields }: MetadataRecord): Uint8Array {
   const definition = types[type];
   if (!definition) throw new Error(`no record of __cluster_metadata is called ${type}`);
@@ -160,7 +157,7 @@ export function decodeMetadataRecord(
 
 const voters = { each: { voterId: 'int32' } } as const;
 
-/** SnapshotHeaderRecord */
+/** SnapshotHeaderRecord: the first record in a snapshot of the metadata log. */
 export const snapshotHeader: MessageDefinition = { lastContainedLogTimestamp: 'int64' };
 
 /** LeaderChangeMessage: the leader of the quorum, its voters, and the voters that elected it. */

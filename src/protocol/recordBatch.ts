@@ -9,7 +9,7 @@ export interface RecordBatch {
   readonly lastOffset: number;
   /** -1 in a batch from a producer. The leader writes its own epoch. */
   readonly leaderEpoch: number;
-  /** The number of the codec: none, gzip, snappy, lz4 or zstd, from 0 to 4. */
+  /** The codec: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd. */
   readonly compression: number;
   readonly isTransactional: boolean;
   /** Whether the batch has control records, such as a transaction's end marker. */
@@ -23,7 +23,7 @@ export interface RecordBatch {
   readonly producerEpoch: number;
   readonly baseSequence: number;
   readonly recordCount: number;
-  /** The tombstones are kept until this time (KIP-534). The header has it in place of the base timestamp. */
+  /** If set, compaction keeps the tombstones until then (KIP-534). The header stores it as the base timestamp. */
   readonly deleteHorizonMs?: number | null;
   /** The encoded records, after compression. */
   readonly records: Uint8Array;
@@ -31,7 +31,7 @@ export interface RecordBatch {
   readonly checksum: number;
 }
 
-/** The fields that the checksum covers. */
+/** The fields that are needed to calculate the checksum. */
 export type ChecksumFields = Omit<RecordBatch, 'leaderEpoch' | 'checksum'>;
 
 const corruptRecordException = 'org.apache.kafka.common.errors.CorruptRecordException';
@@ -74,7 +74,7 @@ const fieldAt = {
   recordCount: 57,
 } as const;
 
-/** Encodes a batch. By default it gets the checksum of its content. */
+/** Encodes a batch. Without `checksum`, it calculates the checksum from the batch. */
 export function encodeBatch(batch: Omit<RecordBatch, 'checksum'>, checksum = batchChecksum(batch)): Uint8Array {
   return Buffer.concat([encodeBatchHeader(batch, checksum), batch.records]);
 }

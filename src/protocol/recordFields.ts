@@ -41,10 +41,11 @@ function headersSize(headers: readonly Header[]): number {
 }
 
 function fieldSize(value: Uint8Array | null): number {
+  // Null is written as the length -1, which needs one byte.
   return value === null ? 1 : varintSize(value.length) + value.length;
 }
 
-/** The size of a signed number as a varint, bytes. */
+/** The size of a signed number as a varint with zigzag encoding, bytes. */
 export function varintSize(value: number): number {
   let rest = value < 0 ? -2 * value - 1 : 2 * value;
   let size = 1;

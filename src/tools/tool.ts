@@ -15,7 +15,7 @@ export interface ToolContext {
   readonly environment: ClientEnvironment;
   /** The nodes' disks, for tools that run on a broker's machine. */
   readonly disks: Disks;
-  /** The cluster's ZooKeeper, if it has one. */
+  /** The cluster's ZooKeeper. In KRaft mode the object exists too, but it answers at no port. */
   readonly zooKeeper: ZooKeeper;
   /** Opens the JMX agents of the nodes. Only kafka-jmx needs them, so their code is loaded on the first call. */
   readonly openJmx: () => Promise<JmxServers>;
@@ -56,10 +56,7 @@ export interface ToolContext {
   readonly isTerminal: boolean;
   /** The width of the terminal at standard output, or undefined without one. */
   readonly columns: number | undefined;
-  /**
-   * Shows a prompt and reads a line. The user can recall the lines typed earlier in this run. Undefined at the end of
-   * the input.
-   */
+  /** Shows a prompt and reads a line; undefined at the end of the input. The user can recall this run's lines. */
   readLine(prompt: string): Promise<string | undefined>;
 }
 

@@ -22,7 +22,7 @@ interface ConfigResource {
   readonly name: string;
 }
 
-/** IncrementalAlterConfigs: sets, removes, appends to and subtracts from single configurations. */
+/** IncrementalAlterConfigs: the active controller sets, removes, appends to or subtracts from single configurations. */
 export const incrementalAlterConfigsHandler: Handler<'IncrementalAlterConfigs'> = {
   by: 'controller',
   changesMetadata: true,
@@ -55,7 +55,7 @@ export const alterConfigsHandler: Handler<'AlterConfigs'> = {
   }),
 };
 
-/** The response if no controller answers. Undefined: the broker keeps waiting, so the client times out. */
+/** The response if no controller answers. Undefined means that the broker keeps waiting and the client times out. */
 function errorResponse(
   view: ClusterView,
   {

@@ -2,13 +2,13 @@ import { describeQuorum, type ReplicaState } from '../../cluster/kraft/describeQ
 import { failure } from '../../protocol/errors';
 import type { Handler } from '../handler';
 
-/** The topic name of the metadata log. */
 const metadataTopic = '__cluster_metadata';
 
 /** DescribeQuorum: the quorum's leader reports how far each voter and observer has copied the metadata log. */
 export const describeQuorumHandler: Handler<'DescribeQuorum'> = {
   by: 'controller',
   changesMetadata: false,
+  // The response if no controller answers in time.
   errorResponse: (_view, _request, failed) => ({ ...failed, topics: [], nodes: [] }),
   answer: (view) => {
     const { leaderId, leaderEpoch, highWatermark, voters, observers, nodes } = describeQuorum(view);

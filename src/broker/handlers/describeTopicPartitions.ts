@@ -17,8 +17,8 @@ import { offlineReplicas } from '../offlineReplicas';
 const maxPageSize = 2000;
 
 /**
- * DescribeTopicPartitions. Real clients send a limit and get pages. The simulated tools send none and get a lazy
- * iterator over all requested topics.
+ * DescribeTopicPartitions. The broker that receives the request answers it. Real clients send a limit and get pages.
+ * The simulated tools send no limit and get a lazy iterator over all requested topics.
  */
 export const describeTopicPartitionsHandler: Handler<'DescribeTopicPartitions'> = {
   by: 'broker',
@@ -72,13 +72,13 @@ function* describe(
 ): Iterable<DescribeTopicPartitionsResponseTopic> {
   const offline = offlineReplicas(view);
   const idsWithoutListener = brokersWithoutListener(view, connection);
-  const unannounced = view.controller.topics.unannouncedPartitions(view);
+  const notYetSentToBrokers = view.controller.topics.unannouncedPartitions(view);
   // In ZooKeeper mode the controller sends metadata to the brokers in requests (`sendsRequests`). These requests do not
   // contain the eligible leader replicas (ELR).
   const knowsElr = !view.controller.sendsRequests;
   for (const name of names) {
     const topic = view.topic(name);
-    const hiddenPartitions = topic && unannounced.get(topic.topicId);
+    const hiddenPartitions = topic && notYetSentToBrokers.get(topic.topicId);
     const partitions = !topic || topic.deleting ? [] : partitionsKnownTo(view, connection.nodeId, topic);
     const knownPartitions = hiddenPartitions
       ? partitions.filter(({ partition }) => !hiddenPartitions.has(partition))

@@ -2,12 +2,13 @@ import { noError } from '../../protocol/errors';
 import type { Handler } from '../handler';
 
 /**
- * UpdateFeatures, with a result for each feature. Some releases apply either all updates or none. They return one error
- * for the whole request (QuorumController.updateFeatures).
+ * UpdateFeatures: the active controller returns a result for each feature. Some releases apply either all updates or
+ * none. They return one error for the whole request (QuorumController.updateFeatures).
  */
 export const updateFeaturesHandler: Handler<'UpdateFeatures'> = {
   by: 'controller',
   changesMetadata: true,
+  // The response if no controller answers in time.
   errorResponse: (_view, _request, failed) => failed,
   answer: (turn, { featureUpdates, validateOnly = false }) => {
     const updates = featureUpdates.map(({ feature, maxVersionLevel, upgradeType }) => ({

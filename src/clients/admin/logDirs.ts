@@ -10,7 +10,7 @@ import { exceptionOf } from '../exceptions';
 export interface ReplicaInfo extends TopicPartition {
   /** The replica is being moved here from another directory. */
   readonly isFuture: boolean;
-  /** Size in bytes. */
+  /** In bytes. */
   readonly size: number;
   /** How many offsets the replica's log end is behind the high watermark. */
   readonly offsetLag: number;
@@ -34,10 +34,7 @@ export function describeLogDirs(admin: AdminClient, nodeId: number): readonly Lo
   return requestLogDirs(admin, 'describeLogDirs', nodeId, /* all topics */ null);
 }
 
-/**
- * Admin.describeReplicaLogDirs of one broker: the directories of its replicas of these partitions.
- * @throws CallFailed
- */
+/** Admin.describeReplicaLogDirs: the directories in which one broker stores these partitions. @throws CallFailed */
 export function describeReplicaLogDirs(
   admin: AdminClient,
   nodeId: number,
@@ -73,7 +70,7 @@ function requestLogDirs(
   }));
 }
 
-/** Admin.alterReplicaLogDirs on one broker, with a result for each move, in their order. @throws CallFailed */
+/** Admin.alterReplicaLogDirs on the broker `options.nodeId`. Results have the order of `moves`. @throws CallFailed */
 export function alterReplicaLogDirs(
   admin: AdminClient,
   moves: readonly ReplicaMove[],

@@ -2,7 +2,7 @@ import { javaHashMapOrder } from '../../jvm/hashOrder';
 import type { ConsumerSubscription } from '../../protocol/consumerProtocol';
 import type { TopicPartition } from '../../protocol/topicPartition';
 
-/** A member's subscription when it joined, with its group.instance.id if it has one. */
+/** The subscription that a member sent in JoinGroup, with its group.instance.id if it has one. */
 export interface MemberSubscription extends ConsumerSubscription {
   readonly groupInstanceId: string | null;
 }
@@ -56,7 +56,7 @@ export function sortedMembers(subscriptions: Subscriptions): readonly string[] {
   ];
 }
 
-/** All topics that members subscribed to, in the order of a Java set. */
+/** All topics that members subscribed to, in the order of a Java HashSet. */
 export function subscribedTopics(subscriptions: Subscriptions): readonly string[] {
   return javaHashMapOrder([...subscriptions.values()].flatMap(({ topics }) => topics));
 }

@@ -13,7 +13,7 @@ export const replicaMessages = {
       results: list({ topicName: 'string', partitions: list({ partitionIndex: 'int32', errorCode: 'error' }) }),
     },
   },
-  /** Describes the receiving broker's disks and their replicas. Null topics means all. */
+  /** Describes the receiving broker's disks and their replicas. If `topics` is null, it includes all topics. */
   DescribeLogDirs: {
     key: 35,
     flexibleFrom: 2,
@@ -40,10 +40,7 @@ export const replicaMessages = {
       }),
     },
   },
-  /**
-   * Requests leader elections. Null topicPartitions means every partition. The answer then omits those that need no
-   * election.
-   */
+  /** If `topicPartitions` is null, all partitions are meant. The response then omits those that need no election. */
   ElectLeaders: {
     key: 43,
     flexibleFrom: 2,
@@ -61,7 +58,7 @@ export const replicaMessages = {
       }),
     },
   },
-  /** Starts reassignments. Null replicas cancels a running one. KIP-860 added allowReplicationFactorChange. */
+  /** Starts reassignments, or cancels one if its `replicas` is null. KIP-860 added allowReplicationFactorChange. */
   AlterPartitionReassignments: {
     key: 45,
     flexibleFrom: 0,
@@ -81,7 +78,7 @@ export const replicaMessages = {
       }),
     },
   },
-  /** Lists running reassignments. Null topics means all. */
+  /** Lists running reassignments, of all topics if `topics` is null. A '[]broker' is a text such as "1,2,3". */
   ListPartitionReassignments: {
     key: 46,
     flexibleFrom: 0,

@@ -9,7 +9,7 @@ import type { Tool, ToolContext } from '../tool';
 import { type ClusterOptions, parseClusterOptions } from './options';
 import { endpointTable } from './render';
 
-/** kafka-cluster (kafka.tools.ClusterTool in 2.8, org.apache.kafka.tools.ClusterTool since). */
+/** kafka-cluster (kafka.tools.ClusterTool in 2.8, later org.apache.kafka.tools.ClusterTool). */
 export const cluster: Tool = (context) => {
   const parsed = parseClusterOptions(context.argv, context.profile, context.readFile);
   return runCommand(context, parsed, (options) => run(context, options));
@@ -27,6 +27,7 @@ function run(context: ToolContext, options: ClusterOptions): void {
       return;
     }
     case 'unregister':
+      // Only 2.8 accepts this command without --id.
       futureGet(() => unregister(context, admin, options.brokerId ?? 0));
   }
 }

@@ -16,7 +16,7 @@ import { parseZooKeeperPasswords } from './passwords';
 import { isScram, quotaTypes } from './quotaNames';
 import { versions } from './versions';
 
-/** The only configurations that ConfigCommand of 2.8 sets through ZooKeeper while the broker runs. */
+/** The only broker configurations that ConfigCommand of 2.8 sets through ZooKeeper while the broker runs. */
 const throttles = new Set([
   'leader.replication.throttled.rate',
   'follower.replication.throttled.rate',
@@ -105,7 +105,7 @@ function requireAllowedThroughZooKeeper(
   throw new Thrown(illegalArgument(`${message} ${condition}. ${info}`));
 }
 
-/** Since 3.0, broker configurations can be read and changed in ZooKeeper only while the brokers are stopped. */
+/** Since 3.0, the tool reads or changes a broker's znode only while that broker is stopped. '' means all brokers. */
 function requireBrokersStopped(
   context: ToolContext,
   admin: ZooKeeperAdmin,

@@ -34,11 +34,11 @@ export const groupLevelActions = ['list', 'describe', 'delete', 'reset-offsets']
 /** Differences between releases in checking arguments. */
 export interface ConsumerGroupsRules {
   readonly actions: readonly ConsumerGroupsAction[];
-  /** If a value cannot be read before the client exists, 2.8 prints its usage text. */
+  /** The tool prints its usage text if it cannot parse an option's value before it creates the admin client. */
   readonly exceptionsShowUsage: boolean;
   /** When the tool handles --help. 2.8 first checks the other options. */
   readonly helpOrder: 'before-checks' | 'after-checks';
-  /** The order in which sets of options are checked and printed. The real 4.3 tool has a random order. */
+  /** Sorts a set of options for checks and messages. The real 4.3 tool has a random order, so we keep the given one. */
   readonly optionOrder: <N extends OptionName>(names: readonly N[]) => readonly N[];
   /** Like `optionOrder`, for the options that set the target of a reset, such as --to-earliest. */
   readonly scenarioOrder: <N extends OptionName>(names: readonly N[]) => readonly N[];
@@ -49,6 +49,7 @@ export interface ConsumerGroupsRules {
     readonly deleteOffsets: readonly OptionName[];
   };
   readonly dryRunWarning: string;
+  /** The valid values of --list --state. `types` has those of --list --type. */
   readonly states: readonly string[];
   readonly statesIgnoreCase: boolean;
   /** The tool has its own messages for a malformed "topic:partitions". 2.8 shows Java's exceptions. */
@@ -60,7 +61,7 @@ const keepOrder = <N>(names: readonly N[]): readonly N[] => names;
 const classicStates = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Dead', 'Empty'];
 const states = [...classicStates, 'Assigning', 'Reconciling'];
 
-/** The rules of each release. */
+/** Each release lists only the fields that differ from the previous release. */
 export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
   '2.8': {
     actions: earlyActions,
@@ -103,7 +104,6 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
 
 /** Differences between releases in the tables and messages. */
 export interface OutputRules {
-  /** The line ends in the table of --describe. */
   readonly describeLineEnds: LineEnds;
   /** The order of partitions in --describe: by a Java hash map, or by topic and partition. */
   readonly describeOrder: 'by-hash' | 'by-name';
@@ -111,12 +111,12 @@ export interface OutputRules {
   readonly createsClientBeforeTry: boolean;
   /** The outer exception (ExecutionException or RuntimeException) if listing groups or reading their offsets fails. */
   readonly groupExceptionWrapping: 'execution' | 'runtime';
-  /** How --reset-offsets wraps its own exceptions and those from futures. */
+  /** The outer exception that --reset-offsets adds to its own exceptions and to those of futures. 'bare' adds none. */
   readonly resetExceptionWrapping: {
     readonly own: 'bare' | 'runtime';
     readonly future: 'execution' | 'runtime' | 'bare';
   };
-  /** What happens if a partition does not exist or has no leader. `fetchOffsets` explains the values. */
+  /** What happens if a partition does not exist or has no leader. See `fetchOffsets` in ./describe.ts. */
   readonly unavailablePartitions: 'fail-at-once' | 'time-out' | 'check-first';
   /** The tool warns if a partition has no record after the given date. */
   readonly warnsOfEmptyPartitions: boolean;
@@ -128,7 +128,7 @@ export interface OutputRules {
   readonly printsEmptyMemberTable: boolean;
   /** A member's assignment as "t(0,1)", "(0,1)" or "t:0,1". */
   readonly assignmentFormat: 'topic-in-front' | 'no-topic' | 'colon';
-  /** The kind of map that holds the new offsets. */
+  /** --reset-offsets prints the new offsets in the order of a Scala or a Java hash map. */
   readonly resetOrder: 'scala' | 'java';
   readonly logger: string;
   /** The text between host:port and (id) of a coordinator. */
@@ -137,13 +137,14 @@ export interface OutputRules {
   readonly stateGroupWidth: 'same-as-coordinator' | 'fitted';
   /** The width of the column STATE in that table. */
   readonly stateWidth: number;
+  /** The text in that table for a group without an assignor. */
   readonly noAssignorText: string;
   /** A group that does not exist causes an error (since 4.0). Before, it was described as dead. */
   readonly refusesUnknownGroups: boolean;
   /** --verbose adds columns with epochs (since 4.0). */
   readonly hasEpochColumns: boolean;
   /** The column widths of --list with --state or --type. */
-  readonly listColumnWidths: (width: number, includeType: boolean, includeState: boolean) => readonly number[];
+  readonly listColumnWidths: (groupWidth: number, includeType: boolean, includeState: boolean) => readonly number[];
   /** Formats the deleted groups if all deletions succeeded. */
   readonly deletedList: (groups: readonly string[]) => string;
   /** Formats the deleted groups if the deletion of other groups failed. */
@@ -155,7 +156,6 @@ export interface OutputRules {
   readonly unknownErrorPrefix: string;
   /** The partition number that is printed if the topic does not exist and no partition was given. */
   readonly unknownPartitionText: string;
-  /** The layout of the table that --delete-offsets prints. */
   readonly deleteOffsetsTable: {
     readonly widths: readonly number[];
     readonly lineEnds: LineEnds;

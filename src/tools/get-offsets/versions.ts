@@ -52,15 +52,15 @@ export const getOffsetsOptions = byRelease({
 
 /** Differences between the releases of kafka-get-offsets. */
 interface GetOffsetsVersion {
-  /** The tool is the old Scala version. Its options and checks differ, and it does not wrap joptsimple's exceptions. */
+  /** The old Scala tool, with other options and checks. Only the Java tool turns parser errors into TerseException. */
   readonly isScala: boolean;
   /** The number of negative values of --time that the tool knows: -1 is "latest", -2 is "earliest", and so on. */
   readonly specialOffsetCount: number;
-  /** The names of special offsets in messages. */
+  /** The list of these values in the error about a malformed --time. */
   readonly specialOffsetsText: string;
 }
 
-/** The differences by release. */
+/** Each release lists only the fields that differ from the previous release. */
 export const versions = factsByRelease<GetOffsetsVersion>({
   '2.8': { isScala: true, specialOffsetCount: 2, specialOffsetsText: '' },
   '3.9': { isScala: false, specialOffsetCount: 5, specialOffsetsText: fiveSpecialOffsets },

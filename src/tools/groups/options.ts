@@ -9,7 +9,7 @@ export interface GroupsOptions {
   readonly commandConfig: string | undefined;
   readonly groupType: string | undefined;
   readonly protocol: string | undefined;
-  /** Only groups of this kind. Undefined if a type or a protocol is given. */
+  /** Set by --consumer, --share or --streams. These options cannot be combined with --group-type or --protocol. */
   readonly kind: 'consumer' | 'share' | 'streams' | undefined;
 }
 

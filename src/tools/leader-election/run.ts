@@ -8,12 +8,10 @@ import type { Tool, ToolContext } from '../tool';
 import { type LeaderElectionOptions, parseLeaderElectionOptions } from './options';
 import { versions } from './versions';
 
-/** Default timeout of the tool, ms. Since 3.x a properties file can change it. */
+/** Since 3.x, default.api.timeout.ms in a properties file overrides this timeout. */
 const defaultTimeoutMs = 30_000;
 
-/**
- * kafka-leader-election (kafka.admin.LeaderElectionCommand in 2.8, org.apache.kafka.tools.LeaderElectionCommand since).
- */
+/** kafka-leader-election (LeaderElectionCommand, in kafka.admin in 2.8 and later in org.apache.kafka.tools). */
 export const leaderElection: Tool = (context) =>
   runCommand(context, parseLeaderElectionOptions(context.argv, context.profile), (options) => elect(context, options));
 

@@ -30,7 +30,9 @@ const kinds = {
     about: 'This tool helps to list, describe, reset and delete share groups.',
     oneActionMessage:
       'Command must include exactly one action: --list, --describe, --delete, --reset-offsets, --delete-offsets.',
+    /** The valid values of --list --state. */
     states: ['Stable', 'Dead', 'Empty'],
+    /** The exit code after an exception. The real tool exits with 0 although it has failed. */
     failureExitCode: 0,
     /** --describe sends a request for the named group, even if ListGroups does not return that group. */
     asksForUnknownGroup: true,

@@ -20,7 +20,7 @@ export const alreadyRunningText =
   'new partition assignment in addition to the existing one. The --additional flag can also be used to change the ' +
   'throttle by resubmitting the current reassignment.';
 
-/** Runs --execute (executeAssignment). */
+/** Runs --execute (ReassignPartitionsCommand.executeAssignment). In `options`, a throttle of -1 means no throttle. */
 export function execute(session: AdminSession, planJson: string, options: ReassignPartitionsOptions): void {
   // `targets` are the new replicas of each partition. `moves` are moves between the log directories of a broker.
   const { targets, moves } = readExecutablePlan(session.context, planJson);

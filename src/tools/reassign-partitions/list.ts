@@ -2,7 +2,7 @@ import { partitionText } from '../../protocol/topicPartition';
 import { sortedPartitions } from './partitions';
 import type { AdminSession } from './session';
 
-/** Runs --list (curReassignmentsToString). */
+/** Runs --list (ReassignPartitionsCommand.curReassignmentsToString). */
 export function list(session: AdminSession): void {
   const ongoing = sortedPartitions(session.reassignments());
   const part = (name: string, ids: readonly number[]) => (ids.length === 0 ? '' : ` ${name}: ${ids.join()}.`);

@@ -15,10 +15,7 @@ import { AdminSession } from './session';
 import { runOnZooKeeper } from './throughZooKeeper';
 import { verify } from './verify';
 
-/**
- * kafka-reassign-partitions (kafka.admin.ReassignPartitionsCommand in 2.8,
- * org.apache.kafka.tools.reassign.ReassignPartitionsCommand since).
- */
+/** kafka-reassign-partitions (ReassignPartitionsCommand: kafka.admin in 2.8, later org.apache.kafka.tools.reassign). */
 export const reassignPartitions: Tool = (context) =>
   runCommand(
     context,
@@ -26,6 +23,7 @@ export const reassignPartitions: Tool = (context) =>
     (options) => {
       if (options.bootstrapServer === undefined && options.zookeeper !== undefined)
         runOnZooKeeper(context, options.zookeeper, options);
+      // Like Java's Future.get, `futureGet` wraps the error of an admin call in an ExecutionException.
       else futureGet(() => run(openSession(context, options), options));
     },
     fail,
@@ -59,7 +57,7 @@ function run(session: AdminSession, options: ReassignPartitionsOptions): void {
   }
 }
 
-/** Prints an exception of the command to standard output. The JVM prints one that was thrown while reading options. */
+/** Prints an exception to standard output. The real tool does not catch errors in options, so the JVM prints those. */
 function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
   if (thrownIn === 'options') return failInJvm(context, thrown);
   return failOnStdout(context, `Error: ${thrown.message}`, thrown);

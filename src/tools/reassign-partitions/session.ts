@@ -9,7 +9,7 @@ import type { ToolContext } from '../tool';
 import { executionFailed } from './failure';
 import { type ReassignVersion, versions } from './versions';
 
-/** One run of the tool. Its subclasses reach the cluster through an admin client or through ZooKeeper. */
+/** One run of the tool. The subclasses are AdminSession (below) and ZooKeeperSession (./throughZooKeeper.ts). */
 export abstract class Session {
   /** The messages and behaviour of the tool in this release. */
   readonly version: ReassignVersion;
@@ -22,9 +22,7 @@ export abstract class Session {
     this.context.out(line);
   }
 
-  /**
-   * Ids and racks of the running brokers, or of the controllers if the tool is connected to those. @throws CallFailed
-   */
+  /** The running brokers. If the tool is connected to controllers, the controllers instead. @throws CallFailed */
   abstract brokers(): readonly { readonly id: number; readonly rack: string | null }[];
 
   /** Replicas by topic and partition number. Undefined for a topic that does not exist. @throws CallFailed, Thrown */
@@ -55,7 +53,7 @@ export class AdminSession extends Session {
     return describeNodes(this.admin).map(({ nodeId, rack = null }) => ({ id: nodeId, rack }));
   }
 
-  /** The running reassignments. @throws CallFailed */
+  /** @throws CallFailed */
   reassignments(): readonly OngoingReassignment[] {
     return listReassignments(this.admin);
   }

@@ -16,14 +16,13 @@ import type { Tool, ToolContext } from '../tool';
 import { parseReplicaVerificationOptions, type ReplicaVerificationOptions } from './options';
 import { versions } from './versions';
 
-/** A partition and its brokers. */
 interface PartitionReplicas extends TopicPartition {
   readonly replicas: readonly number[];
 }
 
 /**
- * kafka-replica-verification (kafka.tools.ReplicaVerificationTool in 2.8, org.apache.kafka.tools since). It reports the
- * largest lag of the replicas at regular intervals, until the user stops it.
+ * kafka-replica-verification (ReplicaVerificationTool, in kafka.tools in 2.8 and later in org.apache.kafka.tools). It
+ * reports the largest lag of the replicas at regular intervals, until the user stops it.
  */
 export const replicaVerification: Tool = (context) => {
   const { isDeprecated } = versions[context.profile.toolVersion];
@@ -34,7 +33,7 @@ export const replicaVerification: Tool = (context) => {
 
 async function verify(context: ToolContext, options: ReplicaVerificationOptions): Promise<number> {
   const { topicsOption, startMessageEnd } = versions[context.profile.toolVersion];
-  const admin = openAdmin(context, options.bootstrapServer, undefined);
+  const admin = openAdmin(context, options.bootstrapServer, /* propertiesFile */ undefined);
   const partitions = javaTopicPartitionOrder(partitionsOf(admin, options.topics));
   if (partitions.length === 0) {
     const reason = 'if specified, is either filtering out all topics or there is no topic.';

@@ -57,6 +57,7 @@ const laterFormat = (ignoreFormattedHelp: string): ArgparseCommand => {
   );
 };
 
+/** With `defaultHelp`, the help of an option ends with "(default: x)". */
 function parserOf(commands: readonly ArgparseCommand[], { defaultHelp = false } = {}): ArgparseParser {
   return {
     ...(defaultHelp ? { defaultHelp } : {}),
@@ -78,15 +79,9 @@ interface StorageVersion {
   readonly isKraftStable: boolean;
   /** `format` prints the first records of the metadata log. */
   readonly printsBootstrapMetadata: boolean;
-  /**
-   * The end of the message about an unknown --release-version. Undefined if the message lists the known versions
-   * instead.
-   */
+  /** The end of the error about an unknown --release-version. Undefined if the error lists all known versions. */
   readonly versionRangeText: string | undefined;
-  /**
-   * `feature-dependencies` has a message for a feature without a level. If false, the tool fails with a
-   * scala.MatchError.
-   */
+  /** `feature-dependencies` prints an error for a feature without a level. If false, it throws scala.MatchError. */
   readonly checksFeatureFormat: boolean;
   /** Required configurations of a node, in the order of the checks. */
   readonly requiredConfigs: readonly string[];
@@ -96,7 +91,7 @@ interface StorageVersion {
   readonly extraFeatures: readonly string[];
 }
 
-/** The differences by release. */
+/** Each release lists only the fields that differ from the previous release. */
 export const versions = factsByRelease<StorageVersion>({
   '2.8': {
     parser: parserOf([info, format('', [], []), randomUuid], { defaultHelp: true }),

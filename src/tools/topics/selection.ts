@@ -8,7 +8,7 @@ import { Thrown } from '../thrown';
 import type { TopicsOptions } from './options';
 import { versions } from './versions';
 
-/** Names of the topics to describe. @throws Thrown */
+/** Names of the topics to describe. --topic-id overrides --topic, unless the id is all zeros. @throws Thrown */
 export function describedNames(session: Session, options: TopicsOptions): readonly string[] {
   if (options.topicId !== undefined) {
     const id = parseUuid(options.topicId);

@@ -66,7 +66,7 @@ export const topicsOptions = byRelease({
 
 /** Differences between the releases of kafka-topics. */
 export interface TopicsVersion {
-  /** The tool can use ZooKeeper directly, and checks its arguments in another order. */
+  /** The old Scala tool, which can use ZooKeeper directly. Its argument checks differ from the Java tool's. */
   readonly supportsZooKeeper: boolean;
   /** The tool checks --delete-config, which works only with --zookeeper. If false, it only prints a warning. */
   readonly deletesConfigs: boolean;
@@ -84,7 +84,7 @@ export interface TopicsVersion {
   readonly brokerListText: (brokers: readonly number[]) => string;
 }
 
-/** The differences by release. */
+/** Each release lists only the fields that differ from the previous release. */
 export const versions = factsByRelease<TopicsVersion>({
   '2.8': {
     supportsZooKeeper: true,

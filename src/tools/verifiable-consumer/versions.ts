@@ -57,7 +57,7 @@ interface VerifiableConsumerVersion {
   readonly printsShutdownRequested: boolean;
 }
 
-/** The differences by release. */
+/** Each release lists only the fields that differ from the previous release. */
 export const versions = factsByRelease<VerifiableConsumerVersion>({
   '2.8': {
     parser: parser({ hasProtocols: false, hasOldOptions: true }),

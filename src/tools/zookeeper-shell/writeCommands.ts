@@ -67,7 +67,7 @@ export const deleteOne: ShellCommand = {
   },
 };
 
-/** Deletes a znode and all znodes below it. The command is "deleteall", or "rmr". With `hasBatches` it has -b. */
+/** "deleteall" or "rmr": deletes a znode and all znodes below it. `hasBatches` adds the option -b (batch size). */
 export function deleteAll({ hasBatches }: { readonly hasBatches: boolean }): ShellCommand {
   return {
     usage: hasBatches ? 'path [-b batch size]' : 'path',
@@ -85,6 +85,7 @@ export function deleteAll({ hasBatches }: { readonly hasBatches: boolean }): She
         const anyVersion = undefined;
         const outcome = client.delete(each, anyVersion);
         if (!('failed' in outcome)) continue;
+        // 'NotSimulated' means that a real ZooKeeper would delete this znode, but kafka-lab cannot.
         if (outcome.failed === 'NotSimulated' || !hasBatches) throw znodeFailure(shell, outcome.failed, each);
         shell.err('Failed to delete some node(s) in the subtree!');
         return;

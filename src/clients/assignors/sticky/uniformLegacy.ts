@@ -6,7 +6,8 @@ import type { StickyAssignment } from './uniform';
 
 /**
  * AbstractStickyAssignor.constrainedAssign of 2.8. Members keep partitions up to the maximum quota. Members below the
- * minimum quota get free partitions first, then partitions from members at the maximum quota.
+ * minimum quota get free partitions first, then partitions from members at the maximum quota. `owned` has each member's
+ * current partitions. `contested` has those that several members claim, which nobody keeps.
  */
 export function assignUniformlyLegacy(
   { owned, contested }: Ownership,
@@ -17,7 +18,7 @@ export function assignUniformlyLegacy(
   const [minQuota, maxQuota] = [Math.floor(free.size / owned.size), Math.ceil(free.size / owned.size)];
   const assignment = new Map([...owned.keys()].map((memberId) => [memberId, [] as TopicPartition[]]));
   const revoked = new Set<TopicPartition>();
-  const moved = new Map<TopicPartition, string>();
+  const newOwners = new Map<TopicPartition, string>();
   const [belowMinQuota, atMinQuota, atMaxQuota]: [string[], string[], string[]] = [[], [], []];
 
   for (const [memberId, claimed] of owned) {
@@ -36,7 +37,7 @@ export function assignUniformlyLegacy(
   const assignTo = (partition: TopicPartition, memberId: string) => {
     assignment.get(memberId)!.push(partition);
     free.delete(partition);
-    if (revoked.has(partition) || contested.has(partition)) moved.set(partition, memberId);
+    if (revoked.has(partition) || contested.has(partition)) newOwners.set(partition, memberId);
   };
   belowMinQuota.sort();
   while (belowMinQuota.length > 0 && free.size > 0) {
@@ -55,10 +56,10 @@ export function assignUniformlyLegacy(
       const partition = assignment.get(atMaxQuota.shift() ?? '')?.shift();
       if (!partition) throw new Error('sticky assignment: no member has a partition to give away');
       partitions.push(partition);
-      moved.set(partition, memberId);
+      newOwners.set(partition, memberId);
     }
     atMinQuota.push(memberId);
   }
   for (const partition of [...free]) assignTo(partition, atMinQuota.shift() ?? '');
-  return { assignment, moved };
+  return { assignment, moved: newOwners };
 }
