@@ -15,8 +15,15 @@ import { languageOf, translationOf, translationsOf } from './translation';
 
 const markdownName = 'lab.md';
 
-/** An export stores the present cluster as if it were the start of this step (step-0.db). Real steps begin at 1. */
-const exportStepNumber = 0;
+/** A copy of the present cluster, which exists only during an export or an import. No step has this name. */
+const presentName = 'step-00.db';
+
+/**
+ * Converts between a file's name in the folder and its name in an export. The format of exports has the present cluster
+ * in step-0.db. In the folder, that is the start of a step with the number 0. So these two names are swapped.
+ */
+const swapName = (name: string) =>
+  name === presentName ? stepStartName(0) : name === stepStartName(0) ? presentName : name;
 
 /** Whether a file belongs to one attempt at the lab: the lab's text, a translation, or the saved cluster of a step. */
 const isAttemptFile = (name: string) => /^(?:lab(?:\.[a-z]{2})?\.md|step-\d+\.db)$/.test(name);
@@ -85,11 +92,12 @@ export class LabFolder {
 
   /** All files of the lab by name, including a copy of the present cluster. @throws ClusterFileError */
   exportFiles(): Readonly<Record<string, Buffer>> {
-    this.saveStepStart(exportStepNumber);
+    const presentPath = join(this.path, presentName);
+    saveCluster(this.cluster, presentPath);
     return withFileErrors(this.path, 'read', () => {
       const names = readdirSync(this.path).filter((name) => isAttemptFile(name) || name === progressName);
-      const contents = names.map((name) => [name, readFileSync(join(this.path, name))] as const);
-      rmSync(this.stepStartPath(exportStepNumber));
+      const contents = names.map((name) => [swapName(name), readFileSync(join(this.path, name))] as const);
+      rmSync(presentPath);
       return Object.fromEntries(contents);
     });
   }
@@ -100,19 +108,20 @@ export class LabFolder {
    * @throws ClusterFileError if the cluster is damaged, or if nothing can be written
    */
   importFiles(files: Readonly<Record<string, Buffer>>): boolean {
-    const attemptFiles = Object.entries(files).flatMap(([name, text]) => (isAttemptFile(name) ? [{ name, text }] : []));
+    const attemptFiles = Object.entries(files).flatMap(([name, text]) =>
+      isAttemptFile(name) ? [{ name: swapName(name), text }] : [],
+    );
     const progress = readProgress(() => files[progressName]?.toString());
     const { lab } = readLab(normalizedText(files[markdownName] ?? Buffer.of()));
-    const cluster = files[stepStartName(exportStepNumber)];
+    const cluster = files[swapName(presentName)];
     if (!progress || !cluster || lab?.front.id !== progress.id || this.path !== labFolder(this.home, progress.id))
       return false;
     this.requireNoForeignFiles();
     makeFolder(this.path);
-    withFileErrors(this.path, 'written', () =>
-      writeFileSync(this.stepStartPath(exportStepNumber), cluster, { mode: 0o644 }),
-    );
-    restoreCluster(this.stepStartPath(exportStepNumber), this.cluster);
-    this.replaceFiles(attemptFiles.filter(({ name }) => name !== stepStartName(exportStepNumber)));
+    const presentPath = join(this.path, presentName);
+    withFileErrors(this.path, 'written', () => writeFileSync(presentPath, cluster, { mode: 0o644 }));
+    restoreCluster(presentPath, this.cluster);
+    this.replaceFiles(attemptFiles.filter(({ name }) => name !== presentName));
     this.writeProgress(progress);
     return true;
   }

@@ -304,6 +304,19 @@ describe('a class', () => {
 });
 
 describe('an exported lab', () => {
+  test('keeps the beginning of a step 0, here and in the other folder', () => {
+    const front = '---\nid: zero\ntitle: Zero\nminutes: 5\nprofiles: [4.3-kraft]\n---\n';
+    writeFileSync(join(sandbox.folder, 'zero.md'), `${front}## 0. First\n\nText.\n\n## 1. Second\n\nText.\n`);
+    all('kafka-lab lab start zero.md --yes', create, 'kafka-lab lab next', 'kafka-lab export zero.klab');
+    const there = (command: string) => sandbox.shell(command, { KAFKA_LAB_HOME: join(sandbox.folder, 'elsewhere') });
+    expect(there('kafka-lab import zero.klab').exitCode).toBe(0);
+    for (const run of [there, (command: string) => sandbox.run(command)]) {
+      expect(run(describeOrders).exitCode).toBe(0);
+      expect(run('kafka-lab lab goto 0')).toMatchObject({ exitCode: 0, stderr: '' });
+      expect(run(describeOrders).exitCode).toBe(1);
+    }
+  });
+
   test("continues in another folder with all progress, beside that folder's own cluster", () => {
     all(...toStep3, 'kafka-lab lab hint', 'kafka-lab export half.klab');
     const here = [data('kafka-lab lab status'), sandbox.run(describeOrders).stdout];
