@@ -2,6 +2,8 @@ import { whyOutOfSync } from '../../labs/checks/reasons';
 import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../log/replication';
 import { noLeader, type Partition } from '../../model/cluster';
 import { minInsyncReplicas, topicConfig } from '../../model/effectiveConfig';
+import { roundTripMs } from '../../model/linkedNodes';
+import { cutSinceMs, type LinkEnd } from '../../model/links';
 import { isHeartbeating, servingBrokerIds } from '../../model/liveness';
 import type { StoredCluster } from '../../model/storedCluster';
 import type { TopicPartition } from '../../protocol/topicPartition';
@@ -41,16 +43,24 @@ export interface WriteStatus {
 
 /**
  * The kafka-lab command that brings a broker back into the ISR. `start`: its process has ended. `resume`: its process
- * is frozen. `clear`: the cluster has a fault, which may stop its fetches. `settle`: it only needs time.
+ * is frozen. `clear`: a fault keeps it out of the ISR. `settle`: no such command helps; usually it only needs time.
  */
 type Remedy = 'start' | 'resume' | 'clear' | 'settle';
 
-function remedyFor(view: StoredCluster, broker: number): Remedy {
-  const process = view.node(broker)?.process;
-  if (process === 'paused') return 'resume';
-  if (process !== 'running') return 'start';
-  // A wrong advertised address is stored as a fault too, but `fault clear` does not end it.
-  return view.faults().some(({ kind }) => kind !== 'wrong-address') ? 'clear' : 'settle';
+function remedyFor(view: StoredCluster, { leader }: Partition, broker: number): Remedy {
+  const follower = view.node(broker);
+  if (follower?.process === 'paused') return 'resume';
+  if (follower?.process !== 'running') return 'start';
+  const [leaderNode, controller] = [view.node(leader), view.node(view.activeController().id)];
+  // A wrong advertised address is stored as a cut too, but `fault clear` does not end it.
+  const cuts = view.cuts().filter(({ affectedPeer }) => affectedPeer === undefined);
+  const isCut = (from?: LinkEnd, to?: LinkEnd) => from && to && cutSinceMs(cuts, from, to) !== undefined;
+  // The follower needs a session and metadata. The leader needs the controller to change the ISR.
+  const isCutOff = (node?: LinkEnd) => isCut(node, controller) || isCut(controller, node) || isCut(node, 'zookeeper');
+  const isBlocked = isCut(follower, leaderNode) || isCutOff(follower) || isCutOff(leaderNode);
+  const isSlow =
+    view.faultSinceMs('slow-follower', String(broker)) !== undefined || roundTripMs(view, broker, leader) > 0;
+  return isBlocked || isSlow ? 'clear' : 'settle';
 }
 
 /** A partition without a running leader: which brokers could lead it, and why the others cannot. */
@@ -153,7 +163,9 @@ function inspectPartition(
         .map((broker) => {
           const node = view.node(broker);
           const repair = node ? diskRepair(view, partition, node) : [];
-          return repair.length > 0 ? { broker, remedy: 'start', repair } : { broker, remedy: remedyFor(view, broker) };
+          return repair.length > 0
+            ? { broker, remedy: 'start', repair }
+            : { broker, remedy: remedyFor(view, partition, broker) };
         }),
     },
     ...(isOffline && {
