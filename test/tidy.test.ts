@@ -22,7 +22,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   // The simulation: data types and views, logs, decisions about metadata, coordinators, and events that fall due.
   model: ['jvm', 'profiles', 'protocol', 'text/phrase'],
   log: ['jvm', 'model', 'profiles', 'protocol'],
-  cluster: ['jvm', 'log', 'model', 'profiles', 'protocol'],
+  cluster: ['jvm', 'log', 'model', 'profiles', 'protocol', 'text/phrase'],
   coordinators: ['cluster', 'jvm', 'log', 'model', 'profiles', 'protocol'],
   due: ['cluster', 'coordinators', 'log', 'model', 'profiles'],
   // The ports of the simulated cluster: brokers and controllers, and ZooKeeper.

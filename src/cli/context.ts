@@ -1,7 +1,7 @@
 import type { CommandCause } from '../model/causes';
 import type { ClusterSession } from '../runtime/clusterSession';
 import type { ToolCall, ToolResult } from '../runtime/commandShell';
-import { english, type Phrase } from '../text/phrase';
+import { english, type Message, type Phrase } from '../text/phrase';
 import type { ColourCodes } from '../text/visible';
 
 /** The input, output and files of a kafka-lab command. Commands use this object, and never `process`. */
@@ -69,7 +69,7 @@ export class CliRefusal extends Error {
 
 /** The command line is wrong. `cli` prints the problem on one line, and returns exit code 2. */
 export class CliUsageError extends Error {
-  constructor(readonly problem: Phrase) {
+  constructor(readonly problem: Message) {
     super(english(problem));
   }
 }

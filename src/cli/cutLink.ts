@@ -5,7 +5,7 @@ import type { FaultOf, LinkGroup } from '../model/faults';
 import { isBroker, isController } from '../model/liveness';
 import { parseDuration } from '../model/time';
 import type { Turn } from '../model/turn';
-import type { Phrase } from '../text/phrase';
+import type { Message } from '../text/phrase';
 import { type CliContext, CliRefusal, CliUsageError, causeOf } from './context';
 import { example } from './help';
 import { invalidValue } from './invalidValue';
@@ -92,7 +92,7 @@ function controllersOf(turn: Turn, node: number): number | LinkGroup {
 }
 
 /** Why a link cannot be cut, as a message for the user. */
-function cutProblem(turn: Turn, { node: id, other, isOutgoing }: FaultOf<'cut'>): Phrase | undefined {
+function cutProblem(turn: Turn, { node: id, other, isOutgoing }: FaultOf<'cut'>): Message | undefined {
   const node = existingNode(turn, id);
   const peer = typeof other === 'number' ? existingNode(turn, other) : undefined;
   const { phase } = turn.migration();

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { makeFolder, removeEmptyFolder } from '../runtime/createCluster';
 import { currentUser, whyCommandsUntrusted } from '../runtime/ownership';
 import { pathExists } from '../store/clusterFile';
-import type { Phrase } from '../text/phrase';
+import { type Phrase, phraseOf } from '../text/phrase';
 import { shellQuote } from '../text/shell';
 import { escapeControls } from '../text/visible';
 import { toolNames } from '../tools/registry';
@@ -76,7 +76,7 @@ export function linkFolder(context: CliContext): string {
       writeLinks(folder, launcher);
       return folder;
     } catch (error) {
-      problem = error instanceof CliRefusal ? error.phrase : (error as Error).message;
+      problem = phraseOf(error);
     }
   }
   throw new CliRefusal(['Cannot make a folder of links: {0}. Set KAFKA_LAB_HOME to a writable folder', problem]);

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { verbatim } from '../text/phrase';
 import type { CliContext } from './context';
 import { CliUsageError } from './context';
 import type { ExplainOptions } from './explain/options';
@@ -28,6 +29,6 @@ export function addExplainCommand(program: Command, context: CliContext): void {
     .action(async (names: readonly string[], options: ExplainOptions) => {
       const { explain } = await import('./explain/names');
       const problem = await explain(context, names.join(' ').trim(), options);
-      if (problem !== undefined) throw new CliUsageError(problem);
+      if (problem !== undefined) throw new CliUsageError(verbatim(problem));
     });
 }

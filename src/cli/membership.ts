@@ -79,7 +79,7 @@ function readProperties(path: string): ReadonlyMap<string, string> {
   const text = readTextIfReadable(path);
   if (text === undefined) throw new CliRefusal(["{0} can't be read", path]);
   const parsed = parseProperties(text);
-  if (parsed.kind === 'error') throw new CliRefusal(`${path}: ${parsed.message}`);
+  if (parsed.kind === 'error') throw new CliRefusal(['{0}: {1}', path, parsed.message]);
   return parsed.properties;
 }
 

@@ -5,7 +5,6 @@ import type { ClusterNode } from '../model/cluster';
 import { isAlive, isBroker, isController, isHeartbeating } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
 import type { ClusterSession } from '../runtime/clusterSession';
-import { nodePhrase } from '../story/basicEvents';
 import type { Phrase } from '../text/phrase';
 import { CliRefusal } from './context';
 import { invalidValue } from './invalidValue';
@@ -35,14 +34,9 @@ export function changeNodes(
       const node = turn.node(id);
       if (!node || !hasRole(node)) throw unknownNode(id, turn.nodes().filter(hasRole), role);
       const refusal = action(turn, node);
-      if (refusal) throw new CliRefusal(refusalText(node, refusal));
+      if (refusal) throw new CliRefusal(refusal.message);
     }
   });
-}
-
-function refusalText({ id, role }: ClusterNode, { message, state }: Refusal): Phrase {
-  if (state === 'frozen') return ['{0} is frozen, not stopped: kafka-lab fault resume {1}', nodePhrase(role, id), id];
-  return state ? [`{0} is ${state}`, nodePhrase(role, id)] : message;
 }
 
 /** The node with this id. @throws CliRefusal if there is none */

@@ -10,7 +10,7 @@ import { isBroker } from '../model/liveness';
 import { clientPlace } from '../runtime/clientPlace';
 import type { ClusterSession } from '../runtime/clusterSession';
 import { commandEnvironment } from '../runtime/commandEnvironment';
-import { countPhrase, joinPhrases, type Phrase, type Translator } from '../text/phrase';
+import { countPhrase, joinPhrases, type Phrase, type Translator, verbatim } from '../text/phrase';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { printWrapped } from './format';
 import { example } from './help';
@@ -207,4 +207,4 @@ function bootstrapServers(session: ClusterSession): string {
   });
 }
 
-const refusalFor = (thrown: JavaException) => new CliRefusal(throwableText(thrown));
+const refusalFor = (thrown: JavaException) => new CliRefusal(verbatim(throwableText(thrown)));

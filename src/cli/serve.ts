@@ -6,7 +6,7 @@ import { isBroker } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import type { ProfileId } from '../profiles/profile';
 import type { ClusterSession } from '../runtime/clusterSession';
-import type { Phrase } from '../text/phrase';
+import { type Message, type Phrase, phraseOf } from '../text/phrase';
 import { type ServerEvents, WireServer } from '../wire/server';
 import { type CliContext, CliRefusal, causeOf } from './context';
 import { entryForProfile, readTable } from './explain/entries';
@@ -73,7 +73,7 @@ async function serve(context: CliContext, options: ServeOptions): Promise<void> 
     context.err(
       translate(['kafka-lab: {0} can be reached from other machines, and clients need no password', options.listen]),
     );
-  const failures: Phrase[] = [];
+  const failures: Message[] = [];
   const server = new WireServer(
     session,
     new Brokers(session, causeOf(context)),
@@ -151,26 +151,27 @@ function documentationOf({ installedAt }: CliContext, profile: ProfileId): (name
 }
 
 /** Returns callbacks that print the server's events. A port that cannot be opened is added to `failures`. */
-function eventPrinter(context: CliContext, { log }: ServeOptions, failures: Phrase[]): ServerEvents {
-  const printLine = (line: string) => {
-    context.out(line);
+function eventPrinter(context: CliContext, { log }: ServeOptions, failures: Message[]): ServerEvents {
+  const translate = userTranslator(context);
+  const time = () => new Date(context.wallClock()).toISOString().slice('yyyy-mm-ddT'.length, -'Z'.length);
+  const printLine = (line: Message) => {
+    context.out(`${time()} ${translate(line)}`);
     context.flush();
   };
-  const time = () => new Date(context.wallClock()).toISOString().slice('yyyy-mm-ddT'.length, -'Z'.length);
   return {
-    portOpened: (nodeId, port) => printLine(`${time()} node ${nodeId} listens on port ${port}`),
-    portClosed: (nodeId, port) => printLine(`${time()} node ${nodeId} is gone: port ${port} is closed`),
+    portOpened: (nodeId, port) => printLine(['node {0} listens on port {1}', nodeId, port]),
+    portClosed: (nodeId, port) => printLine(['node {0} is gone: port {1} is closed', nodeId, port]),
     portFailed: (nodeId, port, reason) => failures.push(portFailure(nodeId, port, reason)),
-    internalError: (error) => context.err(`kafka-lab: ${error instanceof Error ? error.message : String(error)}`),
-    connected: (client, nodeId) => printLine(`${time()} ${client} connects to node ${nodeId}`),
-    closed: (client, nodeId, why) => printLine(`${time()} ${client} leaves node ${nodeId}: ${why}`),
+    internalError: (error) => context.err(`kafka-lab: ${translate(phraseOf(error))}`),
+    connected: (client, nodeId) => printLine(['{0} connects to node {1}', client, nodeId]),
+    closed: (client, nodeId, why) => printLine(['{0} leaves node {1}: {2}', client, nodeId, why]),
     answered: (client, nodeId, { name, version, clientId }, outcome) => {
-      if (log) printLine(`${time()} ${client} ${clientId} ${name} v${version} at node ${nodeId}: ${outcome}`);
+      if (log) printLine(['{0} at node {1}: {2}', `${client} ${clientId} ${name} v${version}`, nodeId, outcome]);
     },
   };
 }
 
-function portFailure(nodeId: number, port: number, reason: string): Phrase {
+function portFailure(nodeId: number, port: number, reason: string): Message {
   return reason === 'EADDRINUSE'
     ? [
         'Port {0} of node {1} is taken, probably by another kafka-lab serve or a real broker. Use other ports: {2}',

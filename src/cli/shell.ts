@@ -6,6 +6,7 @@ import { activeLab } from '../runtime/clusterPaths';
 import { ShellHistory } from '../runtime/shellHistory';
 import type { Completer, ShellPrompt } from '../runtime/shellPrompt';
 import { pathExists } from '../store/clusterFile';
+import { phraseOf } from '../text/phrase';
 import { endsInBackslash, splitShellWords } from '../text/typedWords';
 import { completeLine } from './completion';
 import type { CliContext } from './context';
@@ -89,12 +90,12 @@ function promptText(context: CliContext): string {
         const brokers = view.nodes().filter(isBroker);
         const running = brokers.filter(({ process }) => process === 'running').length;
         const time = new Date(view.nowMs).toISOString().slice('yyyy-mm-ddT'.length, -'.000Z'.length);
-        return `${time} ${view.profile.id} ${running}/${brokers.length} brokers`;
+        return `${time} ${view.profile.id} ${localized(context, ['{0} brokers', `${running}/${brokers.length}`])}`;
       }),
     );
     return `${dim(text + labText(context))} $ `;
   } catch (error) {
-    context.err((error as Error).message);
+    context.err(localized(context, phraseOf(error)));
     return '$ ';
   }
 }
@@ -102,7 +103,7 @@ function promptText(context: CliContext): string {
 function labText(context: CliContext): string {
   const attempt = activeAttempt(context);
   // `front` is the YAML front matter of the lab's file.
-  return attempt ? `, ${attempt.lab.front.id} step ${attempt.step.number}` : '';
+  return attempt ? `, ${attempt.lab.front.id} ${localized(context, ['step {0}', attempt.step.number])}` : '';
 }
 
 function activeAttempt(context: CliContext): LabAttempt | undefined {

@@ -5,6 +5,7 @@ import { addressText, hostKind } from '../model/listeners';
 import { hasProcess, isBroker, isController } from '../model/liveness';
 import { controllerPort, isZooKeeperAt } from '../model/ports';
 import type { ClusterView, Turn } from '../model/turn';
+import { type Message, verbatim } from '../text/phrase';
 
 /**
  * Collects the events of a turn after which brokers open new connections to each other. A wrong advertised address has
@@ -71,7 +72,7 @@ function wrongAddressFault(
 }
 
 /** Why a broker cannot open its ports or register its addresses; undefined if it can. */
-export function addressProblem(view: ClusterView, broker: ClusterNode): string | undefined {
+export function addressProblem(view: ClusterView, broker: ClusterNode): Message | undefined {
   const addresses = new Addresses(view);
   if (!isBroker(broker)) return undefined;
   const { bound, advertised } = addresses.listenersOf(broker);
@@ -80,20 +81,20 @@ export function addressProblem(view: ClusterView, broker: ClusterNode): string |
   const portsOf = (node: ClusterNode) =>
     node.container ? [node.port] : addresses.listenersOf(node).bound.map(({ port }) => port);
   for (const { host, port } of bound) {
-    if (port < 1 || port > 65_535) return `a listener needs a port from 1 to 65535, not ${port}`;
+    if (port < 1 || port > 65_535) return ['a listener needs a port from 1 to 65535, not {0}', port];
     // Any other kind of host, such as a container's name, must be a name or the IP address of this broker.
     if (
       !['loopback', 'any', 'public'].includes(hostKind(host)) &&
       !containerNetworkHosts(broker).includes(host.toLowerCase())
     )
-      return `it cannot listen on ${host}, because its host name is ${containerNetworkHosts(broker)[0]}`;
+      return ['it cannot listen on {0}, because its host name is {1}', host, containerNetworkHosts(broker)[0]!];
   }
   for (const port of portsOf(broker)) {
     const portOwner =
       view.nodes().find((node) => isController(node) && controllerPort(node) === port) ??
       others.find((node) => hasProcess(node) && portsOf(node).includes(port));
     if (portOwner || isZooKeeperAt(view, port))
-      return `port ${port} is taken by ${portOwner ? `node ${portOwner.id}` : 'ZooKeeper'}`;
+      return ['port {0} is taken by {1}', port, portOwner ? ['node {0}', portOwner.id] : 'ZooKeeper'];
   }
   // Only in ZooKeeper mode, a broker checks that no other broker has registered its address
   // (KafkaServer.createBrokerInfo).
@@ -105,9 +106,9 @@ export function addressProblem(view: ClusterView, broker: ClusterNode): string |
       .advertised.map(addressText)
       .filter((each) => ownAddresses.includes(each));
     if (common.length > 0)
-      return (
+      return verbatim(
         `Configured end points ${common.join()} in advertised listeners ` +
-        `are already registered by broker ${other.id}`
+          `are already registered by broker ${other.id}`,
       );
   }
   return undefined;

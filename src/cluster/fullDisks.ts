@@ -3,6 +3,7 @@ import { faultRecord } from '../model/faults';
 import { allDirsOf, logDirsOf, metadataDirOf } from '../model/logDirs';
 import { dirTargetFormat } from '../model/replicaDirs';
 import type { ClusterView, Turn } from '../model/turn';
+import type { Message } from '../text/phrase';
 
 /**
  * `failed-dir`: the disk is broken. `full-disk`: the disk has no free space. `offline-dir`: a write to a full disk has
@@ -39,9 +40,9 @@ export function hasLogs(view: ClusterView, broker: ClusterNode, dir: string): bo
  * rebuild the indexes of its logs. On a full disk this fails and the process exits, even if other directories have
  * space.
  */
-export function fullDiskProblem(view: ClusterView, broker: ClusterNode): string | undefined {
+export function fullDiskProblem(view: ClusterView, broker: ClusterNode): Message | undefined {
   const wasNotClosed = (dir: string) => broker.process === 'killed' || view.failedDirs(broker.id).has(dir);
   const fullDirs = dirsWithFault(view, 'full-disk', broker);
   const dir = fullDirs.find((each) => wasNotClosed(each) && hasLogs(view, broker, each));
-  return dir && `${dir} is full. Free some space: kafka-lab fault clear ${broker.id}`;
+  return dir === undefined ? undefined : ['{0} is full. Free some space: kafka-lab fault clear {1}', dir, broker.id];
 }

@@ -1,6 +1,7 @@
 import type { ClusterNode } from '../model/cluster';
 import { hasProcess, isBroker } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
+import type { Phrase } from '../text/phrase';
 import { endDirFaults } from './fullDisks';
 import { brokerIdAfter } from './newNodes';
 import { type Refusal, refused, stopNode } from './nodes';
@@ -20,19 +21,20 @@ export function nextBrokerId(view: ClusterView): number {
  */
 export function removeBroker(turn: Turn, broker: ClusterNode): Refusal | undefined {
   const { id } = broker;
-  if (broker.role === 'combined') return refused(`broker ${id} is also a controller, so it cannot be removed`);
-  if (turn.nodes().filter(isBroker).length === 1) return refused(`broker ${id} is the only broker`);
+  if (broker.role === 'combined') return refused(['broker {0} is also a controller, so it cannot be removed', id]);
+  if (turn.nodes().filter(isBroker).length === 1) return refused(['broker {0} is the only broker', id]);
   const replicas = [...turn.partitionsOnBroker(id)].flat().map(({ topic, partition }) => `${topic}-${partition}`);
   if (replicas.length > 0) {
-    const more = replicas.length > maxListedPartitions ? ` and ${replicas.length - maxListedPartitions} more` : '';
-    const list = replicas.slice(0, maxListedPartitions).join(', ') + more;
-    return refused(`broker ${id} has replicas of ${list}: move them first with kafka-reassign-partitions`);
+    const names = replicas.slice(0, maxListedPartitions).join(', ');
+    const more = replicas.length - maxListedPartitions;
+    const list: Phrase = more > 0 ? ['{0} and {1} more', names, more] : names;
+    return refused(['broker {0} has replicas of {1}: move them first with kafka-reassign-partitions', id, list]);
   }
   const refusal = hasProcess(broker) ? stopNode(turn, broker) : undefined;
   if (refusal) return refusal;
   const stopped = turn.node(id)!;
   const problem = turn.controller.sessions.removeBroker(turn, stopped);
-  if (problem !== undefined) return refused(problem);
+  if (problem !== undefined) return refused(['{0}', problem]);
   endDirFaults(turn, ['failed-dir', 'full-disk', 'offline-dir'], stopped);
   turn.emit({ type: 'UnregisterNodeRecord', id });
   return undefined;

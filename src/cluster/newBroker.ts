@@ -4,6 +4,7 @@ import { allDirsOf } from '../model/logDirs';
 import { controllerPort, freePort, isZooKeeperAt, listenerAt } from '../model/ports';
 import type { ClusterView, Turn } from '../model/turn';
 import { configCatalog } from '../profiles/configs/configCatalog';
+import type { Message } from '../text/phrase';
 import { checkServerProperties } from './configs/checkServerProperties';
 import { nextBrokerId } from './membership';
 import { formatCommand, storageProblem } from './metaProperties';
@@ -64,19 +65,20 @@ export function addBrokerFromProperties(
   } = turn.profile.serverProperties;
   const settings = { ...defaults, ...Object.fromEntries(fileProperties) };
   const refusal = joinRefusal(turn, fileProperties);
-  if (refusal) return refused(`${file}: ${refusal.message}`);
+  if (refusal) return refused(['{0}: {1}', file, refusal.message]);
   const id = idOf(fileProperties)!;
   register(turn, { id, port: freePort(turn, firstBrokerPort) }, settings, /* directoryId */ undefined);
   const broker = turn.node(id)!;
   const texts = new Map(Object.entries(broker.properties));
   const invalid = checkServerProperties(configCatalog(turn.profile.id), texts);
-  if (invalid) return refused(`${file}: ${invalid.message}`);
+  if (invalid) return refused(['{0}: {1}', file, invalid.message]);
   const problem = storageProblem(turn, broker);
   if (!problem) return startNode(turn, broker) ?? id;
-  const advice = problem.unformatted === 'none' ? 'Set another directory in log.dirs, then' : 'Format it';
-  return refused(
-    `broker ${id} cannot start: ${problem.message} ${advice}: ${formatCommand(turn, file, broker, problem)}`,
-  );
+  const advice: Message = [
+    problem.unformatted === 'none' ? 'Set another directory in log.dirs, then: {0}' : 'Format it: {0}',
+    formatCommand(turn, file, broker, problem),
+  ];
+  return refused(['broker {0} cannot start: {1}', id, ['{0} {1}', problem.message, advice]]);
 }
 
 function register(turn: Turn, idAndPort: IdAndPort, settings: Properties, directoryId: string | undefined): void {
@@ -103,30 +105,34 @@ function joinRefusal(turn: Turn, fileProperties: ReadonlyMap<string, string>): R
   const { [rolesConfig]: role, 'node.id': defaultNodeId } = turn.profile.serverProperties;
   const roles = fileProperties.get(rolesConfig);
   if (roles !== undefined && role === undefined)
-    return refused(`${rolesConfig}=${roles} is for KRaft, and this cluster has ZooKeeper`);
+    return refused(['{0}={1} is for KRaft, and this cluster has ZooKeeper', rolesConfig, roles]);
   if (roles !== undefined && roles.trim() !== role)
-    return refused(`${rolesConfig}=${roles}, but a broker is expected. For a controller: kafka-lab controller add`);
+    return refused([
+      '{0}={1}, but a broker is expected. For a controller: kafka-lab controller add',
+      rolesConfig,
+      roles,
+    ]);
   const idName = defaultNodeId === undefined ? 'broker.id' : 'node.id';
   const id = idOf(fileProperties);
   const freeIdSetting = `${idName}=${nextBrokerId(turn)}`;
-  if (id === undefined) return refused(`the broker needs its own id, such as ${freeIdSetting}`);
-  if (turn.node(id)) return refused(`id ${id} is taken. Use ${freeIdSetting}`);
+  if (id === undefined) return refused(['the broker needs its own id, such as {0}', freeIdSetting]);
+  if (turn.node(id)) return refused(['id {0} is taken. Use {1}', id, freeIdSetting]);
   if (id >= firstControllerId && id < firstControllerId + maxControllers)
-    return refused(`id ${id} is reserved for controllers. Use ${freeIdSetting}`);
+    return refused(['id {0} is reserved for controllers. Use {1}', id, freeIdSetting]);
   const foreignConfig = quorumAddressConfigs.find(
     (name) => fileProperties.has(name) && !pointsToCluster(turn, fileProperties.get(name)!),
   );
   if (foreignConfig !== undefined)
-    return refused(`${foreignConfig}=${fileProperties.get(foreignConfig)} points to another cluster`);
+    return refused(['{0}={1} points to another cluster', foreignConfig, fileProperties.get(foreignConfig)!]);
   const { port } = brokerLocation(Object.fromEntries(fileProperties), freePort(turn, firstBrokerPort));
   const listeners = `listeners=PLAINTEXT://localhost:${freePort(turn, firstBrokerPort)}`;
   const listener = listenerAt(turn, port);
-  if (listener !== undefined) return refused(`port ${port} is taken by ${listener}. Use ${listeners}`);
+  if (listener !== undefined) return refused(['port {0} is taken by {1}. Use {2}', port, listener, listeners]);
   const dirs = allDirsOf({ properties: Object.fromEntries(fileProperties) });
   for (const node of turn.nodes())
     for (const dir of allDirsOf(node))
       if (dirs.includes(dir))
-        return refused(`${dir} is where node ${node.id} keeps its logs. Set another directory in log.dirs`);
+        return refused(['{0} is where node {1} keeps its logs. Set another directory in log.dirs', dir, node.id]);
   return undefined;
 }
 

@@ -2,6 +2,7 @@ import { isController } from '../model/liveness';
 import { bootstrapServer, controllerPort, freePort } from '../model/ports';
 import type { Turn } from '../model/turn';
 import { modeNames } from '../profiles/profiles';
+import type { Message } from '../text/phrase';
 import { isDynamicQuorum } from './kraft/features';
 import { fillPlaceholders, firstControllerId, firstControllerPort, newDirectoryId, withoutVoters } from './newNodes';
 import { type Refusal, refused, startNode } from './nodes';
@@ -33,14 +34,19 @@ export function addController(turn: Turn): number | Refusal {
   return startNode(turn, turn.node(idAndPort.id)!) ?? idAndPort.id;
 }
 
-function staticQuorumMessage(turn: Turn): string {
+function staticQuorumMessage(turn: Turn): Message {
   const { canMakeQuorumDynamic, kafkaVersion, mode } = turn.profile;
   if (canMakeQuorumDynamic)
-    return (
-      "the quorum's voters are fixed while kraft.version is 0. Raise it: " +
-      `kafka-features --bootstrap-server ${bootstrapServer(turn)} upgrade --feature kraft.version=1`
-    );
+    return [
+      '{0}. {1}',
+      ["the quorum's voters are fixed while kraft.version is 0"],
+      ['Raise it: kafka-features --bootstrap-server {0} upgrade --feature kraft.version=1', bootstrapServer(turn)],
+    ];
   const usesKRaft = turn.controller.quorum.defaultControllers > 0;
-  const hint = usesKRaft ? ', unless the cluster was created with kafka-lab init --dynamic-quorum' : '';
-  return `Kafka ${kafkaVersion} with ${modeNames[mode]} cannot add controllers to an existing cluster${hint}`;
+  const problem: Message = [
+    'Kafka {0} with {1} cannot add controllers to an existing cluster',
+    kafkaVersion,
+    modeNames[mode],
+  ];
+  return usesKRaft ? ['{0}, unless the cluster was created with kafka-lab init --dynamic-quorum', problem] : problem;
 }

@@ -9,6 +9,7 @@ import {
   isHeartbeating,
 } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
+import { type Message, nodePhrase, verbatim } from '../text/phrase';
 import { addressProblem } from './brokerAddresses';
 import { endDirFaults, fullDiskProblem } from './fullDisks';
 import { formatCommand, loadDirectoryId, type StorageProblem, storageProblem } from './metaProperties';
@@ -18,34 +19,31 @@ import { failedDirsProblem } from './replicaDirs';
 /** Why a kafka-lab command on a node is refused. */
 export interface Refusal {
   readonly kind: 'refused';
-  readonly message: string;
-  /** Set if the state of the node's process is the reason. */
-  readonly state?: 'running already' | 'not running' | 'not frozen' | 'frozen';
+  readonly message: Message;
 }
 
 /** Creates a refusal with this message. */
-export const refused = (message: string): Refusal => ({ kind: 'refused', message });
+export const refused = (message: Message): Refusal => ({ kind: 'refused', message });
 
-const wrongState = (node: ClusterNode, state: NonNullable<Refusal['state']>): Refusal => ({
-  ...refused(`${nodeName(node)} is ${state}`),
-  state,
-});
+const wrongState = (node: ClusterNode, state: 'running already' | 'not running' | 'not frozen'): Refusal =>
+  refused([`{0} is ${state}`, nodePhrase(node.role, node.id)]);
 
 /** Starts a node's process. A broker registers later, in a due event. */
 export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
-  if (node.process === 'paused') return wrongState(node, 'frozen');
+  if (node.process === 'paused')
+    return refused(['{0} is frozen, not stopped: kafka-lab fault resume {1}', nodePhrase(node.role, node.id), node.id]);
   if (node.process === 'running') return wrongState(node, 'running already');
-  const cannotStart = (reason: string) => refused(`${nodeName(node)} cannot start: ${reason}`);
+  const cannotStart = (reason: Message) => refused(['{0} cannot start: {1}', nodePhrase(node.role, node.id), reason]);
   const diskError = fullDiskProblem(turn, node);
   if (diskError !== undefined) return cannotStart(diskError);
   // A directory that went offline because its disk was full is usable again after a restart.
   endDirFaults(turn, ['offline-dir'], node);
   const dirsError = failedDirsProblem(turn, node);
-  if (dirsError) return cannotStart(`${dirsError}. Replace the disk: kafka-lab fault lose-disk ${node.id}`);
+  if (dirsError) return cannotStart(['{0}. Replace the disk: kafka-lab fault lose-disk {1}', dirsError, node.id]);
   const storageError = storageProblem(turn, node);
-  if (storageError) return cannotStart(`${storageError.message} ${formatAdvice(turn, node, storageError)}`);
+  if (storageError) return cannotStart(['{0} {1}', storageError.message, formatAdvice(turn, node, storageError)]);
   const problem = turn.controller.sessions.startProblem(turn, node);
-  if (problem !== undefined) return refused(problem);
+  if (problem !== undefined) return refused(['{0}', problem]);
   const addressError = addressProblem(turn, node);
   if (addressError !== undefined) return cannotStart(addressError);
   loadDirectoryId(turn, node);
@@ -56,19 +54,20 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
 /** Refuses a second process with a broker's id. If its registration would conflict, the message is Kafka's. */
 export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
   if (!isAlive(node))
-    return refused(`broker ${node.id} has no session to conflict with. Start it: kafka-lab broker start ${node.id}`);
+    return refused(['broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}', node.id]);
   if (!turn.controller.sessions.canOpenAndEnd(turn))
-    return refused(`the second broker ${node.id} waits: no controller is available for its registration`);
-  return refused(controllerProfile(turn).messages.duplicateBroker(node.id));
+    return refused(['the second broker {0} waits: no controller is available for its registration', node.id]);
+  return refused(verbatim(controllerProfile(turn).messages.duplicateBroker(node.id)));
 }
 
 /** A clean shutdown (SIGTERM): the broker first moves its leaders to other brokers. */
 export function stopNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
-    return refused(
-      `${nodeName(node)} is frozen and does not react to SIGTERM: ` +
-        `kafka-lab fault resume ${node.id}, or kafka-lab broker kill ${node.id}`,
-    );
+    return refused([
+      '{0} is frozen and does not react to SIGTERM: kafka-lab fault resume {1}, or kafka-lab broker kill {1}',
+      nodePhrase(node.role, node.id),
+      node.id,
+    ]);
   if (node.process !== 'running') return wrongState(node, 'not running');
   turn.controller.sessions.shutDown(turn, node);
   return undefined;
@@ -120,18 +119,14 @@ export function registerBroker(turn: Turn, node: ClusterNode): void {
 }
 
 /** The part of an error message that lists the commands which format a node's directories. */
-function formatAdvice(turn: Turn, node: ClusterNode, problem: StorageProblem): string {
+function formatAdvice(turn: Turn, node: ClusterNode, problem: StorageProblem): Message {
   const { id, role } = node;
   // With 'none', formatting does not help, because a directory is already formatted for another node or cluster.
   if (problem.unformatted === 'none')
-    return `Replace the disk with an empty one: kafka-lab fault lose-disk ${id} --unformatted`;
+    return ['Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted', id];
   const file = `server-${id}.properties`;
   const config = `kafka-lab ${role === 'controller' ? role : 'broker'} config ${id} > ${file}`;
-  return `Format it: ${config}, then ${formatCommand(turn, file, node, problem)}`;
-}
-
-function nodeName(node: ClusterNode): string {
-  return `${node.role === 'controller' ? 'controller' : 'broker'} ${node.id}`;
+  return ['Format it: {0}, then {1}', config, formatCommand(turn, file, node, problem)];
 }
 
 /**

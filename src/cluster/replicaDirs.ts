@@ -6,6 +6,7 @@ import { logDirsOf, metadataDirOf } from '../model/logDirs';
 import type { CopyProgress, FutureReplica, ReplicaLocation } from '../model/replicaDirs';
 import type { ClusterView, Turn } from '../model/turn';
 import { groupByKey } from '../protocol/perTopic';
+import type { Message } from '../text/phrase';
 import { setProcess } from './processes';
 
 /** Live brokers with several log directories. Only for these brokers do we store the directory of each replica. */
@@ -124,10 +125,10 @@ export function failDir(
 }
 
 /** Returns an error message if a broker cannot run with its remaining log directories. */
-export function failedDirsProblem(view: ClusterView, broker: ClusterNode): string | undefined {
+export function failedDirsProblem(view: ClusterView, broker: ClusterNode): Message | undefined {
   const failed = view.failedDirs(broker.id);
   const metadataDir = metadataDirOf(broker);
   if (metadataDir !== undefined && failed.has(metadataDir))
-    return `${metadataDir}, where it keeps the metadata log, has failed`;
-  return logDirsOf(broker).every((dir) => failed.has(dir)) ? 'all of its log directories have failed' : undefined;
+    return ['{0}, where it keeps the metadata log, has failed', metadataDir];
+  return logDirsOf(broker).every((dir) => failed.has(dir)) ? ['all of its log directories have failed'] : undefined;
 }

@@ -1,3 +1,4 @@
+import type { Message } from '../text/phrase';
 import { tools } from '../tools/registry';
 
 /** Commands that can feed a tool's standard input, and that start no other program. */
@@ -14,7 +15,7 @@ const separators = ['&&', '||', '|', ';', '\n'];
  * Why a command may run only if the user allows all programs with the option --shell. It is a phrase without a subject,
  * such as "connects to a real cluster".
  */
-export type UnsafeReason = string;
+export type UnsafeReason = Message;
 
 /** A part of a command, as a shell reads it. */
 export type Token = { readonly kind: 'word' | 'separator' | 'redirection'; readonly text: string };
@@ -27,17 +28,17 @@ export type Token = { readonly kind: 'word' | 'separator' | 'redirection'; reado
  */
 export function whyUnsafe(command: string): UnsafeReason | undefined {
   const tokens = tokensOf(command);
-  if (typeof tokens === 'string') return tokens;
+  if ('objection' in tokens) return tokens.objection;
   let words: string[] = [];
   for (let at = 0; at <= tokens.length; at++) {
     const token = tokens[at];
     if (token?.kind === 'word') words.push(token.text);
     else if (token?.kind === 'redirection') {
       const target = tokens[++at];
-      if (target?.kind !== 'word') return 'has a redirection without a target';
+      if (target?.kind !== 'word') return ['has a redirection without a target'];
       const isFile = token.text !== '<<<';
       if (isFile && target.text !== '/dev/null' && !plainName.test(target.text))
-        return `redirects to ${target.text}, which is not a plain file name`;
+        return ['redirects to {0}, which is not a plain file name', target.text];
     } else {
       const reason = words.length === 0 ? undefined : whyCallIsUnsafe(words);
       if (reason !== undefined) return reason;
@@ -54,19 +55,19 @@ function whyCallIsUnsafe([name = '', ...args]: readonly string[]): UnsafeReason 
   // `printf -v NAME` and the format %n set a shell variable. That could change PATH. It could also run a program,
   // because bash evaluates the array index in a name such as 'a[$(program)]'.
   if (name === 'printf' && (args[0]?.startsWith('-v') || args.some((each) => /%[-+ #'\d.*hjlLtz]*n/.test(each))))
-    return 'sets a variable of the shell';
+    return ['sets a variable of the shell'];
   if (inputCommands.has(name)) {
     const file = name === 'cat' ? args.find((each) => !plainName.test(each)) : undefined;
-    return file === undefined ? undefined : `reads ${file}, which is not a plain file name`;
+    return file === undefined ? undefined : ['reads {0}, which is not a plain file name', file];
   }
   if (tool !== 'kafka-lab')
-    return Object.hasOwn(tools, tool) ? undefined : `calls ${name}, which is not one of these tools`;
-  if (args[0] === 'lab') return 'calls kafka-lab lab, which only the user may call';
+    return Object.hasOwn(tools, tool) ? undefined : ['calls {0}, which is not one of these tools', name];
+  if (args[0] === 'lab') return ['calls kafka-lab lab, which only the user may call'];
   // With host:port, --like copies the state of a running Kafka cluster.
   if (args.some((each) => each.startsWith('--like')) && args.some((each) => /:\d/.test(each)))
-    return 'connects to a real cluster';
+    return ['connects to a real cluster'];
   const path = args.find((each) => each.replaceAll(listenerScheme, '').includes('/') || each.includes('..'));
-  return path === undefined ? undefined : `gives kafka-lab the path ${path}`;
+  return path === undefined ? undefined : ['gives kafka-lab the path {0}', path];
 }
 
 /** Names of the package's tools that occur anywhere in a command. */
@@ -76,7 +77,7 @@ export function toolsIn(command: string): readonly string[] {
 }
 
 /** The words, separators and redirections of a command. Returns the reason if only a shell can parse the command. */
-export function tokensOf(command: string): readonly Token[] | UnsafeReason {
+export function tokensOf(command: string): readonly Token[] | { readonly objection: UnsafeReason } {
   const tokens: Token[] = [];
   let word: string | undefined;
   const finishWord = () => {
@@ -84,7 +85,7 @@ export function tokensOf(command: string): readonly Token[] | UnsafeReason {
     word = undefined;
   };
   const { text, objection } = withoutHereDocument(command);
-  if (objection !== undefined) return objection;
+  if (objection !== undefined) return { objection };
   for (let at = 0; at < text.length; ) {
     const rest = text.slice(at);
     const [skipped] = (word === undefined ? /^(?:[ \t]+|\\\n|#[^\n]*)/ : /^(?:[ \t]+|\\\n)/).exec(rest) ?? [];
@@ -108,10 +109,10 @@ export function tokensOf(command: string): readonly Token[] | UnsafeReason {
     } else if (plainChar.test(text[at]!)) {
       // NAME=value before a command would change the command's environment. A lab may set only KAFKA_LAB_FROM.
       if (text[at] === '=' && word !== undefined && word !== 'KAFKA_LAB_FROM' && isAtCommandStart(tokens))
-        return `sets ${word} in the environment`;
+        return { objection: ['sets {0} in the environment', word] };
       word = (word ?? '') + text[at]!;
       at++;
-    } else return `has a ${JSON.stringify(text[at])}, which the shell may interpret`;
+    } else return { objection: ['has a {0}, which the shell may interpret', JSON.stringify(text[at])] };
   }
   finishWord();
   return tokens;
@@ -129,8 +130,8 @@ function withoutHereDocument(command: string): { readonly text: string; readonly
   const [whole, literal, expanded, rest = '', body = ''] = match;
   const lines = body.split('\n');
   const endsAt = lines.indexOf(literal ?? expanded!);
-  if (endsAt < 0 || endsAt < lines.length - 1) return { text: '', objection: 'does not end with its here-document' };
+  if (endsAt < 0 || endsAt < lines.length - 1) return { text: '', objection: ['does not end with its here-document'] };
   if (expanded !== undefined && /[$`\\]/.test(body))
-    return { text: '', objection: 'has a here-document that the shell would expand' };
+    return { text: '', objection: ['has a here-document that the shell would expand'] };
   return { text: command.slice(0, command.length - whole.length) + rest };
 }

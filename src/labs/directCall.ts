@@ -15,8 +15,7 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '\\': '\\'
 export function parseDirectCall(command: string): DirectCall | undefined {
   if (command.includes('<<')) return undefined;
   const tokens = tokensOf(command);
-  // A string is the reason why only a shell can parse the command.
-  if (typeof tokens === 'string') return undefined;
+  if ('objection' in tokens) return undefined;
   const isWord = ({ kind }: Token) => kind === 'word';
   const words = tokens.map(({ text }) => text);
   const operatorIndex = tokens.findIndex((token) => !isWord(token));

@@ -1,8 +1,10 @@
+import type { Message } from '../text/phrase';
+
 /** A mistake that `kafka-lab lab lint` found in a lab's file. */
 export interface Finding {
   /** The line number in the file, from 1. */
   readonly line: number;
-  readonly message: string;
+  readonly message: Message;
   /** Details: a diff of the expected and the actual output, or the output of a failed command. May be empty. */
   readonly lines: readonly string[];
 }

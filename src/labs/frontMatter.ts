@@ -2,6 +2,7 @@ import { parseDocument } from 'yaml';
 import type { ProfileId } from '../profiles/profile';
 import { profiles } from '../profiles/profiles';
 import { isLabId } from '../runtime/clusterPaths';
+import { type Message, verbatim } from '../text/phrase';
 import type { FrontMatter, Problem } from './lab';
 
 /** A file's front matter, and the beginning of the rest. */
@@ -21,7 +22,7 @@ export function splitFrontMatter(text: string): SplitFile {
 /** The definition of a field of the front matter. */
 interface Field<T> {
   /** The valid values, as text for the error message. */
-  readonly expected: string;
+  readonly expected: Message;
   /** Returns undefined if the value is not valid. */
   readonly read: (value: unknown) => T | undefined;
   /** 'required' if the field has no default. */
@@ -29,7 +30,7 @@ interface Field<T> {
 }
 
 const field = <T>(
-  expected: string,
+  expected: Message,
   read: (value: unknown) => T | undefined,
   defaultValue: T | 'required',
 ): Field<T> => ({
@@ -49,27 +50,27 @@ const labId = (value: unknown) => (typeof value === 'string' && isLabId(value) ?
 const labIds = (value: unknown) => (Array.isArray(value) && value.every(labId) ? (value as string[]) : undefined);
 
 const fields: { readonly [Name in keyof FrontMatter]: Field<FrontMatter[Name]> } = {
-  id: field('lower-case letters, digits and -', labId, 'required'),
-  title: field('a line of text', nonEmptyText, 'required'),
-  minutes: field('a whole number from 1 to 600', wholeNumber(1, 600), 'required'),
+  id: field(['lower-case letters, digits and -'], labId, 'required'),
+  title: field(['a line of text'], nonEmptyText, 'required'),
+  minutes: field(['a whole number from 1 to {0}', 600], wholeNumber(1, 600), 'required'),
   profiles: field(
-    `a list of ${Object.keys(profiles).join(', ')}`,
+    ['a list of {0}', Object.keys(profiles).join(', ')],
     (value) => {
       const names = textList(value);
       return names && names.length > 0 && names.every((name) => name in profiles) ? (names as ProfileId[]) : undefined;
     },
     'required',
   ),
-  brokers: field('a whole number from 1 to 20', wholeNumber(1, 20), 3),
-  controllers: field<number | undefined>('a whole number from 1 to 9', wholeNumber(1, 9), undefined),
-  combined: field('true or false', (value) => (typeof value === 'boolean' ? value : undefined), false),
-  seed: field('a whole number', wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
-  config: field('a map of configurations and values', configMap, {}),
-  variants: field('a list of commands, or a list of such lists', variantList, [[]]),
-  follows: field<string | undefined>('the id of a lab', labId, undefined),
-  requires: field('a list of ids of labs', labIds, []),
+  brokers: field(['a whole number from 1 to {0}', 20], wholeNumber(1, 20), 3),
+  controllers: field<number | undefined>(['a whole number from 1 to {0}', 9], wholeNumber(1, 9), undefined),
+  combined: field(['true or false'], (value) => (typeof value === 'boolean' ? value : undefined), false),
+  seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
+  config: field(['a map of configurations and values'], configMap, {}),
+  variants: field(['a list of commands, or a list of such lists'], variantList, [[]]),
+  follows: field<string | undefined>(['the id of a lab'], labId, undefined),
+  requires: field(['a list of ids of labs'], labIds, []),
   teaches: field(
-    'a list of terms; a slash separates the spellings of one term',
+    ['a list of terms; a slash separates the spellings of one term'],
     (value) => textList(value)?.map((term) => term.split('/').map((each) => each.trim())),
     [],
   ),
@@ -88,16 +89,22 @@ export function readFrontMatter(yaml: string): {
 } {
   const document = parseDocument(yaml, { prettyErrors: false });
   const lineOf = (offset: number) => yaml.slice(0, offset).split('\n').length + 1;
-  const problems: Problem[] = document.errors.map(({ message, pos }) => ({ line: lineOf(pos[0]), message }));
+  const problems: Problem[] = document.errors.map(({ message, pos }) => ({
+    line: lineOf(pos[0]),
+    message: verbatim(message),
+  }));
   if (problems.length > 0) return { front: undefined, problems };
   let data: unknown;
   try {
     data = document.toJS({ maxAliasCount: 0 });
   } catch {
-    return { front: undefined, problems: [{ line: 1, message: 'the front matter must not use aliases (*name)' }] };
+    return { front: undefined, problems: [{ line: 1, message: ['the front matter must not use aliases (*name)'] }] };
   }
   if (typeof data !== 'object' || data === null || Array.isArray(data))
-    return { front: undefined, problems: [{ line: 1, message: 'the front matter must be a map of names and values' }] };
+    return {
+      front: undefined,
+      problems: [{ line: 1, message: ['the front matter must be a map of names and values'] }],
+    };
   const values: Record<string, unknown> = {};
   const lineOfName = (name: string) =>
     Math.max(
@@ -108,14 +115,14 @@ export function readFrontMatter(yaml: string): {
     const fieldName = aliases[name] ?? name;
     const definition = (fields as Readonly<Record<string, Field<unknown>>>)[fieldName];
     const parsed = definition?.read(value);
-    if (!definition) problems.push({ line: lineOfName(name), message: `the front matter has no field ${name}` });
+    if (!definition) problems.push({ line: lineOfName(name), message: ['the front matter has no field {0}', name] });
     else if (parsed === undefined)
-      problems.push({ line: lineOfName(name), message: `${name} takes ${definition.expected}` });
+      problems.push({ line: lineOfName(name), message: ['{0} takes {1}', name, definition.expected] });
     else values[fieldName] = parsed;
   }
   for (const [name, { defaultValue, expected }] of Object.entries(fields)) {
-    if (name in values || problems.some(({ message }) => message.startsWith(`${name} `))) continue;
-    if (defaultValue === 'required') problems.push({ line: 1, message: `${name} is missing: ${expected}` });
+    if (name in values || name in data) continue;
+    if (defaultValue === 'required') problems.push({ line: 1, message: ['{0} is missing: {1}', name, expected] });
     else values[name] = defaultValue;
   }
   return { front: problems.length > 0 ? undefined : (values as unknown as FrontMatter), problems };

@@ -1,4 +1,5 @@
 import type { ProfileId } from '../profiles/profile';
+import type { Message } from '../text/phrase';
 import type { Check, ValueQuery as CheckQuery } from './checks/check';
 
 /** The front matter of a lab's file. */
@@ -114,7 +115,7 @@ export interface Lab {
 export interface Problem {
   /** From 1. */
   readonly line: number;
-  readonly message: string;
+  readonly message: Message;
 }
 
 /** The groups of console blocks among parts. */

@@ -77,7 +77,7 @@ export class LabFolder {
       for (const name of readdirSync(this.path)) {
         const path = join(this.path, name);
         if ((isAttemptFile(name) || name === progressName) && !isLabFile(path))
-          throw new ClusterFileError(`${path} is not a file of kafka-lab. Move it away, then try again`);
+          throw new ClusterFileError(['{0} is not a file of kafka-lab. Move it away, then try again', path]);
       }
     });
   }

@@ -1,3 +1,4 @@
+import type { Message } from '../text/phrase';
 import type { Finding } from './finding';
 import type { Lab, Scenario, Step } from './lab';
 import type { Sandbox } from './sandbox';
@@ -6,7 +7,7 @@ import { deadEndIn, failedCheck, runAll, runAndListChanges, sandboxFingerprint, 
 /** Commands that a learner may run instead of a step's solution. */
 interface Mistake {
   /** Tells the lab's author how the commands differ from the solution. */
-  readonly description: string;
+  readonly description: Message;
   readonly commands: readonly string[];
 }
 
@@ -22,8 +23,8 @@ function likelyMistakes(solution: readonly string[], brokers: number): readonly 
       ...solution.slice(index + 1),
     ];
     const mistakes: Mistake[] = [
-      { description: `with this command twice: ${command}`, commands: replaceWith(command, command) },
-      { description: `without this command: ${command}`, commands: replaceWith() },
+      { description: ['with this command twice: {0}', command], commands: replaceWith(command, command) },
+      { description: ['without this command: {0}', command], commands: replaceWith() },
     ];
     const [, verb = '', id = ''] = /^kafka-lab (?:broker|fault) ([a-z-]+) (\d+)$/.exec(command) ?? [];
     // The same command with the confused verb, and with the id of the next broker.
@@ -34,7 +35,7 @@ function likelyMistakes(solution: readonly string[], brokers: number): readonly 
         : []),
     ];
     for (const other of wrongCommands)
-      mistakes.push({ description: `with "${other}" in place of "${command}"`, commands: replaceWith(other) });
+      mistakes.push({ description: ['with "{0}" in place of "{1}"', other, command], commands: replaceWith(other) });
     return mistakes;
   });
 }
@@ -75,7 +76,7 @@ export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenari
       let mistakeText = description;
       if (failedCheck(sandbox, step)) {
         await runAll(sandbox, solution);
-        mistakeText = `${description}; then the whole step again`;
+        mistakeText = ['{0}; then the whole step again', description];
         if (failedCheck(sandbox, step)) continue;
       }
       const fingerprint = sandboxFingerprint(sandbox);
@@ -88,10 +89,17 @@ export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenari
   return findings;
 }
 
-function findingOf(step: Step, description: string, blockedStep: Step, check: string): Finding {
-  const message =
-    `step ${step.number} can be passed ${description}. Step ${blockedStep.number} cannot be done then: ` +
-    `"${check}" never holds. Add a check for this mistake to step ${step.number}, ` +
-    `or allow the mistake in step ${blockedStep.number}`;
+function findingOf(step: Step, description: Message, blockedStep: Step, check: string): Finding {
+  const message: Message = [
+    '{0}. {1}',
+    [
+      'step {0} can be passed {1}. Step {2} cannot be done then: "{3}" never holds',
+      step.number,
+      description,
+      blockedStep.number,
+      check,
+    ],
+    ['Add a check for this mistake to step {0}, or allow the mistake in step {1}', step.number, blockedStep.number],
+  ];
   return { line: step.line, message, lines: [] };
 }

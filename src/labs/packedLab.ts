@@ -37,9 +37,11 @@ export function mayBePackedLab(path: string): boolean {
 export function packLab(home: string, id: string, path: string, forceHint: string | undefined): void {
   if (pathExists(path)) {
     if (forceHint !== undefined)
-      throw new ClusterFileError(
-        `There is a file already: ${path}. If it is an exported lab, replace it with: ${forceHint}`,
-      );
+      throw new ClusterFileError([
+        'There is a file already: {0}. If it is an exported lab, replace it with: {1}',
+        path,
+        forceHint,
+      ]);
     // Throws for any other file: --force replaces only an exported lab.
     readPackedLab(path);
   }
@@ -71,7 +73,7 @@ export function unpackLab(path: string, home: string, forceHint: string | undefi
   const { id, files } = readPackedLab(path);
   const folder = new LabFolder(home, id);
   if (forceHint !== undefined && folder.progress)
-    throw new ClusterFileError(`The lab ${id} was already started here. Replace it with: ${forceHint}`);
+    throw new ClusterFileError(['The lab {0} was already started here. Replace it with: {1}', id, forceHint]);
   const bytes = Object.entries(files).map(([name, text]) => [name, Buffer.from(text, 'base64')] as const);
   if (!folder.importFiles(Object.fromEntries(bytes))) throw damagedLab(path);
   return id;
@@ -88,7 +90,7 @@ function readPackedLab(path: string): PackedLab {
     throw damagedLab(path);
   }
   if (packed?.kind !== 'kafka-lab lab' || typeof packed.id !== 'string') throw damagedLab(path);
-  if (packed.version !== 1) throw new ClusterFileError(`${path} was made by a newer kafka-lab: update kafka-lab`);
+  if (packed.version !== 1) throw new ClusterFileError(['{0} was made by a newer kafka-lab: update kafka-lab', path]);
   const { files } = packed;
   const areTexts = typeof files === 'object' && Object.values(files).every((text) => typeof text === 'string');
   if (!areTexts) throw damagedLab(path);
@@ -96,5 +98,5 @@ function readPackedLab(path: string): PackedLab {
 }
 
 function damagedLab(path: string): ClusterFileError {
-  return new ClusterFileError(`${path} is not an exported lab, or it is damaged. It is not used`);
+  return new ClusterFileError(['{0} is not an exported lab, or it is damaged. It is not used', path]);
 }

@@ -1,14 +1,10 @@
-import { english, type Phrase } from '../text/phrase';
+import { PhraseError } from '../text/phrase';
 import { shellQuote } from '../text/shell';
 import { whyUnsafe } from './commandSafety';
 import { Sandbox, type SandboxHost } from './sandbox';
 
 /** The lab cannot go on. The message tells the learner what to do. */
-export class LabError extends Error {
-  constructor(readonly phrase: Phrase) {
-    super(english(phrase));
-  }
-}
+export class LabError extends PhraseError {}
 
 /** @throws LabError if a command runs other programs than Kafka Lab's tools */
 export function requireOwnTools(commands: readonly string[]): void {

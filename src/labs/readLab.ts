@@ -1,4 +1,5 @@
 import type { Tokens } from 'marked';
+import type { Message } from '../text/phrase';
 import { type Check, parseCheck, parseQuery } from './checks/check';
 import { parseConsoleEntries } from './consoleText';
 import { readFrontMatter, splitFrontMatter } from './frontMatter';
@@ -39,13 +40,13 @@ export function readLab(text: string): ParsedLab {
   if (yaml === undefined)
     return {
       lab: undefined,
-      problems: [{ line: 1, message: 'a lab must begin with front matter: write --- in its first line' }],
+      problems: [{ line: 1, message: ['a lab must begin with front matter: write --- in its first line'] }],
     };
   const { front, problems } = readFrontMatter(yaml);
   const parser = new LabParser();
   const pieces = markdownBlocksOf(text, bodyStart);
   for (const line of nestedConsoleBlocks(pieces))
-    parser.report(line, 'a console block must not be inside a list or a quote');
+    parser.report(line, ['a console block must not be inside a list or a quote']);
   const { before, sections } = splitSections(pieces, 2);
   const intro = parser.parts(before.filter(({ token }) => !isHeading(token, 1)));
   const steps: Step[] = [];
@@ -54,12 +55,12 @@ export function readLab(text: string): ParsedLab {
     const numbered = /^(\d+)\.\s+(.+)$/.exec(section.heading);
     if (numbered) steps.push(parser.step(section, Number(numbered[1]), numbered[2]!));
     else if (section.heading === 'After') after = parser.parts(section.pieces);
-    else parser.report(section.line, `"## ${section.heading}" is neither a step, "## 1. Title", nor "## After"`);
+    else parser.report(section.line, ['"## {0}" is neither a step, "## 1. Title", nor "## After"', section.heading]);
   }
   for (const [index, { number, line }] of steps.entries())
     if (index > 0 && number <= steps[index - 1]!.number)
-      parser.report(line, `step ${number} needs a higher number than the step before it`);
-  if (steps.length === 0) parser.report(1, 'the lab has no step: add a heading such as "## 1. Title"');
+      parser.report(line, ['step {0} needs a higher number than the step before it', number]);
+  if (steps.length === 0) parser.report(1, ['the lab has no step: add a heading such as "## 1. Title"']);
   return { lab: front && { front, intro, steps, after }, problems: [...problems, ...parser.problems] };
 }
 
@@ -72,7 +73,7 @@ export function readConsoleGroups(text: string): readonly ConsoleGroup[] {
 class LabParser {
   readonly problems: Problem[] = [];
 
-  report(line: number, message: string): void {
+  report(line: number, message: Message): void {
     this.problems.push({ line, message });
   }
 
@@ -88,10 +89,10 @@ class LabParser {
       else if (section.heading === 'Solution') solution = this.parts(section.pieces);
       else if (section.heading === 'After') after = this.parts(section.pieces);
       else
-        this.report(
-          section.line,
-          `"### ${section.heading}" is not one of Hint, Hint if ..., Question, Solution, After`,
-        );
+        this.report(section.line, [
+          '"### {0}" is not one of Hint, Hint if ..., Question, Solution, After',
+          section.heading,
+        ]);
     }
     const body = [...before, ...questions.flatMap((section) => section.pieces)];
     const checks = fencesOf(body, 'check').flatMap(({ fence, line: at }) => this.checks(fence, at));
@@ -160,7 +161,7 @@ class LabParser {
     const at = pieces.findIndex((piece) => isTaskList(piece) || isFenceOf(piece, 'answer'));
     const piece = pieces[at];
     if (!piece) {
-      this.report(line, 'a question needs choices ("- [ ] text", right ones "- [x] text") or a block "answer"');
+      this.report(line, ['a question needs choices ("- [ ] text", right ones "- [x] text") or a block "answer"']);
       return this.body(pieces);
     }
     const markdown = pieces
@@ -177,7 +178,7 @@ class LabParser {
       text: text.replace(/^\[[ xX]\]\s+/, '').replace(/\s+/g, ' '),
       isRight: checked === true,
     }));
-    if (!choices.some(({ isRight }) => isRight)) this.report(piece.line, 'no choice is marked as right: use "- [x]"');
+    if (!choices.some(({ isRight }) => isRight)) this.report(piece.line, ['no choice is marked as right: use "- [x]"']);
     return choices;
   }
 

@@ -1,3 +1,4 @@
+import { english, type Message } from '../text/phrase';
 import { toolsIn } from './commandSafety';
 import { commandsOf, type Lab, type Part } from './lab';
 
@@ -9,7 +10,7 @@ export type LabTerms = Pick<Lab['front'], 'id' | 'title' | 'requires' | 'teaches
  * a term only if some other lab lists it in `teaches`. Every Kafka tool is checked, even if no lab lists it.
  * @param others all labs; the lab itself may be among them
  */
-export function untaughtTerms(lab: Lab, others: readonly LabTerms[]): readonly string[] {
+export function untaughtTerms(lab: Lab, others: readonly LabTerms[]): readonly Message[] {
   const taughtTerms = new Set(
     withPrerequisites(lab.front, others)
       .flatMap(({ teaches }) => teaches.flat())
@@ -19,15 +20,15 @@ export function untaughtTerms(lab: Lab, others: readonly LabTerms[]): readonly s
   const terms = others
     .filter(({ id }) => id !== lab.front.id)
     .flatMap(({ title, teaches }) => teaches.map((spellings) => ({ title, spellings })));
-  const found = terms.flatMap(({ title, spellings }) => {
+  const found = terms.flatMap(({ title, spellings }): Message[] => {
     if (spellings.some((each) => taughtTerms.has(lower(each)))) return [];
     const used = spellings.find((each) => occursIn(each, text));
-    return used === undefined ? [] : [`"${used}" is used before it was taught: by "${title}"`];
+    return used === undefined ? [] : [['"{0}" is used before it was taught: by "{1}"', used, title]];
   });
   const tools = toolsIn(commandsOf(lab).join('\n')).filter((name) => !taughtTerms.has(name));
   return [
-    ...new Set(found),
-    ...tools.map((name) => `${name} is used before it was taught: no required lab has it in "teaches"`),
+    ...new Map(found.map((message) => [english(message), message])).values(),
+    ...tools.map((name): Message => ['{0} is used before it was taught: no required lab has it in "teaches"', name]),
   ];
 }
 

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { Message } from '../text/phrase';
 import { consoleGroupsOf, type Lab, type Part, type Problem, type Question, questionsOf, type Step } from './lab';
 
 /** The file name of a translation contains its language: `04-a-broker-stops.ko.md` beside `04-a-broker-stops.md`. */
@@ -81,35 +82,35 @@ function withBlocks(prose: readonly Part[], original: readonly Part[]): readonly
 /** Differences between a translation and its original: in steps, commands, checks or choices. */
 export function translationProblems(original: Lab, translation: Lab): readonly Problem[] {
   const problems: Problem[] = [];
-  const report = (line: number, message: string) => problems.push({ line, message });
-  const compare = (line: number, what: string, one: unknown, two: unknown) => {
-    if (JSON.stringify(one) !== JSON.stringify(two)) report(line, `${what} not those of the original`);
+  const report = (line: number, message: Message) => problems.push({ line, message });
+  const compare = (line: number, what: Message, one: unknown, two: unknown) => {
+    if (JSON.stringify(one) !== JSON.stringify(two)) report(line, ['{0} not those of the original', what]);
   };
-  if (translation.front.id !== original.front.id) report(1, `its id is not the original's, ${original.front.id}`);
-  compare(1, 'blocks before the first step are', commandsKey(original.intro), commandsKey(translation.intro));
-  compare(1, 'blocks after the last step are', commandsKey(original.after), commandsKey(translation.after));
+  if (translation.front.id !== original.front.id) report(1, ["its id is not the original's, {0}", original.front.id]);
+  compare(1, ['blocks before the first step are'], commandsKey(original.intro), commandsKey(translation.intro));
+  compare(1, ['blocks after the last step are'], commandsKey(original.after), commandsKey(translation.after));
   for (const step of original.steps) {
     const match = translation.steps.find(({ number }) => number === step.number);
     if (!match) {
-      report(1, `step ${step.number} is missing: "${step.title}"`);
+      report(1, ['step {0} is missing: "{1}"', step.number, step.title]);
       continue;
     }
     const { line } = match;
-    compare(line, 'console blocks are', commandsKey(step.parts), commandsKey(match.parts));
-    compare(line, 'checks are', checksKey(step.checks), checksKey(match.checks));
-    compare(line, 'commands of its setup are', step.setup, match.setup);
+    compare(line, ['console blocks are'], commandsKey(step.parts), commandsKey(match.parts));
+    compare(line, ['checks are'], checksKey(step.checks), checksKey(match.checks));
+    compare(line, ['commands of its setup are'], step.setup, match.setup);
     compare(
       line,
-      'blocks of the solution are',
+      ['blocks of the solution are'],
       step.solution && commandsKey(step.solution),
       match.solution && commandsKey(match.solution),
     );
-    compare(line, 'blocks of its section After are', commandsKey(step.after), commandsKey(match.after));
-    compare(line, 'hints are', step.hints.map(hintKey), match.hints.map(hintKey));
-    compare(line, 'questions are', questionsOf(step).map(questionKey), questionsOf(match).map(questionKey));
+    compare(line, ['blocks of its section After are'], commandsKey(step.after), commandsKey(match.after));
+    compare(line, ['hints are'], step.hints.map(hintKey), match.hints.map(hintKey));
+    compare(line, ['questions are'], questionsOf(step).map(questionKey), questionsOf(match).map(questionKey));
   }
   for (const { number, line } of translation.steps)
-    if (!original.steps.some((step) => step.number === number)) report(line, `the original has no step ${number}`);
+    if (!original.steps.some((step) => step.number === number)) report(line, ['the original has no step {0}', number]);
   return problems;
 }
 

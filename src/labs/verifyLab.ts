@@ -1,5 +1,6 @@
 import type { ProfileId } from '../profiles/profile';
-import { checkResultText, evaluateCheck, queryValue } from './checks/check';
+import { type Message, type Phrase, verbatim } from '../text/phrase';
+import { checkResultPhrase, evaluateCheck, queryValue } from './checks/check';
 import type { Finding } from './finding';
 import { blocksIn, type ConsoleBlock, type Hint, type Lab, questionsOf, type Scenario, type Step } from './lab';
 import { findDeadEnds } from './mistakes';
@@ -27,18 +28,19 @@ export async function verifyLab(host: SandboxHost, lab: Lab): Promise<readonly F
     for (const variant of lab.front.variants.keys()) {
       const run = () => Sandbox.use(host, (sandbox) => new LabRun(sandbox, lab, { profile, variant }).run());
       const first = await run();
-      const where = lab.front.variants.length > 1 ? `${profile}, variant ${variant + 1}` : profile;
-      findings.push(...first.findings.map((each) => ({ ...each, message: `${where}: ${each.message}` })));
+      const where: Phrase = lab.front.variants.length > 1 ? ['{0}, variant {1}', profile, variant + 1] : profile;
+      const located = (each: Finding): Finding => ({ ...each, message: ['{0}: {1}', where, each.message] });
+      findings.push(...first.findings.map(located));
       if (first.findings.length > 0) continue;
       const second = await run();
       if (second.transcript !== first.transcript)
-        findings.push({ line: 1, message: `${where}: two runs give different output or records`, lines: [] });
+        findings.push({ line: 1, message: ['{0}: two runs give different output or records', where], lines: [] });
       const deadEndFindings = await Sandbox.use(host, async (sandbox) => {
         sandbox.createCluster(lab.front, profile);
         await runAll(sandbox, [...lab.front.variants[variant]!, ...commandsIn(lab.intro, { profile, variant })]);
         return findDeadEnds(sandbox, lab, { profile, variant });
       });
-      findings.push(...deadEndFindings.map((each) => ({ ...each, message: `${where}: ${each.message}` })));
+      findings.push(...deadEndFindings.map(located));
     }
   return findings;
 }
@@ -73,16 +75,16 @@ class LabRun {
       step.checks.length > 0 &&
       sandbox.read((view) => step.checks.every((check) => evaluateCheck(view, check).passed))
     )
-      this.report(step.line, 'the checks of this step already pass before its commands run');
+      this.report(step.line, ['the checks of this step already pass before its commands run']);
     this.trackHints(step.hints);
     for (const block of blocksIn([...step.parts, ...(step.solution ?? [])], scenario))
       await this.checkBlock(block, step.hints);
     for (const result of sandbox.read((view) => step.checks.map((check) => evaluateCheck(view, check))))
       if (!result.passed)
-        this.report(step.line, `after this step a check fails: "${result.check}": ${checkResultText(result)}`);
+        this.report(step.line, ['after this step a check fails: "{0}": {1}', result.check, checkResultPhrase(result)]);
     for (const { query } of questionsOf(step))
       if (query && sandbox.read((view) => queryValue(view, query)) === undefined)
-        this.report(step.line, `after this step there is no answer to "${query.text}"`);
+        this.report(step.line, ['after this step there is no answer to "{0}"', query.text]);
     await this.triggerHints(step, restoreStart);
     for (const block of blocksIn(step.after, scenario)) await this.checkBlock(block, []);
   }
@@ -100,7 +102,11 @@ class LabRun {
       await this.runWithoutComparing(hint.triggerCommands, step.line);
       const result = sandbox.read((view) => evaluateCheck(view, hint.condition!));
       if (!result.passed)
-        this.report(step.line, `the condition of a hint is never met: "${result.check}": ${checkResultText(result)}`);
+        this.report(step.line, [
+          'the condition of a hint is never met: "{0}": {1}',
+          result.check,
+          checkResultPhrase(result),
+        ]);
     }
     restoreEnd();
   }
@@ -109,7 +115,7 @@ class LabRun {
     const output = await runBlock(this.sandbox, block, () => this.trackHints(hints));
     this.printed.push(...output.outputs);
     if (!isComparedIn(this.scenario, block)) return;
-    for (const { line, command, lines } of differencesOf(output)) this.report(line, `$ ${command}`, lines);
+    for (const { line, command, lines } of differencesOf(output)) this.report(line, verbatim(`$ ${command}`), lines);
   }
 
   private trackHints(hints: readonly Hint[]): void {
@@ -124,11 +130,11 @@ class LabRun {
     for (const command of commands) {
       const { output, exitCode } = await this.sandbox.run(command);
       this.printed.push(output);
-      if (exitCode !== 0) this.report(line, `exit code ${exitCode} of: ${command}`, output.trimEnd().split('\n'));
+      if (exitCode !== 0) this.report(line, ['exit code {0} of: {1}', exitCode, command], output.trimEnd().split('\n'));
     }
   }
 
-  private report(line: number, message: string, lines: readonly string[] = []): void {
+  private report(line: number, message: Message, lines: readonly string[] = []): void {
     this.findings.push({ line, message, lines });
   }
 }

@@ -74,7 +74,7 @@ export function setActiveLab(home: string, id: string | undefined): void {
   const path = join(home, activeLabFile);
   requireTrusted(clusterFileIn(home));
   if (pathExists(path) && statSync(path).size > 0 && activeLab(home) === undefined)
-    throw new ClusterFileError(`${path} is not a file of kafka-lab. Move it away, then try again`);
+    throw new ClusterFileError(['{0} is not a file of kafka-lab. Move it away, then try again', path]);
   withFileErrors(path, 'written', () =>
     id === undefined ? rmSync(path, { force: true }) : replaceText(path, `${id}\n`),
   );
@@ -92,7 +92,7 @@ export function homeOf(cluster: string): string {
  * @throws ClusterFileError for an invalid lab id
  */
 export function labFolder(home: string, id: string): string {
-  if (!isLabId(id)) throw new ClusterFileError(`There is no lab ${id}. See the labs: kafka-lab lab list`);
+  if (!isLabId(id)) throw new ClusterFileError(['There is no lab {0}. See the labs: kafka-lab lab list', id]);
   return join(home, 'labs', id);
 }
 
@@ -120,7 +120,7 @@ function absolutePath(path: string): string {
   try {
     return resolve(path);
   } catch {
-    throw new ClusterFileError('The working directory was removed. Change to a folder that exists');
+    throw new ClusterFileError(['The working directory was removed. Change to a folder that exists']);
   }
 }
 

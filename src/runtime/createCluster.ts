@@ -22,6 +22,7 @@ import { journalsOf, pathExists, requireOwnFile } from '../store/clusterFile';
 import { mergeJournal, withExclusiveLock } from '../store/database';
 import { ClusterFileError, withFileErrors } from '../store/fileErrors';
 import { newStoreBytes } from '../store/sqliteStore';
+import type { Message } from '../text/phrase';
 import type { ClockMode } from './clock';
 import { ClusterSession } from './clusterSession';
 import { draftName, removeDrafts } from './drafts';
@@ -91,7 +92,7 @@ export function installClusterFile(
     const newFolders = makeFolder(home);
     removeDrafts(home);
     const draft = join(home, draftName());
-    if (pathExists(draft)) throw new ClusterFileError(`${draft} is in the way. Move it away, then try again`);
+    if (pathExists(draft)) throw new ClusterFileError(['{0} is in the way. Move it away, then try again', draft]);
     try {
       write(draft);
       moveIntoPlace(draft, path, mayReplace, forceCommand);
@@ -219,8 +220,9 @@ function clusterBytes(
       if (!addressConfigs.some((name) => name in cluster.brokerConfigs)) return;
       for (const node of turn.nodes()) {
         const problem = addressProblem(turn, node);
-        const advice = 'In a setting, {id} and {port} stand for the id and the port of each broker';
-        if (problem !== undefined) throw new ClusterFileError(`Broker ${node.id} cannot start: ${problem}. ${advice}`);
+        const advice: Message = ['In a setting, {id} and {port} stand for the id and the port of each broker'];
+        if (problem !== undefined)
+          throw new ClusterFileError(['Broker {0} cannot start: {1}. {2}', node.id, problem, advice]);
       }
     });
     populate?.(session);

@@ -3,6 +3,7 @@ import { release } from 'node:os';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { journalSuffixes } from '../store/clusterFile';
 import { ClusterFileError } from '../store/fileErrors';
+import type { Message } from '../text/phrase';
 import { shellQuote } from '../text/shell';
 
 /** The user of a process, and the folders of other users that this user trusts. */
@@ -25,7 +26,7 @@ export interface ProcessUser {
  * root by sudo, and the paths in KAFKA_LAB_TRUST.
  * @returns one line that says what to do; undefined if the path is safe or cannot be read
  */
-export function whyUntrusted(path: string, user: ProcessUser | undefined = currentUser()): string | undefined {
+export function whyUntrusted(path: string, user: ProcessUser | undefined = currentUser()): Message | undefined {
   // In a folder with the sticky bit, such as /tmp, other users can add files but not change ours.
   return checkPath(path, user, (stats) => stats.isDirectory() && (stats.mode & 0o1000) !== 0);
 }
@@ -37,7 +38,7 @@ export function whyUntrusted(path: string, user: ProcessUser | undefined = curre
 export function whyCommandsUntrusted(
   folder: string,
   user: ProcessUser | undefined = currentUser(),
-): string | undefined {
+): Message | undefined {
   let reason = checkPath(folder, user, () => false);
   for (let parent = dirname(folder); reason === undefined; parent = dirname(parent)) {
     reason = whyUntrusted(parent, user);
@@ -51,7 +52,7 @@ function checkPath(
   path: string,
   user: ProcessUser | undefined,
   mayBeWritable: (stats: Stats) => boolean,
-): string | undefined {
+): Message | undefined {
   if (user === undefined || isTrusted(path, user)) return undefined;
   let entry: Stats;
   let target: Stats;
@@ -61,15 +62,17 @@ function checkPath(
   } catch {
     return undefined;
   }
-  const trustHint = `if you trust it: export KAFKA_LAB_TRUST=${shellQuote(path)}`;
+  const trustHint: Message = ['if you trust it: export KAFKA_LAB_TRUST={0}', shellQuote(path)];
   for (const { uid } of [entry, target])
     if (uid !== user.uid && uid !== 0 && uid !== user.sudoUid && uid !== user.running?.uid)
-      return `${path} belongs to another user (uid ${uid}) and is not used; ${trustHint}`;
+      return ['{0} belongs to another user (uid {1}) and is not used; {2}', path, uid, trustHint];
   if (!mayBeWritable(target) && isWritableByOthers(target, user))
-    return (
-      `${path} may be written by other users and is not used; remove that permission: ` +
-      `chmod go-w ${shellQuote(path)}, or ${trustHint}`
-    );
+    return [
+      '{0} may be written by other users and is not used; remove that permission: chmod go-w {1}, or {2}',
+      path,
+      shellQuote(path),
+      trustHint,
+    ];
   return undefined;
 }
 
@@ -84,7 +87,7 @@ export function requireTrusted(cluster: string, home?: string): void {
 }
 
 /** Why a cluster must not be used or created here (see requireTrusted); undefined if it is safe. */
-export function whyClusterUntrusted(cluster: string, home = dirname(cluster)): string | undefined {
+export function whyClusterUntrusted(cluster: string, home = dirname(cluster)): Message | undefined {
   const paths = [home];
   for (let folder = dirname(cluster); folder.length > home.length; folder = dirname(folder)) paths.push(folder);
   for (const file of new Set([cluster, resolveLink(cluster)]))

@@ -18,14 +18,16 @@ export function resetCluster(path: string, wallClock: () => number): void {
   if (origin !== undefined) {
     const snapshot = snapshotsOf(path).find(({ name }) => name === importedSnapshotName);
     if (!snapshot || readFileSummary(snapshot.path).origin !== origin)
-      throw new ClusterFileError(
-        `${path} was imported, and the snapshot ${importedSnapshotName} no longer exists. ` +
-          'Import it again with: kafka-lab import FILE --force',
-      );
+      throw new ClusterFileError([
+        '{0} was imported, and the snapshot {1} no longer exists. Import it again with: kafka-lab import FILE --force',
+        path,
+        importedSnapshotName,
+      ]);
     restoreSnapshot(path, importedSnapshotName, wallClock);
   } else if (planJson === undefined)
-    throw new ClusterFileError(
-      `${path} was created by an old kafka-lab that did not store its options. Replace it with: kafka-lab init --force`,
-    );
+    throw new ClusterFileError([
+      '{0} was created by an old kafka-lab that did not store its options. Replace it with: kafka-lab init --force',
+      path,
+    ]);
   else createCluster(path, parseStoredPlan(planJson), wallClock, /* mayReplace */ true);
 }

@@ -36,8 +36,10 @@ function makeFolder(purpose: string): string {
     return realpathSync(mkdtempSync(join(tmpdir(), `kafka-lab-${purpose}-`)));
   } catch (error) {
     const reason = (error as Error).message.replace(/, mkdtemp.*/, '');
-    throw new ClusterFileError(
-      `No folder for a temporary cluster can be created in ${tmpdir()} (${reason}). Set TMPDIR to a writable folder`,
-    );
+    throw new ClusterFileError([
+      'No folder for a temporary cluster can be created in {0} ({1}). Set TMPDIR to a writable folder',
+      tmpdir(),
+      reason,
+    ]);
   }
 }

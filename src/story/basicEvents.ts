@@ -1,6 +1,5 @@
-import type { ClusterNode } from '../model/cluster';
 import type { EventKind } from '../model/event';
-import { english, type Phrase } from '../text/phrase';
+import { english, nodePhrase, type Phrase } from '../text/phrase';
 import type { StoryEvent } from './event';
 import type { StoryFacts } from './facts';
 
@@ -22,11 +21,6 @@ export function nodeEvent(kind: EventKind, facts: StoryFacts, id: number, what: 
 /** A node's state before the history's record that the event describes. */
 export function nodeOf(facts: StoryFacts, id: number) {
   return facts.nodes().find((node) => node.id === id);
-}
-
-/** "broker 1" or "controller 101". */
-export function nodePhrase(role: ClusterNode['role'], id: number): Phrase {
-  return [role === 'controller' ? 'controller {0}' : 'broker {0}', id];
 }
 
 /** "broker 1", "brokers 1, 2", or "nobody". */

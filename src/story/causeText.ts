@@ -1,7 +1,6 @@
 import type { Cause, DueCause } from '../model/causes';
-import { english, type Phrase } from '../text/phrase';
+import { english, nodePhrase, type Phrase } from '../text/phrase';
 import { shellText } from '../text/shell';
-import { nodePhrase } from './basicEvents';
 
 /** A cause with its preposition: "by kafka-topics --create ..." or "because broker 1 came up". */
 export function causePhrase(cause: Cause): Phrase {

@@ -1,8 +1,8 @@
 import type { ProcessState } from '../model/cluster';
 import { ignoredRecords } from '../model/ignoredRecords';
 import type { RecordReaders } from '../model/records';
-import { countPhrase, english, type Phrase } from '../text/phrase';
-import { basicEvent, nodeEvent, nodeOf, nodePhrase, topicEvent } from './basicEvents';
+import { countPhrase, english, nodePhrase, type Phrase } from '../text/phrase';
+import { basicEvent, nodeEvent, nodeOf, topicEvent } from './basicEvents';
 import type { StoryEvent } from './event';
 import type { StoryFacts } from './facts';
 import { faultEvent } from './faultStory';

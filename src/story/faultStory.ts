@@ -1,6 +1,6 @@
 import { type FaultKind, type FaultOf, type FaultRecord, readFault } from '../model/faults';
-import type { Phrase } from '../text/phrase';
-import { basicEvent, nodeEvent, nodeOf, nodePhrase } from './basicEvents';
+import { nodePhrase, type Phrase } from '../text/phrase';
+import { basicEvent, nodeEvent, nodeOf } from './basicEvents';
 import type { StoryEvent } from './event';
 import type { StoryFacts } from './facts';
 

@@ -5,7 +5,10 @@ import type { Sentence } from './korean/sentences';
  * the values for its placeholders. Translations are in `text/korean`. A sentence without a translation does not
  * compile. A phrase is plain data, so that it can be stored.
  */
-export type Phrase = string | readonly [sentence: Sentence, ...values: (Phrase | number)[]];
+export type Phrase = string | Message;
+
+/** A phrase that has a translation. Errors use this type, so that an English-only text does not compile. */
+export type Message = readonly [sentence: Sentence, ...values: (Phrase | number)[]];
 
 /** Translates a phrase into one language. */
 export type Translator = (phrase: Phrase | number) => string;
@@ -70,12 +73,33 @@ export function createTranslator(
 /** Formats phrases in English, without a translation. */
 export const english: Translator = createTranslator((sentence) => sentence);
 
+/** A text that is printed as it is: one of Kafka or of a library, or one that is already translated. */
+export const verbatim = (text: string): Message => ['{0}', text];
+
+/** An error whose text is translated for the user. `message` is the English text. */
+export class PhraseError extends Error {
+  constructor(readonly phrase: Message) {
+    super(english(phrase));
+  }
+}
+
+/** The text of anything that was thrown. */
+export function phraseOf(error: unknown): Phrase {
+  if (!(error instanceof Error)) return String(error);
+  return 'phrase' in error ? (error.phrase as Phrase) : error.message;
+}
+
 /** A number with its noun in singular or plural: "1 partition", "2 partitions". */
 export function countPhrase(
   count: number,
   noun: 'broker' | 'command' | 'controller' | 'group' | 'member' | 'partition' | 'record' | 'snapshot' | 'topic',
 ): Phrase {
   return count === 1 ? [`1 ${noun}`] : [`{0} ${noun}s`, count];
+}
+
+/** "broker 1" or "controller 101". A node with both roles is called a broker. */
+export function nodePhrase(role: 'broker' | 'controller' | 'combined', id: number): Message {
+  return [role === 'controller' ? 'controller {0}' : 'broker {0}', id];
 }
 
 /** Joins phrases into one. Returns undefined for an empty list. */

@@ -1,5 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { whyUnsafe } from '../../src/labs/commandSafety';
+import { english } from '../../src/text/phrase';
 import { ReplayShell } from '../conformance/replayShell';
 
 const shell = new ReplayShell();
@@ -122,7 +123,7 @@ it('mistakes get one line and change nothing', async () => {
 
 it('a lab may say where a tool runs, and set no other variable', () => {
   expect(whyUnsafe('echo a | KAFKA_LAB_FROM=inside kafka-console-producer')).toBeUndefined();
-  expect(whyUnsafe('KAFKA_LAB_FROM=inside ls')).toContain('calls ls');
-  expect(whyUnsafe('KAFKA_LAB_FROM=inside LANG=C kafka-topics')).toContain('calls LANG=C');
-  expect(whyUnsafe('kafka-lab export listeners=A://b/c')).toContain('the path');
+  expect(english(whyUnsafe('KAFKA_LAB_FROM=inside ls')!)).toContain('calls ls');
+  expect(english(whyUnsafe('KAFKA_LAB_FROM=inside LANG=C kafka-topics')!)).toContain('calls LANG=C');
+  expect(english(whyUnsafe('kafka-lab export listeners=A://b/c')!)).toContain('the path');
 });

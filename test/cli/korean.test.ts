@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Sandbox } from '../process/sandbox';
 
@@ -7,6 +9,8 @@ const inKorean = (command: string) =>
 
 beforeAll(() => {
   expect(sandbox.run('kafka-lab init --seed 7').exitCode).toBe(0);
+  writeFileSync(join(sandbox.folder, 'taken.properties'), 'node.id=2\n');
+  writeFileSync(join(sandbox.folder, 'wrong.md'), '---\nid: wrong\nminutes: 5\nprofiles: [4.3-kraft]\n---\n## 1. A\n');
 });
 afterAll(() => sandbox.remove());
 
@@ -33,6 +37,13 @@ test.each([
   ['init', 1, '클러스터가 이미 있습니다'],
   ['snapshot restore two', 1, '스냅샷 two가 없습니다'],
   ['import missing.klab --force', 1, '파일이 없습니다'],
+  ['broker start 1', 1, '브로커 1은 이미 실행 중입니다'],
+  ['broker add --properties taken.properties', 1, 'taken.properties: ID 2는 이미 사용 중입니다'],
+  ['controller add', 1, '쿼럼의 투표 노드를 바꿀 수 없습니다. 버전 올리기: kafka-features'],
+  ['init --force --like taken.properties', 1, 'taken.properties 1번째 줄을 해석할 수 없습니다: "node.id=2"'],
+  ['init --force --like localhost:0', 1, '포트는 1~65535여야 합니다'],
+  ["assert 'orders-0 leader x'", 2, '"x": 잘못된 값입니다. 필요한 값: ID'],
+  ['lab start wrong.md', 1, 'wrong.md:1: title 필드가 없습니다'],
   ['destroy', 1, '영구히 삭제합니다'],
 ])('kafka-lab %s ends with %i and a Korean message', (command, exitCode, message) => {
   expect(inKorean(command)).toEqual({ stdout: '', stderr: expect.stringContaining(message), exitCode });
@@ -40,6 +51,20 @@ test.each([
 
 test('JSON does not depend on the language', () => {
   expect(inKorean('verify --format json')).toEqual(sandbox.run('kafka-lab verify --format json'));
+});
+
+test('the findings of lab lint are Korean, except in JSON', () => {
+  expect(inKorean('lab lint wrong.md').stdout).toBe('wrong.md:1: title 필드가 없습니다. 필요한 값: 한 줄짜리 문자열\n');
+  expect(JSON.parse(inKorean('lab lint wrong.md --format json').stdout).data[0].findings).toEqual([
+    { line: 1, message: 'title is missing: a line of text', lines: [] },
+  ]);
+});
+
+test('the table of lab report is Korean, and its CSV is English', () => {
+  for (const command of ['start 2', 'hand-in --name Kim --out kim.json', 'quit'])
+    expect(sandbox.run(`kafka-lab lab ${command}`).exitCode).toBe(0);
+  expect(inKorean('lab report kim.json').stdout).toMatch(/^이름 +실습 +마친 단계.*\nKim .* 아니요 +0개 중 0개/);
+  expect(inKorean('lab report kim.json --format csv').stdout).toMatch(/^Name,Lab,Steps done,.*\nKim,.*,no,0 of 0,/);
 });
 
 test('in a Korean lab, the help and the list of labs are Korean, and Tab still completes', () => {

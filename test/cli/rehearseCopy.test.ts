@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { whyUnsafe } from '../../src/labs/commandSafety';
+import { english } from '../../src/text/phrase';
 import { Sandbox } from '../process/sandbox';
 
 const sandbox = new Sandbox();
@@ -144,7 +145,7 @@ test('a copy keeps no password and no host name', () => {
 
 test('a lab may copy saved text, but not a running cluster', () => {
   expect(whyUnsafe('kafka-lab init --like topics.txt')).toBeUndefined();
-  expect(whyUnsafe('kafka-lab init --like=localhost:9092')).toBe('connects to a real cluster');
+  expect(english(whyUnsafe('kafka-lab init --like=localhost:9092')!)).toBe('connects to a real cluster');
 });
 
 test('a copy with the seed of its original gives new topics other ids', () => {

@@ -4,6 +4,7 @@ import { addBroker } from '../../src/cluster/newBroker';
 import { provisionControllers } from '../../src/cluster/zookeeper/migration';
 import { isAlive, isBroker, isController } from '../../src/model/liveness';
 import { profiles } from '../../src/profiles/profiles';
+import { english } from '../../src/text/phrase';
 import { TestCluster } from './testCluster';
 
 let lab: TestCluster;
@@ -12,7 +13,7 @@ afterEach(() => lab.remove());
 function add(extra: Readonly<Record<string, string>> = {}): number {
   return lab.session.change({ kind: 'command', words: ['test'] }, (turn) => {
     const added = addBroker(turn, { 'log.dirs': '/disk/{id}', ...extra });
-    if (typeof added !== 'number') throw new Error(added.message);
+    if (typeof added !== 'number') throw new Error(english(added.message));
     return added;
   });
 }
@@ -45,7 +46,9 @@ test.each(['2.8-zk', '4.3-kraft'] as const)(
     const refusal = lab.session.change({ kind: 'command', words: ['test'] }, (turn) =>
       removeBroker(turn, turn.node(3)!),
     );
-    expect(refusal?.message).toBe('broker 3 has replicas of t-0: move them first with kafka-reassign-partitions');
+    expect(english(refusal!.message)).toBe(
+      'broker 3 has replicas of t-0: move them first with kafka-reassign-partitions',
+    );
     expect(add()).toBe(4);
   },
 );

@@ -4,6 +4,7 @@ import { startNode, stopNode } from '../../src/cluster/nodes';
 import { failDir } from '../../src/cluster/replicaDirs';
 import { dirTargetFormat } from '../../src/model/replicaDirs';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
+import { english } from '../../src/text/phrase';
 import { TestCluster } from './testCluster';
 
 let lab: TestCluster;
@@ -75,12 +76,9 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
       expect(lab.session.read((view) => view.node(2)!.process)).toBe('running');
       lab.node(2, (turn, node) => void failDir(turn, node, '/var/kafka/a-2'));
       expect(lab.session.read((view) => view.node(2)!.process)).toBe('killed');
-      expect(
-        lab.session.change({ kind: 'command', words: ['test'] }, (turn) => startNode(turn, turn.node(2)!)),
-      ).toEqual({
-        kind: 'refused',
-        message: expect.stringMatching(/ha(s|ve) failed/) as string,
-      });
+      const cause = { kind: 'command', words: ['test'] } as const;
+      const refusal = lab.session.change(cause, (turn) => startNode(turn, turn.node(2)!));
+      expect(english(refusal!.message)).toMatch(/ha(s|ve) failed/);
     });
   },
 );

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parseCheck } from '../../src/labs/checks/check';
+import { english } from '../../src/text/phrase';
 import { Sandbox } from '../process/sandbox';
 
 const sandboxes = { kraft: new Sandbox(), zookeeper: new Sandbox() };
@@ -188,6 +189,7 @@ describe('an invalid check is reported', () => {
     ['no record found', /cannot be checked/],
     ['constructor x', /a check begins with/],
   ])('%j', (text, problem) => {
-    expect(parseCheck(text)).toMatchObject({ problem: expect.stringMatching(problem) });
+    const parsed = parseCheck(text);
+    expect('problem' in parsed && english(parsed.problem)).toMatch(problem);
   });
 });

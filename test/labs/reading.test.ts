@@ -8,6 +8,7 @@ import { readLab } from '../../src/labs/readLab';
 import { applyTranslation, translationProblems } from '../../src/labs/translation';
 import { displayWidth, wrapCommand } from '../../src/text/columns';
 import { markdownLines } from '../../src/text/markdownLines';
+import { english } from '../../src/text/phrase';
 
 const seed = { seed: 7, numRuns: 300 };
 const front = '---\nid: tried\ntitle: Tried\nminutes: 1\nprofiles: [4.3-kraft]\n---\n\n';
@@ -133,7 +134,7 @@ describe('for any content of a file', () => {
     fc.assert(
       fc.property(fc.array(fc.oneof(word, fc.string())), (words) => {
         for (const read of [parseCheck(words.join(' ')), parseQuery(words.join(' '))])
-          if ('problem' in read) expect(read.problem).not.toBe('');
+          if ('problem' in read) expect(english(read.problem)).not.toBe('');
           else expect(read.text).toBe(words.join(' ').trim());
       }),
       seed,
@@ -224,7 +225,7 @@ More.
     ['a step too many', `${korean}\n## 3. More\n`, /the original has no step 3/],
     ['its id', korean.replace('id: tried', 'id: other'), /its id is not the original's/],
   ])('is reported if it differs by %s', (_name, text, message) => {
-    expect(translationProblems(lab, readLab(text).lab!).map((problem) => problem.message)).toEqual([
+    expect(translationProblems(lab, readLab(text).lab!).map((problem) => english(problem.message))).toEqual([
       expect.stringMatching(message),
     ]);
   });

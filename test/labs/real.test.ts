@@ -19,6 +19,7 @@ import {
   KafkaLabReplacement,
 } from '../../src/labs/real/kafkaLabReplacement';
 import { nearestProfile } from '../../src/profiles/profiles';
+import { english } from '../../src/text/phrase';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import { Served } from '../wire/served';
 
@@ -30,7 +31,7 @@ afterEach(async () => {
 
 function checkOf(text: string): Check {
   const check = parseCheck(text);
-  if ('problem' in check) throw new Error(check.problem);
+  if ('problem' in check) throw new Error(english(check.problem));
   return check;
 }
 
@@ -142,7 +143,7 @@ class FakeCluster implements RealView {
   controller = async () => null;
   config = async () => undefined;
   offset = async (): Promise<number> => {
-    throw new ValueUnavailable('nobody knows');
+    throw new ValueUnavailable(['only a leader reports its high watermark']);
   };
   group = async () => undefined;
   committedOffsets = async () => new Map();
@@ -208,8 +209,8 @@ describe('kafka-lab on a real cluster', () => {
 test('skips a check whose value clients cannot read, and prints the reason', async () => {
   const cluster = new FakeCluster();
   const evaluate = async (text: string) => evaluateOnRealCluster(cluster, checkOf(text));
-  expect(await evaluate('happened unclean election')).toEqual({ skipReason: 'only the simulation knows it' });
-  expect(await evaluate('t-0 log-end 3')).toEqual({ skipReason: 'nobody knows' });
+  expect(await evaluate('happened unclean election')).toEqual({ skipReason: ['only the simulation knows it'] });
+  expect(await evaluate('t-0 log-end 3')).toEqual({ skipReason: ['only a leader reports its high watermark'] });
   const result = await evaluate('t-* isr 1,2');
   expect('skipReason' in result ? result : checkResultJson(result)).toMatchObject({
     holds: false,

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { toolsIn, whyUnsafe } from '../../src/labs/commandSafety';
+import { english } from '../../src/text/phrase';
 
 describe('a lab without --shell may run', () => {
   test.each([
@@ -47,7 +48,7 @@ describe('a lab without --shell may not run', () => {
     ['echo a | sh', /calls sh/],
     ['echo x >', /redirection without a target/],
     ['exec kafka-topics', /calls exec/],
-  ])('%s', (command, why) => expect(whyUnsafe(command)).toMatch(why));
+  ])('%s', (command, why) => expect(english(whyUnsafe(command)!)).toMatch(why));
 });
 
 test('tools are found at every place of a command', () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type ProcessUser, whyCommandsUntrusted, whyUntrusted } from '../../src/runtime/ownership';
+import { english } from '../../src/text/phrase';
 
 const isRoot = process.getuid!() === 0;
 /** The owner of the test files. Everybody trusts root's files, so as root the tests give them to another user. */
@@ -26,7 +27,7 @@ describe('a folder', () => {
   });
 
   test('of another user is refused, in one line that tells how to trust it', () => {
-    const reason = whyUntrusted(folder, stranger)!;
+    const reason = english(whyUntrusted(folder, stranger)!);
     expect(reason).toContain(`${folder} belongs to another user (uid ${owner})`);
     expect(reason).toContain(`export KAFKA_LAB_TRUST='${folder.replace("'", String.raw`'\''`)}'`);
     expect(reason).not.toContain('\n');
@@ -34,15 +35,15 @@ describe('a folder', () => {
 
   test('of root is accepted, and so is that of the user who became root with sudo', () => {
     expect(whyUntrusted('/', stranger)).toBeUndefined();
-    expect(whyUntrusted(folder, { uid: 0, trustedPaths: [] })).toContain('another user');
+    expect(english(whyUntrusted(folder, { uid: 0, trustedPaths: [] })!)).toContain('another user');
     expect(whyUntrusted(folder, { uid: 0, sudoUid: owner, trustedPaths: [] })).toBeUndefined();
   });
 
   test('that everybody or a shared group can write to is refused', () => {
     chmodSync(folder, 0o777);
-    expect(whyUntrusted(folder, me)).toContain('chmod go-w');
+    expect(english(whyUntrusted(folder, me)!)).toContain('chmod go-w');
     chmodSync(folder, 0o775);
-    const reason = whyUntrusted(folder, me);
+    const reason = english(whyUntrusted(folder, me)!);
     if (isRoot) expect(reason).toContain('may be written by other users');
   });
 
@@ -51,7 +52,7 @@ describe('a folder', () => {
     chmodSync(folder, 0o2775);
     expect(whyUntrusted(folder, me)).toBeUndefined();
     chmodSync(folder, 0o777);
-    expect(whyUntrusted(folder, me)).toContain('chmod go-w');
+    expect(english(whyUntrusted(folder, me)!)).toContain('chmod go-w');
   });
 
   test('where other users can only add files, like /tmp, is accepted, but not a file with these rights', () => {
@@ -60,13 +61,13 @@ describe('a folder', () => {
     const file = join(folder, 'file');
     writeFileSync(file, '');
     chmodSync(file, 0o1666);
-    expect(whyUntrusted(file, me)).toContain('chmod go-w');
+    expect(english(whyUntrusted(file, me)!)).toContain('chmod go-w');
   });
 
   test('that the user trusts is accepted with its subfolders', () => {
     for (const trusted of [folder, tmpdir(), '/'])
       expect(whyUntrusted(folder, { ...stranger, trustedPaths: [trusted] })).toBeUndefined();
-    expect(whyUntrusted(folder, { ...stranger, trustedPaths: [`${folder}-2`, `${folder}/below`] })).toContain(
+    expect(english(whyUntrusted(folder, { ...stranger, trustedPaths: [`${folder}-2`, `${folder}/below`] })!)).toContain(
       'another user',
     );
   });
@@ -78,11 +79,11 @@ test("a command's folder is trusted only with all folders above it, or if no oth
   if (isRoot) for (const each of [join(folder, 'a'), commands]) chownSync(each, owner, owner + 1);
   expect(whyCommandsUntrusted(commands, me)).toBeUndefined();
   chmodSync(join(folder, 'a'), 0o777);
-  expect(whyCommandsUntrusted(commands, me)).toContain(`${join(folder, 'a')} may be written`);
+  expect(english(whyCommandsUntrusted(commands, me)!)).toContain(`${join(folder, 'a')} may be written`);
   chmodSync(join(folder, 'a'), 0o1777);
   expect(whyCommandsUntrusted(commands, me)).toBeUndefined();
   chmodSync(commands, 0o1777);
-  expect(whyCommandsUntrusted(commands, me)).toContain(`${commands} may be written`);
+  expect(english(whyCommandsUntrusted(commands, me)!)).toContain(`${commands} may be written`);
   expect(whyCommandsUntrusted(commands, { ...me, trustedPaths: [folder] })).toBeUndefined();
 });
 
@@ -91,5 +92,5 @@ test.runIf(isRoot)('a link of another user is not followed', () => {
   symlinkSync('/', link);
   expect(whyUntrusted(link, me)).toBeUndefined();
   lchownSync(link, owner + 1, 0);
-  expect(whyUntrusted(link, me)).toContain('another user');
+  expect(english(whyUntrusted(link, me)!)).toContain('another user');
 });

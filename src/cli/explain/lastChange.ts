@@ -1,5 +1,5 @@
 import { printEnvelope } from '../../text/envelope';
-import { english } from '../../text/phrase';
+import { english, verbatim } from '../../text/phrase';
 import { shellText } from '../../text/shell';
 import { type CliContext, CliRefusal } from '../context';
 import type { ExplainOptions } from './options';
@@ -17,7 +17,7 @@ export async function explainLastChange(context: CliContext, { format, lang }: E
     const last = view.past.lastCommand(translate);
     if (!last)
       throw new CliRefusal(
-        printer.translate(['No command has changed anything yet. Explain a word: kafka-lab explain isr']),
+        verbatim(printer.translate(['No command has changed anything yet. Explain a word: kafka-lab explain isr'])),
       );
     // Each entry of `events` stands for `count` similar events, and holds the `first` of them.
     const { words, events, canBeUndone } = last;

@@ -2,7 +2,7 @@ import { noLeader } from '../../model/cluster';
 import { brokersPhrase } from '../../story/basicEvents';
 import { causePhrase } from '../../story/causeText';
 import { shortened } from '../../text/columns';
-import { countPhrase, type Phrase } from '../../text/phrase';
+import { countPhrase, joinPhrases, type Phrase } from '../../text/phrase';
 import { shellText } from '../../text/shell';
 import { timeText } from '../../text/timeText';
 import { staleLeaderTexts } from '../overview/staleLeaders';
@@ -128,10 +128,10 @@ function electionCause({ cause }: NextLeader): Phrase {
 
 function outcomeText({ leader, lost }: Solution): Phrase {
   if (lost.length === 0) return ['Broker {0} becomes the leader. No record is lost.', leader];
-  const recordList = lost
+  const records = lost
     .slice(0, maxListedRecords)
-    .map(({ offset, value }) => `${valueText(value)} (offset ${offset})`)
-    .join(', ');
+    .map(({ offset, value }): Phrase => ['{0} (offset {1})', valueText(value), offset]);
+  const recordList = joinPhrases(records, '{0}, {1}')!;
   return [
     'Broker {0} becomes the leader. You lose {1} ({2} acknowledged): {3}.',
     leader,

@@ -7,6 +7,7 @@ import { activeLab, clusterFileIn, setActiveLab } from '../../runtime/clusterPat
 import { pathExists } from '../../store/clusterFile';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
+import { verbatim } from '../../text/phrase';
 import { CheckFailed, type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
 import { userTranslator } from '../language';
@@ -40,7 +41,7 @@ async function withActiveLab<T>(context: CliContext, action: (lab: LabContext) =
   try {
     return await action({ attempt, printer });
   } catch (error) {
-    throw error instanceof LabError ? new CliRefusal(printer.translate(error.phrase)) : error;
+    throw error instanceof LabError ? new CliRefusal(verbatim(printer.translate(error.phrase))) : error;
   }
 }
 

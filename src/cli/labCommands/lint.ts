@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import type { Finding } from '../../labs/finding';
-import { commandsOf, consoleGroupsOf, type Lab, variantOf } from '../../labs/lab';
+import { commandsOf, consoleGroupsOf, type Lab, type Problem, variantOf } from '../../labs/lab';
 import { bundledLabsFolder, isBundledLab, labsIn } from '../../labs/labCatalog';
 import { readLab } from '../../labs/readLab';
 import { trimLineEnds } from '../../labs/runBlocks';
@@ -11,8 +11,10 @@ import { withBlocksOf } from '../../labs/update';
 import { verifyLab } from '../../labs/verifyLab';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
+import { english, type Message, verbatim } from '../../text/phrase';
 import { type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
+import { localized } from '../language';
 import { type ConsentOptions, readLabText, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
 
@@ -33,13 +35,13 @@ export async function lint(
   const reports: Report[] = [];
   for (const file of files) reports.push({ file, findings: await findingsOf(context, file, options) });
   const failedReports = reports.filter(({ findings }) => findings.length > 0);
-  if (options.format === 'json') printEnvelope(context.print, 'lab-lint', reports);
+  if (options.format === 'json') printEnvelope(context.print, 'lab-lint', reports.map(reportData));
   else {
     const paint = await loadPaint(context.colour);
     for (const { file, findings } of reports) {
       if (findings.length === 0) context.out(`${paint.good('ok')} ${file}`);
       for (const { line, message, lines: diffLines } of findings) {
-        context.out(`${file}:${line}: ${message}`);
+        context.out(`${file}:${line}: ${localized(context, message)}`);
         for (const each of diffLines) context.out(differenceLine(each, paint));
       }
     }
@@ -53,18 +55,23 @@ export async function lint(
     ]);
 }
 
+/** A report for `--format json`, with English sentences in place of phrases. */
+function reportData({ file, findings }: Report) {
+  return { file, findings: findings.map((each) => ({ ...each, message: english(each.message) })) };
+}
+
 async function findingsOf(context: CliContext, file: string, options: ConsentOptions): Promise<readonly Finding[]> {
   const text = readLabText(file);
   const { lab, problems } = readLab(text);
   const findings: Finding[] = problems.map((problem) => ({ ...problem, lines: [] }));
   if (!lab || findings.length > 0) return findings;
-  const addFinding = (line: number, message: string) => findings.push({ line, message, lines: [] });
+  const addFinding = (line: number, message: Message) => findings.push({ line, message, lines: [] });
   // The name of a translation's file contains its language. A translation is compared with its English original.
   if (languageOf(file) !== undefined) {
     const originalText = readLabText(originalOf(file));
     const original = readLab(originalText).lab;
     if (!original)
-      return [{ line: 1, message: `its original, ${originalOf(file)}, cannot be read as a lab`, lines: [] }];
+      return [{ line: 1, message: ['its original, {0}, cannot be read as a lab', originalOf(file)], lines: [] }];
     for (const { line, message } of translationProblems(original, lab)) addFinding(line, message);
     // If the translation has the same console blocks as the original, do not run them. Linting the original checks
     // them.
@@ -76,14 +83,14 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
     const results = await runFile(context, { text, lab: applyTranslation(original, lab) }, languageOf(file));
     return differencesIn(results).map(({ profile, line, command, lines }) => ({
       line,
-      message: `${profile}: $ ${command}`,
+      message: verbatim(`${profile}: $ ${command}`),
       lines,
     }));
   }
   const otherLabs = [...labsIn(bundledLabsFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
     (each) => each.lab.front,
   );
-  for (const id of unknownLabs(lab, otherLabs)) addFinding(1, `it requires ${id}, and there is no such lab`);
+  for (const id of unknownLabs(lab, otherLabs)) addFinding(1, ['it requires {0}, and there is no such lab', id]);
   for (const message of untaughtTerms(lab, otherLabs)) addFinding(1, message);
   for (const { line, message } of unknownLabels(lab)) addFinding(line, message);
   await requireConsent(context, file, commandsOf(lab), options);
@@ -94,7 +101,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
  * Finds labels that name neither a profile nor a variant (scenario) of the lab. A label is a word after ```console. It
  * limits the block to one profile or variant.
  */
-function unknownLabels(lab: Lab): readonly { readonly line: number; readonly message: string }[] {
+function unknownLabels(lab: Lab): readonly Problem[] {
   const { profiles, variants } = lab.front;
   const isKnown = (label: string) => {
     const variant = variantOf(label);
@@ -106,7 +113,7 @@ function unknownLabels(lab: Lab): readonly { readonly line: number; readonly mes
       const unknownLabel = labels.find((label) => !isKnown(label));
       return unknownLabel === undefined
         ? []
-        : [{ line, message: `"console ${unknownLabel}": ${unknownLabel} is no profile or variant of the lab` }];
+        : [{ line, message: ['"console {0}": {0} is no profile or variant of the lab', unknownLabel] }];
     }),
   );
 }

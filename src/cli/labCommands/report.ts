@@ -6,10 +6,11 @@ import { readBytes } from '../../runtime/wholeText';
 import { firstBytes } from '../../store/clusterFile';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
+import { english, type Message, type Phrase } from '../../text/phrase';
 import { tableLines } from '../../text/table';
 import { escapeControls } from '../../text/visible';
 import { CheckFailed, type CliContext, CliRefusal } from '../context';
-import { localized } from '../language';
+import { localized, userTranslator } from '../language';
 import { writeOutput } from '../outputFile';
 
 interface ReportOptions {
@@ -23,19 +24,19 @@ const maxBytes = 16 * 1024 * 1024;
 /** The number of bytes that are read to recognise a hand-in. */
 const headBytes = 4096;
 
-const columns: readonly (readonly [title: string, cell: (result: HandInResult) => string | number])[] = [
-  ['Name', ({ name }) => name],
-  ['Lab', ({ lab }) => lab],
-  ['Steps done', ({ stepsDone }) => stepsDone],
-  ['Finished', ({ finished }) => (finished ? 'yes' : 'no')],
-  ['Right answers', ({ rightAnswers, answers }) => `${rightAnswers} of ${answers}`],
-  ['Hints', ({ hints }) => hints],
-  ['Solutions', ({ solutions }) => solutions],
-  ['Failed checks', ({ failedChecks }) => failedChecks],
-  ['Minutes', ({ minutes }) => minutes],
+const columns: readonly (readonly [title: Message, cell: (result: HandInResult) => Phrase | number])[] = [
+  [['Name'], ({ name }) => name],
+  [['Lab'], ({ lab }) => lab],
+  [['Steps done'], ({ stepsDone }) => stepsDone],
+  [['Finished'], ({ finished }) => [finished ? 'yes' : 'no']],
+  [['Right answers'], ({ rightAnswers, answers }) => ['{1} of {0}', answers, rightAnswers]],
+  [['Hints'], ({ hints }) => hints],
+  [['Solutions'], ({ solutions }) => solutions],
+  [['Failed checks'], ({ failedChecks }) => failedChecks],
+  [['Minutes'], ({ minutes }) => minutes],
 ];
 /** This column is shown only if a learner skipped a step. */
-const skippedColumn: (typeof columns)[number] = ['Skipped steps', ({ stepsSkipped }) => stepsSkipped];
+const skippedColumn: (typeof columns)[number] = [['Skipped steps'], ({ stepsSkipped }) => stepsSkipped];
 
 /**
  * `kafka-lab lab report`: prints the results of a class as a table, by name and lab.
@@ -73,13 +74,14 @@ async function printResults(
 ): Promise<void> {
   if (out === undefined && format === 'json') return printEnvelope(context.print, 'lab-report', results);
   const shownColumns = results.some(({ stepsSkipped }) => stepsSkipped > 0) ? [...columns, skippedColumn] : columns;
-  const head = shownColumns.map(([title]) => title).join();
+  // CSV is always English, because programs read it.
+  const head = shownColumns.map(([title]) => english(title)).join();
   const rowsAsCsv = () => results.map((result) => shownColumns.map(([, cell]) => csvCell(cell(result))).join());
   if (out !== undefined) {
     // Excel reads a file as UTF-8 only if it begins with a byte order mark.
     const csv = `\ufeff${[head, ...rowsAsCsv()].join('\r\n')}\r\n`;
     // An existing file is replaced only if it has this marker: the titles of the first two columns.
-    const marker = `\ufeff${columns[0]![0]},${columns[1]![0]}`;
+    const marker = `\ufeff${english(columns[0]![0])},${english(columns[1]![0])}`;
     writeOutput(out, csv, marker);
     return context.out(localized(context, ['Wrote {0}', resolve(out)]));
   }
@@ -89,10 +91,11 @@ async function printResults(
     return undefined;
   }
   const paint = await loadPaint(context.colour);
-  const rows = () => results.map((result) => shownColumns.map(([, cell]) => String(cell(result))));
+  const translate = userTranslator(context);
+  const rows = () => results.map((result) => shownColumns.map(([, cell]) => translate(cell(result))));
   for (const line of tableLines(
     paint,
-    shownColumns.map(([title]) => title),
+    shownColumns.map(([title]) => translate(title)),
     rows,
     context.columns,
   ))
@@ -121,8 +124,8 @@ function filesAt(root: string): readonly string[] {
 }
 
 /** Escapes a value for CSV, so that a spreadsheet does not treat it as a formula. */
-function csvCell(value: string | number): string {
-  const text = escapeControls(String(value));
+function csvCell(value: Phrase | number): string {
+  const text = escapeControls(english(value));
   const safe = /^[=+\-@]/.test(text) ? `'${text}` : text;
   return /[",]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

@@ -8,8 +8,10 @@ import { modeNames, nearestProfile } from '../../profiles/profiles';
 import { runProgram } from '../../runtime/program';
 import { printEnvelope } from '../../text/envelope';
 import { loadPaint } from '../../text/paint';
+import { english, type Message, type Phrase } from '../../text/phrase';
 import { type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
+import { localized, userTranslator } from '../language';
 import { type ConsentOptions, requireConsent } from './consent';
 import { readRunnableFile, showDifference } from './run';
 
@@ -26,15 +28,18 @@ export interface RealOptions {
 }
 
 /** What the user is asked to do for each fault. */
-const instructions: Readonly<Record<Fault, (id: number) => string>> = {
-  stop: (id) => `stop broker ${id} cleanly (SIGTERM), and wait until it has ended`,
-  kill: (id) => `kill broker ${id} (SIGKILL)`,
-  start: (id) => `start broker ${id} again`,
-  pause: (id) => `freeze the process of broker ${id} (SIGSTOP)`,
-  resume: (id) => `let the process of broker ${id} continue (SIGCONT)`,
-  'slow-follower': (id) => `keep broker ${id} from fetching from other brokers; its process and its session continue`,
-  'lose-disk': (id) => `empty the data directories of broker ${id}`,
-  clear: (id) => `let broker ${id} fetch from other brokers again`,
+const instructions: Readonly<Record<Fault, (id: number) => Message>> = {
+  stop: (id) => ['stop broker {0} cleanly (SIGTERM), and wait until it has ended', id],
+  kill: (id) => ['kill broker {0} (SIGKILL)', id],
+  start: (id) => ['start broker {0} again', id],
+  pause: (id) => ['freeze the process of broker {0} (SIGSTOP)', id],
+  resume: (id) => ['let the process of broker {0} continue (SIGCONT)', id],
+  'slow-follower': (id) => [
+    'keep broker {0} from fetching from other brokers; its process and its session continue',
+    id,
+  ],
+  'lose-disk': (id) => ['empty the data directories of broker {0}', id],
+  clear: (id) => ['let broker {0} fetch from other brokers again', id],
 };
 
 /**
@@ -58,9 +63,10 @@ export async function runReal(
     ]);
   await requireConsent(context, file, commands, options);
   const isQuiet = options.format === 'json';
-  const printLine = (line: string) => {
+  const translate = isQuiet ? english : userTranslator(context);
+  const printLine = (line: Phrase) => {
     if (isQuiet) return;
-    context.out(line);
+    context.out(translate(line));
     context.flush();
   };
   try {
@@ -68,12 +74,13 @@ export async function runReal(
     const cluster = await ClusterClient.connect(options.real);
     const mode = cluster.hasQuorum ? 'kraft' : 'zookeeper';
     const profile = nearestProfile(lab.front.profiles, home.version, mode)!;
-    const name = `Kafka ${home.version} with ${modeNames[mode]}`;
-    printLine(`${file} on ${name}, against the answers for ${profile}`);
+    const name: Message = ['Kafka {0} with {1}', home.version, modeNames[mode]];
+    printLine(['{0} on {1}, against the answers for {2}', file, name, profile]);
     const result = await runOnRealCluster(
       {
         cluster,
         home,
+        translate,
         now: context.wallClock,
         injectFault: (fault, id) => injectFault(context, options.with, fault, id),
         onStepBegin: ({ number, title }) => printLine(`${number}. ${title}`),
@@ -86,7 +93,7 @@ export async function runReal(
     if (result.differences.length > 0)
       throw new CliRefusal(['{0} results differ from {1}', result.differences.length, file]);
   } catch (error) {
-    throw error instanceof RealClusterError ? new CliRefusal(error.message) : error;
+    throw error instanceof RealClusterError ? new CliRefusal(error.phrase) : error;
   }
 }
 
@@ -96,19 +103,21 @@ async function injectFault(context: CliContext, command: string | undefined, fau
     context.flush();
     const line = command.replaceAll('{verb}', fault).replaceAll('{id}', String(id));
     const exitCode = await runProgram('sh', ['-c', line]);
-    if (exitCode !== 0) throw new RealClusterError(`exit code ${exitCode} of: ${line}`);
+    if (exitCode !== 0) throw new RealClusterError(['exit code {0} of: {1}', exitCode, line]);
     return;
   }
-  context.out(`   Now ${instructions[fault](id)}. Then press a key; q ends the lab.`);
+  context.out(`   ${localized(context, ['Now {0}. Then press a key; q ends the lab.', instructions[fault](id)])}`);
   if ((await context.nextKey()) === 'end')
-    throw new RealClusterError(`The lab ended before this was done: ${fault} ${id}`);
+    throw new RealClusterError(['The lab ended before this was done: {0} {1}', fault, id]);
 }
 
 async function printResult(context: CliContext, file: string, result: RealRunResult): Promise<void> {
   const paint = await loadPaint(context.colour);
-  for (const line of result.skipped) context.out(`skipped  ${line}`);
+  for (const line of result.skipped) context.out(localized(context, ['skipped  {0}', line]));
   for (const difference of result.differences) showDifference(context, file, { profile: '', ...difference }, paint);
-  const count = `${result.answers} answers, ${result.checks} checks`;
+  const count: Message = ['{0} answers, {1} checks', result.answers, result.checks];
   if (result.differences.length === 0)
-    context.out(`${paint.good('ok')} ${file}: the real cluster does what it says (${count})`);
+    context.out(
+      localized(context, ['{0} {1}: the real cluster does what it says ({2})', paint.good('ok'), file, count]),
+    );
 }

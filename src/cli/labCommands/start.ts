@@ -11,7 +11,7 @@ import { activeLab, setActiveLab } from '../../runtime/clusterPaths';
 import { printEnvelope } from '../../text/envelope';
 import { translatorFor } from '../../text/language';
 import { loadPaint } from '../../text/paint';
-import type { Phrase } from '../../text/phrase';
+import { type Phrase, verbatim } from '../../text/phrase';
 import { tableLines } from '../../text/table';
 import { type CliContext, CliRefusal } from '../context';
 import type { FormatOption } from '../format';
@@ -120,7 +120,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
   const lastAttempt = LabAttempt.find(context, home, id);
   const isResumed = !options.again && lastAttempt !== undefined && lastAttempt.progress.finishedMs === null;
   const language = options.lang ?? (isResumed ? lastAttempt.progress.language : userLanguage(context));
-  const refuse = (phrase: Phrase) => new CliRefusal(translatorFor(language)(phrase));
+  const refuse = (phrase: Phrase) => new CliRefusal(verbatim(translatorFor(language)(phrase)));
   const profile = options.profile ?? profiles[0]!;
   if (!(profiles as readonly string[]).includes(profile))
     throw refuse(['This lab is for {0}, not for {1}', profiles.join(', '), profile]);

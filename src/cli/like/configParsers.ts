@@ -38,7 +38,7 @@ export function configParsers(): readonly EntryParser[] {
         });
       };
     },
-    expected: 'a heading of kafka-configs --describe, such as: All configs for topic orders are:',
+    expected: ['a heading of {0}, such as: {1}', 'kafka-configs --describe', 'All configs for topic orders are:'],
   };
   const setting: EntryParser = {
     isFirstLine: (line) => /^\s*(?!synonyms=|sensitive=)[a-z][\w.-]*=.*\ssensitive=|^ {2}[a-z][\w.-]*=/.test(line),
@@ -51,9 +51,10 @@ export function configParsers(): readonly EntryParser[] {
         if (isSensitive === 'false') addSynonyms(cluster, entity, synonyms!);
       };
     },
-    expected:
-      'a setting of kafka-configs --describe, such as: ' +
+    expected: [
+      'a setting of kafka-configs --describe, such as: {0}',
       'retention.ms=1000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=1000}',
+    ],
   };
   return [heading, setting, legacyParser];
 }
@@ -96,5 +97,5 @@ const legacyParser: EntryParser = {
       if (type === 'broker') cluster.brokers.set(Number(name), { dynamicConfigs: new Map(configs) });
     };
   },
-  expected: "settings of kafka-configs --describe, such as: Configs for topic 'orders' are retention.ms=1000",
+  expected: ['settings of kafka-configs --describe, such as: {0}', "Configs for topic 'orders' are retention.ms=1000"],
 };

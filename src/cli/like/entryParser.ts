@@ -1,7 +1,8 @@
+import type { Message } from '../../text/phrase';
 import type { SavedCluster } from './savedCluster';
 
 /** Adds the data of an entry to the saved cluster. `location` is the entry's file and line, for messages. */
-export type AddEntry = (cluster: SavedCluster, location: string) => void;
+export type AddEntry = (cluster: SavedCluster, location: Message) => void;
 
 /** Parses one kind of entry in a tool's output. An entry is one line, unless a terminal or an email has wrapped it. */
 export interface EntryParser {
@@ -10,7 +11,7 @@ export interface EntryParser {
   /** Reads an entry from its lines. Returns undefined if they are not a whole entry. */
   read(lines: readonly string[]): AddEntry | undefined;
   /** What was expected, with an example, for the error message. */
-  readonly expected: string;
+  readonly expected: Message;
 }
 
 /** Broker ids such as "1,2,3"; undefined if the text is something else. */

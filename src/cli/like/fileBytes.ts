@@ -9,6 +9,6 @@ export function fileBytes(name: string): Uint8Array {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
-    throw new CliRefusal(code === 'ENOENT' ? `There is no file ${name}` : `${name} cannot be read (${code})`);
+    throw new CliRefusal(code === 'ENOENT' ? ['There is no file {0}', name] : ['{0} cannot be read ({1})', name, code]);
   }
 }

@@ -37,7 +37,10 @@ export function groupTable(): GroupTable {
       columns = found;
       return () => undefined;
     },
-    expected: `the heading of kafka-consumer-groups --describe: ${usedColumns.join(' ')} CONSUMER-ID HOST CLIENT-ID`,
+    expected: [
+      'the heading of kafka-consumer-groups --describe: {0} CONSUMER-ID HOST CLIENT-ID',
+      usedColumns.join(' '),
+    ],
   };
   const row: EntryParser = {
     isFirstLine: (line) => {
@@ -51,9 +54,10 @@ export function groupTable(): GroupTable {
       return !isContinuation;
     },
     read: (lines) => readRow(columns, lines),
-    expected:
-      'an offset of kafka-consumer-groups --describe, such as: readers  orders  0  5  7  2  -  -  - ' +
-      '(group, topic, partition, current offset, log end offset, lag)',
+    expected: [
+      'an offset of kafka-consumer-groups --describe, such as: {0}',
+      ['{0} (group, topic, partition, current offset, log end offset, lag)', 'readers  orders  0  5  7  2  -  -  -'],
+    ],
   };
   return {
     isInOtherTable: (line) => kind === 'other' && !isHeading(line),

@@ -26,7 +26,7 @@ export const logDirsParser: EntryParser = {
       return undefined;
     }
   },
-  expected: 'the whole JSON text of kafka-log-dirs --describe',
+  expected: ['the whole JSON text of kafka-log-dirs --describe'],
 };
 
 function dirOf({ logDir, error, partitions }: PrintedDir): SavedDir {
@@ -51,5 +51,5 @@ export const endOffsetParser: EntryParser = {
     // The tool prints an empty offset if it has found none. Such a line adds nothing.
     return ({ offsets }) => offset === '' || offsets.latest.set(`${topic}-${partition}`, Number(offset));
   },
-  expected: 'a line of kafka-get-offsets, such as: orders:0:1500',
+  expected: ['a line of {0}, such as: {1}', 'kafka-get-offsets', 'orders:0:1500'],
 };

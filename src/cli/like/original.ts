@@ -23,29 +23,37 @@ export async function readOriginal(
   );
   if (addresses.every((each) => each !== undefined))
     return (await import('./running/readRunning')).readRunningCluster(addresses, configFile);
-  if (addresses.some(Boolean)) throw new CliRefusal('--like takes either addresses (HOST:PORT) or files, not both');
-  if (configFile !== undefined) throw new CliRefusal('--command-config needs a running cluster: --like HOST:PORT');
+  if (addresses.some(Boolean)) throw new CliRefusal(['--like takes either addresses (HOST:PORT) or files, not both']);
+  if (configFile !== undefined) throw new CliRefusal(['--command-config needs a running cluster: --like HOST:PORT']);
   const textOf = (name: string) => normalizedText(name === '-' ? context.readInput() : fileBytes(name));
   const cluster = parseSavedOutput(sources.map((name) => ({ name, text: textOf(name) })));
   for (const [name, { location, partitionCount, partitions }] of cluster.topics) {
     const count = Math.max(partitionCount ?? 0, partitions.size);
     for (let number = 0; number < count; number++)
       if (!partitions.has(number))
-        throw new CliRefusal(
-          `${location}: topic ${name} has ${count} partitions, but the text has no line for partition ${number}. ` +
-            `Save all lines of: kafka-topics --describe --topic ${name}`,
-        );
+        throw new CliRefusal([
+          '{0}. {1}',
+          [
+            '{0}: topic {1} has {2} partitions, but the text has no line for partition {3}',
+            location,
+            name,
+            count,
+            number,
+          ],
+          ['Save all lines of: kafka-topics --describe --topic {0}', name],
+        ]);
   }
   if (cluster.topics.size === 0)
-    throw new CliRefusal(
-      `A copy needs the topics with their partitions. Add a file with the output of: kafka-topics --describe`,
-    );
+    throw new CliRefusal([
+      'A copy needs the topics with their partitions. Add a file with the output of: kafka-topics --describe',
+    ]);
   return cluster;
 }
 
 function parseAddress(text: string): Address | undefined {
   const [, ipv6Host, name, port] = /^(?:\w+:\/\/)?(?:\[([\w:.%]+)\]|([\w.-]+)):(\d+),?$/.exec(text.trim()) ?? [];
   if (port === undefined) return undefined;
-  if (Number(port) < 1 || Number(port) > 65_535) throw new CliRefusal(`${text}: a port is a number from 1 to 65535`);
+  if (Number(port) < 1 || Number(port) > 65_535)
+    throw new CliRefusal(['{0}: a port is a number from 1 to 65535', text]);
   return { host: ipv6Host ?? name!, port: Number(port) };
 }

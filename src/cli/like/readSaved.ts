@@ -1,3 +1,4 @@
+import type { Message } from '../../text/phrase';
 import { CliRefusal } from '../context';
 import { configParsers } from './configParsers';
 import type { EntryParser } from './entryParser';
@@ -31,9 +32,10 @@ export function parseSavedOutput(texts: readonly SavedText[]): SavedCluster {
   return cluster;
 }
 
-const expectedInput =
-  'output of kafka-topics --describe, kafka-configs --describe, kafka-reassign-partitions --list, ' +
-  'kafka-consumer-groups --describe, kafka-log-dirs --describe or kafka-get-offsets';
+const describeCommands =
+  'kafka-topics --describe, kafka-configs --describe, kafka-reassign-partitions --list, ' +
+  'kafka-consumer-groups --describe, kafka-log-dirs --describe';
+const expectedInput: Message = ['output of {0}', ['{0} or {1}', describeCommands, 'kafka-get-offsets']];
 
 /** An entry whose lines are being collected. */
 interface PendingEntry {
@@ -53,7 +55,7 @@ function readText({ name, text }: SavedText, cluster: SavedCluster): void {
     endOffsetParser,
     ...table.parsers,
   ];
-  const locationOf = (line: number) => `${name}, line ${line}`;
+  const locationOf = (line: number): Message => ['{0}, line {1}', name, line];
   let entry: PendingEntry | undefined;
   const finish = () => {
     if (!entry) return;
@@ -84,17 +86,18 @@ function readText({ name, text }: SavedText, cluster: SavedCluster): void {
       continuesIgnored = mayContinue(line);
     } else if (entry) entry.lines.push(line);
     else if (!continuesIgnored && !table.isInOtherTable(line))
-      throw new CliRefusal(
-        `${locationOf(index + 1)} cannot be read: ${excerpt(line)}. Expected ${expectedInput}. ` +
-          'If the line is not output of a tool, delete it or begin it with #',
-      );
+      throw new CliRefusal([
+        '{0}. {1}',
+        ['{0} cannot be read: {1}. Expected {2}', locationOf(index + 1), excerpt(line), expectedInput],
+        ['If the line is not output of a tool, delete it or begin it with #'],
+      ]);
   }
   finish();
 }
 
 /** The error for an invalid entry. It shows the first line, or the extra line that follows a complete entry. */
 function parseError(
-  locationOf: (line: number) => string,
+  locationOf: (line: number) => Message,
   parser: EntryParser,
   line: number,
   lines: readonly string[],
@@ -103,7 +106,12 @@ function parseError(
     (_, index) => index > 0 && parser.read(lines.slice(0, index)) !== undefined,
   );
   const at = Math.max(validLineCount, 0);
-  return new CliRefusal(`${locationOf(line + at)} cannot be read: ${excerpt(lines[at]!)}. Expected ${parser.expected}`);
+  return new CliRefusal([
+    '{0} cannot be read: {1}. Expected {2}',
+    locationOf(line + at),
+    excerpt(lines[at]!),
+    parser.expected,
+  ]);
 }
 
 function excerpt(line: string): string {

@@ -12,5 +12,9 @@ export const reassignmentParser: EntryParser = {
     if (partition === undefined || !replicas || !addingReplicas || !removingReplicas) return undefined;
     return ({ reassignments }) => reassignments.set(partition, { addingReplicas, removingReplicas });
   },
-  expected: 'a line of kafka-reassign-partitions --list, such as: orders-0: replicas: 1,2,3. adding: 3. removing: 1.',
+  expected: [
+    'a line of {0}, such as: {1}',
+    'kafka-reassign-partitions --list',
+    'orders-0: replicas: 1,2,3. adding: 3. removing: 1.',
+  ],
 };

@@ -1,6 +1,6 @@
 import type { ControllerPlan } from '../../model/clusterPlan';
 import type { PrintedElr } from '../../profiles/printedElr';
-import type { Phrase } from '../../text/phrase';
+import type { Message, Phrase } from '../../text/phrase';
 
 /** A partition as `kafka-topics --describe` prints it. */
 export interface SavedPartition {
@@ -17,7 +17,7 @@ export interface SavedPartition {
 /** A topic as `kafka-topics --describe` prints it. */
 export interface SavedTopic {
   /** For messages: the position of its first line, such as "topics.txt, line 3". For a running cluster: its name. */
-  readonly location: string;
+  readonly location: Message;
   /** Base64 Uuid; undefined if the release prints none. */
   readonly topicId?: string | undefined;
   /** Undefined if only lines of partitions were saved. */

@@ -23,9 +23,10 @@ export const topicParser: EntryParser = {
     if (before!.trim() !== '' || !/^[\w.-]+$/.test(name)) return undefined;
     return fields.has('Partition') ? readPartition(name, fields) : readTopic(name, fields);
   },
-  expected:
-    'a topic or a partition of kafka-topics --describe, such as: ' +
+  expected: [
+    'a topic or a partition of kafka-topics --describe, such as: {0}',
     'Topic: orders  Partition: 0  Leader: 1  Replicas: 1,2  Isr: 1,2',
+  ],
 };
 
 type Fields = ReadonlyMap<string, string>;

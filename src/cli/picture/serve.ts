@@ -3,6 +3,7 @@ import { LogTail } from '../../nodeLogs/logTail';
 import { fileFingerprint } from '../../runtime/fileFingerprint';
 import { WakeUp } from '../../runtime/wakeUp';
 import { translatorFor } from '../../text/language';
+import { phraseOf } from '../../text/phrase';
 import { type PageEvent, PageServer } from '../../web/server';
 import { type CliContext, CliRefusal } from '../context';
 import { localized, userLanguage } from '../language';
@@ -68,7 +69,7 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
       );
     } catch (error) {
       // The file is being replaced, or was removed. The page stays empty until there is a cluster again.
-      if (scene) context.err(error instanceof Error ? error.message : String(error));
+      if (scene) context.err(localized(context, phraseOf(error)));
       scene = undefined;
       dueMs = Number.POSITIVE_INFINITY;
       server.send(currentScene());

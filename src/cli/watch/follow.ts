@@ -4,7 +4,7 @@ import type { Screen } from '../../runtime/terminalScreen';
 import type { WakeUp } from '../../runtime/wakeUp';
 import { NoClusterError } from '../../store/fileErrors';
 import { cutLine } from '../../text/columns';
-import type { Translator } from '../../text/phrase';
+import { phraseOf, type Translator } from '../../text/phrase';
 import { escapeControls } from '../../text/visible';
 import type { CliContext } from '../context';
 import { noClusterHere } from '../noCluster';
@@ -115,7 +115,7 @@ class WatchedCluster {
     } catch (error) {
       // The file is being replaced, or there is no cluster.
       if (error instanceof NoClusterError) this.data = this.translate(noClusterHere(context, error));
-      else this.data = error instanceof Error ? error.message : String(error);
+      else this.data = this.translate(phraseOf(error));
     }
     this.lastOptions = this.options;
     return true;

@@ -1,5 +1,5 @@
 import type { StoredCluster } from '../../model/storedCluster';
-import { english, joinPhrases, type Phrase, type Translator } from '../../text/phrase';
+import { english, joinPhrases, type Message, type Phrase, type Translator } from '../../text/phrase';
 import type { Aspect } from './aspect';
 import { NotFoundError } from './notFoundError';
 import { matchesPattern, type Pattern, parsePattern, type Value, valueText } from './pattern';
@@ -32,22 +32,22 @@ export interface CheckResult {
 }
 
 /** Parses a check such as "orders-0 isr at least 2". */
-export function parseCheck(text: string): Check | { readonly problem: string } {
+export function parseCheck(text: string): Check | { readonly problem: Message } {
   const parsed = parseSubject(text.trim().split(/\s+/));
   if ('problem' in parsed) return parsed;
   const { aspect, targets, rest, pattern: impliedPattern } = parsed;
   const pattern = impliedPattern ?? parsePattern(rest.join(' '), aspect.kind);
   return 'problem' in pattern
-    ? { problem: `${text.trim()}: ${pattern.problem}` }
+    ? { problem: ['{0}: {1}', text.trim(), pattern.problem] }
     : { text: text.trim(), targets, pattern };
 }
 
 /** Parses a query such as "orders-0 leader". */
-export function parseQuery(text: string): ValueQuery | { readonly problem: string } {
+export function parseQuery(text: string): ValueQuery | { readonly problem: Message } {
   const parsed = parseSubject(text.trim().split(/\s+/));
   if ('problem' in parsed) return parsed;
   if (parsed.pattern || parsed.rest.length > 0)
-    return { problem: `${text}: write only what the question asks for, without the expected value` };
+    return { problem: ['{0}: write only what the question asks for, without the expected value', text] };
   return { text: text.trim(), targets: parsed.targets };
 }
 
@@ -66,20 +66,20 @@ export function evaluateCheck(view: StoredCluster, check: Check): CheckResult {
 export async function evaluateOnRealCluster(
   cluster: RealView,
   check: Check,
-): Promise<CheckResult | { readonly skipReason: string }> {
+): Promise<CheckResult | { readonly skipReason: Message }> {
   const { targets } = check;
   // If the topic does not exist, check one partition, so that the result reports the missing topic.
   const count = 'topic' in targets ? ((await cluster.partitions(targets.topic))?.length ?? 1) : 0;
   const results: CheckResult[] = [];
   for (const { aspect, subject, argument } of 'topic' in targets ? partitionTargets(targets, count) : targets) {
-    if (!aspect.readReal) return { skipReason: 'only the simulation knows it' };
+    if (!aspect.readReal) return { skipReason: ['only the simulation knows it'] };
     try {
       const value = await aspect.readReal(cluster, subject, argument);
       const result = compareValue(check, value, aspect, subject, argument);
       if (!result.passed && value === 'gone' && aspect.notFoundError) throw aspect.notFoundError(undefined, subject);
       results.push(result);
     } catch (error) {
-      if (error instanceof ValueUnavailable) return { skipReason: error.message };
+      if (error instanceof ValueUnavailable) return { skipReason: error.phrase };
       results.push(notFoundResult(check, error));
     }
   }
@@ -116,7 +116,7 @@ export function queryValue(view: StoredCluster, query: ValueQuery): string | und
 }
 
 /** A hint if an answer has the wrong format, such as "Answer with a number". Undefined if the format is right. */
-export function answerFormatError({ targets }: ValueQuery, answer: string): Phrase | undefined {
+export function answerFormatError({ targets }: ValueQuery, answer: string): Message | undefined {
   const { kind } = ('topic' in targets ? targets.targetFor(0) : targets[0]!).aspect;
   const pattern = parsePattern(normalizeAnswer(answer), kind);
   if (kind === 'text' || kind === 'state') return undefined;
@@ -194,10 +194,15 @@ function partitionTargets({ targetFor }: EachPartition, count: number): readonly
   return Array.from({ length: count }, (_, partition) => targetFor(partition));
 }
 
-/** The result of a check as one line of text. */
-export function checkResultText({ message, reasons }: CheckResult, translate: Translator = english): string {
+/** The result of a check with its reasons. */
+export function checkResultPhrase({ message, reasons }: CheckResult): Phrase {
   const why = joinPhrases(reasons);
-  return translate(why ? ['{0}. Reason: {1}', message, why] : message);
+  return why ? ['{0}. Reason: {1}', message, why] : message;
+}
+
+/** The result of a check as one line of text. */
+export function checkResultText(result: CheckResult, translate: Translator = english): string {
+  return translate(checkResultPhrase(result));
 }
 
 /** The result of a check for JSON output, with English sentences. */

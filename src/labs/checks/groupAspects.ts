@@ -3,7 +3,7 @@ import type { Group } from '../../coordinators/loadedGroups';
 import { leaderLog } from '../../log/read';
 import { findPartition } from '../../model/findPartition';
 import type { StoredCluster } from '../../model/storedCluster';
-import type { Phrase } from '../../text/phrase';
+import type { Message } from '../../text/phrase';
 import { existenceStates, type SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
 import type { RealCommit, RealGroup, RealView } from './realView';
@@ -11,7 +11,7 @@ import type { RealCommit, RealGroup, RealView } from './realView';
 const groupNotFound = (id: string) =>
   new NotFoundError(['there is no group {0}', id], [['no consumer has joined it or committed an offset']]);
 
-const noOffset = (id: string, partitionName: string): Phrase =>
+const noOffset = (id: string, partitionName: string): Message =>
   partitionName === ''
     ? ['group {0} has committed no offset', id]
     : ['group {0} has committed no offset of {1}', id, partitionName];

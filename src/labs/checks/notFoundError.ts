@@ -1,11 +1,11 @@
-import { english, type Phrase } from '../../text/phrase';
+import { type Message, type Phrase, PhraseError } from '../../text/phrase';
 
 /** What a check reads is missing or damaged, such as a topic or a committed offset. */
-export class NotFoundError extends Error {
+export class NotFoundError extends PhraseError {
   constructor(
-    readonly phrase: Phrase,
+    phrase: Message,
     readonly reasons: readonly Phrase[] = [],
   ) {
-    super(english(phrase));
+    super(phrase);
   }
 }

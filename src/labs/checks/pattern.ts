@@ -1,3 +1,5 @@
+import type { Message } from '../../text/phrase';
+
 /**
  * The kind of a value. It decides how a pattern is parsed and matched. `ids`: broker ids in any order. `list`: broker
  * ids whose order matters. `state`: one of a few words, such as "running".
@@ -18,27 +20,27 @@ const wholeNumber = /^\d{1,15}$/;
 const idList = /^\d+(?:,\d+)*$/;
 
 const syntaxByKind: Readonly<
-  Record<ValueKind, { readonly description: string; readonly operators: readonly Pattern['operator'][] }>
+  Record<ValueKind, { readonly description: Message; readonly operators: readonly Pattern['operator'][] }>
 > = {
-  number: { description: 'a number', operators: ['is', 'not', 'at least', 'at most', 'some', 'none'] },
-  id: { description: 'an id', operators: ['is', 'not', 'some', 'none'] },
+  number: { description: ['a number'], operators: ['is', 'not', 'at least', 'at most', 'some', 'none'] },
+  id: { description: ['an id'], operators: ['is', 'not', 'some', 'none'] },
   ids: {
-    description: 'ids such as 1,2,3',
+    description: ['ids such as 1,2,3'],
     operators: ['is', 'not', 'at least', 'at most', 'some', 'none', 'with', 'without'],
   },
   list: {
-    description: 'ids in their order, such as 1,2,3',
+    description: ['ids in their order, such as 1,2,3'],
     operators: ['is', 'not', 'at least', 'at most', 'some', 'none', 'with', 'without'],
   },
-  text: { description: 'a text', operators: ['is', 'not', 'some', 'none', 'with', 'without'] },
-  state: { description: 'a state', operators: ['is', 'not'] },
+  text: { description: ['a text'], operators: ['is', 'not', 'some', 'none', 'with', 'without'] },
+  state: { description: ['a state'], operators: ['is', 'not'] },
 };
 
 /**
  * Parses a pattern: `2`, `2 or 3`, `not 2`, `at least 2`, `at most 5`, `some`, `none`, `with 1,2`, `without 3`.
  * @returns the error in `problem` if the text is not a valid pattern
  */
-export function parsePattern(text: string, kind: ValueKind): Pattern | { readonly problem: string } {
+export function parsePattern(text: string, kind: ValueKind): Pattern | { readonly problem: Message } {
   const { description, operators } = syntaxByKind[kind];
   const [, word = 'is', rest = ''] =
     /^(not|at least|at most|some|none|with|without)?(?:^|\s+|$)(.*)$/s.exec(text) ?? [];
@@ -50,15 +52,15 @@ export function parsePattern(text: string, kind: ValueKind): Pattern | { readonl
   const isCount = pattern.operator === 'at least' || pattern.operator === 'at most';
   const needsValue = pattern.operator !== 'some' && pattern.operator !== 'none';
   if (!operators.includes(pattern.operator))
-    return { problem: `"${pattern.operator}" cannot be used with ${description}` };
+    return { problem: ['"{0}" cannot be used with {1}', pattern.operator, description] };
   if (needsValue === (pattern.values.length === 0))
-    return { problem: needsValue ? `${description} is missing` : `no value may follow "${pattern.operator}"` };
+    return { problem: needsValue ? ['{0} is missing', description] : ['no value may follow "{0}"', pattern.operator] };
   const format = isCount || kind === 'number' || kind === 'id' ? wholeNumber : idList;
   const invalidValue =
     kind === 'text' || kind === 'state' ? undefined : pattern.values.find((value) => !format.test(value));
   return invalidValue === undefined
     ? pattern
-    : { problem: `"${invalidValue}" is not ${isCount ? 'a number' : description}` };
+    : { problem: ['"{0}" is not {1}', invalidValue, isCount ? ['a number'] : description] };
 }
 
 /** Whether a value matches a pattern. */

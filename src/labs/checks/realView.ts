@@ -1,5 +1,6 @@
 import type { Partition } from '../../model/cluster';
 import type { TopicPartition } from '../../protocol/topicPartition';
+import { PhraseError } from '../../text/phrase';
 import { NotFoundError } from './notFoundError';
 
 /** A partition as clients see it. The ELR is empty if the cluster has none. */
@@ -21,7 +22,7 @@ export interface RealGroup {
 }
 
 /** A real cluster cannot provide this value at the moment, so the check is skipped. The message gives the reason. */
-export class ValueUnavailable extends Error {}
+export class ValueUnavailable extends PhraseError {}
 
 /**
  * Read access to a real Kafka cluster, for checks. It has only what Kafka's clients can see. Every method may throw

@@ -4,9 +4,8 @@ import { uncleanElectionEnabled } from '../../model/effectiveConfig';
 import { isAlive, isHeartbeating } from '../../model/liveness';
 import type { RecordCause } from '../../model/records';
 import type { StoredCluster } from '../../model/storedCluster';
-import { nodePhrase } from '../../story/basicEvents';
 import { causePhrase, commandOrReason } from '../../story/causeText';
-import type { Phrase } from '../../text/phrase';
+import { nodePhrase, type Phrase } from '../../text/phrase';
 import { NotFoundError } from './notFoundError';
 
 /**

@@ -1,3 +1,4 @@
+import type { Message } from '../../text/phrase';
 import type { Aspect, SubjectKind } from './aspect';
 import { type EventFilter, type EventName, eventAspect, eventMatchers } from './eventAspects';
 import { groupChecks } from './groupAspects';
@@ -31,7 +32,7 @@ export interface ParsedSubject {
   readonly pattern: Pattern | undefined;
 }
 
-type ParseResult = ParsedSubject | { readonly problem: string };
+type ParseResult = ParsedSubject | { readonly problem: Message };
 
 /** The possible beginnings of a check, for the error message. */
 const subjectForms =
@@ -40,15 +41,15 @@ const subjectForms =
 
 /** A parser for each first word of a check. It gets the remaining words. */
 const subjectParsers: Readonly<Record<string, (words: readonly string[]) => ParseResult>> = {
-  topic: (words) => parseNamedSubject(words, 'a topic', topicChecks, (name) => name),
-  broker: (words) => parseNamedSubject(words, 'the id of a broker', brokerChecks, wholeNumber),
-  node: (words) => parseNamedSubject(words, 'the id of a node', nodeChecks, wholeNumber),
+  topic: (words) => parseNamedSubject(words, ['a topic'], topicChecks, (name) => name),
+  broker: (words) => parseNamedSubject(words, ['the id of a broker'], brokerChecks, wholeNumber),
+  node: (words) => parseNamedSubject(words, ['the id of a node'], nodeChecks, wholeNumber),
   brokers: (words) => parseAspect(brokersChecks, undefined, words),
   controller: parseController,
-  group: (words) => parseNamedSubject(words, 'a group', groupChecks, (name) => name),
-  records: (words) => parseNamedSubject(words, 'a topic or a partition', recordChecks, parseRecordScope),
+  group: (words) => parseNamedSubject(words, ['a group'], groupChecks, (name) => name),
+  records: (words) => parseNamedSubject(words, ['a topic or a partition'], recordChecks, parseRecordScope),
   znode: (words) =>
-    parseNamedSubject(words, 'the path of a znode', znodeChecks, (path) => (path.startsWith('/') ? path : undefined)),
+    parseNamedSubject(words, ['the path of a znode'], znodeChecks, (path) => (path.startsWith('/') ? path : undefined)),
   happened: parseEvent,
   no: parseNoRecord,
 };
@@ -59,18 +60,18 @@ export function parseSubject(words: readonly string[]): ParseResult {
   const partition = /^(.+)-(\d{1,9}|\*)$/.exec(first);
   if (partition) return parsePartitions(partition[1]!, partition[2]!, rest);
   const parse = Object.hasOwn(subjectParsers, first) ? subjectParsers[first] : undefined;
-  return parse?.(rest) ?? { problem: `"${words.join(' ')}": a check begins with ${subjectForms}` };
+  return parse?.(rest) ?? { problem: ['"{0}": a check begins with {1}', words.join(' '), subjectForms] };
 }
 
 function parseNamedSubject<S>(
   [name, ...rest]: readonly string[],
-  expected: string,
+  expected: Message,
   kind: SubjectKind<S>,
   subjectOf: (name: string) => S | undefined,
 ): ParseResult {
   const subject = name === undefined ? undefined : subjectOf(name);
   return subject === undefined
-    ? { problem: `${name ?? 'nothing'} is not ${expected}` }
+    ? { problem: ['{0} is not {1}', name ?? ['nothing'], expected] }
     : parseAspect(kind, subject, rest);
 }
 
@@ -84,16 +85,16 @@ function parseAspect<S>(kind: SubjectKind<S>, subject: S, words: readonly string
   const name = hasTwoWords ? twoWordName : (words[0] ?? '');
   const aspect = Object.hasOwn(aspects, name) ? (aspects[name] as Aspect<unknown>) : undefined;
   if (!aspect) {
-    if (Object.hasOwn(kind.states, name)) return { problem: `no other word may follow "${name}"` };
+    if (Object.hasOwn(kind.states, name)) return { problem: ['no other word may follow "{0}"', name] };
     const validNames = [...Object.keys(kind.states), ...Object.keys(aspects)].join(', ');
-    return { problem: `"${name}" cannot be checked there: write one of ${validNames}` };
+    return { problem: ['"{0}" cannot be checked there: write one of {1}', name, validNames] };
   }
   let rest = words.slice(hasTwoWords ? 2 : 1);
   let argument = '';
   if (aspect.argument === 'required' || (aspect.argument === 'optional' && rest[0] === 'of')) {
     if (rest[0] === 'of') rest = rest.slice(1);
     [argument = '', ...rest] = rest;
-    if (argument === '') return { problem: `${name} of what?` };
+    if (argument === '') return { problem: ['{0} of what?', name] };
   }
   return { aspect, targets: [{ aspect, subject, argument }], rest, pattern: undefined };
 }
@@ -136,7 +137,7 @@ function parseEvent(words: readonly string[]): ParseResult {
   const text = words.join(' ');
   const name = (Object.keys(eventMatchers) as EventName[]).find((each) => text === each || text.startsWith(`${each} `));
   if (name === undefined)
-    return { problem: `"${text}" is not an event: write one of ${Object.keys(eventMatchers).join(', ')}` };
+    return { problem: ['"{0}" is not an event: write one of {1}', text, Object.keys(eventMatchers).join(', ')] };
   let rest = words.slice(name.split(' ').length);
   let subjectName = '';
   if (rest[0] === 'of') [, subjectName = '', ...rest] = rest;
@@ -149,7 +150,7 @@ function parseEvent(words: readonly string[]): ParseResult {
 /** Parses "no record [of orders] lost". Without a topic, the scope is '*', which means all topics. */
 function parseNoRecord(words: readonly string[]): ParseResult {
   const [, scope = '*', aspect = ''] = /^records?(?: of (\S+))? (\S+)$/.exec(words.join(' ')) ?? [];
-  const parsed = parseNamedSubject([scope, aspect], 'a topic or a partition', recordChecks, parseRecordScope);
+  const parsed = parseNamedSubject([scope, aspect], ['a topic or a partition'], recordChecks, parseRecordScope);
   return 'problem' in parsed ? parsed : { ...parsed, pattern: { operator: 'none', values: [] } };
 }
 

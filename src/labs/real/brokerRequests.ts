@@ -41,7 +41,11 @@ export class BrokerRequests {
     const { apiKeys } = await requests
       .sendToAny([requests.kafka.apiVersionsV3.api], softwareName, softwareVersion)
       .catch((error) => {
-        throw new RealClusterError(`No broker of a real cluster answers at ${bootstrap}: ${(error as Error).message}`);
+        throw new RealClusterError([
+          'No broker of a real cluster answers at {0}: {1}',
+          bootstrap,
+          (error as Error).message,
+        ]);
       });
     for (const api of apiKeys) requests.versions.set(api.apiKey, api);
     for (const { nodeId, host, port } of (await requests.metadata([])).brokers)
@@ -64,12 +68,12 @@ export class BrokerRequests {
   /** Asks one broker. @throws ValueUnavailable if it does not answer */
   async sendTo<A extends unknown[], R>(id: number, apis: readonly Api<A, R>[], ...args: A): Promise<R> {
     const address = this.addresses.get(id);
-    if (!address) throw new ValueUnavailable(`there is no broker ${id}`);
+    if (!address) throw new ValueUnavailable(['there is no broker {0}', id]);
     try {
       return await this.send(address, apis, ...args);
     } catch (error) {
       if (error instanceof ValueUnavailable) throw error;
-      throw new ValueUnavailable(`broker ${id} does not answer, and no other broker has the value`);
+      throw new ValueUnavailable(['broker {0} does not answer, and no other broker has the value', id]);
     }
   }
 
@@ -102,7 +106,7 @@ export class BrokerRequests {
       const range = this.versions.get(key);
       return this.versions.size === 0 || (range && version >= range.minVersion && version <= range.maxVersion);
     });
-    if (!api) throw new ValueUnavailable('the client and the cluster support no common version of the request');
+    if (!api) throw new ValueUnavailable(['the client and the cluster support no common version of the request']);
     try {
       return await this.withConnection(address, (connection) => api.async(connection, ...args));
     } catch (error) {
@@ -128,7 +132,7 @@ export class BrokerRequests {
 
 function addressOf(text: string): Address {
   const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(text.trim());
-  if (!match) throw new RealClusterError(`--real takes brokers such as localhost:9092, not ${text}`);
+  if (!match) throw new RealClusterError(['--real takes brokers such as localhost:9092, not {0}', text]);
   return { host: match[1] ?? match[2]!, port: Number(match[3]) };
 }
 
@@ -142,11 +146,12 @@ export async function clientLibrary(): Promise<Kafka> {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'ERR_REQUIRE_ESM')
-      throw new RealClusterError('The client for real clusters needs Node 20.19, 22.12 or newer');
+      throw new RealClusterError(['The client for real clusters needs Node 20.19, 22.12 or newer']);
     if (code !== 'MODULE_NOT_FOUND' || !message.includes("'@platformatic/kafka'")) throw error;
-    throw new RealClusterError(
-      'Access to a real cluster needs @platformatic/kafka, which is not installed. Install it beside kafka-lab: ' +
-        'npm install @platformatic/kafka',
-    );
+    throw new RealClusterError([
+      '{0}. {1}',
+      ['Access to a real cluster needs @platformatic/kafka, which is not installed'],
+      ['Install it beside kafka-lab: npm install @platformatic/kafka'],
+    ]);
   }
 }

@@ -119,9 +119,10 @@ export class ClusterClient implements RealView {
     broker?: number,
   ): Promise<number> {
     if (position === 'high watermark' && broker !== undefined)
-      throw new ValueUnavailable('only a leader reports its high watermark');
+      throw new ValueUnavailable(['only a leader reports its high watermark']);
     const leader = broker ?? (await this.partitions(topic))?.[partition]?.leader ?? -1;
-    if (leader < 0) throw new ValueUnavailable(`${topic}-${partition} has no leader, so its offsets are not available`);
+    if (leader < 0)
+      throw new ValueUnavailable(['{0}-{1} has no leader, so its offsets are not available', topic, partition]);
     const timestamp = position === 'start' ? earliestTimestamp : latestTimestamp;
     const { listOffsetsV8, listOffsetsV6, listOffsetsV5 } = this.requests.kafka;
     const { topics } = await this.requests.sendTo(
@@ -133,7 +134,7 @@ export class ClusterClient implements RealView {
     );
     const result = topics[0]?.partitions[0];
     if (result?.errorCode !== 0)
-      throw new ValueUnavailable(`broker ${leader} does not report offsets of ${topic}-${partition}`);
+      throw new ValueUnavailable(['broker {0} does not report offsets of {1}-{2}', leader, topic, partition]);
     return Number(result.offset);
   }
 

@@ -15,11 +15,14 @@ export interface KafkaHome {
 export function kafkaHomeAt(path: string): KafkaHome {
   const [bin, libs] = [resolve(path, 'bin'), resolve(path, 'libs')];
   if (!existsSync(join(bin, 'kafka-topics.sh')))
-    throw new RealClusterError(`${path} is not an Apache Kafka installation: it has no bin/kafka-topics.sh`);
+    throw new RealClusterError(['{0} is not an Apache Kafka installation: it has no bin/kafka-topics.sh', path]);
   const jars = existsSync(libs) ? readdirSync(libs) : [];
   const version = jars.map((name) => /^kafka-clients-(\d[\w.-]*)\.jar$/.exec(name)?.[1]).find(Boolean);
   if (version === undefined)
-    throw new RealClusterError(`${path} is not an Apache Kafka installation: it has no libs/kafka-clients-VERSION.jar`);
+    throw new RealClusterError([
+      '{0} is not an Apache Kafka installation: it has no libs/kafka-clients-VERSION.jar',
+      path,
+    ]);
   return { bin, version };
 }
 
@@ -33,7 +36,8 @@ export async function writeRecords(
   if (acks !== undefined) argv.push('--request-required-acks', acks);
   const lines = values.map((value) => `${value}\n`).join('');
   const exitCode = await runProgram(join(bin, 'kafka-console-producer.sh'), argv, lines);
-  if (exitCode !== 0) throw new RealClusterError(`The console producer for ${topic} exited with code ${exitCode}`);
+  if (exitCode !== 0)
+    throw new RealClusterError(['The console producer for {0} exited with code {1}', topic, exitCode]);
 }
 
 /** Writes a wrapper script for each official tool into a folder, with and without `.sh`. */

@@ -1,4 +1,5 @@
 import type { ProfileId } from '../../profiles/profile';
+import type { Message, Translator } from '../../text/phrase';
 import { type Check, checkResultText, evaluateOnRealCluster } from '../checks/check';
 import { commandsOf, type Lab, type Step } from '../lab';
 import { condense } from '../masks/condense';
@@ -44,6 +45,8 @@ export interface RealHost {
   readonly injectFault: (fault: Fault, id: number) => Promise<void>;
   readonly now: () => number;
   readonly onStepBegin: (step: Step) => void;
+  /** Translates the texts of the result. */
+  readonly translate: Translator;
 }
 
 /**
@@ -82,7 +85,7 @@ function stopOnError(shell: CommandRunner, commands: KafkaLabReplacement): Comma
 
 class RealLabRun {
   private readonly differences: Difference[] = [];
-  private readonly skippedChecks: string[] = [];
+  private readonly skippedChecks: Message[] = [];
   private answers = 0;
   private checks = 0;
   private readonly expectedIds = new RandomIds();
@@ -108,9 +111,9 @@ class RealLabRun {
         this.host.onStepBegin(action.step);
       } else await this.checkStep(action.step);
     const skipped = [
-      ...this.commands.skippedCommands.map((command) => `${command}: only the simulation has it`),
+      ...this.commands.skippedCommands.map((command): Message => ['{0}: only the simulation has it', command]),
       ...this.skippedChecks,
-    ];
+    ].map(this.host.translate);
     return { answers: this.answers, checks: this.checks, differences: this.differences, skipped };
   }
 
@@ -152,9 +155,14 @@ class RealLabRun {
 
   private async runCheck(check: Check, line: number): Promise<void> {
     const result = await evaluateOnRealCluster(this.host.cluster, check);
-    if ('skipReason' in result) this.skippedChecks.push(`check ${check.text}: ${result.skipReason}`);
+    if ('skipReason' in result) this.skippedChecks.push(['check {0}: {1}', check.text, result.skipReason]);
     else if (result.passed) this.checks++;
-    else this.differences.push({ line, command: `kafka-lab assert '${check.text}'`, lines: [checkResultText(result)] });
+    else
+      this.differences.push({
+        line,
+        command: `kafka-lab assert '${check.text}'`,
+        lines: [checkResultText(result, this.host.translate)],
+      });
   }
 }
 
@@ -179,23 +187,30 @@ async function mapAddresses(
   const ids = Array.from({ length: front.brokers }, (_, index) => index + 1);
   const alive = await cluster.aliveBrokers();
   if (ids.some((id) => !alive.includes(id)))
-    throw new RealClusterError(
-      `The lab needs brokers ${ids.join()}, but the live brokers of the real cluster are ${alive.join()}`,
-    );
+    throw new RealClusterError([
+      'The lab needs brokers {0}, but the live brokers of the real cluster are {1}',
+      ids.join(),
+      alive.join(),
+    ]);
   const existingTopics = (await cluster.topics()).filter((name) => topics.has(name));
   if (existingTopics.length > 0)
-    throw new RealClusterError(
-      `The lab creates topic ${existingTopics.join()}, which the real cluster has already: delete it first`,
-    );
+    throw new RealClusterError([
+      'The lab creates topic {0}, which the real cluster has already: delete it first',
+      existingTopics.join(),
+    ]);
   for (const [name, value] of Object.entries(front.config))
     for (const id of ids) {
       // In a lab's settings, {id} stands for the broker's id.
       const expected = value.replaceAll('{id}', String(id));
       const actual = await cluster.config('broker', String(id), name);
       if (actual !== expected)
-        throw new RealClusterError(
-          `The lab needs brokers with ${name}=${expected}; broker ${id} has ${actual ?? 'none'}`,
-        );
+        throw new RealClusterError([
+          'The lab needs brokers with {0}={1}; broker {2} has {3}',
+          name,
+          expected,
+          id,
+          actual ?? ['none'],
+        ]);
     }
   return new Map(ids.map((id) => [`localhost:${firstPort + id - 1}`, cluster.addressOf(id)!]));
 }

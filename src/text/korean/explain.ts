@@ -9,7 +9,7 @@ export const explainSentences = {
   Default: '기본값',
   Here: '현재 값',
   Scope: '범위',
-  Decides: '하는 일',
+  Decides: '역할',
   'Read by': '사용 주체',
   '{0} ({1})': '{0} ({1})',
   'the leader of the partition': '파티션의 리더',
@@ -26,7 +26,7 @@ export const explainSentences = {
   'a topic': '토픽',
   brokers: '브로커',
   'a consumer group': '컨슈머 그룹',
-  'client metrics': '클라이언트 지표',
+  'client metrics': '클라이언트 메트릭',
   "a user's quota": '사용자 쿼터',
   "a client's quota": '클라이언트 쿼터',
   "an address's quota": '주소 쿼터',
@@ -138,4 +138,7 @@ export const explainSentences = {
     '장애 때문에 {0}{이/가} 복제하지 못합니다. 장애를 해제하세요: kafka-lab fault clear',
   'Or lower min.insync.replicas. Writes with acks=1 succeed. Both raise the risk of losing records.':
     '또는 min.insync.replicas를 낮추거나 acks=1로 쓸 수 있습니다. 둘 다 유실 위험이 커집니다.',
+
+  // Lost records.
+  '{0} (offset {1})': '{0}(오프셋 {1})',
 } as const;

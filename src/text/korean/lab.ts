@@ -22,7 +22,7 @@ export const labSentences = {
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
   'The next one: {0}    Your own cluster: kafka-lab lab quit': '다음 실습: {0}    내 클러스터로: kafka-lab lab quit',
   'The step is not done yet. Stuck? kafka-lab lab hint': '아직 맞지 않는 조건이 있습니다. 막히면: kafka-lab lab hint',
-  'This lab runs Kafka {0} ({1}).': '이 실습은 카프카 {0}({1})에서 진행합니다.',
+  'This lab runs Kafka {0} ({1}).': '이 실습은 Kafka {0}({1})에서 진행합니다.',
   'Take back that command and the changes after it:': '그 명령과 이후의 변경을 되돌리세요:',
   'Note: this lab does not use the topic "{0}". Did you mistype a name?':
     '참고: "{0}" 토픽은 이 실습에서 쓰지 않습니다. 이름에 오타가 없는지 확인하세요.',
@@ -69,7 +69,7 @@ export const labSentences = {
   'Which lab?': '어느 실습을 할까요?',
   Lab: '실습',
   Title: '제목',
-  Id: 'Id',
+  Id: 'ID',
   Minutes: '분',
   Profile: '프로필',
   done: '완료',
@@ -103,6 +103,19 @@ export const labSentences = {
   'Answer with a number from 1 to {0}': '1부터 {0}까지의 번호로 답하세요',
   'Add your answer: kafka-lab lab answer {0}': '답을 함께 쓰세요: kafka-lab lab answer {0}',
   "The set-up runs more than Kafka Lab's tools: it {0}. If you trust it, add --shell":
-    '준비 과정에서 Kafka Lab의 도구가 아닌 것을 실행합니다({0}). 믿을 수 있으면 --shell을 붙이세요',
+    '준비 과정에서 Kafka Lab의 도구가 아닌 것을 실행합니다({0}). 신뢰할 수 있으면 --shell을 붙이세요',
   'The lab cannot be prepared: {0}': '실습을 준비할 수 없습니다: {0}',
+
+  // The prompt of `kafka-lab shell`, and the table of `kafka-lab lab report`.
+  'step {0}': '{0}단계',
+  Name: '이름',
+  'Steps done': '마친 단계',
+  Finished: '완료',
+  'Right answers': '정답',
+  Hints: '본 힌트',
+  Solutions: '본 해답',
+  'Failed checks': '검사 실패',
+  'Skipped steps': '건너뛴 단계',
+  no: '아니요',
+  '{1} of {0}': '{0}개 중 {1}개',
 } as const;

@@ -5,11 +5,15 @@ import { clusterHelpSentences } from './clusterHelp';
 import { commandSentences } from './commands';
 import { copySentences } from './copy';
 import { explainSentences } from './explain';
+import { fileErrorSentences } from './fileErrors';
 import { fileSentences } from './files';
 import { helpSentences } from './help';
 import { labSentences } from './lab';
+import { lintSentences } from './lint';
 import { metricSentences } from './metrics';
+import { nodeSentences } from './nodes';
 import { pageSentences } from './page';
+import { realClusterSentences } from './realCluster';
 import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
 import { statusSentences } from './status';
@@ -35,6 +39,10 @@ export const korean = {
   ...fileSentences,
   ...helpSentences,
   ...clusterHelpSentences,
+  ...nodeSentences,
+  ...lintSentences,
+  ...realClusterSentences,
+  ...fileErrorSentences,
 } as const;
 
 /** An English sentence that has a translation. */

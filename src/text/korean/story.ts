@@ -1,5 +1,6 @@
 /** Events of the cluster, and their causes. */
 export const storySentences = {
+  '{0}': '{0}',
   '{0}; {1}': '{0}; {1}',
   '{0}, {1}': '{0}, {1}',
   none: '없음',
@@ -41,11 +42,11 @@ export const storySentences = {
   'process started': '프로세스 시작됨',
   'process stopped': '프로세스 정상 종료됨',
   'process killed': '프로세스 강제 종료됨',
-  'process frozen': '프로세스 멈춤(일시 정지)',
+  'process frozen': '프로세스 일시 정지됨',
   'process resumed': '프로세스 재개됨',
   'registered (broker epoch {0})': '등록됨(브로커 에포크 {0})',
   'no longer registered: its session expired': '등록 해제됨: 세션 만료',
-  'shuts down cleanly: its leaders move to other brokers': '정상 종료 중: 맡은 리더를 다른 브로커로 넘김',
+  'shuts down cleanly: its leaders move to other brokers': '정상 종료 중: 리더 역할을 다른 브로커로 넘김',
   "fenced: it can't lead": '차단됨(fenced): 리더가 될 수 없음',
   'unfenced: it can lead where it is in sync': '차단 해제됨: ISR에 있는 파티션의 리더가 될 수 있음',
   'its voters are {0}': '투표 노드: {0}',
@@ -56,17 +57,17 @@ export const storySentences = {
   'its new disk is not formatted': '새 디스크가 포맷되지 않음',
   '{0} fails: the replicas in it are offline': '{0} 고장: 그 안의 레플리카가 오프라인',
   '{0} works again': '{0}{이/가} 다시 동작함',
-  '{0} sent with acks=0 to a leader that is frozen': '멈춰 있는 리더에 acks=0으로 보낸 {0}',
+  '{0} sent with acks=0 to a leader that is frozen': '일시 정지된 리더에 acks=0으로 보낸 {0}',
   'its disk is empty: every log on it is gone': '디스크가 비었음: 있던 로그가 모두 사라짐',
 
   // Controllers.
-  'none (epoch {0} ended)': '없음(에포크 {0} 끝남)',
+  'none (epoch {0} ended)': '없음(에포크 {0} 종료)',
   "lost its majority (epoch {0}): metadata can't change": '과반수를 잃음(에포크 {0}): 메타데이터를 바꿀 수 없음',
   'is the active controller (epoch {0})': '활성 컨트롤러가 됨(에포크 {0})',
   'wakes up and still believes that it is the controller of epoch {0}: {1}':
-    '깨어난 뒤에도 자신이 에포크 {0}의 컨트롤러인 줄 앎: {1}',
+    '재개된 뒤에도 에포크 {0}의 컨트롤러로 동작함: {1}',
   'brokers refuse its {0} requests ({1}, they know epoch {2}). It resigns':
-    '브로커들이 {0} 요청을 거부함({1}, 아는 에포크는 {2}). 컨트롤러에서 물러남',
+    '브로커들이 {0} 요청을 거부함({1}, 현재 에포크는 {2}). 컨트롤러에서 물러남',
   'as controller of epoch {0} sends {1}': '컨트롤러(에포크 {0})가 보냄: {1}',
   'LeaderAndIsr for {0} to {1}': '{1}에 {0}의 LeaderAndIsr',
   'LeaderAndIsr for all it hosts to {0}': '{0}에 LeaderAndIsr(담당 파티션 전체)',
@@ -102,7 +103,7 @@ export const storySentences = {
   '{0} reset to its default': '{0} 기본값으로 되돌림',
   'ELR cleared: min.insync.replicas was set': 'ELR 비워짐: min.insync.replicas 설정됨',
   'leader {0} told {1} in rack {2} to read from broker {3}':
-    '리더 {0}{이/가} 랙 {2}에 있는 {1}에게 브로커 {3}에서 읽으라고 알림',
+    '리더 {0}{이/가} 랙 {2}에 있는 {1}에 브로커 {3}에서 읽도록 안내함',
   'write of {0} refused, {1}': '{0} 쓰기 거부됨, {1}',
   'write of {0} refused, {1}: {2} in sync, min.insync.replicas is {3}':
     '{0} 쓰기 거부됨, {1}: ISR {2}개, min.insync.replicas는 {3}',
@@ -153,11 +154,11 @@ export const storySentences = {
   'transaction of {0} is open for longer than {1}': '{0}의 트랜잭션이 {1}보다 오래 열려 있음',
   'markers of {0} can be written': '{0}의 마커를 쓸 수 있게 됨',
   'the end of the transaction of {0} can be stored': '{0}의 트랜잭션 종료를 기록할 수 있게 됨',
-  'the replicas of the coordinator have the state of {0}': '코디네이터의 레플리카가 {0}의 상태를 받음',
+  'the replicas of the coordinator have the state of {0}': '코디네이터의 레플리카가 {0}의 상태를 복제함',
   'the replicas of the coordinator did not get the state of {0} in time':
-    '코디네이터의 레플리카가 {0}의 상태를 제때 받지 못함',
+    '코디네이터의 레플리카가 {0}의 상태를 제때 복제하지 못함',
   'the new coordinator of {0} read its log': '{0}의 새 코디네이터가 로그를 읽음',
-  'a transactional id was not used for {0} ({1})': '트랜잭션 ID를 {0}({1}) 동안 쓰지 않음',
+  'a transactional id was not used for {0} ({1})': '트랜잭션 ID를 {0}({1}) 동안 사용하지 않음',
   'members of group {0} did not join in time': '그룹 {0}의 멤버가 제때 참여하지 않음',
   'a member of group {0} sent no heartbeat for its session.timeout.ms ({1})':
     '그룹 {0}의 멤버가 session.timeout.ms({1}) 동안 하트비트를 보내지 않음',

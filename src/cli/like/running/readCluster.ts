@@ -2,6 +2,7 @@ import { noLeader } from '../../../model/cluster';
 import { offsetsTopic } from '../../../model/topicNames';
 import { brokerIdList, zeroUuid } from '../../../protocol/fields';
 import type { Request, Response } from '../../../protocol/messages';
+import { verbatim } from '../../../text/phrase';
 import { recordGap, type SavedCluster, type SavedPartition } from '../savedCluster';
 import { isOkElseRecordGap } from './gaps';
 import type { ReadOnlyConnection } from './readingConnection';
@@ -27,7 +28,7 @@ export async function readMetadata(
     if (!isOkElseRecordGap(cluster, errorCode, 'whole topics', name!)) continue;
     cluster.topics.set(name!, {
       // For messages. A running cluster has no file and line to show.
-      location: name!,
+      location: verbatim(name!),
       topicId: topicId === zeroUuid ? undefined : topicId,
       isMarkedForDeletion: false,
       partitions: new Map(partitions.map((each) => [each.partitionIndex, partitionOf(each)])),

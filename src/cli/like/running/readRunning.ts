@@ -2,6 +2,7 @@ import { clientLibrary } from '../../../labs/real/brokerRequests';
 import { RealClusterError } from '../../../labs/real/realClusterError';
 import type { Address } from '../../../protocol/network';
 import type { TopicPartition } from '../../../protocol/topicPartition';
+import type { Message } from '../../../text/phrase';
 import { CliRefusal } from '../../context';
 import { type ClusterPart, emptySavedCluster, recordGap, type SavedCluster } from '../savedCluster';
 import { readBroker } from './readBroker';
@@ -24,7 +25,7 @@ export async function readRunningCluster(
   configFile: string | undefined,
 ): Promise<SavedCluster> {
   const kafka = await clientLibrary().catch((error) => {
-    throw error instanceof RealClusterError ? new CliRefusal(error.message) : error;
+    throw error instanceof RealClusterError ? new CliRefusal(error.phrase) : error;
   });
   const options = configFile === undefined ? {} : await connectionOptions(configFile);
   const cluster = emptySavedCluster();
@@ -35,14 +36,14 @@ export async function readRunningCluster(
   // If the connection fails, the copy continues without this part. The gap is reported to the user later.
   const readPart = async (part: ClusterPart, address: Address, read: Read<void>, name?: string) => {
     const failure = await readFrom(address, read);
-    if (failure) recordGap(cluster, part, failure.message, name);
+    if (failure) recordGap(cluster, part, failure.phrase, name);
   };
-  const failures: string[] = [];
+  const failures: Message[] = [];
   for (const address of bootstrap) {
     const metadata = await readFrom(address, readMetadata);
     if (metadata instanceof ConnectionError || metadata.brokers.length === 0) {
-      const reason = metadata instanceof ConnectionError ? metadata.message : 'it lists no running broker';
-      failures.push(`${address.host}:${address.port} cannot be copied: ${reason}`);
+      const reason: Message = metadata instanceof ConnectionError ? metadata.phrase : ['it lists no running broker'];
+      failures.push(['{0}:{1} cannot be copied: {2}', address.host, address.port, reason]);
       continue;
     }
     // `activeId` is the active controller. It is known here only with ZooKeeper. With KRaft, any broker can be asked.
@@ -63,7 +64,7 @@ export async function readRunningCluster(
     const { topics, groups, defaultConfigs } = cluster;
     return { ...cluster, topics: sorted(topics), groups: sorted(groups), defaultConfigs: sorted(defaultConfigs) };
   }
-  throw new CliRefusal(failures.join('. '));
+  throw new CliRefusal(failures.reduce((one, other) => ['{0}. {1}', one, other]));
 }
 
 function sorted<T>(map: ReadonlyMap<string, T>): Map<string, T> {

@@ -4,6 +4,7 @@ import { apiKeys } from '../../../protocol/apiKeys';
 import { errorCodes } from '../../../protocol/errors';
 import type { Request, Response } from '../../../protocol/messages';
 import type { Address } from '../../../protocol/network';
+import { type Message, PhraseError, verbatim } from '../../../text/phrase';
 import { MessageReader, MessageWriter } from '../../../wire/bytes';
 import { codecOf } from '../../../wire/codec';
 import { messages } from '../../../wire/schema';
@@ -40,7 +41,7 @@ const defaultRequestTimeoutMs = 30_000;
 const longestTimerMs = 2 ** 31 - 1;
 
 /** A broker cannot be reached, refuses the client, or does not answer. The message is the reason. */
-export class ConnectionError extends Error {}
+export class ConnectionError extends PhraseError {}
 
 /**
  * A connection to a real broker. The library handles the socket, TLS and SASL. The messages are encoded here, because
@@ -94,12 +95,13 @@ export class ReadOnlyConnection {
     codecOf(message.request, version, isFlexible).write(body, request);
     const { requestTimeout = defaultRequestTimeoutMs } = this.options;
     const timer = setTimeout(
-      () => this.connection.socket.destroy(new Error(`no answer to ${name} within ${requestTimeout} ms`)),
+      () =>
+        this.connection.socket.destroy(new ConnectionError(['no answer to {0} within {1} ms', name, requestTimeout])),
       Math.min(requestTimeout, longestTimerMs),
     );
     const read = (bytes: Buffer) => {
       if (name === 'ApiVersions' && bytes.readInt16BE() === errorCodes.UNSUPPORTED_VERSION)
-        throw new Error(`the broker is older than Kafka 2.4. ${savedOutputAdvice}`);
+        throw new ConnectionError(['the broker is older than Kafka 2.4. {0}', savedOutputAdvice]);
       return codecOf(message.response, version, isFlexible).read(new MessageReader(bytes)) as Response<A>;
     };
     return new Promise<Response<A>>((resolve, reject) =>
@@ -118,13 +120,16 @@ export class ReadOnlyConnection {
 }
 
 /** What the user can do, by the codes and messages of an error and its causes. The first match is used. */
-const advice: readonly (readonly [RegExp, string])[] = [
-  [/ALTNAME_INVALID/, 'Use a host name that the certificate has'],
-  [/SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/, "ssl.truststore.location must have the broker's authority"],
-  [/ALERT_(?:BAD_CERTIFICATE|CERTIFICATE|UNKNOWN_CA)/, 'The broker needs a client certificate: ssl.keystore.location'],
-  [/SASL authentication failed/, 'Check the user and the password in sasl.jaas.config'],
-  [/Connection closed|ECONNRESET|EPIPE|WRONG_VERSION/, 'Check security.protocol in the file of --command-config'],
-  [/suitable SASL mechanism/, 'Check sasl.mechanism and security.protocol'],
+const advice: readonly (readonly [RegExp, Message])[] = [
+  [/ALTNAME_INVALID/, ['Use a host name that the certificate has']],
+  [/SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/, ["ssl.truststore.location must have the broker's authority"]],
+  [
+    /ALERT_(?:BAD_CERTIFICATE|CERTIFICATE|UNKNOWN_CA)/,
+    ['The broker needs a client certificate: ssl.keystore.location'],
+  ],
+  [/SASL authentication failed/, ['Check the user and the password in sasl.jaas.config']],
+  [/Connection closed|ECONNRESET|EPIPE|WRONG_VERSION/, ['Check security.protocol in the file of --command-config']],
+  [/suitable SASL mechanism/, ['Check sasl.mechanism and security.protocol']],
 ];
 
 function toConnectionError(error: unknown): ConnectionError {
@@ -133,7 +138,9 @@ function toConnectionError(error: unknown): ConnectionError {
   for (let each = error as Failure | undefined; each; each = (each.cause ?? each.errors?.[0]) as Failure | undefined)
     chain.push(each);
   const all = chain.map(({ code, message }) => `${code} ${message}`).join();
-  const { message, reason = message } = chain.at(-1)!;
+  const cause = chain.at(-1)!;
+  const { message, reason = message } = cause;
+  const problem = cause instanceof ConnectionError ? cause.phrase : verbatim(reason.trim().replace(/\.$/, ''));
   const help = advice.find(([pattern]) => pattern.test(all))?.[1];
-  return new ConnectionError(reason.trim().replace(/\.$/, '') + (help ? `. ${help}` : ''));
+  return new ConnectionError(help ? ['{0}. {1}', problem, help] : problem);
 }

@@ -43,10 +43,12 @@ export async function readStore(
       });
     return parsePem(texts.join('\n'));
   } catch (error) {
-    throw new CliRefusal(
-      `${file} cannot be opened (${(error as Error).message.split('\n')[0]}). Check ${name}.password. ` +
-        `${name}.location must name a file in PEM, PKCS12 or JKS`,
-    );
+    throw new CliRefusal([
+      '{0} cannot be opened ({1}). Check {2}.password. {2}.location must name a file in PEM, PKCS12 or JKS',
+      file,
+      (error as Error).message.split('\n')[0]!,
+      name,
+    ]);
   }
 }
 

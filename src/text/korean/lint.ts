@@ -1,0 +1,113 @@
+/** Mistakes in a lab's file or in a check, as `kafka-lab lab lint` and `assert` report them. */
+export const lintSentences = {
+  // Front matter.
+  'lower-case letters, digits and -': '영문 소문자, 숫자, -',
+  'a line of text': '한 줄짜리 문자열',
+  'a list of {0}': '{0} 중에서 고른 목록',
+  'a whole number from 1 to {0}': '1부터 {0}까지의 정수',
+  'true or false': 'true 또는 false',
+  'a whole number': '정수',
+  'a map of configurations and values': '설정 이름과 값의 맵',
+  'a list of commands, or a list of such lists': '명령 목록 또는 명령 목록의 목록',
+  'the id of a lab': '실습 ID',
+  'a list of ids of labs': '실습 ID 목록',
+  'a list of terms; a slash separates the spellings of one term': '용어 목록(한 용어의 여러 표기는 /로 구분)',
+  'the front matter must not use aliases (*name)': 'front matter에는 별칭(*name)을 쓸 수 없습니다',
+  'the front matter must be a map of names and values': 'front matter는 이름과 값의 맵이어야 합니다',
+  'the front matter has no field {0}': 'front matter에는 {0} 필드를 쓸 수 없습니다',
+  '{0} takes {1}': '{0} 값이 잘못되었습니다. 필요한 값: {1}',
+  '{0} is missing: {1}': '{0} 필드가 없습니다. 필요한 값: {1}',
+
+  // Steps and questions.
+  'a lab must begin with front matter: write --- in its first line':
+    '실습 파일은 front matter로 시작해야 합니다. 첫 줄에 ---를 쓰세요',
+  'a console block must not be inside a list or a quote': 'console 블록은 목록이나 인용문 안에 둘 수 없습니다',
+  '"## {0}" is neither a step, "## 1. Title", nor "## After"':
+    '"## {0}": 제목은 "## 1. 제목" 형식의 단계이거나 "## After"여야 합니다',
+  'step {0} needs a higher number than the step before it': '{0}단계의 번호는 앞 단계보다 커야 합니다',
+  'the lab has no step: add a heading such as "## 1. Title"': '단계가 없습니다. "## 1. 제목" 형식의 제목을 추가하세요',
+  '"### {0}" is not one of Hint, Hint if ..., Question, Solution, After':
+    '"### {0}": 소제목은 Hint, Hint if ..., Question, Solution, After 중 하나여야 합니다',
+  'a question needs choices ("- [ ] text", right ones "- [x] text") or a block "answer"':
+    '질문에는 보기("- [ ] 내용", 정답은 "- [x] 내용")나 "answer" 블록이 필요합니다',
+  'no choice is marked as right: use "- [x]"': '정답으로 표시한 보기가 없습니다. "- [x]"로 표시하세요',
+  'it requires {0}, and there is no such lab': '선행 실습 {0}{이/가} 없습니다',
+  '"console {0}": {0} is no profile or variant of the lab':
+    '"console {0}": {0}{은/는} 이 실습의 프로필이나 시나리오가 아닙니다',
+  'its original, {0}, cannot be read as a lab': '원본 {0}{을/를} 실습 파일로 읽을 수 없습니다',
+  '"{0}" is used before it was taught: by "{1}"': '아직 배우지 않은 용어입니다: "{0}" ("{1}" 실습에서 다룸)',
+  '{0} is used before it was taught: no required lab has it in "teaches"':
+    '아직 배우지 않은 도구입니다: {0} (선행 실습의 "teaches"에 없음)',
+
+  // Translations.
+  '{0} not those of the original': '{0} 원본과 다릅니다',
+  "its id is not the original's, {0}": 'ID가 원본({0})과 다릅니다',
+  'blocks before the first step are': '첫 단계 앞의 블록이',
+  'blocks after the last step are': '마지막 단계 뒤의 블록이',
+  'step {0} is missing: "{1}"': '{0}단계가 없습니다: "{1}"',
+  'console blocks are': 'console 블록이',
+  'checks are': '조건이',
+  'commands of its setup are': 'setup 블록의 명령이',
+  'blocks of the solution are': '해답의 블록이',
+  'blocks of its section After are': 'After 절의 블록이',
+  'hints are': '힌트가',
+  'questions are': '질문이',
+  'the original has no step {0}': '원본에는 {0}단계가 없습니다',
+
+  // Results of running a lab.
+  '{0}, variant {1}': '{0}, 시나리오 {1}',
+  '{0}: two runs give different output or records': '{0}: 두 번 실행한 결과(출력 또는 레코드)가 서로 다릅니다',
+  'the checks of this step already pass before its commands run':
+    '명령을 실행하기 전부터 이 단계의 조건이 모두 맞습니다',
+  'after this step a check fails: "{0}": {1}': '이 단계를 마쳐도 조건이 맞지 않습니다: "{0}": {1}',
+  'after this step there is no answer to "{0}"': '이 단계를 마쳐도 "{0}"의 답을 구할 수 없습니다',
+  'the condition of a hint is never met: "{0}": {1}': '힌트의 조건이 한 번도 맞지 않습니다: "{0}": {1}',
+  'exit code {0} of: {1}': '명령이 종료 코드 {0}{으로/로} 끝났습니다: {1}',
+  'with this command twice: {0}': '"{0}" 명령을 두 번 실행',
+  'without this command: {0}': '"{0}" 명령을 생략',
+  'with "{0}" in place of "{1}"': '"{1}" 대신 "{0}" 실행',
+  '{0}; then the whole step again': '{0}한 뒤 단계 전체를 다시 실행',
+  'step {0} can be passed {1}. Step {2} cannot be done then: "{3}" never holds':
+    '{1}해도 {0}단계를 통과합니다. 그러면 "{3}" 조건을 맞출 수 없어 {2}단계를 마칠 수 없습니다',
+  'Add a check for this mistake to step {0}, or allow the mistake in step {1}':
+    '{0}단계에 이 실수를 잡는 조건을 추가하거나 {1}단계에서 이 실수를 허용하세요',
+
+  // The syntax of checks.
+  '{0}: write only what the question asks for, without the expected value':
+    '{0}: 기댓값은 빼고 질문이 묻는 대상만 쓰세요',
+  'a number': '숫자',
+  'an id': 'ID',
+  'ids such as 1,2,3': 'ID 목록(예: 1,2,3)',
+  'ids in their order, such as 1,2,3': '순서 있는 ID 목록(예: 1,2,3)',
+  'a text': '문자열',
+  'a state': '상태',
+  '"{0}" cannot be used with {1}': '{1}에는 "{0}" 연산자를 쓸 수 없습니다',
+  '{0} is missing': '값이 없습니다. 필요한 값: {0}',
+  'no value may follow "{0}"': '"{0}" 뒤에는 값을 쓸 수 없습니다',
+  '"{0}" is not {1}': '"{0}": 잘못된 값입니다. 필요한 값: {1}',
+  'the id of a broker': '브로커 ID',
+  'the id of a node': '노드 ID',
+  'a topic or a partition': '토픽 또는 파티션',
+  'the path of a znode': 'znode 경로',
+  '"{0}": a check begins with {1}': '"{0}": 조건은 다음 중 하나로 시작해야 합니다: {1}',
+  '{0} is not {1}': '{1}{이/가} 필요합니다(입력한 값: {0})',
+  nothing: '없음',
+  'no other word may follow "{0}"': '"{0}" 뒤에는 다른 단어를 쓸 수 없습니다',
+  '"{0}" cannot be checked there: write one of {1}': '"{0}": 검사할 수 없는 항목입니다. 사용할 수 있는 항목: {1}',
+  '{0} of what?': '{0} 뒤에 대상을 쓰세요',
+  '"{0}" is not an event: write one of {1}': '"{0}": 알 수 없는 이벤트입니다. 사용할 수 있는 이벤트: {1}',
+
+  // Why a command needs --shell.
+  'has a redirection without a target': '대상이 없는 리다이렉션',
+  'redirects to {0}, which is not a plain file name': '단순한 파일 이름이 아닌 {0}에 리다이렉션',
+  'sets a variable of the shell': '셸 변수 설정',
+  'reads {0}, which is not a plain file name': '단순한 파일 이름이 아닌 {0} 읽기',
+  'calls {0}, which is not one of these tools': '{0} 호출',
+  'calls kafka-lab lab, which only the user may call': '사용자만 쓸 수 있는 kafka-lab lab 호출',
+  'connects to a real cluster': '실제 클러스터에 접속',
+  'gives kafka-lab the path {0}': 'kafka-lab에 경로 {0} 전달',
+  'sets {0} in the environment': '환경 변수 {0} 설정',
+  'has a {0}, which the shell may interpret': '셸이 해석할 수 있는 문자 {0} 사용',
+  'does not end with its here-document': 'here-document로 끝나지 않는 명령',
+  'has a here-document that the shell would expand': '셸이 내용을 치환하는 here-document',
+} as const;

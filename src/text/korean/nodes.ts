@@ -1,0 +1,61 @@
+/** Why a node cannot start, stop, join or leave, and the log of `kafka-lab serve`. */
+export const nodeSentences = {
+  // Starting and stopping.
+  '{0} {1}': '{0} {1}',
+  '{0} cannot start: {1}': '{0}{을/를} 시작할 수 없습니다: {1}',
+  '{0}. Replace the disk: kafka-lab fault lose-disk {1}': '{0}. 디스크 교체하기: kafka-lab fault lose-disk {1}',
+  'broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}':
+    '브로커 {0}에는 충돌할 세션이 없습니다. 먼저 시작하세요: kafka-lab broker start {0}',
+  'the second broker {0} waits: no controller is available for its registration':
+    '등록을 처리할 컨트롤러가 없어 두 번째 브로커 {0}{이/가} 대기합니다',
+  '{0} is frozen and does not react to SIGTERM: kafka-lab fault resume {1}, or kafka-lab broker kill {1}':
+    '{0}{은/는} 일시 정지 상태여서 SIGTERM에 반응하지 않습니다: kafka-lab fault resume {1} 또는 kafka-lab broker kill {1}',
+  'Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted':
+    '빈 디스크로 교체하기: kafka-lab fault lose-disk {0} --unformatted',
+  'Format it: {0}, then {1}': '포맷하려면 차례로 실행하세요: {0}, {1}',
+  '{0} is full. Free some space: kafka-lab fault clear {1}':
+    '{0} 디스크가 가득 찼습니다. 공간 확보: kafka-lab fault clear {1}',
+  '{0}, where it keeps the metadata log, has failed': '메타데이터 로그가 있는 {0} 디렉터리가 고장 났습니다',
+  'all of its log directories have failed': '모든 로그 디렉터리가 고장 났습니다',
+  'a listener needs a port from 1 to 65535, not {0}': '리스너의 포트는 1~65535여야 합니다(현재 {0})',
+  'it cannot listen on {0}, because its host name is {1}':
+    '호스트 이름이 {1}{이어서/여서} {0} 주소에 바인딩할 수 없습니다',
+  'port {0} is taken by {1}': '포트 {0}{은/는} {1}에서 사용 중입니다',
+  'In a setting, {id} and {port} stand for the id and the port of each broker':
+    '설정값의 {id}와 {port}는 각 브로커의 ID와 포트로 바뀝니다',
+  'Broker {0} cannot start: {1}. {2}': '브로커 {0}{을/를} 시작할 수 없습니다: {1}. {2}',
+
+  // Adding and removing nodes.
+  'broker {0} is also a controller, so it cannot be removed':
+    '브로커 {0}{은/는} 컨트롤러도 맡고 있어 제거할 수 없습니다',
+  'broker {0} is the only broker': '브로커 {0}{은/는} 하나뿐인 브로커여서 제거할 수 없습니다',
+  'broker {0} has replicas of {1}: move them first with kafka-reassign-partitions':
+    '브로커 {0}에 레플리카가 남아 있습니다({1}). 먼저 kafka-reassign-partitions로 옮기세요',
+  'Set another directory in log.dirs, then: {0}': 'log.dirs에 다른 디렉터리를 지정한 뒤 실행하세요: {0}',
+  'Format it: {0}': '포맷하기: {0}',
+  '{0}={1} is for KRaft, and this cluster has ZooKeeper':
+    '{0}={1}{은/는} KRaft용 설정인데 이 클러스터는 ZooKeeper 모드입니다',
+  '{0}={1}, but a broker is expected. For a controller: kafka-lab controller add':
+    '{0}={1}{은/는} 브로커용 설정이 아닙니다. 컨트롤러 추가하기: kafka-lab controller add',
+  'the broker needs its own id, such as {0}': '브로커에는 고유한 ID가 필요합니다(예: {0})',
+  'id {0} is taken. Use {1}': 'ID {0}{은/는} 이미 사용 중입니다. 이렇게 설정하세요: {1}',
+  'id {0} is reserved for controllers. Use {1}': 'ID {0}{은/는} 컨트롤러용입니다. 이렇게 설정하세요: {1}',
+  '{0}={1} points to another cluster': '{0}={1}{은/는} 다른 클러스터를 가리킵니다',
+  'port {0} is taken by {1}. Use {2}': '포트 {0}{은/는} {1}에서 사용 중입니다. 이렇게 설정하세요: {2}',
+  '{0} is where node {1} keeps its logs. Set another directory in log.dirs':
+    '{0}{은/는} 노드 {1}의 로그 디렉터리입니다. log.dirs에 다른 디렉터리를 지정하세요',
+  "the quorum's voters are fixed while kraft.version is 0": 'kraft.version이 0이면 쿼럼의 투표 노드를 바꿀 수 없습니다',
+  'Raise it: kafka-features --bootstrap-server {0} upgrade --feature kraft.version=1':
+    '버전 올리기: kafka-features --bootstrap-server {0} upgrade --feature kraft.version=1',
+  'Kafka {0} with {1} cannot add controllers to an existing cluster':
+    'Kafka {0}({1})에서는 기존 클러스터에 컨트롤러를 추가할 수 없습니다',
+  '{0}, unless the cluster was created with kafka-lab init --dynamic-quorum':
+    '{0}. kafka-lab init --dynamic-quorum으로 만든 클러스터에서만 가능합니다',
+
+  // The log of serve.
+  'node {0} listens on port {1}': '노드 {0}: 포트 {1} 열림',
+  'node {0} is gone: port {1} is closed': '노드 {0} 종료: 포트 {1} 닫힘',
+  '{0} connects to node {1}': '{0} 연결됨(노드 {1})',
+  '{0} leaves node {1}: {2}': '{0} 연결 종료(노드 {1}): {2}',
+  '{0} at node {1}: {2}': '{0} (노드 {1}): {2}',
+} as const;
