@@ -1,7 +1,7 @@
 /** Questions, output and refusals of the commands that create, change and serve a cluster. */
 export const changeSentences = {
   // init.
-  'Which Kafka?': '어느 Kafka를 사용할까요?',
+  'Which Kafka?': '어떤 Kafka 버전을 사용할까요?',
   'How many brokers?': '브로커를 몇 개 만들까요?',
   'Write a whole number from {0} to {1}.': '{0}부터 {1}까지의 정수를 입력하세요.',
   'Which clock?': '어떤 시계를 사용할까요?',
@@ -81,12 +81,12 @@ export const changeSentences = {
 
   // serve and web.
   "Port {0} for metrics can't be opened: {1}. Choose another one":
-    '지표용 포트 {0}{을/를} 열 수 없습니다: {1}. 다른 포트를 지정하세요',
+    '메트릭용 포트 {0}{을/를} 열 수 없습니다: {1}. 다른 포트를 지정하세요',
   "The cluster's clock follows the wall clock now (--clock manual keeps it still)":
     '이제 클러스터의 시계가 실제 시계를 따릅니다(멈춰 두려면 --clock manual)',
   'kafka-lab: {0} can be reached from other machines, and clients need no password':
     'kafka-lab: 다른 컴퓨터에서도 {0}에 접속할 수 있으며, 비밀번호를 묻지 않습니다',
-  'Metrics for Prometheus: {0}': 'Prometheus용 지표: {0}',
+  'Metrics for Prometheus: {0}': 'Prometheus용 메트릭: {0}',
   'kafka-lab: broker {0} advertises {1}.': 'kafka-lab: 브로커 {0}{이/가} 알리는 주소는 {1}입니다.',
   '{0} Clients cannot reach it there: this listener is at port {1} of this computer':
     '{0} 이 리스너는 이 컴퓨터의 포트 {1}에 있으므로 클라이언트가 그 주소로 접속할 수 없습니다',

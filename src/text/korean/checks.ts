@@ -108,7 +108,7 @@ export const checkSentences = {
   'data of znode {0}': 'znode {0}의 데이터',
   'children of znode {0}': 'znode {0}의 자식',
   'there is no znode {0}': 'znode {0}{이/가} 없음',
-  'there is no ZooKeeper': '주키퍼가 없음',
+  'there is no ZooKeeper': 'ZooKeeper가 없음',
   'this cluster uses KRaft': '이 클러스터는 KRaft 쿼럼으로 동작함',
   'number of records{0} that are there': '남아 있는{0} 레코드 수',
   'number of records{0} that were written': '쓴{0} 레코드 수',
@@ -117,7 +117,7 @@ export const checkSentences = {
   'number of records{0} that are there twice': '두 번 들어 있는{0} 레코드 수',
   ' of {0}': ' {0}',
   '{0} is damaged at offset {1}': '{0}{이/가} 오프셋 {1}에서 손상됨',
-  'disk of broker {0} lost': '브로커 {0}의 디스크 손실',
+  'disk of broker {0} lost': '브로커 {0}의 디스크 유실',
   'clean election of broker {0}': '브로커 {0} 클린 선출',
   'clean election of broker {0} from the ELR': 'ELR에서 브로커 {0} 클린 선출',
   'unclean election of broker {0}': '브로커 {0} 언클린 선출',
@@ -135,8 +135,8 @@ export const checkSentences = {
   'fenced controller': '차단된 컨트롤러',
   'fenced broker': '차단된 브로커',
   'expired session': '세션 만료',
-  truncation: 'truncation',
-  'lost disk': '디스크 손실',
+  truncation: '로그 잘라 내기(truncation)',
+  'lost disk': '디스크 유실',
 
   // Reasons.
   'broker {0} has been the leader since the topic was created': '토픽을 만든 뒤로 계속 브로커 {0}{이/가} 리더임',

@@ -114,7 +114,7 @@ export const clusterHelpSentences = {
     'manual이면 시간이 지나야 끝나는 요청에 kafka-lab clock advance가 필요합니다',
   'print a line for every request': '요청마다 한 줄씩 출력합니다',
   'also offer the metrics of all nodes to Prometheus, at this port':
-    '이 포트에서 모든 노드의 지표를 Prometheus 형식으로 제공합니다',
+    '이 포트에서 모든 노드의 메트릭을 Prometheus 형식으로 제공합니다',
 
   // status, watch, web, metrics, log and timeline.
   'show problems, brokers, partitions, groups and the latest events':
@@ -129,7 +129,7 @@ export const clusterHelpSentences = {
   'port on this computer; 0 selects a free one': '이 컴퓨터에서 열 포트. 0이면 빈 포트를 고릅니다',
   'show no buttons that change the cluster': '클러스터를 바꾸는 버튼을 숨깁니다',
   "show the nodes' metrics by their JMX names, problems first, and the lag of groups":
-    '노드의 지표(JMX 이름, 문제 있는 것부터)와 그룹의 랙(lag)을 보여 줍니다',
+    '노드의 메트릭(JMX 이름, 문제 있는 것부터)과 그룹의 랙(lag)을 보여 줍니다',
   'ids of brokers and controllers; default: all': '브로커와 컨트롤러의 ID. 생략하면 전부',
   "print a node's server.log; for a KRaft controller also its controller.log":
     '노드의 server.log를 출력합니다. KRaft 컨트롤러는 controller.log도 출력합니다',
@@ -163,7 +163,7 @@ export const clusterHelpSentences = {
   'only the last n events': '마지막 이벤트 n개만 보여 줍니다',
   'only events of these topics and their partitions': '이 토픽과 그 파티션의 이벤트만 보여 줍니다',
   'only lost records, refused writes, offline partitions and unclean elections':
-    '레코드 유실, 쓰기 거부, 오프라인 파티션, 언클린 리더 선출만 보여 줍니다',
+    '레코드 유실, 쓰기 거부, 오프라인 파티션, 언클린 선출만 보여 줍니다',
   'print each event and its cause on one line': '이벤트와 원인을 한 줄로 출력합니다',
   'print every event, even if thousands are alike': '비슷한 이벤트가 수천 개여도 모두 출력합니다',
   'explain a partition, a broker, a group, a term, a setting, or a message of a tool':

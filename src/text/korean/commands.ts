@@ -23,13 +23,13 @@ export const commandSentences = {
   'KRaft controllers run with zookeeper.metadata.migration.enable and wait for the brokers':
     'KRaft 컨트롤러가 zookeeper.metadata.migration.enable로 실행되어 브로커를 기다립니다',
   'the brokers restarted with the migration enabled and know the quorum':
-    '브로커가 마이그레이션 설정으로 다시 시작되어 쿼럼을 압니다',
+    '브로커가 마이그레이션 설정으로 재시작되어 쿼럼에 연결되었습니다',
   'a KRaft controller took over /controller, copied the metadata and writes every change to both sides':
     'KRaft 컨트롤러가 /controller를 넘겨받아 메타데이터를 복사했고, 모든 변경을 양쪽에 씁니다',
   'the brokers restarted in KRaft mode. ZooKeeper still gets every change, so you can go back':
-    '브로커가 KRaft 모드로 다시 시작되었습니다. ZooKeeper에도 계속 쓰므로 되돌릴 수 있습니다',
+    '브로커가 KRaft 모드로 재시작되었습니다. ZooKeeper에도 계속 쓰므로 되돌릴 수 있습니다',
   'the controllers no longer use ZooKeeper. You cannot go back':
-    '컨트롤러가 ZooKeeper를 더 쓰지 않습니다. 되돌릴 수 없습니다',
+    '컨트롤러가 ZooKeeper를 더는 사용하지 않습니다. 되돌릴 수 없습니다',
   'The migration is finished: this is a KRaft cluster': '마이그레이션이 끝났습니다. 이제 KRaft 클러스터입니다',
   'The migration is finished: you cannot go back to ZooKeeper':
     '마이그레이션이 끝났습니다. ZooKeeper로 되돌릴 수 없습니다',
@@ -45,5 +45,5 @@ export const commandSentences = {
   From: '시작',
   Why: '원인',
   '{0}, gone': '{0}, 없음',
-  'Wrote {0}': '{0}{을/를} 썼습니다',
+  'Wrote {0}': '{0}{을/를} 저장했습니다',
 } as const;

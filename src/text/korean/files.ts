@@ -98,7 +98,7 @@ export const fileSentences = {
     '파일 {0}{이/가} 없습니다. 실습 목록 보기: kafka-lab lab list',
   '{0} cannot be read: {1}': '{0}{을/를} 읽을 수 없습니다: {1}',
   "{0} runs more than Kafka Lab's tools: it {1}, in: {2}. If you trust it, add --shell":
-    '{0}{은/는} Kafka Lab의 도구가 아닌 것을 실행합니다({1}): {2}. 믿을 수 있으면 --shell을 붙이세요',
+    '{0}{은/는} Kafka Lab의 도구가 아닌 것을 실행합니다({1}): {2}. 신뢰할 수 있으면 --shell을 붙이세요',
   '{0} would run {1} commands. Read it, then agree with --yes':
     '{0}{은/는} 명령 {1}개를 실행합니다. 파일을 읽어 보고 동의하면 --yes를 붙이세요',
   '{0} would run these commands in a temporary folder:': '{0}{이/가} 임시 폴더에서 실행할 명령:',
@@ -106,7 +106,7 @@ export const fileSentences = {
   'Nothing was run.': '아무것도 실행하지 않았습니다.',
   'Write two letters, such as ko.': 'ko처럼 영문자 두 개로 입력하세요.',
   'Wrote {0}. It contains your progress, the results of the checks, and your commands. Give it to your trainer.':
-    '{0}{을/를} 썼습니다. 진행 상황, 검사 결과, 입력한 명령이 들어 있습니다. 진행자에게 제출하세요.',
+    '{0}{을/를} 저장했습니다. 진행 상황, 검사 결과, 입력한 명령이 들어 있습니다. 진행자에게 제출하세요.',
   '--kafka-home and --with need --real': '--kafka-home과 --with에는 --real이 필요합니다',
   '--real needs --kafka-home, for the official tools':
     '--real에는 공식 도구의 위치를 알려 주는 --kafka-home이 필요합니다',
@@ -122,7 +122,7 @@ export const fileSentences = {
     '{0}{은/는} 실습 이름으로 쓸 수 없습니다. 영문 소문자, 숫자, -만 쓰세요',
   'There is a file {0} already': '파일 {0}{이/가} 이미 있습니다',
   'Wrote {0}. Change it, then check it: kafka-lab lab lint {0} --yes':
-    '{0}{을/를} 썼습니다. 내용을 고친 뒤 검사하세요: kafka-lab lab lint {0} --yes',
+    '{0}{을/를} 만들었습니다. 내용을 고친 뒤 검사하세요: kafka-lab lab lint {0} --yes',
 
   // verify.
   '{0} of {1} do not hold: the file is damaged, or kafka-lab has a bug. Report it with the output of: {2}':

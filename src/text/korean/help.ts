@@ -24,7 +24,7 @@ export const helpSentences = {
   'A first lesson:': '처음 해 보기:',
   "puts Kafka's tools on the PATH": 'Kafka 도구를 PATH에 넣습니다',
   'creates a cluster of three brokers': '브로커 3개로 된 클러스터를 만듭니다',
-  'which broker leads orders-0 now, and why?': '이제 orders-0의 리더는 누구이고, 왜일까요?',
+  'which broker leads orders-0 now, and why?': '이제 어느 브로커가 orders-0의 리더일까요? 이유는 무엇일까요?',
   'Watch a lesson: kafka-lab tour    Start a lab: kafka-lab lab start 1':
     '둘러보기: kafka-lab tour    실습 시작: kafka-lab lab start 1',
   'Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version':

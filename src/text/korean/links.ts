@@ -9,7 +9,7 @@ export const linkSentences = {
   '{0} and {1} more': '{0} 외 {1}개',
   'has a delay of {1} ms to {0}': '{0}{과/와}의 통신이 {1} ms 지연됨',
   'its delay of {1} ms to {0} ends': '{0}{과/와}의 통신 지연({1} ms)이 해소됨',
-  '{0} fetched over a slow link': '{0}{이/가} 느린 링크로 복제함',
+  '{0} fetched over a slow link': '{0}{이/가} 지연된 연결로 복제함',
   'all brokers and clients': '모든 브로커 및 클라이언트',
   '{0} (unknown to the old leader)': '이전 리더가 알지 못한 {0}',
   '{0} got a new session': '{0}{이/가} 세션을 새로 맺음',
@@ -21,7 +21,7 @@ export const linkSentences = {
   'all nodes and clients': '모든 노드 및 클라이언트',
   'yes, at {0}, but a round trip takes {1} ms': '가능({0}). 단, 왕복에 {1} ms가 걸립니다',
   '{0}: a round trip to the leader takes {1} ms, because the link is slow':
-    '{0}: 링크가 느려 리더까지 왕복에 {1} ms가 걸립니다',
+    '{0}: 연결이 지연되어 리더까지 왕복에 {1} ms가 걸립니다',
   "Broker {0} does not get the controller's decisions (kafka-lab explain broker {0})":
     '브로커 {0}{은/는} 컨트롤러의 결정을 받지 못합니다 (kafka-lab explain broker {0})',
   'The disk of {0} is full. Free some space: kafka-lab fault clear {1}':

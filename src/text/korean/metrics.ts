@@ -3,22 +3,22 @@ export const metricSentences = {
   'Node {0} does not answer. State of its process: {1}': '노드 {0}{이/가} 응답하지 않습니다. 프로세스: {1}',
   'Not healthy': '문제 있음',
   'Value by node': '노드별 값',
-  'What it counts': '세는 것',
-  'All metrics are healthy': '모든 지표가 정상입니다',
-  'The JMX name of each metric: kafka-lab metrics --format json': '지표의 JMX 이름: kafka-lab metrics --format json',
+  'What it counts': '의미',
+  'All metrics are healthy': '모든 메트릭이 정상입니다',
+  'The JMX name of each metric: kafka-lab metrics --format json': '메트릭의 JMX 이름: kafka-lab metrics --format json',
 
   // What each metric counts, the most urgent first.
   'partitions without a leader: nobody can read or write them': '리더가 없어 읽거나 쓸 수 없는 파티션',
   'partitions whose ISR is below min.insync.replicas: writes with acks=all fail':
     'ISR이 min.insync.replicas보다 작아 acks=all 쓰기가 실패하는 파티션',
-  'partitions with a replica outside the ISR': 'ISR에 빠진 레플리카가 있는 파티션',
+  'partitions with a replica outside the ISR': 'ISR에서 빠진 레플리카가 있는 파티션',
   'replicas in log directories that have failed': '고장 난 로그 디렉터리에 있는 레플리카',
   'log directories that have failed': '고장 난 로그 디렉터리',
   'elections of a replica outside the ISR: records may be lost':
-    'ISR 밖의 레플리카를 리더로 뽑은 횟수(레코드가 유실될 수 있음)',
-  'registered brokers that the controller has fenced': '컨트롤러가 펜싱한 브로커',
-  'registered brokers that are not fenced': '펜싱되지 않은 브로커',
-  'partitions that their preferred replica does not lead': '선호 리더가 이끌지 않는 파티션',
+    'ISR 밖의 레플리카를 리더로 선출한 횟수(레코드가 유실될 수 있음)',
+  'registered brokers that the controller has fenced': '컨트롤러가 차단한(fenced) 브로커',
+  'registered brokers that are not fenced': '차단되지 않은 브로커',
+  'partitions that their preferred replica does not lead': '현재 리더가 선호 리더가 아닌 파티션',
   'records that a follower lacks in the partition where it lacks most':
     '가장 뒤처진 파티션에서 팔로워에게 없는 레코드 수',
   '1 at the active controller, 0 at the others': '활성 컨트롤러는 1, 나머지는 0',

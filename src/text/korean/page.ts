@@ -3,29 +3,29 @@ export const pageSentences = {
   empty: '비어 있음',
   // Brokers.
   'Broker {0} at {1} is alive. It leads {2} of the {3} partitions that it has.':
-    '브로커 {0}({1})이 살아 있습니다. 가지고 있는 파티션 {3}개 중 {2}개의 리더입니다.',
+    '브로커 {0}{은/는} 살아 있습니다(주소 {1}). 담당 파티션 {3}개 중 {2}개의 리더입니다.',
   'Broker {0} is {1}, but the cluster has not noticed yet. Clients get no answer from it.':
-    '브로커 {0}: {1}. 클러스터가 아직 알아채지 못했습니다. 클라이언트는 응답을 받지 못합니다.',
+    '브로커 {0}: {1}. 클러스터가 아직 감지하지 못했습니다. 클라이언트는 응답을 받지 못합니다.',
   '{0} Its session expires in {1} s.': '{0} 세션은 {1}초 뒤에 만료됩니다.',
   'Broker {0} has started. It registers and fetches the records that it missed.':
-    '브로커 {0}{이/가} 시작되었습니다. 등록한 뒤 그동안의 레코드를 가져옵니다.',
+    '브로커 {0}{이/가} 시작되었습니다. 등록한 뒤 밀린 레코드를 복제합니다.',
   'Broker {0} is {1}. The cluster knows it, but it leads nothing.':
-    '브로커 {0}: {1}. 클러스터에 등록되어 있지만 맡은 리더는 없습니다.',
+    '브로커 {0}: {1}. 클러스터에 등록되어 있지만 리더를 맡은 파티션은 없습니다.',
   'Broker {0} is {1}. Its records are on its disk, where clients cannot read them.':
     '브로커 {0}: {1}. 레코드는 디스크에 있지만 클라이언트가 읽을 수 없습니다.',
-  '{0}, not noticed for {1} s': '{0}, {1}초 동안 모름',
+  '{0}, not noticed for {1} s': '{0}, {1}초 동안 감지 안 됨',
   'Shut broker {0} down cleanly. Its leaders move first (kafka-lab broker stop {0}).':
     '브로커 {0}{을/를} 정상 종료합니다. 리더 역할을 먼저 넘깁니다(kafka-lab broker stop {0}).',
   'Kill broker {0}. The cluster notices later (kafka-lab broker kill {0}).':
-    '브로커 {0}{을/를} 강제 종료합니다. 클러스터는 나중에 알아챕니다(kafka-lab broker kill {0}).',
+    '브로커 {0}{을/를} 강제 종료합니다. 클러스터는 나중에야 감지합니다(kafka-lab broker kill {0}).',
   'Freeze broker {0}, like a long garbage collection (kafka-lab fault pause {0}).':
-    '긴 가비지 컬렉션처럼 브로커 {0}{을/를} 멈춥니다(kafka-lab fault pause {0}).',
+    'GC가 오래 걸릴 때처럼 브로커 {0}{을/를} 일시 정지합니다(kafka-lab fault pause {0}).',
   'Start broker {0}. It joins and catches up (kafka-lab broker start {0}).':
-    '브로커 {0}{을/를} 시작합니다. 클러스터에 들어와 따라잡습니다(kafka-lab broker start {0}).',
-  'Resume broker {0} (kafka-lab fault resume {0}).': '브로커 {0}{을/를} 다시 실행합니다(kafka-lab fault resume {0}).',
+    '브로커 {0}{을/를} 시작합니다. 클러스터에 참여해 리더를 따라잡습니다(kafka-lab broker start {0}).',
+  'Resume broker {0} (kafka-lab fault resume {0}).': '브로커 {0}{을/를} 재개합니다(kafka-lab fault resume {0}).',
   stop: '종료',
   kill: '강제 종료',
-  pause: '멈춤',
+  pause: '일시 정지',
   start: '시작',
   resume: '재개',
 
@@ -60,10 +60,10 @@ export const pageSentences = {
   'Record {0}, not acknowledged: {1}': '레코드 {0}, 응답 못 받음: {1}',
   '{0} It is on {1}.': '{0} 위치: {1}.',
   'It is on all in-sync replicas, so consumers can read it.':
-    '동기화된 모든 레플리카에 있어서 컨슈머가 읽을 수 있습니다.',
+    'ISR의 모든 레플리카에 복제되어 컨슈머가 읽을 수 있습니다.',
   'It is not yet on all in-sync replicas, so consumers do not see it.':
-    '아직 동기화된 모든 레플리카에 있지는 않아서 컨슈머에게 보이지 않습니다.',
-  'It is gone. Its producer got no confirmation.': '없어졌습니다. 프로듀서는 성공 응답을 받지 못했습니다.',
+    'ISR의 일부 레플리카에 아직 복제되지 않아 컨슈머에게 보이지 않습니다.',
+  'It is gone. Its producer got no confirmation.': '사라진 레코드입니다. 프로듀서는 성공 응답을 받지 못했습니다.',
   'It is LOST, although its producer got a confirmation.': '유실되었습니다. 프로듀서는 성공 응답을 받았습니다.',
   'It was deleted by the settings of the topic.': '토픽 설정에 따라 삭제되었습니다.',
   'It is gone, because a later record has the same key.': '같은 키의 새 레코드가 있어서 삭제되었습니다.',
@@ -73,7 +73,7 @@ export const pageSentences = {
   'Cluster {0}. kafka-lab simulates Kafka {1}.': '클러스터 {0}. kafka-lab이 Kafka {1}{을/를} 시뮬레이션합니다.',
   'kafka-lab web has ended': 'kafka-lab web이 종료됨',
   'Move the clock of the cluster by {0} s (kafka-lab clock advance {0}s).':
-    '클러스터의 시계를 {0}초 앞으로 옮깁니다(kafka-lab clock advance {0}s).',
+    '클러스터의 시계를 {0}초 진행합니다(kafka-lab clock advance {0}s).',
   Step: '한 단계',
   'Let one follower fetch once (kafka-lab clock step).': '팔로워 하나가 한 번 복제합니다(kafka-lab clock step).',
   Elect: '선출',
@@ -84,7 +84,7 @@ export const pageSentences = {
     '클러스터를 바꾼 마지막 명령을 되돌립니다(kafka-lab undo).',
   'The time of the cluster. It follows the wall clock.': '클러스터의 시각입니다. 실제 시계를 따릅니다.',
   'The time of the cluster. It stands still until a command or a button moves it.':
-    '클러스터의 시각입니다. 명령이나 버튼으로 옮길 때까지 멈춰 있습니다.',
+    '클러스터의 시각입니다. 명령이나 버튼으로 진행할 때까지 멈춰 있습니다.',
   'stands still': '멈춰 있음',
   'broker {0} unavailable': '브로커 {0} 사용 불가',
   'no controller': '컨트롤러 없음',
@@ -121,12 +121,12 @@ export const pageSentences = {
   'Group {0} continues here, at offset {1}. It has {2} records to read.':
     '그룹 {0}{이/가} 여기(오프셋 {1})부터 이어서 읽습니다. 읽을 레코드는 {2}개입니다.',
   'ZooKeeper knows which brokers are alive, which one is the controller, and which one leads each partition.':
-    'ZooKeeper에는 살아 있는 브로커, 컨트롤러, 파티션마다의 리더가 기록됩니다.',
+    'ZooKeeper에는 살아 있는 브로커, 컨트롤러, 파티션별 리더가 기록됩니다.',
   'Metadata log': '메타데이터 로그',
   'The controllers write every decision into this log, and the brokers read it (__cluster_metadata).':
     '컨트롤러가 모든 결정을 이 로그에 쓰고 브로커가 읽습니다(__cluster_metadata).',
   'Record {0} of the metadata log, {1}: {2}': '메타데이터 로그의 레코드 {0}, {1}: {2}',
-  'What happened': '일어난 일',
+  'What happened': '이벤트',
   'and {0} more': '그 밖에 {0}건',
   safe: '안전함',
   'on its way': '복제 중',
@@ -134,9 +134,9 @@ export const pageSentences = {
   'a group': '그룹',
   'high watermark': '하이 워터마크',
   'The record is committed: all in-sync replicas have it, and consumers can read it.':
-    '커밋된 레코드입니다. 동기화된 모든 레플리카에 있고 컨슈머가 읽을 수 있습니다.',
+    '커밋된 레코드입니다. ISR의 모든 레플리카에 복제되어 컨슈머가 읽을 수 있습니다.',
   'The leader has the record, but some in-sync replicas do not.':
-    '리더에는 있지만 아직 없는 동기화된 레플리카가 있습니다.',
+    '리더에는 있지만 ISR의 일부 레플리카에는 아직 복제되지 않았습니다.',
   'The producer got a confirmation, but the record is lost.':
     '프로듀서는 성공 응답을 받았지만 레코드가 유실되었습니다.',
   'Outlined: the producer got no confirmation, or did not ask for one (acks=0).':
@@ -150,10 +150,10 @@ export const pageSentences = {
     '클러스터가 없습니다. kafka-lab init으로 만들면 여기에 나타납니다.',
   'No topics yet. Create one:': '아직 토픽이 없습니다. 이렇게 만드세요:',
   'and {0} more partitions with fewer problems (choose with --topic)':
-    '문제가 적은 파티션 {0}개 더 있음(--topic으로 선택)',
+    '문제가 덜한 파티션 {0}개 더 있음(--topic으로 선택)',
   'Point at anything to read what it is and why. Drag the line below to go back in time.':
-    '아무 곳이나 가리키면 설명이 나옵니다. 아래 줄을 끌면 이전 상태로 돌아갑니다.',
-  'Nothing visible happened': '눈에 보이는 일은 없음',
+    '마우스를 올리면 설명이 나옵니다. 아래 타임라인을 끌면 이전 상태를 볼 수 있습니다.',
+  'Nothing visible happened': '표시할 이벤트 없음',
   'Last: {0}, {1}.': '최근: {0}, {1}.',
   'event at {0}': '이벤트 {0}',
   'The time of this event. The clock at the top shows the time of the cluster now.':

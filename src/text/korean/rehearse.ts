@@ -10,7 +10,7 @@ export const rehearsalSentences = {
   '{0} with a dead broker in the ISR: writes with acks=all time out':
     'ISR에 죽은 브로커가 남음: {0}(acks=all 쓰기 시간 초과)',
   'a dead broker stays in the ISR': 'ISR에 죽은 브로커가 남음',
-  '{0} interrupted only for a time': '잠시만 중단: {0}',
+  '{0} interrupted only for a time': '일시 중단: {0}',
   'No partition is interrupted': '중단되는 파티션이 없습니다',
   'Nothing is interrupted by the restart of: {0}': '재시작해도 중단이 없는 브로커: {0}',
   'Restart of broker {0}: {1} interrupted': '브로커 {0} 재시작: {1} 중단',
@@ -24,9 +24,9 @@ export const rehearsalSentences = {
   'until a broker returns': '브로커가 돌아올 때까지',
   '1 line': '1줄',
   '{0} lines': '{0}줄',
-  'unclean election: records may be lost': '언클린 리더 선출: 레코드 유실 가능',
-  '{0} with an unclean election: records may be lost': '언클린 리더 선출: {0}(레코드 유실 가능)',
-  'under min ISR for {0}': '{0} 동안 최소 ISR 미달',
+  'unclean election: records may be lost': '언클린 선출: 레코드 유실 가능',
+  '{0} with an unclean election: records may be lost': '언클린 선출: {0}(레코드 유실 가능)',
+  'under min ISR for {0}': '{0} 동안 min ISR 미달',
   'The restarts begin after {0}, when the throttled replicas have caught up':
     '스로틀이 걸린 레플리카가 모두 따라잡는 {0} 뒤에 재시작을 시작합니다',
   'Partitions lack replicas on dead brokers. Start these first: {0}':
@@ -35,7 +35,7 @@ export const rehearsalSentences = {
     '뒤처진 브로커를 먼저 재시작하는 편이 좋습니다. 순서 찾기: kafka-lab rehearse restart --safe-order',
   'A safe order: {0}': '안전한 순서: {0}',
   'No safe order was found. The best one: {0}': '안전한 순서를 찾지 못했습니다. 그나마 나은 순서: {0}',
-  'The plan completes: {0}, {1} to copy': '계획이 완료됩니다: {0}, 복사할 데이터 {1}',
+  'The plan completes: {0}, {1} to copy': '계획을 완료할 수 있습니다: {0}, 복사할 데이터 {1}',
   'The plan does not complete: {0} stuck': '계획이 완료되지 않습니다: {0} 멈춤',
   '{0} less safe afterwards': '재할당 뒤 장애에 더 취약해짐: {0}',
   'If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe':
