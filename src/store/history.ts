@@ -3,10 +3,11 @@ import type { HistoryEntry, HistoryFilter } from '../model/history';
 import type { ClusterRecord, RecordCause } from '../model/records';
 import type { Statements } from './connection';
 
-type HistoryRow = readonly [offset: number, timeMs: number, record: ClusterRecord, cause: number];
+/** A page of the history, with one list for each column. */
+type HistoryPage = readonly [offsets: number[], timesMs: number[], causeIds: number[], records: ClusterRecord[]];
 
 /** How many records each query reads. */
-const pageSize = 1000;
+const pageSize = 250;
 
 /** The records of the history, or of a part of it, oldest first. Reads them in pages. */
 export function* history(file: Statements, filter: HistoryFilter = {}): Iterable<HistoryEntry> {
@@ -23,8 +24,9 @@ export function* history(file: Statements, filter: HistoryFilter = {}): Iterable
   ];
   // SQLite joins all rows of a page into one JSON text. Parsing that is much faster than reading each row separately.
   const pageQuery = file
-    .sql(`SELECT group_concat(concat_ws(',', offset, time_ms, data, cause), '],[') FROM
-    (SELECT * FROM record WHERE ${conditions.join(' AND ')} ORDER BY offset LIMIT ${pageSize})`)
+    .sql(`SELECT '[[' || concat_ws('],[', group_concat(offset), group_concat(time_ms), group_concat(cause),
+      group_concat(data)) || ']]'
+      FROM (SELECT * FROM record WHERE ${conditions.join(' AND ')} ORDER BY offset LIMIT ${pageSize})`)
     .pluck();
   const parameters = {
     to: lastOffset,
@@ -34,15 +36,14 @@ export function* history(file: Statements, filter: HistoryFilter = {}): Iterable
   };
   let cause: RecordCause | undefined;
   for (let from = firstOffset; ; ) {
-    const page = pageQuery.get({ from, ...parameters }) as string | null;
-    if (page === null) return;
-    const rows = JSON.parse(`[[${page}]]`) as HistoryRow[];
-    for (const [offset, timeMs, record, causeId] of rows) {
-      if (cause?.id !== causeId) cause = causeOf(file, causeId);
-      yield { offset, timeMs, record, cause };
+    const page = pageQuery.get({ from, ...parameters }) as string;
+    const [offsets, timesMs, causeIds, records] = JSON.parse(page) as HistoryPage;
+    for (let at = 0; at < offsets.length; at++) {
+      if (!cause || cause.id !== causeIds[at]) cause = causeOf(file, causeIds[at]!);
+      yield { offset: offsets[at]!, timeMs: timesMs[at]!, record: records[at]!, cause };
     }
-    if (rows.length < pageSize) return;
-    from = rows.at(-1)![0] + 1;
+    if (offsets.length < pageSize) return;
+    from = offsets.at(-1)! + 1;
   }
 }
 

@@ -32,7 +32,6 @@ export class Replay {
   }
 
   apply(record: ClusterRecord): void {
-    if (record.type !== 'PartitionChangeRecord') this.flush();
     readRecord(this.readers, record);
   }
 
@@ -123,11 +122,7 @@ export class Replay {
     },
     RegisterControllerRecord: 'nothing',
     ClearElrRecord: (record) => {
-      const all =
-        "UPDATE partition SET elr = '', last_known_elr = '', partition_epoch = partition_epoch + 1 WHERE elr || " +
-        "last_known_elr <> ''";
-      if (record.topicName === '') this.view.sql(all).run();
-      else this.view.sql(`${all} AND topic = (SELECT key FROM topic WHERE name = ?)`).run(record.topicName);
+      this.partitions.clearElr(record.topicName);
     },
     FeatureLevelRecord: (record) => {
       if (record.featureLevel === 0) this.view.sql('DELETE FROM feature WHERE name = ?').run(record.name);

@@ -78,18 +78,12 @@ export class TopicsView extends Statements {
   }
 
   partitions(topic: Topic): readonly Partition[] {
-    return (
-      this.sql(`SELECT ${partitionColumns} FROM partition p WHERE topic = ?`).raw().all(topic.key) as PartitionRow[]
-    ).map((row) => partitionFromRow(row, topic));
+    return this.rowsOf<PartitionRow>(topic, partitionColumns).map((row) => partitionFromRow(row, topic));
   }
 
   partitionTexts(topic: Topic): readonly PartitionTexts[] {
-    // Reading all rows as one text takes less than half the time of reading objects or arrays.
-    const row = 'partition, leader, leader_epoch, replicas, isr, elr, last_known_elr, adding';
-    const text = this.sql(`SELECT json_group_array(json_array(${row})) FROM partition WHERE topic = ?`)
-      .pluck()
-      .get(topic.key) as string;
-    const rows = JSON.parse(text) as [number, number, number, string, string, string, string, string][];
+    const columns = 'partition, leader, leader_epoch, replicas, isr, elr, last_known_elr, adding';
+    const rows = this.rowsOf<[number, number, number, string, string, string, string, string]>(topic, columns);
     return rows.map(([partition, leader, leaderEpoch, replicas, isr, elr, lastKnownElr, adding]) => ({
       partition,
       leader,
@@ -158,6 +152,12 @@ export class TopicsView extends Statements {
       this.topicsById.set(topicId, (topic = topicFromRow(row)));
     }
     return topic;
+  }
+
+  /** Reads all partitions of a topic as one JSON text, which takes half the time of reading each row. */
+  private rowsOf<Row>(topic: Topic, columns: string): readonly Row[] {
+    const select = this.sql(`SELECT json_group_array(json_array(${columns})) FROM partition p WHERE topic = ?`);
+    return JSON.parse(select.pluck().get(topic.key) as string) as Row[];
   }
 
   private *pagesWhere(condition: string): PartitionPages {

@@ -70,7 +70,8 @@ export class Film {
   /**
    * @param hasTopic selects the topics that are shown; by default all except Kafka's own
    * @param translate translates the texts of events
-   * @param logs provides the nodes' log lines. Without it, frames have no log lines and no alerts
+   * @param logs provides the nodes' log lines. Without it, the film is for a timeline: its frames have no log lines,
+   * alerts, znodes or metadata records
    */
   constructor(
     private readonly hasTopic?: (name: string) => boolean,
@@ -106,14 +107,14 @@ export class Film {
     const scope = {
       overviewCache: this.overviewCache,
       countCache: this.countCache,
-      // Only a film for the page has logs, and only the page shows alerts.
-      skipsAlerts: this.logs === undefined,
+      // Only a film for the page has logs.
+      isForTimeline: this.logs === undefined,
       ...(this.hasTopic && { hasTopic: this.hasTopic }),
     };
     const onRecord = (entry: HistoryEntry) => {
       this.overviewCache.invalidate(entry.record);
       this.countCache.invalidate(entry.record);
-      const found = this.metadataLog.read(entry);
+      const found = scope.isForTimeline ? [] : this.metadataLog.read(entry);
       if (found.length > 0) metadata = [...metadata, ...found].slice(-maxMetadata);
     };
     for (const { offset, timeMs, cause } of past.moments(view, onRecord)) {

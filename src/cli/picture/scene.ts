@@ -61,7 +61,8 @@ export function sceneOf(
   view: StoredCluster,
   scope: Pick<PartitionScope, 'hasTopic' | 'overviewCache'> & {
     readonly countCache?: TopicCache<PartitionCounts>;
-    readonly skipsAlerts?: boolean;
+    /** A timeline shows no alerts and no znodes, so they are left out. */
+    readonly isForTimeline?: boolean;
   } = {},
   lastOffset = Number.MAX_SAFE_INTEGER,
 ): Scene {
@@ -80,8 +81,8 @@ export function sceneOf(
   return {
     ...overview,
     partitions,
-    alerts: scope.skipsAlerts ? [] : alertsOf(view, scope.countCache),
-    znodes: view.controller.znodes.isUp(view) ? znodesOf(view) : [],
+    alerts: scope.isForTimeline ? [] : alertsOf(view, scope.countCache),
+    znodes: !scope.isForTimeline && view.controller.znodes.isUp(view) ? znodesOf(view) : [],
   };
 }
 

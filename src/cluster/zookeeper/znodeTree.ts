@@ -128,19 +128,15 @@ function topicZnode(
   topic: Topic,
   [folderName, partitionId, state, ...rest]: readonly string[],
 ): Znode | undefined {
-  if (folderName === undefined)
-    return folder(
-      () => (view.partitions(topic).some(hasPartitionZnodes) ? ['partitions'] : []),
-      topicJson(topic, view.partitions(topic)),
-    );
-  if (folderName !== 'partitions' || !view.partitions(topic).some(hasPartitionZnodes)) return undefined;
-  if (partitionId === undefined)
-    return folder(() =>
-      view
-        .partitions(topic)
-        .filter(hasPartitionZnodes)
-        .map(({ partition }) => String(partition)),
-    );
+  if (folderName === undefined) {
+    const partitions = view.partitions(topic);
+    return folder(() => (partitions.some(hasPartitionZnodes) ? ['partitions'] : []), topicJson(topic, partitions));
+  }
+  if (folderName !== 'partitions') return undefined;
+  if (partitionId === undefined) {
+    const partitions = view.partitions(topic).filter(hasPartitionZnodes);
+    return partitions.length === 0 ? undefined : folder(() => partitions.map(({ partition }) => String(partition)));
+  }
   const partition = /^\d{1,9}$/.test(partitionId) ? view.partition(topic, Number(partitionId)) : undefined;
   if (!partition || !hasPartitionZnodes(partition) || String(partition.partition) !== partitionId) return undefined;
   if (state === undefined) return folder(() => ['state']);
