@@ -4,7 +4,7 @@ import { build } from 'esbuild';
 import { moduleTable } from './moduleTable.mjs';
 
 const [modules] = await Promise.all([
-  moduleTable('src/main.ts'),
+  moduleTable('src/runtime/loader/loader.ts', 'src/main.ts'),
   build({
     entryPoints: ['src/page/page.tsx'],
     outfile: 'dist/page.js',

@@ -1,23 +1,62 @@
+import { dirname, resolve } from 'node:path';
+
+/** esbuild's code for a module's exports. The group has one line for each: `name: () => value,`. */
+const exportsPattern = /^var \w+_exports = \{\};\n__export\(\w+, \{([^}]*)\}\);\nmodule\.exports = .*\n/m;
+
+/** The path of the source file that a module imports. @param {string} importer @param {string} relativePath */
+export const importedPath = (importer, relativePath) => resolve(dirname(importer), `${relativePath}.ts`);
+
 /**
- * Rewrites esbuild's CommonJS form of a module, so that each imported module runs when its first export is used. A
- * command uses a small part of the program, so this saves much of its start-up time. This is safe only if there is no
- * import cycle, and no module changes an export or is imported for a side effect. test/tidy.test.ts checks that.
- * @param {string} code
+ * Rewrites esbuild's CommonJS form of all source files, to save start-up time.
+ *
+ * - An imported module runs when its first export is used, because a command uses a small part of the program. This is
+ *   safe only if there is no import cycle, and no module changes an export or is imported for a side effect.
+ *   test/tidy.test.ts checks that.
+ * - A module exports an array, because V8 creates a new hidden class for each object with other property names. Only
+ *   the entry and modules that are loaded with `import()` or `require()` keep their names.
+ *
+ * @param {ReadonlyMap<string, string>} sources the code by the file's path
+ * @param {string} entry
+ * @returns {(path: string) => string} returns the new code of a file
  */
-export function withLazyImports(code) {
-  const imports = new Map();
-  let exported = '';
-  const body = code
-    // Plain properties are faster than esbuild's getters.
-    .replace(/^var \w+_exports = \{\};\n__export\(\w+, \{([^}]*)\}\);\nmodule\.exports = .*\n/m, (_, getters) => {
-      exported = getters.replaceAll('() => ', '');
-      return '';
-    })
-    .replace(/^var (import_\w+) = (.*);$/gm, (_, name, load) => {
-      imports.set(name, load);
-      return `var ${name};`;
-    })
-    .replace(/\b(import_\w+)\./g, (use, name) => (imports.has(name) ? `(${name} ??= ${imports.get(name)}).` : use));
-  if (exported === '') throw new Error(`A module exports no value, or esbuild has changed its output:\n${code}`);
-  return `'use strict';\n${body}\nmodule.exports = {${exported}};`;
+export function withLazyImports(sources, entry) {
+  const keepsNames = new Set([entry]);
+  for (const [path, code] of sources)
+    for (const [, imported = ''] of code.matchAll(/(?<!^var import_\w+ = )require\("(\.[^"]+)"\)/gm))
+      keepsNames.add(importedPath(path, imported));
+
+  /** @param {string} path */
+  const exportsOf = (path) => {
+    const lines = exportsPattern.exec(sources.get(path) ?? '')?.[1];
+    if (lines === undefined) throw new Error(`${path} exports no value, or esbuild has changed its output`);
+    return Array.from(lines.matchAll(/(\w+): \(\) => ([\w.]+)/g), ([, name, value]) => ({ name, value }));
+  };
+
+  /** The code that reads an export. @param {string} path @param {string} load @param {string} name */
+  const accessor = (path, load, name) => {
+    const relativePath = /"(\.[^"]+)"/.exec(load)?.[1];
+    const imported = relativePath && importedPath(path, relativePath);
+    if (!imported || keepsNames.has(imported)) return `.${name}`;
+    const index = exportsOf(imported).findIndex((each) => each.name === name);
+    if (index < 0) throw new Error(`${path} imports ${name}, but ${imported} does not export it`);
+    return `[${index}]`;
+  };
+
+  return (path) => {
+    const imports = new Map();
+    const body = (sources.get(path) ?? '')
+      .replace(exportsPattern, '')
+      .replace(/^var (import_\w+) = (.*);$/gm, (_, variable, load) => {
+        imports.set(variable, load);
+        return `var ${variable};`;
+      })
+      .replace(/\b(import_\w+)\.(\w+)/g, (use, variable, name) => {
+        const load = imports.get(variable);
+        return load === undefined ? use : `(${variable} ??= ${load})${accessor(path, load, name)}`;
+      });
+    const exported = keepsNames.has(path)
+      ? `{${exportsOf(path).map(({ name, value }) => `${name}: ${value}`)}}`
+      : `[${exportsOf(path).map(({ value }) => value)}]`;
+    return `'use strict';\n${body}\nmodule.exports = ${exported};`;
+  };
 }

@@ -1,6 +1,6 @@
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { build, transform } from 'esbuild';
-import { withLazyImports } from './lazyImports.mjs';
+import { importedPath, withLazyImports } from './lazyImports.mjs';
 
 /** Node loads these big libraries from node_modules when a command needs them. The launcher supplies `bindings`. */
 const external = ['bindings', '@colors/colors', '@platformatic/kafka', 'jks-js', 'node-forge', 're2js'];
@@ -8,26 +8,33 @@ const external = ['bindings', '@colors/colors', '@platformatic/kafka', 'jks-js',
 /** @satisfies {import('esbuild').CommonOptions} */
 const nodeOptions = { format: 'cjs', platform: 'node', target: 'node20', supported: { 'dynamic-import': false } };
 
-/** bin/kafka-lab.cjs splits the table at this text. */
+/** The loader splits the table at this text. */
 const separator = '\n// next module\n';
+/** bin/kafka-lab.cjs reads this many bytes to get the loader. */
+const maxLoaderBytes = 8192;
 
 /**
  * Compiles a program into a list of functions: one for each source file, and one for each library. A module requires
- * another one by its index in the list. The entry has the index 0.
- * @param {string} entry
+ * another one by its index in the list. The list begins with the loader, on one line. The entry has the index 1.
+ * @param {string} loader @param {string} entry
  */
-export async function moduleTable(entry) {
+export async function moduleTable(loader, entry) {
   const { outputFiles } = await build({ ...nodeOptions, entryPoints: ['src/**/*.ts'], outdir: 'src', write: false });
   const sources = new Map(outputFiles.map(({ path, text }) => [path.replace(/js$/, 'ts'), text]));
   /** Paths of source files and names of libraries. The list grows while the loop below reads it. */
   const names = [resolve(entry)];
-  const modules = [];
-  for (const name of names) {
-    const source = sources.get(name);
-    modules.push(source === undefined ? libraryCode(name) : linkAndMinify(withLazyImports(source), name, names));
-  }
+  // Without template literals, the loader's code has no line break.
+  const modules = [libraryCode(resolve(loader), { 'template-literal': false })];
+  const lazyCode = withLazyImports(sources, resolve(entry));
+  for (const name of names)
+    modules.push(sources.has(name) ? linkAndMinify(lazyCode(name), name, names) : libraryCode(name));
   const texts = await Promise.all(modules);
-  return texts.map((code) => `(function(module,require,__filename,__dirname){${code}})`).join(separator);
+  const table = texts.map((code) => `(function(module,require,__filename,__dirname){${code}})`).join(separator);
+  if (table.indexOf('\n') !== table.indexOf(separator) || table.indexOf('\n') >= maxLoaderBytes)
+    throw new Error(`The loader must be one line of less than ${maxLoaderBytes} bytes`);
+  // The loader reads the table as Latin-1, which is faster than UTF-8. esbuild escapes all text but patterns.
+  if (Buffer.byteLength(table) !== table.length) throw new Error('Write the characters of patterns as \\uXXXX');
+  return table;
 }
 
 /**
@@ -37,18 +44,19 @@ export async function moduleTable(entry) {
 async function linkAndMinify(code, path, names) {
   const linked = code.replace(/(?<![.\w])require\("([^"]+)"\)/g, (call, imported) => {
     if (imported.startsWith('node:') || external.includes(imported)) return call;
-    const name = imported.startsWith('.') ? resolve(dirname(path), `${imported}.ts`) : imported;
+    const name = imported.startsWith('.') ? importedPath(path, imported) : imported;
     if (!names.includes(name)) names.push(name);
-    return `require(${names.indexOf(name)})`;
+    return `require(${names.indexOf(name) + 1})`;
   });
   return (await transform(linked, { ...nodeOptions, minify: true, treeShaking: true })).code;
 }
 
-/** A library with its own dependencies, as one module. @param {string} name */
-async function libraryCode(name) {
+/** A library or the loader with its own dependencies, as one module. @param {string} name */
+async function libraryCode(name, unsupported = {}) {
   const stdin = { contents: `module.exports = require(${JSON.stringify(name)});`, resolveDir: '.' };
-  const { outputFiles } = await build({ ...nodeOptions, stdin, bundle: true, minify: true, external, write: false });
-  const code = outputFiles.map(({ text }) => text).join('');
+  const options = { ...nodeOptions, supported: { ...nodeOptions.supported, ...unsupported } };
+  const { outputFiles } = await build({ ...options, stdin, bundle: true, minify: true, external, write: false });
+  const code = outputFiles.map(({ text }) => text.trimEnd()).join('');
   // Loading child_process takes 3 ms. Commander needs it only for subcommands in other programs, and we have none.
   return name === 'commander' ? code.replace('require("node:child_process")', '{}') : code;
 }

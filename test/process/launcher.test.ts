@@ -129,6 +129,22 @@ describe('a code cache', () => {
     expect(readFileSync(cache, 'latin1').includes(textOfAnotherCommand)).toBe(false);
   });
 
+  test('is saved again after an option that it has not seen, and only then', () => {
+    sandbox.run('kafka-lab init');
+    const statusCache = `${cache}-status`;
+    const cacheAfter = (options: string) => {
+      const line = `'${process.execPath}' '${join(installed, 'bin', 'kafka-lab.cjs')}' status ${options}`;
+      expect(sandbox.shell(line).exitCode).toBe(0);
+      return statSync(statusCache, { bigint: true }).mtimeNs;
+    };
+    cacheAfter('');
+    const filled = cacheAfter('');
+    expect(cacheAfter('')).toBe(filled);
+    const extended = cacheAfter('--all');
+    expect(extended).not.toBe(filled);
+    expect([cacheAfter('--all'), cacheAfter('')]).toEqual([extended, extended]);
+  });
+
   test('is writable only by its user, with any umask', () => {
     sandbox.shell(`umask 000; '${process.execPath}' '${join(installed, 'bin', 'kafka-lab.cjs')}' --help`);
     expect(statSync(cache).mode & 0o777).toBe(0o644);

@@ -1,0 +1,89 @@
+import { fstatSync, readFileSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join } from 'node:path';
+import { runInThisContext, Script } from 'node:vm';
+import { type CommandCache, readCacheFile, writeCacheFile } from './cacheFile';
+import type { Launcher } from './launcher';
+import { loadSqliteAddon } from './sqliteAddon';
+
+/** A module's `require`. The argument is an index in the table of modules, or the name of a package. */
+type Load = (moduleId: number | string) => unknown;
+type ModuleFunction = (module: { exports: unknown }, load: Load, fileName: string, folder: string) => void;
+
+/** The index of main.ts in the table of modules. Index 0 is this loader. */
+const mainIndex = 1;
+/** The exit code of kafka-lab for wrong usage. */
+const usageExitCode = 2;
+
+/** Runs main.ts. The modules come from the command's cache if possible. The cache is updated when the command ends. */
+export function runProgram(launcher: Launcher): void {
+  const { tablePath, tableFile, trustProblem } = launcher;
+  const dist = dirname(tablePath);
+  const { size, mtimeMs } = fstatSync(tableFile);
+  const buildId = `${process.version} ${size} ${mtimeMs}`;
+  const sqliteAddon = loadSqliteAddon(launcher);
+
+  const cachePath = join(dist, 'cache', commandName());
+  const cache: CommandCache = unlessFailed(() =>
+    trustProblem(dirname(cachePath), 0) || trustProblem(cachePath, 0) ? undefined : readCacheFile(cachePath, buildId),
+  ) ?? { source: '({})', code: Buffer.of(), uses: [] };
+  const script = new Script(cache.source, { filename: tablePath, cachedData: cache.code });
+  const functions = script.runInThisContext() as Record<number, ModuleFunction>;
+  /** The exports of the modules that have run. */
+  const loaded = new Map<number, unknown>();
+  /** The sources of all modules. They are read only if the cache lacks a module. */
+  let table: readonly string[] | undefined;
+
+  const load: Load = (moduleId) => {
+    if (moduleId === 'bindings') return () => sqliteAddon;
+    if (typeof moduleId === 'string') {
+      const path = require.resolve(moduleId);
+      if (isAbsolute(path)) launcher.requireTrusted(path);
+      return require(path);
+    }
+    if (!loaded.has(moduleId)) {
+      if (!functions[moduleId]) table ??= readFileSync(tableFile, 'latin1').split('\n// next module\n');
+      const compiled = (functions[moduleId] ??= runInThisContext(table![moduleId]!, tablePath) as ModuleFunction);
+      const running = { exports: {} };
+      compiled(running, load, tablePath, dist);
+      loaded.set(moduleId, running.exports);
+    }
+    return loaded.get(moduleId);
+  };
+
+  /** Returns undefined if the cache already has everything that this run needed. */
+  const improvedCache = (exitCode: number): CommandCache | undefined => {
+    // If this run needed new modules, save only their source. The next run compiles that source and saves the code.
+    if (table) {
+      const entries = Object.keys(functions).map((index) => `${index}:${table![Number(index)]}`);
+      return { source: `({${entries.join()}})`, code: Buffer.of(), uses: [] };
+    }
+    // V8 compiles a function at its first call, and does not report that. A new module or option is a sign of it.
+    const options = exitCode === 0 ? process.argv.filter((word) => /^--[a-z.-]+$/.test(word)) : [];
+    const uses = [...new Set([...cache.uses, ...Array.from(loaded.keys(), String), ...options])];
+    if (!script.cachedDataRejected && uses.length === cache.uses.length) return undefined;
+    return { source: cache.source, code: script.createCachedData(), uses };
+  };
+
+  process.on('exit', (exitCode) => {
+    // A mistyped subcommand gets no cache.
+    const improved = exitCode === usageExitCode ? undefined : improvedCache(exitCode);
+    if (improved) unlessFailed(() => writeCacheFile(cachePath, buildId, improved));
+  });
+  (load(mainIndex) as { main(): void }).main();
+}
+
+/** Such as "kafka-topics" or "kafka-lab-status". */
+function commandName(): string {
+  const [, calledAs = '', firstWord = ''] = process.argv;
+  const name = basename(calledAs).replace(/\.(?:cjs|sh)$/, '');
+  return name === 'kafka-lab' && /^[a-z]+$/.test(firstWord) ? `${name}-${firstWord}` : name;
+}
+
+/** Commands work without a cache, only slower. So a missing file, a read-only folder or a full disk is no error. */
+function unlessFailed<Result>(useCache: () => Result): Result | undefined {
+  try {
+    return useCache();
+  } catch {
+    return undefined;
+  }
+}
