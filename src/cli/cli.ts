@@ -43,44 +43,52 @@ import { addVerifyCommand } from './verify';
 import { addWatchCommand } from './watch';
 import { addWebCommand } from './web';
 
-/** Every command of kafka-lab, grouped as its help shows them. */
-const commandGroups = {
-  'Learning:': [addLabCommand, addTourCommand, addShellCommand],
-  'Set-up:': [addInitCommand, addEnvCommand, addCompletionCommand, addCompactCommand, addDestroyCommand],
-  'Going back:': [
-    addUndoCommand,
-    addRedoCommand,
-    addResetCommand,
-    addSnapshotCommand,
-    addExportCommand,
-    addImportCommand,
-  ],
-  'Change the cluster:': [
-    addBrokerCommand,
-    addControllerCommand,
-    addProduceCommand,
-    addFaultCommand,
-    addClockCommand,
-    addMigrateCommand,
-    addServeCommand,
-  ],
-  'Look at the cluster:': [
-    addStatusCommand,
-    addWatchCommand,
-    addWebCommand,
-    addMetricsCommand,
-    addLogCommand,
-    addTimelineCommand,
-    addReplicationCommand,
-    addLedgerCommand,
-    addEventsCommand,
-    addExplainCommand,
-    addRehearseCommand,
-    addMetadataCommand,
-    addVerifyCommand,
-    addAssertCommand,
-  ],
-} as const;
+type AddCommand = (program: Command, context: CliContext) => void;
+
+/** Every command of kafka-lab, grouped as its help shows them. A command's code loads when its entry is called. */
+const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCommand>>>> = {
+  'Learning:': { lab: () => addLabCommand, tour: () => addTourCommand, shell: () => addShellCommand },
+  'Set-up:': {
+    init: () => addInitCommand,
+    env: () => addEnvCommand,
+    completion: () => addCompletionCommand,
+    compact: () => addCompactCommand,
+    destroy: () => addDestroyCommand,
+  },
+  'Going back:': {
+    undo: () => addUndoCommand,
+    redo: () => addRedoCommand,
+    reset: () => addResetCommand,
+    snapshot: () => addSnapshotCommand,
+    export: () => addExportCommand,
+    import: () => addImportCommand,
+  },
+  'Change the cluster:': {
+    broker: () => addBrokerCommand,
+    controller: () => addControllerCommand,
+    produce: () => addProduceCommand,
+    fault: () => addFaultCommand,
+    clock: () => addClockCommand,
+    migrate: () => addMigrateCommand,
+    serve: () => addServeCommand,
+  },
+  'Look at the cluster:': {
+    status: () => addStatusCommand,
+    watch: () => addWatchCommand,
+    web: () => addWebCommand,
+    metrics: () => addMetricsCommand,
+    log: () => addLogCommand,
+    timeline: () => addTimelineCommand,
+    replication: () => addReplicationCommand,
+    ledger: () => addLedgerCommand,
+    events: () => addEventsCommand,
+    explain: () => addExplainCommand,
+    rehearse: () => addRehearseCommand,
+    metadata: () => addMetadataCommand,
+    verify: () => addVerifyCommand,
+    assert: () => addAssertCommand,
+  },
+};
 
 const firstLesson = [
   `eval "$(npx kafka-lab env)"  # puts Kafka's tools on the PATH`,
@@ -107,6 +115,16 @@ function linesOf(text: string): string[] {
   return text.trimEnd().split('\n');
 }
 
+/** Adds only the command that the user named, to start faster. Help, suggestions and Tab completion need them all. */
+function addCommands(program: Command, context: CliContext): void {
+  const [first = ''] = context.argv;
+  const isKnown = Object.values(commandGroups).some((group) => Object.hasOwn(group, first));
+  for (const [heading, group] of Object.entries(commandGroups)) {
+    program.commandsGroup(heading);
+    for (const [name, load] of Object.entries(group)) if (name === first || !isKnown) load()(program, context);
+  }
+}
+
 const usageExitCode = 2;
 
 /** Runs kafka-lab. Returns the exit code: 0 on success, 1 after a refusal or a failed check, 2 for wrong usage. */
@@ -129,10 +147,7 @@ export async function cli(context: CliContext): Promise<number> {
     .helpCommand(false)
     .addHelpText('after', commandSection('A first lesson:', firstLesson))
     .addHelpText('after', () => nextSteps.map(userTranslator(context)).join('\n'));
-  for (const [heading, addCommands] of Object.entries(commandGroups)) {
-    program.commandsGroup(heading);
-    for (const addCommand of addCommands) addCommand(program, context);
-  }
+  addCommands(program, context);
   try {
     const [first, ...rest] = context.argv;
     if (first === '--version') context.out(versionText(context));
