@@ -8,26 +8,20 @@ export interface ApiVersion {
   readonly range: { readonly min: number; readonly max: number } | undefined;
 }
 
-/** Requests by key. Undefined means that the profile no longer has the request. */
-type Apis = Readonly<Record<number, ApiVersion | undefined>>;
-
 /**
- * Parses a list of requests.
+ * Parses a list of requests, and sorts it by key. A later entry replaces an earlier one with the same key.
  * @param text entries such as "Fetch 1 0-12": name, API key and version range. Without a range, clients know the
  * request, but the node does not offer it. "removed" in place of the range deletes the entry of an earlier profile
  */
-function parseApis(text: string): Apis {
-  const rows = text
-    .split(',')
-    .filter(Boolean)
-    .map((row) => row.trim().split(' '));
-  return Object.fromEntries(
-    rows.map(([name = '', key, versions]) => {
-      if (versions === 'removed') return [key, undefined];
-      const [min, max] = (versions ?? '').split('-').map(Number);
-      return [key, { name, key: Number(key), range: versions === undefined ? undefined : { min: min!, max: max! } }];
-    }),
-  );
+function parseApis(text: string): readonly ApiVersion[] {
+  const byKey: (ApiVersion | undefined)[] = [];
+  // Every tool runs this at its start. Reading the match like an object is much faster than reading it like a list.
+  for (const match of text.matchAll(/(\w+) (\d+)(?: (\d+)-(\d+)| (removed))?/g)) {
+    const { 1: name, 2: key, 3: min, 4: max, 5: removed } = match;
+    const range = min === undefined ? undefined : { min: Number(min), max: Number(max) };
+    byKey[Number(key)] = removed ? undefined : { name: name!, key: Number(key), range };
+  }
+  return byKey.filter((api) => api !== undefined);
 }
 
 /** Brokers' responses to ApiVersions. Each profile lists only its differences from the previous one. */
@@ -113,12 +107,7 @@ const parsedLists = new Map<string, readonly ApiVersion[]>();
 /** The request types of a profile's broker or controller listener. The node offers only those with a `range`. */
 export function apiVersions(profile: ProfileId, listener: 'broker' | 'controller' = 'broker'): readonly ApiVersion[] {
   const key = `${profile} ${listener}`;
-  if (!parsedLists.has(key)) {
-    const apis = parseApis(entriesUpTo(profile, listener === 'broker' ? brokerApis : controllerApis).join());
-    parsedLists.set(
-      key,
-      Object.values(apis).filter((api) => api !== undefined),
-    );
-  }
+  if (!parsedLists.has(key))
+    parsedLists.set(key, parseApis(entriesUpTo(profile, listener === 'broker' ? brokerApis : controllerApis).join()));
   return parsedLists.get(key)!;
 }

@@ -54,10 +54,12 @@ function checkPath(
   mayBeWritable: (stats: Stats) => boolean,
 ): Message | undefined {
   if (user === undefined || isTrusted(path, user)) return undefined;
-  let entry: Stats;
+  let entry: Stats | undefined;
   let target: Stats;
   try {
-    entry = lstatSync(path);
+    // Journals usually do not exist, and an exception for each of them would slow down every command.
+    entry = lstatSync(path, { throwIfNoEntry: false });
+    if (!entry) return undefined;
     target = entry.isSymbolicLink() ? statSync(path) : entry;
   } catch {
     return undefined;
