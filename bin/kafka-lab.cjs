@@ -68,12 +68,12 @@ if (!fs.existsSync(tablePath)) fail(notBuilt);
 requireTrusted(tablePath);
 // The file stays open, so that an update does not change the modules of a running command.
 const tableFile = fs.openSync(tablePath, 'r');
-// The file's first line is src/runtime/loader. It loads only the modules that this command needs, and runs the command.
+// The file begins with src/runtime/loader, which loads only the modules that this command needs, and runs the command.
 const start = Buffer.alloc(8192);
 fs.readSync(tableFile, start, 0, start.length, 0);
 /** @type {{ exports: Partial<typeof import('../src/runtime/loader/loader')> }} */
 const loader = { exports: {} };
-runInThisContext(start.toString('latin1', 0, start.indexOf('\n')), tablePath)(loader, require);
+runInThisContext(start.toString('latin1', 0, start.indexOf('\n// next module\n')), tablePath)(loader, require);
 // After an update of the source, dist may still have a build without a loader.
 const runProgram = loader.exports.runProgram ?? fail(notBuilt);
 runProgram({ tablePath, tableFile, trustProblem, requireTrusted, fail });

@@ -8,14 +8,14 @@ const external = ['bindings', '@colors/colors', '@platformatic/kafka', 'jks-js',
 /** @satisfies {import('esbuild').CommonOptions} */
 const nodeOptions = { format: 'cjs', platform: 'node', target: 'node20', supported: { 'dynamic-import': false } };
 
-/** The loader splits the table at this text. */
+/** The launcher and the loader split the table at this text. */
 const separator = '\n// next module\n';
 /** bin/kafka-lab.cjs reads this many bytes to get the loader. */
 const maxLoaderBytes = 8192;
 
 /**
  * Compiles a program into a list of functions: one for each source file, and one for each library. A module requires
- * another one by its index in the list. The list begins with the loader, on one line. The entry has the index 1.
+ * another one by its index in the list. The list begins with the loader. The entry has the index 1.
  * @param {string} loader @param {string} entry
  */
 export async function moduleTable(loader, entry) {
@@ -23,15 +23,14 @@ export async function moduleTable(loader, entry) {
   const sources = new Map(outputFiles.map(({ path, text }) => [path.replace(/js$/, 'ts'), text]));
   /** Paths of source files and names of libraries. The list grows while the loop below reads it. */
   const names = [resolve(entry)];
-  // Without template literals, the loader's code has no line break.
+  // In a template literal, the loader's copy of the separator would be a real separator.
   const modules = [libraryCode(resolve(loader), { 'template-literal': false })];
   const lazyCode = withLazyImports(sources, resolve(entry));
   for (const name of names)
     modules.push(sources.has(name) ? linkAndMinify(lazyCode(name), name, names) : libraryCode(name));
   const texts = await Promise.all(modules);
   const table = texts.map((code) => `(function(module,require,__filename,__dirname){${code}})`).join(separator);
-  if (table.indexOf('\n') !== table.indexOf(separator) || table.indexOf('\n') >= maxLoaderBytes)
-    throw new Error(`The loader must be one line of less than ${maxLoaderBytes} bytes`);
+  if (!table.slice(0, maxLoaderBytes).includes(separator)) throw new Error('The loader is too long for the launcher');
   // The loader reads the table as Latin-1, which is faster than UTF-8. esbuild escapes all text but patterns.
   if (Buffer.byteLength(table) !== table.length) throw new Error('Write the characters of patterns as \\uXXXX');
   return table;
