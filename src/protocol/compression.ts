@@ -96,16 +96,47 @@ function lz4(): Codec {
       for (const block of blocksOf(bytes, lz4BlockBytes)) {
         const output = new Uint8Array(block.length * 2 + 64);
         const length = library.compressBlock(block, output, 0, block.length, new Uint32Array(1 << 16));
-        const isSmaller = length > 0 && length < block.length;
+        const compressed = length > 0 ? withValidEnd(output, block) : block;
+        const isSmaller = compressed.length < block.length;
         const head = Buffer.alloc(4);
-        head.writeUInt32LE(isSmaller ? length : lz4Uncompressed + block.length);
-        parts.push(head, isSmaller ? output.subarray(0, length) : block);
+        head.writeUInt32LE(isSmaller ? compressed.length : lz4Uncompressed + block.length);
+        parts.push(head, isSmaller ? compressed : block);
       }
       // A block length of 0 ends the frame.
       return Buffer.concat([...parts, Buffer.alloc(4)]);
     },
     decompress: (bytes) => library.decompress(bytes),
   };
+}
+
+/** In LZ4, the last match must start at least this number of bytes before the end of the block. */
+const lz4MatchLimit = 12;
+
+/**
+ * Replaces a match that starts too late with literals. lz4js writes such matches, and Java cannot read them in a full
+ * block. A compressed block is a list of sequences: a token with two lengths, the literals, and the match's offset.
+ */
+function withValidEnd(compressed: Uint8Array, block: Uint8Array): Uint8Array {
+  let at = 0;
+  // A length of 15 continues in the next bytes, until a byte is less than 255.
+  const readLength = (length: number) => {
+    for (let hasMore = length === 15; hasMore; hasMore = compressed[at++] === 255) length += compressed[at]!;
+    return length;
+  };
+  for (let position = 0; ; ) {
+    const start = at;
+    const token = compressed[at++]!;
+    const literals = readLength(token >> 4);
+    if (position + literals > block.length - lz4MatchLimit) {
+      const rest = block.subarray(position);
+      const extra = rest.length - 15;
+      const head = extra < 0 ? [rest.length << 4] : [0xf0, ...Array(Math.floor(extra / 255)).fill(255), extra % 255];
+      return Buffer.concat([compressed.subarray(0, start), Buffer.from(head), rest]);
+    }
+    // The offset has 2 bytes. A match is 4 bytes longer than its stored length.
+    at += literals + 2;
+    position += literals + readLength(token & 15) + 4;
+  }
 }
 
 const zstdLevel = 3;
@@ -152,8 +183,8 @@ function zstd(): Codec {
   };
 }
 
-/** Buffer size for decompressing a frame that does not contain its size. */
-const unknownSizeBytes = 32 * 2 ** 20;
+/** Buffer size for decompressing a frame that does not contain its size. Unused parts take no memory. */
+const unknownSizeBytes = 256 * 2 ** 20;
 
 /** The magic number, no flags, and a window of 2 MB. */
 const zstdStreamHeader = Buffer.from([0x28, 0xb5, 0x2f, 0xfd, 0, 0x58]);
@@ -166,7 +197,9 @@ const zstdLastBlock = Buffer.from([1, 0, 0]);
 function asStream(frame: Uint8Array): Uint8Array {
   // Byte 4 is the frame header descriptor. Its top two bits select the length of the field with the content size.
   const sizeBytes = [1, 2, 4, 8][frame[4]! >> 6]!;
-  const blocks = Buffer.from(frame.subarray(5 + sizeBytes));
+  // If the content is bigger than the window, the bit "single segment" is not set, and a byte for the window follows.
+  const windowBytes = frame[4]! & 0x20 ? 0 : 1;
+  const blocks = Buffer.from(frame.subarray(5 + windowBytes + sizeBytes));
   for (let at = 0; at < blocks.length; ) {
     // A block header has 3 bytes: the "last block" bit, 2 bits for the type, and the size.
     const head = blocks.readUIntLE(at, 3);

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { codecNumber, compress, compressionTypes, decompress } from '../../src/protocol/compression';
 import { batchOverheadBytes } from '../../src/protocol/recordBatch';
@@ -31,4 +32,42 @@ describe.each(recorded)('%s', (_, values, sizes) => {
 test.each([...compressionTypes.entries()])('data that codec %i (%s) enlarges is restored', (number) => {
   const whole = records(Array.from({ length: 30_000 }, (_, index) => `record ${index * 7919}`));
   expect(Buffer.from(decompress(number, compress(number, whole))).equals(Buffer.from(whole))).toBe(true);
+});
+
+const mebibyte = 2 ** 20;
+/** Bytes that no codec can compress. */
+const noise = (size: number) => createHash('shake256', { outputLength: size }).digest();
+
+describe.each([...compressionTypes.entries()].slice(1))('codec %i (%s)', (number) => {
+  test.each([
+    ['noise of the size of a zstd window', () => noise(2 * mebibyte)],
+    ['noise that is bigger than a zstd window', () => noise(2 * mebibyte + 1)],
+    ['a big text', () => Buffer.alloc(3 * mebibyte, hello)],
+  ])('restores %s', (_, create) => {
+    const whole = create();
+    expect(whole.equals(decompress(number, compress(number, whole)))).toBe(true);
+  });
+});
+
+test('zstd restores a batch of 40 MiB, although its frame does not contain the size', () => {
+  const zstd = codecNumber('zstd');
+  expect(decompress(zstd, compress(zstd, Buffer.alloc(40 * mebibyte))).length).toBe(40 * mebibyte);
+});
+
+test.each([
+  [12, 8],
+  [11, 47],
+  [10, 46],
+])('an LZ4 block with a repeated word %i bytes before its end has %i final literals', (distance, literals) => {
+  const end = Buffer.concat([
+    Buffer.from('word'),
+    noise(32),
+    Buffer.from('word'),
+    Buffer.alloc(distance - 4, 'stuvwxyz'),
+  ]);
+  const whole = Buffer.concat([Buffer.alloc(65_536 - end.length), end]);
+  const frame = Buffer.from(compress(codecNumber('lz4'), whole));
+  // Java refuses a match that starts in the last 11 bytes. The last 4 bytes of the frame are its end mark.
+  expect(frame.subarray(-4 - literals, -4)).toEqual(whole.subarray(-literals));
+  expect(whole.equals(decompress(codecNumber('lz4'), frame))).toBe(true);
 });
