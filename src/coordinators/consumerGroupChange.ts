@@ -157,8 +157,8 @@ export class ConsumerGroupChange {
     const { turn, group, groupId } = this;
     if (topicsChanged || hashOfTopics(this.topics()) !== group.metadataHash) this.bumpEpoch();
     if (group.assignmentEpoch >= group.epoch) return;
-    const assign =
-      serverAssignors[group.preferredAssignor ?? assignorNames(turn, groupId)[0]!] ?? serverAssignors.uniform!;
+    const assignor = group.preferredAssignor ?? assignorNames(turn, groupId)[0]!;
+    const assign = serverAssignors[Object.hasOwn(serverAssignors, assignor) ? assignor : 'uniform']!;
     const members = [...group.members.values()].map(({ memberId, metadata }) => ({
       memberId,
       instanceId: metadata.instanceId,

@@ -99,3 +99,11 @@ test('kafka-storage format refuses an invalid quorum, as recorded', async () => 
   expect(await format('', ...staticQuorum)).toContain('Log directory new is already formatted.');
   expect(await format('', ...staticQuorum, 'log.dirs=other')).toContain('Formatting metadata directory other');
 });
+
+test('an unknown assignor with the name of an object property is replaced by the uniform one', async () => {
+  console = new Console();
+  await console.run('kafka-lab init --seed 7 --profile 4.3-kraft --broker-config group.consumer.assignors=constructor');
+  await console.run(`kafka-console-producer ${server} --topic t`, 'x\n');
+  const consumer = `kafka-console-consumer ${server} --topic t --from-beginning --max-messages 1 --timeout-ms 20000`;
+  expect((await console.run(`${consumer} --command-property group.protocol=consumer`)).out).toContain('x\n');
+});

@@ -27,7 +27,7 @@ function run(context: ToolContext, options: ClusterOptions): void {
       return;
     }
     case 'unregister':
-      // Only 2.8 accepts this command without --id.
+      // Only 2.8 accepts this command without --id. Its Scala code converts the missing id to 0.
       futureGet(() => unregister(context, admin, options.brokerId ?? 0));
   }
 }

@@ -30,7 +30,8 @@ export function readFormatter(
   hasNewNames: boolean,
 ): { readonly formatter: string; readonly formatterProperties: Properties } {
   const className = line.text('formatter')!;
-  const newName = versions[line.version].movedFormatters[className];
+  const { movedFormatters } = versions[line.version];
+  const newName = Object.hasOwn(movedFormatters, className) ? movedFormatters[className] : undefined;
   if (newName !== undefined) {
     line.print(
       `WARNING: ${className} is deprecated and will be removed in the next major release. Please use ` +

@@ -20,7 +20,7 @@ export function scramRecord(text: string, random: ClientRandom): string {
   if (at < 0) throw exitError(`Failed to find equals sign in SCRAM argument '${trimmed}'`);
   const mechanism = trimmed.slice(0, at) as ScramMechanism;
   const config = trimmed.slice(at + 1);
-  if (!(mechanism in mechanisms)) throw exitError(`The add-scram mechanism ${mechanism} is not supported.`);
+  if (!Object.hasOwn(mechanisms, mechanism)) throw exitError(`The add-scram mechanism ${mechanism} is not supported.`);
   if (!config.startsWith('[')) throw exitError('Expected configuration string to start with [');
   if (!config.endsWith(']')) throw exitError('Expected configuration string to end with ]');
   const parts = new Map(config.slice(1, -1).split(',').map(parseComponent));
