@@ -5,7 +5,7 @@ import { printLog } from '../output';
 import type { ToolContext } from '../tool';
 import type { Shell, ShellCommandLine, ShellRelease, WatchKind } from './command';
 import { connectionLog, connectStringOf } from './connection';
-import { ShellFailure } from './failures';
+import { parseIntOption, ShellFailure } from './failures';
 import { Watches } from './watches';
 import { splitLine } from './words';
 
@@ -148,7 +148,8 @@ export class InteractiveShell implements Shell {
     try {
       this.client?.ping();
       this.dispatch(argv);
-      this.exitCode = 0;
+      // "quit" exits with the code of the command before it.
+      if (!this.hasQuit) this.exitCode = 0;
     } catch (error) {
       if (!(error instanceof ShellFailure)) throw error;
       this.exitCode = error.exitCode;
@@ -166,12 +167,10 @@ export class InteractiveShell implements Shell {
     }
     if (name === 'quit') {
       this.hasQuit = true;
-      const { exitCode } = this;
       this.close();
-      this.exitCode = exitCode;
       return;
     }
-    if (name === 'redo' && argument !== undefined) this.redo(Number(argument));
+    if (name === 'redo' && argument !== undefined) this.redo(argument);
     if (name === 'history') {
       for (let i = Math.max(0, this.commandCount - historyLength); i <= this.commandCount; i++)
         this.out(`${i} - ${this.history.get(i) ?? 'null'}`);
@@ -211,7 +210,9 @@ export class InteractiveShell implements Shell {
     return command.deprecatedArgument === 'watch' ? read(argv.map((word, index) => (index === 2 ? '-w' : word))) : line;
   }
 
-  private redo(index: number): void {
+  private redo(argument: string): void {
+    // Java's Integer.decode also reads hexadecimal numbers.
+    const index = /^0x[\da-f]+$/i.test(argument) ? Number(argument) : parseIntOption(argument);
     if (!(index >= 0 && index < this.commandCount)) throw new ShellFailure('Command index out of range');
     const line = this.history.get(index) ?? '';
     const words = splitLine(line);

@@ -10,7 +10,8 @@ export interface WatchEvent {
 
 /**
  * The state of each watched znode, by path. `czxid` is the id of the ZooKeeper transaction that created the znode.
- * `data` and `children` are texts that are only compared with those of the previous check.
+ * `data` and `children` are texts that are only compared with those of the previous check. They include ZooKeeper's
+ * change counters, because a write fires a watch even if the content stays the same.
  */
 type ZnodeStates = ReadonlyMap<string, { readonly czxid: number; readonly data: string; readonly children: string }>;
 
@@ -70,10 +71,11 @@ function readStates(client: ZooKeeperClient, path: string, kind: WatchKind): Zno
     const each = paths.shift()!;
     const znode = client.read(each);
     if (!znode) continue;
+    const stat = client.stat(each);
     states.set(each, {
-      czxid: client.stat(each)?.czxid ?? -1,
-      data: `=${znode.data}`,
-      children: znode.children.join('/'),
+      czxid: stat?.czxid ?? -1,
+      data: `${stat?.version} ${znode.data}`,
+      children: `${stat?.cversion} ${znode.children.join('/')}`,
     });
     if (kind === 'recursive') paths.push(...znode.children.map((child) => childPath(each, child)));
   }
