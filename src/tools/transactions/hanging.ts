@@ -17,19 +17,9 @@ export function hangingTransactions(
   { topic, partition, brokerId, maxTransactionTimeoutMinutes }: CommandOf<'find-hanging'>,
   nowMs: number,
 ) {
-  const names = topic === undefined ? listTopics(admin).map(({ name }) => name) : [topic];
-  const descriptions = describeTopics(admin, names, (lazyTopics) => [...lazyTopics]);
-  const failed = descriptions.find(({ errorCode }) => errorCode !== 'NONE');
-  if (failed) throw requestFailed(`Failed to describe ${names.length} topics`, failed);
-  const targets = descriptions.flatMap(({ name, partitions }) =>
-    partitions
-      .filter(
-        (each) =>
-          (partition === undefined || each.partition === partition) &&
-          (brokerId === undefined || each.replicas.split(',').includes(String(brokerId))),
-      )
-      .map((each) => ({ topic: name, partition: each.partition })),
-  );
+  // Kafka does not check that a given partition exists, or that the broker has a replica of it.
+  const targets =
+    topic !== undefined && partition !== undefined ? [{ topic, partition }] : partitionsOf(admin, topic, brokerId);
   const candidates = targets.flatMap((target) => {
     const producers = resultOrFailure(() => describeProducers(admin, target, brokerId));
     if ('errorCode' in producers) {
@@ -50,6 +40,19 @@ export function hangingTransactions(
   return candidates.filter((each) => !knownToCoordinators.has(`${each.producerId} ${each.topic}-${each.partition}`));
 }
 
+/** The partitions of one topic or of all topics. With `brokerId`, only those that have a replica on this broker. */
+function partitionsOf(admin: AdminClient, topic: string | undefined, brokerId: number | undefined) {
+  const names = topic === undefined ? listTopics(admin).map(({ name }) => name) : [topic];
+  const descriptions = describeTopics(admin, names, (lazyTopics) => [...lazyTopics]);
+  const failed = descriptions.find(({ errorCode }) => errorCode !== 'NONE');
+  if (failed) throw requestFailed(`Failed to describe ${names.length} topics`, failed);
+  return descriptions.flatMap(({ name, partitions }) =>
+    partitions
+      .filter(({ replicas }) => brokerId === undefined || replicas.split(',').includes(String(brokerId)))
+      .map(({ partition }) => ({ topic: name, partition })),
+  );
+}
+
 /** The partitions in the transactions that coordinators know for these producers, as "producerId topic-partition". */
 function openPartitions(admin: AdminClient, producerIds: readonly number[]): ReadonlySet<string> {
   const known = new Set<string>();
@@ -57,9 +60,12 @@ function openPartitions(admin: AdminClient, producerIds: readonly number[]): Rea
   if ('errorCode' in listed)
     throw requestFailed(`Failed to list transactions for ${producerIds.length} producers`, listed);
   for (const { transactionalId } of listed) {
-    const description = describeTransaction(admin, transactionalId);
+    const description = resultOrFailure(() => describeTransaction(admin, transactionalId));
     // A result without a state is a failure.
-    if (!('transactionState' in description)) continue;
+    if (!('transactionState' in description)) {
+      if (description.errorCode === 'TRANSACTIONAL_ID_NOT_FOUND') continue;
+      throw requestFailed(`Failed to describe ${listed.length} transactions`, description);
+    }
     for (const { topic, partitions } of description.topics)
       for (const partition of partitions) known.add(`${description.producerId} ${topic}-${partition}`);
   }

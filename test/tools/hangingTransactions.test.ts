@@ -1,0 +1,43 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { AdminClient } from '../../src/clients/adminClient';
+import type { ErrorCode } from '../../src/protocol/errors';
+import type { ProducerIdentity } from '../../src/protocol/fields';
+import { commandEnvironment } from '../../src/runtime/commandEnvironment';
+import { hangingTransactions } from '../../src/tools/transactions/hanging';
+import type { CommandOf } from '../../src/tools/transactions/options';
+import { TransactionCluster } from '../coordinators/transactionCluster';
+
+let lab: TransactionCluster;
+beforeEach(() => {
+  lab = new TransactionCluster('4.3-kraft');
+  lab.create('t', [1]);
+  const producer = lab.init() as unknown as ProducerIdentity;
+  lab.add(producer, 't');
+  lab.write('t', producer, 0);
+});
+afterEach(() => lab.remove());
+
+/** The topics with hanging transactions. With `errorCode`, the coordinator refuses to describe the transaction. */
+function hangingTopics(errorCode?: ErrorCode): readonly string[] {
+  const environment = commandEnvironment(lab.session, ['test'], () => undefined);
+  const admin = AdminClient.create(environment, { bootstrapServers: 'localhost:9092', properties: new Map() });
+  if ('thrown' in admin) throw new Error(admin.thrown.message ?? '');
+  const call = admin.call.bind(admin);
+  vi.spyOn(admin, 'call').mockImplementation((...args) =>
+    errorCode && args[1] === 'DescribeTransactions' ? { transactionStates: [{ errorCode }] } : call(...args),
+  );
+  const options = { topic: 't', maxTransactionTimeoutMinutes: 15 } as CommandOf<'find-hanging'>;
+  return hangingTransactions(admin, options, Number.MAX_SAFE_INTEGER).map(({ topic }) => topic);
+}
+
+test('an old transaction hangs only if its coordinator does not know it', () => {
+  expect(hangingTopics()).toEqual([]);
+  expect(hangingTopics('TRANSACTIONAL_ID_NOT_FOUND')).toEqual(['t']);
+});
+
+test.each(['TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'COORDINATOR_LOAD_IN_PROGRESS'] as const)(
+  'find-hanging stops if the coordinator answers %s',
+  (errorCode) => {
+    expect(() => hangingTopics(errorCode)).toThrow(/^Failed to describe 1 transactions: /);
+  },
+);
