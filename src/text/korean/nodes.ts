@@ -34,13 +34,13 @@ export const nodeSentences = {
   'Set another directory in log.dirs, then: {0}': 'log.dirs에 다른 디렉터리를 지정한 뒤 실행하세요: {0}',
   'Format it: {0}': '포맷하기: {0}',
   '{0}={1} is for KRaft, and this cluster has ZooKeeper':
-    '{0}={1}{은/는} KRaft용 설정인데 이 클러스터는 ZooKeeper 모드입니다',
+    '{0}={1} 설정은 KRaft용인데 이 클러스터는 ZooKeeper 모드입니다',
   '{0}={1}, but a broker is expected. For a controller: kafka-lab controller add':
-    '{0}={1}{은/는} 브로커용 설정이 아닙니다. 컨트롤러 추가하기: kafka-lab controller add',
+    '{0}={1} 설정은 브로커용이 아닙니다. 컨트롤러 추가하기: kafka-lab controller add',
   'the broker needs its own id, such as {0}': '브로커에는 고유한 ID가 필요합니다(예: {0})',
   'id {0} is taken. Use {1}': 'ID {0}{은/는} 이미 사용 중입니다. 이렇게 설정하세요: {1}',
   'id {0} is reserved for controllers. Use {1}': 'ID {0}{은/는} 컨트롤러용입니다. 이렇게 설정하세요: {1}',
-  '{0}={1} points to another cluster': '{0}={1}{은/는} 다른 클러스터를 가리킵니다',
+  '{0}={1} points to another cluster': '{0}={1} 설정은 다른 클러스터를 가리킵니다',
   'port {0} is taken by {1}. Use {2}': '포트 {0}{은/는} {1}에서 사용 중입니다. 이렇게 설정하세요: {2}',
   '{0} is where node {1} keeps its logs. Set another directory in log.dirs':
     '{0}{은/는} 노드 {1}의 로그 디렉터리입니다. log.dirs에 다른 디렉터리를 지정하세요',

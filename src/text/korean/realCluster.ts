@@ -39,7 +39,7 @@ export const realClusterSentences = {
   'The lab creates topic {0}, which the real cluster has already: delete it first':
     '실습에서 만들 토픽 {0}{이/가} 실제 클러스터에 이미 있습니다. 먼저 삭제하세요',
   'The lab needs brokers with {0}={1}; broker {2} has {3}':
-    '실습에는 브로커 설정 {0}={1}{이/가} 필요합니다. 브로커 {2}의 현재 값: {3}',
+    '실습에는 브로커의 {0}={1} 설정이 필요합니다. 브로커 {2}의 현재 값: {3}',
   'No broker of a real cluster answers at {0}: {1}': '{0}에서 응답하는 실제 브로커가 없습니다: {1}',
   '--real takes brokers such as localhost:9092, not {0}':
     '--real에는 localhost:9092 같은 브로커 주소가 필요합니다(입력한 값: {0})',
