@@ -17,6 +17,7 @@ import { closeSessions, openSession, sessions, withSession } from './runtime/ope
 import { BrokenPipeError, capturingStreams, processStreams, type Streams, terminalColumns } from './runtime/streams';
 import { readTextIfReadable } from './runtime/wholeText';
 import { pathExists } from './store/clusterFile';
+import { english, type Translator } from './text/phrase';
 import { ColourCodes } from './text/visible';
 import { missingToolMessage, runClassHint, toolNames, tools } from './tools/registry';
 import type { ToolContext } from './tools/tool';
@@ -155,6 +156,8 @@ async function runCli(argv: readonly string[], paths: ClusterPaths, streams: Str
     if (exitCode === 0 && streams === processStreams)
       rememberCluster(() => (pathExists(paths.path) ? clusterHome() : undefined));
     return exitCode;
+  } catch (error) {
+    return reportFailure(error, streams, (await import('./cli/language')).userTranslator(context));
   } finally {
     pager?.end((text) => output.write(1, text));
   }
@@ -192,15 +195,19 @@ export async function runCommand(
   paths: ClusterPaths,
   streams: Streams,
 ): Promise<number> {
-  const { output } = streams;
   try {
     return await (toolNames.includes(name) ? runTool(name, argv, paths, streams) : runCli(argv, paths, streams));
   } catch (error) {
-    if (error instanceof BrokenPipeError) return 0;
-    for (const line of failureText(error, sessions, process.env.KAFKA_LAB_DEBUG !== undefined))
-      output.printMessage(line);
-    return 1;
+    return reportFailure(error, streams, english);
   } finally {
     closeSessions();
   }
+}
+
+/** Prints the error that ended a command, and returns the exit code. */
+function reportFailure(error: unknown, { output }: Streams, translate: Translator): number {
+  if (error instanceof BrokenPipeError) return 0;
+  for (const line of failureText(error, sessions, process.env.KAFKA_LAB_DEBUG !== undefined))
+    output.printMessage(translate(line));
+  return 1;
 }

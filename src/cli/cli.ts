@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Command, CommanderError } from 'commander';
 import { profiles } from '../profiles/profiles';
 import { ShellEndedError } from '../runtime/commandShell';
-import { ClusterFileError, NoClusterError } from '../store/fileErrors';
+import { NoClusterError } from '../store/fileErrors';
 import type { Phrase } from '../text/phrase';
 import { addAssertCommand } from './assert';
 import { addClockCommand } from './clock';
@@ -158,9 +158,8 @@ export async function cli(context: CliContext): Promise<number> {
     if (error instanceof CliExit) return error.exitCode;
     if (error instanceof CliRefusal) return fail(error.phrase);
     if (error instanceof CliUsageError) return failUsage(error.problem);
-    if (error instanceof ShellEndedError) return fail(error.message);
+    if (error instanceof ShellEndedError) return fail(error.phrase);
     if (error instanceof NoClusterError) return fail(noClusterHere(context, error));
-    if (error instanceof ClusterFileError && typeof error.phrase !== 'string') return fail(error.phrase);
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : usageExitCode;
     throw error;
   }

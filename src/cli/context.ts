@@ -1,7 +1,7 @@
 import type { CommandCause } from '../model/causes';
 import type { ClusterSession } from '../runtime/clusterSession';
 import type { ToolCall, ToolResult } from '../runtime/commandShell';
-import { english, type Message, type Phrase } from '../text/phrase';
+import { english, type Message, PhraseError } from '../text/phrase';
 import type { ColourCodes } from '../text/visible';
 
 /** The input, output and files of a kafka-lab command. Commands use this object, and never `process`. */
@@ -61,11 +61,7 @@ export function causeOf({ argv }: CliContext): CommandCause {
 }
 
 /** The command cannot do what the user asked. `cli` prints the phrase on one line, and returns exit code 1. */
-export class CliRefusal extends Error {
-  constructor(readonly phrase: Phrase) {
-    super(english(phrase));
-  }
-}
+export class CliRefusal extends PhraseError {}
 
 /** The command line is wrong. `cli` prints the problem on one line, and returns exit code 2. */
 export class CliUsageError extends Error {

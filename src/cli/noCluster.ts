@@ -4,8 +4,7 @@ import { shellQuote } from '../text/shell';
 import type { CliContext } from './context';
 
 /** Reports that there is no cluster here, and where the user's other clusters are. */
-export function noClusterHere({ recentFolders }: CliContext, { path }: NoClusterError): Phrase {
-  const missing: Phrase = ['There is no cluster here (no {0}). Create one with: kafka-lab init', path];
+export function noClusterHere({ recentFolders }: CliContext, { phrase: missing }: NoClusterError): Phrase {
   const [last, ...others] = recentFolders();
   if (last === undefined) return missing;
   const latest: Phrase = ['{0}. Your last cluster is in {1}. Open it with: cd {2}', missing, last, shellQuote(last)];

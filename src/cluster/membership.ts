@@ -34,7 +34,7 @@ export function removeBroker(turn: Turn, broker: ClusterNode): Refusal | undefin
   if (refusal) return refusal;
   const stopped = turn.node(id)!;
   const problem = turn.controller.sessions.removeBroker(turn, stopped);
-  if (problem !== undefined) return refused(['{0}', problem]);
+  if (problem !== undefined) return refused(problem);
   endDirFaults(turn, ['failed-dir', 'full-disk', 'offline-dir'], stopped);
   turn.emit({ type: 'UnregisterNodeRecord', id });
   return undefined;

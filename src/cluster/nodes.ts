@@ -43,7 +43,7 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   const storageError = storageProblem(turn, node);
   if (storageError) return cannotStart(['{0} {1}', storageError.message, formatAdvice(turn, node, storageError)]);
   const problem = turn.controller.sessions.startProblem(turn, node);
-  if (problem !== undefined) return refused(['{0}', problem]);
+  if (problem !== undefined) return refused(problem);
   const addressError = addressProblem(turn, node);
   if (addressError !== undefined) return cannotStart(addressError);
   loadDirectoryId(turn, node);

@@ -1,3 +1,4 @@
+import { nodePhrase, type Phrase } from '../text/phrase';
 import type { ClusterNode } from './cluster';
 import { isBroker } from './liveness';
 import type { ClusterView } from './turn';
@@ -27,10 +28,10 @@ export function bootstrapServer(view: ClusterView): string {
 }
 
 /** The process that already listens at a port of this machine, such as "broker 1"; undefined if the port is free. */
-export function listenerAt(view: ClusterView, port: number): string | undefined {
+export function listenerAt(view: ClusterView, port: number): Phrase | undefined {
   if (isZooKeeperAt(view, port)) return 'ZooKeeper';
   const node = view.nodes().find((each) => each.port === port || controllerPort(each) === port);
-  return node && `${node.role === 'controller' ? 'controller' : 'broker'} ${node.id}`;
+  return node && nodePhrase(node.role, node.id);
 }
 
 /** The first free port, starting with `from`. */

@@ -1,6 +1,7 @@
 import type { Failure } from '../protocol/errors';
 import type { ElectionType } from '../protocol/fields';
 import type { TopicPartition } from '../protocol/topicPartition';
+import type { Message } from '../text/phrase';
 import type { DueCause } from './causes';
 import type { ActiveController, ClusterNode, Partition, Topic } from './cluster';
 import type { ClusterPlan } from './clusterPlan';
@@ -185,7 +186,7 @@ export interface SessionControl {
   /** Time (ms) at which a running broker without a session gets one. Null if it must restart first. */
   openMs(view: ClusterView, broker: ClusterNode): number | null;
   /** kafka-lab's own error message if a broker cannot start now. */
-  startProblem(view: ClusterView, broker: ClusterNode): string | undefined;
+  startProblem(view: ClusterView, broker: ClusterNode): Message | undefined;
   /** Opens a running broker's session. Partitions without a leader may get one. */
   open(turn: Turn, broker: ClusterNode): void;
   /** Ends a silent broker's session. Its partitions get other leaders, and it leaves every ISR that it can leave. */
@@ -200,7 +201,7 @@ export interface SessionControl {
   /** SIGCONT: a frozen node's process continues. */
   resume(turn: Turn, node: ClusterNode): void;
   /** Removes a stopped broker permanently. Returns kafka-lab's own error message if that fails. */
-  removeBroker(turn: Turn, broker: ClusterNode): string | undefined;
+  removeBroker(turn: Turn, broker: ClusterNode): Message | undefined;
   /** Handles an UnregisterBroker request. */
   unregister(turn: Turn, brokerId: number): Failure | undefined;
 }

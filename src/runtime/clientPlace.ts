@@ -1,5 +1,5 @@
-import { LimitReached } from '../jvm/limit';
 import { type ClientPlace, clientPlaces } from '../model/addresses';
+import { TranslatedLimit } from './translatedLimit';
 
 /**
  * The network in which the clients of this command run. It decides which addresses they can reach. 'here' is this
@@ -10,7 +10,7 @@ export function clientPlace(): ClientPlace {
   const placeName = process.env.KAFKA_LAB_FROM || 'here';
   const place = clientPlaces.find((each) => each === placeName);
   if (!place)
-    throw new LimitReached(`KAFKA_LAB_FROM must be here, inside or outside, not ${JSON.stringify(placeName)}`);
+    throw new TranslatedLimit(['KAFKA_LAB_FROM must be here, inside or outside, not {0}', JSON.stringify(placeName)]);
   return place;
 }
 

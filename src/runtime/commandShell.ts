@@ -3,6 +3,7 @@ import { constants, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Duplex, Writable } from 'node:stream';
+import { PhraseError } from '../text/phrase';
 import { shellQuote } from '../text/shell';
 
 /** A request from the shell to this process to run a tool. */
@@ -34,7 +35,7 @@ export interface ShellResult {
 }
 
 /** The shell ended before its command did, because of `exit` or the time limit. */
-export class ShellEndedError extends Error {}
+export class ShellEndedError extends PhraseError {}
 
 /** Default time limit of a command, real time, ms. */
 const defaultTimeoutMs = 60_000;
@@ -97,7 +98,7 @@ export class CommandShell {
    * @throws ShellEndedError
    */
   async run(command: string): Promise<ShellResult> {
-    if (this.hasExited) throw new ShellEndedError(`The shell has already ended, so it cannot run: ${command}`);
+    if (this.hasExited) throw new ShellEndedError(['The shell has already ended, so it cannot run: {0}', command]);
     const timer = setTimeout(() => this.close(), this.timeoutMs);
     const exitCode = await new Promise<number | undefined>((resolve) => {
       this.onEnd = resolve;
@@ -105,9 +106,11 @@ export class CommandShell {
     });
     clearTimeout(timer);
     if (exitCode === undefined)
-      throw new ShellEndedError(
-        `This command ended the shell, or did not finish within ${this.timeoutMs / 1000} s: ${command}`,
-      );
+      throw new ShellEndedError([
+        'This command ended the shell, or did not finish within {0} s: {1}',
+        this.timeoutMs / 1000,
+        command,
+      ]);
     return { output: readFileSync(join(this.callsFolder, 'output'), 'utf8'), exitCode };
   }
 

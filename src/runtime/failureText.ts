@@ -1,5 +1,6 @@
 import { LimitReached } from '../jvm/limit';
 import { ClusterFileError, DiskFullError } from '../store/fileErrors';
+import { type Message, type Phrase, phraseOf } from '../text/phrase';
 import type { ClusterSession } from './clusterSession';
 import type { ChangeCounts } from './writer';
 
@@ -11,42 +12,44 @@ export function failureText(
   error: unknown,
   sessions: readonly ClusterSession[],
   isDebugging: boolean,
-): readonly string[] {
+): readonly Phrase[] {
   const keptChanges = committedText(sessions.map(({ committed }) => committed));
   const reason = reasonOf(error, sessions);
   if (reason !== undefined)
     return [
       keptChanges === undefined && !(error instanceof DiskFullError)
         ? reason
-        : `${reason}: ${keptChanges ?? unchanged}`,
+        : ['{0}: {1}', reason, keptChanges ?? unchanged],
     ];
   const { message, stack } = error instanceof Error ? error : { message: String(error), stack: undefined };
   return [
-    `kafka-lab: this is a bug in kafka-lab itself, ${keptChanges ?? unchanged}: ${message}`,
+    ['kafka-lab: this is a bug in kafka-lab itself, {0}: {1}', keptChanges ?? unchanged, message],
     ...(isDebugging && stack !== undefined ? stack.split('\n') : []),
   ];
 }
 
-const unchanged = 'nothing was changed';
+const unchanged: Message = ['nothing was changed'];
 
 /** The reason; undefined for an internal error of kafka-lab. */
-function reasonOf(error: unknown, sessions: readonly ClusterSession[]): string | undefined {
-  if (error instanceof LimitReached) return `kafka-lab: ${error.message}`;
-  if (error instanceof ClusterFileError) return error.message;
+function reasonOf(error: unknown, sessions: readonly ClusterSession[]): Phrase | undefined {
+  if (error instanceof LimitReached) return ['{0}: {1}', 'kafka-lab', phraseOf(error)];
+  if (error instanceof ClusterFileError) return error.phrase;
   for (const session of sessions) {
     const damage = session.view.audit.isDamaged() ? session.store.damagedError() : undefined;
-    if (damage !== undefined) return damage.message;
+    if (damage !== undefined) return phraseOf(damage);
   }
   return undefined;
 }
 
 /** Says what was committed before the error; undefined if nothing was. `records` counts records in users' topics. */
-function committedText(committed: readonly ChangeCounts[]): string | undefined {
+function committedText(committed: readonly ChangeCounts[]): Message | undefined {
   const sum = (count: (changes: ChangeCounts) => number) =>
     committed.reduce((total, changes) => total + count(changes), 0);
   const [requests, records] = [sum((changes) => changes.requests), sum((changes) => changes.records)];
   if (records > 0)
-    return records === 1 ? 'the record written earlier is kept' : `the ${records} records written earlier are kept`;
+    return records === 1
+      ? ['the record written earlier is kept']
+      : ['the {0} records written earlier are kept', records];
   if (requests === 0) return undefined;
-  return requests === 1 ? 'the change made earlier is kept' : `the ${requests} changes made earlier are kept`;
+  return requests === 1 ? ['the change made earlier is kept'] : ['the {0} changes made earlier are kept', requests];
 }

@@ -1,8 +1,8 @@
-import { LimitReached } from '../jvm/limit';
 import type { ClusterStore } from '../model/store';
 import { lastInstantMs, maxDurationMs } from '../model/time';
 import { type ClockState, clusterTimeMs, readClock } from './clock';
 import { EndlessEventsError } from './endlessEvents';
+import { TranslatedLimit } from './translatedLimit';
 import type { TransactionWriter } from './writer';
 
 /**
@@ -57,10 +57,10 @@ export class SessionTime {
   timeAfter(ms: number): number {
     const laterMs = this.store.view.nowMs + Math.min(ms, maxDurationMs);
     if (laterMs > lastInstantMs)
-      throw new LimitReached(
-        `the cluster's time ends with ${new Date(lastInstantMs).toISOString()}. Make a new cluster with: kafka-lab ` +
-          `init --force`,
-      );
+      throw new TranslatedLimit([
+        "the cluster's time ends with {0}. Make a new cluster with: kafka-lab init --force",
+        new Date(lastInstantMs).toISOString(),
+      ]);
     return laterMs;
   }
 }

@@ -113,7 +113,7 @@ function writeAll(stream: 1 | 2, bytes: Uint8Array): void {
  * @throws LimitReached when the input is longer
  */
 export function readInput(maxBytes?: number): Uint8Array {
-  const pieces = new ChunkCollector('Standard input', maxBytes);
+  const pieces = new ChunkCollector(['Standard input'], maxBytes);
   const chunk = Buffer.alloc(chunkBytes);
   for (;;) {
     let length = 0;

@@ -1,5 +1,7 @@
 import { closeSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { LimitReached } from '../jvm/limit';
+import type { Phrase } from '../text/phrase';
+import { TranslatedLimit } from './translatedLimit';
 
 /** How many bytes are read at once. */
 const pieceBytes = 1 << 16;
@@ -13,7 +15,7 @@ export class ChunkCollector {
   private size = 0;
 
   constructor(
-    private readonly name: string,
+    private readonly name: Phrase,
     private readonly maxBytes = defaultMaxBytes,
   ) {}
 
@@ -21,7 +23,7 @@ export class ChunkCollector {
   add(piece: Uint8Array): void {
     this.pieces.push(piece);
     this.size += piece.length;
-    if (this.size > this.maxBytes) throw new LimitReached(`${this.name} has more than 200 MB, or no end`);
+    if (this.size > this.maxBytes) throw new TranslatedLimit(['{0} has more than 200 MB, or no end', this.name]);
   }
 
   toBuffer(): Buffer {

@@ -19,14 +19,16 @@ export function requireCluster(path: string): void {
   withFileErrors(path, 'read', () => {
     const stats = statSync(path);
     if (!stats.isFile())
-      throw new ClusterFileError(
-        `${path} is ${stats.isDirectory() ? 'a folder' : 'a special file'}, not the file of a cluster. Move it ` +
-          `away, then run: kafka-lab init`,
-      );
+      throw new ClusterFileError([
+        '{0} is {1}, not the file of a cluster. Move it away, then run: kafka-lab init',
+        path,
+        stats.isDirectory() ? ['a folder'] : ['a special file'],
+      ]);
     if (!isClusterFile(path))
-      throw new ClusterFileError(
-        `${path} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: kafka-lab init`,
-      );
+      throw new ClusterFileError([
+        '{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: kafka-lab init',
+        path,
+      ]);
   });
 }
 
@@ -38,7 +40,10 @@ export function requireCluster(path: string): void {
 export function requireOwnFile(path: string): void {
   requireCluster(path);
   if (lstatSync(path).isSymbolicLink())
-    throw new ClusterFileError(`${path} is a link to a cluster in another folder. Replace or remove the cluster there`);
+    throw new ClusterFileError([
+      '{0} is a link to a cluster in another folder. Replace or remove the cluster there',
+      path,
+    ]);
 }
 
 /** Whether the file starts like a cluster's file. */
@@ -76,9 +81,10 @@ export function journalsOf(path: string): readonly string[] {
   const found = Object.entries(journalHeaders).filter(([suffix]) => pathExists(path + suffix));
   for (const [suffix] of found)
     if (!lstatSync(path + suffix).isFile() || !isJournal(path + suffix))
-      throw new ClusterFileError(
-        `${path}${suffix} has the name of a SQLite journal, but other content. Move it away, then try again`,
-      );
+      throw new ClusterFileError([
+        '{0} has the name of a SQLite journal, but other content. Move it away, then try again',
+        path + suffix,
+      ]);
   return found.map(([suffix]) => path + suffix);
 }
 

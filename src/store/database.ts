@@ -60,10 +60,11 @@ export function memoryDatabase(): Connection {
 
 function requireVersion(path: string, version: number): void {
   if (version > schemaVersion)
-    throw new ClusterFileError(
-      `${path} was made by a newer kafka-lab (file version ${version}, this one knows ${schemaVersion}). Update ` +
-        `kafka-lab, or make a new cluster with: kafka-lab init --force`,
-    );
+    throw new ClusterFileError([
+      '{0}. {1}',
+      ['{0} was made by a newer kafka-lab (file version {1}, this one knows {2})', path, version, schemaVersion],
+      ['Update kafka-lab, or make a new cluster with: kafka-lab init --force'],
+    ]);
   if (version < 1) throw damagedFileError(path);
 }
 

@@ -1,11 +1,10 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { english, type Phrase } from '../text/phrase';
+import { english, type Message, verbatim } from '../text/phrase';
 
 /** The cluster's file cannot be used. The message is one line that tells the user what to do. */
 export class ClusterFileError extends Error {
-  /** @param phrase the message. kafka-lab translates it, unless it is a plain string. */
-  constructor(readonly phrase: Phrase) {
+  constructor(readonly phrase: Message) {
     super(english(phrase));
   }
 }
@@ -13,7 +12,7 @@ export class ClusterFileError extends Error {
 /** There is no file at the cluster's path. */
 export class NoClusterError extends ClusterFileError {
   constructor(readonly path: string) {
-    super(`There is no cluster here (no ${path}). Create one with: kafka-lab init`);
+    super(['There is no cluster here (no {0}). Create one with: kafka-lab init', path]);
   }
 }
 
@@ -28,19 +27,23 @@ export class DamagedFileError extends ClusterFileError {}
 
 /** The error for a cluster's file that was truncated, overwritten or edited. */
 export function damagedFileError(path: string): DamagedFileError {
-  return new DamagedFileError(`${path} is damaged and cannot be read. Make a new cluster with: kafka-lab init --force`);
+  return new DamagedFileError([
+    '{0} is damaged and cannot be read. Make a new cluster with: kafka-lab init --force',
+    path,
+  ]);
 }
 
 /** The error if the path no longer points to the opened file. Running the command again helps. */
 export function fileReplacedError(path: string): TransientFileError {
-  return new TransientFileError(`${path} was replaced by another kafka-lab command just now: try again`);
+  return new TransientFileError(['{0} was replaced by another kafka-lab command just now: try again', path]);
 }
 
 /** The error if another process keeps the file open for longer than a short command would. */
 export function fileInUseError(path: string): TransientFileError {
-  return new TransientFileError(
-    `${path} is open in another command, such as a console consumer or kafka-lab serve. Stop it, then try again`,
-  );
+  return new TransientFileError([
+    '{0} is open in another command, such as a console consumer or kafka-lab serve. Stop it, then try again',
+    path,
+  ]);
 }
 
 /** Runs an action on the file and converts SQLite's errors to a ClusterFileError. Other errors pass through. */
@@ -68,7 +71,7 @@ function fromSqliteError(path: string, error: unknown): ClusterFileError | undef
     return damagedFileError(path);
   if (code === 'SQLITE_READONLY_DBMOVED') return fileReplacedError(path);
   if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED'))
-    return new TransientFileError(`${path} is still locked by another kafka-lab command: try again`);
+    return new TransientFileError(['{0} is still locked by another kafka-lab command: try again', path]);
   if (code.startsWith('SQLITE_READONLY') || code === 'SQLITE_PERM') return permissionError('written', path);
   // SQLite does not report which permission is missing.
   if (code.startsWith('SQLITE_CANTOPEN')) return checkPermissions(path) ?? permissionError('written', path);
@@ -105,31 +108,31 @@ function fromSystemError(path: string, access: 'read' | 'written', error: unknow
     case 'EFBIG':
       return diskFullError(path);
     case 'EROFS':
-      return accessError(access, path, 'it is on a read-only disk');
+      return accessError(access, path, ['it is on a read-only disk']);
     case 'ELOOP':
-      return accessError(access, path, 'a symbolic link in its path leads back to itself');
+      return accessError(access, path, ['a symbolic link in its path leads back to itself']);
     case 'ENAMETOOLONG':
-      return accessError(access, path, 'its path is too long. Set KAFKA_LAB_HOME to a folder');
+      return accessError(access, path, ['its path is too long. Set KAFKA_LAB_HOME to a folder']);
     case 'EEXIST':
     case 'ENOTDIR':
-      return accessError(access, path, 'a part of its path is a file, not a folder. Set KAFKA_LAB_HOME to a folder');
+      return accessError(access, path, ['a part of its path is a file, not a folder. Set KAFKA_LAB_HOME to a folder']);
     case 'ENOENT':
-      return accessError(access, path, 'a folder in its path cannot be created. Set KAFKA_LAB_HOME to a folder');
+      return accessError(access, path, ['a folder in its path cannot be created. Set KAFKA_LAB_HOME to a folder']);
     default:
-      return accessError(access, path, (error as Error).message);
+      return accessError(access, path, verbatim((error as Error).message));
   }
 }
 
 function permissionError(access: 'read' | 'written', path: string): ClusterFileError {
-  return new ClusterFileError(`${path} may not be ${access}: check the permissions of the file and of its folder`);
+  return new ClusterFileError([`{0} may not be ${access}: check the permissions of the file and of its folder`, path]);
 }
 
-function accessError(access: 'read' | 'written', path: string, why: string): ClusterFileError {
-  return new ClusterFileError(`${path} cannot be ${access}: ${why}`);
+function accessError(access: 'read' | 'written', path: string, why: Message): ClusterFileError {
+  return new ClusterFileError([`{0} cannot be ${access}: {1}`, path, why]);
 }
 
 function diskFullError(path: string): ClusterFileError {
-  return new DiskFullError(`No room on the disk, or a disk error, while writing ${path}`);
+  return new DiskFullError(['No room on the disk, or a disk error, while writing {0}', path]);
 }
 
 function codeOf(error: unknown): string | undefined {

@@ -70,10 +70,11 @@ export function copyFile(from: string, to: string): CopyResult {
       const header = firstBytesOf(source, headerBytes);
       requireHeader(from, header);
       if (pathExists(`${from}-wal`) && withFile(`${from}-wal`, 'r', (log) => fstatSync(log).size) > 0)
-        throw new ClusterFileError(
-          `${from} is in use, or its last command was killed: a part of it is in ${from}-wal. Let a kafka-lab ` +
-            `command finish there, or ask for a file that kafka-lab export has written`,
-        );
+        throw new ClusterFileError([
+          '{0}. {1}',
+          ['{0} is in use, or its last command was killed: a part of it is in {0}-wal', from],
+          ['Let a kafka-lab command finish there, or ask for a file that kafka-lab export has written'],
+        ]);
       const digest = createHash('sha256');
       withFileErrors(to, 'written', () =>
         withFile(to, 'wx', (target) => {
@@ -139,10 +140,12 @@ function requireHeader(path: string, header: Buffer): void {
     throw new ClusterFileError(['{0} is not a cluster of kafka-lab, or it is badly damaged', path]);
   const version = versionIn(header);
   if (version > schemaVersion)
-    throw new ClusterFileError(
-      `${path} was made by a newer kafka-lab (file version ${version}, this one knows ${schemaVersion}): update ` +
-        `kafka-lab`,
-    );
+    throw new ClusterFileError([
+      '{0} was made by a newer kafka-lab (file version {1}, this one knows {2}): update kafka-lab',
+      path,
+      version,
+      schemaVersion,
+    ]);
   if (version < 1) throw damagedCopyError(path);
 }
 

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Sandbox } from '../process/sandbox';
@@ -47,6 +47,15 @@ test.each([
   ['destroy', 1, '영구히 삭제합니다'],
 ])('kafka-lab %s ends with %i and a Korean message', (command, exitCode, message) => {
   expect(inKorean(command)).toEqual({ stdout: '', stderr: expect.stringContaining(message), exitCode });
+});
+
+test('errors of the file and limits are Korean, except in the tools of Kafka', () => {
+  const home = join(sandbox.folder, 'broken');
+  mkdirSync(join(home, 'cluster.db'), { recursive: true });
+  const env = { LC_ALL: 'ko_KR.UTF-8', KAFKA_LAB_HOME: home };
+  expect(sandbox.shell('kafka-lab status', env).stderr).toContain('클러스터 파일이 아니라 폴더입니다');
+  expect(sandbox.shell('kafka-topics --list', env).stderr).toContain('is a folder, not the file of a cluster');
+  expect(inKorean('lab lint /dev/zero').stderr).toBe('kafka-lab: /dev/zero의 크기가 200 MB를 넘거나 끝이 없습니다\n');
 });
 
 test('JSON does not depend on the language', () => {

@@ -14,6 +14,7 @@ import { clusterFileIn } from '../../runtime/clusterPaths';
 import { saveCluster } from '../../runtime/savedClusters';
 import { inScratchFolder } from '../../runtime/scratchFolder';
 import { Reachability } from '../../story/reachability';
+import type { Phrase } from '../../text/phrase';
 import { type CliContext, CliRefusal } from '../context';
 import { fileBytes } from '../like/fileBytes';
 
@@ -115,8 +116,8 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
           timeout,
         ]);
       // If the first byte is not ASCII, the file probably begins with a byte order mark.
-      const hint = plan[0]! > 0x7f ? ' (save the file as UTF-8 without a byte order mark)' : '';
-      throw new CliRefusal(`kafka-reassign-partitions refuses ${file}${hint}: ${message}`);
+      const hint: Phrase = plan[0]! > 0x7f ? [' (save the file as UTF-8 without a byte order mark)'] : '';
+      throw new CliRefusal(['kafka-reassign-partitions refuses {0}{1}: {2}', file, hint, message]);
     }
     const partitions = context.withCluster(path, (session) => {
       session.settle();

@@ -60,7 +60,7 @@ export function restartBrokers(
   order?: readonly number[] | 'safe',
 ): RollingRestart {
   const running = session.read((view) => view.nodes().filter((node) => isBroker(node) && node.process === 'running'));
-  if (running.length === 0) throw new CliRefusal('No broker is running. Start one: kafka-lab broker start 1');
+  if (running.length === 0) throw new CliRefusal(['No broker is running. Start one: kafka-lab broker start 1']);
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);
   const beginMs = session.currentTimeMs;
   // Settle first, so that the effects of earlier failures are not counted for the restarts.

@@ -64,7 +64,7 @@ export const kraftSessions: SessionControl = {
 
   removeBroker(turn, broker) {
     if (!broker.registered) return undefined;
-    if (!hasQuorum(turn)) return `broker ${broker.id} cannot be unregistered: the controllers have no majority`;
+    if (!hasQuorum(turn)) return ['broker {0} cannot be unregistered: the controllers have no majority', broker.id];
     unregister(turn, broker);
     return undefined;
   },

@@ -3,6 +3,7 @@ import { brokerConfig, brokerConfigMs } from '../../model/effectiveConfig';
 import { isAlive } from '../../model/liveness';
 import type { ClusterView, SessionControl, Turn } from '../../model/turn';
 import { failure } from '../../protocol/errors';
+import type { Message } from '../../text/phrase';
 import { brokerStartUpMs, setProcess } from '../processes';
 import { becomeController, electController, syncWithZooKeeper } from './controllerElection';
 import { resumeDeletions } from './deletions';
@@ -76,11 +77,11 @@ export function znodeExpiryMs(view: ClusterView, broker: ClusterNode): number {
 }
 
 /** kafka-lab's own error message for a broker that starts while the znode of its previous process still exists. */
-export function znodeProblem(view: ClusterView, broker: ClusterNode): string {
+export function znodeProblem(view: ClusterView, broker: ClusterNode): Message {
   const remainingSeconds = Math.ceil((znodeExpiryMs(view, broker) - view.nowMs) / 1000);
-  const reason = `its old session still holds /brokers/ids/${broker.id} in ZooKeeper (NodeExists)`;
-  const advice = `It expires in ${remainingSeconds} s: kafka-lab clock advance ${remainingSeconds}s`;
-  return `broker ${broker.id} cannot start: ${reason}. ${advice}`;
+  const reason: Message = ['its old session still holds /brokers/ids/{0} in ZooKeeper (NodeExists)', broker.id];
+  const advice: Message = ['It expires in {0} s: kafka-lab clock advance {0}s', remainingSeconds];
+  return ['broker {0} cannot start: {1}', broker.id, ['{0}. {1}', reason, advice]];
 }
 
 /**

@@ -29,4 +29,67 @@ export const fileErrorSentences = {
     '{0}{은/는} 더 새로운 kafka-lab으로 만든 파일입니다. kafka-lab을 업데이트하세요',
   '{0} is not an exported lab, or it is damaged. It is not used':
     '내보낸 실습 파일이 아니거나 손상되어 사용할 수 없습니다: {0}',
+
+  // The cluster's file.
+  '{0} is damaged and cannot be read. Make a new cluster with: kafka-lab init --force':
+    '{0}{이/가} 손상되어 읽을 수 없습니다. 새 클러스터 만들기: kafka-lab init --force',
+  '{0} was replaced by another kafka-lab command just now: try again':
+    '방금 다른 kafka-lab 명령이 {0}{을/를} 교체했습니다. 다시 시도하세요',
+  '{0} is open in another command, such as a console consumer or kafka-lab serve. Stop it, then try again':
+    '콘솔 컨슈머나 kafka-lab serve 같은 다른 명령이 {0}{을/를} 사용 중입니다. 그 명령을 종료한 뒤 다시 시도하세요',
+  '{0} is still locked by another kafka-lab command: try again':
+    '다른 kafka-lab 명령이 아직 {0}{을/를} 잠그고 있습니다. 다시 시도하세요',
+  'it is on a read-only disk': '읽기 전용 디스크입니다',
+  'a symbolic link in its path leads back to itself': '경로의 심볼릭 링크가 순환합니다',
+  'its path is too long. Set KAFKA_LAB_HOME to a folder': '경로가 너무 깁니다. KAFKA_LAB_HOME에 다른 폴더를 지정하세요',
+  'a part of its path is a file, not a folder. Set KAFKA_LAB_HOME to a folder':
+    '경로 중간에 폴더가 아닌 파일이 있습니다. KAFKA_LAB_HOME에 다른 폴더를 지정하세요',
+  'a folder in its path cannot be created. Set KAFKA_LAB_HOME to a folder':
+    '경로에 필요한 폴더를 만들 수 없습니다. KAFKA_LAB_HOME에 다른 폴더를 지정하세요',
+  'No room on the disk, or a disk error, while writing {0}':
+    '{0}에 쓰는 중 디스크 공간이 부족하거나 디스크 오류가 발생했습니다',
+  '{0} may not be read: check the permissions of the file and of its folder':
+    '{0}{을/를} 읽을 권한이 없습니다. 파일과 폴더의 권한을 확인하세요',
+  '{0} may not be written: check the permissions of the file and of its folder':
+    '{0}에 쓸 권한이 없습니다. 파일과 폴더의 권한을 확인하세요',
+  '{0} cannot be written: {1}': '{0}에 쓸 수 없습니다: {1}',
+  '{0} is {1}, not the file of a cluster. Move it away, then run: kafka-lab init':
+    '{0}{은/는} 클러스터 파일이 아니라 {1}입니다. 다른 곳으로 옮긴 뒤 실행하세요: kafka-lab init',
+  'a folder': '폴더',
+  'a special file': '특수 파일',
+  '{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: kafka-lab init':
+    '{0}{은/는} kafka-lab의 클러스터 파일이 아니거나 심하게 손상되었습니다. 다른 곳으로 옮긴 뒤 실행하세요: kafka-lab init',
+  '{0} is a link to a cluster in another folder. Replace or remove the cluster there':
+    '{0}{은/는} 다른 폴더의 클러스터를 가리키는 링크입니다. 그 폴더에서 교체하거나 삭제하세요',
+  '{0} has the name of a SQLite journal, but other content. Move it away, then try again':
+    '{0}{은/는} SQLite 저널과 이름만 같은 파일입니다. 다른 곳으로 옮긴 뒤 다시 시도하세요',
+  '{0} was made by a newer kafka-lab (file version {1}, this one knows {2})':
+    '{0}{은/는} 더 새로운 kafka-lab으로 만든 파일입니다(파일 버전 {1}, 지원하는 버전 {2})',
+  'Update kafka-lab, or make a new cluster with: kafka-lab init --force':
+    'kafka-lab을 업데이트하거나 새 클러스터를 만드세요: kafka-lab init --force',
+  '{0} is in use, or its last command was killed: a part of it is in {0}-wal':
+    '{0}{이/가} 사용 중이거나 마지막 명령이 강제 종료되어 내용 일부가 {0}-wal에 있습니다',
+  'Let a kafka-lab command finish there, or ask for a file that kafka-lab export has written':
+    '그 폴더에서 kafka-lab 명령을 끝까지 실행하거나, kafka-lab export로 만든 파일을 받으세요',
+  '{0} was made by a newer kafka-lab (file version {1}, this one knows {2}): update kafka-lab':
+    '{0}{은/는} 더 새로운 kafka-lab으로 만든 파일입니다(파일 버전 {1}, 지원하는 버전 {2}). kafka-lab을 업데이트하세요',
+
+  // What a failed command has changed.
+  'kafka-lab: this is a bug in kafka-lab itself, {0}: {1}': 'kafka-lab: kafka-lab 자체의 버그입니다. {0}: {1}',
+  'nothing was changed': '변경된 내용은 없습니다',
+  'the record written earlier is kept': '앞서 쓴 레코드 1개는 유지됩니다',
+  'the {0} records written earlier are kept': '앞서 쓴 레코드 {0}개는 유지됩니다',
+  'the change made earlier is kept': '앞서 적용한 변경 1건은 유지됩니다',
+  'the {0} changes made earlier are kept': '앞서 적용한 변경 {0}건은 유지됩니다',
+
+  // Limits.
+  'Standard input': '표준 입력',
+  '{0} has more than 200 MB, or no end': '{0}의 크기가 200 MB를 넘거나 끝이 없습니다',
+  "the cluster's time ends with {0}. Make a new cluster with: kafka-lab init --force":
+    '클러스터 시간은 {0}까지입니다. 새 클러스터 만들기: kafka-lab init --force',
+  'KAFKA_LAB_FROM must be here, inside or outside, not {0}':
+    'KAFKA_LAB_FROM은 here, inside, outside 중 하나여야 합니다(현재 {0})',
+  'The shell has already ended, so it cannot run: {0}': '셸이 이미 종료되어 실행할 수 없습니다: {0}',
+  'This command ended the shell, or did not finish within {0} s: {1}':
+    '이 명령이 셸을 종료했거나 {0}초 안에 끝나지 않았습니다: {1}',
 } as const;

@@ -58,4 +58,11 @@ export const nodeSentences = {
   '{0} connects to node {1}': '{0} 연결됨(노드 {1})',
   '{0} leaves node {1}: {2}': '{0} 연결 종료(노드 {1}): {2}',
   '{0} at node {1}: {2}': '{0} (노드 {1}): {2}',
+
+  // Sessions.
+  'its old session still holds /brokers/ids/{0} in ZooKeeper (NodeExists)':
+    '이전 세션의 /brokers/ids/{0}{이/가} 아직 ZooKeeper에 남아 있습니다(NodeExists)',
+  'It expires in {0} s: kafka-lab clock advance {0}s': '세션은 {0}초 뒤에 만료됩니다: kafka-lab clock advance {0}s',
+  'broker {0} cannot be unregistered: the controllers have no majority':
+    '컨트롤러가 과반수에 못 미쳐 브로커 {0}의 등록을 해제할 수 없습니다',
 } as const;
