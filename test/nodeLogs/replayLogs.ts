@@ -6,6 +6,7 @@ import { birthCommands, faultCommands } from '../conformance/clusterCommands';
 import { ReplayShell } from '../conformance/replayShell';
 import { type Recording, readTranscript } from '../conformance/transcript';
 import { compareLogs, type LogFolder, repeatableProblems } from './compareLogs';
+import { withRealWinners } from './realWinners';
 
 export const logRecordings = join(import.meta.dirname, 'recordings');
 
@@ -55,7 +56,8 @@ function maskOf({ profile, path }: Recording): (text: string) => string {
 /** Compares the logs of a recording with those of the simulation, and with a second real run if there is one. */
 export async function replayLogs(recording: Recording) {
   const [recorded, mask] = [recordedLogs(recording), maskOf(recording)];
-  const result = compareLogs(recorded, await simulatedLogs(recording, [...recorded.keys()]), mask);
+  const simulated = await withRealWinners(recorded, () => simulatedLogs(recording, [...recorded.keys()]));
+  const result = compareLogs(recorded, simulated, mask);
   const hasSecondRun = existsSync(recording.path.replace(/\.trn$/, '.again.log.br'));
   const secondRun = hasSecondRun ? compareLogs(recorded, recordedLogs(recording, '.again.log.br'), mask) : undefined;
   return { ...result, repeatable: secondRun && repeatableProblems(result.real, secondRun.real) };
