@@ -1,5 +1,6 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { logTime } from '../jvm/dates';
 import type { ClusterNode } from '../model/cluster';
 import { isController } from '../model/liveness';
@@ -31,8 +32,15 @@ const markerFile = '.kafka-lab-logs';
 /** The text for a file is collected up to this length before it is written. */
 const bufferedCharacters = 1 << 18;
 
+/**
+ * By default V8 lets the heap grow to four times the live data before it collects garbage. The logs of 100,000
+ * partitions would then need 400 MB.
+ */
+const limitHeapGrowth = (): void => setFlagsFromString('--heap-growing-percent=20');
+
 /** Prints a node's log, and follows it if the user asks for that. */
 export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
+  limitHeapGrowth();
   const { path } = context;
   const isJson = options.format === 'json';
   /** If this list is defined, lines are collected here instead of being printed. */
@@ -75,6 +83,7 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
 
 /** Writes the files of one node, or of all nodes, into a folder. */
 export function writeLogs(context: CliContext, id: number | undefined, folder: string, options: LogOptions): void {
+  limitHeapGrowth();
   const files = options.file ? [options.file] : logFiles;
   const buffers = new Map<string, string>();
   const onLine = ({ node, file }: NodeLogLine, text: string): void => {

@@ -2,10 +2,11 @@ import { hasQuorum } from '../cluster/kraft/quorum';
 import type { Refusal } from '../cluster/nodes';
 import type { CommandCause } from '../model/causes';
 import type { ClusterNode } from '../model/cluster';
+import type { StartFailure } from '../model/failedActions';
 import { isAlive, isBroker, isController, isHeartbeating } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
 import type { ClusterSession } from '../runtime/clusterSession';
-import type { Phrase } from '../text/phrase';
+import type { Message, Phrase } from '../text/phrase';
 import { CliRefusal } from './context';
 import { invalidValue } from './invalidValue';
 
@@ -29,14 +30,33 @@ export function changeNodes(
   action: (turn: Turn, node: ClusterNode) => Refusal | undefined,
 ): void {
   const hasRole = (node: ClusterNode) => role === 'node' || (role === 'broker' ? isBroker(node) : isController(node));
-  session.change(cause, (turn) => {
-    for (const id of ids) {
-      const node = turn.node(id);
-      if (!node || !hasRole(node)) throw unknownNode(id, turn.nodes().filter(hasRole), role);
-      const refusal = action(turn, node);
-      if (refusal) throw new CliRefusal(refusal.message);
-    }
-  });
+  try {
+    session.change(cause, (turn) => {
+      for (const id of ids) {
+        const node = turn.node(id);
+        if (!node || !hasRole(node)) throw unknownNode(id, turn.nodes().filter(hasRole), role);
+        const refusal = action(turn, node);
+        if (refusal?.failure) throw new RefusedStart(refusal.message, id, refusal.failure);
+        if (refusal) throw new CliRefusal(refusal.message);
+      }
+    });
+  } catch (error) {
+    // The transaction was rolled back, so the node's log needs a transaction of its own.
+    if (error instanceof RefusedStart)
+      session.change(cause, (turn) => turn.storeFailure({ kind: 'start', nodeId: error.nodeId, ...error.failure }));
+    throw error;
+  }
+}
+
+/** The refusal of a start that Kafka would begin. `changeNodes` stores the failure for the node's log. */
+export class RefusedStart extends CliRefusal {
+  constructor(
+    text: Message,
+    readonly nodeId: number,
+    readonly failure: StartFailure,
+  ) {
+    super(text);
+  }
 }
 
 /** The node with this id. @throws CliRefusal if there is none */

@@ -7,6 +7,7 @@ import { externalListener, listenersIn } from '../model/listeners';
 import { controllerPort } from '../model/ports';
 import type { Turn } from '../model/turn';
 import { CliRefusal } from './context';
+import { RefusedStart } from './nodeChanges';
 
 /** Settings that cannot be changed: the broker's identity, its log directories, and the addresses of its cluster. */
 const fixedConfigs = [
@@ -42,7 +43,11 @@ export function startWithConfigs(
   const lines = Object.fromEntries(merged.filter(([name]) => changes[name] !== ''));
   const properties = broker.role === 'combined' ? withControllerListener(lines, controllerPort(broker)) : lines;
   const invalid = checkServerProperties(catalog, new Map(Object.entries(properties)));
-  if (invalid) throw new CliRefusal(['broker {0} cannot start: {1}', id, invalid.message]);
+  if (invalid)
+    throw new RefusedStart(['broker {0} cannot start: {1}', id, invalid.message], id, {
+      reason: 'invalid-setting',
+      ...invalid,
+    });
   // The broker's port follows its new listeners. But a broker in a container keeps the port that the container
   // publishes.
   const port = broker.container ? undefined : externalListener(listenersIn(properties))?.port;

@@ -1,7 +1,8 @@
 import { Addresses, containerNetworkHosts } from '../model/addresses';
 import type { ClusterNode } from '../model/cluster';
+import type { StartFailure } from '../model/failedActions';
 import { type FaultOf, faultRecord } from '../model/faults';
-import { addressText, hostKind } from '../model/listeners';
+import { addressText, hostKind, type Listener } from '../model/listeners';
 import { hasProcess, isBroker, isController } from '../model/liveness';
 import { controllerPort, isZooKeeperAt } from '../model/ports';
 import type { ClusterView, Turn } from '../model/turn';
@@ -72,43 +73,65 @@ function wrongAddressFault(
 }
 
 /** Why a broker cannot open its ports or register its addresses; undefined if it can. */
-export function addressProblem(view: ClusterView, broker: ClusterNode): Message | undefined {
+export function addressProblem(
+  view: ClusterView,
+  broker: ClusterNode,
+): { readonly message: Message; readonly failure?: StartFailure } | undefined {
   const addresses = new Addresses(view);
   if (!isBroker(broker)) return undefined;
-  const { bound, advertised } = addresses.listenersOf(broker);
+  const { bound } = addresses.listenersOf(broker);
   const mayConflict = (node: ClusterNode) => isBroker(node) && (node.port === broker.port || !addresses.areDefault);
   const others = view.nodes().filter((node) => node.id !== broker.id && mayConflict(node));
   const portsOf = (node: ClusterNode) =>
     node.container ? [node.port] : addresses.listenersOf(node).bound.map(({ port }) => port);
-  for (const { host, port } of bound) {
-    if (port < 1 || port > 65_535) return ['a listener needs a port from 1 to 65535, not {0}', port];
+  // Only in ZooKeeper mode, a broker checks that no other broker has registered its address.
+  const conflict = view.controller.quorum.holdsMetadata ? undefined : addressConflict(addresses, broker, others);
+  const problem = (message: Message, listener?: Listener, isTaken = false) =>
+    ({ message, failure: { reason: 'wrong-address', listener, isTaken, conflict } }) as const;
+  for (const listener of bound) {
+    const { host, port } = listener;
+    if (port < 1 || port > 65_535) return { message: ['a listener needs a port from 1 to 65535, not {0}', port] };
     // Any other kind of host, such as a container's name, must be a name or the IP address of this broker.
     if (
       !['loopback', 'any', 'public'].includes(hostKind(host)) &&
       !containerNetworkHosts(broker).includes(host.toLowerCase())
     )
-      return ['it cannot listen on {0}, because its host name is {1}', host, containerNetworkHosts(broker)[0]!];
+      return problem(
+        ['it cannot listen on {0}, because its host name is {1}', host, containerNetworkHosts(broker)[0]!],
+        listener,
+      );
   }
   for (const port of portsOf(broker)) {
     const portOwner =
       view.nodes().find((node) => isController(node) && controllerPort(node) === port) ??
       others.find((node) => hasProcess(node) && portsOf(node).includes(port));
+    const listener = bound.find((each) => each.port === port) ?? bound[0];
     if (portOwner || isZooKeeperAt(view, port))
-      return ['port {0} is taken by {1}', port, portOwner ? ['node {0}', portOwner.id] : 'ZooKeeper'];
+      return problem(
+        ['port {0} is taken by {1}', port, portOwner ? ['node {0}', portOwner.id] : 'ZooKeeper'],
+        listener,
+        true,
+      );
   }
-  // Only in ZooKeeper mode, a broker checks that no other broker has registered its address
-  // (KafkaServer.createBrokerInfo).
-  if (view.controller.quorum.holdsMetadata) return undefined;
-  const ownAddresses = advertised.map(addressText);
+  return conflict === undefined ? undefined : problem(verbatim(conflict));
+}
+
+/** Kafka's message if one of the other brokers has registered an address of this one (KafkaServer.createBrokerInfo). */
+function addressConflict(
+  addresses: Addresses,
+  broker: ClusterNode,
+  others: readonly ClusterNode[],
+): string | undefined {
+  const ownAddresses = addresses.listenersOf(broker).advertised.map(addressText);
   for (const other of others.filter(({ registered }) => registered)) {
     const common = addresses
       .listenersOf(other)
       .advertised.map(addressText)
       .filter((each) => ownAddresses.includes(each));
     if (common.length > 0)
-      return verbatim(
+      return (
         `Configured end points ${common.join()} in advertised listeners ` +
-          `are already registered by broker ${other.id}`,
+        `are already registered by broker ${other.id}`
       );
   }
   return undefined;

@@ -49,6 +49,8 @@ export interface StorageProblem {
   readonly message: string;
   /** Which directories kafka-storage must still format. `none` if one belongs to another node or cluster. */
   readonly unformatted: 'all' | 'some' | 'none';
+  /** The directories agree with each other, but not with the quorum. */
+  readonly isOtherCluster?: true;
 }
 
 /**
@@ -81,6 +83,7 @@ export function storageProblem(view: ClusterView, node: ClusterNode): StoragePro
       `Unexpected error INCONSISTENT_CLUSTER_ID in FETCH response: ${first.dir} is formatted for cluster ` +
       `${first.found.clusterId}, and the quorum's is ${view.clusterId}.`,
     unformatted: 'none',
+    isOtherCluster: true,
   };
 }
 

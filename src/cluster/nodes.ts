@@ -1,5 +1,6 @@
 import type { ClusterNode } from '../model/cluster';
 import { controllerProfile } from '../model/controllerProfile';
+import type { StartFailure } from '../model/failedActions';
 import {
   aliveBrokerIds,
   collectLaggingFollowers,
@@ -20,10 +21,16 @@ import { failedDirsProblem } from './replicaDirs';
 export interface Refusal {
   readonly kind: 'refused';
   readonly message: Message;
+  /** Set if Kafka's process would start, log this failure, and exit. */
+  readonly failure?: StartFailure | undefined;
 }
 
 /** Creates a refusal with this message. */
-export const refused = (message: Message): Refusal => ({ kind: 'refused', message });
+export const refused = (message: Message, failure?: StartFailure): Refusal => ({
+  kind: 'refused',
+  message,
+  ...(failure && { failure }),
+});
 
 const wrongState = (node: ClusterNode, state: 'running already' | 'not running' | 'not frozen'): Refusal =>
   refused([`{0} is ${state}`, nodePhrase(node.role, node.id)]);
@@ -33,19 +40,27 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
     return refused(['{0} is frozen, not stopped: kafka-lab fault resume {1}', nodePhrase(node.role, node.id), node.id]);
   if (node.process === 'running') return wrongState(node, 'running already');
-  const cannotStart = (reason: Message) => refused(['{0} cannot start: {1}', nodePhrase(node.role, node.id), reason]);
+  const cannotStart = (reason: Message, failure?: StartFailure) =>
+    refused(['{0} cannot start: {1}', nodePhrase(node.role, node.id), reason], failure);
   const diskError = fullDiskProblem(turn, node);
-  if (diskError !== undefined) return cannotStart(diskError);
+  if (diskError !== undefined) return cannotStart(diskError, { reason: 'full-disk' });
   // A directory that went offline because its disk was full is usable again after a restart.
   endDirFaults(turn, ['offline-dir'], node);
   const dirsError = failedDirsProblem(turn, node);
-  if (dirsError) return cannotStart(['{0}. Replace the disk: kafka-lab fault lose-disk {1}', dirsError, node.id]);
+  if (dirsError)
+    return cannotStart(['{0}. Replace the disk: kafka-lab fault lose-disk {1}', dirsError, node.id], {
+      reason: 'failed-dirs',
+    });
   const storageError = storageProblem(turn, node);
-  if (storageError) return cannotStart(['{0} {1}', storageError.message, formatAdvice(turn, node, storageError)]);
+  if (storageError) {
+    const { message, isOtherCluster } = storageError;
+    const failure: StartFailure = isOtherCluster ? { reason: 'other-cluster' } : { reason: 'wrong-storage', message };
+    return cannotStart(['{0} {1}', message, formatAdvice(turn, node, storageError)], failure);
+  }
   const problem = turn.controller.sessions.startProblem(turn, node);
-  if (problem !== undefined) return refused(problem);
+  if (problem !== undefined) return refused(problem, { reason: 'id-taken' });
   const addressError = addressProblem(turn, node);
-  if (addressError !== undefined) return cannotStart(addressError);
+  if (addressError) return cannotStart(addressError.message, addressError.failure);
   loadDirectoryId(turn, node);
   setProcess(turn, node, 'running');
   return undefined;
@@ -57,7 +72,7 @@ export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
     return refused(['broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}', node.id]);
   if (!turn.controller.sessions.canOpenAndEnd(turn))
     return refused(['the second broker {0} waits: no controller is available for its registration', node.id]);
-  return refused(verbatim(controllerProfile(turn).messages.duplicateBroker(node.id)));
+  return refused(verbatim(controllerProfile(turn).messages.duplicateBroker(node.id)), { reason: 'id-taken' });
 }
 
 /** A clean shutdown (SIGTERM): the broker first moves its leaders to other brokers. */

@@ -1,6 +1,7 @@
 import type { Translator } from '../text/phrase';
 import type { DueCause } from './causes';
 import type { EventGroup } from './event';
+import type { FailedActionEntry } from './failedActions';
 import type { ClusterRecord, RecordCause, RecordType } from './records';
 
 /** A record of the history with its cause. */
@@ -54,6 +55,8 @@ export interface History {
   records(filter?: HistoryFilter): Iterable<HistoryEntry>;
   /** The records that caused the events of the topics with this name, or of one partition. */
   recordsOfTopic(topic: string, partition?: number): Iterable<HistoryEntry>;
+  /** The starts and elections that failed between the records, from this id on. */
+  failedActions(firstId: number): readonly FailedActionEntry[];
   /** The offset of the last record; -1 if there is none. */
   lastOffset(): number;
   nextOffset(): number;

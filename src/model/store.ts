@@ -1,5 +1,6 @@
 import type { Cause } from './causes';
 import type { Partition } from './cluster';
+import type { FailureStorage } from './failedActions';
 import type { BatchStorage } from './logView';
 import type { ClusterRecord } from './records';
 import type { StoredCluster } from './storedCluster';
@@ -36,7 +37,7 @@ export interface ClusterStore {
 }
 
 /** Adds the records of one write transaction to the history and applies them to the state. */
-export interface Appender extends BatchStorage {
+export interface Appender extends BatchStorage, FailureStorage {
   readonly nextOffset: number;
   /** @param before the partition that a PartitionChangeRecord changes */
   append(cause: Cause, record: ClusterRecord, before?: Partition): void;

@@ -6,6 +6,7 @@ import type { DueCause } from './causes';
 import type { ActiveController, ClusterNode, Partition, Topic } from './cluster';
 import type { ClusterPlan } from './clusterPlan';
 import type { ClusterState } from './clusterState';
+import type { FailureStorage } from './failedActions';
 import type { FeatureUpdate } from './features';
 import type { BatchStorage } from './logView';
 import type { RandomGenerator } from './randomGenerator';
@@ -21,7 +22,7 @@ export interface ClusterView extends ClusterState {
  * The write transaction of one request or due event. Code reads the view and emits records. Later reads of the same
  * turn see these records immediately. All records of a turn are committed together, or none.
  */
-export interface Turn extends ClusterView, BatchStorage {
+export interface Turn extends ClusterView, BatchStorage, FailureStorage {
   readonly random: RandomGenerator;
   /** Live followers outside the ISR of a partition with a leader. They start to catch up when the turn ends. */
   readonly laggingFollowers: Set<number>;

@@ -1,6 +1,6 @@
 import { javaPropertiesOrder } from '../jvm/concurrentHashOrder';
 import { javaHashOrder } from '../jvm/hashOrder';
-import { scalaMutableOrder, scalaSetOrder } from '../jvm/scalaOrder';
+import { scalaMutableOrder, scalaSetOrder, scalaTrieOrder } from '../jvm/scalaOrder';
 import type { LoggedPartition, Replica } from './state';
 
 // Kafka logs collections in their iteration order. These functions give the same order.
@@ -8,8 +8,11 @@ import type { LoggedPartition, Replica } from './state';
 type Item = LoggedPartition | Replica;
 const hashOf = (item: Item): number => ('topicPartition' in item ? item.topicPartition : item).hash;
 
-/** The order of partitions in a java.util.HashMap. */
-export const javaMapOrder = <T extends Item>(items: readonly T[]): readonly T[] => javaHashOrder(items, hashOf);
+/** The order of partitions in a java.util.HashMap whose first `putAll` added `firstCount` of them. */
+export const javaMapOrder = <T extends Item>(items: readonly T[], firstCount: number): readonly T[] =>
+  javaHashOrder(items, hashOf, Math.floor(firstCount / 0.75) + 1);
+/** The order of partitions in a part of an immutable Scala collection that has more than four items. */
+export const trieOrder = <T extends Item>(items: readonly T[]): readonly T[] => scalaTrieOrder(items, hashOf);
 /** The order of partitions in Scala's mutable maps and sets. */
 export const mutableMapOrder = <T extends Item>(items: readonly T[]): readonly T[] => scalaMutableOrder(items, hashOf);
 /** The order of partitions in Scala's immutable maps and sets. */

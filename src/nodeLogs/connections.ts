@@ -7,6 +7,7 @@ import type { LoggedCluster } from './loggedCluster';
 import { zooKeeperValues } from './processes';
 import { fetchSessionValues } from './replicas';
 import type { LoggedNode } from './state';
+import { markerReceivers } from './transactions';
 
 /**
  * Kafka logs a connection failure at every retry. We limit the repeats, so that advancing the clock by a week does not
@@ -53,11 +54,14 @@ export function checkConnections(cluster: LoggedCluster, node: LoggedNode): void
   }
 }
 
+/** A view for code that computes addresses. Such code reads only fields of nodes that LoggedNode also has. */
+export function nodesView(cluster: LoggedCluster): ClusterView {
+  return { nodes: () => [...cluster.nodes.values()], configuredResources: () => [] } as unknown as ClusterView;
+}
+
 /** Finds what `node` reaches when it connects to the advertised address of `peer`. */
 export function routeTo(cluster: LoggedCluster, node: LoggedNode, peer: LoggedNode): Route {
-  // The casts are safe: the class Addresses reads only fields that LoggedNode also has.
-  const view = { nodes: () => [...cluster.nodes.values()], configuredResources: () => [] } as unknown as ClusterView;
-  return new Addresses(view).route(node as unknown as ClusterNode, peer.address);
+  return new Addresses(nodesView(cluster)).route(node as unknown as ClusterNode, peer.address);
 }
 
 /** Whether the advertised address of `peer` leads to no listener when `node` connects to it. */
@@ -94,6 +98,8 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
       values,
     };
   }
+  for (const peer of markerReceivers(cluster, node))
+    if (peer.isDown) yield { passage: 'marker-refused', peer, firstDelayMs: 0, intervalMs: reconnectBackoffMs };
   if (!node.isKraft) {
     // The ZooKeeper client closes a silent connection after two thirds of the session timeout.
     const silentMs = Math.floor((cluster.numberSetting(node, 'zookeeper.session.timeout.ms') * 2) / 3);

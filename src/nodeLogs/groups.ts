@@ -7,7 +7,7 @@ import type { AppendRecord, RecordOf } from '../model/records';
 import { offsetsTopic, transactionsTopic } from '../model/topicNames';
 import { decodeRecords } from '../protocol/records';
 import type { LoggedCluster } from './loggedCluster';
-import type { Replica } from './state';
+import type { LoggedNode, LoggedPartition, LoggedTopic, Replica } from './state';
 
 /** Writes a passage (a named group of lines in fixtures/logs) to the log of a coordinator. */
 type PassageWriter = (passage: string, ...values: readonly object[]) => void;
@@ -29,21 +29,41 @@ function loadOrUnloadGroups(cluster: LoggedCluster, replica: Replica, wasCoordin
   cluster.writeForReplica(replica, 'coordinator-moves', { wasCoordinator });
   const records = wasCoordinator || replica.isCoordinator ? groupRecords(cluster, replica) : [];
   const groups = new Map<string, object>();
-  const offsets = new Set<string>();
   for (const record of records) {
-    const { group } = record;
-    if (record.kind === 'offset')
-      offsets[record.value ? 'add' : 'delete'](`${group} ${record.topic} ${record.partition}`);
     if (record.kind !== 'group') continue;
+    const { group } = record;
     if (!record.value) groups.delete(group);
     else groups.set(group, { group, ...record.value, count: record.value.members.length });
     for (const member of replica.isCoordinator ? (record.value?.members ?? []) : [])
       cluster.writeForReplica(replica, 'member-loaded', member, groups.get(group)!);
   }
   for (const group of groups.values()) cluster.writeForReplica(replica, 'group-moves', group);
-  const counts = { recordCount: records.length, offsetCount: offsets.size, groupCount: groups.size };
+  const counts = { recordCount: records.length, offsetCount: countOffsets(records), groupCount: groups.size };
   const bytes = records.length === 0 ? 0 : bytesOfLog(cluster.view, replica.topicPartition, replica.log);
   cluster.writeForReplica(replica, 'coordinator-moved', { wasCoordinator, bytes }, counts);
+}
+
+/** The number of committed offsets after these records, for one topic or for all. */
+function countOffsets(records: readonly GroupRecord[], topic?: string): number {
+  const offsets = new Set<string>();
+  for (const record of records)
+    if (record.kind === 'offset' && record.topic === (topic ?? record.topic))
+      offsets[record.value ? 'add' : 'delete'](`${record.group} ${record.topic} ${record.partition}`);
+  return offsets.size;
+}
+
+/** A broker has learned that a topic is deleted. It removes the offsets that its groups have for the topic. */
+export function logDeletedOffsets(cluster: LoggedCluster, node: LoggedNode, topic: LoggedTopic): void {
+  if (!cluster.wouldLog(node, 'offsets-deleted') && !cluster.wouldLog(node, 'shard-offsets-deleted')) return;
+  let total = 0;
+  for (const partition of cluster.topicNamed(offsetsTopic)?.partitions ?? []) {
+    const replica = node.localReplicas.get(partition);
+    if (!replica?.isCoordinator) continue;
+    const count = countOffsets(groupRecords(cluster, replica), topic.topic);
+    cluster.writeForReplica(replica, 'shard-offsets-deleted', { count, deleted: topic });
+    total += count;
+  }
+  cluster.write(node, 'offsets-deleted', { count: total }, topic);
 }
 
 function groupRecords(
@@ -75,6 +95,8 @@ export function logGroupRecords(append: AppendRecord, cluster: LoggedCluster): v
       // protocol or loses its last topic.
       if (!isCausedByTimer && !cluster.isRemovingTopic && records.every(({ value }) => !value))
         write('group-deleted', { offsetCount });
+      else if (record.kind === 'group' && (isCausedByTimer || cluster.isRemovingTopic))
+        write('group-dead', { generation: lastGeneration(groupRecords(cluster, replica), record.group) });
     } else if (record.kind === 'group' && cluster.groups.get(record.group)?.phase === 'CompletingRebalance') {
       const { members } = record.value!;
       const staticCount = members.filter(({ groupInstanceId }) => groupInstanceId !== null).length;
@@ -90,10 +112,20 @@ export function logGroupRecords(append: AppendRecord, cluster: LoggedCluster): v
   }
 }
 
-/** Returns a function that writes to the log of the coordinator of a group or transactional id. */
-function coordinatorWriter(cluster: LoggedCluster, topic: string, key: string, commonValues: object): PassageWriter {
-  const { partitions = [] } = [...cluster.topics.values()].find((each) => each.topic === topic) ?? {};
-  const partition = partitions[coordinatorPartition(key, partitions.length)];
+function lastGeneration(records: readonly GroupRecord[], group: string): number {
+  const values = records.flatMap((record) => (record.kind === 'group' && record.group === group && record.value) || []);
+  return values.at(-1)?.generation ?? 0;
+}
+
+/** The partition of an internal topic whose leader coordinates this group or transactional id. */
+export function coordinatorPartitionOf(cluster: LoggedCluster, topic: string, id: string): LoggedPartition | undefined {
+  const { partitions = [] } = cluster.topicNamed(topic) ?? {};
+  return partitions[coordinatorPartition(id, partitions.length)];
+}
+
+/** Returns a function that writes to the log of a group's coordinator. */
+function coordinatorWriter(cluster: LoggedCluster, group: string, commonValues: object): PassageWriter {
+  const partition = coordinatorPartitionOf(cluster, offsetsTopic, group);
   return (passage, ...values) =>
     partition && cluster.write(cluster.nodes.get(partition.state.leader), passage, ...values, commonValues, partition);
 }
@@ -108,7 +140,7 @@ export function logGroup({ group, metadata: after }: RecordOf<'GroupMetadataReco
   if (!after || after.phase === 'Heard' || before?.phase === 'Heard' || cluster.timerKind === 'group-loaded') return;
   // `written` is set when the coordinator has written the assignment to __consumer_offsets.
   const phase = before?.written && before.phase === 'CompletingRebalance' ? 'Stable' : (before?.phase ?? 'Empty');
-  const write = coordinatorWriter(cluster, offsetsTopic, group, { group, phase, generation: after.generation });
+  const write = coordinatorWriter(cluster, group, { group, phase, generation: after.generation });
   for (const pending of missingIn(before?.pendingMembers, after.pendingMembers)) write('member-gets-id', pending);
   const startsRebalance = after.phase === 'PreparingRebalance' && phase !== 'PreparingRebalance';
   logMembers(cluster, before?.members ?? [], after, startsRebalance, write);

@@ -33,10 +33,12 @@ export function applyMetadata(cluster: LoggedCluster, node: LoggedNode): void {
   // During a migration to KRaft, the KRaft controller sends requests to the brokers that still use ZooKeeper.
   if (!node.isKraft) return receiveLeaderAndIsr(cluster, node, states);
   fenceSlowFetches(cluster, node, states);
-  const replicasInRole = (isLeader: boolean): readonly Replica[] =>
-    javaMapOrder(localPartitions.filter(({ state }) => (state.leader === node.id) === isLeader)).map((each) =>
-      replicaOn(node, each),
-    );
+  const replicasInRole = (isLeader: boolean): readonly Replica[] => {
+    const inRole = localPartitions.filter(({ state }) => (state.leader === node.id) === isLeader);
+    // Kafka collects the partitions topic by topic.
+    const ofFirstTopic = inRole.filter(({ topicKey }) => topicKey === inRole[0]!.topicKey);
+    return javaMapOrder(inRole, ofFirstTopic.length).map((each) => replicaOn(node, each));
+  };
   const [leaders, followers] = [replicasInRole(true), replicasInRole(false)];
   if (leaders.length > 0) cluster.write(node, 'transitioning', { count: leaders.length, roles: 'leaders' });
   removeFetchers(cluster, leaders);

@@ -167,12 +167,17 @@ export function logAfterChanges(cluster: LoggedCluster, passage: string, values:
 
 /** A new process of a broker has registered. It loads its logs while it is still fenced. */
 export function logRegistration(cluster: LoggedCluster, node: LoggedNode): void {
-  const { brokerEpoch, incarnation: oldIncarnation } = node;
-  const incarnation = (node.incarnation = incarnationOf(node.id, brokerEpoch));
-  const directories = node.dirs.map((dir) => node.idOfDir(dir));
-  const values = { peer: node, brokerEpoch, incarnation, oldIncarnation, directories, isMigrating: !node.isKraft };
-  logReplay(cluster, 'registration-replayed', values, node.listeners, { supported: supportedFeatures(cluster) });
+  const oldIncarnation = node.incarnation;
+  node.incarnation = incarnationOf(node.id, node.brokerEpoch);
+  logReplay(cluster, 'registration-replayed', registrationValues(cluster, node), { oldIncarnation });
   loadMetadata(cluster, node);
+}
+
+function registrationValues(cluster: LoggedCluster, peer: LoggedNode) {
+  const { brokerEpoch, incarnation, listeners } = peer;
+  const directories = peer.dirs.map((dir) => peer.idOfDir(dir));
+  const supported = supportedFeatures(cluster);
+  return { peer, brokerEpoch, incarnation, directories, isMigrating: !peer.isKraft, supported, ...listeners };
 }
 
 /** A controller's process has registered. */
@@ -209,9 +214,13 @@ export function logFencing(record: RecordOf<'BrokerRegistrationChangeRecord'>, c
     finishStart(cluster, peer);
   } else if (peer.memory.isShuttingDown && cluster.view.profile.sessionsOutliveFencing && cluster.controller) {
     const { controller } = cluster;
-    cluster.schedule(controller, cluster.numberSetting(peer, 'broker.session.timeout.ms'), () =>
-      cluster.write(controller, 'broker-fenced', values),
-    );
+    const registration = { ...registrationValues(cluster, peer), ...values };
+    cluster.schedule(controller, cluster.numberSetting(peer, 'broker.session.timeout.ms'), () => {
+      // A new process of the broker has replaced the session, if it has registered meanwhile.
+      if (peer.incarnation !== registration.incarnation) return;
+      cluster.write(controller, 'broker-fenced', values);
+      logReplay(cluster, 'fencing-ignored', registration);
+    });
   }
   // Kafka's BrokerRegistrationFencingChange: 0 is no change, 1 fences, and -1 unfences.
   const fenced = record.inControlledShutdown ? 0 : record.fenced ? 1 : -1;

@@ -6,6 +6,7 @@ import type { GroupMetadata } from '../model/groups';
 import { cutSinceMs, type LinkEnd } from '../model/links';
 import type { PartitionChangeRecord } from '../model/records';
 import type { StoredCluster } from '../model/storedCluster';
+import type { TransactionMetadata } from '../model/transactions';
 import { metadataVersionText } from '../profiles/metadataVersions';
 import type { LoggedNode, LoggedPartition, LoggedTopic, Replica } from './state';
 import { type LineKind, type LineTemplate, LogTemplates, type TemplateValues } from './templates';
@@ -49,6 +50,10 @@ export class LoggedCluster {
   /** Dynamic settings by resource type and name, such as "topic orders". "broker " (no name) is for all brokers. */
   readonly configs = new Map<string, Map<string, string>>();
   readonly groups = new Map<string, GroupMetadata>();
+  /** The transactional ids whose transaction is not complete. */
+  readonly transactions = new Map<string, TransactionMetadata>();
+  /** The number of blocks of producer ids that brokers have taken so far. */
+  producerIdBlockCount = 0;
   /** The network links that are cut now. */
   readonly cuts = new Map<string, Cut>();
   /** At first there is no controller. `unlisted` counts records of the metadata log that the history does not store. */
@@ -61,9 +66,12 @@ export class LoggedCluster {
   metadataRecordCount = 0;
   /** The level of the feature metadata.version. Undefined until a record sets it. */
   metadataLevel: number | undefined;
+  /** The caller wants the log of a KRaft controller. Otherwise `replayPassages` stays empty, to save memory. */
+  isControllerWanted = false;
   /** What each KRaft controller logs when it replays the metadata log. `write` explains passages. */
   readonly replayPassages: { readonly passage: string; readonly values: TemplateValues }[] = [];
-  // The next four fields collect controller decisions that were read from the history but are not logged yet.
+  // The next five fields collect controller decisions that were read from the history but are not logged yet.
+  failedElections: LoggedPartition[] = [];
   newPartitions: LoggedPartition[] = [];
   readonly pendingChanges = new Map<LoggedPartition, PartitionChangeRecord[]>();
   readonly changedConfigs = new Set<string>();
@@ -160,6 +168,10 @@ export class LoggedCluster {
   numberSetting(node: LoggedNode, name: string, fallback = 0): number {
     const dynamic = this.configs.get(`broker ${node.id}`)?.get(name) ?? this.configs.get('broker ')?.get(name);
     return Number(dynamic ?? node.properties[name] ?? this.view.profile.defaults[name] ?? fallback);
+  }
+
+  topicNamed(name: string): LoggedTopic | undefined {
+    return [...this.topics.values()].find(({ topic }) => topic === name);
   }
 
   partitionOf(ids: { readonly topicId: string; readonly partitionId: number }): LoggedPartition | undefined {

@@ -1,8 +1,12 @@
 import { metadataRecordTypes } from '../cluster/kraft/metadataLog';
+import type { FailedActionEntry } from '../model/failedActions';
 import type { HistoryEntry } from '../model/history';
+import { isController } from '../model/liveness';
 import { type ClusterRecord, type RecordType, readRecord } from '../model/records';
 import type { StoredCluster } from '../model/storedCluster';
 import { checkConnections } from './connections';
+import { useChannel } from './controllerChannels';
+import { logFailedStart } from './failedStarts';
 import { logQuorumDecisions } from './kraftController';
 import { LoggedCluster, type LogReader } from './loggedCluster';
 import { logSettings } from './processes';
@@ -10,7 +14,7 @@ import { discoverController } from './quorum';
 import { logReaders } from './readers';
 import { fenceOldFetches } from './replicas';
 import type { LogTexts } from './texts';
-import { logZooKeeperDecisions } from './zooKeeperController';
+import { logRequestedElections, logZooKeeperDecisions } from './zooKeeperController';
 
 /**
  * Records that make the controller decide something, such as the loss of a broker. All decisions between two of these
@@ -35,9 +39,19 @@ const brokerWorkTypes: ReadonlySet<RecordType> = new Set<RecordType>([
   'GroupMetadataRecord',
 ]);
 
+/** The first records of the requests that brokers forward to the KRaft controller. */
+const forwardedTypes: ReadonlySet<RecordType> = new Set<RecordType>([
+  'TopicRecord',
+  'RemoveTopicRecord',
+  'PartitionRecord',
+  'PartitionChangeRecord',
+  'ConfigRecord',
+]);
+
 /** Computes the nodes' log files from the history. Each call of `read` continues where the last call ended. */
 export class NodeLogs {
   private lastEntry: HistoryEntry | undefined;
+  private lastFailure: FailedActionEntry | undefined;
   private readonly cluster: LoggedCluster;
   /** Records of the `brokerWorkTypes` that wait until the pending decisions are logged. */
   private readonly deferredRecords: ClusterRecord[] = [];
@@ -53,10 +67,11 @@ export class NodeLogs {
 
   /** Whether the cluster still has the history that was read. After an undo it does not. */
   canContinueWith(view: StoredCluster): boolean {
-    const { cluster, offset, lastEntry } = this;
+    const { cluster, offset, lastEntry, lastFailure } = this;
     if (view.clusterId !== cluster.clusterId || view.profile !== cluster.view.profile) return false;
     const [entry] = view.past.records({ firstOffset: offset, lastOffset: offset });
-    return view.nowMs >= cluster.nowMs && JSON.stringify(entry) === JSON.stringify(lastEntry);
+    const failure = lastFailure && view.past.failedActions(lastFailure.id)[0];
+    return view.nowMs >= cluster.nowMs && JSON.stringify([entry, failure]) === JSON.stringify([lastEntry, lastFailure]);
   }
 
   /**
@@ -64,7 +79,15 @@ export class NodeLogs {
    * @param lastOffset must be the last offset of a turn (see `readTurn`)
    */
   read(view: StoredCluster, lastOffset?: number): void {
-    this.cluster.view = view;
+    const { cluster } = this;
+    cluster.view = view;
+    cluster.isControllerWanted = view
+      .nodes()
+      .some((node) => isController(node) && cluster.reader.includesNode(node.id));
+    const failures = [...view.past.failedActions((this.lastFailure?.id ?? 0) + 1)];
+    const readFailuresBefore = (offset: number): void => {
+      while (failures[0] && failures[0].nextOffset <= offset) this.readFailure(failures.shift()!);
+    };
     let turn: HistoryEntry[] = [];
     const range = { firstOffset: this.offset + 1, ...(lastOffset !== undefined && { lastOffset }) };
     for (const entry of view.past.records(range)) {
@@ -72,10 +95,24 @@ export class NodeLogs {
         this.readTurn(turn);
         turn = [];
       }
+      if (turn.length === 0) readFailuresBefore(entry.offset);
       turn.push(entry);
     }
     if (turn[0]) this.readTurn(turn);
-    if (lastOffset === undefined) this.cluster.advanceTo(view.nowMs);
+    if (lastOffset !== undefined) return;
+    readFailuresBefore(Number.POSITIVE_INFINITY);
+    cluster.advanceTo(view.nowMs);
+  }
+
+  private readFailure(entry: FailedActionEntry): void {
+    const { cluster } = this;
+    const { action, timeMs } = (this.lastFailure = entry);
+    cluster.advanceTo(timeMs);
+    cluster.cause = { kind: 'command', words: [] };
+    if (action.kind === 'start') return logFailedStart(cluster, action);
+    cluster.failedElections = action.partitions.flatMap((ids) => cluster.partitionOf(ids) ?? []);
+    // After a partial success, the failures are logged together with the records that follow.
+    if (!action.isPartial) logRequestedElections(cluster, [], action.electionType);
   }
 
   /** Logs a turn: the records that one command or timer wrote at the same time. */
@@ -86,6 +123,10 @@ export class NodeLogs {
     cluster.cause = this.lastEntry.cause;
     cluster.isRemovingTopic = entries.some(({ record }) => record.type === 'RemoveTopicRecord');
     for (const { record } of entries) this.applyEarly(record);
+    // A tool sends its request to a random broker, which forwards it to the quorum. We choose the first broker.
+    const isFromTool = cluster.cause.kind === 'command' && cluster.cause.words[0] !== 'kafka-lab';
+    if (cluster.hasQuorum && isFromTool && forwardedTypes.has(entries[0]!.record.type))
+      useChannel(cluster, cluster.aliveBrokers[0], 'forwarding');
     for (const { record } of entries) {
       if (triggerTypes.has(record.type)) this.logDecisions(record);
       const hasPendingDecisions =

@@ -1,9 +1,11 @@
+import { firstSession } from '../cluster/zookeeper/zxids';
 import type { RecordOf } from '../model/records';
-import { groupBy, mutableMapOrder, settingsOf } from './collections';
+import { groupBy, immutableMapOrder, mutableMapOrder, settingsOf } from './collections';
+import { closeChannelsTo } from './controllerChannels';
 import { applyMetadata } from './kraftBroker';
 import type { LoggedCluster } from './loggedCluster';
 import { discoverController, enterRaftState } from './quorum';
-import { fenceOldFetches, removeFetchers, shutDownFetchers } from './replicas';
+import { fenceOldFetches, shutDownFetchers, stopFetching } from './replicas';
 import { segmentFilesOf } from './segments';
 import { type LoggedNode, NodeMemory } from './state';
 
@@ -40,37 +42,64 @@ export function zooKeeperValues(cluster: LoggedCluster, node: LoggedNode): objec
   };
 }
 
-function start(cluster: LoggedCluster, node: LoggedNode): void {
+/** A broker connects to ZooKeeper and gets the next session id. */
+export function openSession(cluster: LoggedCluster, node: LoggedNode): void {
+  node.zooKeeperSessionId = `0x${(firstSession + cluster.sessionCount).toString(16)}`;
+  cluster.write(node, 'session-opened', zooKeeperValues(cluster, node));
+}
+
+/** Logs the first lines of a process. */
+export function logProcessStart(cluster: LoggedCluster, node: LoggedNode): void {
   for (const key of ['num.partitions', 'default.replication.factor'])
     if (!node.isController && key in node.properties) cluster.write(node, 'setting-in-wrong-role', { key });
   const metadataLog = { name: '__cluster_metadata-0', dir: node.metadataDir, endOffset: node.lastMetadataOffset };
+  const unclosedDirs = node.hasNewDisk ? node.dirs : [...node.unclosedDirs];
   cluster.write(node, 'process-starts', zooKeeperValues(cluster, node), metadataLog, { baseOffset: 0 });
+  if (node.isKraft && node.isBroker)
+    for (const dir of unclosedDirs) cluster.write(node, 'broker-epoch-unknown', { dir });
   if (node.isKraft && node.hasNewDisk) enterRaftState(cluster, node, { epoch: 0, hasWatermark: false });
+}
+
+function start(cluster: LoggedCluster, node: LoggedNode): void {
+  logProcessStart(cluster, node);
   if (!node.isBroker) finishStart(cluster, node);
   discoverController(cluster, node);
 }
 
-/** A starting broker loads the logs in its directories (LogManager.startup). */
-export function loadLogs(cluster: LoggedCluster, node: LoggedNode): void {
+/**
+ * A starting broker loads the logs in its directories (LogManager.startup).
+ * @param fullDirs the directories in which it tries to recover logs and fails
+ */
+export function loadLogs(cluster: LoggedCluster, node: LoggedNode, fullDirs?: ReadonlySet<string>): void {
   node.memory.isReady = true;
-  const liveDirs = node.dirs.filter((dir) => !node.failedDirs.has(dir));
+  const liveDirs = node.dirs.filter((dir) => !node.failedDirs.has(dir) || fullDirs?.has(dir));
   if (node.hasNewDisk) for (const dir of liveDirs) cluster.write(node, 'dir-new', { dir });
   cluster.write(node, 'logs-loading', { liveDirs });
   const byDir = groupBy(
-    [...node.localReplicas.values()].filter(({ isOffline }) => !isOffline),
+    [...node.localReplicas.values()].filter(({ dir }) => liveDirs.includes(dir)),
     ({ dir }) => dir,
   );
-  const isClean = !node.wasKilled && !node.hasNewDisk;
-  for (const dir of liveDirs) cluster.write(node, 'dir-loading', { dir, isClean, count: byDir.get(dir)?.length ?? 0 });
+  for (const dir of liveDirs) {
+    const isClean = !node.unclosedDirs.has(dir) && !node.hasNewDisk;
+    cluster.write(node, 'dir-loading', { dir, isClean, count: byDir.get(dir)?.length ?? 0 });
+  }
   for (const replicas of cluster.wouldLog(node, 'log-loading') ? byDir.values() : [])
     for (const [index, replica] of replicas.entries()) {
       const files = segmentFilesOf(cluster, replica);
       const counts = { number: index + 1, count: replicas.length, segmentCount: files.length };
-      cluster.writeForReplica(replica, 'log-loading', counts, { baseOffset: files.at(-1)!.baseOffset });
+      const isUnclosed = node.unclosedDirs.has(replica.dir);
+      const recovery = { isUnclosed, baseOffset: files.at(-1)!.baseOffset };
+      cluster.writeForReplica(
+        replica,
+        isUnclosed && fullDirs?.has(replica.dir) ? 'log-not-loaded' : 'log-loading',
+        counts,
+        recovery,
+      );
     }
+  if (fullDirs) return;
   cluster.write(node, 'logs-loaded', {
     count: [...byDir.values()].flat().length,
-    uncleanDirs: node.wasKilled ? liveDirs.filter((dir) => byDir.has(dir)) : [],
+    uncleanDirs: liveDirs.filter((dir) => byDir.has(dir) && node.unclosedDirs.has(dir)),
     retentionCheckMs: cluster.numberSetting(node, 'log.retention.check.interval.ms'),
   });
 }
@@ -112,7 +141,7 @@ function shutDown(cluster: LoggedCluster, node: LoggedNode): void {
   if (!node.memory.isShuttingDown) cluster.write(node, 'shutdown-begins');
   if (node.isBroker) cluster.write(node, 'broker-stops');
   shutDownFetchers(cluster, node, 'all');
-  if (node.isBroker) cluster.write(node, 'broker-stopped');
+  if (node.isBroker) cluster.write(node, 'broker-stopped', { hasFailedDir: node.failedDirs.size > 0 });
   if (!node.isKraft) logResignation(cluster, node);
   cluster.write(node, 'process-ends');
 }
@@ -129,8 +158,9 @@ export function logResignation(cluster: LoggedCluster, node: LoggedNode): void {
 
 function resetMemory(cluster: LoggedCluster, node: LoggedNode): void {
   node.memory = new NodeMemory();
+  closeChannelsTo(cluster, node);
+  node.unclosedDirs = new Set(node.process === 'killed' ? node.dirs : node.failedDirs);
   node.hasNewDisk = false;
-  node.wasKilled = node.process === 'killed';
   node.lastMetadataOffset = cluster.metadataOffset;
   for (const replica of node.localReplicas.values()) {
     replica.appliedState = undefined;
@@ -145,11 +175,11 @@ function resetMemory(cluster: LoggedCluster, node: LoggedNode): void {
  */
 export function logFailedDir(cluster: LoggedCluster, node: LoggedNode, dir: string, isFull: boolean): boolean {
   node.failedDirs.add(dir);
-  const lost = mutableMapOrder([...node.localReplicas.values()].filter((replica) => replica.dir === dir));
+  const lost = immutableMapOrder(mutableMapOrder([...node.localReplicas.values()].filter((each) => each.dir === dir)));
   const isLast = node.dirs.every((each) => node.failedDirs.has(each));
   const values = { dir, dirId: node.idOfDir(dir), lost, isLast, isFull, hasMetadata: dir === node.metadataDir };
   cluster.write(node, 'dir-fails', values);
-  removeFetchers(cluster, lost);
+  stopFetching(cluster, lost);
   cluster.write(node, 'dir-failed', values);
   return !isLast && !values.hasMetadata;
 }

@@ -7,7 +7,7 @@ import type { TemplateValues } from './templates';
  * @param passage the name of the lines in fixtures/logs
  */
 export function logReplay(cluster: LoggedCluster, passage: string, ...values: TemplateValues): void {
-  if (!cluster.hasQuorum) return;
+  if (!cluster.hasQuorum || !cluster.isControllerWanted) return;
   cluster.replayPassages.push({ passage, values });
   for (const node of cluster.nodes.values()) logMissingReplays(cluster, node);
 }
@@ -29,6 +29,7 @@ export function discoverController(cluster: LoggedCluster, node: LoggedNode): vo
   if (node.isKraft ? !cluster.hasQuorum : !node.isAlive) return;
   if (knownController?.epoch !== epoch) {
     node.memory.knownController = { controller, epoch };
+    node.memory.firstController ??= controller;
     const wasLeader = knownController?.controller === node;
     if (node.isKraft && wasLeader) cluster.write(node, 'leadership-lost', { knownController });
     if (node.isKraft && node === controller) logElectionWon(cluster, node, knownController);
@@ -57,13 +58,18 @@ function becomeFollower(
   cluster: LoggedCluster,
   node: LoggedNode,
   leader: LoggedNode,
-  knownController: object | null,
+  knownController: { readonly epoch: number } | null,
 ): void {
   // A node knows the high watermark of the metadata log only if it knew an earlier leader.
   const hasWatermark = knownController !== null;
-  const votedFor = hasWatermark && cluster.voters.includes(node) && leader;
-  if (hasWatermark) enterRaftState(cluster, node, { hasWatermark, isObserver: !votedFor });
+  const isFirstElection = cluster.metadataRecordCount === 0;
+  const votedFor = (hasWatermark || isFirstElection) && cluster.voters.includes(node) && leader;
+  const vote = { lastEpoch: knownController?.epoch ?? 0, voteEpoch: cluster.epoch };
+  if (votedFor && cluster.view.profile.hasPreVote)
+    cluster.write(node, 'vote-granted', { voteEpoch: cluster.epoch - 1, isPreVote: true }, vote);
+  if (hasWatermark || votedFor) enterRaftState(cluster, node, { hasWatermark, isObserver: !votedFor });
   if (votedFor) enterRaftState(cluster, node, { hasWatermark, votedFor });
+  if (votedFor) cluster.write(node, 'vote-granted', { isPreVote: false }, vote);
   enterRaftState(cluster, node, {
     hasWatermark,
     votedFor,
@@ -88,7 +94,8 @@ function logElectionWon(cluster: LoggedCluster, node: LoggedNode, knownControlle
   const isFirst = cluster.metadataRecordCount === 0;
   const epochStart = isFirst ? 0 : metadataOffset - 1;
   cluster.write(node, 'election-begins', { knownController });
-  if (view.profile.hasPreVote) enterWithVotes({ isProspective: true, epoch: epoch - 1, ...knownController });
+  const { votedFor } = (node.memory.lastRaftState ?? {}) as { readonly votedFor?: LoggedNode };
+  if (view.profile.hasPreVote) enterWithVotes({ isProspective: true, epoch: epoch - 1, votedFor, ...knownController });
   enterWithVotes({ isCandidate: true });
   enterWithVotes({ isLeader: true, epochStart });
   // A new cluster starts with one bootstrap record for each enabled feature.

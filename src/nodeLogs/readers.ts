@@ -1,9 +1,11 @@
+import { producerIdBlockSize } from '../cluster/producerIdBlocks';
 import { topicPartitionHash } from '../jvm/hashOrder';
 import { type FaultRecord, parseFault } from '../model/faults';
 import { ignoredRecords } from '../model/ignoredRecords';
 import type { RecordOf, RecordReaders } from '../model/records';
 import { hideIfSecret } from './collections';
-import { logGroup, logGroupRecords } from './groups';
+import { useChannel } from './controllerChannels';
+import { logDeletedOffsets, logGroup, logGroupRecords } from './groups';
 import { applyMetadata } from './kraftBroker';
 import {
   logAfterChanges,
@@ -17,6 +19,7 @@ import { logFailedDir, logProcess, replaceDisks } from './processes';
 import { discoverController, logLostMajority, logReplay } from './quorum';
 import { logAppend, logReplicaLogs } from './segments';
 import { LoggedNode, type PartitionState, stateAfterChange } from './state';
+import { logTransaction } from './transactions';
 import { logFailover, logLostSession, logNewSession, logOfflineReplicas } from './zooKeeperController';
 import { logDeletionEnd, logDeletionStart } from './zooKeeperTopics';
 
@@ -109,7 +112,9 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
     else values.set(key, value);
     // The settings of a new topic are logged with the topic.
     if (resourceType === 'topic' && cluster.newTopicIds.size > 0) return;
-    const change = { key, isRemoved: value === null, value: hideIfSecret(key, value ?? '') };
+    // The controller hides the values of settings that it has no definition for. These are the throttles of brokers.
+    const isUnknown = resourceType === 'broker' && /throttled\.rate$|dirs\.io\.max\.bytes/.test(key);
+    const change = { key, isRemoved: value === null, value: isUnknown ? '[hidden]' : hideIfSecret(key, value ?? '') };
     logReplay(cluster, 'setting-replayed', change, {
       type: resourceType.toUpperCase().replace('-', '_'),
       resourceName,
@@ -135,15 +140,15 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   LogDirsLostRecord: replaceDisks,
   FaultRecord: logFault,
   ProducerIdsRecord(record, cluster) {
-    if (record.brokerId !== undefined) logReplay(cluster, 'producer-ids-replayed', record);
+    if (record.brokerId === undefined) return;
+    useChannel(cluster, cluster.nodes.get(record.brokerId), 'forwarding');
+    logReplay(cluster, 'producer-ids-replayed', record);
+    const block = { firstId: record.nextProducerId - producerIdBlockSize, version: ++cluster.producerIdBlockCount };
+    cluster.write(cluster.controller, 'producer-ids-written', record, block);
   },
+  TransactionStateRecord: logTransaction,
   ...ignoredRecords('BrokerCatchUpRecord', 'ThrottledFetchRecord', 'LeaderImbalanceRecord', 'AcknowledgeRecord'),
-  ...ignoredRecords(
-    'ConsumerRedirectRecord',
-    'TransactionStateRecord',
-    'GroupHeartbeatRecord',
-    'FormatDirectoryRecord',
-  ),
+  ...ignoredRecords('ConsumerRedirectRecord', 'GroupHeartbeatRecord', 'FormatDirectoryRecord'),
   ...ignoredRecords('ProducerIdRecord', 'ZnodeRecord', 'MigrationRecord', 'ClientQuotaRecord'),
   ...ignoredRecords('UserScramCredentialRecord', 'RemoveUserScramCredentialRecord'),
   ...ignoredRecords('AccessControlEntryRecord', 'RemoveAccessControlEntryRecord'),
@@ -157,6 +162,8 @@ function removeTopic({ topicId, name }: RecordOf<'RemoveTopicRecord'>, cluster: 
     cluster.write(cluster.controller, 'topic-deleted', topic);
     logReplay(cluster, 'deletion-replayed', topic);
     for (const partition of topic.partitions) markUnapplied(cluster, partition);
+    for (const node of cluster.filterNodes(({ memory }) => memory.isReady))
+      cluster.runWhenReachable(node, () => logDeletedOffsets(cluster, node, topic));
     if (hadSettings) cluster.changedConfigs.add(`topic ${name}`);
   } else logDeletionEnd(cluster, topic);
   cluster.topics.delete(topicId);
@@ -174,7 +181,7 @@ function assignDirectory(record: RecordOf<'AssignReplicasToDirsRecord'>, cluster
   // The broker reports the directory to the controller, so each replica sees a change of the partition.
   cluster.schedule(node, 0, () => {
     for (const partition of partitions) markUnapplied(cluster, partition);
-    for (const each of cluster.nodes.values()) cluster.schedule(each, 0, () => applyMetadata(cluster, each));
+    for (const each of cluster.nodes.values()) applyMetadata(cluster, each);
   });
 }
 
@@ -187,6 +194,8 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
   else if (fault.kind === 'cut' && sinceMs !== null) cluster.cuts.set(target, { ...fault, sinceMs });
   if (fault.kind === 'wrong-address')
     cluster.nodes.get(fault.broker)?.wrongAddressFor[sinceMs === null ? 'delete' : 'add'](fault.affectedPeer);
+  if (fault.kind === 'full-disk')
+    cluster.nodes.get(fault.broker)?.fullDirs[sinceMs === null ? 'delete' : 'add'](fault.dir);
   // 'failed-dir': the directory gives I/O errors. 'offline-dir': a write has failed because the disk is full.
   if (fault.kind !== 'failed-dir' && fault.kind !== 'offline-dir') return;
   const peer = cluster.nodes.get(fault.broker);

@@ -1,6 +1,7 @@
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
-import { groupBy, immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf } from './collections';
+import { groupBy, immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf, trieOrder } from './collections';
+import { useChannel } from './controllerChannels';
 import type { LoggedCluster } from './loggedCluster';
 import { type LoggedNode, type LoggedPartition, type PartitionState, Replica, replicaLogOf } from './state';
 
@@ -9,6 +10,9 @@ import { type LoggedNode, type LoggedPartition, type PartitionState, Replica, re
 
 /** Uuid.ZERO_UUID as text. It replaces the id of a directory that is not known. */
 const zeroUuid = 'A'.repeat(22);
+
+/** The topic settings of the type STRING. Kafka logs their values in quotes. */
+const stringSettings = /^(?:compression\.type|message\.timestamp\.type|message\.format\.version)$/;
 
 /** A broker's replica of a partition. A new replica is not in `localReplicas` until `openLog` adds it. */
 export function replicaOn(node: LoggedNode, partition: LoggedPartition): Replica {
@@ -20,9 +24,9 @@ export function openLog(cluster: LoggedCluster, replica: Replica): void {
   const { node, topicPartition } = replica;
   if (!node.localReplicas.has(topicPartition) && cluster.wouldLog(node, 'log-created'))
     cluster.writeForReplica(replica, 'log-created', {
-      settings: settingsOf(cluster.configs.get(`topic ${topicPartition.topic}`)).sort((a, b) =>
-        a.key < b.key ? -1 : 1,
-      ),
+      settings: settingsOf(cluster.configs.get(`topic ${topicPartition.topic}`))
+        .sort((a, b) => (a.key < b.key ? -1 : 1))
+        .map(({ key, value }) => ({ key, value: stringSettings.test(key) ? `"${value}"` : value })),
     });
   node.localReplicas.set(topicPartition, replica);
   if (!replica.appliedState) cluster.writeForReplica(replica, 'log-opened');
@@ -95,6 +99,7 @@ export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition,
   const { state } = partition;
   const replica = cluster.nodes.get(before.leader)?.localReplicas.get(partition);
   if (!replica) return;
+  useChannel(cluster, replica.node, 'alter-partition');
   const dropped = before.isr.filter((id) => !state.isr.includes(id) && state.replicas.includes(id));
   const outOfSync = dropped.map((id) => ({
     id,
@@ -146,8 +151,9 @@ export function addFetchers(cluster: LoggedCluster, node: LoggedNode, replicas: 
       fetchers.set(leaderId, new Set());
       cluster.write(node, 'fetcher-starts', { peer });
     }
-    const mapName = node.isKraft ? 'HashMap' : scalaClassName('Map', replicas.length);
-    cluster.write(node, 'fetchers-added', { peer, added, mapName });
+    const isTrie = !node.isKraft && replicas.length > 4;
+    const mapName = node.isKraft || isTrie ? 'HashMap' : 'Map';
+    cluster.write(node, 'fetchers-added', { peer, added: isTrie ? trieOrder(added) : added, mapName });
     for (const replica of added) {
       fetchers.get(leaderId)!.add(replica);
       replica.fetchesFrom = leaderId;
@@ -175,12 +181,12 @@ export function shutDownFetchers(cluster: LoggedCluster, node: LoggedNode, which
   for (const [leaderId, replicas] of node.memory.fetchers) {
     if (replicas.size > 0 && which === 'idle') continue;
     node.memory.fetchers.delete(leaderId);
-    cluster.write(
-      node,
-      'fetcher-ends',
-      { peer: { id: leaderId }, isWaiting: cluster.nodes.get(leaderId)?.process === 'paused' },
-      fetchSessionValues(cluster, node, leaderId),
-    );
+    // A leader answers a waiting fetch when it learns of the change. It cannot if it is frozen or cut off.
+    const peer = cluster.nodes.get(leaderId);
+    const isWaiting = peer && !peer.isDown && (!peer.isRunning || !peer.isAlive || cluster.isCut(node, peer));
+    const isInterrupted = peer?.isRunning && node.memory.isShuttingDown;
+    const values = { peer: { id: leaderId }, isWaiting, isInterrupted, isEnding: true };
+    cluster.write(node, 'fetcher-ends', values, fetchSessionValues(cluster, node, leaderId));
   }
 }
 

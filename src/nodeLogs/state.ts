@@ -53,6 +53,10 @@ export class NodeMemory {
   replayedCount = 0;
   /** The controller that this node considers active, and that controller's epoch. */
   knownController: { readonly controller: LoggedNode; readonly epoch: number } | undefined;
+  /** The first controller that the process has discovered. */
+  firstController: LoggedNode | undefined;
+  /** The controller that each channel has last sent a request to, by the channel's name. */
+  readonly channels = new Map<string, LoggedNode>();
   /** The template values of the node's last Raft state, such as follower or candidate. */
   lastRaftState: object | null = null;
   /** The replicas of each fetcher thread, by the id of the leader that the thread fetches from. */
@@ -73,7 +77,8 @@ export class LoggedNode {
   memory = new NodeMemory();
   /** The disk is new. This stays true until the first process that used the disk ends. */
   hasNewDisk = true;
-  wasKilled = false;
+  /** The directories whose logs the last process did not close, because it was killed or because they had failed. */
+  unclosedDirs: ReadonlySet<string> = new Set();
   /** The broker has a session and is not fenced. */
   isAlive = false;
   brokerEpoch = -1;
@@ -84,6 +89,7 @@ export class LoggedNode {
   /** The end offset of the node's metadata log when its process last ended. */
   lastMetadataOffset = 0;
   readonly failedDirs = new Set<string>();
+  readonly fullDirs = new Set<string>();
   /** The directories of replicas by "topic id-partition", if the broker has several log directories. */
   readonly replicaDirs = new Map<string, string>();
   /** The replicas on the node's disks. Empty if `isLogWanted` is false. */

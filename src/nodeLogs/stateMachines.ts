@@ -1,5 +1,6 @@
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
+import type { ElectionType } from '../protocol/fields';
 import { immutableMapOrder, mutableMapOrder } from './collections';
 import { currentStatesOf, sendRequest } from './controllerRequests';
 import type { LoggedCluster } from './loggedCluster';
@@ -40,7 +41,7 @@ export function sendUpdateMetadata(
 ): void {
   const count = partitions.length;
   cluster.write(cluster.controller, 'sends-metadata', { receivers, count });
-  const counts = { added: isDeletion ? 0 : count, deleted: isDeletion ? count : 0 };
+  const counts = { count, added: isDeletion ? 0 : count, deleted: isDeletion ? count : 0 };
   const request = { type: 'UpdateMetadata', states: () => currentStatesOf(partitions) } as const;
   for (const node of receivers) {
     node.memory.hasPartitionMetadata ||= count > 0;
@@ -52,10 +53,10 @@ export function sendUpdateMetadata(
 export function sendLeaderAndIsr(
   cluster: LoggedCluster,
   partitions: Partitions,
-  isReceiver = (_: LoggedNode): boolean => true,
+  isReceiver = (_node: LoggedNode, _partition: LoggedPartition): boolean => true,
 ): void {
-  for (const peer of cluster.aliveBrokers.filter(isReceiver)) {
-    const assigned = partitions.filter(({ state }) => state.replicas.includes(peer.id));
+  for (const peer of cluster.aliveBrokers) {
+    const assigned = partitions.filter((each) => each.state.replicas.includes(peer.id) && isReceiver(peer, each));
     if (assigned.length === 0) continue;
     const leaders = assigned.filter(({ state }) => state.leader === peer.id).length;
     cluster.write(cluster.controller, 'sends-leader-and-isr', { peer, leaders, followers: assigned.length - leaders });
@@ -85,12 +86,11 @@ export function isOffline(cluster: LoggedCluster, partition: LoggedPartition): b
   return !leader?.isAlive || leader.failedDirs.has(leader.dirOf(partition));
 }
 
-/** Logs leader elections, which move partitions to OnlinePartition. Returns the partitions whose election failed. */
-export function electLeaders(
-  cluster: LoggedCluster,
-  partitions: Partitions,
-  isReceiver?: (node: LoggedNode) => boolean,
-): Partitions {
+/**
+ * Logs leader elections, which move partitions to OnlinePartition. Returns the partitions whose election failed.
+ * @param requested the type of the elections, if a client has asked for them
+ */
+export function electLeaders(cluster: LoggedCluster, partitions: Partitions, requested?: ElectionType): Partitions {
   if (partitions.length === 0) return [];
   const offline = new Set(partitions.filter((each) => isOffline(cluster, each)));
   const elected = new Set(mutableMapOrder(partitions).filter((each) => applyChangeIf(cluster, each, isElection)));
@@ -98,8 +98,14 @@ export function electLeaders(
   for (const each of [...failed, ...elected])
     cluster.write(cluster.controller, elected.has(each) ? 'elected' : 'election-fails', each, each.state, {
       wasOffline: offline.has(each),
+      isPreferred: requested === 'preferred',
+      isUnclean: requested === 'unclean',
     });
-  sendLeaderAndIsr(cluster, [...elected], isReceiver);
+  sendLeaderAndIsr(
+    cluster,
+    [...elected],
+    (node, each) => !node.failedDirs.size || !node.failedDirs.has(node.dirOf(each)),
+  );
   return failed;
 }
 

@@ -1,13 +1,15 @@
-import { firstSession } from '../cluster/zookeeper/zxids';
+import { brokerJson } from '../cluster/zookeeper/znodeJson';
 import { javaStringHash } from '../jvm/hashOrder';
 import { scalaMutableOrder } from '../jvm/scalaOrder';
+import type { ClusterNode } from '../model/cluster';
 import type { ClusterRecord } from '../model/records';
 import { logFacts } from '../profiles/logFacts';
-import { immutableMapOrder, mutableMapOrder } from './collections';
-import { routeTo } from './connections';
+import type { ElectionType } from '../protocol/fields';
+import { immutableMapOrder, mutableMapOrder, trieOrder } from './collections';
+import { nodesView, routeTo } from './connections';
 import { currentStatesOf, requestValues } from './controllerRequests';
 import type { LoggedCluster } from './loggedCluster';
-import { finishStart, loadLogs, logResignation, zooKeeperValues } from './processes';
+import { finishStart, loadLogs, logResignation, openSession, zooKeeperValues } from './processes';
 import { fenceOldFetches, isLeaderRequest, logIsrChange, splitIntoRequests } from './replicas';
 import type { LoggedNode, LoggedPartition } from './state';
 import {
@@ -42,18 +44,24 @@ export function logZooKeeperDecisions(cluster: LoggedCluster, next: ClusterRecor
     });
     for (const partitions of splitIntoRequests(withNewIsr)) sendUpdateMetadata(cluster, partitions);
     for (const partition of [...cluster.pendingChanges.keys()]) logReassignment(cluster, partition);
-    const toElect = immutableMapOrder(
-      [...cluster.pendingChanges].flatMap(([each, [change]]) => (isElection(change!) ? each : [])),
-    );
-    if (toElect[0])
-      cluster.write(cluster.controller, 'election-asked', {
-        toElect,
-        isUnclean: isOffline(cluster, toElect[0]),
-      });
-    electLeaders(cluster, toElect);
+    const toElect = [...cluster.pendingChanges].flatMap(([each, [change]]) => (isElection(change!) ? each : []));
+    if (toElect[0]) logRequestedElections(cluster, toElect, isOffline(cluster, toElect[0]) ? 'unclean' : 'preferred');
     const others = [...cluster.pendingChanges.keys()].filter((each) => applyChangeIf(cluster, each, () => true));
     if (others.length > 0) sendLeaderAndIsr(cluster, others);
   }
+}
+
+/** Logs the elections of one request (KafkaController.onReplicaElection), including those that have failed. */
+export function logRequestedElections(
+  cluster: LoggedCluster,
+  successful: readonly LoggedPartition[],
+  type: ElectionType,
+): void {
+  const partitions = [...successful, ...cluster.failedElections.splice(0)];
+  // Kafka filters the set of all partitions, so even a few of them have the order of a large set.
+  const toElect = (cluster.partitionsOn().length > 4 ? trieOrder : immutableMapOrder)(partitions);
+  cluster.write(cluster.controller, 'election-asked', { toElect, isUnclean: type === 'unclean' });
+  electLeaders(cluster, toElect, type);
 }
 
 /**
@@ -103,11 +111,12 @@ export function logNewSession(cluster: LoggedCluster, peer: LoggedNode): void {
     cluster.write(peer, 'session-expired', zooKeeperValues(cluster, peer));
     logResignation(cluster, peer);
   }
-  peer.zooKeeperSessionId = `0x${(firstSession + cluster.sessionCount++).toString(16)}`;
+  openSession(cluster, peer);
+  cluster.sessionCount++;
   peer.memory.correlationId = 0;
-  cluster.write(peer, 'session-opened', zooKeeperValues(cluster, peer));
   if (!hasStarted) loadLogs(cluster, peer);
-  cluster.write(peer, 'znode-created');
+  const dataLength = brokerJson(nodesView(cluster), peer as unknown as ClusterNode, cluster.nowMs).length;
+  cluster.write(peer, 'znode-created', { dataLength, owner: BigInt(peer.zooKeeperSessionId) });
   finishStart(cluster, peer);
   setReaction(cluster, () => {
     cluster.write(
@@ -141,6 +150,8 @@ export function logOfflineReplicas(cluster: LoggedCluster, peer: LoggedNode, dir
   setReaction(cluster, () => {
     sendLeaderAndIsr(cluster, cluster.partitionsOn(peer), (node) => node === peer);
     cluster.write(cluster.controller, 'dir-failure-noticed', { peer });
+    // The controller deletes the notification, which triggers its watch again.
+    cluster.write(cluster.controller, 'dir-failure-noticed', { peer: [] });
     handleFailedDirs(cluster, peer, new Set([dir]));
   });
 }

@@ -1,5 +1,7 @@
+import { noLeader } from '../model/cluster';
 import { groupBy, immutableMapOrder, scalaClassName, settingsOf } from './collections';
 import { logEarlyFetches } from './fetchRaces';
+import { logDeletedOffsets } from './groups';
 import type { LoggedCluster } from './loggedCluster';
 import type { LoggedNode, LoggedPartition, LoggedTopic } from './state';
 import {
@@ -106,11 +108,33 @@ export function logDeletionStart(cluster: LoggedCluster, topic: LoggedTopic): vo
   cluster.write(cluster.controller, 'topic-deleting', topic);
   logEmptySteps(cluster, 2);
   sendUpdateMetadata(cluster, topic.partitions, cluster.aliveBrokers, { isDeletion: true });
+  for (const node of cluster.aliveBrokers)
+    cluster.runWhenReachable(node, () => logDeletedOffsets(cluster, node, topic));
+  logEmptiedIsrs(cluster, topic);
   for (const deletePartitions of [false, true]) {
     logEmptySteps(cluster, 1);
     for (const peer of cluster.aliveBrokers)
       sendStopReplica(cluster, peer, partitionsOn(peer, topic), { deletePartitions });
   }
+}
+
+/** The controller takes each replica of a deleted topic out of the ISR. The history has no records of these steps. */
+function logEmptiedIsrs(cluster: LoggedCluster, topic: LoggedTopic): void {
+  if (!cluster.controller || !cluster.wouldLog(cluster.controller, 'replica-removed')) return;
+  const states = topic.partitions.map(({ state }) => state);
+  for (const peer of cluster.aliveBrokers)
+    for (const each of immutableMapOrder(partitionsOn(peer, topic))) {
+      const { leader, isr, leaderEpoch, partitionEpoch } = states[each.partition]!;
+      if (isr.includes(peer.id))
+        states[each.partition] = {
+          ...each.state,
+          leader: leader === peer.id ? noLeader : leader,
+          isr: isr.length > 1 ? isr.filter((id) => id !== peer.id) : isr,
+          leaderEpoch: leaderEpoch + 1,
+          partitionEpoch: partitionEpoch + 1,
+        };
+      cluster.write(cluster.controller, 'replica-removed', each, states[each.partition]!, { peer });
+    }
 }
 
 function partitionsOn(broker: LoggedNode, { partitions }: LoggedTopic): readonly LoggedPartition[] {

@@ -13,6 +13,10 @@ interface LogFacts {
   readonly ignoresStopWithKnownEpoch: boolean;
   /** ZooKeeper mode: in a controlled shutdown, a broker closes its port before it answers the last StopReplica. */
   readonly closesPortEarly: boolean;
+  /** A starting broker opens its port before it registers in ZooKeeper. */
+  readonly opensPortEarly: boolean;
+  /** The error about an existing ephemeral znode has the session ids as decimal numbers. */
+  readonly printsSessionsInDecimal: boolean;
 }
 
 /** The logging behaviour of each release. Releases after 3.9 behave like 3.9. */
@@ -22,11 +26,15 @@ export const logFacts = factsByRelease<LogFacts>({
     sendsExtraUpdateMetadata: true,
     ignoresStopWithKnownEpoch: true,
     closesPortEarly: false,
+    opensPortEarly: true,
+    printsSessionsInDecimal: true,
   },
   '3.9': {
     fetchBackoffFactor: 1,
     sendsExtraUpdateMetadata: false,
     ignoresStopWithKnownEpoch: false,
     closesPortEarly: true,
+    opensPortEarly: false,
+    printsSessionsInDecimal: false,
   },
 });

@@ -221,8 +221,8 @@ function clusterBytes(
       for (const node of turn.nodes()) {
         const problem = addressProblem(turn, node);
         const advice: Message = ['In a setting, {id} and {port} stand for the id and the port of each broker'];
-        if (problem !== undefined)
-          throw new ClusterFileError(['Broker {0} cannot start: {1}. {2}', node.id, problem, advice]);
+        if (problem)
+          throw new ClusterFileError(['Broker {0} cannot start: {1}. {2}', node.id, problem.message, advice]);
       }
     });
     populate?.(session);

@@ -90,6 +90,7 @@ export class TransactionWriter {
       emit,
       storeBatch: storeAndCountBatch,
       storeCleanedBatch: appender.storeCleanedBatch.bind(appender),
+      storeFailure: appender.storeFailure,
       dryRun: runAndRollBack,
       nextOffset: () => appender.nextOffset,
     } satisfies Omit<Turn, keyof ClusterView>);

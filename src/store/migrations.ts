@@ -46,6 +46,12 @@ const migrations: Readonly<Record<number, Migration>> = {
     db.exec('DELETE FROM event; DELETE FROM undone_event');
     rebuildEvents(db);
   },
+  7: (db) => {
+    addMissingTables(db);
+    // Undo needs the first row of each command in the new table `failed_action`.
+    for (const table of ['command', 'undone_command'])
+      db.exec(`UPDATE ${table} SET start = json_set(start, '$.next.failed_action', 0)`);
+  },
 };
 
 /**

@@ -9,10 +9,10 @@ import { schema } from './schema';
 import { StateView } from './stateView';
 
 /**
- * Tables that are not derived from records: the history, the batches, the clock, the random generator, and the data for
- * undo and redo.
+ * Tables that are not derived from records: the history, the batches, the failed actions, the clock, the random
+ * generator, and the data for undo and redo.
  */
-const notReplayedPattern = /^(?:meta|cause|record|batch|cleaned_batch|command|before_image|undone_\w+)$/;
+const notReplayedPattern = /^(?:meta|cause|record|batch|cleaned_batch|failed_action|command|before_image|undone_\w+)$/;
 /**
  * This table lists the partitions of each broker. A replay with `isCopy` leaves it empty. So it is compared with the
  * file's table `partition`, not with the replay.

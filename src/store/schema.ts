@@ -1,5 +1,5 @@
 /** A file with a newer schema version is refused. An older file is migrated when it is opened (see migrations.ts). */
-export const schemaVersion = 7;
+export const schemaVersion = 8;
 
 /** "KLAB": identifies a cluster's file among SQLite files. */
 export const applicationId = 0x4b4c4142;
@@ -23,10 +23,18 @@ const historyColumns = {
     leader_epoch INTEGER NOT NULL, base_offset INTEGER NOT NULL, record_count INTEGER NOT NULL,
     base_timestamp_ms INTEGER NOT NULL, max_timestamp_ms INTEGER NOT NULL, delete_horizon_ms INTEGER,
     bytes INTEGER NOT NULL, checksum INTEGER NOT NULL, records BLOB`,
+  failed_action: 'id INTEGER PRIMARY KEY, next_offset INTEGER NOT NULL, time_ms INTEGER NOT NULL, data TEXT NOT NULL',
 };
 
 /** The tables to which commands only add rows, and the column that numbers these rows. */
-export const historyTables = { record: 'offset', cause: 'id', event: 'id', batch: 'id', cleaned_batch: 'id' } as const;
+export const historyTables = {
+  record: 'offset',
+  cause: 'id',
+  event: 'id',
+  batch: 'id',
+  cleaned_batch: 'id',
+  failed_action: 'id',
+} as const;
 
 /** Tables of batches, and their indexes. */
 export const batchTables = `
@@ -82,6 +90,7 @@ CREATE TABLE refused (topic INTEGER NOT NULL, partition INTEGER NOT NULL, checks
  *   Neither can be derived from the history.
  * - `event` describes the history in sentences (column `told`). It is also the index of a topic's history. Similar
  *   events of one cause and topic share a row, but each event of a node has its own.
+ * - `failed_action` has the starts and elections that failed. Only the nodes' logs show them.
  * - `txn` has the transactions. `txn_memory` has their additional fields as JSON; `waits` is 1 while a new state of
  *   the transaction is not replicated yet.
  * - `controller.unlisted` counts the records of a real KRaft log that are not stored here, such as NoOpRecords.
@@ -97,6 +106,7 @@ CREATE TABLE record (${historyColumns.record});
 CREATE TABLE event (${historyColumns.event});
 CREATE INDEX event_topic ON event (topic, id);
 CREATE INDEX event_node ON event (node, id) WHERE kind = 'node';
+CREATE TABLE failed_action (${historyColumns.failed_action});
 CREATE TABLE node (
   id INTEGER PRIMARY KEY, role TEXT NOT NULL, host TEXT NOT NULL, port INTEGER NOT NULL, rack TEXT,
   process TEXT NOT NULL, process_since_ms INTEGER NOT NULL,

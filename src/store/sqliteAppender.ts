@@ -6,6 +6,7 @@ import { Story } from '../story/story';
 import { insertBatch, insertCleanedBatch } from './batchWriter';
 import { BeforeImages } from './beforeImages';
 import { EventWriter } from './eventRows';
+import { insertFailedAction } from './failedActions';
 import type { LatestCommands, NewCommand } from './latestCommands';
 import type { Replay } from './replay';
 import type { StoredView } from './storedView';
@@ -40,6 +41,9 @@ export class SqliteAppender implements Appender {
 
   readonly storeCleanedBatch: Appender['storeCleanedBatch'] = (partition, batch) =>
     insertCleanedBatch(this.view, partition, batch, this.nextOffset);
+
+  readonly storeFailure: Appender['storeFailure'] = (action, nextOffset = this.nextOffset) =>
+    insertFailedAction(this.view, action, nextOffset);
 
   append(cause: Cause, record: ClusterRecord, before?: Partition): void {
     const { view } = this;

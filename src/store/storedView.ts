@@ -7,6 +7,7 @@ import { batchDamage } from './batchDamage';
 import { causesOfRules } from './causesOfRules';
 import { memoryDatabase } from './database';
 import { eventGroups, eventsAfter, lastEventGroups, lastNodeEvent, topicEventAt, topicsWithEvents } from './eventRows';
+import { failedActions } from './failedActions';
 import { history } from './history';
 import { lastCommand } from './lastCommand';
 import { lostRecords } from './lostRecords';
@@ -23,6 +24,7 @@ export class StoredView extends StateView implements StoredCluster {
   readonly past: History = {
     records: (part) => history(this, part),
     recordsOfTopic: (topic, partition) => topicHistory(this, topic, partition),
+    failedActions: (firstId) => failedActions(this, firstId),
     lastOffset: () => lastOffset(this),
     nextOffset: () => lastOffset(this) + 1,
     causeIdsOfTimers: (timerKinds) => causesOfRules(this, timerKinds),

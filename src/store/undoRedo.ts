@@ -1,6 +1,7 @@
 import type { ClusterRecord } from '../model/records';
 import type { UndoRedoCommand, UndoRedoResult } from '../model/store';
 import { BeforeImages } from './beforeImages';
+import { dropFailuresSinceUndo } from './failedActions';
 import { type CommandStart, historyTableNames, metaRows } from './latestCommands';
 import type { Replay } from './replay';
 import { RowRestorer } from './rowRestorer';
@@ -33,6 +34,7 @@ export function undoCommands(view: StateView, count: number): UndoRedoResult {
   const rows = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
   const selected = firstChanges(rows, count);
   if (!selected) return tooFew(rows);
+  dropFailuresSinceUndo(view);
   let metaAfter: CommandStart['meta'] = metaRows(view);
   for (const row of selected) {
     view.sql('INSERT INTO undone_command SELECT *, ? FROM command WHERE id = ?').run(JSON.stringify(metaAfter), row.id);
@@ -66,6 +68,7 @@ export function redoCommands(view: StateView, replay: Replay, count: number): Un
     .all() as UndoneRow[];
   const changes = rows.filter((row) => row.changes === 1);
   if (changes.length < count) return tooFew(rows);
+  dropFailuresSinceUndo(view);
   // Commands that only moved the clock belong to the change before them.
   const selected = rows.filter(({ id }) => id < (changes[count]?.id ?? Number.POSITIVE_INFINITY));
   for (const [index, row] of selected.entries()) redoCommand(view, replay, row, rows[index + 1]);

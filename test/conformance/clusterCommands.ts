@@ -48,6 +48,13 @@ export function faultCommands(profile: string, verb: string, words: readonly str
       return [`kafka-lab fault clear ${words[0]}`];
     case 'replace-dir':
       return [`kafka-lab fault lose-disk ${words[0]} --dir ${words[1]}`];
+    case 'new-disk': {
+      const [id, owner] = words;
+      const replace = `kafka-lab fault lose-disk ${id}${owner ? ' --unformatted' : ''}`;
+      if (!owner || owner === 'unformatted') return [replace];
+      const file = `server-${id}.properties`;
+      return [replace, `kafka-lab broker config ${id} > ${file}`, `kafka-storage format -t ${owner} -c ${file}`];
+    }
     case 'cut':
     case 'delay':
     case 'clear':

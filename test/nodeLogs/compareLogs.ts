@@ -38,10 +38,12 @@ const masks: readonly RegExp[] = [
   /[0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{32}|0x[0-9a-f]+|@[0-9a-f]+/g,
   /(?<![\w.$-])(?=[\w-]*[A-Z])[\w-]{21}[AQgw](?![\w(=-])/g,
   /\b\d{13}\b|(?<=\b(?:in|took|and|after|where|which|creation:|send:|value is) )\d+(?= ?m(?:s|illis))/g,
-  /(?<=correlation ?[iI]d |electionTimeoutMs=|sessionId=|sessionId=\d+, epoch=|metadata hash |client: \S+:)-?\d+/g,
+  /(?<=correlation ?[iI]d[ =]|electionTimeoutMs=|sessionId=|sessionId=\d+, epoch=|metadata hash |client: \S+:)-?\d+/g,
   // Broker epochs and offsets of the metadata log grow with time.
   /(?<=[bB]roker ?[eE]poch(?:=| | is |\): | will become )|broker record |Fencing broker \d+ at epoch )\d+/g,
-  /(?<=(?:LogOffsetMetadata|OffsetAndEpoch).offset=|epochStartOffset=)\d+/g,
+  /(?<=(?:LogOffsetMetadata|OffsetAndEpoch).offset=|epochStartOffset=|, lastOffset=)\d+/g,
+  // The zxids in a broker's znode are its broker epoch. The long number is the id of its session.
+  /(?<=created znode at \S+ is: )\d+,\d+|(?<=^INFO Stat of the created.*,)(?:\d{17}|\d+$)/gm,
   /(?<=(?:active|shutdown|write|stable) offset )\d+/g,
   /(?<=^INFO .LogLoader partition=__cluster_metadata.*offset |^INFO \S+ \S+ \w+ broker epochs cache.* -> )\d+/g,
   // The controller keeps the live brokers of UpdateMetadata in a set without a fixed order.
@@ -53,7 +55,7 @@ const masks: readonly RegExp[] = [
 /** Lines that a node repeats as long as something lasts. Each of them counts once in a file. */
 const repeated = new RegExp(
   'NetworkClient\\)|FetchSessionHandler\\)|Error in response|was unsuccessful|processing append|broker role|' +
-    'broker is in |Unable to send a heartbeat|Client session timed out',
+    'broker is in |Unable to send a heartbeat|Client session timed out|INCONSISTENT_CLUSTER_ID',
 );
 
 /** The recorder starts one node after the other. The nodes of a new simulated cluster do not wait for each other. */

@@ -5,6 +5,7 @@ import { profiles } from '../../src/profiles/profiles';
 import { birthCommands, faultCommands } from '../conformance/clusterCommands';
 import { ReplayShell } from '../conformance/replayShell';
 import { type Recording, readTranscript } from '../conformance/transcript';
+import { jmxPort } from '../oracle/cluster';
 import { compareLogs, type LogFolder, repeatableProblems } from './compareLogs';
 import { withRealWinners } from './realWinners';
 
@@ -13,7 +14,13 @@ export const logRecordings = join(import.meta.dirname, 'recordings');
 /** The real nodes' logs of a recording. NAME.again.log.br has the logs of a second run of the same scenario. */
 export function recordedLogs({ path }: Recording, ending = '.log.br'): LogFolder {
   const text = brotliDecompressSync(readFileSync(path.replace(/\.trn$/, ending))).toString();
-  const files = text.split(/^% file /m).slice(1);
+  // The znode of a recorded broker contains its JMX port. Without JMX, the port is "-1".
+  const withoutJmx = (_: string, start: string, id: string, length: string) =>
+    start + (Number(length) - String(jmxPort(Number(id))).length + '-1'.length);
+  const files = text
+    .replace(/(znode at \/brokers\/ids\/(\d+) is: (?:\d+,){8})(\d+)/g, withoutJmx)
+    .split(/^% file /m)
+    .slice(1);
   return new Map(files.map((each) => [each.slice(0, each.indexOf('\n')), each.slice(each.indexOf('\n') + 1)]));
 }
 

@@ -147,7 +147,15 @@ export class RealCluster {
   replaceDirectory(id: number, path: string): void {
     rmSync(path, { recursive: true });
     mkdirSync(path);
-    if (this.shape.mode === 'kraft') this.format(id, '--ignore-formatted');
+    if (this.shape.mode === 'kraft') this.format(id, clusterId, '--ignore-formatted');
+  }
+
+  /** Gives a stopped broker an empty disk. KRaft formats it for the cluster `owner`, unless that is "unformatted". */
+  replaceDisk(id: number, owner = clusterId): void {
+    const path = join(this.folder, `data-${id}`);
+    rmSync(path, { recursive: true });
+    mkdirSync(path);
+    if (this.shape.mode === 'kraft' && owner !== 'unformatted') this.format(id, owner);
   }
 
   /**
@@ -195,14 +203,14 @@ export class RealCluster {
     writeFileSync(config, [...this.properties(id), ''].join('\n'));
     if (this.shape.mode === 'kraft' && !this.formatted.has(id)) {
       this.formatted.add(id);
-      this.format(id);
+      this.format(id, clusterId);
     }
     this.spawn(`node-${id}`, 'kafka-server-start', config);
   }
 
-  private format(id: number, ...options: readonly string[]): void {
+  private format(id: number, owner: string, ...options: readonly string[]): void {
     const config = join(this.folder, `server-${id}.properties`);
-    const words = ['format', '-t', clusterId, '-c', config, ...options];
+    const words = ['format', '-t', owner, '-c', config, ...options];
     if (this.shape.dynamicQuorum && this.controllers.includes(id)) {
       const voters = this.controllers.map((each) => `${each}@localhost:${controllerPort(each)}:${directoryIds[each]}`);
       words.push('--initial-controllers', voters.join());
@@ -283,7 +291,7 @@ export class RealCluster {
 }
 
 /** Node 1 has the JMX port 9999, and the others have the ones after it; controllers begin at 19999. */
-function jmxPort(id: number): number {
+export function jmxPort(id: number): number {
   return id < firstController ? 9998 + id : 19999 + id - firstController;
 }
 

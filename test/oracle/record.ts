@@ -80,6 +80,8 @@ async function carryOut(cluster: RealCluster, release: Release, verb: string, wo
       return (verb === 'fill-disk' ? fillDisk : freeDisk)(words[1]!.replace('/var/kafka', cluster.folder));
     case 'replace-dir':
       return cluster.replaceDirectory(ids[0]!, words[1]!.replace('/var/kafka', cluster.folder));
+    case 'new-disk':
+      return cluster.replaceDisk(ids[0]!, words[1]);
     default:
       throw new Error(`no fault is called ${verb}`);
   }

@@ -20,6 +20,8 @@ const earlier = [
   [5, 'version5.zookeeper'],
   [6, 'version6.kraft'],
   [6, 'version6.zookeeper'],
+  [7, 'version7.kraft'],
+  [7, 'version7.zookeeper'],
 ] as const;
 
 /** Replaces the wording of earlier releases by today's. All values must still be the same. */
@@ -80,7 +82,8 @@ describe.each(earlier)('a file of version %i (%s)', (version, name) => {
         expect(stdout).not.toContain('broken');
       } else {
         // In the files of layout 6, the slow broker also has a cut link. Today that reason comes first.
-        const text = told.join('\n').replace('in sync, link cut', 'in sync, slow    ');
+        const text =
+          version === 6 ? told.join('\n').replace('in sync, link cut', 'in sync, slow    ') : told.join('\n');
         expect([command, text]).toEqual([command, reworded(lines.join('\n'))]);
       }
       expect(stderr).toBe('');
@@ -95,6 +98,25 @@ test('a command that was undone in version 3 and is redone now finds its node', 
     writeFileSync(sandbox.file, unpacked('version3.undone'));
     const { stdout } = sandbox.shell("kafka-lab redo && kafka-lab assert 'broker 2 running'");
     expect(stdout).toContain('broker 2 was stopped by kafka-lab broker stop 2');
+  } finally {
+    sandbox.remove();
+  }
+});
+
+test('commands from version 7 can be undone and redone, together with the failed starts that follow them', () => {
+  const sandbox = new Sandbox();
+  try {
+    sandbox.run('kafka-lab init');
+    writeFileSync(sandbox.file, unpacked('version7.zookeeper'));
+    const errorsAfter = (command: string) => {
+      expect(sandbox.run(command).stderr, command).toBe('');
+      return sandbox.run('kafka-lab log 1 --grep NodeExists').stdout;
+    };
+    expect(errorsAfter('kafka-lab redo')).toBe('');
+    sandbox.run('kafka-lab broker start 1 --as-duplicate');
+    expect(errorsAfter('kafka-lab undo 2')).toBe('');
+    expect(errorsAfter('kafka-lab redo 2')).toContain('Fatal error during KafkaServer startup');
+    expect(sandbox.run('kafka-lab verify').stdout).not.toContain('broken');
   } finally {
     sandbox.remove();
   }

@@ -27,13 +27,29 @@ export const electLeadersHandler: Handler<'ElectLeaders'> = {
         },
   answer: (turn, request) => ({
     errorCode: 'NONE',
-    replicaElectionResults: groupByTopic(runElections(turn, request), ({ partition, errorCode, errorMessage }) => ({
-      partitionId: partition,
-      errorCode,
-      errorMessage,
-    })).map(([topic, partitionResult]) => ({ topic, partitionResult })),
+    replicaElectionResults: groupByTopic(
+      runAndStoreFailures(turn, request),
+      ({ partition, errorCode, errorMessage }) => ({
+        partitionId: partition,
+        errorCode,
+        errorMessage,
+      }),
+    ).map(([topic, partitionResult]) => ({ topic, partitionResult })),
   }),
 };
+
+/** The controller in ZooKeeper mode logs each request, even if it elects nobody. The KRaft controller does not. */
+function runAndStoreFailures(turn: Turn, request: ElectLeadersRequest): readonly ElectionResult[] {
+  const firstOffset = turn.nextOffset();
+  const results = runElections(turn, request);
+  const partitions = results
+    .filter(({ errorCode }) => ['PREFERRED_LEADER_NOT_AVAILABLE', 'ELIGIBLE_LEADERS_NOT_AVAILABLE'].includes(errorCode))
+    .map(({ topic, partition }) => ({ topicId: turn.topic(topic)!.topicId, partitionId: partition }));
+  const isPartial = turn.nextOffset() > firstOffset;
+  if (!turn.controller.quorum.holdsMetadata && (partitions.length > 0 || !isPartial))
+    turn.storeFailure({ kind: 'election', electionType: request.electionType, partitions, isPartial }, firstOffset);
+  return results;
+}
 
 function runElections(turn: Turn, { electionType, topicPartitions }: ElectLeadersRequest): readonly ElectionResult[] {
   if (topicPartitions === null) {

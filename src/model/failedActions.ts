@@ -1,0 +1,51 @@
+import type { ElectionType } from '../protocol/fields';
+import type { Listener } from './listeners';
+
+/** Why Kafka's process exits during its start. The fields have the values for its log lines. */
+export type StartFailure =
+  | { readonly reason: 'invalid-setting'; readonly exceptionClass: string; readonly message: string }
+  | { readonly reason: 'full-disk' | 'failed-dirs' | 'other-cluster' | 'id-taken' }
+  | { readonly reason: 'wrong-storage'; readonly message: string }
+  | {
+      readonly reason: 'wrong-address';
+      /** The listener that the broker cannot open. `isTaken`: the reason is that another process has the port. */
+      readonly listener?: Listener | undefined;
+      readonly isTaken?: boolean;
+      /** Kafka's message, if another broker has registered the same address in ZooKeeper. */
+      readonly conflict: string | undefined;
+    };
+
+/** A node's process has started and has exited with an error. */
+export type FailedStart = StartFailure & { readonly kind: 'start'; readonly nodeId: number };
+
+/** A client has asked for leader elections, and the controller could not or need not do all of them. */
+export interface FailedElection {
+  readonly kind: 'election';
+  readonly electionType: ElectionType;
+  /** The partitions without a suitable replica. */
+  readonly partitions: readonly { readonly topicId: string; readonly partitionId: number }[];
+  /** Other elections of the request succeeded. Their records follow. */
+  readonly isPartial: boolean;
+}
+
+/**
+ * An action that changes nothing, but that Kafka logs. It is not a record of the history, so it causes no event and is
+ * no step for undo.
+ */
+export type FailedAction = FailedStart | FailedElection;
+
+/** A stored FailedAction. */
+export interface FailedActionEntry {
+  readonly id: number;
+  /** The action happened before the record with this offset. */
+  readonly nextOffset: number;
+  /** Cluster time, ms. */
+  readonly timeMs: number;
+  readonly action: FailedAction;
+}
+
+/** Stores failed actions for the nodes' logs. */
+export interface FailureStorage {
+  /** @param nextOffset the offset of the first record that the action wrote, if it succeeded in part */
+  storeFailure(action: FailedAction, nextOffset?: number): void;
+}

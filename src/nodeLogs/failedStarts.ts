@@ -1,0 +1,108 @@
+import type { FailedStart } from '../model/failedActions';
+import { logFacts } from '../profiles/logFacts';
+import type { LoggedCluster } from './loggedCluster';
+import { loadLogs, logProcessStart, openSession } from './processes';
+import { type LoggedNode, NodeMemory } from './state';
+
+// A name such as 'exits-at-once' selects a group of log lines in fixtures/logs/failedStarts.txt.
+
+/** Logs a process that exits during its start. Afterwards the node is as before, and may even have another process. */
+export function logFailedStart(cluster: LoggedCluster, failure: FailedStart): void {
+  const node = cluster.nodes.get(failure.nodeId);
+  if (!node) return;
+  const { process, memory, zooKeeperSessionId } = node;
+  Object.assign(node, { process: 'running', memory: new NodeMemory() });
+  if (failure.reason === 'invalid-setting') cluster.write(node, 'exits-at-once', failure);
+  else if (failure.reason === 'wrong-storage') cluster.write(node, 'storage-rejected', failure);
+  else if (failure.reason === 'failed-dirs') logFailedDirs(cluster, node);
+  else if (failure.reason === 'full-disk') logFullDisk(cluster, node);
+  else if (failure.reason === 'wrong-address') logWrongAddress(cluster, node, failure);
+  else if (node.isKraft) logNoRegistration(cluster, node, failure);
+  else logExistingZnode(cluster, node);
+  Object.assign(node, { process, memory, zooKeeperSessionId });
+}
+
+/** Logs a start up to the point at which the broker loads its logs. */
+function begin(cluster: LoggedCluster, node: LoggedNode): void {
+  logProcessStart(cluster, node);
+  if (!node.isKraft) openSession(cluster, node);
+}
+
+/** The process shuts down. @param values select the exception. Without them it is the error of a full disk. */
+function abort(cluster: LoggedCluster, node: LoggedNode, values: object): void {
+  cluster.write(node, 'start-aborted', values, { hasSockets: true });
+  exit(cluster, node, values);
+}
+
+function exit(cluster: LoggedCluster, node: LoggedNode, values: object = {}): void {
+  // The shutdown closes the logs that the process has loaded.
+  if (node.memory.isReady) node.unclosedDirs = new Set();
+  cluster.write(node, 'process-exits', values);
+}
+
+function logFailedDirs(cluster: LoggedCluster, node: LoggedNode): void {
+  // A KRaft node reads its directories before it does anything else.
+  if (!node.isKraft) begin(cluster, node);
+  for (const dir of node.failedDirs) cluster.write(node, 'dir-unreadable', { dir });
+  const isLast = [...node.dirs, node.metadataDir].every((dir) => dir === undefined || node.failedDirs.has(dir));
+  cluster.write(node, 'no-usable-dir', { isLast });
+}
+
+/** The recovery of a log writes its index, which is mapped into memory. On a full disk the JVM reports a fault. */
+function logFullDisk(cluster: LoggedCluster, node: LoggedNode): void {
+  const { metadataDir: dir } = node;
+  const hasFullMetadataDir = dir !== undefined && node.fullDirs.has(dir);
+  if (hasFullMetadataDir)
+    cluster.write(node, 'metadata-log-full', { name: '__cluster_metadata-0', dir, baseOffset: 0 });
+  else {
+    begin(cluster, node);
+    if (node.isKraft) cluster.write(node, 'metadata-loading');
+    loadLogs(cluster, node, node.fullDirs);
+    cluster.write(node, 'logs-not-loaded');
+    // A KRaft broker halts here, without a shutdown.
+    if (node.isKraft) return;
+  }
+  cluster.write(node, 'start-aborted');
+  for (const each of hasFullMetadataDir ? [] : node.fullDirs)
+    cluster.write(node, 'checkpoint-not-written', { dir: each, isFull: true });
+  exit(cluster, node);
+}
+
+function logWrongAddress(
+  cluster: LoggedCluster,
+  node: LoggedNode,
+  { listener, isTaken, conflict }: FailedStart & { readonly reason: 'wrong-address' },
+): void {
+  begin(cluster, node);
+  loadLogs(cluster, node);
+  const cannotListen =
+    listener !== undefined && (!conflict || logFacts[cluster.view.profile.toolVersion].opensPortEarly);
+  if (!cannotListen) return abort(cluster, node, { conflict });
+  const values = { ...listener, host: listener.host || '0.0.0.0', isTaken, cannotListen };
+  cluster.write(node, 'cannot-listen', values);
+  abort(cluster, node, values);
+}
+
+/** A KRaft broker gives up if it cannot register. The simulated start takes no time, so it logs only one attempt. */
+function logNoRegistration(cluster: LoggedCluster, node: LoggedNode, { reason }: FailedStart): void {
+  begin(cluster, node);
+  if (reason === 'other-cluster')
+    cluster.write(node, 'other-cluster', { peer: cluster.controller ?? cluster.voters[0] });
+  else {
+    cluster.write(cluster.controller, 'duplicate-refused');
+    cluster.write(node, 'session-taken');
+  }
+  if (!node.isBroker) return;
+  cluster.write(node, 'never-registered');
+  abort(cluster, node, { isUnregistered: true });
+}
+
+function logExistingZnode(cluster: LoggedCluster, node: LoggedNode): void {
+  const owner = node.zooKeeperSessionId;
+  begin(cluster, node);
+  loadLogs(cluster, node);
+  const { printsSessionsInDecimal } = logFacts[cluster.view.profile.toolVersion];
+  const textOf = (session: string) => (printsSessionsInDecimal ? BigInt(session) : session);
+  cluster.write(node, 'znode-exists', { owner: textOf(owner), session: textOf(node.zooKeeperSessionId) });
+  abort(cluster, node, { isIdTaken: true });
+}

@@ -1,0 +1,28 @@
+import type { FailedAction, FailedActionEntry } from '../model/failedActions';
+import type { StateView } from './stateView';
+
+/** Stores an action that happens now, before the record at `nextOffset`. */
+export function insertFailedAction(view: StateView, action: FailedAction, nextOffset: number): void {
+  view
+    .sql('INSERT INTO failed_action (next_offset, time_ms, data) VALUES (?, ?, ?)')
+    .run(nextOffset, view.nowMs, JSON.stringify(action));
+}
+
+/** The failed actions from this id on, oldest first. */
+export function failedActions(view: StateView, firstId: number): FailedActionEntry[] {
+  const rows = view
+    .sql('SELECT id, next_offset, time_ms, data FROM failed_action WHERE id >= ? ORDER BY id')
+    .raw()
+    .all(firstId) as [number, number, number, string][];
+  return rows.map(([id, nextOffset, timeMs, data]) => ({ id, nextOffset, timeMs, action: JSON.parse(data) }));
+}
+
+/**
+ * Deletes the actions that failed after the last undo or redo. They did not make a redo impossible, but they do not
+ * belong between the commands that it restores.
+ */
+export function dropFailuresSinceUndo(view: StateView): void {
+  view
+    .sql("DELETE FROM failed_action WHERE id >= (SELECT min(start ->> '$.next.failed_action') FROM undone_command)")
+    .run();
+}
