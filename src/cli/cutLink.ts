@@ -81,9 +81,10 @@ export function addDelayCommand(fault: Command, context: CliContext): void {
     });
 }
 
-/** Resolves the argument "controllers". With KRaft it is the quorum. With ZooKeeper it is the controller's broker. */
+/** Resolves the argument "controllers": KRaft's quorum, or the broker that is the controller. */
 function controllersOf(turn: Turn, node: number): number | LinkGroup {
-  if (turn.controller.quorum.holdsMetadata) return 'controllers';
+  const isKraft = turn.controller.quorum.holdsMetadata;
+  if (isKraft) return 'controllers';
   const { id } = turn.activeController();
   if (id === noLeader) throw new CliRefusal(['no broker is the controller now']);
   if (id === node)

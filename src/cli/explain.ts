@@ -28,7 +28,7 @@ export function addExplainCommand(program: Command, context: CliContext): void {
     )
     .action(async (names: readonly string[], options: ExplainOptions) => {
       const { explain } = await import('./explain/names');
-      const problem = await explain(context, names.join(' ').trim(), options);
-      if (problem !== undefined) throw new CliUsageError(verbatim(problem));
+      const errorText = await explain(context, names.join(' ').trim(), options);
+      if (errorText !== undefined) throw new CliUsageError(verbatim(errorText));
     });
 }

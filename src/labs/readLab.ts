@@ -102,8 +102,8 @@ class LabParser {
   }
 
   /**
-   * Prose and console blocks, in their order. A block with labels (profiles or variants) joins the group of the block
-   * directly before it.
+   * Prose and console blocks, in their order. A block with labels, such as a profile or `variant-2`, is an alternative
+   * to the block directly before it, and joins its group.
    */
   parts(pieces: readonly MarkdownBlock[]): readonly Part[] {
     const parts: Part[] = [];
@@ -151,7 +151,6 @@ class LabParser {
     };
   }
 
-  /** The text of a step, without its `check` and `setup` blocks. */
   private body(pieces: readonly MarkdownBlock[]): readonly Part[] {
     return this.parts(pieces.filter((piece) => !isFenceOf(piece, 'check') && !isFenceOf(piece, 'setup')));
   }

@@ -2,21 +2,21 @@ import type { Translator } from '../text/phrase';
 import type { RecordCause } from './records';
 
 export type EventKind =
-  | 'cluster'
+  | 'cluster' // its creation or migration
   | 'node'
   | 'session'
   | 'controller'
   | 'topic'
   | 'election'
   | 'unclean-election'
-  | 'offline'
+  | 'offline' // a partition has lost its leader
   | 'isr'
   | 'reassignment'
-  | 'loss'
-  | 'refusal'
+  | 'loss' // a truncated log, or a lost or failed disk
+  | 'refusal' // a refused write
   | 'fault'
-  | 'deletion'
-  | 'partition'
+  | 'deletion' // of log records, also by compaction
+  | 'partition' // any other event of a partition
   | 'config';
 
 /** An event with its cause. Its texts are in one language. */
@@ -48,11 +48,10 @@ export interface EventGroup {
 
 /**
  * The history as readable events, oldest first. `topics` selects the events of these topics and their partitions.
- * `translate` translates the texts.
  */
 export interface Events {
   all(topics?: readonly string[], translate?: Translator): Iterable<ClusterEvent>;
-  /** Like `all`, but similar events are combined into an EventGroup. These are not consumer groups. */
+  /** Like `all`, but similar events are combined. */
   grouped(topics?: readonly string[], translate?: Translator): Iterable<EventGroup>;
   /** The last groups up to an offset of the history. Fast for a history of any length. */
   lastGrouped(

@@ -42,23 +42,20 @@ type AffectedPeer = 'brokers' | 'controller' | 'new-controller';
 /** The groups from which a node can be disconnected. */
 export type LinkGroup = 'controllers' | 'zookeeper' | 'clients';
 
-/** The names of all faults. */
 export type FaultKind = keyof FaultFields;
 
-/** The fault of a kind, with its own fields. */
 export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFields[Kind];
 
 /** A cut link, with the cluster time (ms) at which it was cut. */
 export type Cut = FaultOf<'cut'> & {
   readonly sinceMs: number;
-  /** Set if this cut represents a wrong address of `node` (see model/wrongAddresses). Then `other` equals `node`. */
+  /** Set if this cut stands for a `wrong-address` fault of `node`. Then `other` is no peer: it only repeats `node`. */
   readonly affectedPeer?: AffectedPeer;
 };
 
 /** A slow link, with the cluster time (ms) at which it became slow. */
 export type Delay = FaultOf<'delay'> & { readonly sinceMs: number };
 
-/** Any fault. */
 export type Fault = { readonly [Kind in FaultKind]: FaultOf<Kind> }[FaultKind];
 
 /** A fault as it is stored and as `kafka-lab status` shows it. `target` is the fault's fields as one text. */

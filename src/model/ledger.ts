@@ -23,7 +23,7 @@ export interface LedgerBatch extends StoredBatch {
   readonly isAcknowledged: boolean;
 }
 
-/** The cause of a loss of records: the election of a replica without them, or a lost disk. */
+/** Why records disappeared: the election of a replica without them, a lost disk, a deletion or a compaction. */
 export interface LossEvent {
   /** The offset of the event in the history. */
   readonly record: number;
@@ -43,7 +43,7 @@ export interface RecordWithFate {
   readonly fate: Fate;
   /** The event that caused the loss, if the record is lost. */
   readonly lostBy: LossEvent | undefined;
-  /** The deletion or compaction that removed the record on purpose, because of a configuration or a request. */
+  /** The deletion or compaction that removed the record on purpose. */
   readonly removedBy: LossEvent | undefined;
 }
 

@@ -55,7 +55,6 @@ const definitions = {
   'delete.retention.ms': withBrokerConfig('log.cleaner.delete.retention.ms', '86400000'),
 } satisfies Readonly<Record<string, Definition>>;
 
-/** A topic configuration that logs use. */
 export type LogConfigName = keyof typeof definitions;
 
 /**
@@ -104,12 +103,12 @@ export class LogConfig {
     return Number(this.text(name));
   }
 
-  /** Whether cleanup.policy includes `delete`, so that old segments are deleted. */
+  /** Whether old segments are deleted. */
   get hasDeletePolicy(): boolean {
     return this.policy.includes('delete');
   }
 
-  /** The cleaner keeps the last value of each key. */
+  /** Whether the cleaner keeps only the last value of each key. */
   get isCompacted(): boolean {
     return this.policy.includes('compact');
   }

@@ -37,7 +37,6 @@ export interface ShellResult {
 /** The shell ended before its command did, because of `exit` or the time limit. */
 export class ShellEndedError extends PhraseError {}
 
-/** Default time limit of a command, real time, ms. */
 const defaultTimeoutMs = 60_000;
 
 /**
@@ -123,6 +122,7 @@ export class CommandShell {
     }
   }
 
+  /** Ends the current command. Undefined means that the shell itself has ended. */
   private end(exitCode: number | undefined): void {
     if (exitCode === undefined) {
       this.hasExited = true;
@@ -180,9 +180,9 @@ export class CommandShell {
 }
 
 /**
- * The bash script. A function writes its call into PIPE.words and PIPE.input, waits for a line from the named pipe
- * PIPE, and runs PIPE.answer. Each shell process alternates between two pipes, because the pipe of its previous call
- * may still be open.
+ * The bash script. A tool's shell function writes its call into the files PIPE.words and PIPE.input, waits for a line
+ * from the named pipe PIPE, and runs the file PIPE.answer. Each shell process alternates between two pipes, because the
+ * pipe of its previous call may still be open.
  */
 function script(tools: ReadonlyMap<string, { readonly readsInput: boolean }>): string {
   const functions = [...tools].flatMap(([name, { readsInput }]) =>

@@ -1,5 +1,4 @@
-/** Polling interval, ms. */
-const stepMs = 10;
+const pollIntervalMs = 10;
 const waitBuffer = new Int32Array(new SharedArrayBuffer(4));
 
 /** Blocks the whole process for this real time (ms). */
@@ -12,7 +11,7 @@ export function pollUntil(condition: () => boolean, timeoutMs: number, wallClock
   const untilMs = wallClock() + timeoutMs;
   while (!condition()) {
     if (wallClock() >= untilMs) return false;
-    sleepSync(stepMs);
+    sleepSync(pollIntervalMs);
   }
   return true;
 }

@@ -10,7 +10,7 @@ import type { TransactionWriter } from './writer';
  * (expired timers) repeat without end, the time stops just before them, so that commands still work.
  */
 export class SessionTime {
-  /** The time at which this session's clock has stopped, ms, because the events after it do not end. */
+  /** The time (ms) at which the clock has stopped in this process, just before endless due events. */
   private stoppedAtMs: number | undefined;
 
   constructor(

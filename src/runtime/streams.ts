@@ -12,7 +12,7 @@ const pipeWaitMs = 5;
 const pollMs = 20;
 /** Text is written once it has this size, bytes. */
 const chunkBytes = 1 << 16;
-/** The largest size of a UTF-16 code unit in UTF-8, bytes. */
+/** The largest size of a UTF-16 code unit in UTF-8. */
 const maxBytesPerUnit = 3;
 
 /** The reader of the output has closed the pipe, so a command that only prints can stop. */
@@ -71,8 +71,8 @@ export class Output {
   /**
    * Whether a write to standard output has failed (PrintStream.checkError). The caller reports the error.
    *
-   * For a device such as /dev/full, the first call flushes the buffer to find the error early. For other outputs it
-   * does not flush: a reader could react to the text with a signal before the command is ready to handle signals.
+   * If nothing was written yet to a device such as /dev/full, it flushes to find the error early. It does not flush to
+   * other outputs: a reader could react to the text with a signal before the command is ready to handle signals.
    */
   checkError(): boolean {
     if (!this.hasWritten && !mayHaveReader()) this.flush();
@@ -136,7 +136,6 @@ export function readInput(maxBytes?: number): Uint8Array {
   }
 }
 
-/** A command's input and output. */
 export interface Streams {
   readonly output: Output;
   /** Reads all of standard input. @throws IOException when it cannot be read */
@@ -162,7 +161,7 @@ export const processStreams: Streams = {
   output: new Output(),
   readInput: () => readInput(),
   takeInput: () => {
-    // A file is read completely, whatever its size.
+    // If standard input is a file, it is read at once, without a size limit.
     takeInput ??= nonBlockingInputReader(() => readInput(Number.POSITIVE_INFINITY));
     return takeInput();
   },
@@ -228,7 +227,6 @@ function shortErrorMessage({ message }: NodeJS.ErrnoException): string {
   return message.replace(/^\w+: (.*), \w+$/, '$1');
 }
 
-/** The language of the locale, such as "ko"; undefined if there is none. */
 function localeLanguage(): string | undefined {
   const { LC_ALL, LC_MESSAGES, LANG } = process.env;
   return /^([a-z]{2})(?:[_.@]|$)/.exec(LC_ALL || LC_MESSAGES || LANG || '')?.[1];

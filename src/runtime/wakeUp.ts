@@ -6,7 +6,6 @@ export class WakeUp {
   private folder = '';
   private wake: () => void = () => undefined;
 
-  /** Wakes the command. */
   readonly trigger = (): void => this.wake();
 
   /** Resolves at the next call of `trigger`. */
@@ -14,7 +13,7 @@ export class WakeUp {
     return new Promise((resolve) => (this.wake = resolve));
   }
 
-  /** Listens for changes in a folder. Returns false if the system does not support it. */
+  /** Calls `trigger` at each change in a folder. Returns false if the folder cannot be watched. */
   listenTo(folder: string): boolean {
     if (this.watcher && folder === this.folder) return true;
     this.stop();

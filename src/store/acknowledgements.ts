@@ -6,7 +6,7 @@ import type { StateView } from './stateView';
 interface WaitingBatch {
   readonly record: AppendRecord;
   readonly timeMs: number;
-  /** Brokers that had the batch in the millisecond in which it was written. */
+  /** Brokers that the leader knew to have the batch (`fetchedOffset`) in the millisecond of the write. */
   readonly fetchedAtOnce: Set<number>;
   /** Brokers that fetched the batch later. */
   readonly fetchedLater: Set<number>;

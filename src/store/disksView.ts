@@ -25,7 +25,7 @@ export class DisksView extends TopicsView {
     this.invalidateFaults();
   }
 
-  /** Clears the cached faults. Call it when a fault begins or ends. */
+  /** Call it when a fault begins or ends. */
   invalidateFaults(): void {
     this.diskCache.failed = undefined;
     this.diskCache.cuts = undefined;

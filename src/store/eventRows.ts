@@ -7,12 +7,11 @@ import { causeOfText } from './history';
 /** Up to this many similar events of one cause are stored one by one. Further events are only counted. */
 const maxSeparateEvents = 5;
 
-/** An event as stored in its row. */
 type StoredEvent = readonly [offset: number, subject: Phrase, what: Phrase, isr?: readonly number[]];
 
 interface SimilarEvents {
   readonly kind: EventKind;
-  /** The `groupKey` of the events. Events with the same shape differ only in their subject. */
+  /** The `groupKey` of the events. They differ only in their subject. */
   readonly shape: string;
   /** The broker or controller that the event is about; null if it is not about a node. */
   readonly node: number | null;
@@ -20,7 +19,7 @@ interface SimilarEvents {
   /** The range of history offsets of the group. */
   readonly first: number;
   last: number;
-  /** The first events of the group. */
+  /** The group's first events. */
   readonly storedEvents: StoredEvent[];
 }
 
@@ -52,14 +51,14 @@ export class EventWriter {
   };
 
   /** Writes the collected events. Call it after the last event of a cause. */
-  finish(cause: number): void {
+  finish(causeId: number): void {
     const insert = this.file.sql(
       'INSERT INTO event (cause, topic, kind, shape, count, first, last, node, told) ' +
         'VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
     );
     for (const [topic, topicEvents] of this.similarEvents)
       for (const { kind, shape, count, first, last, node, storedEvents } of topicEvents.values())
-        insert.run(cause, topic, kind, shape, count, first, last, node, JSON.stringify(storedEvents));
+        insert.run(causeId, topic, kind, shape, count, first, last, node, JSON.stringify(storedEvents));
     this.similarEvents.clear();
   }
 }
@@ -129,7 +128,7 @@ export function eventsAfter(
   };
 }
 
-/** The last event of a node's process, or the node's creation. An offset limits the search to earlier events. */
+/** The last event of a node's process, or the node's creation, before an offset of the history. */
 export function lastNodeEvent(
   file: Statements,
   node: number,
@@ -142,7 +141,7 @@ export function lastNodeEvent(
   return row && eventsOf(row, translate)[0];
 }
 
-/** The event of the topic itself (not of a partition) at this offset, or in a range that includes it. */
+/** The event of the topic itself (not of a partition) whose range of history offsets includes `offset`. */
 export function topicEventAt(
   file: Statements,
   topic: string,
@@ -160,7 +159,7 @@ export function topicsWithEvents(file: Statements): readonly string[] {
   return file.sql("SELECT DISTINCT topic FROM event WHERE topic <> ''").pluck().all() as string[];
 }
 
-/** Reads rows in pages, in the order of writing. The rows of one cause stay together. */
+/** Yields the rows of each cause, oldest row first. `order` sorts the causes. `condition` is SQL and may use $until. */
 function* rowsByCause(
   file: Statements,
   topics: readonly string[] | undefined,

@@ -17,6 +17,7 @@ const roleConditions: Readonly<Record<ReplicaRole, string>> = {
 const lastCharacter = '\u{10ffff}';
 
 interface TopicRow {
+  /** The topic's row id. Other tables store it in their column `topic`. */
   readonly key: number;
   readonly name: string;
   readonly topic_id: string;

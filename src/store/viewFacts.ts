@@ -1,7 +1,7 @@
 import { type StoryFacts, usesControlRequests } from '../story/facts';
 import type { StateView } from './stateView';
 
-/** The facts that the class Story needs to describe records in words. They come from the cluster's current state. */
+/** The facts of the current state that the class Story needs to describe records in words. */
 export function viewFacts(view: StateView): StoryFacts {
   return {
     nodes: () => view.nodes(),
@@ -13,7 +13,8 @@ export function viewFacts(view: StateView): StoryFacts {
     },
     hasControlRequests() {
       const { phase } = view.migration();
-      return usesControlRequests(view.controller.sendsRequests || phase !== 'not-started', phase);
+      const beganWithZooKeeper = view.controller.sendsRequests || phase !== 'not-started';
+      return usesControlRequests(beganWithZooKeeper, phase);
     },
   };
 }

@@ -13,12 +13,12 @@ export function topicEvent(topic: string, what: Phrase): StoryEvent {
   return { ...basicEvent('topic', ['topic {0}', topic], what, english(what)), topic };
 }
 
-/** An event of a node, by its id. */
+/** An event about a node. */
 export function nodeEvent(kind: EventKind, facts: StoryFacts, id: number, what: Phrase, groupKey: string): StoryEvent {
   return { ...basicEvent(kind, nodePhrase(nodeOf(facts, id)?.role ?? 'broker', id), what, groupKey), node: id };
 }
 
-/** A node's state before the history's record that the event describes. */
+/** A node as it was before the record that is being described. */
 export function nodeOf(facts: StoryFacts, id: number) {
   return facts.nodes().find((node) => node.id === id);
 }

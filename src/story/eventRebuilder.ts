@@ -21,7 +21,6 @@ export class EventRebuilder {
     this.story = new Story(this.facts, onEvent);
   }
 
-  /** Handles the next record. */
   addRecord(record: ClusterRecord, offset: number, cause: number): void {
     if (this.cause !== cause) this.finish();
     this.cause = cause;

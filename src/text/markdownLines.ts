@@ -3,8 +3,7 @@ import { displayWidth, padEnd, wrapWords } from './columns';
 import type { Paint } from './paint';
 import { withoutTabs } from './tabs';
 
-/** Width of a horizontal rule. */
-const ruleColumns = 20;
+const horizontalRuleColumns = 20;
 
 /**
  * Formats Markdown for a terminal, with a blank line between blocks.
@@ -34,7 +33,7 @@ function blockLines(token: Token, columns: number, paint: Paint): readonly strin
     case 'table':
       return tableLines(token as Tokens.Table, paint);
     case 'hr':
-      return ['-'.repeat(Math.min(columns, ruleColumns))];
+      return ['-'.repeat(Math.min(columns, horizontalRuleColumns))];
     case 'space':
     case 'def':
     case 'html':

@@ -25,12 +25,11 @@ export class ExampleCluster {
     return context.open().read((view) => action(new ExampleCluster(view.profile, view)));
   }
 
-  /** Whether there is a topic of that name. */
   hasTopic(name: string): boolean {
     return this.view?.topic(name) !== undefined;
   }
 
-  /** The brokers' value of a configuration. */
+  /** The active controller's value of a configuration, or else its default. */
   value(name: string): string {
     const configured = this.view ? controllerConfig(this.view, name) : (this.profile.defaults[name] ?? '');
     if (configured !== '') return configured;

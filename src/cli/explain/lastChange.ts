@@ -5,9 +5,8 @@ import { type CliContext, CliRefusal } from '../context';
 import type { ExplainOptions } from './options';
 import { ExplainPrinter } from './printer';
 
-/** Limits for the events that are shown, and for the partitions that are suggested. */
-const maxEvents = 20;
-const maxSuggestions = 3;
+const maxShownEvents = 20;
+const maxSuggestedPartitions = 3;
 
 /** Explains the effects of the last command that changed something. @throws CliRefusal if there was none */
 export async function explainLastChange(context: CliContext, { format, lang }: ExplainOptions): Promise<void> {
@@ -34,19 +33,19 @@ export async function explainLastChange(context: CliContext, { format, lang }: E
     printer.printHeading(
       events.length > 0 ? ['What happened after it:'] : ['It changed no broker, leader or configuration.'],
     );
-    for (const { first, count } of events.slice(0, maxEvents))
+    for (const { first, count } of events.slice(0, maxShownEvents))
       printer.printEvent(
         count === 1
           ? first
           : { ...first, subject: translate(['{0} similar events, for example {1}', count, first.subject]) },
         command,
       );
-    if (events.length > maxEvents)
-      printer.printText(['... and {0} more: kafka-lab events', events.length - maxEvents], 2);
+    if (events.length > maxShownEvents)
+      printer.printText(['... and {0} more: kafka-lab events', events.length - maxShownEvents], /* indent */ 2);
     const partitions = events
       .filter(({ first }) => ['election', 'unclean-election', 'offline', 'isr', 'reassignment'].includes(first.kind))
       .map(({ first }) => first.subject);
-    const suggestions = [...new Set(partitions)].slice(0, maxSuggestions);
+    const suggestions = [...new Set(partitions)].slice(0, maxSuggestedPartitions);
     if (suggestions.length > 0)
       printer.printText([
         'Explain the present state: {0}',

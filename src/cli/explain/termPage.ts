@@ -17,15 +17,15 @@ export interface TermAnswer {
   readonly see: readonly string[];
   /** Related terms. */
   readonly more: readonly string[];
-  /** The id and title of the lab that teaches the term. */
+  /** The lab that teaches the term. */
   readonly lab?: { readonly id: string; readonly title: string } | undefined;
   /** A profile that has the feature. Set only if this cluster's profile does not have it. */
   readonly seenIn?: string;
 }
 
-/** The answer about a term, in a language and for the cluster of this folder. */
-export function termAnswer(found: readonly Term[], cluster: ExampleCluster, language: string): TermAnswer {
-  const entry = entryForProfile(found, cluster.profile.id)!;
+/** The answer about a term. `entries` are the explanations of this one term for different profiles. */
+export function termAnswer(entries: readonly Term[], cluster: ExampleCluster, language: string): TermAnswer {
+  const entry = entryForProfile(entries, cluster.profile.id)!;
   const { title, text } = translationOf(entry, language) ?? entry;
   const isInRelease = entry.profiles?.includes(cluster.profile.id) ?? true;
   return {
@@ -38,10 +38,10 @@ export function termAnswer(found: readonly Term[], cluster: ExampleCluster, lang
   };
 }
 
-/** The first lab of the package that teaches a term. */
-export function labOf(word: Term, installedAt: string, language: string): TermAnswer['lab'] {
-  const matchesTerm = termMatcher(word);
-  const lab = frontMattersIn(bundledLabsFolder(installedAt), language).find(({ teaches }) =>
+/** The first of kafka-lab's own labs that teaches a term. */
+export function labOf(term: Term, packageFolder: string, language: string): TermAnswer['lab'] {
+  const matchesTerm = termMatcher(term);
+  const lab = frontMattersIn(bundledLabsFolder(packageFolder), language).find(({ teaches }) =>
     teaches.flat().some(matchesTerm),
   );
   return lab && { id: lab.id, title: lab.title };

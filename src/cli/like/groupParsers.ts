@@ -44,6 +44,7 @@ export function groupTable(): GroupTable {
   };
   const row: EntryParser = {
     isFirstLine: (line) => {
+      // The pattern matches the end of a wrapped heading.
       if (kind !== 'offsets' || /^\s*(?:[A-Z-]+\s+)*CLIENT-ID\s*$/.test(line)) return false;
       const count = wordsOf(line).length;
       const isComplete = count >= columns.length - 1;

@@ -9,7 +9,7 @@ import type { Turn } from '../../model/turn';
 import { isMissingInSomeTopic, isNeverCopied, sharedProperties } from './plan';
 import type { SavedCluster, SavedOffset, SavedTopic } from './savedCluster';
 
-/** What the copy lacks, for the message to the user. */
+/** What `kafka-lab init --like` could not copy from the original cluster. The user is told. */
 export interface Omissions {
   /** Settings that the release does not know. */
   readonly configs: Set<string>;
@@ -17,17 +17,16 @@ export interface Omissions {
   readonly groups: Set<string>;
 }
 
-/** The maximum number of offsets that are committed in one batch. */
-const offsetsPerBatch = 1000;
+const maxOffsetsPerCommit = 1000;
 
-/** Adds the saved settings and topics to a new cluster. All its brokers must be running. */
+/** Adds the settings and topics of the original (`cluster`) to its new copy, whose brokers must all be running. */
 export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Omissions): void {
   setBrokerConfigs(turn, cluster, omissions);
   const describe = topicConfigDescriber(catalogOf(turn), brokerConfigState(turn, firstLiveBroker(turn)));
   // `kafka-topics --describe` also shows settings that a topic inherits from the brokers, except Kafka's defaults.
   const notDefault = describe(new Map()).filter(({ source }) => source !== 'DEFAULT_CONFIG');
   const inherited = new Map(notDefault.map(({ name, value }) => [name, value]));
-  const areBrokersDescribed = sharedProperties(cluster) !== undefined;
+  const areBrokerConfigsKnown = sharedProperties(cluster) !== undefined;
   const ids = new Set<string>();
   for (const [name, topic] of cluster.topics) {
     const hasUnusedId = topic.topicId !== undefined && !ids.has(topic.topicId);
@@ -39,7 +38,7 @@ export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Om
     const overrides = cluster.topicConfigs.get(name);
     // If the brokers' settings are unknown, inherited settings are set on the topic itself.
     const configs =
-      overrides && areBrokersDescribed ? overrides : new Map([...ownConfigs(topic, inherited), ...(overrides ?? [])]);
+      overrides && areBrokerConfigsKnown ? overrides : new Map([...ownConfigs(topic, inherited), ...(overrides ?? [])]);
     for (const [key, value] of configs)
       if (catalogOf(turn).topic.has(key))
         turn.emit({ type: 'ConfigRecord', resourceType: 'topic', resourceName: name, name: key, value });
@@ -65,10 +64,10 @@ function setBrokerConfigs(turn: Turn, cluster: SavedCluster, omissions: Omission
     if (value !== null && !broker.has(name) && !throttles.has(name)) omissions.configs.add(name);
     else turn.emit({ type: 'ConfigRecord', resourceType: 'broker', resourceName, name, value });
   };
-  const isDescribed = sharedProperties(cluster) !== undefined;
+  const areConfigsKnown = sharedProperties(cluster) !== undefined;
   // The resource name '' means the defaults of all brokers. First remove (null) those that the original does not have.
   for (const name of turn.configs('broker', '').keys())
-    if (isDescribed ? !cluster.defaultConfigs.has(name) : isMissingInSomeTopic(cluster, name)) set('', name, null);
+    if (areConfigsKnown ? !cluster.defaultConfigs.has(name) : isMissingInSomeTopic(cluster, name)) set('', name, null);
   for (const [name, value] of cluster.defaultConfigs)
     if (turn.configs('broker', '').get(name) !== value) set('', name, value);
   for (const [id, { dynamicConfigs }] of cluster.brokers)
@@ -84,12 +83,12 @@ export function commitGroups(turn: Turn, { groups }: SavedCluster, omissions: Om
   for (const [group, offsets] of groups) {
     const results = [writeGroup(turn, group, { ...noMembers, stateTimestampMs: turn.nowMs })];
     const committed = offsets.filter(hasOffset);
-    for (let from = 0; from < committed.length; from += offsetsPerBatch)
+    for (let from = 0; from < committed.length; from += maxOffsetsPerCommit)
       results.push(
         commitOffsets(
           turn,
           group,
-          committed.slice(from, from + offsetsPerBatch).map(({ topic, partition, offset }) => {
+          committed.slice(from, from + maxOffsetsPerCommit).map(({ topic, partition, offset }) => {
             return { topic, partition, offset, leaderEpoch: -1, metadata: '' };
           }),
         ),

@@ -8,7 +8,7 @@ const fieldNames = [
 ];
 const fieldName = new RegExp(`(${fieldNames.join('|')}):`);
 
-/** Lines of `kafka-topics --describe`: a topic, or one of its partitions. */
+/** Parses a line of `kafka-topics --describe`, which may be wrapped. `read` returns undefined if it is invalid. */
 export const topicParser: EntryParser = {
   isFirstLine: (line) => /^\s*Topic:/.test(line),
   read(lines) {

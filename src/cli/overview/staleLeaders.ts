@@ -14,8 +14,7 @@ export interface StaleLeader {
   readonly leaderEpoch: number;
 }
 
-/** The maximum number of partitions that a message lists. */
-const maxListed = 3;
+const maxListedPartitions = 3;
 
 /**
  * Finds brokers that still lead some of these partitions although another leader was elected. This happens only if a
@@ -42,8 +41,8 @@ export function staleLeaders(view: ClusterView, partitions: readonly PartitionIn
 export function staleLeaderTexts(leaders: readonly StaleLeader[]): readonly Phrase[] {
   return [...new Set(leaders.map(({ broker }) => broker))].map((id) => {
     const names = leaders.filter(({ broker }) => broker === id).map(({ topic, partition }) => `${topic}-${partition}`);
-    const nameList = names.slice(0, maxListed).join(', ');
-    const more = names.length - maxListed;
+    const nameList = names.slice(0, maxListedPartitions).join(', ');
+    const more = names.length - maxListedPartitions;
     const all: Phrase = more > 0 ? ['{0} and {1} more', nameList, more] : nameList;
     return ['Two leaders: broker {0} still leads {1}, because it has not heard of the election', id, all];
   });

@@ -38,6 +38,7 @@ export const kraftSessions: SessionControl = {
     return broker.registered ? broker.processSinceMs : null;
   },
 
+  // KRaft never prevents the start of a broker's process.
   startProblem: () => undefined,
 
   open: (turn, broker) => registerAndUnfence(turn, broker, () => metadataEndOffset(turn)),
@@ -60,8 +61,10 @@ export const kraftSessions: SessionControl = {
     return Math.min(endMs, view.nowMs + maxShutdownMs);
   },
 
+  // A paused process continues (SIGCONT). KRaft needs no action.
   resume: () => undefined,
 
+  // Removes a stopped broker permanently. `unregister` below handles the UnregisterBroker request.
   removeBroker(turn, broker) {
     if (!broker.registered) return undefined;
     if (!hasQuorum(turn)) return ['broker {0} cannot be unregistered: the controllers have no majority', broker.id];

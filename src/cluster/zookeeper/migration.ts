@@ -11,7 +11,7 @@ import { removeTopic } from './deletions';
 import { kraftHasTakenOver, leaderWhileMigrating, migrationPhases } from './migrationState';
 import { zxidOf } from './zxids';
 
-/* The steps of a migration from ZooKeeper to KRaft (KIP-866), and of its rollback. */
+/* A migration from ZooKeeper to KRaft (KIP-866), and its rollback. "Phase N" means `migrationPhases[N]`. */
 
 const controllerCount = 3;
 
@@ -154,7 +154,7 @@ export function registerWithQuorum(turn: Turn): void {
   }
 }
 
-/** Sets the phase of the migration. The metadata offset is -1 until the quorum has taken over. */
+/** Sets the phase. The metadata offset is -1 until the quorum has taken over. */
 export function enterPhase(turn: Turn, phase: MigrationPhase): void {
   const hasMetadataLog = migrationPhases.indexOf(phase) >= migrationPhases.indexOf('dual-write');
   turn.emit({ type: 'MigrationRecord', phase, metadataOffset: hasMetadataLog ? metadataEndOffset(turn) : -1 });

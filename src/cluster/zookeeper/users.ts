@@ -34,7 +34,7 @@ function inReadOrder<T extends { readonly entity: QuotaEntity }>(quotas: readonl
   const kindOf = ({ entity }: T) => Object.keys(entity).sort().join();
   const byKind = new Map(groupByKey(quotas, kindOf, (quota) => quota));
   return kinds.flatMap((kind) => {
-    // Sort by client id first and by user last, so that the clients of one user stay together.
+    // Two sorts: by client id, then by user. So the clients of one user stay together.
     const sortBy = (found: T[], type: string) => inChildOrder(found, ({ entity }) => entity[type]!);
     return kind.split(',').reduce(sortBy, byKind.get(kind) ?? []);
   });

@@ -33,6 +33,7 @@ import { offsetOf } from './zxids';
 export function znodeAt(view: ClusterView, path: string): Znode | undefined {
   const userZnodes = view.userZnodes();
   const userZnode = userZnodes.find((znode) => znode.path === path);
+  // `quotaStats` computes the data of /zookeeper/quota/PATH/zookeeper_stats. It is undefined for other paths.
   const znode = kafkaZnode(view, path) ?? (userZnode && leaf(quotaStats(view, path, znodeAt) ?? userZnode.data));
   if (!znode) return undefined;
   const userChildren = userZnodes.flatMap((each) => childName(path, each.path) ?? []);
@@ -70,7 +71,7 @@ const leafFinder =
   (view, segments) =>
     segments.length === 0 ? leaf(data(view)) : undefined;
 
-/** Finds the znodes at and below a top-level path of the authorizer. */
+/** Finds the znodes at and below a top-level path of the ACLs. */
 function aclFinder(rootPath: string): Finder {
   return (view, segments) => {
     const found = aclZnode(view, [rootPath, ...segments].join('/'));
@@ -94,7 +95,6 @@ const deleteTopics: Finder = (view, [name, ...rest]) => {
   return rest.length === 0 && view.topic(name)?.markedForDeletion ? leaf(null) : undefined;
 };
 
-/** Whether the broker has its ephemeral znode. */
 const hasZnode = (view: ClusterView, broker: ClusterNode) =>
   isAlive(broker) && view.controller.znodes.hasEphemeralBrokerZnodes;
 
@@ -118,9 +118,7 @@ const topics: Finder = (view, [name, ...rest]) => {
   return topic && topicZnode(view, topic, rest);
 };
 
-/**
- * Whether the partition has its znodes. They are created once one of its replicas is alive. Until then its epoch is -1.
- */
+/** A partition gets its znodes once one of its replicas is alive. Until then `partitionEpoch` is -1. */
 export const hasPartitionZnodes = ({ partitionEpoch }: Partition) => partitionEpoch >= 0;
 
 function topicZnode(
@@ -191,8 +189,8 @@ const changes: Finder = (view, [name, ...rest]) => {
 /** The JSON of the last block of producer ids. A broker claims a block at its start or when it needs one. */
 function lastBlockJson(view: ClusterView): string | null {
   if (view.profile.znodes.producerIdBlocks === 'at-start') {
-    const claims = claimedBlocks(view);
-    return claims.length === 0 ? null : producerIdBlockJson(claims.length - 1, claims.at(-1)!);
+    const ownerIds = claimedBlocks(view);
+    return ownerIds.length === 0 ? null : producerIdBlockJson(ownerIds.length - 1, ownerIds.at(-1)!);
   }
   const blocks = Math.ceil(view.nextProducerId() / producerIdBlockSize);
   const lastClaim = [...view.history(['ProducerIdsRecord'])].at(-1)?.record;

@@ -22,7 +22,6 @@ function brokerOf(view: StoredCluster, id: number): ClusterNode {
   return node;
 }
 
-/** Why a broker is in its state: the last event about it. */
 function explainBrokerState(view: StoredCluster, id: number): readonly Phrase[] {
   const problem = nodeProblem(view, id);
   if (problem !== undefined) return [problem];
@@ -30,7 +29,7 @@ function explainBrokerState(view: StoredCluster, id: number): readonly Phrase[] 
   return cause ? [['the last change came {0}', causePhrase(cause)]] : [];
 }
 
-/** The state of a broker's session. `silent`: the broker sends no heartbeats, but its session has not expired yet. */
+/** `silent`: the broker sends no heartbeats, but its session has not expired yet. `gone`: it is not registered. */
 function sessionOf(node: ClusterNode): string {
   if (isAlive(node)) return isHeartbeating(node) ? 'alive' : 'silent';
   return node.registered ? 'fenced' : 'gone';
@@ -43,7 +42,6 @@ function brokerIdsWhere(view: StoredCluster, matches: (node: ClusterNode) => boo
 /** Why a client cannot reach a broker; undefined if it can. `placeName` says where the client runs (ClientPlace). */
 function whyUnreachable(view: StoredCluster, placeName: string, broker: ClusterNode): Phrase | undefined {
   const place = clientPlaces.find((each) => each === placeName);
-  // The message lists the three valid names: "here", "inside" and "outside".
   if (!place) throw new NotFoundError(['{0} is not a known place. Use here, inside or outside', placeName]);
   return new Reachability(view).whyUnreachable(place, broker);
 }

@@ -22,7 +22,7 @@ export function topicNotFound(view: StoredCluster | undefined, name: string): No
   return new NotFoundError(['there is no topic {0}', name], cause ? [['it was deleted {0}', causePhrase(cause)]] : []);
 }
 
-/** Why a node cannot serve: "broker 3 was stopped by kafka-lab broker stop 3"; undefined if it can. */
+/** Why a node is not available: "broker 3 was stopped by kafka-lab broker stop 3"; undefined if it is. */
 export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined {
   const node = view.node(id);
   if (!node) return ['there is no broker {0}', id];
@@ -39,7 +39,7 @@ export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined
   return ['{0} runs, but the cluster does not see it yet', subject];
 }
 
-/** The reason for each node that cannot serve. Without `ids`, all nodes are examined. */
+/** The `nodeProblem` of each node that has one. `ids` defaults to all nodes. */
 export function nodeProblems(view: StoredCluster, ids?: readonly number[]): readonly Phrase[] {
   return (ids ?? view.nodes().map(({ id }) => id))
     .map((id) => nodeProblem(view, id))
@@ -72,8 +72,8 @@ export function whyInSync(view: StoredCluster, ids: readonly number[]): readonly
 }
 
 /**
- * The reason for a broker whose process does not run, but whose session has not expired. Such a broker still leads its
- * partitions. Undefined for any other broker.
+ * Describes a broker whose process does not run, but whose session has not expired (`isAlive`). Such a broker still
+ * leads its partitions. Undefined for any other broker.
  */
 function undetectedFailure(view: StoredCluster, id: number): Phrase | undefined {
   const node = view.node(id);
@@ -121,7 +121,7 @@ export function causeOfLastElection(
   return cause;
 }
 
-/** The cause of the last change that removed a broker from a partition's ISR; undefined if there is none. */
+/** The cause of the broker's last removal from the ISR. */
 function causeOfIsrRemoval(
   view: StoredCluster,
   { topic, topicId, partition }: Partition,

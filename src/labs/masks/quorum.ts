@@ -1,9 +1,9 @@
 import { isTable, tableCells } from './tables';
 
 /**
- * Masks the random offsets in the output of kafka-metadata-quorum: the metadata log grows by itself, and with each
- * election. Three facts are not random and are kept: which nodes have the whole log, which ones are behind, and for
- * which ones nothing is known (-1).
+ * Replaces the offsets in the output of kafka-metadata-quorum, so that two runs can be compared. They are random: the
+ * metadata log grows by itself, and with each election. The result still shows which nodes have the whole log, which
+ * are behind, and for which nothing is known (-1).
  */
 export function maskMetadataOffsets(lines: readonly string[]): string[] {
   // Only the output of describe --status has this line.

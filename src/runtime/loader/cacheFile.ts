@@ -18,7 +18,7 @@ export interface CommandCache {
   readonly source: string;
   /** V8's compiled code for the functions of `source` that have run so far. */
   readonly code: Buffer;
-  /** The modules and the command's options that were used before `code` was saved. */
+  /** The module ids and command-line options used so far. If a run uses a new one, `code` is saved again. */
   readonly uses: readonly string[];
 }
 
@@ -28,7 +28,7 @@ type Header = readonly [buildId: string, uses: readonly string[], sourceBytes: n
 const partBytes = 65_536;
 
 /**
- * Returns undefined if the file is missing, damaged or from another build.
+ * Returns undefined if the file is damaged or from another build. Throws if it is missing or its header is not JSON.
  *
  * The file has two copies of this data: a line with a `Header` as JSON, the source, and the code. V8 crashes on damaged
  * code, so we must detect damage. Comparing two copies is faster than loading a library for checksums.

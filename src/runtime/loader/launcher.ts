@@ -4,10 +4,9 @@ export interface Launcher {
   readonly tablePath: string;
   /** The file descriptor of the table. */
   readonly tableFile: number;
-  /** Why the code at a path must not run, or undefined. With the mode 0, no other user may be able to change it. */
-  readonly trustProblem: (path: string, mode: number) => string | undefined;
+  /** Why the code at a path must not run, or undefined. Other users may have only the write bits of `allowedMode`. */
+  readonly trustProblem: (path: string, allowedMode: number) => string | undefined;
   /** Ends the process if another user can change this file of code. */
   readonly requireTrusted: (path: string) => void;
-  /** Prints a message and ends the process. */
   readonly fail: (message: string) => never;
 }

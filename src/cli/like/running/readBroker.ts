@@ -8,8 +8,8 @@ import { isOkElseRecordGap } from './gaps';
 import type { ReadOnlyConnection } from './readingConnection';
 
 /**
- * Reads what only one broker knows: its settings, the sizes of its logs, its groups, and the offsets of the partitions
- * that it leads.
+ * Reads a real broker for `kafka-lab init --like`: its settings, log sizes and groups, and the offsets of the
+ * partitions that it leads. A part that cannot be copied is recorded as a gap, which the user sees with its reason.
  */
 export async function readBroker(
   connection: ReadOnlyConnection,
@@ -74,7 +74,6 @@ async function readGroups(connection: ReadOnlyConnection, cluster: SavedCluster)
   isOkElseRecordGap(cluster, groupList.errorCode, 'offsets of groups');
   for (const { groupId, protocolType } of groupList.groups) {
     if (protocolType !== '' && protocolType !== 'consumer') {
-      // A gap tells the user which part of the cluster was not copied, and why.
       recordGap(cluster, 'offsets of groups', ['these groups are not consumer groups'], groupId);
       continue;
     }
