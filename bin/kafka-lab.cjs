@@ -4,7 +4,7 @@
 ':' //; exec node "$0" "$@"
 
 // Every command of the package is a link to this file. The shell runs the three lines above, and Node ignores them.
-// 1. Node treats a closed standard output like /dev/null. The shell opens a read-only one instead, so that writes fail.
+// 1. Node would replace a closed standard output by /dev/null. The shell opens it read-only, so that writes fail.
 // 2. Node would read the user's extra certificates first, which takes longer than most commands. The shell hides them.
 // 3. The shell starts Node with this file.
 const fs = require('node:fs');

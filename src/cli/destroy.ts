@@ -13,7 +13,7 @@ import { linkFolderName, removeLinks } from './env';
 import { example } from './help';
 import { localized } from './language';
 
-/** `kafka-lab destroy`: removes the cluster's file, its snapshots, the shell's typed lines, and the links of `env`. */
+/** `kafka-lab destroy`: removes the cluster, its snapshots, the shell history, and `kafka-lab env`'s links to tools. */
 export function addDestroyCommand(program: Command, context: CliContext): void {
   program
     .command('destroy')
@@ -25,7 +25,7 @@ export function addDestroyCommand(program: Command, context: CliContext): void {
       if (activeLab(home) !== undefined)
         throw new CliRefusal(['A lab is active and needs its cluster. Leave the lab first: kafka-lab lab quit']);
       requireRemovable(path);
-      requireLocalCluster(context);
+      requireLocalCluster(context); // Refuses the cluster of a parent folder.
       const snapshotCount = snapshotsOf(path).length;
       const description: Phrase =
         snapshotCount === 0 ? path : ['{0} with its {1}', path, countPhrase(snapshotCount, 'snapshot')];

@@ -46,7 +46,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .description('freeze the process (SIGSTOP); it still exists but does not answer')
     .addHelpText('after', example('kafka-lab fault pause 2'))
     .action((ids: readonly number[]) => {
-      changeNodes(context.open(), causeOf(context), 'node', ids, pauseNode);
+      changeNodes(context.open(), causeOf(context), /* any role */ 'node', ids, pauseNode);
     });
   fault
     .command('resume')
@@ -54,7 +54,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .description('resume a frozen process (SIGCONT)')
     .addHelpText('after', example('kafka-lab fault resume 2'))
     .action((ids: readonly number[]) => {
-      changeNodes(context.open(), causeOf(context), 'node', ids, resumeNode);
+      changeNodes(context.open(), causeOf(context), /* any role */ 'node', ids, resumeNode);
     });
   fault
     .command('slow-follower')
@@ -123,11 +123,11 @@ export function addFaultCommand(program: Command, context: CliContext): void {
 }
 
 /**
- * How `fault clear` ends each kind of fault. It ends the faults of the given nodes, or all faults if no node is given.
+ * `fault clear` ends the faults of the given nodes, or all faults if no node is given.
  * A fault record with the time `null` ends a fault. 'nothing' means that `fault clear` does not end this kind.
  */
 const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
-  'wrong-address': 'nothing',
+  'wrong-address': 'nothing', // It ends when the broker's settings are corrected.
   'slow-follower': (fault, turn, ids) => {
     if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },
@@ -140,8 +140,7 @@ const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   'lose-ack': (fault, turn, ids) => {
     if (ids.length === 0) turn.emit(faultRecord(fault, null));
   },
-  // `kafka-lab replication settled` ends it.
-  stepwise: 'nothing',
+  stepwise: 'nothing', // `kafka-lab replication settled` ends it.
   'full-disk': (fault, turn, ids) => {
     if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },

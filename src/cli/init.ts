@@ -125,7 +125,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
       // that Kafka's clients print.
       for (const name of Object.keys(options.brokerConfig ?? {})) {
         if (broker.has(name)) continue;
-        const [suggestion] = (await import('./explain/entries')).similarNames([], broker.keys(), name);
+        const [suggestion] = (await import('./explain/entries')).similarNames(/* terms */ [], broker.keys(), name);
         const warning: Phrase = ["The configuration '{0}' was supplied but isn't a known config.", name];
         context.err(localized(context, suggestion ? ['{0} Did you mean {1}?', warning, suggestion] : warning));
       }
@@ -168,10 +168,9 @@ const newClusterOptions = [
   'brokerConfig',
 ];
 
-/** Size of a random seed. */
-const seedBytes = 6;
+const randomSeedBytes = 6;
 
-/** Creates the cluster and prints a summary. @param saved the real cluster that `--like` has read */
+/** @param saved the real cluster that `--like` has read */
 function init(context: CliContext, path: string, options: InitOptions, saved?: SavedCluster): void {
   const profile = profiles[options.profile];
   // The history stores the command line. With --anonymous, it must not contain host names and file names.
@@ -193,7 +192,7 @@ function init(context: CliContext, path: string, options: InitOptions, saved?: S
       controllers,
       combined,
       ...((options.dynamicQuorum || copy?.controllerPlan.features?.['kraft.version']) && { dynamicQuorum: true }),
-      seed: options.seed ?? BigInt(randomBytes(seedBytes).readUIntBE(0, seedBytes)),
+      seed: options.seed ?? BigInt(randomBytes(randomSeedBytes).readUIntBE(0, randomSeedBytes)),
       clock,
       // The same seed and commands must give the same bytes in every time zone.
       timeZone: options.timeZone ?? (isSeeded ? 'UTC' : undefined),
@@ -205,7 +204,7 @@ function init(context: CliContext, path: string, options: InitOptions, saved?: S
     options.force === true,
     copy?.populate,
   );
-  if (copy) saveCopy(path, context.wallClock);
+  if (copy) saveCopy(path, context.wallClock); // `kafka-lab reset` returns to this state.
   if (options.quiet) return;
   const mode: Phrase =
     defaultControllers > 0
@@ -229,7 +228,7 @@ const reservedConfigs = ['broker.id', 'node.id', 'process.roles', 'controller.qu
 /** Settings that need a different value for each node. */
 const dirConfigs = ['log.dirs', 'log.dir', 'metadata.log.dir'];
 
-/** Checks `--broker-config`, also in the way that a starting broker does. Returns the problem, or undefined. */
+/** Returns the problem of `--broker-config`, if any. It includes Kafka's start-up checks, run for a sample broker. */
 function configProblem({ profile, brokerConfig = {} }: InitOptions): Phrase | undefined {
   const reservedName = reservedConfigs.find((name) => name in brokerConfig);
   if (reservedName !== undefined) return ['kafka-lab sets {0} for each node itself', reservedName];

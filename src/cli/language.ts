@@ -15,7 +15,7 @@ export function userTranslator(context: CliContext): Translator {
   return translatorFor(userLanguage(context));
 }
 
-/** The user's language: the language of the active lab, or else the language of the locale. */
+/** The language of the active lab, or else that of the locale. */
 export function userLanguage(context: CliContext): string {
   return languageOfLab(context) ?? context.language ?? 'en';
 }

@@ -25,7 +25,6 @@ export function writeOutput(path: string, text: string, marker: string): void {
   }
 }
 
-/** Whether the path is a regular file that is not empty and lacks the marker. */
 function isForeignFile(path: string, marker: string): boolean {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (!stats?.isFile() || stats.size === 0) return false;

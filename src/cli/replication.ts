@@ -18,7 +18,6 @@ import { existingPartition, partitionName } from './partitionName';
 
 /** The drawing of a log shows only its last records, at most this many. */
 const maxDrawnRecords = 60;
-/** Minimum width of a replica's role, columns. */
 const minRoleColumns = 22;
 /** The characters that stand for leader epochs 0, 1, 2 and so on. A greater epoch is drawn as "#". */
 const epochDigits = '0123456789abcdefghijklmnopqrstuvwxyz';
@@ -163,7 +162,7 @@ function readReplicas(
 
 /**
  * A replica's role as text. "Silent" and "down" mean that its broker is not working (`isFetching` is false). "Still
- * leads" means that the broker has not heard of the election of another leader.
+ * leads": the broker has not heard of the new leader. "Slow": the follower does not fetch, or its link has a delay.
  */
 function roleOf(view: ClusterView, partition: Partition, id: number): Phrase {
   if (id === partition.leader) return [isFetching(view, id) ? 'leader' : 'leader, silent'];

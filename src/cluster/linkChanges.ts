@@ -13,7 +13,7 @@ export function cutLink(turn: Turn, cut: FaultOf<'cut'>): void {
 
 /**
  * Repairs a network link. The quorum may then elect a leader, and a voter that was isolated may force a new election.
- * A broker that reaches its controller or ZooKeeper again continues like a process that was frozen.
+ * A broker that reaches its controller or ZooKeeper again behaves like a frozen broker that is resumed.
  */
 export function repairLink(turn: Turn, cut: FaultOf<'cut'>): void {
   const { quorum, sessions } = turn.controller;

@@ -8,8 +8,7 @@ const plainChar = /[\w@%+=:,./-]/;
 const plainName = /^\w[\w.-]*$/;
 /** The slashes in NAME://host:port are not part of a path. */
 const listenerScheme = /(?<=^(?:advertised\.)?listeners=.*\w):\/\//g;
-/** The separators between commands. */
-const separators = ['&&', '||', '|', ';', '\n'];
+const commandSeparators = ['&&', '||', '|', ';', '\n'];
 
 /**
  * Why a command may run only if the user allows all programs with the option --shell. It is a phrase without a subject,
@@ -36,7 +35,7 @@ export function whyUnsafe(command: string): UnsafeReason | undefined {
     else if (token?.kind === 'redirection') {
       const target = tokens[++at];
       if (target?.kind !== 'word') return ['has a redirection without a target'];
-      const isFile = token.text !== '<<<';
+      const isFile = token.text !== '<<<'; // After <<< comes the input text itself.
       if (isFile && target.text !== '/dev/null' && !plainName.test(target.text))
         return ['redirects to {0}, which is not a plain file name', target.text];
     } else {
@@ -91,7 +90,7 @@ export function tokensOf(command: string): readonly Token[] | { readonly objecti
     const [skipped] = (word === undefined ? /^(?:[ \t]+|\\\n|#[^\n]*)/ : /^(?:[ \t]+|\\\n)/).exec(rest) ?? [];
     const [quoted, single, double] = /^(?:'([^']*)'|"([^"$`\\]*)")/.exec(rest) ?? [];
     const [redirection] = /^(?:2>&1|<<<|2?>>?|<)/.exec(rest) ?? [];
-    const separator = separators.find((each) => rest.startsWith(each));
+    const separator = commandSeparators.find((each) => rest.startsWith(each));
     if (skipped !== undefined) {
       finishWord();
       at += skipped.length;
@@ -127,11 +126,11 @@ function isAtCommandStart(tokens: readonly Token[]): boolean {
 function withoutHereDocument(command: string): { readonly text: string; readonly objection?: UnsafeReason } {
   const match = /<<\s*(?:'(\w+)'|(\w+))([^\n]*)\n([\s\S]*)$/.exec(command);
   if (!match || command.includes('<<<')) return { text: command };
-  const [whole, literal, expanded, rest = '', body = ''] = match;
+  const [whole, quotedDelimiter, plainDelimiter, restOfLine = '', body = ''] = match;
   const lines = body.split('\n');
-  const endsAt = lines.indexOf(literal ?? expanded!);
+  const endsAt = lines.indexOf(quotedDelimiter ?? plainDelimiter!);
   if (endsAt < 0 || endsAt < lines.length - 1) return { text: '', objection: ['does not end with its here-document'] };
-  if (expanded !== undefined && /[$`\\]/.test(body))
+  if (plainDelimiter !== undefined && /[$`\\]/.test(body))
     return { text: '', objection: ['has a here-document that the shell would expand'] };
-  return { text: command.slice(0, command.length - whole.length) + rest };
+  return { text: command.slice(0, command.length - whole.length) + restOfLine };
 }

@@ -35,7 +35,7 @@ export interface Route {
 }
 
 const listenersCache = new WeakMap<ClusterNode['properties'], Listeners>();
-/** Caches `Addresses.areDefault`. The key is the node list, or the instance if a broker has dynamic settings. */
+/** Caches `areDefault`. The key is the node list, or the `Addresses` object if a broker has dynamic settings. */
 const areDefaultCache = new WeakMap<object, boolean>();
 
 /**
@@ -44,7 +44,7 @@ const areDefaultCache = new WeakMap<object, boolean>();
  */
 export class Addresses {
   private readonly nodes: readonly ClusterNode[];
-  /** Ids of the brokers that have dynamic configurations. */
+  /** Ids of the brokers that have their own dynamic settings. The id '' (defaults for all brokers) is left out. */
   private readonly reconfiguredIds: readonly string[];
 
   constructor(private readonly view: ClusterView) {
@@ -134,7 +134,7 @@ export class Addresses {
         ip: ipLiteral ?? containerIp(nodesOfHost[0]),
         end: this.listenerAt(nodesOfHost, port, 'network') ?? 'closed-port',
       };
-    // 'gateway' is host.docker.internal: the name of this computer inside the containers.
+    // 'gateway' is host.docker.internal, the containers' name for this computer. A 'public' host exists outside them.
     if (kind === 'gateway' ? isInside : kind === 'public' && this.isThisComputer(host))
       return { ip: ipLiteral ?? computerIp, end: this.listenerOnThisComputer(port, 'network') ?? 'closed-port' };
     return { ip: ipLiteral, end: ipLiteral ? 'other-network' : 'unknown-host' };
@@ -148,7 +148,7 @@ export class Addresses {
       const node = this.nodes.find((each) => each.port === port && hasProcess(each));
       if (node) return { node, name: 'PLAINTEXT' };
     }
-    // The nodes that have this port in a bootstrap list. A node whose process exists is preferred.
+    // `node.port` is the node's port in bootstrap lists on this computer. A node whose process exists is preferred.
     const owners = this.nodes.filter((node) => node.port === port);
     const runsWithoutContainer = ({ container }: ClusterNode) => container === undefined;
     return (
@@ -193,14 +193,12 @@ export class Addresses {
     return found.find(({ node }) => hasProcess(node)) ?? found[0];
   }
 
-  /** Whether a host name or IP address belongs to this computer. */
   private isThisComputer(host: string): boolean {
     const isExposed = (node: ClusterNode) => isBroker(node) && exposedHosts(this.listenersOf(node)).includes(host);
     return host === computerName || host === computerIp || this.nodes.some(isExposed);
   }
 }
 
-/** The interface through which a connection arrives. */
 type NetworkInterface = 'loopback' | 'network';
 
 function acceptsConnectionVia({ host }: Listener, via: NetworkInterface | undefined): boolean {

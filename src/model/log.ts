@@ -21,9 +21,7 @@ export interface ReplicaLog {
   readonly endOffset: number;
   /** The high watermark that this replica knows. A follower learns it one fetch after the leader. */
   readonly highWatermark: number;
-  /**
-   * The LEO of this follower as the leader knows it, from its last fetch; -1 if it has not fetched from this leader.
-   */
+  /** This follower's LEO as the leader knows it from the last fetch; -1 if it has not fetched from this leader. */
   readonly fetchedOffset: number;
   /** The start offset of each leader epoch in this log, in ascending order. Epochs without entries are left out. */
   readonly lineage: readonly EpochStart[];
@@ -35,7 +33,7 @@ export interface ReplicaLog {
   readonly original?: { readonly endOffset: number; readonly bytes: number };
 }
 
-/** A compacted log. A cleaning is one run of the log cleaner. It removes or shortens batches. */
+/** The state of a log after a cleaning. A cleaning is one run of the log cleaner. It removes or shortens batches. */
 export interface CleanedLog {
   /** Number of the last cleaning: the offset of its record in the history. */
   readonly cleaning: number;
@@ -106,16 +104,15 @@ export interface StoredBatch extends BatchHeader {
   readonly records: Uint8Array;
   /** The number of the codec, 0 to 4: none, gzip, snappy, lz4, zstd. */
   readonly compression: number;
-  /**
-   * All its records have the batch's greatest timestamp, which the leader set (message.timestamp.type=LogAppendTime).
-   */
+  /** If true, the leader set `maxTimestampMs`, and all records have it (message.timestamp.type=LogAppendTime). */
   readonly hasAppendTime: boolean;
   /** Smaller than the batch's range of offsets if a cleaning removed records. */
   readonly recordCount: number;
   /** Until this time (ms) a cleaned batch keeps its tombstones (KIP-534); null before a cleaning has found them. */
   readonly deleteHorizonMs: number | null;
-  /** Base offset of the segment that the leader appended it to, and the bytes before it in that segment. */
+  /** Base offset of the segment to which the leader appended the batch. */
   readonly segment: number;
+  /** The number of bytes before the batch in that segment. */
   readonly position: number;
   /** CRC-32C of the header's fields and the records, computed when the batch was written. */
   readonly checksum: number;

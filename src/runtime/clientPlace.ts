@@ -4,7 +4,7 @@ import { TranslatedLimit } from './translatedLimit';
 /**
  * The network in which the clients of this command run. It decides which addresses they can reach. 'here' is this
  * computer, 'inside' is the network of the brokers' containers, and 'outside' is another computer.
- * @throws LimitReached if KAFKA_LAB_FROM has an invalid value. This error ends the command with a one-line message.
+ * @throws TranslatedLimit if KAFKA_LAB_FROM is invalid. This error ends the command with a one-line message.
  */
 export function clientPlace(): ClientPlace {
   const placeName = process.env.KAFKA_LAB_FROM || 'here';

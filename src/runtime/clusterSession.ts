@@ -27,9 +27,9 @@ export class ClusterSession implements ClusterHost {
   private readonly time: SessionTime;
   private readonly loopGuard = new EndlessEventsGuard();
   readonly clients: RunningMembers; // The consumer group members whose processes are running.
-  /** True while the command keeps running and waits in real time. */
+  /** True while the command waits in real time. If false, waiting moves the cluster's clock forward. */
   isLongRunning = false;
-  /** The writer of the open transaction, while several changes share it. */
+  /** The writer of the open transaction, while `inOneTransaction` runs. */
   private sharedWriter: TransactionWriter | undefined;
   /** This transaction has changed the clock's mode or the profile. */
   private hasSetMeta = false;
@@ -39,7 +39,7 @@ export class ClusterSession implements ClusterHost {
     private readonly wallClock: () => number,
     /** Prints a line if an internal error stops the cluster's clock. */
     warn: (line: string) => void = () => undefined,
-    /** The command as typed; undefined if undo should ignore it. */
+    /** The command as typed; undefined if `kafka-lab undo` should ignore it. */
     private readonly commandWords?: readonly string[],
   ) {
     this.view = store.view;
@@ -151,7 +151,7 @@ export class ClusterSession implements ClusterHost {
     return this.time.clock();
   }
 
-  /** Cluster time now, ms. Reading it runs no due events. */
+  /** The cluster's time. Reading it runs no due events. */
   get currentTimeMs(): number {
     return this.time.currentMs();
   }
@@ -189,6 +189,7 @@ export class ClusterSession implements ClusterHost {
           const wallMs = this.wallClock();
           const writer = new TransactionWriter(this.store, this.loopGuard, this.clients, this.nextDueMs);
           this.view.nowMs = clock.nowMs;
+          // If the due events never end, the clock stops before them. Roll back and start again.
           if (!this.time.advanceToNow(writer, clock)) continue;
           const atStart = { nowMs: this.view.nowMs, random: writer.randomState, emitted: writer.emittedCount };
           const clockMeta = () => ({

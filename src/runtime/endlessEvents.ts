@@ -9,8 +9,8 @@ const extraRepeatsPerNode = 4;
 const maxEvents = 250_000;
 
 /**
- * Due events cause further due events without end. This is an internal error of kafka-lab, reported in one line. The
- * caller must roll the transaction back.
+ * Thrown when due events (expired timers) cause further ones without end. This is an internal error of kafka-lab,
+ * reported in one line. The caller must roll the transaction back.
  */
 export class EndlessEventsError extends Error {
   constructor(

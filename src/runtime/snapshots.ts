@@ -7,7 +7,7 @@ import { removeDrafts } from './drafts';
 import { requireTrusted } from './ownership';
 import { restoreCluster, saveCluster } from './savedClusters';
 
-/** The folder with the snapshots. It is beside the cluster's file. */
+/** This folder is beside the cluster's file. */
 const folderName = 'snapshots';
 const suffix = '.db';
 const maxNameLength = 100;
@@ -46,8 +46,7 @@ export function snapshotsOf(clusterPath: string): readonly Snapshot[] {
 
 /**
  * Stores the cluster's present state under a name, beside its file.
- * @param forceCommand the command to suggest for replacing an earlier snapshot; undefined if this command may replace
- * it
+ * @param forceCommand if given, an earlier snapshot is not replaced, and the error suggests this command
  * @throws ClusterFileError when an earlier snapshot may not be replaced, or the folder is not writable or is controlled
  * by another user
  */
@@ -103,7 +102,7 @@ export function removeSnapshots(clusterPath: string): void {
   if (!pathExists(folder)) return;
   withFileErrors(folder, 'written', () => {
     for (const { name } of snapshotsOf(clusterPath)) deleteSnapshot(clusterPath, name);
-    removeDrafts(folder);
+    removeDrafts(folder); // Drafts are unfinished files that killed commands have left.
     removeEmptyFolder(folder);
   });
 }

@@ -4,7 +4,7 @@ import type { Statements } from './connection';
 
 /** Earlier states of partitions, for brokers that do not know the controller's latest decisions. */
 export class EarlierPartitions {
-  /** Earlier states by topic id and time, so that a topic is read only once. */
+  /** A cache. The key is the topic id and the time. */
   private readonly topics = new Map<string, ReadonlyMap<number, Partial<Partition>>>();
 
   constructor(

@@ -75,7 +75,7 @@ export class RemovalCauses {
       for (const entry of history(file, { firstOffset: first, lastOffset: last })) this.apply(entry, topic.topicId);
   }
 
-  /** The deletion that removed a record. `historyOffset` is the offset of its batch in the history. */
+  /** The deletion that removed the record at `offset`. The history has the record's batch at `historyOffset`. */
   deletion(partition: number, offset: number, historyOffset: number): LossEvent | undefined {
     const events = this.deletions.get(partition) ?? [];
     // Binary search works, because later deletions end at higher offsets, unless a new leader has replaced the log.
@@ -89,7 +89,7 @@ export class RemovalCauses {
     return events.slice(low).find((each) => each.record > historyOffset);
   }
 
-  /** The cleaning that removed a record: the first one after which its batch lacks it. */
+  /** The cleaning that removed the record at `offset`: the first cleaning that did not keep it. */
   compaction(remaining: readonly RemainingRecords[], offset: number): LossEvent | undefined {
     const firstWithout = remaining.find(({ offsets }) => !offsets.has(offset));
     return firstWithout && this.compactions.get(firstWithout.cleaning);

@@ -8,7 +8,7 @@ import type { Statements } from './connection';
 import { topicRanges } from './eventRanges';
 import { history } from './history';
 
-/** All events one by one, oldest first. `topics` selects the events of these topics and their partitions. */
+/** All events, oldest first. Similar events are not grouped. `topics` selects these topics and their partitions. */
 export function* singleEvents(
   file: Statements,
   topics?: readonly string[],
@@ -19,7 +19,7 @@ export function* singleEvents(
     (event, offset) => {
       if (!topics || topics.includes(event.topic)) pending.push([event, offset]);
     },
-    () => undefined,
+    /* finishCause */ () => undefined,
   );
   let current: HistoryEntry | undefined;
   function* flush(): Iterable<ClusterEvent> {

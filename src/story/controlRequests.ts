@@ -9,7 +9,6 @@ import type { PartitionState } from './partitionStory';
 /** The maximum number of partition names in a request's text. With more partitions, the text gives only the count. */
 const maxPartitionNames = 3;
 
-/** Partitions by topic and number, with their leader epochs. */
 class PartitionSet {
   private readonly byTopic = new Map<string, Map<number, number>>();
   private size = 0;
@@ -27,7 +26,6 @@ class PartitionSet {
     this.size = 0;
   }
 
-  /** The names of a few partitions, or the number of many. */
   text(nameOf: (name: string, leaderEpoch: number) => Phrase): Phrase {
     if (this.size > maxPartitionNames) return ['{0} partitions', this.size];
     const names = [...this.byTopic].flatMap(([topic, partitions]) =>
@@ -72,7 +70,7 @@ export class ControlRequests {
     return readRecord(this.readers, record);
   }
 
-  /** Changes of partitions are handled by `addChange`, which needs the previous state. */
+  /** These readers ignore the records of partitions. `addChange` handles those, because it needs the previous state. */
   private readonly readers: RecordReaders<[], Phrase | undefined> = {
     RegisterBrokerRecord: ({ brokerId }) => {
       this.newBrokerIds.add(brokerId);
@@ -93,7 +91,7 @@ export class ControlRequests {
       this.isDeletion = true;
       this.hasChanges = true;
       for (const { partition, replicas } of this.facts.partitionsOf(topicId)) {
-        this.stopReplica.add(name, partition, 0);
+        this.stopReplica.add(name, partition, /* leaderEpoch, not printed */ 0);
         for (const id of replicas) if (this.isAlive(id)) this.stopReplicaBrokers.add(id);
       }
       return undefined;
@@ -126,18 +124,18 @@ export class ControlRequests {
     ...ignoredRecords('RemoveAccessControlEntryRecord'),
   };
 
-  /** Handles a new or changed partition. */
+  /** Handles a changed partition, or a new one (`before` is undefined). */
   addChange(topic: string, before: PartitionState | undefined, after: PartitionState): void {
     this.hasChanges = true;
     const isNewEpoch = before === undefined || after.leaderEpoch > before.leaderEpoch;
-    if (before) this.addStopped(topic, before, after, isNewEpoch);
+    if (before) this.addStopReplica(topic, before, after, isNewEpoch);
     // If a leader changes its ISR, the leader epoch stays. The controller then sends only UpdateMetadata.
     if (after.leader === noLeader || !isNewEpoch) return;
     this.leaderAndIsr.add(topic, after.partition, after.leaderEpoch);
     for (const id of after.replicas) this.leaderAndIsrBrokers.add(id);
   }
 
-  private addStopped(topic: string, before: PartitionState, after: PartitionState, isNewEpoch: boolean): void {
+  private addStopReplica(topic: string, before: PartitionState, after: PartitionState, isNewEpoch: boolean): void {
     let hasStopped = false;
     const stop = (id: number) => {
       hasStopped = true;

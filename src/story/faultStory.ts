@@ -22,8 +22,8 @@ function peerPhrase(other: FaultOf<'cut'>['other'], facts: StoryFacts): Phrase {
 }
 
 /**
- * Creates the event for each kind of fault. In the record, `sinceMs` is null if the fault ends. The last argument of
- * `nodeEvent` and `basicEvent` is not printed. It is the key by which similar events are grouped.
+ * In the record, `sinceMs` is null if the fault ends. The first argument of `nodeEvent` and `basicEvent` is the kind of
+ * the event. Their last argument is not printed. It is the key by which similar events are grouped.
  */
 const faultEventBuilders: {
   readonly [Kind in FaultKind]: (fault: FaultOf<Kind>, record: FaultRecord, facts: StoryFacts) => StoryEvent;

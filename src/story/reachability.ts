@@ -65,8 +65,8 @@ export class Reachability {
     const { interBroker, advertised } = listeners;
     const intendedName = origin === 'inside' ? interBroker : (externalListener(listeners)?.name ?? interBroker);
     const works = (name: string) => this.brokers.some((each) => addresses.reaches(origin, each, name));
-    const isUnreachable = !clientPlaces.some((place) => addresses.reaches(place, broker, intendedName));
-    if (isUnreachable && addresses.advertisedListener(broker, intendedName)) return intendedName;
+    const worksNowhere = !clientPlaces.some((place) => addresses.reaches(place, broker, intendedName));
+    if (worksNowhere && addresses.advertisedListener(broker, intendedName)) return intendedName;
     return [intendedName, ...advertised.map(({ name }) => name)].find(works) ?? intendedName;
   }
 }
@@ -78,7 +78,7 @@ export interface WrongAddress {
   readonly text: Phrase;
 }
 
-/** The advertised addresses that do not work for the clients in `place`, or for the other brokers. */
+/** The advertised addresses that fail for the clients in `place`, or for brokers. One other broker stands for all. */
 export function wrongAddresses(view: ClusterView, place: ClientPlace): readonly WrongAddress[] {
   const reachability = new Reachability(view);
   const { addresses, brokers } = reachability;

@@ -16,7 +16,7 @@ export interface Paint {
 export async function loadPaint(codes: ColourCodes | undefined): Promise<Paint> {
   if (!codes) return { heading: plain, good: plain, warning: plain, bad: plain, faint: plain };
   const { Chalk } = await import('chalk');
-  const chalk = new Chalk({ level: 1 });
+  const chalk = new Chalk({ level: 1 }); // 16 colours
   // Each sample is the letter x between an opening and a closing colour code. `withMark` adds a random number to both
   // codes. Only codes with this number reach the terminal, so that a user's data cannot contain working colour codes.
   const style = (sample: string) => {

@@ -29,7 +29,6 @@ interface Part {
   readonly text: string;
 }
 
-/** Splits a sentence at its placeholders. */
 function splitSentence(sentence: string): readonly [start: string, ...Part[]] {
   const [start, ...pieces] = sentence.split(placeholder);
   const parts: Part[] = [];

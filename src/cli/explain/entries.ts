@@ -12,7 +12,7 @@ interface EntryText {
   readonly title: string;
   /** Markdown; `{name}` in it is that configuration's value in the cluster. */
   readonly text: string;
-  /** Other common names for it. */
+  /** Other common names for the explained term. */
   readonly also?: readonly string[];
 }
 
@@ -45,7 +45,7 @@ export interface ToolError extends EntryText, Translations<EntryText>, ProfileFi
   readonly says: string;
   /** Commands that help to find the cause. */
   readonly way?: readonly string[];
-  /** Commands that reproduce the error, for a test. The last one prints it. The cluster is that of `Term.see`. */
+  /** Commands that reproduce the error, for a test. The last one prints it. They use the same cluster as `Term.see`. */
   readonly provoke: readonly string[];
 }
 
@@ -113,7 +113,6 @@ export function findName(names: Iterable<string>, spelling: string): string | un
   return undefined;
 }
 
-/** The maximum number of names that are suggested for an unknown one. */
 const maxSuggestions = 6;
 /** A name is suggested only if its `distance` is below this value. */
 const maxDistance = 0.3;

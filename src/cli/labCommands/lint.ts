@@ -55,7 +55,6 @@ export async function lint(
     ]);
 }
 
-/** A report for `--format json`, with English sentences in place of phrases. */
 function reportData({ file, findings }: Report) {
   return { file, findings: findings.map((each) => ({ ...each, message: english(each.message) })) };
 }
@@ -73,8 +72,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
     if (!original)
       return [{ line: 1, message: ['its original, {0}, cannot be read as a lab', originalOf(file)], lines: [] }];
     for (const { line, message } of translationProblems(original, lab)) addFinding(line, message);
-    // If the translation has the same console blocks as the original, do not run them. Linting the original checks
-    // them.
+    // Do not run console blocks that equal those of the original, because linting the original checks them.
     if (findings.length > 0 || trimLineEnds(withBlocksOf(originalText, text) ?? '') === trimLineEnds(text))
       return findings;
     // Without --yes, skip the commands. Then a user can lint the text of a translation without giving consent.

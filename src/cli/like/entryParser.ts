@@ -1,7 +1,7 @@
 import type { Message } from '../../text/phrase';
 import type { SavedCluster } from './savedCluster';
 
-/** Adds the data of an entry to the saved cluster. `location` is the entry's file and line, for messages. */
+/** Adds an entry's data to what is known about the real cluster. `location` is its file and line, for messages. */
 export type AddEntry = (cluster: SavedCluster, location: Message) => void;
 
 /** Parses one kind of entry in a tool's output. An entry is one line, unless a terminal or an email has wrapped it. */

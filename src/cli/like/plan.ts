@@ -20,15 +20,12 @@ const neverCopied = new RegExp(
     .join('|'),
 );
 
-/**
- * Whether a broker's setting is never copied, for example because it has an address, a directory, a role, a class or a
- * secret.
- */
+/** Whether `init --like` never copies this broker setting, such as an address, directory, role, class or secret. */
 export function isNeverCopied(name: string): boolean {
   return neverCopied.test(name);
 }
 
-/** The lines that all described brokers have in their server.properties; undefined if no broker is described. */
+/** The lines that are in every known server.properties of the real brokers; undefined if none is known. */
 export function sharedProperties({ brokers }: SavedCluster): ReadonlyMap<string, string> | undefined {
   const [first, ...others] = [...brokers.values()].flatMap(({ staticConfigs }) =>
     staticConfigs ? [staticConfigs] : [],
@@ -117,8 +114,8 @@ function createCopyCheck(profile: Profile): (name: string, value: string) => boo
 }
 
 /**
- * The profile's server.properties, without settings that the original cannot have. If it had them, `kafka-topics
- * --describe` would show them for every topic.
+ * The profile's server.properties, without settings that the real brokers evidently do not set. If they set them,
+ * `kafka-topics --describe` would show them for every topic.
  */
 function likelyProperties({ id, serverProperties }: Profile, cluster: SavedCluster): Properties {
   const unsetNames = new Set(

@@ -20,7 +20,7 @@ export interface BrokerOverview extends PartitionRoles {
   readonly sessionLeftMs: number | null;
 }
 
-/** The overview of one broker. @param roles counts the broker's replicas, and the partitions that it leads */
+/** @param roles the number of the broker's replicas, and of the partitions that it leads */
 export function brokerOverview(view: ClusterView, node: ClusterNode, roles: PartitionRoles): BrokerOverview {
   const expiryMs = nextExpiryMs(view, node);
   return {

@@ -6,7 +6,6 @@ import { userTranslator } from '../language';
 /** What a function needs to format text for the terminal: colours, language and width. */
 export interface Canvas {
   readonly paint: Paint;
-  /** Translates phrases into the user's language. */
   readonly translate: Translator;
   /** Longest line, in columns; undefined for no limit. */
   readonly columns?: number | undefined;

@@ -8,7 +8,6 @@ import { isInternalTopic } from '../../model/topicNames';
 import { RoleCounter } from './roles';
 import { TopicCache } from './topicCache';
 
-/** The possible problems of a partition. */
 const partitionProblems = ['offline', 'underMinIsr', 'underReplicated', 'notPreferred'] as const;
 
 /** Numbers of topics, partitions, partitions with each problem, and lost records. */
@@ -32,12 +31,12 @@ export interface PartitionOverview {
   readonly leaderEpoch: number;
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
-  /** Replicas whose broker is gone, or whose log directory has failed. */
+  /** Replicas whose broker is not alive, or whose log directory has failed. */
   readonly offlineReplicas: readonly number[];
   /** Eligible leader replicas (KIP-966). */
   readonly elr: readonly number[];
   readonly minIsr: number;
-  /** It has no leader, or its leader is gone. */
+  /** The partition has no leader, or its leader is not alive. */
   readonly offline: boolean;
   readonly underMinIsr: boolean;
   readonly underReplicated: boolean;
@@ -72,7 +71,7 @@ export interface TopicPartitions {
   readonly listedByRank: readonly (readonly PartitionOverview[])[];
 }
 
-/** The overview of all partitions, with the roles of each broker. */
+/** The inherited counts are for the selected topics. `internal` counts the internal topics that are not selected. */
 interface Partitions extends PartitionCounts {
   readonly partitions: readonly PartitionOverview[];
   readonly internal: PartitionCounts;
@@ -108,7 +107,6 @@ export function overviewPartitions(view: StoredCluster, scope: PartitionScope): 
   };
 }
 
-/** Facts about the cluster that the overview of every partition needs. */
 interface ClusterFacts {
   /** Ids of the brokers that are alive. */
   readonly alive: ReadonlySet<number>;
@@ -191,7 +189,7 @@ function partitionOverview(
   { alive, withLogs, lost, ids }: ClusterFacts,
 ): PartitionOverview {
   const [replicas, isr] = [ids.parse(texts.replicas), ids.parse(texts.isr)];
-  // A leader can be gone while no controller replaces it. Then the partition is offline too.
+  // A dead broker stays the leader until a controller replaces it. Then the partition is offline too.
   const offline = !alive.has(texts.leader);
   const { partition, leader, leaderEpoch } = texts;
   const hasLogs = withLogs.size > 0 && withLogs.has(`${topic.topicId}-${partition}`);

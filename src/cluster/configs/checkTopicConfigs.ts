@@ -33,7 +33,7 @@ export function checkTopicConfigsAtController(
   const { failure, valueOf } = checkNamesAndValues(catalog, overrides, combined);
   const firstFailure = failure ?? checkCompactionLag(valueOf);
   if (firstFailure !== undefined || catalog.rules.remoteStorage === undefined) return firstFailure;
-  // The release's rules for tiered storage. Only in KRaft mode can a topic disable it again (KIP-950).
+  // A topic can disable tiered storage again only in KRaft mode (KIP-950).
   const { cleanupPolicies, canBeDisabled } = catalog.rules.remoteStorage;
   if (
     !canBeDisabled &&

@@ -29,9 +29,9 @@ export interface PartitionChangeRules {
   readonly minIsr: number;
   /** Eligible leader replicas are enabled (KIP-966). */
   readonly hasElr: boolean;
-  /** Which replicas must be in sync to complete a reassignment: all target replicas, or only the added ones. */
+  /** A reassignment needs all target replicas in sync, or only the added ones (unless it removes more than it adds). */
   readonly reassignmentCompletion: Profile['reassignmentCompletion'];
-  /** A smaller ISR starts a new leader epoch. Brokers in ZooKeeper mode need this during a migration. */
+  /** Whether an ISR shrink starts a new leader epoch. Brokers in ZooKeeper mode need this during a migration. */
   readonly shrinkStartsEpoch: boolean;
   readonly controllerEpoch: number;
 }
@@ -109,7 +109,7 @@ export function changePartition(
   };
 }
 
-/** The fields of a change while it is built. It is mutable, for speed, because one turn can create many changes. */
+/** The fields of a change while it is built. They are mutable for speed: one turn can create many changes. */
 type ChangedFields = {
   -readonly [K in keyof Omit<
     PartitionChangeRecord,

@@ -7,10 +7,9 @@ import { replicaListProblem } from './replicaLists';
 
 /**
  * Adds the new replicas and marks the old ones for removal (ReplicationControlManager.changePartitionReassignment,
- * PartitionReassignmentReplicas). `changePartition` completes the reassignment once the ISR allows it, or immediately
- * if there are no new replicas. As in Kafka, the target is compared with all present replicas, even during another
- * reassignment. If no replica is added, `addingReplicas` keeps its old value. If none is removed, `removingReplicas`
- * keeps its old value.
+ * PartitionReassignmentReplicas). `change` completes the reassignment as soon as the ISR allows it. Without new
+ * replicas, this can be at once. As in Kafka, the target is compared with all present replicas, even during another
+ * reassignment. `addingReplicas` and `removingReplicas` each keep their old value if the new list is empty.
  */
 export function startReassignment(
   turn: Turn,

@@ -56,8 +56,8 @@ export function snapshotsOf(view: ClusterView, node: ClusterNode): readonly Meta
 }
 
 /**
- * The first snapshot of a controller in a quorum that began as dynamic. kafka-storage wrote it with the voters
- * (Formatter.writeDynamicQuorumSnapshot).
+ * The snapshot that kafka-storage writes for an initial voter of a dynamic quorum (KIP-853). It lists the voters
+ * (Formatter.writeDynamicQuorumSnapshot). Other nodes have no such snapshot.
  */
 function* firstSnapshot(view: ClusterView, node: ClusterNode): Iterable<MetadataSnapshot> {
   if (!isController(node)) return;
@@ -76,7 +76,10 @@ interface Period {
   readonly startedMs: number;
   readonly fromMs: number;
   readonly untilMs: number;
-  /** The term of the quorum's leader. `unlisted` counts the records up to `sinceMs` that the history does not store. */
+  /**
+   * The leader's term. `lostSinceMs` is null while the quorum works. `unlisted` counts the metadata records up to
+   * `sinceMs` that the history does not store, such as NoOpRecords.
+   */
   readonly term: Pick<ActiveController, 'epoch' | 'sinceMs' | 'lostSinceMs' | 'unlisted'>;
 }
 
@@ -90,7 +93,7 @@ function* periodsOf(view: ClusterView, node: ClusterNode): Iterable<Period> {
     if (term?.lostSinceMs === null && startedMs !== undefined && logStartMs !== undefined)
       yield { startedMs: Math.max(startedMs, logStartMs), fromMs, untilMs, term };
   };
-  const firstOffset = quorumStartOffset(view);
+  const quorumStartInHistory = quorumStartOffset(view);
   const types: readonly RecordType[] = [
     'ControllerChangeRecord',
     'RegisterNodeRecord',
@@ -101,7 +104,7 @@ function* periodsOf(view: ClusterView, node: ClusterNode): Iterable<Period> {
     if (record.type === 'RegisterNodeRecord') {
       // An earlier node had the same id.
       if (record.id === node.id) startedMs = undefined;
-    } else if (offset < firstOffset && record.type !== 'NodeProcessRecord') continue;
+    } else if (offset < quorumStartInHistory && record.type !== 'NodeProcessRecord') continue;
     else if (record.type === 'RegisterControllerRecord') logStartMs ??= timeMs;
     else if (record.type === 'ControllerChangeRecord') {
       yield* periodUntil(timeMs);

@@ -53,7 +53,7 @@ async function committedOf(cluster: RealView, id: string, partitionName: string)
   return offsets;
 }
 
-/** The properties (aspects) of a consumer group that a check can read. The subject is the group id. */
+/** What a check can read of a consumer group, by its id. `read` uses the simulated cluster, `readReal` a real one. */
 export const groupChecks: SubjectKind<string> = {
   aspects: {
     existence: {
@@ -74,8 +74,7 @@ export const groupChecks: SubjectKind<string> = {
       label: (id) => ['number of members of group {0}', id],
       read: (view, id) => {
         const { metadata, consumer } = groupOf(view, id);
-        // `metadata` has the members in the coordinator's memory. `consumer` is a group of the consumer protocol
-        // (KIP-848).
+        // `metadata` has the members in the coordinator's memory. `consumer` is set with the protocol of KIP-848.
         return metadata?.members.length ?? consumer?.members.size ?? 0;
       },
       readReal: async (cluster, id) => (await realGroupOf(cluster, id)).members,
@@ -110,5 +109,5 @@ export const groupChecks: SubjectKind<string> = {
       },
     },
   },
-  states: existenceStates,
+  states: existenceStates, // The short forms "group g exists" and "group g gone".
 };
