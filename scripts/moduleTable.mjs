@@ -2,15 +2,15 @@ import { resolve } from 'node:path';
 import { build, transform } from 'esbuild';
 import { importedPath, withLazyImports } from './lazyImports.mjs';
 
-/** Node loads these big libraries from node_modules when a command needs them. The launcher supplies `bindings`. */
+/** Node loads these big libraries from node_modules on demand. Our loader replaces `bindings` (for better-sqlite3). */
 const external = ['bindings', '@colors/colors', '@platformatic/kafka', 'jks-js', 'node-forge', 're2js'];
 
 /** @satisfies {import('esbuild').CommonOptions} */
 const nodeOptions = { format: 'cjs', platform: 'node', target: 'node20', supported: { 'dynamic-import': false } };
 
-/** The launcher and the loader split the table at this text. */
+/** The launcher (bin/kafka-lab.cjs) and the loader (src/runtime/loader) split the table at this text. */
 const separator = '\n// next module\n';
-/** bin/kafka-lab.cjs reads this many bytes to get the loader. */
+/** The launcher reads this many bytes to get the loader. */
 const maxLoaderBytes = 8192;
 
 /**
@@ -31,7 +31,7 @@ export async function moduleTable(loader, entry) {
   const texts = await Promise.all(modules);
   const table = texts.map((code) => `(function(module,require,__filename,__dirname){${code}})`).join(separator);
   if (!table.slice(0, maxLoaderBytes).includes(separator)) throw new Error('The loader is too long for the launcher');
-  // The loader reads the table as Latin-1, which is faster than UTF-8. esbuild escapes all text but patterns.
+  // The loader reads the table as Latin-1, which is faster than UTF-8. esbuild does not escape regular expressions.
   if (Buffer.byteLength(table) !== table.length) throw new Error('Write the characters of patterns as \\uXXXX');
   return table;
 }
@@ -51,9 +51,9 @@ async function linkAndMinify(code, path, names) {
 }
 
 /** A library or the loader with its own dependencies, as one module. @param {string} name */
-async function libraryCode(name, unsupported = {}) {
+async function libraryCode(name, syntaxSupport = {}) {
   const stdin = { contents: `module.exports = require(${JSON.stringify(name)});`, resolveDir: '.' };
-  const options = { ...nodeOptions, supported: { ...nodeOptions.supported, ...unsupported } };
+  const options = { ...nodeOptions, supported: { ...nodeOptions.supported, ...syntaxSupport } };
   const { outputFiles } = await build({ ...options, stdin, bundle: true, minify: true, external, write: false });
   const code = outputFiles.map(({ text }) => text.trimEnd()).join('');
   // Loading child_process takes 3 ms. Commander needs it only for subcommands in other programs, and we have none.

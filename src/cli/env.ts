@@ -34,7 +34,7 @@ export function addEnvCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** `env --bin`: fills a folder with a link for each tool. Other files in the folder are kept. */
+/** `env --bin`. Other files in the folder are kept. */
 function createBinFolder(folder: string, context: CliContext): void {
   writeLinks(resolve(folder), launcherOf(context));
   context.out(
@@ -46,18 +46,18 @@ function createBinFolder(folder: string, context: CliContext): void {
   );
 }
 
-/** Name of the folder of links in the user's folder, or beside the cluster's file. */
+/** Name of the folder of links in `userFolder` (~/.local/share/kafka-lab), or beside the cluster's file. */
 export const linkFolderName = 'path';
 
 /**
  * Creates a folder for the PATH with two links for each tool, NAME and NAME.sh, and returns its path. It tries three
- * places in order: the package, the user's own folder, and the folder of the cluster's file.
+ * places in order: the package, `userFolder`, and the folder of the cluster's file.
  */
 export function linkFolder(context: CliContext): string {
   const launcher = launcherOf(context);
   const user = currentUser();
   // Users who can change the launcher could already run any code. So they may also own the links in the package.
-  // `running` passes the launcher's owner and permissions to `whyCommandsUntrusted`.
+  // `running` is the file of the running program. `whyCommandsUntrusted` trusts the users who can change it.
   const packageUser = () => user && { ...user, running: statSync(launcher) };
   const candidates = [
     { folder: join(context.installedAt, 'dist', 'path'), trustedUser: packageUser },

@@ -43,7 +43,7 @@ export function addEventsCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** The events that the options select. Without --all, similar events with the same cause form one group (one entry). */
+/** Without --all, similar events with the same cause form one group (one entry). */
 function* selectedEvents(
   view: StoredCluster,
   { all, last, topic, problems }: EventsOptions,

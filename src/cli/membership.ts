@@ -74,7 +74,7 @@ interface AddOptions {
   readonly wait: boolean;
 }
 
-/** Reads a properties file. @throws CliRefusal if it can't be read */
+/** @throws CliRefusal if the file can't be read */
 function readProperties(path: string): ReadonlyMap<string, string> {
   const text = readTextIfReadable(path);
   if (text === undefined) throw new CliRefusal(["{0} can't be read", path]);

@@ -44,7 +44,7 @@ export function addControllerCommand(program: Command, context: CliContext): voi
 
 const controllerColumns: readonly Phrase[] = [['Controller'], ['Address'], ['Process'], ['Votes'], ['Active']];
 
-/** The subcommands that brokers and controllers have in common: stop, kill, start and list. */
+/** The subcommands that brokers and controllers have in common. */
 function addNodeCommands(command: Command, role: Role, context: CliContext): void {
   const exampleId = role === 'broker' ? '1' : '101';
   const change = (

@@ -10,7 +10,7 @@ const watchedPollMs = 500;
 const minSleepMs = 40;
 
 /**
- * Sleeps until a cluster's file may have changed, or until `wakeUp` ends the sleep. It sleeps `watchedPollMs` at most.
+ * Sleeps until a cluster's file may have changed, until `wakeUp` ends the sleep, or until the next check is due.
  * @param wakeUp watches the file's folder. Other code can trigger it too, for example after a key press
  * @param path the cluster's file, or undefined if there is none. Without a file the folder is not watched, because
  * another command may replace the folder

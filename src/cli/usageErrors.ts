@@ -3,7 +3,6 @@ import type { Sentence } from '../text/korean/sentences';
 import type { Phrase } from '../text/phrase';
 import { toolNames } from '../tools/registry';
 
-/** The maximum number of commands that an error suggests. */
 const maxSuggestions = 3;
 
 /** Messages of commander, each with the sentence that replaces it. The groups of the pattern fill the placeholders. */
@@ -23,7 +22,6 @@ const simpleErrors: readonly (readonly [pattern: RegExp, sentence: Sentence])[] 
 /**
  * Turns an error message of commander into a phrase that can be translated. After an unknown command or option, the
  * phrase suggests what the user may have meant.
- * @param text commander's own message
  */
 export function usageError(text: string, program: Command, argv: readonly string[]): Phrase {
   const message = text.trim().replace(/^error: /, '');
@@ -52,7 +50,7 @@ export function usageError(text: string, program: Command, argv: readonly string
 function valueError(sentence: Sentence, value: string, name: string, parserMessage: string): Phrase {
   const choices = /^Allowed choices are (.*)\.$/.exec(parserMessage)?.[1];
   const advice: Phrase = choices ? ['Allowed choices are {0}.', choices] : JSON.parse(parserMessage);
-  // A phrase is a text, or an array of a sentence and its values. If it contains the value, it is clear enough alone.
+  // `advice` is a text, or an array of a sentence and its values. If it names the wrong value, it is enough alone.
   return value !== '' && advice.includes(value) ? advice : [sentence, value, name, advice];
 }
 

@@ -19,7 +19,6 @@ export function splitFrontMatter(text: string): SplitFile {
   return match ? { yaml: match[1]!, bodyStart: match[0].length } : { yaml: undefined, bodyStart: 0 };
 }
 
-/** The definition of a field of the front matter. */
 interface Field<T> {
   /** The valid values, as text for the error message. */
   readonly expected: Message;

@@ -62,7 +62,7 @@ function sortByFollows<T>(labs: readonly T[], frontOfLab: (lab: T) => FrontMatte
   return ordered.length === labs.length ? ordered : labs;
 }
 
-/** The front matter of a lab, without reading its steps; undefined if there is none. */
+/** Does not read the lab's steps. Undefined if the file has no valid front matter. */
 function frontMatterOf(path: string): FrontMatter | undefined {
   if (!existsSync(path)) return undefined;
   const { yaml } = splitFrontMatter(normalizedText(readFileSync(path)));

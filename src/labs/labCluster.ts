@@ -17,7 +17,7 @@ export function createLabCluster(
   wallClock: () => number,
 ): void {
   const profile = profiles[profileId];
-  const { defaultControllers } = controllerOf(profile).quorum;
+  const { defaultControllers } = controllerOf(profile).quorum; // 0 in ZooKeeper mode.
   const isCombined = combined && defaultControllers > 0;
   const plan = {
     profile,
@@ -31,6 +31,5 @@ export function createLabCluster(
     brokerConfigs: config,
     words: ['kafka-lab', 'lab', 'start', id],
   } as const;
-  const replacesExisting = true;
-  createCluster(path, plan, wallClock, replacesExisting);
+  createCluster(path, plan, wallClock, /* mayReplace */ true);
 }

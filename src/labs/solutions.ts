@@ -10,7 +10,7 @@ export interface DeadEnd {
   readonly failedCheckResult: CheckResult;
 }
 
-/** The commands of a step's solution, in their order. */
+/** The commands of a step's solution, in their order. `scenario` is the lab's profile and variant. */
 export function solutionOf(step: Step, scenario: Scenario): readonly string[] {
   return commandsIn([...step.parts, ...(step.solution ?? [])], scenario);
 }
@@ -25,7 +25,7 @@ export function commandsIn(parts: Lab['intro'], scenario: Scenario): readonly st
   return blocksIn(parts, scenario).flatMap(({ entries }) => entries.map(({ command }) => command));
 }
 
-/** Runs commands in a sandbox, and ignores their output. */
+/** Runs commands in a sandbox (a shell with a scratch folder and a cluster). Ignores their output. */
 export async function runAll(sandbox: Sandbox, commands: readonly string[]): Promise<void> {
   for (const command of commands) await sandbox.runSilently(command);
 }

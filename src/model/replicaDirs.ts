@@ -53,7 +53,7 @@ export interface BrokerDir {
   readonly dir: string;
 }
 
-/** Writes and parses `StoredFault.target` for the faults of a directory. */
+/** Writes and parses the text that says which directory has a fault (`StoredFault.target`). */
 export const dirTargetFormat = {
   write: ({ broker, dir }: BrokerDir): string => `${broker} ${dir}`,
   read(target: string): BrokerDir {

@@ -39,7 +39,6 @@ export class ShellHistory {
     }
   }
 
-  /** Deletes the file if it is ours. */
   remove(): void {
     if (this.isOurs()) rmSync(this.file);
   }

@@ -3,7 +3,6 @@ import { LimitReached } from '../jvm/limit';
 import type { Phrase } from '../text/phrase';
 import { TranslatedLimit } from './translatedLimit';
 
-/** How many bytes are read at once. */
 const pieceBytes = 1 << 16;
 
 /** The size limit of an input, bytes. A reassignment plan for a million partitions has half this size. */

@@ -7,7 +7,6 @@ import { lastProducerIdCounter } from './producerRows';
 import { idsFromText } from './rows';
 import type { StateView } from './stateView';
 
-/** How many images are joined into one text. */
 const imagesPerText = 1000;
 
 /** Collects before-images: copies of table rows before records change them. Undo restores them (see RowRestorer). */
@@ -53,7 +52,7 @@ export class BeforeImages {
 
   /**
    * Saves the rows for each record type. 'nothing' means that the record changes no table. A table with only one row
-   * has the key 1. The file images.ts describes the formats "placed", "added" and "p".
+   * has the key 1. Undo deletes the partition of an "added" image, and rebuilds the replicas of a "placed" topic.
    */
   private readonly readers: RecordReaders<[before: Partition | undefined], void> = {
     RegisterNodeRecord: ({ id }) => this.saveRow('node', id),
@@ -150,7 +149,10 @@ export class BeforeImages {
     RemoveAccessControlEntryRecord: ({ id }) => this.saveRow('acl', id),
   };
 
-  /** Saves a PartitionImage. It runs no query and builds the JSON by hand, because a turn may have 100,000 changes. */
+  /**
+   * Saves a "p" image: a partition's old epochs, and a letter and the old value for each changed column. It runs no
+   * query and builds the JSON by hand, because a turn may have 100,000 changes.
+   */
   private savePartition(record: PartitionChangeRecord, topic: number, before: Partition): void {
     let letters = '';
     let values = '';
@@ -188,7 +190,7 @@ export class BeforeImages {
     );
   }
 
-  /** Saves the rows of the table `replica` for the partition's old and new brokers, and their log directories. */
+  /** Covers the partition's old and new brokers, and their log directories. */
   private saveReplicaRows(topic: number, partition: number, replicas: readonly number[]): void {
     const before = this.view
       .sql('SELECT replicas FROM partition WHERE topic = ? AND partition = ?')
@@ -205,12 +207,11 @@ export class BeforeImages {
     else this.add('none', table, ...key);
   }
 
-  /** Saves all rows that meet a condition. */
   private saveRows(table: string, condition: string, ...parameters: ColumnValue[]): void {
     for (const row of this.select(table, condition).all(parameters) as ColumnValue[][]) this.add('row', table, ...row);
   }
 
-  /** `raw` changes a statement, and statements are cached by their text. The alias `image` makes this text unique. */
+  /** `raw()` makes a statement return arrays. Statements are shared by text, so the alias `image` makes it unique. */
   private select(table: string, condition: string): Statement {
     return this.view.sql(`SELECT * FROM ${table} AS image WHERE ${condition}`).raw();
   }

@@ -28,7 +28,10 @@ export class RowRestorer {
     for (let index = images.length - 1; index >= 0; index--) this.restore(images[index]!);
   }
 
-  /** The first item of an image is its kind. 'none' means that the row did not exist. See images.ts for all kinds. */
+  /**
+   * The first item of an image is its kind. 'p': a changed partition. 'added': a new partition. 'placed': the replicas
+   * of a deleted topic. 'row': an old row. 'none': the key of a row that did not exist.
+   */
   private restore(image: Image): void {
     if (image[0] === 'p') return this.restorePartition(image);
     if (image[0] === 'added') return this.deletePartition(image);
@@ -52,7 +55,7 @@ export class RowRestorer {
     update.run(values);
   }
 
-  /** Restores the replica rows of a topic after its partitions. */
+  /** Rebuilds a topic's rows in table `replica` from its partitions, which must be restored first. */
   private restoreReplicas(topic: number): void {
     const insert = this.view.sql('INSERT INTO replica (broker, topic, partition) VALUES (?, ?, ?)');
     const rows = this.view.sql('SELECT partition, replicas FROM partition WHERE topic = ?').all(topic) as {

@@ -9,9 +9,7 @@ export interface TransactionRow {
   readonly state: TransactionState;
   readonly start_ms: number;
   readonly partitions: string;
-  /**
-   * The transaction's additional fields (table `txn_memory`), as JSON. Null for a row from schema version 5 or older.
-   */
+  /** A TransactionExtraState (table `txn_memory`), as JSON. Null for a row from schema version 5 or older. */
   readonly memory: string | null;
 }
 

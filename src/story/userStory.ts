@@ -4,7 +4,7 @@ import { basicEvent } from './basicEvents';
 import type { StoryEvent } from './event';
 
 function userEvents(subject: Phrase, what: Phrase): readonly StoryEvent[] {
-  return [basicEvent('config', subject, what, english(what))];
+  return [basicEvent('config', subject, what, /* groupKey */ english(what))];
 }
 
 const quotaNouns = { user: 'user {0}', 'client-id': 'client {0}', ip: 'address {0}' } as const;

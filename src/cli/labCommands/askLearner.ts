@@ -52,7 +52,7 @@ export async function askForLab(
   });
 }
 
-/** Asks the user. Returns undefined if the user presses Ctrl-C. */
+/** Returns undefined if the user presses Ctrl-C. */
 async function unlessCancelled<T>(context: CliContext, ask: () => Promise<T>): Promise<T | undefined> {
   try {
     return await runPrompt(context, ask);
@@ -62,7 +62,7 @@ async function unlessCancelled<T>(context: CliContext, ask: () => Promise<T>): P
   }
 }
 
-/** The text of a choice without backticks, for places that do not render Markdown. */
+/** For places that do not render Markdown. */
 function withoutBackticks(text: string): string {
   return text.replaceAll('`', '');
 }

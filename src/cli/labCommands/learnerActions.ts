@@ -16,15 +16,13 @@ import type { ConsentOptions } from './consent';
 import { printLabJson, textOf } from './labJson';
 import { LabPrinter } from './printer';
 
-/** The learner's attempt at the active lab, and the printer for its texts. */
 interface LabContext {
   readonly attempt: LabAttempt;
   readonly printer: LabPrinter;
 }
 
 /**
- * Returns the learner's attempt at a lab.
- * @param id the lab; by default the active lab
+ * Returns the learner's attempt at the lab `id`.
  * @throws CliRefusal if the learner has not started this lab
  */
 export function requireAttempt(context: CliContext, id = activeLab(context.home)): LabAttempt {
@@ -125,7 +123,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     // `stuck` is set if the learner has changed the cluster so that the step's solution no longer works.
     const stuck = await attempt.findDeadEnd();
     const isGoalReached = !stuck && !attempt.openQuestion && attempt.step.checks.length > 0 && attempt.isPassed;
-    const nextHint = isGoalReached ? undefined : attempt.hint(stuck !== undefined);
+    const nextHint = isGoalReached ? undefined : attempt.hint(/* isStuck */ stuck !== undefined);
     if (format === 'json')
       return printEnvelope(context.print, 'lab-hint', {
         step: attempt.step.number,

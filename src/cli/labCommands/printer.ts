@@ -22,7 +22,7 @@ const minColumns = 20;
 
 /** Prints the texts of the active lab to the terminal: steps, questions, hints, and the results of checks. */
 export class LabPrinter {
-  /** Translates phrases into the lab's language. */
+  /** Uses the lab's language. */
   readonly translate: Translator;
   private readonly columns: number;
 
@@ -35,7 +35,6 @@ export class LabPrinter {
     this.columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
   }
 
-  /** Prints the lab's title and introduction. */
   printIntro(): void {
     const { front, intro } = this.attempt.lab;
     const { minutes, variants } = front;
@@ -141,7 +140,10 @@ export class LabPrinter {
     return stepProgress.hasSolution || (!step.solution && !openQuestion);
   }
 
-  /** Prints advice if the step's solution no longer works. The four fields that it reads hold shell commands. */
+  /**
+   * Prints advice if the step's solution no longer works. The learner's command `mistake` broke the solution. The
+   * command `repair` makes it work again, and `remaining` then finishes the step. `wayBack` returns to a working state.
+   */
   printRecovery({ mistake, repair, remaining = [], wayBack }: Stuck): void {
     if (repair === undefined)
       return this.print(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
@@ -166,13 +168,11 @@ export class LabPrinter {
     this.print('');
   }
 
-  /** Prints commands below a title, or nothing if there are none. */
   printCommands(title: Phrase, commands: readonly string[]): void {
     if (commands.length > 0)
       this.print(title, ...commands.flatMap((command) => commandLines(command, this.columns, this.paint)));
   }
 
-  /** Prints that the lab is done, and what the learner can do next. */
   printEnd(): void {
     const { id, title } = this.attempt.lab.front;
     const next = labAfter(bundledLabsFolder(this.context.installedAt), id);
@@ -183,7 +183,6 @@ export class LabPrinter {
     if (next?.isJump) this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
   }
 
-  /** Prints parts below a title. */
   printSection(title: Phrase, parts: readonly Part[]): void {
     this.print(this.paint.heading(this.translate(title)));
     this.printParts(parts);

@@ -35,7 +35,6 @@ const columns: readonly (readonly [title: Message, cell: (result: HandInResult) 
   [['Failed checks'], ({ failedChecks }) => failedChecks],
   [['Minutes'], ({ minutes }) => minutes],
 ];
-/** This column is shown only if a learner skipped a step. */
 const skippedColumn: (typeof columns)[number] = [['Skipped steps'], ({ stepsSkipped }) => stepsSkipped];
 
 /**

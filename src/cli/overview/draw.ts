@@ -115,7 +115,7 @@ function* countTexts(
     ]);
 }
 
-/** Problems of partitions, the worst first; undefined for none. */
+/** The worst problem comes first. Undefined for none. */
 function problemText(
   { problems, lostRecords }: PartitionCounts,
   { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,

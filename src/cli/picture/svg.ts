@@ -1,7 +1,7 @@
 import { timeText } from '../../text/timeText';
 import type { Period, Timeline } from './timeline';
 
-/** Sizes in units of the picture's view box. A slide is 1600 wide. */
+/** Sizes in units of the picture's view box. */
 const width = 1600;
 const margin = 30;
 const labelWidth = 190;
@@ -28,8 +28,8 @@ const style =
 
 /**
  * Draws leaders and ISRs over time as an SVG picture for slides. Each replica has a horizontal lane, which is thick and
- * dark while the replica leads. The moments are evenly spaced, because a cluster's clock can jump by hours. A numbered
- * list below the lanes gives the time and cause of each moment.
+ * dark while the replica leads. A moment is a change of a leader, an ISR or a broker's process. Moments are evenly
+ * spaced, because a cluster's clock can jump by hours. A numbered list below the lanes gives their times and causes.
  */
 export function timelineSvg({ moments, partitions }: Timeline): string {
   const step = (width - 2 * margin - labelWidth) / Math.max(1, moments.length);

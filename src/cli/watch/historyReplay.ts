@@ -44,7 +44,7 @@ export class HistoryReplay {
       this.cluster = source.replayFromStart();
     }
     if (this.replayedOffset < offset)
-      for (const moment of this.cluster.moments(source, () => undefined)) {
+      for (const moment of this.cluster.moments(source, /* onRecord */ () => undefined)) {
         this.replayedOffset = moment.offset;
         if (moment.offset >= offset) break;
       }

@@ -16,15 +16,14 @@ export interface Size {
   readonly rows: number;
 }
 
-/** The colours and the language of texts. */
+/** Colours and language. */
 export type TextStyle = Pick<Canvas, 'paint' | 'translate'>;
 
-/** The data that the screen shows. */
 type Content = Pick<ScreenData, 'overview' | 'position' | 'alerts' | 'logLines'>;
 
 /** A part of the screen, such as the table of brokers. */
 interface Part {
-  /** The lines of the part if it has enough room. */
+  /** All lines, not shortened. */
   readonly lines: readonly string[];
   /** Its fraction of the height, if the parts do not all fit on the screen. */
   readonly share: number;
@@ -72,7 +71,10 @@ export function screenLines(content: Content, options: ViewOptions, style: TextS
   return [...body, ...rest, footerLine(options, content.position, style)];
 }
 
-/** The parts from top to bottom: brokers, partitions, groups, events, log lines. */
+/**
+ * The parts from top to bottom: brokers, partitions, groups, events, log lines.
+ * @param scrollOffset the number of partitions above the first visible one. `overview.partitions` leaves them out
+ */
 function partsOf({ overview, logLines }: Content, scrollOffset: number, canvas: Canvas): readonly Part[] {
   const { brokers, partitions, partitionCount, groups, events } = overview;
   const table = <T>(
@@ -201,7 +203,6 @@ export function headerLines(
   return lines.slice(-Math.max(2, Math.floor(rows / 3)));
 }
 
-/** The last line of the screen: the active view options, and the keys. */
 function footerLine(
   { isTyping, topic, byName, scrollOffset }: ViewOptions,
   position: HistoryPosition | undefined,

@@ -11,7 +11,7 @@ import { type ConfigTexts, parseConfig } from './configValue';
 import { withoutListenerPrefix } from './describeBrokerConfigs';
 import { changedTexts, toResponseError, valueTooLongError } from './validateTopicConfigs';
 
-/** A requested change of brokers' dynamic configurations. */
+/** A requested change of dynamic broker configurations. */
 export interface BrokerConfigChange {
   /** The broker whose configurations change; undefined for the cluster-wide default. */
   readonly brokerId: number | undefined;
@@ -58,7 +58,7 @@ export function checkDynamicBrokerConfigs(
   return checkBrokerConfigs(catalog, after) ?? checkReconfiguration(catalog, effectiveConfigs(state), after);
 }
 
-/** `isClientError` is false for an exception that Kafka does not expect. Some releases hide its message. */
+/** The broker's error for a failed check. Some releases hide the message of an exception that Kafka does not expect. */
 function brokerRefusal({ rules }: ConfigCatalog, problem: ConfigFailure, brokerId: number | undefined): Failure {
   if (!isClientError(problem) && rules.unexpectedExceptionError === 'unknown-server-error')
     return failure('UNKNOWN_SERVER_ERROR');
@@ -118,6 +118,7 @@ function checkTypes(catalog: ConfigCatalog, proposed: ConfigTexts): ConfigFailur
     checkOrder === 'as-listed' || proposedNames.length < 2
       ? proposedNames
       : scalaMutableOrder(names, javaStringHash).filter((name) => texts.has(name));
+  // Kafka checks the throttles first. They can only be set dynamically.
   for (const definition of catalog.throttles.values()) {
     const parsed = parseConfig(definition, texts.get(definition.name));
     if (parsed.kind === 'failure') return parsed.failure;

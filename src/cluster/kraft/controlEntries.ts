@@ -7,7 +7,7 @@ import { voters } from './quorum';
 import type { ControlRecord } from './quorumBatch';
 import type { MetadataEntry } from './readMetadataLog';
 
-/** For each type of entry, the function that encodes it as a Raft control record. */
+/** Encodes each type of entry as a Raft control record. */
 const controlRecords: Readonly<Record<string, (view: ClusterView, entry: MetadataEntry) => ControlRecord>> = {
   // We do not simulate votes. The record lists the smallest majority, with the leader first.
   LeaderChangeMessage: (view, { fields, timeMs }) => {

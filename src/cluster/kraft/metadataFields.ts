@@ -23,8 +23,8 @@ function allFields({ type: _, ...fields }: ClusterRecord): MetadataFields {
 }
 
 /**
- * Converts a record of the cluster's history to the fields of Kafka's record in __cluster_metadata. Ignored types
- * (`nothing`) have no such record, except ControllerChangeRecord, which `MetadataLogReader` converts.
+ * Converts a record of the cluster's history to the fields of Kafka's record in __cluster_metadata. Types in
+ * `ignoredRecords` or with 'nothing' have no such record. But `MetadataLogReader` converts ControllerChangeRecord.
  */
 export const metadataFields: RecordReaders<[], MetadataFields> = {
   ...ignoredRecords('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord'),

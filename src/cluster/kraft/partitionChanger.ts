@@ -11,14 +11,11 @@ import { changePartition, type PartitionChangeRules, type PartitionTarget } from
 export interface PartitionChanger {
   /** Changes a partition to the target. Returns false if nothing changed. */
   (partition: Partition, target: PartitionTarget): boolean;
-  /** `unclean` if the topic has unclean.leader.election.enable=true, otherwise `online`. */
+  /** `unclean` if the topic has unclean.leader.election.enable=true. Otherwise `online`: elect from the ISR or ELR. */
   allowedElection(partition: Partition): 'unclean' | 'online';
 }
 
-/**
- * Creates a PartitionChanger.
- * @param brokerToRemove a broker that may not become leader, although it is still alive
- */
+/** @param brokerToRemove a broker that may not become leader, although it is still alive */
 export function partitionChanger(turn: Turn, brokerToRemove?: number): PartitionChanger {
   const alive = aliveBrokerIds(turn);
   if (brokerToRemove !== undefined) alive.delete(brokerToRemove);
@@ -49,7 +46,7 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
       hasFailedDirs ? { ...topicRules, isAcceptableLeader } : topicRules,
     );
     if (!record) return false;
-    turn.emit(record, partition);
+    turn.emit(record, /* before */ partition);
     collectLaggingFollowers(
       turn,
       alive,
@@ -76,8 +73,8 @@ export function handlePreviousShutdown(turn: Turn, { id, uncleanShutdown }: Clus
 }
 
 /**
- * Runs an election for each partition that has an unregistered broker in its ELR. As in Kafka, the broker may stay in
- * the ELR.
+ * Called when the controller unregisters a broker. Runs an election for each partition that has this broker in its ELR.
+ * As in Kafka, the broker may stay in the ELR.
  */
 export function updateElrsOf(turn: Turn, brokerId: number): void {
   const change = partitionChanger(turn, brokerId);
@@ -89,7 +86,7 @@ export function updateElrsOf(turn: Turn, brokerId: number): void {
 interface RemovalOptions {
   /** The broker may have lost acknowledged records, so it leaves the ELRs too. */
   readonly uncleanShutdown?: boolean;
-  /** Set if the broker stays alive and has lost only the selected replicas. */
+  /** Selects the partitions whose replicas the broker has lost. If set, the broker stays alive and keeps the others. */
   readonly isLost?: (partition: Partition) => boolean;
 }
 

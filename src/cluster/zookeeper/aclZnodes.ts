@@ -56,7 +56,7 @@ export function aclZnode(
   return { data, children: [...allPaths].flatMap((other) => childName(path, other) ?? []) };
 }
 
-/** The texts of the existing notifications, by path. */
+/** The texts of the existing change notifications, by path. The zxids do not matter here, so they are 0. */
 function aclNotifications(view: ClusterView): ReadonlyMap<string, string> {
   const writes = new AclWrites();
   const texts = new Map<string, string>();
@@ -113,7 +113,7 @@ function aclChangeText({ patternType, resourceType, resourceName }: AclResource)
     : jacksonText({ version: 1, resourceType, name: resourceName, patternType });
 }
 
-/** A change of an access control list. */
+/** A record that adds or removes an ACL entry. */
 export type AclChange = RecordOf<'AccessControlEntryRecord' | 'RemoveAccessControlEntryRecord'>;
 
 /** Converts changes of access control lists to writes in ZooKeeper. */
@@ -126,7 +126,10 @@ export class AclWrites {
   /** The request and the resource of the last write. */
   private lastWriteKey = '';
 
-  /** The writes for a record. All changes of a resource in one request (`cause`) are one write and one notification. */
+  /**
+   * The writes for a record. All changes of a resource in one request (`cause`) are one write and one notification.
+   * The notification is the next ZooKeeper transaction, `zxid + 1`.
+   */
   *writes(
     record: AclChange,
     { cause, zxid, timeMs }: { readonly cause: number; readonly zxid: number; readonly timeMs: number },

@@ -19,8 +19,8 @@ export const zooKeeperSessions: SessionControl = {
   timeoutConfig: 'zookeeper.session.timeout.ms',
   canOpenAndEnd: () => true,
   endMs: znodeExpiryMs,
-  // The time at which a running broker gets its znode. It is null (never) if a user deleted the znode, which leaves the
-  // broker unregistered and `fenced`. Only a restart or a new session creates the znode again.
+  // The time at which a running broker gets its znode. It is null (never) if a user deleted the znode of this process,
+  // which is the case that the condition tests. Only a restart or a new session creates the znode again.
   openMs: (_view, { registered, fenced, incarnationRegistered, processSinceMs }) =>
     !registered && fenced && incarnationRegistered ? null : processSinceMs + brokerStartUpMs,
 

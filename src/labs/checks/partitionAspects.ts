@@ -22,7 +22,7 @@ import {
 
 type PartitionAspect = Aspect<TopicPartition>;
 
-/** The partition of a check. @throws NotFoundError */
+/** @throws NotFoundError */
 function partitionOf(view: StoredCluster, name: TopicPartition): Partition {
   const partition = findPartition(view, name);
   if (partition) return partition;
@@ -121,7 +121,7 @@ function whyOffline(view: StoredCluster, partition: Partition): readonly Phrase[
   return [...nodeProblems(view, candidates), ['only {0} may lead it', candidates.join()]];
 }
 
-/** The properties (aspects) of a partition that a check can read. */
+/** The aspects of a partition that a check can read. The order of broker ids matters in a `list`, but not in `ids`. */
 export const partitionChecks: SubjectKind<TopicPartition> = {
   aspects: {
     leader: metadataAspect(

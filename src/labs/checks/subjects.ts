@@ -23,7 +23,7 @@ export interface EachPartition {
   readonly targetFor: (partition: number) => CheckTarget;
 }
 
-/** The parsed beginning of a check. `rest` has the remaining words, which are the pattern. */
+/** The parsed beginning of a check. `rest` has the remaining words: the expected value, such as "at least 2". */
 export interface ParsedSubject {
   readonly aspect: Aspect<unknown>;
   readonly targets: readonly CheckTarget[] | EachPartition;
@@ -34,7 +34,7 @@ export interface ParsedSubject {
 
 type ParseResult = ParsedSubject | { readonly problem: Message };
 
-/** The possible beginnings of a check, for the error message. */
+/** For the error message. */
 const subjectForms =
   'TOPIC-N, topic NAME, broker N, brokers, node N, controller, group NAME, records TOPIC, znode PATH, happened, ' +
   'no record';
@@ -132,7 +132,7 @@ function parseController(words: readonly string[]): ParseResult {
   return parseAspect(controllerChecks, undefined, isNamed ? words : ['id', ...words]);
 }
 
-/** Parses "happened unclean election [of orders-0] [none]". */
+/** Parses "happened unclean election [of orders-0] [none]". By default, at least one event is expected (`some`). */
 function parseEvent(words: readonly string[]): ParseResult {
   const text = words.join(' ');
   const name = (Object.keys(eventMatchers) as EventName[]).find((each) => text === each || text.startsWith(`${each} `));

@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Launcher } from './launcher';
 
-/** Loads the compiled part of better-sqlite3. Its JavaScript is in the table of modules. */
+/** Loads the compiled part of better-sqlite3. Its JavaScript is bundled in dist/modules.js (`tablePath`). */
 export function loadSqliteAddon(launcher: Launcher): unknown {
   const root = dirname(dirname(launcher.tablePath));
   const searchPaths = require.resolve.paths('better-sqlite3') ?? [];
