@@ -32,7 +32,7 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
     .option('--shell <pid>', 'start a background process that answers later completion requests of this shell')
     .action(async ({ line, shell }: { readonly line: string; readonly shell?: string }) => {
       const completions = await completeLine(line, program, context);
-      // The "companion" is the background process of --shell. It runs the hidden command `accompany`.
+      // The "companion" is the background process of --shell. It runs `accompany`, and ends if dist/modules.js changes.
       if (shell !== undefined) ensureCompanion(shell, [launcherOf(context), 'accompany', shell], line);
       // "*" tells the shell's script to complete file names.
       for (const text of completions === 'files' ? ['*'] : completions.map(candidateLine)) context.print(text);

@@ -170,7 +170,7 @@ function refusedEntry({ partition, record, refusal }: RefusedWrite, translate: T
     promised: null,
     heldBy: [],
     fate: 'refused',
-    // NETWORK_EXCEPTION is stored for a write with acks=0 that was sent to a frozen leader.
+    // NETWORK_EXCEPTION is stored for a write with acks=0 to a frozen leader (`kafka-lab fault pause`).
     error: refusal.error === 'NETWORK_EXCEPTION' ? translate(['the frozen leader never read it']) : refusal.error,
   };
 }

@@ -87,7 +87,6 @@ export function addMigrateCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** For each phase, the function that takes the cluster from the previous phase to this one. */
 const enterPhaseActions: Readonly<Record<MigrationPhase, (context: CliContext) => void>> = {
   'not-started': () => undefined,
 
@@ -171,13 +170,13 @@ function openForMigration(context: CliContext): ClusterSession {
   const { migration, id, kafkaVersion } = session.view.profile;
   const hasMigration =
     migration !== null && (id === migration.from || session.read((view) => view.migration().phase) !== 'not-started');
-  const source = Object.values(profiles).find((profile) => profile.migration?.from === profile.id)!.id;
+  const migratableProfile = Object.values(profiles).find((profile) => profile.migration?.from === profile.id)!.id;
   if (!hasMigration)
     throw new CliRefusal([
       'Kafka {0} ({1}) has no migration. Create a cluster that supports it: kafka-lab init --profile {2}',
       kafkaVersion,
       id,
-      source,
+      migratableProfile,
     ]);
   return session;
 }
@@ -209,7 +208,7 @@ function restart(
   configure: (turn: Turn, node: ClusterNode) => void,
   wait: () => void,
 ): void {
-  changeNodes(session, cause, 'node', [id], stopNode);
+  changeNodes(session, cause, /* role: any */ 'node', [id], stopNode);
   session.advance(shutdownMs);
   session.change(cause, (turn) => configure(turn, turn.node(id)!));
   changeNodes(session, cause, 'node', [id], startNode);

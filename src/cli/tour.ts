@@ -10,7 +10,6 @@ import { example } from './help';
 
 import { terminalCanvas } from './overview/canvas';
 
-/** Longest line, in columns. */
 const maxColumns = 100;
 
 interface Step {
@@ -130,7 +129,7 @@ export function addTourCommand(program: Command, context: CliContext): void {
           context.out(
             paint.faint(translate(['(Step {0} of {1}. Press any key to go on, q to quit)', index + 1, steps.length])),
           );
-          if ((await context.nextKey()) === 'end') return;
+          if ((await context.nextKey()) === /* the user quits */ 'end') return;
         }
       });
       context.out('');

@@ -11,8 +11,7 @@ import { type FormatOption, formatOption } from './format';
 import { example } from './help';
 import { type Canvas, terminalCanvas } from './overview/canvas';
 
-/** The maximum number of violations that are listed for one rule. The others are only counted. */
-const maxListed = 3;
+const maxListedPerRule = 3;
 /** Width of the result at the start of a line, such as "holds". */
 const labelColumns = 6;
 
@@ -60,8 +59,8 @@ function* checkLines(checks: readonly Check[], lostRecords: number, { paint, tra
   const indent = ' '.repeat(labelColumns + 4);
   for (const { says, broken } of checks) {
     yield `${broken.length > 0 ? paint.bad(label('broken')) : paint.good(label('holds'))}  ${translate([says])}`;
-    for (const violation of broken.slice(0, maxListed)) yield indent + violation;
-    if (broken.length > maxListed) yield indent + translate(['and {0} more', broken.length - maxListed]);
+    for (const violation of broken.slice(0, maxListedPerRule)) yield indent + violation;
+    if (broken.length > maxListedPerRule) yield indent + translate(['and {0} more', broken.length - maxListedPerRule]);
   }
   if (lostRecords === 0) return;
   const text = translate([

@@ -6,7 +6,6 @@ import { endDirFaults } from './fullDisks';
 import { brokerIdAfter } from './newNodes';
 import { type Refusal, refused, stopNode } from './nodes';
 
-/** How many partitions the error lists. */
 const maxListedPartitions = 3;
 
 /** The id of the next broker: the first id after the highest broker id that is not reserved for controllers. */

@@ -36,7 +36,7 @@ export function brokerIdAfter(id: number): number {
   return id + 1 === firstControllerId ? firstControllerId + maxControllers : id + 1;
 }
 
-/** Ids and ports of `count` brokers, starting with id 1. These brokers may be controllers too. */
+/** These brokers may be controllers too. */
 function brokerIdsAndPorts(firstPort: number, count: number): readonly IdAndPort[] {
   const result: IdAndPort[] = [];
   for (let id = 1; result.length < count; id = brokerIdAfter(id)) result.push({ id, port: firstPort + id - 1 });

@@ -11,7 +11,7 @@ import { stalledSinceMs } from '../model/wrongAddresses';
 import { orderedIsr } from './isr';
 
 /**
- * The next time (ms) at which leaders remove a slow follower from an ISR, because it has lagged for
+ * The next time (ms) at which a leader removes this follower from an ISR, because it has lagged for
  * replica.lag.time.max.ms. Null if there is none.
  */
 export function nextLagShrinkMs(view: ClusterView, brokerId: number): number | null {
@@ -54,7 +54,7 @@ function* overdueTimesMs(view: ClusterView, partition: Partition, id: number, la
   if (!leader) return;
   const follower = logs.get(id) ?? emptyLog(id);
   const commonEnd = commonEndOffset(leader, follower);
-  // A slow follower still sends fetches. It counts as caught up until the leader writes a record that it does not get.
+  // With this fault the follower still sends fetches. It is caught up until the leader writes a record that it misses.
   const slowSinceMs = view.faultSinceMs('slow-follower', String(id));
   if (slowSinceMs !== undefined) {
     const [missingBatch] = batchesOf(view, partition, leader, commonEnd);

@@ -87,7 +87,6 @@ export function createPartitions(
   return added > maxRecords ? failure('UNKNOWN_SERVER_ERROR') : undefined;
 }
 
-/** Checks the syntax of a topic name. */
 function invalidNameError(view: ClusterView, name: string): Failure | undefined {
   const problem = topicNameProblem(name, controllerProfile(view).messages.topicNameInvalid);
   return problem === undefined ? undefined : failure('INVALID_TOPIC_EXCEPTION', problem);

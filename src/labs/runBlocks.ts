@@ -21,14 +21,14 @@ export type LabAction =
   | { readonly kind: 'block'; readonly block: ConsoleBlock }
   | { readonly kind: 'begin' | 'end'; readonly step: Step };
 
-/** All actions of a lab, from its beginning to its end. */
+/** All actions of a lab, in order. The first are the set-up commands of its variant, from the front matter. */
 export function actionsOf({ front, intro, steps, after }: Lab, scenario: Scenario): readonly LabAction[] {
   const commands = (texts: readonly string[], line: number) =>
     texts.map((command): LabAction => ({ kind: 'command', command, line }));
   const blocks = (parts: Lab['intro']) =>
     blocksIn(parts, scenario).map((block): LabAction => ({ kind: 'block', block }));
   return [
-    ...commands(front.variants[scenario.variant]!, 1),
+    ...commands(front.variants[scenario.variant]!, /* line */ 1),
     ...blocks(intro),
     ...steps.flatMap((step): readonly LabAction[] => [
       { kind: 'begin', step },
@@ -71,7 +71,7 @@ export async function runBlock(
 
 /**
  * Whether a block's output is compared. A block without a label such as `variant-2` shows the output of the first
- * variant (0), so it is not compared in other variants.
+ * variant (index 0), so it is not compared in other variants.
  */
 export function isComparedIn({ variant }: Scenario, { labels }: ConsoleBlock): boolean {
   return variant === 0 || labels.some((label) => variantOf(label) !== undefined);
@@ -97,7 +97,6 @@ export function differencesOf(
   });
 }
 
-/** The difference between two texts, line by line. */
 function differingLines(before: string, after: string): readonly string[] {
   return diffLines(before, after).flatMap(({ value, added, removed }) =>
     value

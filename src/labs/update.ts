@@ -76,7 +76,7 @@ export function withBlocksOf(original: string, translation: string): string | un
   return text;
 }
 
-/** The position of a group in its text, including the fences. */
+/** The position of a group in its text, including the ``` lines. A block's own `start` and `end` exclude them. */
 function spanOf(text: string, { blocks }: ConsoleGroup): { readonly start: number; readonly end: number } {
   const start = text.lastIndexOf('\n', blocks[0]!.start - 2) + 1;
   const end = text.indexOf('\n', blocks.at(-1)!.end);

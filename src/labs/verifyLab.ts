@@ -8,7 +8,7 @@ import { differencesOf, isComparedIn, runBlock } from './runBlocks';
 import { Sandbox, type SandboxHost } from './sandbox';
 import { commandsIn, runAll } from './solutions';
 
-/** One run of a lab. `transcript` is everything that was printed and recorded. */
+/** One run of a lab. `transcript` has the output of all commands and the cluster's history. */
 interface RunResult {
   readonly findings: readonly Finding[];
   readonly transcript: string;
@@ -59,7 +59,7 @@ class LabRun {
   async run(): Promise<RunResult> {
     const { sandbox, lab } = this;
     sandbox.createCluster(lab.front, this.scenario.profile);
-    await this.runWithoutComparing(lab.front.variants[this.scenario.variant]!, 1);
+    await this.runWithoutComparing(lab.front.variants[this.scenario.variant]!, /* line */ 1);
     for (const block of blocksIn(lab.intro, this.scenario)) await this.checkBlock(block, []);
     for (const step of lab.steps) await this.runStep(step);
     for (const block of blocksIn(lab.after, this.scenario)) await this.checkBlock(block, []);

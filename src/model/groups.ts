@@ -4,10 +4,7 @@ import type { PositionInLog } from './transactions';
 /** A member of a group, with the fields of its JoinGroup request. */
 export interface JoiningMember {
   readonly memberId: string;
-  /**
-   * group.instance.id: the name of a static member. It stays the same when the member restarts and gets a new member
-   * id.
-   */
+  /** group.instance.id: the name of a static member. Unlike the member id, it stays the same after a restart. */
   readonly groupInstanceId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
@@ -27,13 +24,13 @@ export interface JoiningMember {
   /** Cluster time (ms) of its last heartbeat or other request in a rebalance. */
   readonly heardMs: number;
   /**
-   * Consumer protocol: cluster time (ms) until which the member must release partitions. A classic member of such a
-   * group must join again by then.
+   * Only in a group of the consumer protocol (KIP-848): the cluster time (ms) by which the member must release
+   * partitions. A member that uses the classic protocol must join again by then.
    */
   readonly releaseUntilMs?: number;
 }
 
-/** The broker that has this state in memory. A new or restarted coordinator loads its groups from the log. */
+/** The broker that has a group's state in memory. A new or restarted coordinator loads its groups from the log. */
 export interface GroupCoordinator {
   readonly brokerId: number;
   readonly brokerEpoch: number;
@@ -52,13 +49,13 @@ export interface GroupMetadata {
    */
   readonly phase: 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Heard';
   /**
-   * The members' type, such as "consumer" or "connect"; '' if no member has joined. Missing in older files, which have
-   * only consumer groups.
+   * The members' type, such as "consumer" or "connect"; '' if no member has joined. Missing in files of an older
+   * kafka-lab, which have only consumer groups.
    */
   readonly protocolType?: string;
   /**
-   * Base offsets of commits that were not replicated in time. Up to Kafka 3.9, this coordinator ignores these commits,
-   * but the next one loads them from the log.
+   * Base offsets of commits that were not replicated in time. Up to Kafka 3.9, the current coordinator ignores these
+   * commits, but the next coordinator loads them from the log.
    */
   readonly failedCommits?: readonly number[];
   /** During a rebalance this is still the number of the previous generation. */
@@ -88,6 +85,6 @@ export interface GroupMetadata {
    * During a rebalance: the error for the previous generation's SyncGroup requests, if it is not REBALANCE_IN_PROGRESS.
    */
   readonly syncError?: ErrorCode;
-  /** Missing in files of older versions. */
+  /** Missing in files of an older kafka-lab. */
   readonly coordinator?: GroupCoordinator;
 }

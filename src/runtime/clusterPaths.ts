@@ -49,7 +49,7 @@ export function clusterHome(): string {
   }
 }
 
-/** The name of the file with the active lab's id. The lab's folder is below `labs`. */
+/** The name of the file with the active lab's id. */
 const activeLabFile = 'active-lab';
 
 /** Whether a text is a valid lab id, which is also a file and folder name. */
@@ -80,11 +80,11 @@ export function setActiveLab(home: string, id: string | undefined): void {
   );
 }
 
-/** The folder of a cluster's file. The cluster of an active lab is in <home>/labs/<id>, and the result is <home>. */
-export function homeOf(cluster: string): string {
-  const ownFolder = dirname(cluster);
+/** The folder that contains a cluster's file. But for the file of an active lab, in <home>/labs/<id>, it is <home>. */
+export function homeOf(clusterFile: string): string {
+  const ownFolder = dirname(clusterFile);
   const grandparent = dirname(dirname(ownFolder));
-  return activeClusterIn(grandparent) === cluster ? grandparent : ownFolder;
+  return activeClusterIn(grandparent) === clusterFile ? grandparent : ownFolder;
 }
 
 /**
@@ -101,7 +101,7 @@ function activeClusterIn(home: string): string {
   return clusterFileIn(id === undefined ? home : labFolder(home, id));
 }
 
-/** The folder in which `kafka-lab init` creates a cluster. */
+/** Where `kafka-lab init` creates a cluster. */
 function initHome(): string {
   const { KAFKA_LAB_HOME } = process.env;
   return absolutePath(KAFKA_LAB_HOME ? KAFKA_LAB_HOME : homeFolderName);

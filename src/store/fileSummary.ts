@@ -4,15 +4,15 @@ import { withSqliteErrors } from './fileErrors';
 
 /** A summary of the state in a cluster's file. */
 export interface FileSummary {
-  /** The simulated profile. */
+  /** A profile's id, such as "3.9-zk". */
   readonly profile: string;
   /** Cluster time, ms. */
   readonly nowMs: number;
   /** The settings with which the cluster was created, as JSON; undefined in a file of an old kafka-lab. */
   readonly planJson: string | undefined;
-  /** Identifies the file that it was imported from; undefined for a cluster that was created here. */
+  /** Identifies the source of a cluster that was imported or copied (`init --like`); undefined for other clusters. */
   readonly origin: string | undefined;
-  /** The last command that changed it, with its arguments as the user typed them. */
+  /** The last command that changed the cluster, with its arguments as the user typed them. */
   readonly lastCommand: readonly string[];
 }
 

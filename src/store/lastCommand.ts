@@ -4,8 +4,7 @@ import { lastEventGroups } from './eventRows';
 import type { CommandStart } from './latestCommands';
 import type { StateView } from './stateView';
 
-/** How many events are searched for those of the last command. */
-const maxSearchedEvents = 300;
+const maxSearchedGroups = 300;
 
 /** The last command that changed something, with the events since then; undefined if none is known. */
 export function lastCommand(view: StateView, translate = english): LastCommand | undefined {
@@ -13,7 +12,7 @@ export function lastCommand(view: StateView, translate = english): LastCommand |
     | { words: string; start: string }
     | undefined;
   // Each group stands for similar events of one cause. `first` is the earliest of them.
-  const groups = lastEventGroups(view, maxSearchedEvents, undefined, undefined, translate);
+  const groups = lastEventGroups(view, maxSearchedGroups, /* topics */ undefined, /* until */ undefined, translate);
   if (row) {
     const { next: firstRowIds } = JSON.parse(row.start) as CommandStart;
     const events = groups.filter(({ first }) => first.cause.id >= firstRowIds.cause);

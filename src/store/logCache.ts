@@ -1,7 +1,6 @@
 import type { Partition, Topic } from '../model/cluster';
 import type { ClusterState } from '../model/clusterState';
 
-/** Read access to partitions. */
 interface Partitions extends Pick<ClusterState, 'partition'> {
   topicByKey(key: number): Topic;
   partitionsWithBatches(): readonly Partition[];
@@ -20,7 +19,7 @@ interface CacheEntry {
 export class LogCache {
   private readonly cache = new Map<string, CacheEntry>();
   private readonly changed = new Map<string, readonly [topic: number, partition: number]>();
-  /** Whether the cache has been filled for all partitions. */
+  /** The cache was filled for all partitions. */
   private isComplete = false;
 
   /** Call it when a partition's logs or its leader have changed. `topic` is the key of the topic's row. */

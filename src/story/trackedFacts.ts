@@ -13,8 +13,8 @@ interface Topic {
 }
 
 /**
- * Tracks the state that events need, for code that reads the history from its beginning. It stores as little as
- * possible, because there may be many partitions.
+ * Tracks the state that is needed to describe records as events, for code that reads the history from its beginning.
+ * It stores as little as possible, because there may be many partitions.
  */
 export class TrackedStoryFacts implements StoryFacts {
   readonly nodesById = new Map<number, Node>();
@@ -86,7 +86,6 @@ export class TrackedStoryFacts implements StoryFacts {
 
 const none: readonly number[] = [];
 
-/** How each record changes the tracked state. */
 const stateUpdaters: RecordReaders<[TrackedStoryFacts], void> = {
   RegisterNodeRecord: ({ id, role }, facts) => {
     // The first node of a KRaft cluster always has a controller role, so a plain broker means ZooKeeper mode.
@@ -107,6 +106,7 @@ const stateUpdaters: RecordReaders<[TrackedStoryFacts], void> = {
     if (before) facts.setPartition(record.topicId, applyChange(before, record));
   },
   ClearElrRecord: ({ topicName }, facts) => {
+    // An empty name means all topics.
     for (const [topicId, topic] of facts.topics)
       if (topicName === '' || topicName === topic.name)
         for (const state of topic.partitions)

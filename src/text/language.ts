@@ -5,8 +5,7 @@ import { createTranslator, english, type Translator } from './phrase';
 const consonantDigits = '013678';
 /** Digits whose Korean names end in ㄹ. After ㄹ the particle is 로, as after a vowel. */
 const rieulDigits = '178';
-/** The code of the first Hangul syllable in Unicode. */
-const firstSyllable = 0xac00;
+const firstHangulSyllable = 0xac00;
 /** The number of possible final consonants of a Hangul syllable, including none. */
 const finalConsonantCount = 28;
 /** The index of the final consonant ㄹ (rieul). */
@@ -21,7 +20,7 @@ function endsInConsonant(text: string, particle: string): boolean {
   const treatsRieulAsVowel = particle === '으로';
   if (/\d/.test(last)) return consonantDigits.includes(last) && !(treatsRieulAsVowel && rieulDigits.includes(last));
   if (/[\uac00-\ud7a3]/.test(last)) {
-    const finalIndex = (last.charCodeAt(0) - firstSyllable) % finalConsonantCount;
+    const finalIndex = (last.charCodeAt(0) - firstHangulSyllable) % finalConsonantCount;
     return finalIndex > 0 && !(treatsRieulAsVowel && finalIndex === rieulIndex);
   }
   // In Korean, the names of the Latin letters m and n end in a consonant, and the names of l and r end in ㄹ.
@@ -36,14 +35,14 @@ type LanguageCode = keyof typeof translators;
 /** The codes of the languages other than English. */
 export const languageCodes = Object.keys(translators) as readonly LanguageCode[];
 
-/** An entry of fixtures/explain has its translations under the codes of the languages. */
+/** Translations by language code, as in the texts of `kafka-lab explain` (the folder fixtures/explain). */
 export type Translations<Text> = { readonly [Code in LanguageCode]?: Text };
 
 function tableTranslator(
   loadTable: () => Readonly<Record<Sentence, string>>,
   needsConsonantForm?: typeof endsInConsonant,
 ): Translator {
-  // An event that an earlier release stored may have a sentence that is no longer in the table. It stays English.
+  // An event that an older kafka-lab stored may have a sentence that is no longer in the table. It stays English.
   return createTranslator((sentence) => loadTable()[sentence] ?? sentence, needsConsonantForm);
 }
 

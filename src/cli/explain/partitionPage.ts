@@ -12,7 +12,6 @@ import type { OfflineStatus, PartitionAnswer, PreferredReplica } from './partiti
 import type { ExplainPrinter } from './printer';
 import type { Solution } from './solutions';
 
-/** The maximum number of lost records that are listed. */
 const maxListedRecords = 3;
 /** Longer values are shortened to this number of characters. */
 const maxValueLength = 24;
@@ -61,7 +60,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
   for (const line of writesLines(answer)) printer.printText(line, 2);
 }
 
-/** Joins explanations with the same event, so that it is printed once. */
+/** Joins the facts (`about`) that the same event (`chain[0]`) made true, so that the event is printed once. */
 function mergeByEvent(explanations: readonly Explanation[]): Iterable<Explanation> {
   const byEvent = new Map<number | undefined, Explanation>();
   for (const { about, chain } of explanations) {

@@ -31,7 +31,6 @@ export class ExplainPrinter {
     private readonly columns: number,
   ) {}
 
-  /** @param language by default the user's language */
   static async open(context: CliContext, language = userLanguage(context)): Promise<ExplainPrinter> {
     const columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
     return new ExplainPrinter(context, await loadPaint(context.colour), translatorFor(language), columns);
@@ -45,7 +44,7 @@ export class ExplainPrinter {
     this.context.out('');
   }
 
-  /** Prints Markdown. Each line is indented by `indent` blanks. */
+  /** Each line is indented by `indent` blanks. */
   printMarkdown(markdown: Phrase, indent = 0): void {
     for (const line of markdownLines(this.translate(markdown), this.columns - indent, this.paint))
       this.context.out(' '.repeat(indent) + line);

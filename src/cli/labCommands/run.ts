@@ -23,7 +23,7 @@ export interface RunOptions extends ConsentOptions, FormatOption {
 
 /**
  * `kafka-lab lab run`: runs the console blocks of any Markdown file in a scratch folder. It compares the expected
- * output in the file with the real output, or updates the file.
+ * output in the file with the actual output, or updates the file.
  * @throws CliRefusal if the output differs and --update is not given
  */
 export async function run(context: CliContext, file: string, options: RunOptions): Promise<void> {
@@ -102,7 +102,7 @@ async function update(
 }
 
 /**
- * Prints how a command's real output differs from the expected one. `line` is a line number, and `lines` is the diff.
+ * Prints the diff (`lines`) of a command's expected and actual output. If `profile` is '', no profile is printed.
  */
 export function showDifference(
   context: CliContext,

@@ -21,14 +21,11 @@ export interface RealOptions {
   readonly real?: string;
   /** The folder of an unpacked download of Apache Kafka. */
   readonly kafkaHome?: string;
-  /**
-   * The shell command that causes faults. {verb} is replaced with the fault, such as "kill", and {id} with the broker.
-   */
+  /** The shell command that causes faults. {verb} becomes the fault, such as "kill", and {id} the node's id. */
   readonly with?: string;
 }
 
-/** What the user is asked to do for each fault. */
-const instructions: Readonly<Record<Fault, (id: number) => Message>> = {
+const userInstructions: Readonly<Record<Fault, (id: number) => Message>> = {
   stop: (id) => ['stop broker {0} cleanly (SIGTERM), and wait until it has ended', id],
   kill: (id) => ['kill broker {0} (SIGKILL)', id],
   start: (id) => ['start broker {0} again', id],
@@ -106,7 +103,7 @@ async function injectFault(context: CliContext, command: string | undefined, fau
     if (exitCode !== 0) throw new RealClusterError(['exit code {0} of: {1}', exitCode, line]);
     return;
   }
-  context.out(`   ${localized(context, ['Now {0}. Then press a key; q ends the lab.', instructions[fault](id)])}`);
+  context.out(`   ${localized(context, ['Now {0}. Then press a key; q ends the lab.', userInstructions[fault](id)])}`);
   if ((await context.nextKey()) === 'end')
     throw new RealClusterError(['The lab ended before this was done: {0} {1}', fault, id]);
 }

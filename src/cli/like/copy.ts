@@ -38,7 +38,7 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
     brokers: plannedBrokers(profile, cluster),
     controllerPlan: control,
     populate(session) {
-      // In one transaction a live clock does not advance, so no event changes a half-made copy.
+      // A clock that follows real time stands still during a transaction, so no timer changes a half-made copy.
       session.inOneTransaction(() => {
         session.change(cause, (turn) => {
           populateCluster(turn, cluster, omissions);
@@ -58,7 +58,7 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
           server = bootstrapServer(turn);
         });
       });
-      // If a cluster has an `origin`, `kafka-lab reset` restores the snapshot with the same origin (see `saveCopy`).
+      // `kafka-lab reset` restores the snapshot from `saveCopy` only if it has the same `origin` as the cluster.
       session.store.setMeta('origin', `like ${session.view.clusterId} ${session.currentTimeMs}`);
     },
     *report() {

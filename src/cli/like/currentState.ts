@@ -8,8 +8,8 @@ import type { SavedCluster, SavedPartition } from './savedCluster';
 const lastHeartbeatAgeMs = 60_000;
 
 /**
- * The ids of the nodes that are dead in the original cluster. A broker counts as alive if it has answered a tool, if
- * the running cluster lists it, or if it is in the ISR of a partition that has a leader.
+ * The ids of the nodes that are dead in the original cluster. A broker is alive if it is in `brokers` (it answered a
+ * tool, or a Metadata response listed it), or in the ISR of a partition that has a leader.
  */
 export function deadNodes(
   { topics, brokers, racks, deadVoters }: SavedCluster,
@@ -73,14 +73,12 @@ type Change = Pick<
 
 const replicaListFields = ['isr', 'elr', 'lastKnownElr', 'addingReplicas', 'removingReplicas'] as const;
 
-/**
- * The fields in which the original partition (`saved`) differs from the copy (`before`), with the original's values.
- */
-function changeOf(before: Partition, saved: SavedPartition): Change {
-  const changed = replicaListFields.filter((list) => before[list].join() !== saved[list].join());
+/** The fields in which the original partition differs from the copy, with the original's values. */
+function changeOf(copy: Partition, original: SavedPartition): Change {
+  const changed = replicaListFields.filter((list) => copy[list].join() !== original[list].join());
   return {
-    ...(saved.leader !== before.leader && { leader: saved.leader }),
-    ...Object.fromEntries(changed.map((list) => [list, saved[list]])),
+    ...(original.leader !== copy.leader && { leader: original.leader }),
+    ...Object.fromEntries(changed.map((list) => [list, original[list]])),
   };
 }
 

@@ -40,7 +40,6 @@ export function lastEvents(
 export function* eventLines(events: Iterable<EventOverview>, { paint, translate, columns }: Canvas): Iterable<string> {
   const wrap = (text: string) => (columns === undefined ? [text] : wrapWords(text, columns - 2));
   let last: EventOverview | undefined;
-  /** The time and cause of the previous event. */
   const lastCauseLines = function* () {
     if (last) for (const line of wrap(`${timeText(last.timeMs)} ${last.why}`)) yield paint.faint(`    ${line}`);
   };

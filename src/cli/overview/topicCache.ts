@@ -12,11 +12,10 @@ const ignoredTypes: ReadonlySet<RecordType> = new Set<RecordType>([
   'GroupMetadataRecord',
 ]);
 
-/** Caches a result for each topic id during a replay. In a big cluster, one command or timer changes few topics. */
+/** Caches a result for each topic between the frames of the web page. One command or timer changes few topics. */
 export class TopicCache<Result> {
   private readonly byId = new Map<string, Result>();
 
-  /** Returns the cached result for a topic, or calls `compute` and caches its result. */
   getOrCompute(topic: Topic, compute: () => Result): Result {
     let result = this.byId.get(topic.topicId);
     if (!result) this.byId.set(topic.topicId, (result = compute()));

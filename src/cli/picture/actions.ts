@@ -11,9 +11,8 @@ export interface PageAction {
 export interface ActionAnswer {
   /** The command line, as a user would type it. */
   readonly command: string;
-  /** The command's output. */
   readonly text: string;
-  /** True if the command succeeded (exit code 0). */
+  /** The command's exit code was 0. */
   readonly isDone: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What the user wants to see. Keys change it. */
+/** What `kafka-lab watch` shows. The user changes it by pressing keys. */
 export interface ViewOptions {
   /** Shows topics whose names contain this text. If it is empty: all except Kafka's own. */
   readonly topic: string;
@@ -12,7 +12,6 @@ export interface ViewOptions {
   readonly untilOffset: number | undefined;
   /** Steps through the history that the user has requested, but that are not shown yet. Negative steps go back. */
   readonly steps: number;
-  /** The user has pressed a key that ends the command. */
   readonly hasQuit: boolean;
 }
 
@@ -27,7 +26,7 @@ export const initialOptions: ViewOptions = {
   hasQuit: false,
 };
 
-/** Facts about the present screen that keys depend on. */
+/** Facts about the current screen that the key actions need. */
 export interface ScreenInfo {
   /** Number of partitions by which Page Up and Page Down scroll. */
   readonly pageSize: number;
@@ -37,7 +36,7 @@ export interface ScreenInfo {
   readonly lastOffset: number;
 }
 
-/** What the user wants to see after a key. */
+/** The new options after the user has pressed a key. */
 export function afterKey(options: ViewOptions, key: string, screen: ScreenInfo): ViewOptions {
   if (key === 'ctrl-c' || key === 'ctrl-d') return { ...options, hasQuit: true };
   return options.isTyping ? afterTyping(options, key) : (keys[key]?.(options, screen) ?? options);

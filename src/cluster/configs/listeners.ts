@@ -22,16 +22,15 @@ type Parsed<T> =
 const failed = (failure: ConfigFailure): { kind: 'failure'; failure: ConfigFailure } => ({ kind: 'failure', failure });
 
 /**
- * Parses "a:b,c:d" like `CoreUtils.parseCsvMap` and `Csv.parseCsvMap`. Each pair is split at its last colon. `name` is
- * the configuration's name, for the error message.
+ * Parses "a:b,c:d" like `CoreUtils.parseCsvMap` and `Csv.parseCsvMap`. Each pair is split at its last colon.
  */
-export function parsePairs(name: string, text: string): Parsed<ReadonlyMap<string, string>> {
+export function parsePairs(configName: string, text: string): Parsed<ReadonlyMap<string, string>> {
   const pairs = new Map<string, string>();
   for (const pair of text === '' ? [] : text.split(/\s*,\s*/)) {
     const colon = pair.lastIndexOf(':');
     if (colon < 0)
       return failed(
-        illegalArgument(`Error parsing configuration property '${name}': begin 0, end -1, length ${pair.length}`),
+        illegalArgument(`Error parsing configuration property '${configName}': begin 0, end -1, length ${pair.length}`),
       );
     pairs.set(pair.slice(0, colon).trim(), pair.slice(colon + 1).trim());
   }
@@ -102,6 +101,7 @@ export function checkListeners(catalog: ConfigCatalog, texts: ConfigTexts): Conf
   const advertised = parseEndpoints(advertisedValue, protocols.value, { needsUniquePorts: false });
   if (advertised.kind === 'failure') return advertised.failure;
   const controllerNames = namesOf(brokerValue(catalog, texts, 'controller.listener.names'));
+  // Only KRaft nodes have process.roles.
   const unmapped = texts.has('process.roles') ? controllerNames.find((name) => !protocols.value.has(name)) : undefined;
   if (unmapped !== undefined) {
     return configException(

@@ -19,7 +19,7 @@ export function unknownBrokersProblem(assignments: Assignments, alive: ReadonlyS
 /**
  * AdminZkClient.validateReplicaAssignment for the manual replicas of added partitions.
  * @param firstPartition the number of the first added partition
- * @param alive brokers in ZooKeeper
+ * @param alive the brokers that are registered in ZooKeeper
  */
 export function addedAssignmentProblem(
   assignments: Assignments,
@@ -51,11 +51,11 @@ export function addedAssignmentProblem(
   if (mismatches.length === 0) return undefined;
   const partitions = mismatches.map(([index]) => firstPartition + index).join(', ');
   const factors = mismatches.map(([, replicas]) => replicas.length).join(', ');
-  const before = `partition 0 has ${replicationFactor}`;
-  const after = `partitions [${partitions}] have replication factors [${factors}], respectively.`;
+  const expected = `partition 0 has ${replicationFactor}`;
+  const actual = `partitions [${partitions}] have replication factors [${factors}], respectively.`;
   return failure(
     'INVALID_REPLICA_ASSIGNMENT',
-    `Inconsistent replication factor between partitions, ${before} while ${after}`,
+    `Inconsistent replication factor between partitions, ${expected} while ${actual}`,
   );
 }
 

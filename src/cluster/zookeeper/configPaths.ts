@@ -15,7 +15,7 @@ export function configEntityPath(type: ConfigResourceType, name: string): string
 
 /**
  * The path of a quota below /config: "users/ann/clients/app", "clients/app", "ips/10.0.0.1"
- * (ZkAdminManager.alterClientQuotas).
+ * (ZkAdminManager.alterClientQuotas). In `entity`, the name null means the default of that type.
  */
 export function quotaEntityPath(entity: Readonly<Record<string, string | null>>): string | undefined {
   const name = (type: string) => {

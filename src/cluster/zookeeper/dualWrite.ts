@@ -35,7 +35,7 @@ export const dualWriteController: Controller = {
     replicaCreationOrder: zooKeeperController.partitions.replicaCreationOrder,
   },
   sessions,
-  // `holdsMetadata` means that brokers read their metadata from the quorum's log. These brokers do not.
+  // These brokers do not read metadata from the quorum's log (`holdsMetadata`). A new cluster has no KRaft controllers.
   quorum: { ...kraftQuorum, holdsMetadata: false, defaultControllers: 0, onLinkRestored: () => undefined },
   features: zooKeeperController.features,
   znodes: { isUp: () => true, hasEphemeralBrokerZnodes: true, areWatchedByController: false },

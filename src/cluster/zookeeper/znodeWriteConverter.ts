@@ -132,6 +132,7 @@ export class ZnodeWriteConverter {
   private *unregister(record: RecordOf<'UnregisterBrokerRecord'>, write: Write): Writes {
     if (this.inKraft) return;
     yield write('delete', `/brokers/ids/${record.brokerId}`);
+    // `byHand`: a user deleted the broker's znode. The broker keeps its session, so /controller stays.
     if (this.controllerId === record.brokerId && !record.byHand) {
       this.controllerId = undefined;
       yield write('delete', '/controller');
@@ -162,6 +163,7 @@ export class ZnodeWriteConverter {
     if (!topic) return;
     if (topic.assignmentCause !== cause) yield write('set', `/brokers/topics/${topic.name}`, zxid - 1);
     topic.assignmentCause = cause;
+    // The epoch is -1 if no replica is alive. The partition's first leader then gets the epoch 0.
     if (record.partitionEpoch >= 0) yield* this.startPartition(topic, record.partitionId, write, zxid);
   }
 
@@ -178,7 +180,7 @@ export class ZnodeWriteConverter {
   private *markDeleted(record: RecordOf<'TopicDeletionRecord'>, write: Write): Writes {
     const topic = this.topics.get(record.topicId);
     if (!topic) return;
-    // Mark `removed`: a user deleted the deletion's znode. Mark `missed`: a new controller did not find that znode.
+    // No `mark`: a deletion is requested. `removed`: a user deleted its znode. `missed`: a new controller found none.
     topic.isDeleting = record.mark !== 'missed';
     if (record.mark !== 'missed') yield write(record.mark ? 'delete' : 'create', `/admin/delete_topics/${topic.name}`);
   }
@@ -205,7 +207,7 @@ export class ZnodeWriteConverter {
 
   private *userChange(record: RecordOf<'ZnodeRecord'>, write: Write, { zxid }: RecordInfo): Writes {
     if (record.change === 'create') yield write('create', record.path, zxid, record.session?.id);
-    // `renew` only extends the znode's session. The ACL that a znode gets at its creation is not a change either.
+    // `renew` only extends the znode's session. A `setAcl` with version 0 is part of the znode's creation.
     else if (record.change !== 'renew' && (record.change !== 'setAcl' || record.version > 0))
       yield write(record.change, record.path);
   }

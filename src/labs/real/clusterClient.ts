@@ -25,7 +25,7 @@ const includeDocumentation = false;
 const includeAuthorizedOperations = false;
 const requireStable = false;
 
-/** Reads a real cluster through @platformatic/kafka. */
+/** Reads a real cluster through @platformatic/kafka. A request uses the first listed API version that is supported. */
 export class ClusterClient implements RealView {
   /** The nodes that the lab has stopped, killed or paused, by id. The cluster itself cannot report this. */
   readonly ended = new Map<number, 'stopped' | 'killed' | 'paused'>();
@@ -57,7 +57,7 @@ export class ClusterClient implements RealView {
   }
 
   async topics(): Promise<readonly string[]> {
-    const { topics } = await this.requests.metadata(null);
+    const { topics } = await this.requests.metadata(/* all topics */ null);
     return topics.flatMap(({ name, isInternal }) => (name && !isInternal ? [name] : []));
   }
 
@@ -120,13 +120,13 @@ export class ClusterClient implements RealView {
   ): Promise<number> {
     if (position === 'high watermark' && broker !== undefined)
       throw new ValueUnavailable(['only a leader reports its high watermark']);
-    const leader = broker ?? (await this.partitions(topic))?.[partition]?.leader ?? -1;
-    if (leader < 0)
+    const brokerId = broker ?? (await this.partitions(topic))?.[partition]?.leader ?? -1;
+    if (brokerId < 0)
       throw new ValueUnavailable(['{0}-{1} has no leader, so its offsets are not available', topic, partition]);
     const timestamp = position === 'start' ? earliestTimestamp : latestTimestamp;
     const { listOffsetsV8, listOffsetsV6, listOffsetsV5 } = this.requests.kafka;
     const { topics } = await this.requests.sendTo(
-      leader,
+      brokerId,
       [listOffsetsV8.api, listOffsetsV6.api, listOffsetsV5.api],
       position === 'high watermark' ? consumerReplicaId : debuggingReplicaId,
       readUncommitted,
@@ -134,7 +134,7 @@ export class ClusterClient implements RealView {
     );
     const result = topics[0]?.partitions[0];
     if (result?.errorCode !== 0)
-      throw new ValueUnavailable(['broker {0} does not report offsets of {1}-{2}', leader, topic, partition]);
+      throw new ValueUnavailable(['broker {0} does not report offsets of {1}-{2}', brokerId, topic, partition]);
     return Number(result.offset);
   }
 
@@ -178,12 +178,13 @@ export class ClusterClient implements RealView {
     return (await this.requests.isListening(address)) ? 'running' : (downState ?? 'stopped');
   }
 
+  /** "silent": the broker does not run, but its session has not expired yet. After that it is "fenced" or "gone". */
   async sessionState(id: number): Promise<string> {
     if (!(await this.aliveBrokers()).includes(id)) return this.hasQuorum ? 'fenced' : 'gone';
     return (await this.processState(id)) === 'running' ? 'alive' : 'silent';
   }
 
-  /** Deletes the topics. Missing topics are ignored. */
+  /** Missing topics are ignored. */
   async deleteTopics(names: readonly string[]): Promise<void> {
     // With KRaft, metadata reports a random broker as the controller, and each broker forwards the request.
     await this.requests.sendTo(

@@ -5,7 +5,7 @@ import { type Check, evaluateOnRealCluster } from '../checks/check';
 import type { RealView } from '../checks/realView';
 import type { ClusterClient } from './clusterClient';
 
-/** Faults of a node in a real cluster. `clear` ends a slow follower. */
+/** Actions that cause or end a fault of a real node. `clear` ends the fault `slow-follower`. */
 export type Fault = 'stop' | 'kill' | 'start' | 'pause' | 'resume' | 'slow-follower' | 'lose-disk' | 'clear';
 
 /** The commands of `kafka-lab` that cause faults. */
@@ -74,10 +74,7 @@ export class KafkaLabReplacement {
   /** The checks of the current step. Waiting ends as soon as they pass. */
   stepChecks: readonly Check[] = [];
   readonly skippedCommands: string[] = [];
-  /**
-   * True once several brokers were started at the same time. From then on, the order in which they joined an ISR is
-   * random.
-   */
+  /** True once several brokers were started at the same time, because they join the ISRs in a random order. */
   isIsrOrderRandom = false;
   /** The error of a failed command. It is kept here, because the calling shell gets only an exit code. */
   error: unknown;
@@ -121,7 +118,6 @@ export class KafkaLabReplacement {
     return results.length > 0 && results.every(({ passed }) => passed);
   }
 
-  /** Waits until `condition` returns true, for at most `withinMs`. */
   async waitUntil(condition: () => Promise<boolean>, withinMs = noticeTimeoutMs): Promise<void> {
     for (const end = this.now() + withinMs; this.now() < end; await pause(pollMs))
       // While brokers stop and start, a request may reach no broker.
