@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 
-/** esbuild's code for a module's exports. The group has one line for each: `name: () => value,`. */
+/** esbuild's code for a module's exports. The capture group has one line per export: `name: () => value,`. */
 const exportsPattern = /^var \w+_exports = \{\};\n__export\(\w+, \{([^}]*)\}\);\nmodule\.exports = .*\n/m;
 
 /** The path of the source file that a module imports. @param {string} importer @param {string} relativePath */
@@ -13,7 +13,7 @@ export const importedPath = (importer, relativePath) => resolve(dirname(importer
  *   safe only if there is no import cycle, and no module changes an export or is imported for a side effect.
  *   test/tidy.test.ts checks that.
  * - A module exports an array, because V8 creates a new hidden class for each object with other property names. Only
- *   the entry and modules that are loaded with `import()` or `require()` keep their names.
+ *   the entry and modules that are loaded with `import()` or `require()` export an object with names.
  *
  * @param {ReadonlyMap<string, string>} sources the code by the file's path
  * @param {string} entry

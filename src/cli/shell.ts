@@ -16,9 +16,7 @@ import { localized } from './language';
 
 import { toolCall } from './toolCall';
 
-/**
- * `kafka-lab shell`: a prompt that runs the tools in this process, without start-up time. Other commands run in bash.
- */
+/** `kafka-lab shell`: a prompt that runs tools in this process, without start-up time. Other commands run in bash. */
 export function addShellCommand(program: Command, context: CliContext): void {
   program
     .command('shell')
@@ -79,7 +77,7 @@ async function readFullCommand(
   return line;
 }
 
-/** The cluster's time and release, the number of running brokers, and the current step of the lab. */
+/** Shows the cluster's time and profile, its running brokers, and the lab's step. */
 function promptText(context: CliContext): string {
   const dim = (text: string) => (context.colour ? `\u001b[2m${text}\u001b[22m` : text);
   if (!pathExists(context.path)) return `${dim(localized(context, ['no cluster yet: kafka-lab init']))} $ `;

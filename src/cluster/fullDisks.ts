@@ -41,8 +41,8 @@ export function hasLogs(view: ClusterView, broker: ClusterNode, dir: string): bo
  * space.
  */
 export function fullDiskProblem(view: ClusterView, broker: ClusterNode): Message | undefined {
-  const wasNotClosed = (dir: string) => broker.process === 'killed' || view.failedDirs(broker.id).has(dir);
+  const needsRecovery = (dir: string) => broker.process === 'killed' || view.failedDirs(broker.id).has(dir);
   const fullDirs = dirsWithFault(view, 'full-disk', broker);
-  const dir = fullDirs.find((each) => wasNotClosed(each) && hasLogs(view, broker, each));
+  const dir = fullDirs.find((each) => needsRecovery(each) && hasLogs(view, broker, each));
   return dir === undefined ? undefined : ['{0} is full. Free some space: kafka-lab fault clear {1}', dir, broker.id];
 }

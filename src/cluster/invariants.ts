@@ -10,7 +10,7 @@ import {
 } from '../model/records';
 import type { ClusterView } from '../model/turn';
 
-/** Conditions that must be true in every cluster after every step. */
+/** Conditions that must be true in every cluster after every turn. */
 export const invariants = {
   isrOfReplicas: 'The ISR is a part of the replicas',
   isrNotEmpty: 'Without ELR the ISR is never empty once the partition had a leader',
@@ -31,16 +31,15 @@ export interface Violation {
   readonly invariant: InvariantName;
   /** The partition or node, such as "orders-0". */
   readonly where: string;
-  /** A description of the state that violates the invariant. */
+  /** The state that violates the invariant. */
   readonly found: string;
 }
 
-/** The facts about the cluster that the checks of a partition need. */
+/** What the checks of a partition need to know. */
 export interface InvariantFacts {
   readonly hasElr: boolean;
   /** An empty replica list is allowed (ZooKeeper mode). */
   readonly mayLackReplicas: boolean;
-  /** The ids of the live brokers. */
   readonly alive: ReadonlySet<number>;
   /** A controller is active and can replace dead leaders. */
   readonly hasController: boolean;

@@ -74,6 +74,7 @@ export function addBrokerFromProperties(
   if (invalid) return refused(['{0}: {1}', file, invalid.message]);
   const problem = storageProblem(turn, broker);
   if (!problem) return startNode(turn, broker) ?? id;
+  // 'none' means that a directory is already formatted for another node or cluster.
   const advice: Message = [
     problem.unformatted === 'none' ? 'Set another directory in log.dirs, then: {0}' : 'Format it: {0}',
     formatCommand(turn, file, broker, problem),
@@ -102,11 +103,11 @@ function register(turn: Turn, idAndPort: IdAndPort, settings: Properties, direct
 
 /** Why a broker with this server.properties can't join this cluster, checked before the values are validated. */
 function joinRefusal(turn: Turn, fileProperties: ReadonlyMap<string, string>): Refusal | undefined {
-  const { [rolesConfig]: role, 'node.id': defaultNodeId } = turn.profile.serverProperties;
+  const { [rolesConfig]: defaultRoles, 'node.id': defaultNodeId } = turn.profile.serverProperties;
   const roles = fileProperties.get(rolesConfig);
-  if (roles !== undefined && role === undefined)
+  if (roles !== undefined && defaultRoles === undefined)
     return refused(['{0}={1} is for KRaft, and this cluster has ZooKeeper', rolesConfig, roles]);
-  if (roles !== undefined && roles.trim() !== role)
+  if (roles !== undefined && roles.trim() !== defaultRoles)
     return refused([
       '{0}={1}, but a broker is expected. For a controller: kafka-lab controller add',
       rolesConfig,

@@ -10,7 +10,7 @@ export function catalogOf(view: ClusterView): ConfigCatalog {
   return configCatalog(view.profile.id);
 }
 
-/** A broker's static configurations, the dynamic cluster-wide defaults, and the broker's own dynamic ones. */
+/** A broker's static and dynamic configurations, and the dynamic defaults. Without a broker, only defaults apply. */
 export function brokerConfigState(view: ClusterView, broker: ClusterNode | undefined): BrokerConfigState {
   return {
     staticConfigs: completedStaticConfigs(catalogOf(view), broker?.properties ?? {}),

@@ -23,7 +23,6 @@ export function consoleText(entries: readonly ConsoleEntry[]): string {
   return entries.map(({ command, expectedOutput }) => `${withPrompts(command)}\n${expectedOutput}`).join('');
 }
 
-/** The lines of a command, with their prompts. */
 function withPrompts(command: string): string {
   return `$ ${command.split('\n').join('\n> ')}`.replace(/^> $/gm, '>');
 }

@@ -46,9 +46,8 @@ export interface HandInResult {
   readonly lab: string;
   readonly profile: string;
   readonly stepsDone: number;
-  /** Number of steps that the learner began. */
   readonly stepsBegun: number;
-  /** Number of steps that the learner skipped and did not do later. */
+  /** Skipped and not done later. */
   readonly stepsSkipped: number;
   readonly finished: boolean;
   /** How many hints and solutions the learner saw. */
@@ -66,7 +65,6 @@ export function resultOf({ name, progress }: HandIn): HandInResult {
   const steps = Object.values(progress.steps);
   const sum = (count: (step: (typeof steps)[number]) => number) =>
     steps.reduce((total, step) => total + count(step), 0);
-  // `doneMs` is null for a step that is not done.
   const lastMs = Math.max(progress.startedMs, ...steps.map(({ doneMs }) => doneMs ?? 0));
   return {
     name,

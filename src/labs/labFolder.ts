@@ -15,12 +15,12 @@ import { languageOf, translationOf, translationsOf } from './translation';
 
 const markdownName = 'lab.md';
 
-/** A copy of the present cluster, which exists only during an export or an import. No step has this name. */
+/** A copy of the present cluster, which exists only during an export or an import. No step's file has this name. */
 const presentName = 'step-00.db';
 
 /**
- * Converts between a file's name in the folder and its name in an export. The format of exports has the present cluster
- * in step-0.db. In the folder, that is the start of a step with the number 0. So these two names are swapped.
+ * Converts between a file's name in the folder and its name in an export. In an export, step-0.db is the present
+ * cluster. In the folder, step-0.db is the start of step 0. So step-0.db and step-00.db are swapped.
  */
 const swapName = (name: string) =>
   name === presentName ? stepStartName(0) : name === stepStartName(0) ? presentName : name;
@@ -128,7 +128,7 @@ export class LabFolder {
 
   /**
    * The lab as it was at the start, in the given language. Untranslated parts come from the original. Undefined if
-   * there is none.
+   * the folder has no valid lab.md.
    */
   lab(language: string): Lab | undefined {
     const path = this.markdownPath;
@@ -165,17 +165,16 @@ export class LabFolder {
     restoreCluster(this.stepStartPath(step), this.cluster);
   }
 
-  /**
-   * The file with the cluster as it was at the start of a step. It does not exist before the learner reaches the step.
-   */
+  /** The file with the cluster from the start of a step. It does not exist before the learner reaches the step. */
   stepStartPath(step: number): string {
     return join(this.path, stepStartName(step));
   }
 }
 
-/** Whether kafka-lab wrote a file, judged by its first bytes. An empty file counts too: the disk may have been full. */
+/** Whether kafka-lab wrote a file. An empty file counts too: the disk may have been full. */
 function isLabFile(path: string): boolean {
   if (statSync(path).size === 0) return true;
+  // A lab's text begins with "---" (YAML front matter). The progress file begins with "{" (JSON).
   return path.endsWith('.db') ? isClusterFile(path) : /^(?:---\s|\{)/.test(firstBytes(path, 4).toString());
 }
 

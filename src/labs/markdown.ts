@@ -1,6 +1,6 @@
 import { lexer, type Token, type Tokens } from 'marked';
 
-/** A top-level block of Markdown, with its position in the text. */
+/** A top-level block of Markdown. `start` is its index in the file's text. */
 export interface MarkdownBlock {
   readonly token: Token;
   readonly start: number;
@@ -8,7 +8,7 @@ export interface MarkdownBlock {
   readonly line: number;
 }
 
-/** A fenced block: its info string, and the position of its content. */
+/** A fenced code block. `text` is its content. `start` and `end` are the content's indices in the file's text. */
 export interface Fence {
   /** Words of the info string, which is the text after the opening backticks, such as "console 3.9-zk". */
   readonly words: readonly string[];

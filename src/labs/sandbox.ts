@@ -17,7 +17,7 @@ import { withLineEnd } from './runBlocks';
 export interface SandboxHost {
   /** Runs a command of this package inside this process. */
   readonly runCall: (call: ToolCall) => Promise<ToolResult>;
-  /** Opens the cluster's file at `path` while `action` runs. */
+  /** The file is open only while `action` runs. */
   readonly withCluster: <T>(path: string, action: (session: ClusterSession) => T) => T;
   readonly wallClock: () => number;
   /** Folder of the package. */
@@ -93,7 +93,7 @@ export class Sandbox {
   }
 
   /**
-   * Runs a command, and returns its output with a line end. In the output, the scratch folder is called /lab.
+   * Runs a command. Output that is not empty ends with a newline. In the output, the scratch folder is called /lab.
    * @throws ShellEndedError
    */
   async run(command: string): Promise<{ readonly output: string; readonly exitCode: number }> {
@@ -109,15 +109,13 @@ export class Sandbox {
   async runSilently(command: string): Promise<void> {
     const folder = join(this.folder, 'work');
     const call = parseDirectCall(command);
+    // A direct call writes a file (`echo ... > file`) or runs a tool. `home: ''` means no KAFKA_LAB_HOME.
     if (!call) await this.run(command);
     else if ('file' in call) writeFileSync(join(folder, call.file), call.text);
     else await this.host.runCall({ ...call, folder, home: '', input: Buffer.from(call.input) });
   }
 
-  /**
-   * Undoes the last command that changed the cluster, and returns its command line as words; undefined if there is
-   * none.
-   */
+  /** Undoes the last command that changed the cluster and returns its words. Undefined if there is nothing to undo. */
   undo(): readonly string[] | undefined {
     const result = this.host.withCluster(this.cluster, (session) => session.undo(1));
     return result.kind === 'taken' ? result.commands[0]?.words : undefined;

@@ -6,12 +6,10 @@ import type { Stuck } from './labAdvisor';
 export interface StepResult {
   readonly checkResults: readonly CheckResult[];
   readonly isDone: boolean;
-  /**
-   * Set if the lab's solutions no longer work from the cluster's present state. It says how the learner can recover.
-   */
+  /** Set if the lab's solutions no longer work in the cluster's present state. It says how the learner can recover. */
   readonly stuck: Stuck | undefined;
   /** The results of the questions, once the step is done. */
   readonly answerResults: readonly AnswerResult[];
-  /** The checked step is the lab's last one. May be false if `isDone` is false. */
+  /** The checked step is done and is the lab's last one. */
   readonly isLastStep: boolean;
 }

@@ -58,7 +58,7 @@ export interface ClusterState extends LogView {
   activeController(): ActiveController;
   /** Finalized feature levels (KRaft), by name. */
   features(): ReadonlyMap<string, number>;
-  /** The number of records of these types in the history up to this time (ms). */
+  /** Counts records of the history. */
   countRecords(types: ReadonlySet<string>, untilMs: number): number;
   topic(name: string): Topic | undefined;
   /** Sorted by name, including topics that wait for deletion. `prefix` selects the names that start with it. */
@@ -79,11 +79,9 @@ export interface ClusterState extends LogView {
   /** Sorted by partition number. */
   partitions(topic: Topic): readonly Partition[];
   partitionCount(topic: Topic): number;
-  /** Partitions with their lists as text, for commands that only print them. */
+  /** For commands that only print the partitions. */
   partitionTexts(topic: Topic): readonly PartitionTexts[];
-  /**
-   * Partitions with a replica on this broker, sorted by topic key and partition. `role` selects replicas in that role.
-   */
+  /** Partitions with a replica on this broker, sorted by topic key and partition. */
   partitionsOnBroker(brokerId: number, role?: ReplicaRole): PartitionPages;
   partitionsWithoutLeader(): PartitionPages;
   /**
@@ -93,7 +91,6 @@ export interface ClusterState extends LogView {
   formattedDir(path: string): FormattedDir | null | undefined;
   /** The voting controllers, sorted by id. Null if all controllers vote, as in a static quorum. */
   quorumVoters(): readonly QuorumVoter[] | null;
-  /** Log directories of a broker that have failed. */
   failedDirs(brokerId: number): ReadonlySet<string>;
   /** The replica is in a failed directory. Its broker may still run. */
   isOffline(partition: PartitionKey, brokerId: number): boolean;
@@ -115,7 +112,7 @@ export interface ClusterState extends LogView {
   deletingTopics(): readonly Topic[];
   /** The dynamic settings of a resource. For brokers, the name '' selects the defaults for all brokers. */
   configs(type: ConfigResourceType, name: string): ReadonlyMap<string, string>;
-  /** The names of the resources that have dynamic settings. */
+  /** Names of resources with dynamic settings. */
   configuredResources(type: ConfigResourceType): readonly string[];
   /** The migration from ZooKeeper to KRaft: its phase, and the end of the metadata log when that phase began. */
   migration(): { readonly phase: MigrationPhase; readonly metadataOffset: number };

@@ -16,9 +16,7 @@ export function unlinkedSinceMs(view: ClusterView, from: number, to: number): nu
   return client && server && cutSinceMs(cuts, client, server);
 }
 
-/**
- * The time (ms) that slow links add to a request and its answer. If several delay faults affect the link, they add up.
- */
+/** The time (ms) that slow links add to a request and its answer. Several delay faults on one link add up. */
 export function roundTripMs(view: Pick<ClusterView, 'delays'>, from: number | 'clients', to: number): number {
   let sumMs = 0;
   for (const { node, other, delayMs } of view.delays()) {

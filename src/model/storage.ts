@@ -16,12 +16,12 @@ export interface FormattedDir {
   readonly directoryId: string;
 }
 
-/** `kafka-storage format` wrote meta.properties into directories that had none. */
+/** `kafka-storage format` wrote meta.properties into a directory that had none. */
 export interface FormatDirectoryRecord extends FormattedDir {
   readonly type: 'FormatDirectoryRecord';
 }
 
-/** Empty disks replaced all log directories of a broker, or one of several. */
+/** Empty disks replaced a broker's log directory `dir`, or all its directories if `dir` is missing. */
 export interface LogDirsLostRecord {
   readonly type: 'LogDirsLostRecord';
   readonly brokerId: number;
@@ -36,7 +36,7 @@ export interface QuorumVoter {
   readonly directoryId: string;
 }
 
-/** KIP-853: the controllers that vote from now on, by id. All others are observers. */
+/** KIP-853: the controllers that vote from now on, sorted by id. All others are observers. */
 export interface VotersRecord {
   readonly type: 'VotersRecord';
   readonly voters: readonly QuorumVoter[];

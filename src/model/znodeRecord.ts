@@ -6,10 +6,7 @@ export interface ZnodeAcl {
   readonly permissions: string;
 }
 
-/**
- * A znode that a user created, or whose access list was changed. All other znodes are computed from the cluster's
- * state.
- */
+/** A change of a user's znode, or of any znode's access list. All other znodes are computed from the cluster state. */
 export type ZnodeRecord =
   | {
       readonly type: 'ZnodeRecord';

@@ -5,7 +5,7 @@ import { pollUntil } from './pollUntil';
 const quietMs = 150;
 /** The longest wait for consumers, in ms of real time. */
 const maxWaitMs = 1500;
-/** The maximum number of pauses in which consumers can act. This many are enough to rejoin a group and to commit. */
+/** Consumers can act in each pause. This many pauses are enough to rejoin a group and to commit. */
 const maxPauses = 4;
 /** The minimum cluster time between two pauses, ms. A consumer has nothing to do in a shorter time. */
 const minStepMs = 3000;
@@ -28,10 +28,10 @@ export function passTime(session: ClusterSession, ms: number, wallClock: () => n
 /** Waits until consumers in other processes have reacted to the new time. */
 export function waitForClients(session: ClusterSession, wallClock: () => number): void {
   if (!session.read(() => session.clients.hasOtherProcess)) return;
-  let [count, sinceMs] = [session.changes.count, wallClock()];
+  let [count, changedMs] = [session.changes.count, wallClock()];
   const areQuiet = () => {
-    if (session.changes.count !== count) [count, sinceMs] = [session.changes.count, wallClock()];
-    return wallClock() - sinceMs >= quietMs;
+    if (session.changes.count !== count) [count, changedMs] = [session.changes.count, wallClock()];
+    return wallClock() - changedMs >= quietMs;
   };
   pollUntil(areQuiet, maxWaitMs, wallClock);
 }

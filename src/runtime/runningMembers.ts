@@ -24,7 +24,7 @@ export class RunningMembers {
     return identity !== undefined && isRunning(identity);
   }
 
-  /** Whether a member runs in another process. */
+  /** Whether any member runs in another process. */
   get hasOtherProcess(): boolean {
     // `metaValues` returns the values of all keys with this prefix in the file's table `meta`.
     const identities = this.store.metaValues(metaKeyOf(''));

@@ -7,10 +7,7 @@ export interface Screen {
   readonly rows: number;
   /** Shows these lines from the top. They must fit, and may only have control sequences for colours. */
   draw(lines: readonly string[]): void;
-  /**
-   * The keys since the last call: a typed character, or a name such as "up", "pagedown", "escape", "return" or
-   * "ctrl-c".
-   */
+  /** The keys since the last call: a typed character, or a name such as "up", "pagedown", "return" or "ctrl-c". */
   takeKeys(): readonly string[];
 }
 

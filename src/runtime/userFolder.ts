@@ -4,8 +4,7 @@ import { dirname, join } from 'node:path';
 import { homeFolderName } from './clusterPaths';
 import { replaceText } from './wholeText';
 
-/** How many clusters are remembered. */
-const maxRecent = 5;
+const maxRecentFolders = 5;
 
 /** The user's folder for kafka-lab (XDG base directory specification). */
 export function userFolder(): string {
@@ -36,7 +35,7 @@ export function rememberCluster(findHome: () => string | undefined): void {
     const known = recentFolders();
     if (known[0] === folder || folder.includes('\n')) return;
     mkdirSync(userFolder(), { recursive: true });
-    replaceText(listFile(), [folder, ...known.filter((each) => each !== folder)].slice(0, maxRecent).join('\n'));
+    replaceText(listFile(), [folder, ...known.filter((each) => each !== folder)].slice(0, maxRecentFolders).join('\n'));
   } catch {
     // An error does not matter, because the list only helps to find clusters.
   }

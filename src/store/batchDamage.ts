@@ -13,16 +13,16 @@ export function* batchDamage(view: StateView): Iterable<BatchDamage> {
   const rows = view
     .sql('SELECT b.*, t.name AS topicName FROM batch b LEFT JOIN topic t ON t.key = b.topic ORDER BY b.id')
     .iterate() as Iterable<BatchRow & { topic: number; partition: number; topicName: string | null; bytes: number }>;
-  const isCleaned = view.sql('SELECT EXISTS (SELECT 1 FROM cleaned_batch)').pluck().get() === 1;
+  const wasCompacted = view.sql('SELECT EXISTS (SELECT 1 FROM cleaned_batch)').pluck().get() === 1;
   for (const row of rows) {
     const batch = batchFromRow(row);
-    const copies = isCleaned ? cleanedCopies(view, { topicKey: row.topic, partition: row.partition }, batch) : [];
+    const copies = wasCompacted ? cleanedCopies(view, { topicKey: row.topic, partition: row.partition }, batch) : [];
     const topic = row.topicName ?? `topic ${row.topic}, which is deleted,`;
     const where = `${topic}-${row.partition} at offset ${row.base_offset}`;
     const found = damageOf({ ...batch, bytes: row.bytes });
     if (found !== undefined) yield { where, found };
     for (const copy of copies) {
-      // A negative count means that log compaction removed the whole batch.
+      // A copy is the batch after one log compaction. A negative count means that the whole batch was removed.
       const copyDamage = copy.recordCount < 0 ? undefined : damageOf(copy);
       if (copyDamage !== undefined) yield { where, found: `as compaction left it: ${copyDamage}` };
     }

@@ -3,7 +3,7 @@ import type { RecordReaders } from '../model/records';
 import type { AclBinding, ScramCredential } from '../protocol/security';
 import type { Statements } from './connection';
 
-/** An entry of an access control list, with its id. */
+/** An entry of an access control list. */
 export type StoredAcl = AclBinding & { readonly id: string };
 
 type Rows = Pick<Statements, 'sql'>;

@@ -17,7 +17,6 @@ export interface Explanation {
   readonly chain: readonly ClusterEvent[];
 }
 
-/** Events that change or remove a partition's leader. */
 const leaderEventKinds: ReadonlySet<EventKind> = new Set(['election', 'unclean-election', 'offline']);
 
 /** The causes of a partition's state. */
@@ -27,7 +26,7 @@ export interface Causes {
   readonly lastIsr: readonly number[];
 }
 
-/** Finds the events that explain a partition's leader and ISR. `translate` translates their texts. */
+/** Finds the events that explain a partition's leader and ISR. */
 export function causesOf(view: StoredCluster, partition: Partition, translate: Translator): Causes {
   const { topic: topicName, partition: number } = partition;
   let leaderEvent: ClusterEvent | undefined;

@@ -6,10 +6,7 @@ import type { ConfigEffect } from './entries';
 /** The entity types that have configurations, named as in kafka-configs. */
 export type Scope = 'topic' | 'broker' | 'group' | 'client-metrics' | 'user' | 'client' | 'ip';
 
-/**
- * How a broker's configuration can be changed: for all brokers while they run, for one broker while it runs, or only by
- * a restart.
- */
+/** How a broker's configuration can change: at run time for all brokers, at run time for one, or only by a restart. */
 export type UpdateMode = 'dynamic' | 'dynamic-per-broker' | 'restart';
 
 /** The definition of a configuration for one scope. */
@@ -18,7 +15,7 @@ interface ScopedConfig {
   readonly type: string;
   /** null if it has no default. */
   readonly defaultValue: string | null;
-  /** How it can be changed. Only a broker's configuration has this field. */
+  /** Only a broker's configuration has this field. */
   readonly change?: UpdateMode;
   /** The brokers' configuration that a topic or group falls back to. */
   readonly fallsBackTo?: string;

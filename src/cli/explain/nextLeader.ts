@@ -15,13 +15,13 @@ export interface NextLeader {
   readonly cause: RecordCause | undefined;
 }
 
-/** How long to wait (ms) in a copy of the cluster until a restarted broker becomes the leader. */
+/** The longest wait (ms of cluster time) in a copy of the cluster until a restarted broker becomes the leader. */
 export const leaderTimeoutMs = 120_000;
 
 /** Finds a partition's next leader for which `accepts` returns true. It advances the clock in a copy of the cluster. */
 export function nextLeader(
   runTrial: RunTrial,
-  name: Partition,
+  original: Partition,
   accepts: (leader: number) => boolean,
 ): Promise<NextLeader | undefined> {
   return runTrial(/* commands */ [], (session) => {
@@ -29,12 +29,12 @@ export function nextLeader(
     // The controller checks for preferred leaders once in this interval. So a wait of two intervals includes a check.
     const intervalMs = Number(controllerConfig(view, 'leader.imbalance.check.interval.seconds')) * 1000;
     const hasNewLeader = () => {
-      const partition = findPartition(view, name);
+      const partition = findPartition(view, original);
       return partition !== undefined && accepts(partition.leader);
     };
     if (!session.advanceUntil(hasNewLeader, 2 * intervalMs + leaderTimeoutMs)) return undefined;
     return session.read(() => {
-      const partition = findPartition(view, name)!;
+      const partition = findPartition(view, original)!;
       return { leader: partition.leader, atMs: view.nowMs, cause: causeOfLastElection(view, partition) };
     });
   });

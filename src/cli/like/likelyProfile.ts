@@ -9,9 +9,7 @@ import type { SavedCluster } from './savedCluster';
 
 /** How `kafka-topics --describe` prints the ELR (eligible leader replicas), from the oldest release to the newest. */
 const elrColumns: readonly PrintedElr[] = ['absent', 'not-available', 'shown'];
-/**
- * How much each kind of difference adds to the distance between a cluster and a profile. The smallest distance wins.
- */
+/** How much each kind of difference adds to the distance between a cluster and a profile. The nearest profile wins. */
 const weights = { mode: 1e6, elrColumn: 1e4, setting: 10 };
 /** Settings that a broker has only with ZooKeeper, or only with KRaft. They show the cluster's mode. */
 const modeSettings = ['zookeeper.connect', 'process.roles'];

@@ -17,7 +17,6 @@ export interface SavedText {
   readonly text: string;
 }
 
-/** A message shows at most this number of characters of an unreadable line. */
 const maxExcerptLength = 80;
 
 const escapeSequence = /\u001b\[[\d;?]*[A-Za-z]/g;
@@ -37,7 +36,7 @@ const describeCommands =
   'kafka-consumer-groups --describe, kafka-log-dirs --describe';
 const expectedInput: Message = ['output of {0}', ['{0} or {1}', describeCommands, 'kafka-get-offsets']];
 
-/** An entry whose lines are being collected. */
+/** An entry is one line of a tool's output. It has several `lines` if a terminal or an email has wrapped it. */
 interface PendingEntry {
   readonly parser: EntryParser;
   /** The number of the entry's first line. */
@@ -46,6 +45,7 @@ interface PendingEntry {
 }
 
 function readText({ name, text }: SavedText, cluster: SavedCluster): void {
+  // Parses the tables of kafka-consumer-groups. An "other table" has no offsets (--members).
   const table = groupTable();
   const parsers = [
     topicParser,

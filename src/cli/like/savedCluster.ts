@@ -16,7 +16,7 @@ export interface SavedPartition {
 
 /** A topic as `kafka-topics --describe` prints it. */
 export interface SavedTopic {
-  /** For messages: the position of its first line, such as "topics.txt, line 3". For a running cluster: its name. */
+  /** For messages: where its text begins, such as "topics.txt, line 3". For a running cluster: the topic's name. */
   readonly location: Message;
   /** Base64 Uuid; undefined if the release prints none. */
   readonly topicId?: string | undefined;
@@ -34,7 +34,6 @@ export interface SavedTopic {
 
 /** The settings of a broker that answered `kafka-configs`. */
 export interface SavedBroker {
-  /** The dynamic settings of this broker. */
   readonly dynamicConfigs: Map<string, string>;
   /** Lines of its server.properties; undefined if the output was made without --all. */
   staticConfigs?: Map<string, string>;
@@ -72,7 +71,7 @@ export interface Gap {
   readonly names: Set<string>;
 }
 
-/** What is known about a real cluster. If something was saved twice, the later text is used. */
+/** What `init --like` knows about the real cluster that it copies. If output was saved twice, the later one is used. */
 export interface SavedCluster {
   readonly topics: Map<string, SavedTopic>;
   /** Topics' own settings, from `kafka-configs`. */
@@ -89,13 +88,11 @@ export interface SavedCluster {
   readonly reassignments: Map<string, Pick<SavedPartition, 'addingReplicas' | 'removingReplicas'>>;
   /** How the lines of partitions show the ELR (eligible leader replicas). It helps to identify the release. */
   printedElr: PrintedElr;
-  /** The start and the end of logs, by partition. */
+  /** By partition. */
   readonly offsets: Readonly<Record<'earliest' | 'latest', Map<string, number>>>;
   /** By broker id. */
   readonly logDirs: Map<number, readonly SavedDir[]>;
-  /**
-   * The highest version of each request, by API key. This field and the next ones are set only for a running cluster.
-   */
+  /** The highest version of each request, by API key. Only a running cluster fills this field and all below it. */
   apiVersions?: ReadonlyMap<number, number>;
   /** Racks by broker id. Fenced brokers are included if the release lists them. */
   readonly racks: Map<number, string | null>;
@@ -127,7 +124,7 @@ export function emptySavedCluster(): SavedCluster {
   };
 }
 
-/** Records that the copy lacks something. */
+/** Notes that a part could not be read from the running cluster. */
 export function recordGap({ gaps }: SavedCluster, part: ClusterPart, reason: Phrase, name?: string): void {
   const key = `${part} ${reason}`;
   const gap = gaps.get(key) ?? { part, reason, names: new Set<string>() };

@@ -47,8 +47,7 @@ function weightOf(events: readonly EventOverview[]): Frame['weight'] {
   return events.some(({ kind }) => changeKinds.includes(kind)) ? 'change' : 'quiet';
 }
 
-/** The maximum number of KRaft metadata records in one frame. */
-const maxMetadata = 12;
+const maxMetadataPerFrame = 12;
 
 /** Turns a cluster's history into frames. Each call of `next` continues with what has happened since. */
 export class Film {
@@ -69,9 +68,8 @@ export class Film {
 
   /**
    * @param hasTopic selects the topics that are shown; by default all except Kafka's own
-   * @param translate translates the texts of events
-   * @param logs provides the nodes' log lines. Without it, the film is for a timeline: its frames have no log lines,
-   * alerts, znodes or metadata records
+   * @param logs provides the nodes' log lines. Without it, the film is for the text or SVG of `kafka-lab timeline`:
+   * its frames have no log lines, alerts, znodes or metadata records
    */
   constructor(
     private readonly hasTopic?: (name: string) => boolean,
@@ -107,7 +105,6 @@ export class Film {
     const scope = {
       overviewCache: this.overviewCache,
       countCache: this.countCache,
-      // Only a film for the page has logs.
       isForTimeline: this.logs === undefined,
       ...(this.hasTopic && { hasTopic: this.hasTopic }),
     };
@@ -115,8 +112,9 @@ export class Film {
       this.overviewCache.invalidate(entry.record);
       this.countCache.invalidate(entry.record);
       const found = scope.isForTimeline ? [] : this.metadataLog.read(entry);
-      if (found.length > 0) metadata = [...metadata, ...found].slice(-maxMetadata);
+      if (found.length > 0) metadata = [...metadata, ...found].slice(-maxMetadataPerFrame);
     };
+    // A moment is the state after the last record of one cause.
     for (const { offset, timeMs, cause } of past.moments(view, onRecord)) {
       const { partitions: scenePartitions, ...scene } = sceneOf(past.view, scope, offset);
       const events = (this.events.get(cause.id) ?? []).map((group) => eventOverview(group, this.translate));

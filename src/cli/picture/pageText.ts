@@ -9,7 +9,7 @@ import type { FilmPart } from './film';
  * contains the recorded history and needs no server.
  */
 export type PageStart = {
-  /** Language of the page, such as "ko". */
+  /** Such as "ko". */
   readonly language: string;
 } & (
   | { readonly kind: 'live'; readonly canAct: boolean }

@@ -13,7 +13,7 @@ import type { TopicCache } from '../overview/topicCache';
 /** A record as the page draws it. */
 export interface SceneRecord {
   readonly offset: number;
-  /** The leader epoch in which the record was written. */
+  /** The leader epoch of its batch. */
   readonly epoch: number;
   /** The beginning of its value; null if it has none. */
   readonly value: string | null;
@@ -36,16 +36,13 @@ export interface Scene extends Omit<ClusterOverview, 'partitions'> {
   readonly alerts: readonly Alert[];
   /** The latest log lines. Only the scene of the present has them. For the past, each `Frame` has its own lines. */
   readonly logLines?: readonly TailLine[];
-  /** The first znodes with their data. Empty if the cluster has no ZooKeeper, or if ZooKeeper does not answer. */
+  /** At most `maxZnodes` znodes. Empty if the cluster has no ZooKeeper, or if ZooKeeper does not answer. */
   readonly znodes: readonly { readonly path: string; readonly data: string | null }[];
 }
 
 /** The maximum number of partitions on the page. Those with the worst problems are chosen. */
 const maxPartitions = 120;
-/**
- * The maximum number of a topic's records that are drawn one by one. If there are more, the page shows only the offsets
- * of the logs.
- */
+/** If a topic has more records, the page does not draw them. It shows only the offsets of the logs. */
 const maxRecords = 400;
 const maxValueBytes = 24;
 const maxZnodes = 24;
@@ -61,7 +58,7 @@ export function sceneOf(
   view: StoredCluster,
   scope: Pick<PartitionScope, 'hasTopic' | 'overviewCache'> & {
     readonly countCache?: TopicCache<PartitionCounts>;
-    /** A timeline shows no alerts and no znodes, so they are left out. */
+    /** Leaves out alerts and znodes, which the text and SVG of `kafka-lab timeline` do not show. */
     readonly isForTimeline?: boolean;
   } = {},
   lastOffset = Number.MAX_SAFE_INTEGER,

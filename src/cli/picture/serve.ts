@@ -13,7 +13,7 @@ import { Film, type FilmPart } from './film';
 import { pageCode, pageText } from './pageText';
 import { type Scene, sceneOf } from './scene';
 
-/** Options of the page's server. */
+/** Options of `kafka-lab web`. */
 export interface PageOptions {
   /** 0 for any free port. */
   readonly port: number;

@@ -110,7 +110,7 @@ class WatchedCluster {
       this.data = context.withCluster(this.path, (session) =>
         session.read((view) => readScreenData(view, this.past, options, rows, this.translate, this.logs)),
       );
-      // The requested steps through the history are done now. Remember the position that they have reached.
+      // The read has moved `steps` steps through the history (arrow keys). Remember the new position.
       this.options = { ...options, untilOffset: this.data.position?.offset, steps: 0 };
     } catch (error) {
       // The file is being replaced, or there is no cluster.

@@ -49,7 +49,7 @@ export function validateQuotas(
   if (ip != null && !isResolvableIp(ip))
     return failure('INVALID_REQUEST', `${ip} is not a valid IP or resolvable host.`);
   const table = tableFor(catalog, entity);
-  // 'whole' (ZooKeeper): a quota of type INT or LONG must be an integer. 'positive' (KRaft): also, all must be above 0.
+  // In both modes, an INT or LONG quota must be an integer. With 'positive' (KRaft), every quota must also be above 0.
   switch (catalog.rules.quotaValues) {
     case 'whole':
       return validateIntegers(table, changes);

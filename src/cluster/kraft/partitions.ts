@@ -9,7 +9,7 @@ import { cancelReassignment, startReassignment } from './reassignment';
 
 /** QuorumController.MAX_ELECTIONS_PER_IMBALANCE. */
 const maxElectionsPerImbalance = 1000;
-/** The leader epoch and the partition epoch of a new partition. */
+/** A new partition's leader epoch and partition epoch. */
 const initialEpoch = 0;
 
 /** The active KRaft controller's decisions about partitions (org.apache.kafka.controller.ReplicationControlManager). */
@@ -72,6 +72,7 @@ export const kraftPartitions: PartitionControl = {
   isrWriter(turn) {
     const change = partitionChanger(turn);
     return (partition, isr) => {
+      // A leader's first ISR change after an unclean election ends LeaderRecoveryState.RECOVERING.
       change(partition, { isr, recovering: false, election: change.allowedElection(partition) });
     };
   },

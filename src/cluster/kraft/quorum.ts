@@ -60,7 +60,7 @@ export function isSameVoter(a: QuorumVoter, b: QuorumVoter): boolean {
   return a.id === b.id && a.directoryId === b.directoryId;
 }
 
-/** Creates the record that stores this set of voters. */
+/** The record for a new set of voters. */
 export function votersRecord(all: readonly QuorumVoter[]): VotersRecord {
   const keys = all.map(({ id, directoryId }) => ({ id, directoryId }));
   return { type: 'VotersRecord', voters: keys.sort((a, b) => a.id - b.id) };
@@ -101,6 +101,7 @@ export function reportedLeader(view: ClusterView): number {
   if (hasQuorum(view)) return view.activeController().id;
   if (!view.profile.hasPreVote) return noLeader;
   const dead = voters(view).filter((voter) => !hasProcess(voter));
+  // We assume that the voter that stopped last was the last leader.
   const [last] = dead.sort((a, b) => b.processSinceMs - a.processSinceMs);
   return last?.id ?? noLeader;
 }
@@ -211,6 +212,7 @@ export function upToDateVoters(view: ClusterView, active: ActiveController): rea
 
 /** Whether the voter has run without a break since the quorum lost its leader or its majority (`lostSinceMs`). */
 function keptRunning(voter: ClusterNode, { lostSinceMs }: ActiveController): boolean {
+  // For a controller, `lastContactMs` is the time at which its process last stopped running.
   return lostSinceMs === null || (voter.processSinceMs <= lostSinceMs && voter.lastContactMs < lostSinceMs);
 }
 

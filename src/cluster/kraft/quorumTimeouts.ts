@@ -4,7 +4,7 @@ import type { ClusterView } from '../../model/turn';
 /** Both timeouts in this file are computed from this setting. */
 export const fetchTimeoutConfig = 'controller.quorum.fetch.timeout.ms';
 
-/** controller.quorum.fetch.timeout.ms: after this time without its leader, a follower starts an election. */
+/** After this time without its leader, a follower starts an election. */
 export function fetchTimeoutMs(view: ClusterView): number {
   return Number(controllerConfig(view, fetchTimeoutConfig));
 }

@@ -13,20 +13,18 @@ export type ConfigChange = Extract<
 export class ConfigWrites {
   /** Entities that have a znode. */
   private readonly entities = new Set<string>();
-  /** The request and the entity of the last write. */
   private lastWriteKey = '';
   private readonly notifications = new Notifications('/config/changes/config_change_');
 
   /**
-   * The writes for a record. All changes of an entity in one request (`cause`) are one write and one notification.
-   * @param zxid the zxid of the entity's write. Parent znodes get the zxid before it, the notification the one after
-   * it.
+   * The writes for a record. Consecutive changes of an entity by one command are one write and one notification.
+   * @param zxid the zxid of the entity's write. Parent znodes get `zxid - 1`, and the notification gets `zxid + 1`
    */
-  *writes(record: ConfigChange, cause: number, zxid: number, timeMs: number): Iterable<ZnodeWrite> {
+  *writes(record: ConfigChange, causeId: number, zxid: number, timeMs: number): Iterable<ZnodeWrite> {
     const entity = entityPath(record);
     if (entity === undefined) return;
     const isTopic = entity.startsWith('topics/');
-    const key = `${cause} ${entity}`;
+    const key = `${causeId} ${entity}`;
     if (key === this.lastWriteKey) return;
     this.lastWriteKey = key;
     // A topic's znode under /config always exists already, because it is created together with the topic.

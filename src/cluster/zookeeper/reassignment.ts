@@ -99,7 +99,7 @@ export function advanceReassignment(
   );
 }
 
-/** Whether the partition is being reassigned. */
+/** Whether a reassignment is adding or removing replicas. */
 export function isBeingReassigned({ addingReplicas, removingReplicas }: Assignment): boolean {
   return addingReplicas.length > 0 || removingReplicas.length > 0;
 }

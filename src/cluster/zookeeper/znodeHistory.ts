@@ -34,6 +34,7 @@ export function configZnodes(view: ClusterView): {
     } else if (kind === 'delete') {
       entities.delete(path);
     } else if (path.indexOf('/', '/config/'.length) > 0) {
+      // An entity such as /config/topics/orders, not a parent such as /config/topics.
       entities.add(path);
       lastEntity = path.slice('/config/'.length);
     }

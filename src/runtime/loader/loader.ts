@@ -11,7 +11,6 @@ type ModuleFunction = (module: { exports: unknown }, load: Load, fileName: strin
 
 /** The index of main.ts in the table of modules. Index 0 is this loader. */
 const mainIndex = 1;
-/** The exit code of kafka-lab for wrong usage. */
 const usageExitCode = 2;
 
 /** Runs main.ts. The modules come from the command's cache if possible. The cache is updated when the command ends. */
@@ -23,6 +22,7 @@ export function runProgram(launcher: Launcher): void {
   const sqliteAddon = loadSqliteAddon(launcher);
 
   const cachePath = join(dist, 'cache', commandName());
+  // The argument 0 means that no other user may have write permission.
   const cache: CommandCache = unlessFailed(() =>
     trustProblem(dirname(cachePath), 0) || trustProblem(cachePath, 0) ? undefined : readCacheFile(cachePath, buildId),
   ) ?? { source: '({})', code: Buffer.of(), uses: [] };
@@ -34,6 +34,7 @@ export function runProgram(launcher: Launcher): void {
   let table: readonly string[] | undefined;
 
   const load: Load = (moduleId) => {
+    // better-sqlite3 uses the package 'bindings' to find its native addon.
     if (moduleId === 'bindings') return () => sqliteAddon;
     if (typeof moduleId === 'string') {
       const path = require.resolve(moduleId);
@@ -57,7 +58,7 @@ export function runProgram(launcher: Launcher): void {
       const entries = Object.keys(functions).map((index) => `${index}:${table![Number(index)]}`);
       return { source: `({${entries.join()}})`, code: Buffer.of(), uses: [] };
     }
-    // V8 compiles a function at its first call, and does not report that. A new module or option is a sign of it.
+    // V8 does not report when it compiles more functions. We assume that it did if the run used a new module or option.
     const options = exitCode === 0 ? process.argv.filter((word) => /^--[a-z.-]+$/.test(word)) : [];
     const uses = [...new Set([...cache.uses, ...Array.from(loaded.keys(), String), ...options])];
     if (!script.cachedDataRejected && uses.length === cache.uses.length) return undefined;
