@@ -45,7 +45,10 @@ import { addWebCommand } from './web';
 
 type AddCommand = (program: Command, context: CliContext) => void;
 
-/** Every command of kafka-lab, grouped as its help shows them. A command's code loads when its entry is called. */
+/**
+ * Every command of kafka-lab, grouped as its help shows them. The entries are functions, because the build makes
+ * imports lazy: a command's module runs only when its entry is called.
+ */
 const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCommand>>>> = {
   'Learning:': { lab: () => addLabCommand, tour: () => addTourCommand, shell: () => addShellCommand },
   'Set-up:': {

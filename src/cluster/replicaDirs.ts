@@ -48,7 +48,7 @@ export function createReplicas(turn: Turn, broker: ClusterNode, topics?: Iterabl
     });
 }
 
-/** Replicas that the broker leads come first. The controller's mode decides the order within both parts. */
+/** Leaders come first, then followers. The order within each of the two groups depends on the cluster's mode. */
 function inCreationOrder(turn: Turn, brokerId: number, replicas: readonly ReplicaLocation[]): ReplicaLocation[] {
   const { replicaCreationOrder } = turn.controller.partitions;
   return [true, false].flatMap((isLeader) =>

@@ -22,12 +22,9 @@ export interface FrontMatter {
   readonly variants: readonly (readonly string[])[];
   /** Id of the lab that comes before this one in the list. Without it, labs are sorted by file name. */
   readonly follows: string | undefined;
-  /** Ids of labs whose terms this lab may use. */
+  /** Ids of labs that teach technical terms which this lab may use. */
   readonly requires: readonly string[];
-  /**
-   * Terms and tools that the lab teaches, each as a list of its spellings. In the file, a slash separates the
-   * spellings.
-   */
+  /** Terms and tools that the lab teaches, each as a list of its spellings. In the file, "/" separates spellings. */
   readonly teaches: readonly (readonly string[])[];
 }
 

@@ -51,9 +51,8 @@ interface SolvedStep {
 }
 
 /**
- * Makes typical mistakes of learners, and checks whether they can still finish the lab. If a step is passed with a
- * mistake, the solutions of all later steps must still work. If it is not passed, the learner runs the solution next,
- * in the state after the mistake.
+ * Finds dead ends: typical mistakes that pass a step's checks, but make the solution of a later step fail. If a mistake
+ * does not pass the checks, the step's solution runs after it, as a learner would try next.
  * @param sandbox with the cluster at the beginning of the first step
  */
 export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenario): Promise<readonly Finding[]> {

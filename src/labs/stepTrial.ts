@@ -35,7 +35,7 @@ export class StepTrial {
     private readonly scenario: Scenario,
     /** The commands of the solution that change something. */
     private readonly solution: readonly string[],
-    /** The cluster's state at the beginning of the step, and the repair commands that were possible already then. */
+    /** From the beginning of the step: a text that identifies the cluster's state, and the possible repairs. */
     private readonly beginning: { readonly fingerprint: string; readonly repairs: readonly string[] },
   ) {}
 
@@ -94,6 +94,7 @@ export class StepTrial {
   async findCorrection(): Promise<Correction | undefined> {
     const { sandbox } = this;
     const restoreMistake = sandbox.checkpoint('mistake');
+    // A repair reverts one change, such as a stopped node. Only the learner's changes in this step count.
     const repairs = sandbox.read(repairCommands).filter((command) => !this.beginning.repairs.includes(command));
     const undoCorrection = await this.correctionByUndo();
     // After the undo, the sandbox has the state from before the mistake.

@@ -16,7 +16,7 @@ export interface ClusterNode {
   /** The address for a bootstrap list on this computer. The node may advertise other addresses: see model/addresses. */
   readonly host: string;
   readonly port: number;
-  /** The host name of its container. Missing if it runs directly on this computer. */
+  /** The host name of the node's container. Missing if the node runs directly on this computer. */
   readonly container?: string;
   readonly rack: string | null;
   readonly process: ProcessState;
@@ -67,7 +67,7 @@ export interface Topic {
   readonly topicId: string;
   /** ZooKeeper: marked in /admin/delete_topics, waiting for its replicas' brokers. */
   readonly deleting: boolean;
-  /** The znode in /admin/delete_topics exists. False while `deleting` is true if a user has removed the znode. */
+  /** The znode in /admin/delete_topics exists. If a user removes it, this becomes false but `deleting` stays true. */
   readonly markedForDeletion: boolean;
 }
 
@@ -107,9 +107,8 @@ export interface ActiveController {
   /** KRaft: cluster time (ms) at which the leader lost its majority or stopped; null while the quorum works. */
   readonly lostSinceMs: number | null;
   /**
-   * KRaft: the number of records up to `sinceMs` that a real metadata log contains, but that are not listed in the
-   * simulation's history. These are the NoOpRecords and the control record of each election. They count for the log's
-   * offsets.
+   * KRaft: how many records a real metadata log has at `sinceMs` that the history lacks. These are the NoOpRecords and
+   * the control record of each election. They take up offsets of that log.
    */
   readonly unlisted: number;
 }

@@ -4,7 +4,7 @@ import type { GroupMetadata } from './groups';
 import type { BatchHeader, CleanedBatch, ReplicaLog, StoredBatch } from './log';
 import type { TransactionMetadata } from './transactions';
 
-/** A range of a partition's entries from one leader epoch. `endOffset` is exclusive. */
+/** A range of a partition's records from one leader epoch. `endOffset` is exclusive. */
 export interface EntryRange {
   readonly topicKey: number;
   readonly partition: number;
@@ -12,8 +12,8 @@ export interface EntryRange {
   readonly startOffset: number;
   readonly endOffset: number;
   /**
-   * The number of a run of the log cleaner. The entries are read as they were after that run. If it is missing, they
-   * are read as they were written.
+   * A run of the log cleaner (a cleaning), identified by its offset in the history. The records are read as they were
+   * after that run. Without this field, they are read as they were written.
    */
   readonly cleaning?: number | undefined;
 }
@@ -45,7 +45,7 @@ export interface BatchStorage {
    * that record's offset in the history.
    */
   storeBatch(partition: Pick<Partition, 'topic' | 'topicKey' | 'partition'>, batch: StoredBatch): void;
-  /** Stores a batch as the log cleaner left it. The caller must emit the cleaning's record next. */
+  /** Stores a batch as the log cleaner left it. The caller must emit the record with the cleaned log next. */
   storeCleanedBatch(partition: PartitionKey, batch: CleanedBatch): void;
 }
 
@@ -75,30 +75,24 @@ export interface LogView {
   /** Number of the last cleaning that changed a batch of the partition, on any replica; -1 without one. */
   lastCleaning(partition: PartitionKey): number;
   /**
-   * The result of `derive` for each partition with records. It is cached until the partition's logs, its leader or a
-   * configuration change. There is only one cache, so only the code that schedules log cleanup may use this.
+   * The cached result of `derive` for each partition with records. A change of its logs, its leader or a configuration
+   * clears the result. There is only one cache, so only the code that schedules log cleanup may use this.
    */
   cachedPerLog<T>(derive: (partition: Partition) => T): Iterable<readonly [Partition, T]>;
   /** Bytes on disk of the batches that start in the range. */
   bytesOf(range: EntryRange): number;
-  /**
-   * The latest batches of a producer in a partition, newest first, from any replica. Only end markers have their
-   * records.
-   */
+  /** A producer's latest batches on any replica, newest first. Records are read only for transaction end markers. */
   producerBatches(partition: PartitionKey, producerId: number, limit: number): readonly StoredBatch[];
   /** Whether a leader of the partition has refused a batch with this checksum. */
   wasRefused(partition: PartitionKey, checksum: number): boolean;
   /** A partition's transactional batches and end markers from any replica, sorted by offset, without their records. */
   transactionalBatches(partition: PartitionKey): readonly BatchHeader[];
 
-  /**
-   * Cluster time (ms) at which the leader wrote a batch. It may differ from the batch's timestamps, which the producer
-   * sets.
-   */
+  /** Cluster time (ms) at which the leader wrote a batch. It may differ from the timestamps that the producer set. */
   writeTimeMs(partition: PartitionKey, batch: BatchHeader): number;
   /** Ids of the idempotent producers that wrote to a partition, on any replica. */
   producerIds(partition: PartitionKey): readonly number[];
-  /** The state of a group with members in its coordinator's memory. */
+  /** A group's state in its coordinator's memory, if it has members. */
   groupMetadata(group: string): GroupMetadata | undefined;
   /** All groups that have a `groupMetadata`, sorted by id. */
   groupsInMemory(): readonly { readonly group: string; readonly metadata: GroupMetadata }[];

@@ -50,7 +50,7 @@ export type ClusterRecord =
       readonly fenced: boolean;
       readonly inControlledShutdown?: true;
     }
-  /** A broker starts to catch up with its leaders, or a throttle starts to slow it. A `sinceMs` of null ends that. */
+  // The next two: a broker's catch-up with its leaders, and a throttle that slows it. A `sinceMs` of null is the end.
   | { readonly type: 'BrokerCatchUpRecord'; readonly brokerId: number; readonly sinceMs: number | null }
   | { readonly type: 'ThrottledFetchRecord'; readonly brokerId: number; readonly sinceMs: number | null }
   | {
@@ -60,9 +60,7 @@ export type ClusterRecord =
       readonly sinceMs: number;
       /** KRaft: when the leader lost its majority or stopped. */
       readonly lostSinceMs?: number;
-      /**
-       * KRaft: the number of records that a real metadata log has by now but the history lacks, such as NoOpRecords.
-       */
+      /** KRaft: how many records a real metadata log has by now that the history lacks, such as NoOpRecords. */
       readonly unlisted?: number;
     }
   | { readonly type: 'RegisterControllerRecord'; readonly controllerId: number }
@@ -121,6 +119,7 @@ export type ClusterRecord =
       readonly properties: Readonly<Record<string, string>>;
       readonly directoryId?: string;
     }
+  /** `metadataOffset`: the end offset of the metadata log when the phase begins; -1 before 'dual-write'. */
   | { readonly type: 'MigrationRecord'; readonly phase: MigrationPhase; readonly metadataOffset: number }
   /** Brokers refused the requests of a replaced controller (`brokerId`), because its `epoch` is old. */
   | {
@@ -159,9 +158,7 @@ export interface AppendRecord {
   readonly producerId?: number;
 }
 
-/**
- * The phase of a migration from ZooKeeper to KRaft (KIP-866). After the last one, the cluster no longer uses ZooKeeper.
- */
+/** The phase of a migration from ZooKeeper to KRaft (KIP-866). In the last one, ZooKeeper is no longer used. */
 export type MigrationPhase =
   | 'not-started'
   | 'controllers-provisioned'
@@ -203,15 +200,15 @@ export interface PartitionChangeRecord {
   readonly controllerEpoch: number;
 }
 
-/** The names of all records. */
+/** The names of all record types. */
 export type RecordType = ClusterRecord['type'];
 
 /** The record of a type. */
 export type RecordOf<Type extends RecordType> = Extract<ClusterRecord, { readonly type: Type }>;
 
 /**
- * One function for each type of record. A new type does not compile until each such table handles it, or ignores it
- * with the entry 'nothing'.
+ * A table with one function for each type of record. The entry 'nothing' ignores a type. If a table has no entry for a
+ * type, the code does not compile.
  */
 export type RecordReaders<Rest extends readonly unknown[], Result> = {
   readonly [Type in RecordType]: ((record: RecordOf<Type>, ...rest: Rest) => Result) | 'nothing';

@@ -21,8 +21,7 @@ export interface StoredCluster extends ClusterView {
 
 /**
  * A copy in memory that replays the history, so that code can read a past state like the present one. `source` is the
- * cluster whose history is replayed. Each method takes it as an argument, because its file may have been reopened in
- * between.
+ * cluster whose history is replayed. It is passed with each call, because its file may be reopened between calls.
  */
 export interface PastCluster {
   /** The cluster at the current moment of the replay. It does not support partitionsOnBroker. */
@@ -30,7 +29,7 @@ export interface PastCluster {
   /** Whether the source still has the records that were replayed so far. After an undo it does not. */
   isPastOf(source: StoredCluster): boolean;
   /**
-   * Replays the next records, one cause at a time. `view` shows a moment only until the iteration continues.
+   * Replays the next records, and yields after each cause. `view` shows that moment until the iteration continues.
    * @param onRecord receives each record
    */
   moments(source: StoredCluster, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment>;

@@ -24,7 +24,7 @@ export function wrongAddressAsCut({
   return { kind: 'cut', node: broker, other: broker, isOutgoing: true, affectedPeer, sinceMs };
 }
 
-/** The cluster time (ms) since which one broker has used a wrong address of another one; undefined if it does not. */
+/** The cluster time (ms) since which broker `from` has used a wrong address of `to`; undefined if it does not. */
 function wrongAddressSinceMs(view: ClusterView, from: number, to: number): number | undefined {
   const fault = view.cuts().find(({ node, affectedPeer }) => node === to && affectedPeer === 'brokers');
   const [client, server] = fault ? [view.node(from), view.node(to)] : [];
@@ -49,15 +49,15 @@ export function reachesBroker(view: ClusterView, from: number, to: number): bool
 
 /** Adds the effects of wrong addresses to a broker in ZooKeeper mode. */
 export function withWrongAddresses(node: ClusterNode, cuts: readonly Cut[], controllerId: number): ClusterNode {
-  const fromController = cuts.find(
+  const cutFromController = cuts.find(
     ({ node: id, affectedPeer }) => id === node.id && affectedPeer && affectedPeer !== 'brokers',
   );
-  const toController = cuts.find(({ node: id, affectedPeer }) => id === controllerId && affectedPeer === 'brokers');
+  const cutToController = cuts.find(({ node: id, affectedPeer }) => id === controllerId && affectedPeer === 'brokers');
   return {
     ...node,
-    ...(toController && node.id !== controllerId && { controllerCutSinceMs: toController.sinceMs }),
-    ...(fromController && {
-      metadataCutSinceMs: fromController.affectedPeer === 'controller' ? neverInformedMs : fromController.sinceMs,
+    ...(cutToController && node.id !== controllerId && { controllerCutSinceMs: cutToController.sinceMs }),
+    ...(cutFromController && {
+      metadataCutSinceMs: cutFromController.affectedPeer === 'controller' ? neverInformedMs : cutFromController.sinceMs,
     }),
   };
 }

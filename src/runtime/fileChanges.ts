@@ -31,7 +31,7 @@ export class FileChanges {
     const lastOffset = view.past.lastOffset();
     const isLive = view.meta('clockMode') !== 'manual';
     // `aheadMs` is how far a live clock is ahead of real time, or the time of a manual clock. In both cases it changes
-    // only if a command moves the clock.
+    // only if a command moves the clock. 'wallMs' is the real time at which the cluster time was 'nowMs'.
     const aheadMs = Number(view.meta('nowMs')) - (isLive ? Number(view.meta('wallMs')) : 0);
     const hasChanged =
       lastOffset !== this.checkedOffset || Math.abs(aheadMs - this.checkedAheadMs) > (isLive ? jitterMs : 0);

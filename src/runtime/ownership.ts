@@ -12,8 +12,8 @@ export interface ProcessUser {
   /** The user who became root by sudo. */
   readonly sudoUid?: number;
   /**
-   * The owner and permissions of kafka-lab's own program file. Users who can change that file control kafka-lab anyway.
-   * So if this field is set, a path is accepted even if those users can change it.
+   * The owner and permissions of kafka-lab's own program file. If this field is set, users who can change that file are
+   * trusted, because they control kafka-lab anyway.
    */
   readonly running?: Pick<Stats, 'uid' | 'gid' | 'mode'>;
   /** Absolute paths that the user trusts, including everything below them. */
@@ -79,7 +79,7 @@ function checkPath(
 }
 
 /**
- * @param home the folder in which the search found the cluster; a lab's cluster is in a subfolder of it
+ * @param home the folder of the user's own cluster, such as .kafka-lab. A lab's cluster is in a subfolder of it
  * @throws ClusterFileError when the cluster's file, its folder, or a file that SQLite would use as its journal must not
  * be used
  */

@@ -23,7 +23,7 @@ const retryMs = 20;
 const maxReplacements = 10;
 
 /**
- * Opens a cluster's file, and migrates it if its schema is older. Check the file with `requireCluster` first.
+ * Opens a cluster's file, and migrates it if its schema is older. The caller must call `requireCluster` first.
  * @throws ClusterFileError when it is missing, damaged, made by a newer release, or not readable
  */
 export function openDatabase(path: string): Connection {
@@ -36,7 +36,7 @@ export function openDatabase(path: string): Connection {
         requireVersion(path, db.pragma('user_version', { simple: true }) as number);
         usesWal = db.pragma('journal_mode', { simple: true }) === 'wal';
         // This connection has read the file, so it holds a lock. Until it closes, no process can replace the file.
-        // Without a write-ahead log, the first attempt ends in `switchToWal`. Later attempts accept any journal mode.
+        // The first attempt requires a write-ahead log. After `switchToWal` was tried, any journal mode is accepted.
         if (fileIdAt(path) === fileId && (usesWal || attempt > 1)) {
           setPragmas(db);
           migrate(db);

@@ -7,8 +7,8 @@ export interface OffsetRange {
 }
 
 /**
- * Ranges of the history with the events of a topic and its partitions. An ISR event with an empty topic name concerns
- * all topics, so it is included.
+ * Ranges of the history with the events of a topic and its partitions. An 'isr' event without a topic is included,
+ * because it clears the ELR of all topics.
  */
 export function topicRanges(file: Statements, topic: string): readonly OffsetRange[] {
   return merged(

@@ -6,8 +6,8 @@ export type ColumnValue = string | number | null;
 /** 'row': the values of an old row. 'none': the primary key of a row that did not exist. */
 export type RowImage = readonly ['row' | 'none', table: string, ...values: ColumnValue[]];
 /**
- * The old values of a changed partition: its three epochs, then one value for each letter. A letter stands for a column
- * (see RowRestorer). The format is short, because one command may change 100,000 partitions.
+ * The old values of a changed partition: its leader, partition and controller epochs, then one value for each letter.
+ * A letter names a column, such as "i" for `isr`. The format is short, as one command may change 100,000 partitions.
  */
 export type PartitionImage = readonly [
   'p',

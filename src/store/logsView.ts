@@ -69,7 +69,7 @@ export class LogsView extends BatchReader implements LogView {
     return rows.map((row) => partitionFromRow(row, this.topicByKey(row[0])));
   }
 
-  /** Each replica that has not fetched since its partition's leader changed, as its partition and its broker id. */
+  /** A follower's `fetched_offset` is -1 until its first fetch from the current leader. */
   followersBeforeFirstFetch(): readonly (readonly [Partition, number])[] {
     const rows = this.sql(
       `SELECT ${partitionColumns}, l.broker FROM log l JOIN partition p ON p.topic = l.topic AND p.partition = ` +

@@ -39,7 +39,7 @@ export function lostRecords(view: StateView): ReadonlyMap<string, number> {
 }
 
 function countIn(view: StateView, partition: Partition): number {
-  const [first = emptyLog(partition.leader), ...others] = authoritativeLogs(partition, view.replicaLogs(partition));
+  const [firstLog = emptyLog(partition.leader), ...others] = authoritativeLogs(partition, view.replicaLogs(partition));
   const batchesInGap = view.sql(
     `SELECT b.leader_epoch AS epoch, b.base_offset AS first, b.last_offset AS last FROM batch b
      JOIN acknowledged a ON a.topic = b.topic AND a.partition = b.partition AND a.leader_epoch = b.leader_epoch
@@ -49,7 +49,7 @@ function countIn(view: StateView, partition: Partition): number {
      AND (b.leader_epoch, b.base_offset) < ($toEpoch, $toOffset)`,
   );
   let count = 0;
-  for (const { from, to } of gaps(first)) {
+  for (const { from, to } of gaps(firstLog)) {
     const rows = batchesInGap.all({
       topic: partition.topicKey,
       partition: partition.partition,
@@ -59,14 +59,14 @@ function countIn(view: StateView, partition: Partition): number {
       toOffset: to.offset,
     }) as { epoch: number; first: number; last: number }[];
     // These acknowledged batches are missing in the first log. They are lost if the other logs lack them too.
-    for (const { epoch, first: base, last } of rows)
-      if (base >= first.startOffset && !others.some((log) => containsRecord(log, epoch, base)))
-        count += last - base + 1;
+    for (const { epoch, first, last } of rows)
+      if (first >= firstLog.startOffset && !others.some((log) => containsRecord(log, epoch, first)))
+        count += last - first + 1;
   }
   return count;
 }
 
-/** The ranges of entries that a log lacks, in the order of epochs and offsets. `to` is exclusive. */
+/** The ranges of records that a log lacks, in the order of epochs and offsets. `to` is exclusive. */
 function* gaps(log: ReplicaLog): Iterable<{ readonly from: EpochOffset; readonly to: EpochOffset }> {
   let from: EpochOffset = { epoch: 0, offset: 0 };
   for (const { epoch, startOffset, endOffset } of epochRanges(log)) {

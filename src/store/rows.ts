@@ -150,7 +150,7 @@ export interface BatchRow {
   readonly acks: Acks;
   readonly records: Uint8Array;
   readonly checksum: number;
-  readonly compression: number;
+  readonly compression: number; // The codec's id, plus the bit `appendTimeFlag`.
   readonly segment: number;
   readonly position: number;
   /** Set if log compaction has changed the batch. */
@@ -174,8 +174,8 @@ export function lineageFromText(text: string): EpochStart[] {
 
 /**
  * The text of the column `log.cleaned`. It describes the log's last compaction, and is empty before the first one.
- * "17:4:0,3" means: cleaning number 17, first dirty offset 4, and the segments 0 and 3 below that offset. In a copy of
- * a real cluster, the end offset and the bytes of the real log follow: "/9/700".
+ * "17:4:0,3" means: it ran at offset 17 of the history, the first dirty offset is 4, and the segments below 4 start at
+ * 0 and 3. In a copy of a real cluster, the end offset and the bytes of the real log follow: "/9/700".
  */
 export function cleanedText({ cleaned, original }: ReplicaLog): string {
   const text = cleaned ? `${cleaned.cleaning}:${cleaned.endOffset}:${cleaned.segments.join()}` : '';

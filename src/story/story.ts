@@ -64,7 +64,8 @@ export class Story {
       const brokers = countPhrase(roles.length - controllers, 'broker');
       const nodes: Phrase =
         controllers > 0 ? ['{0} and {1}', brokers, countPhrase(controllers, 'controller')] : brokers;
-      this.onEvent(basicEvent('cluster', ['cluster'], ['made with {0}', nodes], 'made'), lastOffset, lastOffset);
+      const event = basicEvent('cluster', /* subject */ ['cluster'], ['made with {0}', nodes], /* groupKey */ 'made');
+      this.onEvent(event, lastOffset, lastOffset);
       this.isCreation = false;
     }
     for (const [topic, added] of this.added) {
@@ -120,7 +121,7 @@ export class Story {
   private reportRequests(what: Phrase | undefined, offset: number): void {
     const sender = what === undefined ? undefined : this.requests?.controllerId;
     if (what === undefined || sender === undefined || this.isCreation || !this.facts.hasControlRequests()) return;
-    this.onEvent(nodeEvent('controller', this.facts, sender, what, english(what)), offset, offset);
+    this.onEvent(nodeEvent('controller', this.facts, sender, what, /* groupKey */ english(what)), offset, offset);
   }
 }
 

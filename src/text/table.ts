@@ -25,13 +25,13 @@ type Line = readonly string[] | string;
  * the text in the cells. If that is not enough, it moves the last columns below the others, each with its title.
  * @param head the titles of the columns
  * @param rows returns the rows. It is called more than once, so that long tables are not held in memory.
- * @param columns width of the terminal, or undefined for no limit
+ * @param maxWidth width of the terminal, or undefined for no limit
  */
 export function* tableLines(
   paint: Paint,
   head: readonly string[],
   rows: () => Iterable<readonly string[]>,
-  columns = Number.POSITIVE_INFINITY,
+  maxWidth = Number.POSITIVE_INFINITY,
 ): Iterable<string> {
   const fullWidths = head.map(displayWidth);
   const minWidths = head.map(displayWidth);
@@ -45,7 +45,7 @@ export function* tableLines(
       minWidths[at] = Math.max(minWidths[at]!, Math.min(width, Math.max(minWordWidth, longestWord(cell))));
     }
   }
-  const { widths, folded } = fitColumns(fullWidths, minWidths, columns);
+  const { widths, folded } = fitColumns(fullWidths, minWidths, maxWidth);
   const columnCount = widths.length;
   const titles = head.slice(0, columnCount).map((title) => paint.heading(title));
   function* lines(): Iterable<Line> {
@@ -57,7 +57,7 @@ export function* tableLines(
       const rest = row
         .slice(columnCount)
         .flatMap((cell, at) => (cell === '-' ? [] : [`${paint.faint(`${head[columnCount + at]}:`)} ${cell}`]));
-      for (const line of fillLines(rest, columns - foldedIndent.length)) yield foldedIndent + line;
+      for (const line of fillLines(rest, maxWidth - foldedIndent.length)) yield foldedIndent + line;
     }
   }
   if (rowCount <= maxLibraryRows) yield* drawWithLibrary([...lines()], widths);
@@ -88,21 +88,21 @@ function padded(cells: readonly string[], widths: readonly number[]): string {
 function fitColumns(
   fullWidths: readonly number[],
   minWidths: readonly number[],
-  columns: number,
+  maxWidth: number,
 ): { readonly widths: readonly number[]; readonly folded: boolean } {
   const widthOf = (widths: readonly number[]) =>
     widths.reduce((sum, width) => sum + width, 0) + columnGap * (widths.length - 1);
   for (let columnCount = fullWidths.length; ; columnCount--) {
     const widths = fullWidths.slice(0, columnCount);
-    while (widthOf(widths) > columns) {
+    while (widthOf(widths) > maxWidth) {
       // Shrink the column that has the most spare width.
       const spare = widths.map((width, at) => width - minWidths[at]!);
       const maxSpare = Math.max(...spare);
       if (maxSpare <= 0) break;
       const at = spare.indexOf(maxSpare);
-      widths[at] = widths[at]! - Math.min(maxSpare, widthOf(widths) - columns);
+      widths[at] = widths[at]! - Math.min(maxSpare, widthOf(widths) - maxWidth);
     }
-    if (columnCount === 1 || widthOf(widths) <= columns) return { widths, folded: columnCount < fullWidths.length };
+    if (columnCount === 1 || widthOf(widths) <= maxWidth) return { widths, folded: columnCount < fullWidths.length };
   }
 }
 
@@ -114,25 +114,25 @@ function* cellLines(cells: readonly string[], widths: readonly number[]): Iterab
 }
 
 /** Fills lines with texts, separated by spaces. A text that is too long is wrapped between words. */
-function* fillLines(texts: readonly string[], columns: number): Iterable<string> {
+function* fillLines(texts: readonly string[], maxWidth: number): Iterable<string> {
   let line = '';
   for (const text of texts) {
     const longer = line === '' ? text : `${line}  ${text}`;
-    if (line !== '' && displayWidth(longer) > columns) {
-      yield* wrapWords(line, columns);
+    if (line !== '' && displayWidth(longer) > maxWidth) {
+      yield* wrapWords(line, maxWidth);
       line = text;
     } else line = longer;
   }
-  if (line !== '') yield* wrapWords(line, columns);
+  if (line !== '') yield* wrapWords(line, maxWidth);
 }
 
 /** Splits a cell into its opening colour codes, its text, and its closing colour codes. */
 const colouredCell = /^((?:\u001b\[[0-9;]*m)*)(.*?)((?:\u001b\[[0-9;]*m)*)$/s;
 
 /** The lines of a wrapped cell, each in the colour of the cell. */
-function wrapCell(cell: string, columns: number): readonly string[] {
+function wrapCell(cell: string, maxWidth: number): readonly string[] {
   const [, open = '', text = '', close = ''] = colouredCell.exec(cell)!;
-  return wrapWords(text, columns).map((line) => open + line + close);
+  return wrapWords(text, maxWidth).map((line) => open + line + close);
 }
 
 function longestWord(text: string): number {

@@ -59,8 +59,8 @@ function protocolErrorIn(line: string): keyof typeof exceptionFacts | undefined 
   return (
     codes.find((code) => words.has(code) || words.has(exceptionFacts[code][0])) ??
     codes.find((code) => {
-      const message = exceptionFacts[code][1].replace(/\.$/, '');
-      return message.length >= minMessageLength && line.includes(message);
+      const defaultMessage = exceptionFacts[code][1].replace(/\.$/, '');
+      return defaultMessage.length >= minMessageLength && line.includes(defaultMessage);
     })
   );
 }
@@ -105,9 +105,9 @@ export async function explainLine(
   { format, lang = userLanguage(context) }: ExplainOptions,
 ): Promise<string | undefined> {
   const printer = await ExplainPrinter.open(context, lang);
-  const error = logSubjectIn(context.installedAt, line) ?? errorIn(readTable(context.installedAt, 'errors'), line);
-  const code = error ? undefined : protocolErrorIn(line);
-  const found = error || code ? [] : fieldsIn(readTable(context.installedAt, 'fields'), line);
+  const entry = logSubjectIn(context.installedAt, line) ?? errorIn(readTable(context.installedAt, 'errors'), line);
+  const code = entry ? undefined : protocolErrorIn(line);
+  const found = entry || code ? [] : fieldsIn(readTable(context.installedAt, 'fields'), line);
   if (code) {
     const [exception, message] = exceptionFacts[code];
     if (format === 'json') printEnvelope(context.print, 'explain', { error: { title: code, text: message, way: [] } });
@@ -118,15 +118,15 @@ export async function explainLine(
     }
     return undefined;
   }
-  if (!error && found.length === 0)
+  if (!entry && found.length === 0)
     return printer.translate([
       'kafka-lab does not know this line. Paste a line of --describe output, or an error message of a tool',
     ]);
   return ExampleCluster.use(context, (cluster) => {
-    if (error) {
-      const { title, text } = translationOf(error, lang) ?? error;
+    if (entry) {
+      const { title, text } = translationOf(entry, lang) ?? entry;
       // `way` lists commands that help to find the cause.
-      const way = error.way ? cluster.runnableCommands(error.way) : [];
+      const way = entry.way ? cluster.runnableCommands(entry.way) : [];
       if (format === 'json') printEnvelope(context.print, 'explain', { error: { title, text, way } });
       else {
         printer.printHeading(title);

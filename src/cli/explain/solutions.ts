@@ -7,10 +7,10 @@ import { diskRepair } from './diskRepair';
 import { electionCommand, leaderCandidates, leaderTimeoutMs } from './nextLeader';
 import type { RunTrial } from './trials';
 
-/** The words of a command. */
+/** A command, split into words. */
 type Words = readonly string[];
 
-/** A record that a solution loses. */
+/** A record that a solution may lose. */
 interface LostRecord {
   readonly offset: number;
   readonly value: string | null;
@@ -36,7 +36,7 @@ export interface SolutionPlan {
   readonly repairs: ReadonlyMap<number, readonly Words[]>;
   /** The unclean election, if a running replica could win it. */
   readonly election: Words | undefined;
-  /** The partition's records before any trial, by epoch and offset. */
+  /** The partition's records before any solution is tried, by "epoch:offset". */
   readonly records: ReadonlyMap<string, LostRecord>;
 }
 
@@ -64,8 +64,8 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
 
 /**
  * Tries solutions, each in a copy of the cluster: starting a set of missing brokers, and the unclean election. A set is
- * left out if one of its subsets loses no more records. The solution that loses the fewest acknowledged records comes
- * first.
+ * left out unless it loses fewer records than each of its subsets. The solution that loses the fewest acknowledged
+ * records comes first.
  */
 export async function trySolutions(
   runTrial: RunTrial,
@@ -138,12 +138,12 @@ function subsetsOf(nodes: readonly ClusterNode[]): readonly (readonly ClusterNod
   return sets.filter((set) => set.length > 0).sort((one, other) => one.length - other.length);
 }
 
-function outcomeOf(session: ClusterSession, name: Partition, before: SolutionPlan['records']) {
-  const leaderOf = () => findPartition(session.view, name)?.leader ?? noLeader;
+function outcomeOf(session: ClusterSession, partition: Partition, before: SolutionPlan['records']) {
+  const leaderOf = () => findPartition(session.view, partition)?.leader ?? noLeader;
   const hasLeader = () => servingBrokerIds(session.view).has(leaderOf());
   if (!session.advanceUntil(hasLeader, leaderTimeoutMs)) return undefined;
   return session.read((view) => {
-    const after = recordsOf(view, findPartition(view, name)!);
+    const after = recordsOf(view, findPartition(view, partition)!);
     return { leader: leaderOf(), lost: [...before].flatMap(([key, record]) => (after.has(key) ? [] : [record])) };
   });
 }

@@ -55,9 +55,9 @@ export function setLogs(turn: Turn, cluster: SavedCluster, isSelected: (topic: s
  */
 function logEnds({ groups, offsets }: SavedCluster): ReadonlyMap<string, number> {
   const ends = new Map(offsets.latest);
-  for (const { topic, partition, offset = 0, endOffset } of [...groups.values()].flat()) {
+  for (const { topic, partition, offset: committed = 0, endOffset } of [...groups.values()].flat()) {
     const key = `${topic}-${partition}`;
-    ends.set(key, Math.max(ends.get(key) ?? 0, endOffset ?? offsets.latest.get(key) ?? offset));
+    ends.set(key, Math.max(ends.get(key) ?? 0, endOffset ?? offsets.latest.get(key) ?? committed));
   }
   return ends;
 }
@@ -82,7 +82,7 @@ export function assignLogDirs(turn: Turn, { logDirs, topics }: SavedCluster): vo
 }
 
 /**
- * Marks the directories as failed that have failed in the original. If a broker has replicas to copy under a
+ * Copies the failures of log directories from the original cluster. If a broker has replicas to copy under a
  * replication throttle, this function starts its next throttled fetch.
  */
 export function setBrokerStates(turn: Turn, { logDirs }: SavedCluster): void {

@@ -24,7 +24,7 @@ export function alertsOf(view: StoredCluster, cache = new TopicCache<PartitionCo
   const topics = view
     .topics()
     .map((topic) =>
-      cache.getOrCompute(topic, () => new PartitionCounts(view, /* observer: no single broker */ undefined, [topic])),
+      cache.getOrCompute(topic, () => new PartitionCounts(view, /* observing broker */ undefined, [topic])),
     );
   const sumOverBrokers = (count: 'underMinIsr' | 'underReplicated'): number =>
     sum(topics.flatMap((topic) => running.map(({ id }) => topic.ofBroker(id)[count])));

@@ -47,7 +47,7 @@ export interface ClusterOverview extends PartitionCounts {
   readonly partitions: readonly PartitionOverview[];
   /** The counts for Kafka's internal topics that `OverviewScope` does not select. */
   readonly internal: PartitionCounts;
-  /** Active faults that the user caused (`kafka-lab fault`, `replication stepwise`). */
+  /** Active faults from `kafka-lab fault` and `kafka-lab replication stepwise`. */
   readonly faults: readonly ActiveFault[];
   /** Brokers that still lead listed partitions although another leader was elected. Missing if there are none. */
   readonly staleLeaders?: readonly StaleLeader[];
@@ -69,7 +69,7 @@ export interface OverviewScope extends PartitionScope {
 
 /**
  * Makes an overview. It reads every partition once.
- * @param view the cluster now, inside a session's `read`, or at an earlier moment
+ * @param view the current state (from `ClusterSession.read`), or a past state
  * @param scope by default all partitions except those of internal topics, without events
  */
 export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}): ClusterOverview {

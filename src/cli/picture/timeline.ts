@@ -25,7 +25,7 @@ export function timelineOf({ frames, partitions }: FilmPart): Timeline {
   const byPartition = new Map<string, Period[]>();
   let lastState = '';
   for (const frame of frames) {
-    const framePartitions = frame.partitions.map((number) => partitions[number]!);
+    const framePartitions = frame.partitions.map((index) => partitions[index]!);
     if (framePartitions.length === 0) continue;
     const states = framePartitions.map(({ topic, partition, leader, isr, offline }) => [
       topic,

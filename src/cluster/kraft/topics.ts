@@ -16,6 +16,7 @@ const maxPlacedPartitions = 4_000_000;
  * createPartitions).
  */
 export const kraftTopics: TopicControl = {
+  // The order in which a new topic is checked.
   creationChecks: ['count', 'name', 'existing', 'configs', 'replicas', 'assignment'],
   creationWaitsForLeaders: false,
   maxRecordsPerRequest,

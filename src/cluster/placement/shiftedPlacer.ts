@@ -25,7 +25,7 @@ export function placeShifted(
   brokers: readonly BrokerWithRack[],
   partitions: number,
   replicationFactor: number,
-  chance: RandomGenerator,
+  random: RandomGenerator,
   start?: ShiftStart,
 ): number[][] {
   const byId = [...brokers].sort((a, b) => a.id - b.id);
@@ -34,8 +34,8 @@ export function placeShifted(
   const rackOf = new Map(byId.map(({ id, rack }) => [id, rack]));
   const rackCount = new Set(rackOf.values()).size;
   const brokerCount = brokerOrder.length;
-  const startIndex = start?.startIndex ?? chance.nextInt(brokerCount);
-  let shift = start ? start.startIndex : chance.nextInt(brokerCount);
+  const startIndex = start?.startIndex ?? random.nextInt(brokerCount);
+  let shift = start ? start.startIndex : random.nextInt(brokerCount);
   const first = Math.max(0, start?.startPartition ?? 0);
 
   const result: number[][] = [];

@@ -53,7 +53,7 @@ export function becomeController(turn: Turn, brokerId: number): void {
 export function syncWithZooKeeper(turn: Turn): void {
   for (const node of turn.nodes()) if (!node.registered) removeReplicas(turn, node.id);
   electForOfflinePartitions(turn);
-  resumeReassignments(turn, partitionWriter(turn), () => true);
+  resumeReassignments(turn, partitionWriter(turn), /* isAffected */ () => true);
   resumeDeletions(turn);
   processAdminZnodes(turn);
 }

@@ -20,15 +20,12 @@ import {
 /**
  * The time from a controller's election to its first leader imbalance check. KafkaController waits 5 s
  * (autoLeaderRebalanceTask). In a real cluster, a broker that a user restarts after the failover is back only after
- * this check. Our commands take no cluster time, so a restarted broker is back sooner. With the shorter delay it still
- * misses the check.
+ * this check. Our commands take no cluster time, so a restarted broker is back sooner. We wait only 2 s, so that the
+ * check still runs before that broker is back.
  */
 const firstBalanceDelayMs = 2000;
 
-/**
- * How the controller in ZooKeeper mode changes partitions (kafka.controller.KafkaController and its two state
- * machines).
- */
+/** How a ZooKeeper-mode controller changes partitions (kafka.controller.KafkaController and its two state machines). */
 export const zooKeeperPartitions: PartitionControl = {
   allowsEmptyReplicaList: true,
   tracksReplicaDirs: false,
@@ -110,7 +107,7 @@ export const zooKeeperPartitions: PartitionControl = {
       );
       const changed = { ...partition, isr };
       if (!isBeingReassigned(changed) || !areTargetReplicasInSync(changed)) return;
-      advanceReassignment(turn, partitionWriter(turn), changed, changed);
+      advanceReassignment(turn, partitionWriter(turn), changed, /* assignment */ changed);
       resumeDeletions(turn);
       hasResumedDeletions = true;
     };

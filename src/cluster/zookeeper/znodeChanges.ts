@@ -13,20 +13,17 @@ import { createdChildCount, znodeStat } from './znodeStat';
 import { isEphemeral, isKafkaZnode, znodeAt } from './znodeTree';
 import { shellSession } from './zxids';
 
-/** A znode to create. */
 export interface NewZnode {
   readonly path: string;
   readonly data: string | null;
   readonly isSequential: boolean;
   /** Its access control list. Null allows everything to everyone. */
   readonly acl: readonly ZnodeAcl[] | null;
-  /**
-   * The session of an ephemeral znode: its id, if it has one already, and the time at which it expires without
-   * heartbeats.
-   */
+  /** Null for a persistent znode. A new session has no `id` yet. Without heartbeats it expires at `expiresMs`. */
   readonly session: { readonly id: string | undefined; readonly expiresMs: number } | null;
 }
 
+// 'NotSimulated' is not an error of ZooKeeper: a real server would accept the change, but kafka-lab cannot make it.
 const failed = (error: ZnodeError): { failed: ZnodeError } => ({ failed: error });
 
 /** Creates a znode. Returns its path and session. Kafka's controller treats znodes under /admin as requests. */

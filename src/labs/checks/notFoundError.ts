@@ -1,6 +1,6 @@
 import { type Message, type Phrase, PhraseError } from '../../text/phrase';
 
-/** What a check reads is missing or damaged, such as a topic or a committed offset. */
+/** Something that a check reads, such as a topic, is missing or damaged. `reasons` tell the learner why. */
 export class NotFoundError extends PhraseError {
   constructor(
     phrase: Message,

@@ -93,7 +93,7 @@ export class BrokerRequests {
     throw failure;
   }
 
-  /** Whether a process answers at this address. */
+  /** Whether this address accepts connections. */
   async isListening(address: Address): Promise<boolean> {
     return this.withConnection(address, async () => true).catch(() => false);
   }

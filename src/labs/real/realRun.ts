@@ -104,7 +104,7 @@ class RealLabRun {
 
   async run(): Promise<RealRunResult> {
     for (const action of actionsOf(this.lab, { profile: this.profile, variant: 0 }))
-      if (action.kind === 'command') await this.prepare(action.command, action.line);
+      if (action.kind === 'command') await this.runSetup(action.command, action.line);
       else if (action.kind === 'block') this.compare(await runBlock(this.shell, action.block));
       else if (action.kind === 'begin') {
         this.commands.stepChecks = action.step.checks;
@@ -117,15 +117,12 @@ class RealLabRun {
     return { answers: this.answers, checks: this.checks, differences: this.differences, skipped };
   }
 
-  private async prepare(command: string, line: number): Promise<void> {
+  private async runSetup(command: string, line: number): Promise<void> {
     const { output, exitCode } = await this.shell.run(command);
     if (exitCode !== 0) this.differences.push({ line, command, lines: output.trimEnd().split('\n') });
   }
 
-  /**
-   * Compares the output of official tools. The output of kafka-lab is ignored, because only the simulation can produce
-   * it.
-   */
+  /** Compares the output of Kafka's tools. The output of kafka-lab is ignored, because only the simulation has it. */
   private compare(output: BlockOutput): void {
     this.answers += output.block.entries.filter(({ command }) => !callsKafkaLab(command)).length;
     const normalize = (command: string, expected: string, actual: string) =>
@@ -168,7 +165,6 @@ class RealLabRun {
 
 const callsKafkaLab = (command: string) => /\bkafka-lab\b/.test(command);
 
-/** Names of topics that commands create. */
 function topicsCreatedBy(commands: readonly string[]): ReadonlySet<string> {
   return new Set(
     commands.flatMap((command) => (/--create\b/.test(command) ? (/--topic (\S+)/.exec(command)?.[1] ?? []) : [])),

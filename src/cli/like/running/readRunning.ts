@@ -46,7 +46,7 @@ export async function readRunningCluster(
       failures.push(['{0}:{1} cannot be copied: {2}', address.host, address.port, reason]);
       continue;
     }
-    // `activeId` is the active controller. It is known here only with ZooKeeper. With KRaft, any broker can be asked.
+    // With ZooKeeper, only the controller (`activeId`) lists reassignments. With KRaft, any broker lists them.
     const controller = metadata.brokers.find(({ nodeId }) => nodeId === cluster.controllerPlan.activeId) ?? address;
     await readPart('running reassignments', controller, readReassignments);
     await readPart('the controller quorum', address, readQuorum);
