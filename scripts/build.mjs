@@ -19,6 +19,6 @@ const [modules] = await Promise.all([
 writeFileSync('dist/modules.new', modules);
 renameSync('dist/modules.new', 'dist/modules.js');
 rmSync('dist/cache', { recursive: true, force: true });
-// The launcher refuses code that other users can change.
+// bin/kafka-lab.cjs refuses code that other users can change.
 chmodSync('dist', 0o755);
 for (const name of ['modules.js', 'page.js', 'page.css']) chmodSync(`dist/${name}`, 0o644);

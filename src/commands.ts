@@ -38,8 +38,8 @@ async function runTool(
     output.printMessage(missingReason ?? `${name} is not simulated`);
     return 1;
   }
-  // If the release has no script for this tool, the hint says how to start it there. Print the hint only on a terminal,
-  // so that scripts get exactly what the tool prints.
+  // If the real release has no script for this tool, the hint shows the call with kafka-run-class. Print it only on a
+  // terminal, so that scripts get exactly what the tool prints.
   const hint = runClassHint(name, profile);
   if (hint !== undefined && isTerminal(1)) output.printMessage(hint);
   const context: ToolContext = {
@@ -50,7 +50,7 @@ async function runTool(
     write: (text) => output.write(1, text),
     writeBytes: (bytes) => output.write(1, bytes),
     pause: async (ms, isWoken) => {
-      // Other processes may move the clock during the pause. They must know that our group members are still alive.
+      // Other processes may move the clock during the pause. They must know that this process's consumers are alive.
       session.clients.storeOwnMembers();
       const exitCode = await pause(streams, ms, isWoken);
       // Every read first runs the expired timers. This empty read runs the timers that expired during the pause.
@@ -93,7 +93,6 @@ async function pause({ output, sleep }: Streams, ms: number, isWoken?: () => boo
   return sleeping;
 }
 
-/** Runs kafka-lab itself. */
 async function runCli(argv: readonly string[], paths: ClusterPaths, streams: Streams): Promise<number> {
   const { output, readInput, isTerminal } = streams;
   const { recentFolders, rememberCluster, userFolder } = await import('./runtime/userFolder');
@@ -173,7 +172,6 @@ export function answerCall({ folder, home, from, name, argv, input, language }: 
   );
 }
 
-/** Runs a command and captures its output. */
 async function runCaptured(
   name: string,
   argv: readonly string[],

@@ -29,7 +29,7 @@ export function addFillDiskCommand(fault: Command, context: CliContext): void {
     .action((ids: readonly number[], { dir }: { readonly dir?: string }) => {
       const session = context.open();
       changeNodes(session, causeOf(context), 'broker', ids, (turn, broker) => fillDisk(turn, broker, dir));
-      // Let the broker's next writes fail now. Then they belong to this command, and one undo reverts them too.
+      // Run the timers that take full directories offline now, so that one undo reverts them with this command.
       session.advance(0);
     });
 }

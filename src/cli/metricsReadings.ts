@@ -32,7 +32,7 @@ export interface NodeReadings {
   readonly metrics: readonly MetricReading[];
 }
 
-/** Reads the metrics of these nodes, the most urgent ones first. */
+/** Reads the metrics of these nodes. A node's most urgent metrics come first. */
 export function nodeReadings(view: StoredCluster, nodes: readonly ClusterNode[]): readonly NodeReadings[] {
   const cluster = new Measurements(view);
   const active = view.nodes().filter((node) => node.process === 'running' && cluster.isActiveController(node));

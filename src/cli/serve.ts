@@ -26,7 +26,7 @@ interface ServeOptions {
   readonly metrics?: number;
 }
 
-/** Default of the brokers' socket.request.max.bytes, bytes. */
+/** Default of the brokers' socket.request.max.bytes. */
 const maxRequestBytes = 100 * 1024 * 1024;
 const maxConnections = 5000;
 /** Longest time that a client may take to send one request, ms. */
@@ -134,11 +134,11 @@ function* addressWarnings(view: ClusterView, givenHost: string | undefined): Ite
       const { name } = addresses.listenerOnThisComputer(port)!;
       const address = name === undefined ? undefined : addresses.advertisedListener(broker, name);
       if (!address) continue;
-      const start: Phrase = ['kafka-lab: broker {0} advertises {1}.', broker.id, endpointText(address)];
+      const intro: Phrase = ['kafka-lab: broker {0} advertises {1}.', broker.id, endpointText(address)];
       if (addresses.listenerOnThisComputer(address.port)?.node.id !== broker.id)
-        yield ['{0} Clients cannot reach it there: this listener is at port {1} of this computer', start, port];
+        yield ['{0} Clients cannot reach it there: this listener is at port {1} of this computer', intro, port];
       else if (givenHost === undefined && hostKind(address.host) !== 'loopback')
-        yield ['{0} Clients cannot reach it there, unless {1} leads to the address of --listen', start, address.host];
+        yield ['{0} Clients cannot reach it there, unless {1} leads to the address of --listen', intro, address.host];
     }
 }
 

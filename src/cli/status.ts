@@ -10,8 +10,7 @@ import { requireTopic, type TopicPattern, topicPattern } from './topicPattern';
 
 /** The maximum number of listed partitions, except with --all, --topic or --format json. */
 const maxListed = 60;
-/** The number of recent events that are shown. */
-const eventCount = 5;
+const recentEventCount = 5;
 
 interface StatusOptions extends FormatOption {
   readonly all?: boolean;
@@ -47,7 +46,7 @@ export function addStatusCommand(program: Command, context: CliContext): void {
           ...(hasTopic && { hasTopic }),
           ...(!showAll && { maxPartitions: maxListed }),
           onlyProblems: problems === true,
-          events: eventCount,
+          events: recentEventCount,
           ...(format !== 'json' && { translate: canvas.translate }),
         });
         if (format === 'json')

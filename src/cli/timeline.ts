@@ -34,7 +34,7 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
         import('./picture/timeline'),
       ]);
       const canvas = await terminalCanvas(context);
-      // A film replays the history, with one frame for each change. Only the web page shows the nodes' log lines.
+      // A film has the cluster's state after each command or timer. Only the web page shows the nodes' log lines.
       const film = new Film(
         topic?.matches,
         canvas.translate,

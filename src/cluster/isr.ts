@@ -13,8 +13,8 @@ import type { ClusterView, Turn } from '../model/turn';
 export function joinIsrs(turn: Turn, brokerId: number): void {
   const write = turn.controller.partitions.isrWriter(turn);
   const serving = servingBrokerIds(turn);
-  for (const page of turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
-    for (const partition of page) {
+  for (const partitions of turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
+    for (const partition of partitions) {
       if (partition.leader === noLeader || partition.leader === brokerId || !serving.has(partition.leader)) continue;
       if (turn.isOffline(partition, brokerId)) continue;
       if (!isCaughtUp(turn, partition, brokerId)) continue;

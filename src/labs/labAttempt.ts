@@ -11,7 +11,6 @@ import { newStep, type Progress, type StepProgress, wasFinished } from './progre
 import type { SandboxHost } from './sandbox';
 import type { StepResult } from './stepResult';
 
-/** The profile, variant and language of an attempt. */
 export type AttemptOptions = Pick<Progress, 'profile' | 'variant' | 'language'>;
 
 /** A lab that a learner has started, with its folder and its cluster. */
@@ -32,9 +31,9 @@ export class LabAttempt {
   }
 
   /**
-   * Starts a lab: makes and prepares its cluster, and begins its first step.
+   * Starts a lab: creates the cluster that its front matter (`front`) describes, and begins the first step.
    * @param home the folder of the learner's own cluster
-   * @param path of the lab's file
+   * @param path the lab's file
    * @param allowShell whether the set-up may run other programs than Kafka Lab's tools
    * @throws LabError if the set-up fails
    */
@@ -135,7 +134,8 @@ export class LabAttempt {
     const wasDone = this.stepProgress.doneMs !== null;
     const hasGoneBack =
       wasDone && !this.isPassed && nextStep !== undefined && this.folder.hasStepStart(nextStep.number);
-    const stuck = wasDone && !hasGoneBack ? await this.advisor.findDeadEnd(this.folder, step, true) : undefined;
+    const stuck =
+      wasDone && !hasGoneBack ? await this.advisor.findDeadEnd(this.folder, step, /* isPassed */ true) : undefined;
     const result: StepResult = wasDone
       ? { checkResults: [], isDone: !stuck, stuck, answerResults: [], isLastStep: !nextStep }
       : await this.check();
@@ -168,13 +168,13 @@ export class LabAttempt {
     this.save({ step: number });
   }
 
-  /** Restores the beginning of the step. */
+  /** Restores the cluster to the beginning of the step. */
   reset(): void {
     this.goTo(this.step.number);
     this.updateStep({ resets: this.stepProgress.resets + 1 });
   }
 
-  /** Goes back to the previous step. @throws LabError if there is none */
+  /** @throws LabError if there is no previous step */
   back(): void {
     const previousStep = this.lab.steps[this.lab.steps.indexOf(this.step) - 1];
     if (!previousStep) throw new LabError(['This is the first step']);
@@ -191,12 +191,11 @@ export class LabAttempt {
     return hint;
   }
 
-  /** Returns the reason and advice if the step's solution no longer works. */
+  /** Returns the reason and advice if the learner cannot finish the lab from here. */
   findDeadEnd(): Promise<Stuck | undefined> {
     return this.advisor.findDeadEnd(this.folder, this.step, this.isPassed);
   }
 
-  /** All checks of the step pass now. */
   get isPassed(): boolean {
     return this.read((view) => this.step.checks.every((check) => evaluateCheck(view, check).passed));
   }
@@ -224,7 +223,7 @@ export class LabAttempt {
     return new LabAdvisor(this.host, this.lab, this.progress);
   }
 
-  /** Begins a step: runs its set-up, and saves its beginning. */
+  /** Runs the step's set-up, and saves a copy of the cluster for `goTo`. */
   private async beginStep(number: number, allowShell: boolean): Promise<void> {
     const setup = this.lab.steps.find((step) => step.number === number)!.setup;
     const mayFail = number !== this.lab.steps[0]!.number; // The learner may have run these commands already.

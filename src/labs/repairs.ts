@@ -8,8 +8,8 @@ const server = '--bootstrap-server localhost:9092';
 
 /**
  * Commands that restart each stopped node, and that remove each fault, topic and setting of a cluster. The caller
- * compares this list with the list from the beginning of the step. Each new command reverts something that the learner
- * did in the step, so it may correct a mistake.
+ * compares this list with the list from the beginning of a lab's step. Each new command reverts something that the
+ * learner did in the step, so it may correct a mistake.
  */
 export function repairCommands(view: StoredCluster): readonly string[] {
   const nodeCommands = view.nodes().flatMap(({ id, role, process }) => {

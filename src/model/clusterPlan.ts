@@ -1,9 +1,9 @@
 import type { RandomGenerator } from './randomGenerator';
 
-/** A broker of a new cluster, with its own id and server.properties. */
+/** A broker of a new cluster. */
 export interface PlannedBroker {
   readonly id: number;
-  /** All lines of its server.properties; `{id}`, `{port}` and `{voters}` are placeholders for its own values. */
+  /** All lines of its server.properties; `{id}`, `{port}` and `{voters}` stand for its id, port and KRaft voters. */
   readonly properties: Readonly<Record<string, string>>;
 }
 
@@ -15,7 +15,7 @@ export interface ControllerPlan {
   /** The id of the active controller. In KRaft, `epoch` is its leader epoch. */
   readonly activeId?: number | undefined;
   readonly epoch?: number | undefined;
-  /** KRaft: finalized levels by name. Other features are off. */
+  /** KRaft: finalized levels by feature name. Features that are not listed are off. */
   readonly features?: Readonly<Record<string, number>> | undefined;
   /** KRaft: lines added to the server.properties of separate controllers. */
   readonly properties?: Readonly<Record<string, string>> | undefined;

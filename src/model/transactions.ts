@@ -28,7 +28,7 @@ export interface TransactionMetadata {
   readonly startMs: number;
   /** Partitions that wait for an end marker. */
   readonly partitions: readonly TopicPartition[];
-  /** Further fields of the state. Missing if the state was last written in version 5 of the cluster file's format. */
+  /** Missing if an older kafka-lab wrote this state (version 5 of the cluster file's format). */
   readonly memory?: TransactionExtraState;
 }
 
@@ -75,8 +75,8 @@ export interface SentMarker extends TopicPartition {
 }
 
 /**
- * The position of a record that a leader wrote. `writeStatus` in log/confirmation.ts checks whether it has been
- * replicated.
+ * The position of a record that a leader wrote. `endOffset` is exclusive. `writeStatus` in log/confirmation.ts checks
+ * whether the record has been replicated.
  */
 export interface PositionInLog {
   readonly topicId: string;

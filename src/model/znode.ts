@@ -25,7 +25,7 @@ export interface ZnodeStat {
   readonly pzxid: number;
   readonly cversion: number;
   readonly version: number;
-  /** How often its access control list was changed. */
+  /** How often the znode's ACL was changed. */
   readonly aclVersion: number;
   /** The session id in hexadecimal; '0' for a persistent znode. */
   readonly ephemeralOwner: string;

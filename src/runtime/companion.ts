@@ -30,7 +30,6 @@ const startUpMs = 5000;
 /** How often a companion checks whether it should end, ms. */
 const checkIntervalMs = 2000;
 
-/** A completion request from a shell. */
 export interface CompletionRequest {
   /** The shell's working directory. */
   readonly folder: string;
@@ -75,8 +74,8 @@ export function ensureCompanion(shell: string, program: readonly string[], line:
 }
 
 /**
- * Runs as a shell's companion. It answers requests from standard input until it is no longer needed, then deletes the
- * folder.
+ * Runs as a shell's companion. Standard input is the pipe `asked`, and standard output is the pipe `answered`. When the
+ * companion is no longer needed, it deletes the folder.
  * @param shell the shell's process id
  * @param program kafka-lab's file; the companion ends if an update changes it
  * @param pause sleeps for this time (ms) without blocking the requests
@@ -117,7 +116,7 @@ export async function runCompanion(
   removeFolder(folder);
 }
 
-/** Whether a process reads the pipe with the requests. */
+/** Whether a process reads the pipe `asked`. */
 function hasReader(folder: string): boolean {
   try {
     closeSync(openSync(join(folder, 'asked'), constants.O_WRONLY | constants.O_NONBLOCK));

@@ -5,7 +5,7 @@ const chunkBytes = 1 << 16;
 /** New data on standard input: bytes, nothing yet, or the end. */
 export type InputChunk = Uint8Array | 'nothing' | 'end';
 
-/** Reads standard input without waiting, so that a typed line is available immediately. A file is read completely. */
+/** Reads standard input without waiting, so that a typed line is available at once. `readAll` reads a regular file. */
 export function nonBlockingInputReader(readAll: () => Uint8Array): () => InputChunk {
   const status = fstatSync(0);
   if (status.isFIFO() || status.isCharacterDevice()) return pollingReader() ?? eventReader();

@@ -10,7 +10,7 @@ import { requireTrusted } from './ownership';
  * @param path a file that is known to be a cluster's (see requireCluster)
  * @param copy the path of the copy, which is a normal cluster file; other users must not control its folder
  * @param wallClock returns the real time, ms since the epoch; a live clock is first advanced to the current time
- * @param forceCommand the command to suggest for replacing an existing `copy`; undefined if this command may replace it
+ * @param forceCommand the command to suggest for replacing an existing `copy`; undefined allows replacing it
  * @throws ClusterFileError
  */
 export function saveCluster(path: string, copy: string, wallClock = Date.now, forceCommand?: string): void {
@@ -19,7 +19,8 @@ export function saveCluster(path: string, copy: string, wallClock = Date.now, fo
   try {
     const session = new ClusterSession(store, wallClock);
     if (session.clock().mode === 'live') session.advance(0);
-    installClusterFile(copy, (draft) => copyInto(store.db, draft), forceCommand === undefined, forceCommand);
+    const mayReplace = forceCommand === undefined;
+    installClusterFile(copy, (draft) => copyInto(store.db, draft), mayReplace, forceCommand);
   } finally {
     store.close();
   }
@@ -31,8 +32,7 @@ export function saveCluster(path: string, copy: string, wallClock = Date.now, fo
  * @param copy any cluster's file, even from an untrusted source; it is not changed
  * @param path the path of the restored cluster
  * @param wallClock returns the real time, ms since the epoch
- * @param forceCommand the command to suggest for replacing an existing cluster; undefined if this command may replace
- * it
+ * @param forceCommand the command to suggest for replacing an existing cluster; undefined allows replacing it
  * @param isImported whether `kafka-lab reset` later returns to this copy
  * @throws ClusterFileError when the copy is missing, damaged, from a newer release or not a cluster's, or the target
  * folder belongs to another user
@@ -59,7 +59,7 @@ export function restoreCluster(
         if (isImported) store.setMeta('origin', digest);
       });
     },
-    forceCommand === undefined,
+    /* mayReplace */ forceCommand === undefined,
     forceCommand,
   );
 }

@@ -21,7 +21,7 @@ export interface CommandStart {
   readonly topicKey: number;
 }
 
-/** A command as typed, and its CommandStart as text. */
+/** A command as typed, and its CommandStart as JSON. */
 export interface NewCommand {
   readonly words: readonly string[];
   readonly start: string;
@@ -66,7 +66,7 @@ export class LatestCommands {
     this.addImages(this.lastCommandRow()?.id, images.drain());
   }
 
-  /** Stores what undo needs for a transaction. @param start the result of `captureStart` */
+  /** Stores what undo needs for an SQLite transaction. @param start the result of `captureStart` */
   saveEffect(
     start: NewCommand | undefined,
     { hasEffect, isChange, hasRecords }: CommandEffect,
@@ -134,7 +134,6 @@ export class LatestCommands {
     this.deleteUpTo(Number.MAX_SAFE_INTEGER);
   }
 
-  /** Removes the oldest commands beyond the limits. */
   private deleteOld(): void {
     const rows = this.view.sql('SELECT id, bytes FROM command ORDER BY id DESC').all() as {
       id: number;

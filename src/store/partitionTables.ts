@@ -93,12 +93,11 @@ export class PartitionTables {
       .run({ topicName });
   }
 
-  /** Writes the changes that still wait in a copy. */
+  /** Writes the buffered changes (see `isCopy`). */
   flush(): void {
     this.rows.flush();
   }
 
-  /** Removes a topic and all its data. */
   removeTopic(record: { readonly topicId: string; readonly name: string }): void {
     this.flush();
     this.view.sql('DELETE FROM config WHERE type = ? AND resource = ?').run('topic', record.name);

@@ -35,12 +35,12 @@ export class Replay {
     readRecord(this.readers, record);
   }
 
-  /** Writes the partition changes that are still buffered. */
+  /** Writes the buffered partition changes. */
   flush(): void {
     this.partitions.flush();
   }
 
-  /** The function that applies each record type. 'nothing' means that the record changes no table. */
+  /** The function that applies each record type. 'nothing' means that the record changes no state table. */
   private readonly readers: RecordReaders<[], void> = {
     RegisterNodeRecord: (record) => {
       this.view.invalidateNode(record.id);
@@ -91,7 +91,7 @@ export class Replay {
     },
     UnregisterBrokerRecord: (record) => {
       this.view.invalidateNode(record.brokerId);
-      // `byHand` means that a user deleted the broker's znode while the broker still runs.
+      // `byHand`: a user deleted a running broker's znode. `fenced` then keeps this process from registering again.
       this.view
         .sql(`UPDATE node SET registered = 0, fenced = ?, catch_up_since_ms = NULL, throttled_since_ms = NULL
           WHERE id = ?`)
@@ -139,7 +139,7 @@ export class Replay {
     },
     TopicDeletionRecord: (record) => {
       this.view.clearCache();
-      // The values of the column `deleting`. 'removed': a user removed the deletion mark from ZooKeeper. 'missed': the
+      // 'marked': the topic is marked for deletion. 'removed': a user removed that mark from ZooKeeper. 'missed': the
       // next controller found no mark, so the topic stays.
       const deleting = { marked: 1, removed: 2, missed: 0 }[record.mark ?? 'marked'];
       this.view.sql('UPDATE topic SET deleting = ? WHERE topic_id = ?').run(deleting, record.topicId);
@@ -205,7 +205,6 @@ export class Replay {
         .sql('INSERT OR REPLACE INTO migration (one, phase, metadata_offset) VALUES (1, ?, ?)')
         .run(record.phase, record.metadataOffset);
     },
-    // The next two records only report an event.
     ControllerFencedRecord: 'nothing',
     ConsumerRedirectRecord: 'nothing',
     ZnodeRecord: (record) => writeZnode(this.view, record),

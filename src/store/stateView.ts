@@ -35,7 +35,7 @@ export class StateView extends LogsView implements ClusterView {
     controller: undefined,
     configs: new Map(),
   };
-  /** Nodes that have changed since they were read. */
+  /** Cached nodes that are outdated. */
   private readonly changedNodes = new Set<number>();
   nowMs = 0;
   /** Records of this turn that are not in the history yet. */
@@ -71,7 +71,7 @@ export class StateView extends LogsView implements ClusterView {
     this.cache.configs.clear();
   }
 
-  /** Removes only one node from the cache, because in a big cluster many nodes change one after the other. */
+  /** Marks only one cached node as outdated, because in a big cluster many nodes change one after the other. */
   invalidateNode(id: number): void {
     this.changedNodes.add(id);
   }

@@ -4,7 +4,7 @@ import type { StateView } from './stateView';
 
 /** The functions that apply records about log directories and voters to the tables. */
 export function storageReaders(
-  file: () => StateView,
+  getView: () => StateView,
   topicKey: (topicId: string) => number,
 ): Pick<
   RecordReaders<[], void>,
@@ -15,24 +15,27 @@ export function storageReaders(
       const topic = topicKey(topicId);
       // With `future`, the replicas are still being copied to `dir` (Kafka's future replicas).
       if (future) {
-        const update = file().sql('UPDATE replica_dir SET future = ? WHERE topic = ? AND partition = ? AND broker = ?');
-        for (const partition of partitions) update.run(JSON.stringify({ dir, ...future }), topic, partition, brokerId);
+        const set = getView().sql('UPDATE replica_dir SET future = ? WHERE topic = ? AND partition = ? AND broker = ?');
+        for (const partition of partitions) set.run(JSON.stringify({ dir, ...future }), topic, partition, brokerId);
         return;
       }
-      const put = file().sql('INSERT OR REPLACE INTO replica_dir (topic, partition, broker, dir) VALUES (?, ?, ?, ?)');
+      const put = getView().sql(
+        'INSERT OR REPLACE INTO replica_dir (topic, partition, broker, dir) VALUES (?, ?, ?, ?)',
+      );
       for (const partition of partitions) put.run(topic, partition, brokerId, dir);
     },
     FormatDirectoryRecord: ({ type: _, ...formatted }) => {
-      file()
+      getView()
         .sql('INSERT OR REPLACE INTO formatted_dir (path, data) VALUES (?, ?)')
         .run(formatted.path, JSON.stringify(formatted));
     },
     VotersRecord: ({ voters }) => {
-      file().clearCache();
-      file().sql('INSERT OR REPLACE INTO voters (one, data) VALUES (1, ?)').run(JSON.stringify(voters));
+      getView().clearCache();
+      // The table has a single row, whose key `one` is always 1.
+      getView().sql('INSERT OR REPLACE INTO voters (one, data) VALUES (1, ?)').run(JSON.stringify(voters));
     },
     LogDirsLostRecord: ({ brokerId, dir, unformatted }) => {
-      const view = file();
+      const view = getView();
       view.logCache.clear();
       // Without `dir`, the broker has lost all its directories.
       if (dir === undefined) view.sql('DELETE FROM log WHERE broker = ?').run(brokerId);

@@ -57,7 +57,6 @@ export class PageServer {
     this.server.closeAllConnections();
   }
 
-  /** Sends an event to all open pages. */
   send(event: PageEvent): void {
     const text = eventText(event);
     for (const response of this.openStreams) {
@@ -98,7 +97,6 @@ export class PageServer {
     }
   }
 
-  /** Returns the reason for refusing a request, or undefined. */
   private whyForbidden({ headers }: IncomingMessage, url: URL): string | undefined {
     const hosts = [`127.0.0.1:${this.port}`, `localhost:${this.port}`];
     if (!hosts.includes(headers.host ?? '')) return 'This server does not answer for this host name.';

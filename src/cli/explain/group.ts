@@ -19,7 +19,7 @@ export function findGroup(context: CliContext, id: string): GroupOverview | unde
 export async function explainGroup(context: CliContext, group: GroupOverview, options: ExplainOptions): Promise<void> {
   const isJson = options.format === 'json';
   const printer = await ExplainPrinter.open(context, options.lang);
-  // Without a coordinator, also explain the group's partition of __consumer_offsets (`group.place`).
+  // If the group has no coordinator, `answer` explains its partition of __consumer_offsets (`group.place`).
   const answer =
     group.coordinator === null
       ? await explainPartition(context, partitionName(group.place), isJson ? english : printer.translate)

@@ -56,7 +56,7 @@ export function clientSettings(
   );
 }
 
-/** The class that reads a setting of a topic or broker; undefined if the table does not list it. */
+/** The entry of settings.yaml for a setting of a topic or broker; undefined if there is none. */
 export function kafkaClassThatReads(readers: readonly SettingsReader[], name: string): SettingsReader | undefined {
   return readers.find(({ settings, clients: owners }) => owners === undefined && settings.includes(name));
 }

@@ -62,7 +62,7 @@ export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
 
 function* brokerTexts({ id, leaders, inSync, sessionLeftMs }: BrokerOverview, nowMs: number): Iterable<Phrase> {
   // `sessionLeftMs` is null if no controller is active, because then the broker's session cannot expire.
-  const until: Phrase =
+  const endOfWait: Phrase =
     sessionLeftMs === null
       ? ['No controller is active that could replace it.']
       : [
@@ -75,7 +75,7 @@ function* brokerTexts({ id, leaders, inSync, sessionLeftMs }: BrokerOverview, no
       'Broker {0} does not answer. Clients of {1} wait for a new leader. {2}',
       id,
       partitionsPhrase(leaders),
-      until,
+      endOfWait,
     ];
   const followerCount = inSync - leaders;
   if (followerCount > 0)
@@ -83,7 +83,7 @@ function* brokerTexts({ id, leaders, inSync, sessionLeftMs }: BrokerOverview, no
       'Broker {0} does not answer, but is in the ISR of {1}. Writes with acks=all wait there. {2}',
       id,
       partitionsPhrase(followerCount),
-      until,
+      endOfWait,
     ];
 }
 

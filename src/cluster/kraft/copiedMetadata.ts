@@ -8,7 +8,7 @@ export class CopiedMetadata {
   /** The latest records by resource, then by key. Each topic is a resource, so its partitions are removed with it. */
   private readonly byResource = new Map<string, Map<string, ClusterRecord>>();
 
-  /** The copied records, oldest first. */
+  /** The copied records, grouped by resource. */
   *records(): Iterable<ClusterRecord> {
     for (const byKey of this.byResource.values()) yield* byKey.values();
   }

@@ -40,7 +40,7 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
   const { id: leaderId, epoch: leaderEpoch, sinceMs } = view.controller.quorum.leader(view);
   const endOffset = metadataEndOffset(view);
   const isDynamic = isDynamicQuorum(view);
-  const fetchedMs = lastNoOpMs(view);
+  const fetchedMs = lastNoOpMs(view); // An idle follower fetches after each NoOpRecord.
   const replicaState = (node: ClusterNode, directoryId: string): ReplicaState => {
     const replica = { replicaId: node.id, directoryId };
     if (node.id === leaderId)

@@ -29,7 +29,7 @@ export const zooKeeperTopics: TopicControl = {
   isOverloaded: () => false,
 
   newReplicas(turn, manual, partitions, replicationFactor) {
-    // Manual replicas are accepted unchanged, even on brokers that do not exist.
+    // The client's own assignment (`manual`) is accepted even if its brokers do not exist.
     if (manual) return { ok: manual };
     const racks = liveBrokers(turn).map(({ rack }) => rack);
     // Kafka fails if only some of the brokers have a rack.
@@ -65,9 +65,8 @@ export const zooKeeperTopics: TopicControl = {
     resumeDeletions(turn);
   },
 
-  // The partitions that brokers do not know yet, by topic id. The controller tells brokers about a partition only after
-  // it has had its first leader, which needs a live replica. Real Kafka does not list a topic if brokers know none of
-  // its partitions.
+  // The controller tells brokers about a partition only after it has had its first leader, which needs a live replica.
+  // Real Kafka does not list a topic if brokers know none of its partitions.
   unannouncedPartitions(view) {
     const found = new Map<string, Set<number>>();
     for (const page of view.partitionsWithoutLeader()) {
@@ -101,7 +100,7 @@ function placeReplicas(
       'INVALID_REPLICATION_FACTOR',
       turn.profile.messages.tooFewBrokers(replicationFactor, brokers.length),
     );
-  if (partitions > maxPlacedPartitions) return failure('UNKNOWN_SERVER_ERROR');
+  if (partitions > maxPlacedPartitions) return failure('UNKNOWN_SERVER_ERROR'); // The broker runs out of memory.
   const runPlacer = () => placeShifted(brokers, partitions, replicationFactor, turn.random, start);
   if (!start) return { ok: placeNewTopic(partitions, runPlacer) };
   requireCountFits(start.startPartition + partitions);

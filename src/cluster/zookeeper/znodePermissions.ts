@@ -16,7 +16,7 @@ export function znodeAcl(
   path: string,
 ): { readonly acl: readonly ZnodeAcl[]; readonly version: number } {
   const storedAcl = view.znodeAcl(path);
-  // A list with another czxid belongs to an earlier znode with the same path.
+  // An ACL with another czxid belongs to an earlier znode with the same path.
   if (storedAcl && storedAcl.czxid === znodeStat(view, path, znodeAt(view, path)!).czxid) return storedAcl;
   return { acl: path === '/zookeeper/config' ? readOnlyAcl : openAcl, version: 0 };
 }
@@ -28,7 +28,7 @@ export function isAllowed(
   permissions: readonly Permission[],
   identities: readonly Identity[],
 ): boolean {
-  // Most znodes have no list of their own and need no further check.
+  // Most znodes have no ACL of their own, so they allow everything.
   if (view.znodeAcl(path) === undefined && path !== '/zookeeper/config') return true;
   return znodeAcl(view, path).acl.some(
     (entry) =>
@@ -39,8 +39,8 @@ export function isAllowed(
 }
 
 /**
- * The stored form of a list (PrepRequestProcessor.fixupACL). "auth" is replaced by the client's authenticated
- * identities. Undefined if the list is invalid.
+ * The stored form of an ACL (PrepRequestProcessor.fixupACL). The scheme "auth" is replaced by the client's
+ * authenticated identities. Undefined if the ACL is invalid.
  */
 export function normalizeAcl(
   acl: readonly ZnodeAcl[],
@@ -61,7 +61,7 @@ const isSame = (a: ZnodeAcl, b: ZnodeAcl) => a.scheme === b.scheme && a.id === b
 
 function isValid({ scheme, id }: Identity): boolean {
   if (scheme === 'world') return id === 'anyone';
-  // Like String.split, which drops empty parts at the end.
+  // Like Java's String.split, which drops empty parts at the end.
   if (scheme === 'digest') return id.replace(/:+$/, '').split(':').length === 2;
   return scheme === 'ip' && addressBits(id) !== undefined;
 }

@@ -38,7 +38,8 @@ const features: FeatureControl = {
 export const zooKeeperController: Controller = {
   isAvailable(view) {
     const node = view.node(view.activeController().id);
-    return node?.process === 'running' && node.sessionCutSinceMs === undefined;
+    const reachesZooKeeper = node?.sessionCutSinceMs === undefined;
+    return node?.process === 'running' && reachesZooKeeper;
   },
   answersReads: (view) => zooKeeperController.isAvailable(view),
   // The controller sends LeaderAndIsr, UpdateMetadata and StopReplica requests to the brokers.

@@ -12,7 +12,7 @@ export type Value = number | string | null | readonly number[];
 /** What a check expects of a value, such as "at least 2". */
 export interface Pattern {
   readonly operator: 'is' | 'not' | 'at least' | 'at most' | 'some' | 'none' | 'with' | 'without';
-  /** The values after the operator. If there are several, one must match. */
+  /** The values after the operator. With `not` and `without` none may match, otherwise one must. */
   readonly values: readonly string[];
 }
 
@@ -91,7 +91,7 @@ export function matchesPattern(value: Value, { operator, values }: Pattern, kind
   }
 }
 
-/** A value as text. */
+/** A value as text; "none" if it is null or empty. */
 export function valueText(value: Value): string {
   if (value === null || value === '' || (Array.isArray(value) && value.length === 0)) return 'none';
   return String(value);

@@ -20,7 +20,7 @@ const states = [
 
 function valuePhrase(value: Value, kind: ValueKind): Phrase {
   const text = valueText(value);
-  // A Phrase in brackets is translated. A plain string is not.
+  // A Phrase that is an array is translated. A string is not.
   if (text === 'none') return ['none'];
   if (kind === 'state' && text === 'stopped') return ['stopped cleanly'];
   const state = kind === 'state' ? states.find((each) => each === text) : undefined;

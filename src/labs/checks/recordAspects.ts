@@ -123,6 +123,7 @@ export const recordChecks: SubjectKind<RecordScope> = {
       ...countAspect('were lost after an acknowledgement', ({ fate }) => fate === 'lost'),
       explainFailure: (view, scope) => {
         const losses = [...writtenRecords(view, scope)].flatMap(({ lostBy }) => (lostBy ? [lostBy] : []));
+        // `loss.record` is the offset of the event in the history. One event can lose many records.
         const distinctLosses = new Map(losses.map((loss) => [loss.record, loss])).values();
         return [...distinctLosses].map(({ what, cause }): Phrase => ['{0} ({1})', what, commandOrReason(cause)]);
       },

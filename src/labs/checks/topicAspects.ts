@@ -24,12 +24,12 @@ async function realTopicOf(cluster: RealView, name: string): Promise<readonly Re
 
 /** Facts that decide whether a partition is counted. */
 interface CountContext {
-  /** The ids of the live brokers. */
+  /** Broker ids. */
   readonly alive: ReadonlySet<number>;
   readonly minIsr: number;
 }
 
-/** Limits for the partitions that are examined, and for the reasons that are printed. */
+/** Limits of `outOfSyncReasons`: the partitions that it examines, and the reasons that it returns. */
 const maxPartitions = 20;
 const maxReasons = 3;
 

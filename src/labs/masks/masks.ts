@@ -25,11 +25,9 @@ interface Mask {
 }
 
 const masks: readonly Mask[] = [
-  // The time of a log line.
   { pattern: /\[\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}\]/g, replacement: '[TIME]' },
-  // A time in milliseconds.
   { pattern: /\b1[6-9]\d{11}\b/g, replacement: 'MILLISECONDS_' },
-  // The identity hash of an object.
+  // The identity hash of a Java object.
   { pattern: /(\[I@|@)[0-9a-f]{6,8}\b/g, replacement: '$1HASH' },
   // How many requests a client sent before.
   { pattern: /correlation id \d+/g, replacement: 'correlation id N' },
@@ -39,19 +37,18 @@ const masks: readonly Mask[] = [
   { pattern: /:\d+ ms has passed/g, replacement: ':N ms has passed' },
   // How often a call was tried until it timed out.
   { pattern: /\b(tries=)\d+|\b(after )\d{2,}(?= attempt)/g, replacement: '$1$2N' },
-  // When a znode was written.
   { commands: /zookeeper-shell/, pattern: /^([cm]time) = .*/, replacement: '$1 = TIME' },
-  // The number of a ZooKeeper transaction. An empty znode has 0x0, which is not random.
+  // The number of a ZooKeeper transaction. Built-in znodes such as / have 0x0, which is not random.
   { commands: /zookeeper-shell/, pattern: /(Zxid = 0x)[\da-f]{2,}/, replacement: '$1N' },
-  // The id of a session.
+  // The id of a ZooKeeper session.
   { commands: /zookeeper-shell/, pattern: /(ephemeralOwner = 0x)[\da-f]{2,}/, replacement: '$1N' },
-  // The broker of a partition of __consumer_offsets, which is placed at random.
+  // A group's coordinator. It leads a partition of __consumer_offsets, which is placed at random.
   { commands: /kafka-consumer-groups/, pattern: /localhost:\d+( +)\(\d\)/, replacement: 'localhost:NNNN$1(N)' },
   // A SCRAM password's salt, and the keys that are derived from it.
   { commands: /kafka-storage/, pattern: /(salt|storedKey|serverKey)=\[[-\d, ]+\]/g, replacement: '$1=[BYTES]' },
   // A password's salt and keys in a znode.
   { commands: /kafka-configs/, pattern: /(salt|stored_key|server_key)=[\w+/=]+/g, replacement: '$1=BYTES' },
-  // When a node registered, and how far its metadata log goes.
+  // A broker's epoch, and a position in the metadata log.
   {
     commands: /kafka-metadata-shell/,
     pattern: /(BrokerRegistration\(id=\d+, epoch=)\d+|(^ *)offset \d+, epoch \d+, time .*/g,
@@ -61,7 +58,7 @@ const masks: readonly Mask[] = [
   { commands: /kafka-metadata-shell/, pattern: /(salt|storedKey|serverKey)=[\da-f]+/g, replacement: '$1=BYTES' },
   // The time of a line of java.util.logging.
   { pattern: /^\w{3} \d\d, \d{4} \d+:\d\d:\d\d [AP]M /, replacement: 'TIME ' },
-  // An offset of the metadata log.
+  // The features' epoch, which is an offset of the metadata log.
   { commands: /kafka-features/, pattern: /(\bEpoch: )\d+$/, replacement: '$1N' },
 ];
 
@@ -90,7 +87,7 @@ const timingDependentWarning = /metadata response|fetching metadata|disconnected
 const oneServer = /--(?:bootstrap-(?:server|controller)|broker-list) [\w.:]+(?: |$)/;
 const lineWithJavaSet = /Valid (?:states|types) are|following (?:options|scenarios)/;
 
-/** The lines of one stream, with their random parts masked. */
+/** Masks the random parts of a command's output, so that two runs can be compared. */
 export function maskOutput(lines: readonly string[], context: MaskContext): string[] {
   let out = withoutConnectionEvent(lines, context.command)
     .filter((line) => !isRandomWarning(line, context))
@@ -103,7 +100,7 @@ export function maskOutput(lines: readonly string[], context: MaskContext): stri
   return withoutRepetitions(out.map((line) => line.replace(randomIdPattern, (id) => context.ids.placeholderFor(id))));
 }
 
-/** Sorts the lines about formatted directories, because their order depends on the paths. */
+/** The order of the lines about formatted directories depends on the paths. */
 function sortFormattingLines(lines: readonly string[]): string[] {
   const isFormatted = (line: string) => line.startsWith('Formatting ');
   return [...lines.filter((line) => !isFormatted(line)), ...lines.filter(isFormatted).sort()];
@@ -133,8 +130,7 @@ function aclsByResource(lines: readonly string[]): string[] {
 
 /**
  * Whether a warning of the network client is random. It is random which broker of a list a client tries first, and how
- * often. So if the command succeeds, all these warnings are random: in another run it may never contact the dead
- * broker.
+ * often. So if the command succeeds, all these warnings are random: another run may never contact the dead broker.
  */
 function isRandomWarning(line: string, { exitCode }: MaskContext): boolean {
   return networkWarning.test(line) && (exitCode === 0 || timingDependentWarning.test(line));

@@ -12,8 +12,8 @@ import { savedOutputAdvice } from './security';
 
 /**
  * All requests that `init --like` sends to a real cluster, with their highest versions. They only read. FindCoordinator
- * is not allowed, because it creates __consumer_offsets. Metadata can create the topics that it names, so its type here
- * allows no names.
+ * is not allowed, because it creates __consumer_offsets. Metadata can create the topics that it names, so
+ * `ReadOnlyRequest` allows no names.
  */
 const readOnlyApis = {
   ApiVersions: 3,
