@@ -38,7 +38,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
     });
   clock
     .command('advance')
-    .argument('<duration>', '500ms, 22s, 5m or 2h', durationMs)
+    .argument('<duration>', '500ms, 22s, 5m or 2h', parseDurationMs)
     .description('move the clock forward; everything that is due in that time happens')
     .addHelpText('after', example('kafka-lab clock advance 22s'))
     .action((ms: number) => {
@@ -90,8 +90,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** Parses a duration such as "22s". Returns ms. */
-function durationMs(text: string): number {
+function parseDurationMs(text: string): number {
   const ms = parseDuration(text);
   if (ms === undefined)
     throw invalidValue(

@@ -9,7 +9,7 @@ export interface CliContext {
   readonly argv: readonly string[];
   /** Path of the cluster's file. The file may not exist. */
   readonly path: string;
-  /** The path at which init makes a cluster. It differs from `path` if the cluster is in a parent folder. */
+  /** The file that `kafka-lab init` creates. `path` may differ, for example if a parent folder has a cluster. */
   readonly ownPath: string;
   /** The folder of the user's own cluster file. While a lab is active, `path` points to the lab's cluster instead. */
   readonly home: string;
@@ -43,7 +43,7 @@ export interface CliContext {
   err(line: string): void;
   /** Standard input and output are a terminal, so the command can ask the user. */
   readonly isInteractive: boolean;
-  /** Undefined if colour is off. */
+  /** Undefined if the output has no colours. */
   readonly colour: ColourCodes | undefined;
   /** Waits for a key. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */
   readonly nextKey: () => Promise<'on' | 'end'>;

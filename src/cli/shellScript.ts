@@ -7,13 +7,13 @@ import { toolCall } from './toolCall';
 /**
  * `kafka-lab shell < FILE`: runs the lines of standard input. Tools run inside this process, and everything else runs
  * in bash. As in bash, a failed command does not stop the script.
- * @param path the folder with the links to the tools, for bash's PATH
+ * @param toolsFolder the folder with the links to the tools, for bash's PATH
  * @throws CliExit with the exit code of the last command, unless it is 0
  */
 export async function runScript(
   context: CliContext,
   bash: { readonly runInBash: typeof runInBash; readonly isOpenInBash: (text: string) => boolean },
-  path: string,
+  toolsFolder: string,
 ): Promise<void> {
   const lines = decodedText(context.readInput()).split('\n');
   let exitCode = 0;
@@ -31,7 +31,7 @@ export async function runScript(
     }
     const call = toolCall(text);
     context.flush();
-    exitCode = await (call ? context.runAttached(call.name, call.argv) : bash.runInBash(text, path));
+    exitCode = await (call ? context.runAttached(call.name, call.argv) : bash.runInBash(text, toolsFolder));
   }
   if (exitCode !== 0) throw new CliExit(exitCode);
 }

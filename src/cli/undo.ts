@@ -37,15 +37,15 @@ export function addRedoCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** Returns the commands that were undone or redone. @throws CliRefusal if the user asked for more than are available */
-function requireCommands(result: UndoRedoResult, verb: 'take back' | 'bring back', command: string) {
+/** The commands that were undone or redone ('taken'). @throws CliRefusal if fewer than requested are available */
+function requireCommands(result: UndoRedoResult, verb: 'take back' | 'bring back', subcommand: string) {
   if (result.kind === 'taken') return result.commands;
   const { available } = result;
   if (available === 0) throw new CliRefusal([`There is nothing to ${verb}`]);
   throw new CliRefusal([
     `You can ${verb} only {0}: kafka-lab {1} {2}`,
     countPhrase(available, 'command'),
-    command,
+    subcommand,
     available,
   ]);
 }

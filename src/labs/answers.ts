@@ -4,9 +4,7 @@ import { type Question, questionsOf, type Step } from './lab';
 import { LabError } from './preparation';
 import type { GivenAnswer } from './progress';
 
-/**
- * The result of a question. It is known only when the step is done, because the right answer may come from the cluster.
- */
+/** A graded answer. Grading waits until the step is done, because the right answer may come from the cluster. */
 export interface AnswerResult {
   readonly question: Question;
   readonly givenAnswer: string;

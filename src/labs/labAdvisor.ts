@@ -14,10 +14,9 @@ import { typosIn } from './typos';
 /** Commands that run until the user ends them. */
 const endlessCommand = /\bkafka-lab (?:serve|shell|tour|watch|web)\b/;
 
-/** The maximum number of mistyped names that are reported. */
-const maxTypos = 3;
+const maxReportedTypos = 3;
 
-/** The learner can no longer finish the lab from the present state. */
+/** The learner can no longer finish the lab from the present state. `Correction` has a repair, if one was found. */
 export interface Stuck extends Partial<Correction> {
   /** The number of the first step whose solution does not work. */
   readonly step: number;
@@ -42,7 +41,7 @@ export class LabAdvisor {
     // The solutions always work from the beginning of a step.
     if (!isPassed && fingerprint(folder.cluster) === fingerprint(folder.stepStartPath(step.number))) return undefined;
     const blocked = isPassed
-      ? await this.blockedStep(folder.cluster, step, true)
+      ? await this.blockedStep(folder.cluster, step, isPassed)
       : await this.withStepTrial(folder, step, async (trial) => ((await trial.remainingCommands()) ? undefined : step));
     if (!blocked) return undefined;
     const restartStep = await this.lastSolvableStep(folder, step);
@@ -69,10 +68,10 @@ export class LabAdvisor {
     const earlier = folder.hasStepStart(step.number) ? typosAt(folder.stepStartPath(step.number)).map(english) : [];
     return typosAt(folder.cluster)
       .filter((typo) => !earlier.includes(english(typo)))
-      .slice(0, maxTypos);
+      .slice(0, maxReportedTypos);
   }
 
-  /** Runs `action` on a copy of the learner's cluster. Undefined if the solutions cannot or may not be tried. */
+  /** Like `onCopy`, for the learner's cluster. Also undefined if the cluster at the step's start was not saved. */
   private async withStepTrial<T>(
     folder: LabFolder,
     step: Step,
@@ -100,7 +99,8 @@ export class LabAdvisor {
   }
 
   /**
-   * Runs `action` on a copy of a cluster. Returns undefined if the solutions of `steps` may not be tried.
+   * Runs `action` on a copy of a cluster. Returns undefined if `steps` is empty, if their commands need the user's
+   * consent, or if the sandbox's shell ends early.
    * @param steps one step of the lab and all later ones
    */
   private async onCopy<T>(
@@ -126,7 +126,7 @@ export class LabAdvisor {
   private async lastSolvableStep(folder: LabFolder, step: Step): Promise<Step | undefined> {
     for (const each of this.lab.steps.slice(0, this.lab.steps.indexOf(step) + 1).reverse()) {
       const beginning = folder.stepStartPath(each.number);
-      if (existsSync(beginning) && !(await this.blockedStep(beginning, each, false))) return each;
+      if (existsSync(beginning) && !(await this.blockedStep(beginning, each, /* isPassed */ false))) return each;
     }
     return undefined;
   }
@@ -159,7 +159,7 @@ export class LabAdvisor {
       .every((command) => whyUnsafe(command) === undefined && !endlessCommand.test(command));
   }
 
-  /** Commands of a step that write files, because later steps may use these files. */
+  /** The commands of a step's solution that write files. A sandbox repeats them, as later steps may read the files. */
   private fileCommandsOf(step: Step): readonly string[] {
     const callsTool = (command: string) => toolsIn(command).length > 0 || command.includes('kafka-lab');
     return solutionOf(step, this.scenario).filter(

@@ -28,8 +28,7 @@ export function mayBePackedLab(path: string): boolean {
 }
 
 /**
- * Writes a lab in progress to one file: its cluster, its text, the learner's progress and the saved cluster of each
- * step.
+ * Writes a lab in progress to one file: its cluster, Markdown text and progress, and the saved cluster of each step.
  * @param forceHint the same command with --force, for the error message; undefined if the user gave --force
  * @param home the folder of the learner's own cluster
  * @throws ClusterFileError if there is a file already, or if it can't be written

@@ -2,12 +2,13 @@ import { english, type Message } from '../text/phrase';
 import { toolsIn } from './commandSafety';
 import { commandsOf, type Lab, type Part } from './lab';
 
-/** The facts about a lab that decide which terms it may use. */
+/** The fields of a lab's front matter (its header) that decide which terms the lab may use. */
 export type LabTerms = Pick<Lab['front'], 'id' | 'title' | 'requires' | 'teaches'>;
 
 /**
  * Terms and tools that a lab uses, but that neither the lab nor one that it requires has taught. A word counts as
- * a term only if some other lab lists it in `teaches`. Every Kafka tool is checked, even if no lab lists it.
+ * a term only if some other lab lists it in `teaches`. Each entry of `teaches` has the spellings of one term. Every
+ * Kafka tool is checked, even if no lab lists it.
  * @param others all labs; the lab itself may be among them
  */
 export function untaughtTerms(lab: Lab, others: readonly LabTerms[]): readonly Message[] {

@@ -23,7 +23,7 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'stopped-fetching' } & WithNode & WithConfig)
   /** A follower fetches, but has lacked some of its leaders' records for longer than the configured time. */
   | ({ readonly rule: 'fell-behind' } & WithNode & WithConfig)
-  /** A broker gets a session. `wasRunning`: its process was not restarted. */
+  /** A broker gets a session with ZooKeeper or the KRaft controller. `wasRunning`: its process was not restarted. */
   | ({ readonly rule: 'came-up'; readonly wasRunning?: true } & WithNode)
   /** A follower has fetched the records that it lacked. `throttled`: a replication throttle slowed it. */
   | ({ readonly rule: 'caught-up'; readonly throttled: boolean } & WithNode)
@@ -84,7 +84,7 @@ export interface CommandCause {
  * sentence mentions.
  */
 interface LegacyCause extends Partial<WithNode> {
-  /** 'told' means that the cause is only a sentence (`text`). */
+  /** 'told' means that the cause is only a sentence (`text`). `by` says whether it describes a command or a timer. */
   readonly kind: 'told';
   readonly by: 'command' | 'due';
   readonly text: string;

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 
 /**
- * A text that changes with every change of a cluster's file or its journal, and when another file replaces it.
+ * A text that changes whenever a cluster's file or its write-ahead log changes, or another file replaces it.
  * Computing it opens no file, so it does not block processes that need exclusive use.
  */
 export function fileFingerprint(path: string): string {

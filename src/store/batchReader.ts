@@ -14,7 +14,7 @@ const pageSizes = [4, 32, 256] as const;
 const smallBatchBytes = 32_768;
 const smallBatchPageSize = 16;
 
-/** Columns that a cleaning may change. Both tables have them: `batch` (alias b) and `cleaned_batch` (alias c). */
+/** Columns that compaction may change. Both tables have them: `batch` (alias b) and `cleaned_batch` (alias c). */
 const cleanableColumns = ['base_timestamp_ms', 'max_timestamp_ms', 'bytes', 'checksum', 'records'] as const;
 const fixedColumns =
   'b.leader_epoch, b.base_offset, b.last_offset, b.producer_id, b.producer_epoch, b.base_sequence, b.transactional, ' +
@@ -24,7 +24,7 @@ const headerColumns =
   'base_sequence, transactional, control, acks';
 const inRange = 'b.topic = ? AND b.partition = ? AND b.leader_epoch = ? AND b.base_offset >= ? AND b.base_offset < ?';
 
-/** Joins the batch's latest cleaned form up to the given cleaning. `record_count` is -1 for a removed batch. */
+/** Joins the batch's latest cleaned form up to the cleaning `?`. `record_count` is -1 for a removed batch. */
 const latestCleaning = `LEFT JOIN cleaned_batch c ON c.id = (SELECT x.id FROM cleaned_batch x WHERE x.topic = b.topic
   AND x.partition = b.partition AND x.leader_epoch = b.leader_epoch AND x.base_offset = b.base_offset
   AND x.cleaning <= ? ORDER BY x.cleaning DESC LIMIT 1)`;
@@ -115,6 +115,7 @@ export class BatchReader extends DisksView {
   }
 
   producerBatches({ topicKey, partition }: PartitionKey, producerId: number, limit: number): readonly StoredBatch[] {
+    // `producer_id >= 0` lets SQLite use the partial index `batch_producer`.
     const rows = this.sql(
       `SELECT ${headerColumns}, compression, checksum, segment, position,
            CASE control WHEN 'none' THEN NULL ELSE records END AS records

@@ -49,7 +49,7 @@ export function insertBatch(
 
 /**
  * Stores a batch as log compaction has left it.
- * @param cleaning identifies the run of compaction: the offset that its record will get in the cluster's history
+ * @param cleaning the offset that the record about this run of compaction will get in the cluster's history
  */
 export function insertCleanedBatch(
   file: Statements,

@@ -6,7 +6,6 @@ import type { Statements } from './connection';
 /** A page of the history, with one list for each column. */
 type HistoryPage = readonly [offsets: number[], timesMs: number[], causeIds: number[], records: ClusterRecord[]];
 
-/** How many records each query reads. */
 const pageSize = 250;
 
 /** The records of the history, or of a part of it, oldest first. Reads them in pages. */

@@ -13,13 +13,12 @@ type Action = 'insert' | 'update';
 /** Writes rows of the table `partition`. `topic` is the key of the topic's row. */
 export interface PartitionRows {
   write(action: Action, topic: number, partition: number, change: ColumnValues): void;
-  /** Call it before any SQL uses the table. */
+  /** Writes the waiting changes. Call it before other SQL uses the table. */
   flush(): void;
 }
 
 /** Writes each change at once. */
 export class DirectPartitionRows implements PartitionRows {
-  /** The statements by their columns. */
   private readonly statements = { insert: new Map<string, Statement>(), update: new Map<string, Statement>() };
 
   constructor(private readonly file: Statements) {}
@@ -33,7 +32,7 @@ export class DirectPartitionRows implements PartitionRows {
   flush(): void {}
 }
 
-/** The sum of a partition's waiting changes. Partitions with equal changes share one object. */
+/** All waiting changes of a partition, merged into one. Partitions with equal changes share one object. */
 interface MergedChange {
   readonly action: Action;
   readonly byColumn: Readonly<Record<string, string | number>>;
@@ -41,7 +40,7 @@ interface MergedChange {
   readonly next: Map<string, MergedChange>;
 }
 
-/** A limit for the memory of a buffer, in a cluster whose partitions have few equal changes. */
+/** The buffer flushes at this many MergedChange objects. This limits its memory if few changes are equal. */
 const maxMergedChanges = 10_000;
 
 /**

@@ -62,7 +62,7 @@ export class RecordCount {
     this.cachedCount = undefined;
   }
 
-  /** Stores the count, as part of the transaction that writes. */
+  /** Stores the cached count in table `meta`. Call it inside a write transaction. */
   save(): void {
     const { cachedCount } = this;
     if (cachedCount && cachedCount.offset !== this.load()?.offset)

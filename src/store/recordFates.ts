@@ -15,7 +15,7 @@ import type { StateView } from './stateView';
 
 /** Whether a log still has the record at this offset after its cleanings (runs of log compaction). */
 function survivesCleaning({ cleaned }: ReplicaLog, remaining: readonly RemainingRecords[], offset: number): boolean {
-  // Later cleanings have higher numbers. `cleaned.cleaning` is the number of this log's last one.
+  // A cleaning is identified by its offset in the history. `cleaned.cleaning` is this log's last cleaning.
   const remainder = cleaned && remaining.findLast(({ cleaning }) => cleaning <= cleaned.cleaning);
   return !remainder || remainder.offsets.has(offset);
 }
@@ -25,7 +25,7 @@ class RecordClassifier {
   private readonly replicas: readonly (readonly [id: number, log: ReplicaLog])[];
   /** The leader's log or, without a leader, the logs of the replicas that may become leader. */
   private readonly authoritative: readonly ReplicaLog[];
-  /** The commit and abort markers of the partition's transactions. */
+  /** The commit and abort markers of transactions. */
   readonly markers: EndMarkers;
   /** Whether log compaction has ever changed a batch of the partition. */
   private readonly isCleaned: boolean;
@@ -88,12 +88,13 @@ export function* recordFates(view: StateView, topic: Topic): Iterable<RecordWith
         const logFate = classifier.fate(batch, record.offset, remaining);
         const fate = logFate === 'committed' && isAborted ? 'aborted' : logFate;
         const lostBy = fate === 'lost' ? (losses ??= new LossCauses(view, topic)).causeOf(batch) : undefined;
+        const appendHistoryOffset = batch.record;
         let removedBy: LossEvent | undefined;
         if (fate === 'deleted' || fate === 'compacted') {
           removals ??= new RemovalCauses(view, topic);
           removedBy =
             fate === 'deleted'
-              ? removals.deletion(partition.partition, record.offset, batch.record)
+              ? removals.deletion(partition.partition, record.offset, appendHistoryOffset)
               : removals.compaction(remaining, record.offset);
         }
         const heldBy = classifier.holders(batch, record.offset, remaining);

@@ -39,6 +39,7 @@ export function newStoreBytes(
   const store = new SqliteStore(db, path);
   fill(store);
   const bytes = db.serialize();
+  // Changes SQLite's header, so that the file will use a write-ahead log.
   bytes.set(journalMode.writeAheadLog, journalMode.offset);
   store.close();
   return bytes;
@@ -52,7 +53,7 @@ export class SqliteStore implements ClusterStore {
   /** The `dataVersion` at the start of the last transaction. It changes when another process commits. */
   private seenVersion = -1;
 
-  /** @param path the file's name in messages */
+  /** @param path the file's name in error messages */
   constructor(
     readonly db: Connection,
     private readonly path: string,
@@ -144,7 +145,7 @@ export class SqliteStore implements ClusterStore {
     });
   }
 
-  /** The last process that closes a file merges the journal into it. */
+  /** The last process that closes a file merges the journal (SQLite's write-ahead log) into it. */
   close(): void {
     try {
       this.db.close();

@@ -10,7 +10,6 @@ import { applicationId, schema, schemaVersion } from './schema';
 
 /** Permissions of the copy, whatever the umask. */
 const fileMode = 0o644;
-/** How many bytes are copied in one step. */
 const chunkBytes = 1 << 20;
 /**
  * The offset and length of bytes in the header that SQLite does not use. `copyInto` writes a checksum of the file
@@ -22,7 +21,7 @@ const sealBytes = 20;
 
 /**
  * Writes a consistent copy of a database into an empty file. Other processes can read and write the database meanwhile.
- * The copy has no journal.
+ * The copy is a single file, without a write-ahead log (`-wal`).
  */
 export function copyInto(db: Connection, path: string): void {
   db.prepare('VACUUM INTO ?').run(path);
@@ -36,7 +35,7 @@ export function copyInto(db: Connection, path: string): void {
   );
 }
 
-/** A file's bytes in pieces, with zeros instead of its seal. */
+/** A file's bytes, with zeros instead of its seal. */
 function* chunksWithoutSeal(file: number): Iterable<Uint8Array> {
   const bytes = Buffer.alloc(chunkBytes);
   for (let at = 0; ; ) {
@@ -48,11 +47,11 @@ function* chunksWithoutSeal(file: number): Iterable<Uint8Array> {
   }
 }
 
-/** Facts about a copied file. */
+/** Facts about the source file of `copyFile`. */
 export interface CopyResult {
   /** Identifies the file's content. */
   readonly digest: string;
-  /** The file is unchanged since kafka-lab wrote it. */
+  /** The seal is correct, so the file is unchanged since `copyInto` wrote it. */
   readonly isSealed: boolean;
 }
 
@@ -97,7 +96,7 @@ export function copyFile(from: string, to: string): CopyResult {
  * Checks a new copy, migrates it to the current schema, and runs `action` on it. Afterwards the copy is a normal
  * cluster file.
  * @param from the path of the original, for messages
- * @throws ClusterFileError when it is damaged
+ * @throws ClusterFileError when the copy is damaged
  */
 export function prepareCopy(path: string, from: string, action: (db: Connection) => void): void {
   try {

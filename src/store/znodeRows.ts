@@ -13,7 +13,7 @@ export function writeZnode(file: Pick<Statements, 'sql'>, record: ZnodeRecord): 
     case 'set':
       file.sql('UPDATE znode SET data = ? WHERE path = ?').run(record.data, path);
       return;
-    case 'renew':
+    case 'renew': // Extends the session of an ephemeral znode.
       file.sql('UPDATE znode SET expires_ms = ? WHERE path = ?').run(record.expiresMs, path);
       return;
     case 'setAcl': {

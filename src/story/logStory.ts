@@ -8,6 +8,7 @@ import type { StoryFacts } from './facts';
 export function* replicaLogEvents(record: RecordOf<'ReplicaLogsRecord'>, facts: StoryFacts): Iterable<StoryEvent> {
   const { topicId, partitionId, truncations = [], deletion, compaction } = record;
   const topic = facts.topicName(topicId);
+  // Events with the same `kind` and `groupKey` may be shown as one group. The key itself is not shown.
   const logEvent = (kind: StoryEvent['kind'], groupKey: string, what: Phrase): StoryEvent => ({
     ...basicEvent(kind, `${topic}-${partitionId}`, what, groupKey),
     topic,

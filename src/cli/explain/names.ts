@@ -23,7 +23,7 @@ import { clusterValue, labOf, noEffectText, printConfig, printTerm, termAnswer }
 const looksLikePartition = /^.+-\d{1,9}$/;
 
 /**
- * Explains a line or a name. If neither is given, it explains the last change.
+ * `kafka-lab explain`: explains a line that a tool printed, or a name. Without both, it explains the last change.
  * @returns an error message if the command line is wrong
  */
 export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
@@ -61,8 +61,8 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
   const language = options.lang ?? userLanguage(context);
   const printer = await ExplainPrinter.open(context, language);
   const { translate } = printer;
-  const words = readTable(context.installedAt, 'words');
-  if (findTerms(words, name).length === 0) {
+  const glossary = readTable(context.installedAt, 'words');
+  if (findTerms(glossary, name).length === 0) {
     const group = findGroup(context, name);
     if (group) {
       await explainGroup(context, group, options);
@@ -74,9 +74,10 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
     );
     if (!isSetting && isKnownLine(context.installedAt, name)) return explainLine(context, name, options);
   }
+  // `cluster` is the user's cluster. If there is none, it has the defaults of `kafka-lab init`.
   return ExampleCluster.use(context, (cluster) => {
     const { id } = cluster.profile;
-    const found = findTerms(words, name);
+    const found = findTerms(glossary, name);
     // A "reader" is the Kafka class that reads a setting, together with the node or client in which it runs.
     const readers = readTable(context.installedAt, 'settings');
     const clientConfigs = clientSettings(readers, cluster.profile.toolVersion);
@@ -86,7 +87,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
       // The partition does not exist, so this call throws a CliRefusal with the reason.
       if (looksLikePartition.test(name)) existingPartition(context.open().view, partitionName(name));
       if (cluster.hasTopic(name)) return translate(['{0} is a topic: ask for a partition of it, such as {0}-0', name]);
-      const suggestions = similarNames(words, new Set([...configNames(id), ...clientConfigs.keys()]), name);
+      const suggestions = similarNames(glossary, new Set([...configNames(id), ...clientConfigs.keys()]), name);
       const unknown: Phrase = [
         '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows',
         name,

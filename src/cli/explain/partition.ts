@@ -52,7 +52,7 @@ function remedyFor(view: StoredCluster, { leader }: Partition, broker: number): 
   if (follower?.process === 'paused') return 'resume';
   if (follower?.process !== 'running') return 'start';
   const [leaderNode, controller] = [view.node(leader), view.node(view.activeController().id)];
-  // A wrong advertised address is stored as a cut too, but `fault clear` does not end it.
+  // A cut link with `affectedPeer` represents a wrong advertised address. `kafka-lab fault clear` does not end it.
   const cuts = view.cuts().filter(({ affectedPeer }) => affectedPeer === undefined);
   const isCut = (from?: LinkEnd, to?: LinkEnd) => from && to && cutSinceMs(cuts, from, to) !== undefined;
   // The follower needs a session and metadata. The leader needs the controller to change the ISR.
@@ -74,7 +74,7 @@ export interface OfflineStatus {
   /** The value of unclean.leader.election.enable. `isTopics`: the topic sets it, and not the brokers. */
   readonly uncleanElection: { readonly value: string; readonly isTopics: boolean };
   readonly hasController: boolean;
-  /** The leader has its session, but does not know that it was elected. */
+  /** The leader has a session, but does not know that it was elected: a cut link blocks its metadata updates. */
   readonly isUninformed?: true;
 }
 
@@ -85,7 +85,7 @@ export interface PreferredReplica {
   readonly could: boolean;
   /** Why the broker is not in the ISR. Empty if it is in the ISR. */
   readonly because: readonly Phrase[];
-  /** The command that makes it the leader once it may lead. */
+  /** The words of the command for a preferred election. It works once the broker is in sync. */
   readonly election: readonly string[];
 }
 

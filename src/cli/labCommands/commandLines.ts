@@ -10,7 +10,7 @@ export const codeIndent = '    ';
  */
 export function commandLines(command: string, columns: number, paint: Paint): readonly string[] {
   if (command.includes('\n')) return command.split('\n');
-  return wrapCommand(command, columns - codeIndent.length - 2).map(
+  return wrapCommand(command, columns - codeIndent.length - '$ '.length).map(
     (line, at) => `${codeIndent}${at === 0 ? paint.good('$') : ' '} ${line}`,
   );
 }

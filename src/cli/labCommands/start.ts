@@ -86,9 +86,9 @@ export async function list(context: CliContext, options: FormatOption & Language
   ]);
   const head = [...(['Lab', 'Title', 'Id', 'Minutes', 'Profile'] as const).map((name) => translate([name])), ''];
   for (const line of tableLines(paint, head, () => rows, context.columns)) context.out(line);
-  const isOpen = (id: string) => new LabFolder(context.home, id).progress?.finishedMs === null;
+  const isInProgress = (id: string) => new LabFolder(context.home, id).progress?.finishedMs === null;
   const nextLab =
-    labs.find(({ active, id }) => active && isOpen(id)) ?? labs.find(({ state }) => state !== 'done') ?? labs[0];
+    labs.find(({ active, id }) => active && isInProgress(id)) ?? labs.find(({ state }) => state !== 'done') ?? labs[0];
   context.out('');
   context.out(translate(['Take the labs from top to bottom. Their numbers are only names.']));
   if (nextLab?.active) context.out(translate(['Go on: kafka-lab lab']));

@@ -7,8 +7,8 @@ import { parseSavedOutput } from './readSaved';
 import type { SavedCluster } from './savedCluster';
 
 /**
- * Reads the cluster to copy. `sources` are the arguments of `--like`: either broker addresses or files. "-" is standard
- * input.
+ * Reads the real cluster that `kafka-lab init --like` copies.
+ * @param sources either broker addresses, or files with the saved output of Kafka's tools. "-" is standard input
  * @param configFile the client.properties for a running cluster
  * @throws CliRefusal if the cluster cannot be read, or if topics or partitions are missing in the files
  */

@@ -13,7 +13,6 @@ import { byTopicPartition } from '../../protocol/topicPartition';
 export interface GroupOverview {
   readonly group: string;
   readonly state: GroupState;
-  /** Number of members. */
   readonly members: number;
   /** The broker that is its coordinator; null if none answers. */
   readonly coordinator: number | null;

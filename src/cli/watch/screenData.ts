@@ -13,6 +13,7 @@ import type { ScreenInfo, ViewOptions } from './viewOptions';
 export interface ScreenData extends Pick<ScreenInfo, 'topics' | 'lastOffset'> {
   readonly overview: ClusterOverview;
   readonly alerts: readonly Alert[];
+  /** The last important lines of the nodes' log files. */
   readonly logLines: readonly TailLine[];
   /** The position in the history; undefined for the present. */
   readonly position: HistoryPosition | undefined;
@@ -24,22 +25,22 @@ export interface ScreenData extends Pick<ScreenInfo, 'topics' | 'lastOffset'> {
 }
 
 /**
- * Reads the data that the screen shows.
+ * Reads the data that the screen of `kafka-lab watch` shows.
  * @param rows the height of the screen, which limits the number of partitions and events that are read
  * @param translate translates the texts of events
  */
 export function readScreenData(
   view: StoredCluster,
-  past: HistoryReplay,
+  replay: HistoryReplay,
   options: ViewOptions,
   rows: number,
   translate: Translator = english,
-  logs?: LogTail,
+  nodeLogTail?: LogTail,
 ): ScreenData {
   const { topic, byName, scrollOffset, untilOffset, steps } = options;
   // The user has paused at the history offset `untilOffset`, or wants to move `steps` steps through the history.
   const position = untilOffset === undefined && steps === 0 ? undefined : moveInHistory(view, untilOffset, steps);
-  const shownView = position ? past.at(view, position.offset) : view;
+  const shownView = position ? replay.at(view, position.offset) : view;
   const overview = clusterOverview(shownView, {
     ...(topic !== '' && { hasTopic: (name: string) => name.includes(topic) }),
     byName, // Sorts by name instead of the worst partitions first.
@@ -53,7 +54,7 @@ export function readScreenData(
       events: lastEvents(view, rows, translate, position?.offset),
     },
     alerts: alertsOf(shownView),
-    logLines: logs?.linesAt(view, position?.offset) ?? [],
+    logLines: nodeLogTail?.linesAt(view, position?.offset) ?? [],
     position,
     topics: shownView.topics().flatMap(({ name }) => (isInternalTopic(name) ? [] : [name])),
     lastOffset: view.past.lastOffset(),

@@ -19,7 +19,7 @@ export function topicConfigDescriber(
   const inherited = new Map<string, DescribedConfig>();
   for (const definition of catalog.topic.values()) inherited.set(definition.name, describeInherited(definition));
   const publicNames = [...catalog.topic.values()].filter(({ isInternal }) => !isInternal).map(({ name }) => name);
-  const orderedNames = responseOrder(catalog.rules, publicNames, []);
+  const orderedNames = responseOrder(catalog.rules, publicNames, /* extraNames */ []);
   const defaultEntries = orderedNames.map((name) => inherited.get(name)!);
 
   function describeInherited(definition: ConfigDefinition): DescribedConfig {
@@ -36,7 +36,8 @@ export function topicConfigDescriber(
     const definition = catalog.topic.get(name);
     // The broker treats unknown configurations as sensitive.
     if (definition === undefined) {
-      return describedConfig(name, null, [{ name, value: null, source: 'DYNAMIC_TOPIC_CONFIG' }], true);
+      const isSensitive = true;
+      return describedConfig(name, null, [{ name, value: null, source: 'DYNAMIC_TOPIC_CONFIG' }], isSensitive);
     }
     const defaultEntry = inherited.get(name)!;
     if (text === undefined) return defaultEntry;
@@ -47,8 +48,8 @@ export function topicConfigDescriber(
 
   return (overrides) => {
     if (overrides.size === 0) return defaultEntries;
-    const others = [...overrides.keys()].filter((name) => !publicNames.includes(name));
-    const names = others.length === 0 ? orderedNames : responseOrder(catalog.rules, publicNames, others);
+    const extraNames = [...overrides.keys()].filter((name) => !publicNames.includes(name));
+    const names = extraNames.length === 0 ? orderedNames : responseOrder(catalog.rules, publicNames, extraNames);
     return names.map((name) => describe(name, overrides.get(name)));
   };
 }

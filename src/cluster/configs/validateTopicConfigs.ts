@@ -61,7 +61,7 @@ export function validateTopicConfigs(catalog: ConfigCatalog, change: TopicConfig
   if (lengthError !== undefined) return lengthError;
   const problem = checkTopicConfigsAtController(catalog, overrides, current, controllerTexts);
   if (problem === undefined) return undefined;
-  // `isClientError` is false for an exception that Kafka does not expect. Its message never names the topic.
+  // `isClientError` is false for an exception that Kafka does not expect. Then the message does not name the topic.
   return isClientError(problem)
     ? toResponseError(catalog.rules.storingNodeError, problem, 'TOPIC', topic)
     : failure('INVALID_CONFIG', problem.message);

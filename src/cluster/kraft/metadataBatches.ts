@@ -70,9 +70,7 @@ export function* metadataBatches(view: ClusterView, untilMs = view.nowMs): Itera
   yield* noOps(view, { offset, timeMs: untilMs, epoch }, nextOffset);
 }
 
-/**
- * Creates the NoOpRecords from `fromOffset` up to the given entry. The cluster's history does not store NoOpRecords.
- */
+/** Creates the NoOpRecords from `fromOffset` up to the given entry. The cluster's history does not store them. */
 function* noOps(
   view: ClusterView,
   { offset, timeMs, epoch }: Pick<MetadataEntry, 'offset' | 'timeMs' | 'epoch'>,

@@ -16,7 +16,6 @@ export interface MetadataEntry {
   readonly fields: MetadataFields;
 }
 
-/** A record of the cluster's history, with its time. */
 interface TimedRecord {
   readonly timeMs: number;
   readonly record: ClusterRecord;
@@ -41,7 +40,7 @@ export function quorumStartOffset(view: ClusterView): number {
   let isInZooKeeper = true;
   for (const { offset, record } of view.history(['ControllerChangeRecord'])) {
     const wasInZooKeeper = isInZooKeeper;
-    // Only the record of a KRaft leader has the field `unlisted`.
+    // Only a KRaft leader's record has `unlisted`: the number of the log's records that the history does not store.
     isInZooKeeper = record.type === 'ControllerChangeRecord' && record.unlisted === undefined;
     if (wasInZooKeeper && !isInZooKeeper) firstOffset = offset;
   }
@@ -59,7 +58,10 @@ export class MetadataLogReader {
   private isInZooKeeper = true;
   /** The records that a quorum would copy from ZooKeeper; undefined if the cluster began with a quorum. */
   private copied: CopiedMetadata | undefined = new CopiedMetadata();
-  /** The current leader's term. `unlisted` counts the log's records up to `sinceMs` that the history does not store. */
+  /**
+   * The current leader was elected at `sinceMs`. It stopped or lost its majority at `lostSinceMs` (null: it still
+   * leads). `unlisted` counts the log's records up to `sinceMs` that the history does not store.
+   */
   private term: { unlisted: number; sinceMs: number; lostSinceMs: number | null } = {
     unlisted: 0,
     sinceMs: 0,
@@ -81,23 +83,23 @@ export class MetadataLogReader {
     return [{ offset, epoch: this.epoch, timeMs: writtenMs, type: record.type, fields }];
   }
 
-  private changeLeader(record: RecordOf<'ControllerChangeRecord'>, loggedMs: number): readonly MetadataEntry[] {
+  private changeLeader(record: RecordOf<'ControllerChangeRecord'>, historyMs: number): readonly MetadataEntry[] {
     const { unlisted, sinceMs, lostSinceMs = null, controllerId, epoch } = record;
     const isElected = lostSinceMs === null && epoch > this.epoch;
     const wasInZooKeeper = this.isInZooKeeper;
-    // Only the record of a KRaft leader has the field `unlisted`.
+    // Only a KRaft leader's record has `unlisted`.
     this.isInZooKeeper = unlisted === undefined;
     this.term = { unlisted: unlisted ?? 0, sinceMs, lostSinceMs };
     this.epoch = epoch;
     if (unlisted === undefined || !isElected) return [];
-    const timeMs = Math.min(loggedMs, sinceMs);
+    const timeMs = Math.min(historyMs, sinceMs);
     const leader = { epoch, timeMs, type: 'LeaderChangeMessage', fields: { leaderId: controllerId } };
     const endOffset = this.recordCount + unlisted;
     if (!wasInZooKeeper) return [{ ...leader, offset: endOffset - 1 }];
     // This is the first KRaft leader in the history. In a migration it copies the metadata from ZooKeeper.
     const copied = [...(this.copied?.records() ?? [])];
     const offset = endOffset - copied.length - 1;
-    // The log is empty, so the cluster began with KRaft and there is no migration.
+    // No record comes before this election, so the cluster began with KRaft and there is no migration.
     if (offset === 0) {
       this.copied = undefined;
       return [{ ...leader, offset }];

@@ -12,14 +12,14 @@ import { fetchTimeoutMs } from './quorumTimeouts';
  */
 export const handleVoterReconnect: QuorumControl['onLinkRestored'] = (turn, node, cutMs) => {
   if (!isController(node) || turn.profile.hasPreVote || node.process !== 'running' || !hasQuorum(turn)) return;
-  const isolatedMs = turn.nowMs - cutMs - fetchTimeoutMs(turn);
-  if (isolatedMs < 0) return;
-  const epoch = epochAt(turn, cutMs) + 1 + Math.floor(isolatedMs / failedElectionMs);
+  const timeAsCandidateMs = turn.nowMs - cutMs - fetchTimeoutMs(turn);
+  if (timeAsCandidateMs < 0) return;
+  const voterEpoch = epochAt(turn, cutMs) + 1 + Math.floor(timeAsCandidateMs / failedElectionMs);
   const active = turn.activeController();
   // The log of the isolated voter is too short to win.
   const candidates = upToDateVoters(turn, active).filter(({ id }) => id !== node.id);
   const winner = turn.profile.electionWinner === 'lowest-id' ? candidates[0] : candidates.at(-1);
-  if (winner && epoch > active.epoch) becomeLeader(turn, winner.id, epoch + 1);
+  if (winner && voterEpoch > active.epoch) becomeLeader(turn, winner.id, voterEpoch + 1);
 };
 
 /**

@@ -31,7 +31,7 @@ export interface PartitionWriter {
   forEachOn(brokerId: number, role: ReplicaRole, visit: (partition: Partition) => void): void;
 }
 
-/** Creates a writer. It reads the live brokers and topics in deletion only once. */
+/** Creates a writer. It reads the live brokers and the topics in deletion now, and does not see later changes. */
 export function partitionWriter(turn: Turn): PartitionWriter {
   const alive = aliveBrokerIds(turn);
   const { epoch } = turn.activeController();
@@ -40,6 +40,7 @@ export function partitionWriter(turn: Turn): PartitionWriter {
     alive.has(id) && !turn.isOffline(partition, id);
   const hasRecoveryState = turn.profile.znodes.hasLeaderRecoveryState;
   const write: PartitionWriter['write'] = (partition, change) => {
+    // Live followers outside the new ISR start to catch up when the turn ends.
     collectLaggingFollowers(
       turn,
       alive,
@@ -58,7 +59,7 @@ export function partitionWriter(turn: Turn): PartitionWriter {
         partitionEpoch: partition.partitionEpoch + 1,
         controllerEpoch: epoch,
       },
-      partition,
+      /* before */ partition,
     );
   };
   return {

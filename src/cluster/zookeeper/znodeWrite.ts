@@ -4,6 +4,6 @@ export interface ZnodeWrite {
   readonly path: string;
   readonly zxid: number;
   readonly timeMs: number;
-  /** The session of an ephemeral znode, hexadecimal. */
+  /** The hexadecimal id of the session that owns an ephemeral znode. */
   readonly session?: string;
 }

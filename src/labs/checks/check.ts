@@ -20,12 +20,11 @@ export interface Check extends ValueQuery {
   readonly pattern: Pattern;
 }
 
-/** The result of a check. */
 export interface CheckResult {
   /** The text of the check. */
   readonly check: string;
   readonly passed: boolean;
-  /** Gives the actual value. If the check fails, it also gives the expected value. */
+  /** A sentence with the actual value. If the check fails, it also has the expected value. */
   readonly message: Phrase;
   /** Why the check fails. May be empty. */
   readonly reasons: readonly Phrase[];
@@ -36,6 +35,7 @@ export function parseCheck(text: string): Check | { readonly problem: Message } 
   const parsed = parseSubject(text.trim().split(/\s+/));
   if ('problem' in parsed) return parsed;
   const { aspect, targets, rest, pattern: impliedPattern } = parsed;
+  // A short form such as "broker 2 stopped" implies its pattern.
   const pattern = impliedPattern ?? parsePattern(rest.join(' '), aspect.kind);
   return 'problem' in pattern
     ? { problem: ['{0}: {1}', text.trim(), pattern.problem] }
@@ -51,7 +51,7 @@ export function parseQuery(text: string): ValueQuery | { readonly problem: Messa
   return { text: text.trim(), targets: parsed.targets };
 }
 
-/** Evaluates a check. */
+/** Evaluates a check on the simulated cluster. */
 export function evaluateCheck(view: StoredCluster, check: Check): CheckResult {
   return mergeResults(
     check,
@@ -76,6 +76,7 @@ export async function evaluateOnRealCluster(
     try {
       const value = await aspect.readReal(cluster, subject, argument);
       const result = compareValue(check, value, aspect, subject, argument);
+      // The aspect `existence` has the value 'gone' if the subject does not exist.
       if (!result.passed && value === 'gone' && aspect.notFoundError) throw aspect.notFoundError(undefined, subject);
       results.push(result);
     } catch (error) {
@@ -158,7 +159,6 @@ function evaluateOne(view: StoredCluster, check: Check, { aspect, subject, argum
   }
 }
 
-/** Compares a value with the pattern of a check. */
 function compareValue<S>(
   { text, pattern }: Check,
   value: Value,

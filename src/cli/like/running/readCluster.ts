@@ -7,14 +7,15 @@ import { recordGap, type SavedCluster, type SavedPartition } from '../savedClust
 import { isOkElseRecordGap } from './gaps';
 import type { ReadOnlyConnection } from './readingConnection';
 
-/** The maximum number of topics in one request. */
 const topicsPerRequest = 500;
 /** A voter that has not fetched for this time (ms) is dead. A running voter fetches twice a second. */
 const voterTimeoutMs = 10_000;
-/** How long the controller may take for its answer, ms. */
 const controllerTimeoutMs = 15_000;
 
-/** Reads the brokers and the topics with their partitions. */
+/**
+ * Reads the brokers and all topics with their partitions into `cluster`. If a part cannot be read, the functions of
+ * this file record a "gap" in `cluster`: the name of the missing part, and the reason.
+ */
 export async function readMetadata(
   connection: ReadOnlyConnection,
   cluster: SavedCluster,
@@ -27,7 +28,7 @@ export async function readMetadata(
   for (const { errorCode, name, topicId, partitions } of metadata.topics) {
     if (!isOkElseRecordGap(cluster, errorCode, 'whole topics', name!)) continue;
     cluster.topics.set(name!, {
-      // For messages. A running cluster has no file and line to show.
+      // Error messages show `location`. A running cluster has no file and line, so they show the topic's name.
       location: verbatim(name!),
       topicId: topicId === zeroUuid ? undefined : topicId,
       isMarkedForDeletion: false,
@@ -39,7 +40,6 @@ export async function readMetadata(
   const { apiKeys, finalizedFeatures = [] } = connection.versions;
   cluster.apiVersions = new Map(apiKeys.map(({ apiKey, maxVersion }) => [apiKey, maxVersion]));
   const features = Object.fromEntries(finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]));
-  // The cluster's id, its features, and the id of its active controller.
   cluster.controllerPlan = {
     clusterId: metadata.clusterId ?? undefined,
     features: finalizedFeatures.length > 0 ? features : undefined,
@@ -102,14 +102,14 @@ export async function readTopicConfigs(connection: ReadOnlyConnection, cluster: 
     });
     for (const { errorCode, resourceName: topic, configs } of results) {
       if (!isOkElseRecordGap(cluster, errorCode, 'settings of topics', topic)) continue;
-      const [overrides, shownConfigs] = [new Map<string, string>(), new Map<string, string>()];
+      const [overrides, nonDefaultConfigs] = [new Map<string, string>(), new Map<string, string>()];
       for (const { name, value, configSource } of configs) {
         if (value === null || configSource === 'DEFAULT_CONFIG') continue;
-        shownConfigs.set(name, value);
+        nonDefaultConfigs.set(name, value);
         if (configSource === 'DYNAMIC_TOPIC_CONFIG') overrides.set(name, value);
       }
       cluster.topicConfigs.set(topic, overrides);
-      cluster.topics.set(topic, { ...cluster.topics.get(topic)!, nonDefaultConfigs: shownConfigs });
+      cluster.topics.set(topic, { ...cluster.topics.get(topic)!, nonDefaultConfigs });
     }
   }
 }
