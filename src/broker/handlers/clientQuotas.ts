@@ -36,9 +36,7 @@ function matches(entity: QuotaEntity, { entityType, matchType, match }: Componen
 /** AlterClientQuotas, with a result for each entity. */
 export const alterClientQuotasHandler: Handler<'AlterClientQuotas'> = {
   by: 'controller',
-  // This request does write metadata records. The flag matters only if the request times out without a controller.
-  // With `false`, brokers still send reads to the quorum's last leader after that timeout.
-  changesMetadata: false,
+  changesMetadata: true,
   errorResponse: (_view, { entries }, failed) => ({ entries: entries.map(({ entity }) => ({ entity, ...failed })) }),
   answer: (turn, { entries, validateOnly }) => ({
     entries: entries.map(({ entity, ops }) => {
