@@ -2,6 +2,7 @@ import { createReadStream, openSync, writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
 import { answerCall } from '../../src/commands';
+import { peakMegabytes } from './peakMemory.cjs';
 
 // The program that test/process/oneProcess starts. It runs commands one after the other until its input ends.
 
@@ -41,8 +42,8 @@ async function answerAll(): Promise<void> {
     const answer = await answerCall({ ...call, input: new Uint8Array() });
     begunMs[0] = 0;
     process.env = before;
-    const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
-    const used: Used = { seconds: (userCPUTime + systemCPUTime - user - system) / 1e6, megabytes: maxRSS / 1024 };
+    const { userCPUTime, systemCPUTime } = process.resourceUsage();
+    const used: Used = { seconds: (userCPUTime + systemCPUTime - user - system) / 1e6, megabytes: peakMegabytes() };
     let left = Buffer.from(`${JSON.stringify({ ...answer, used })}\n`);
     while (left.length > 0) left = left.subarray(writeSync(answers, left));
   }
