@@ -1,8 +1,11 @@
+import { setFlagsFromString } from 'node:v8';
 import type { Command } from 'commander';
+import { clusterFileIn } from '../runtime/clusterPaths';
 import type { ClusterSession } from '../runtime/clusterSession';
+import { saveCluster } from '../runtime/savedClusters';
+import { inScratchFolder } from '../runtime/scratchFolder';
 import { printEnvelope } from '../text/envelope';
 import { CheckFailed, type CliContext, CliUsageError, causeOf } from './context';
-import { withTrials } from './explain/trials';
 import { type FormatOption, formatOption } from './format';
 import { example } from './help';
 import { nodeIds } from './nodeChanges';
@@ -108,11 +111,14 @@ function* partitionsOf(restarts: readonly Restart[]): Iterable<Outage & { readon
 
 /** Runs `action` on a copy of the cluster. The copy has a manual clock, so that the times are exact. */
 function onCopy<T>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
-  return withTrials(context, async (runTrial) => {
-    const result = await runTrial(/* commands to run first */ [], (session) => {
+  // By default V8 lets the heap grow to four times its live data, and the state of every partition stays live here.
+  setFlagsFromString('--heap-growing-percent=50');
+  return inScratchFolder('trial', async (folder) => {
+    const copy = clusterFileIn(folder);
+    saveCluster(context.path, copy, context.wallClock);
+    return context.withCluster(copy, (session) => {
       session.setClockMode('manual');
-      return { value: action(session) };
+      return action(session);
     });
-    return result!.value;
   });
 }

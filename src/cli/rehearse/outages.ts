@@ -1,3 +1,4 @@
+import type { Topic } from '../../model/cluster';
 import { requiredIsrSize } from '../../model/effectiveConfig';
 import type { HistoryEntry } from '../../model/history';
 import { isAlive, isBroker } from '../../model/liveness';
@@ -54,9 +55,7 @@ class ProblemTimer {
 }
 
 interface TrackedPartition {
-  readonly topic: string;
-  /** The key of this partition in the ledger's counts of lost records. */
-  readonly lostKey: string;
+  readonly topic: Topic;
   readonly partition: number;
   readonly minIsr: number;
   leader: number;
@@ -79,14 +78,17 @@ interface TrackedPartition {
  * created. It reads the cluster's history, so all times are cluster time.
  */
 export class OutageTracker {
-  private readonly partitions = new Map<string, TrackedPartition>();
+  /** The partitions of each topic id, by their numbers. */
+  private readonly partitions = new Map<string, TrackedPartition[]>();
+  /** Partitions share equal lists of broker ids. Separate lists would need more memory than all other fields. */
+  private readonly idLists = new Map<string, readonly number[]>();
   private readonly byBroker = new Map<number, TrackedPartition[]>();
   private readonly runningIds: Set<number>;
   /** Brokers that died since the beginning and have not returned. */
   private readonly deadIds = new Set<number>();
   /** Partitions that changed since the last call of `collectNew`. Only these are checked. */
   private readonly changedPartitions = new Set<TrackedPartition>();
-  /** The number of lost records by `lostKey`, at the last call of `collectNew`. */
+  /** The ledger's counts of lost records, at the last call of `collectNew`. */
   private lostBefore: ReadonlyMap<string, number>;
   /** The offset of the first record of the history that has not been read yet. */
   private firstOffset: number;
@@ -102,25 +104,29 @@ export class OutageTracker {
     );
     for (const { id } of view.nodes()) this.byBroker.set(id, []);
     for (const topic of view.topics()) {
+      const states: TrackedPartition[] = [];
+      this.partitions.set(topic.topicId, states);
       for (const { partition, leader, replicas, isr } of view.partitionTexts(topic)) {
-        const inSync = brokerIdList(isr);
-        const replicaIds = brokerIdList(replicas);
+        const inSync = this.sharedList(isr);
+        const replicaIds = this.sharedList(replicas);
+        const lagging = this.runningIds.has(leader)
+          ? replicaIds.filter((id) => idle.has(id) && !inSync.includes(id))
+          : [];
         const minIsr = requiredIsrSize(view, topic.name, leader, replicaIds.length);
         const state: TrackedPartition = {
-          topic: topic.name,
-          lostKey: `${topic.key}-${partition}`,
+          topic,
           partition,
           minIsr,
           leader,
           replicas: replicaIds,
           isr: inSync,
-          lagging: this.runningIds.has(leader) ? replicaIds.filter((id) => idle.has(id) && !inSync.includes(id)) : [],
+          lagging: this.sharedList(lagging.join()),
           nextLeader: null,
           withoutLeader: new ProblemTimer(!this.runningIds.has(leader)),
           belowMinIsr: new ProblemTimer(inSync.length < minIsr),
           hasUncleanElection: false,
         };
-        this.partitions.set(`${topic.topicId}-${partition}`, state);
+        states[partition] = state;
         for (const id of replicaIds) this.byBroker.get(id)?.push(state);
       }
     }
@@ -132,7 +138,8 @@ export class OutageTracker {
     const lostNow = view.ledger.lostCounts();
     const outages: Outage[] = [];
     for (const state of this.changedPartitions) {
-      const { topic, partition, lostKey, minIsr, isr, nextLeader, hasUncleanElection } = state;
+      const { topic, partition, minIsr, isr, nextLeader, hasUncleanElection } = state;
+      const lostKey = `${topic.key}-${partition}`;
       const withoutLeaderMs = state.withoutLeader.ms;
       const belowMinIsrMs = state.belowMinIsr.ms;
       const lost = Math.max(0, (lostNow.get(lostKey) ?? 0) - (this.lostBefore.get(lostKey) ?? 0));
@@ -143,7 +150,7 @@ export class OutageTracker {
       const waitsForDead = withoutLeaderMs !== null && isr.some((id) => this.deadIds.has(id));
       if (withoutLeaderMs === 0 && belowMinIsrMs === 0 && lost === 0 && !waitsForDead && !hasUncleanElection) continue;
       outages.push({
-        topic,
+        topic: topic.name,
         partition,
         withoutLeaderMs,
         belowMinIsrMs,
@@ -168,6 +175,12 @@ export class OutageTracker {
     );
   }
 
+  private sharedList(text: string): readonly number[] {
+    let ids = this.idLists.get(text);
+    if (!ids) this.idLists.set(text, (ids = brokerIdList(text)));
+    return ids;
+  }
+
   private apply({ record, timeMs }: HistoryEntry): void {
     if (record.type === 'PartitionChangeRecord') this.applyPartitionChange(record, timeMs);
     else if (record.type === 'NodeProcessRecord') {
@@ -176,7 +189,7 @@ export class OutageTracker {
       from.delete(record.id);
       to.add(record.id);
       for (const state of this.byBroker.get(record.id) ?? []) {
-        state.lagging = state.lagging.filter((id) => id !== record.id);
+        if (state.lagging.length > 0) state.lagging = state.lagging.filter((id) => id !== record.id);
         if (state.isr.includes(record.id)) this.changedPartitions.add(state);
         if (state.leader === record.id) this.trackLeader(state, timeMs);
       }
@@ -187,7 +200,7 @@ export class OutageTracker {
     { topicId, partitionId, leader, replicas, isr, unclean }: PartitionChangeRecord,
     timeMs: number,
   ): void {
-    const state = this.partitions.get(`${topicId}-${partitionId}`);
+    const state = this.partitions.get(topicId)?.[partitionId];
     if (!state) return;
     if (unclean) {
       state.hasUncleanElection = true;
@@ -195,7 +208,7 @@ export class OutageTracker {
     }
     state.replicas = replicas ?? state.replicas;
     state.leader = leader ?? state.leader;
-    state.isr = isr?.filter((id) => !state.lagging.includes(id)) ?? state.isr;
+    if (isr) state.isr = this.sharedList(isr.filter((id) => !state.lagging.includes(id)).join());
     state.belowMinIsr.update(state.isr.length < state.minIsr, timeMs);
     this.trackLeader(state, timeMs);
   }
