@@ -132,3 +132,27 @@ test.each([
   producer.flush();
   expect(found.sort()).toEqual([...partitions].sort());
 });
+
+const uniformSticky = { 'partitioner.class': 'org.apache.kafka.clients.producer.UniformStickyPartitioner' };
+
+test.each([
+  ['2.8-zk', {}, 'full', false],
+  ['2.8-zk', {}, 'flushed', false],
+  ['3.9-zk', uniformSticky, 'flushed', false],
+  ['3.9-zk', {}, 'full', true],
+  ['4.3-kraft', {}, 'flushed', true],
+] as const)('%s %j: after a %s batch, the same partition may follow: %s', (profile, setting, batchEnd, mayRepeat) => {
+  lab.remove();
+  lab = new TestCluster(profile, 3);
+  lab.create('t', [1], [2], [3]);
+  const producer = started(profile, setting);
+  const value = Buffer.alloc(batchEnd === 'full' ? 10_000 : 1);
+  const found: (number | undefined)[] = [];
+  for (let count = 0; count < 30; count++) {
+    producer.send({ topic: 't', key: null, value }, (_, written) => (found[count] = written?.partition));
+    if (batchEnd === 'flushed') producer.flush();
+  }
+  producer.flush();
+  expect(found.filter((partition) => partition !== undefined)).toHaveLength(30);
+  expect(found.some((partition, index) => partition === found[index - 1])).toBe(mayRepeat);
+});

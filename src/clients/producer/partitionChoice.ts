@@ -1,7 +1,7 @@
 import { partitionOfKey } from '../../jvm/murmur2';
 import type { ClientEnvironment } from '../environment';
 import type { PartitionLeader } from './producerMetadata';
-import type { Partitioner } from './producerSettings';
+import type { ProducerSettings } from './producerSettings';
 import { producerVersions } from './versions';
 
 interface RecordToPartition {
@@ -18,23 +18,24 @@ export class PartitionChooser {
 
   constructor(
     private readonly environment: ClientEnvironment,
-    private readonly partitioner: Partitioner,
+    private readonly settings: ProducerSettings,
   ) {}
 
   /** Whether a record goes to its topic's sticky partition, which changes when a batch is full. */
   isSticky({ partition, key }: RecordToPartition): boolean {
-    if (partition !== undefined || this.partitioner === 'round-robin') return false;
-    return key === null || this.partitioner === 'sticky';
+    if (partition !== undefined || this.settings.partitioner === 'round-robin') return false;
+    return key === null || this.settings.partitioner === 'sticky';
   }
 
-  /** Forgets the topic's sticky partition. The next one is chosen at random, so it may be the same partition. */
+  /** Ends the use of the topic's sticky partition after a full batch. BuiltInPartitioner may choose it again. */
   switchPartition(topic: string): void {
-    this.stickyPartitions.delete(topic);
+    // With `switchesEveryBatch`, `stickyPartition` needs the old partition to avoid it.
+    if (!this.settings.switchesEveryBatch) this.stickyPartitions.delete(topic);
   }
 
   /**
    * Returns the record's partition.
-   * @param isOpen whether a partition has an open batch. If it is omitted, the round robin counter does not advance
+   * @param isOpen whether a partition has an open batch. If it is omitted, the partitioner does not move on
    */
   choose(
     record: RecordToPartition,
@@ -43,9 +44,9 @@ export class PartitionChooser {
   ): number {
     const { topic, partition, key } = record;
     if (partition !== undefined) return partition;
-    if (this.partitioner === 'round-robin') return this.nextRoundRobin(topic, partitions, isOpen);
+    if (this.settings.partitioner === 'round-robin') return this.nextRoundRobin(topic, partitions, isOpen);
     return key === null || this.isSticky(record)
-      ? this.stickyPartition(topic, partitions)
+      ? this.stickyPartition(topic, partitions, isOpen)
       : partitionOfKey(key, partitions.length);
   }
 
@@ -66,11 +67,16 @@ export class PartitionChooser {
     return partitionAt(skipsPartition ? count + 1 : count);
   }
 
-  /** A random partition with a leader, which is kept until a batch is full (KIP-480, KIP-794). */
-  private stickyPartition(topic: string, partitions: readonly PartitionLeader[]): number {
+  /** A random partition with a leader, which is kept until a batch is sent (KIP-480) or full (KIP-794). */
+  private stickyPartition(
+    topic: string,
+    partitions: readonly PartitionLeader[],
+    isOpen: ((partition: number) => boolean) | undefined,
+  ): number {
     const current = this.stickyPartitions.get(topic);
-    if (current !== undefined) return current;
-    const candidates = available(partitions);
+    if (current !== undefined && (!this.settings.switchesEveryBatch || isOpen?.(current) !== false)) return current;
+    const all = available(partitions);
+    const candidates = all.length > 1 ? all.filter(({ partition }) => partition !== current) : all;
     const index = candidates.length === 1 ? 0 : this.environment.random.nextInt(candidates.length);
     const chosen = candidates[index]!.partition;
     this.stickyPartitions.set(topic, chosen);

@@ -63,7 +63,7 @@ export class ProducerClient {
       () => this.ensureIdentity(),
       () => (this.identity = this.identity && nextEpoch(this.identity)),
     );
-    this.partitioner = new PartitionChooser(environment, settings.partitioner);
+    this.partitioner = new PartitionChooser(environment, settings);
   }
 
   /** Creates a producer. Returns its construction error for invalid settings or a list without a usable address. */

@@ -45,6 +45,8 @@ export interface ProducerSettings {
   /** retry.backoff.max.ms. In releases without this setting it equals `retryBackoffMs`. */
   readonly retryBackoffMaxMs: number;
   readonly partitioner: Partitioner;
+  /** The sticky partition changes with every new batch, even if the last batch was not full. It never repeats. */
+  readonly switchesEveryBatch: boolean;
   /** compression.type as the codec's number in a batch header, such as 0 for none. */
   readonly compression: number;
 }
@@ -101,6 +103,10 @@ function read(properties: Properties, toolVersion: Profile['toolVersion']): Prod
     retryBackoffMs,
     retryBackoffMaxMs: hasMaxBackoff ? number('retry.backoff.max.ms', 1000, 'LONG') : retryBackoffMs,
     partitioner: partitionerOf(properties, toolVersion),
+    // These two classes keep their old behaviour in the releases that have a newer default.
+    switchesEveryBatch:
+      producerVersions[toolVersion].switchesEveryBatch ||
+      /\.(?:Default|UniformSticky)Partitioner\s*$/.test(properties.get('partitioner.class') ?? ''),
     compression: codecNumber(compression),
   };
   const inFlight = number(inFlightSetting, 5, 'INT', 1);
