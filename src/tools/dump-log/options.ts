@@ -16,7 +16,7 @@ export interface DumpLogOptions {
     | 'remote-log-metadata'
     | 'share-group-state'
     | 'classes';
-  /** Classes that decode keys and values, unless `decoder` is 'offsets' or 'cluster-metadata'. */
+  /** Classes that decode keys and values, if `decoder` is 'classes'. */
   readonly keyDecoder: string;
   readonly valueDecoder: string;
   readonly deepIteration: boolean;

@@ -10,8 +10,10 @@ import type { Tool, ToolContext } from '../tool';
 import { type Decoder, decoderNamed } from './decoders';
 import { Findings } from './findings';
 import { dumpIndex, dumpProducers, dumpTimeIndex, dumpTransactions } from './indexes';
+import { type Content, coordinatorContent, remoteLogContent, shareTypes } from './internalRecords';
 import { controlText, metadataText } from './metadataTexts';
 import { type DumpLogOptions, parseDumpLogOptions } from './options';
+import { scalaTransactionContent, transactionType } from './transactionTexts';
 import { type DumpRules, dumpRules } from './versions';
 
 /** kafka-dump-log (kafka.tools.DumpLogSegments, org.apache.kafka.tools.DumpLogSegments in 4.3). */
@@ -115,7 +117,7 @@ function printBatches(
         const metadata = options.skipRecordMetadata ? '' : recordMetadataText(batch, record, position, rules);
         context.write(metadata);
         context.out(
-          batch.isControl || !options.printDataLog ? '' : contentText(options.decode(record), metadata === ''),
+          batch.isControl || !options.printDataLog ? '' : contentText(options.decode(record), metadata === '', rules),
         );
       }
     position += size;
@@ -172,22 +174,19 @@ function recordMetadataText(batch: FileBatch, record: LogRecord, position: numbe
   return `| ${recordText} sequence: ${sequence} headerKeys: [${headers}]${control}`;
 }
 
-/** The text of a record's key and payload, if they are shown. */
-interface Content {
-  readonly key?: string | undefined;
-  readonly payload?: string | undefined;
-}
 type Decode = (record: LogRecord) => Content;
 
 /** Formats the key and the payload. `startsLine` is true if no metadata is printed before them. */
-function contentText({ key, payload }: Content, startsLine: boolean): string {
+function contentText({ key, payload }: Content, startsLine: boolean, rules: DumpRules): string {
+  const isMarked = startsLine && (key !== undefined || (payload !== undefined && rules.marksLonePayload));
   return (
-    (key === undefined ? '' : `${startsLine ? '|' : ''} key: ${key}`) +
+    (isMarked ? '|' : '') +
+    (key === undefined ? '' : ` key: ${key}`) +
     (payload === undefined ? '' : ` payload: ${payload}`)
   );
 }
 
-/** DumpLogSegmentsOptions.messageParser. Only two `--...-decoder` options are simulated. The others use the classes. */
+/** The function that formats the key and the value of a record (DumpLogSegmentsOptions.messageParser). */
 function messageParser(context: ToolContext, options: DumpLogOptions, rules: DumpRules): Decode {
   if (options.decoder === 'offsets')
     return ({ offset, key, value }) => {
@@ -196,11 +195,22 @@ function messageParser(context: ToolContext, options: DumpLogOptions, rules: Dum
       return record ? { key: rules.groupKey(record), payload: rules.groupValue(record) } : {};
     };
   if (options.decoder === 'cluster-metadata') return ({ offset, value }) => ({ payload: metadataText(value, offset) });
+  const asStrings: Decode = ({ key, value }) => ({ key: text(key, String), payload: text(value, String) });
+  if (options.decoder === 'transaction-log')
+    return rules.transactionFormat === 'json'
+      ? (record) => coordinatorContent(record, [transactionType], rules)!
+      : (record) => scalaTransactionContent(record, rules);
+  if (options.decoder === 'share-group-state')
+    return (record) => coordinatorContent(record, shareTypes, rules) ?? asStrings(record);
+  if (options.decoder === 'remote-log-metadata')
+    return (record) => remoteLogContent(record, rules) ?? asStrings(record);
   const printWarning = (line: string) => context.out(line);
   const decoder = (className: string) => decoderNamed(className, context.profile.toolVersion, printWarning);
   const valueDecoder = decoder(options.valueDecoder);
   const keyDecoder = decoder(options.keyDecoder);
-  const text = (bytes: Uint8Array | null, decode: Decoder) =>
-    bytes ? decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)) : undefined;
   return ({ key, value }) => ({ key: text(key, keyDecoder), payload: text(value, valueDecoder) });
+}
+
+function text(bytes: Uint8Array | null, decode: Decoder): string | undefined {
+  return bytes ? decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)) : undefined;
 }

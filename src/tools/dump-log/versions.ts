@@ -79,12 +79,19 @@ export interface DumpRules {
   /** Formats a record of __consumer_offsets. */
   readonly groupKey: (record: GroupRecord) => string;
   readonly groupValue: (record: GroupRecord) => string;
+  /** The format of a record of __transaction_state. 'strict-text' accepts only version 0 of keys and values. */
+  readonly transactionFormat: 'strict-text' | 'text' | 'json';
+  /** A line that has only a payload begins with "|", like all other lines of records. */
+  readonly marksLonePayload: boolean;
+  /** The Java interface of a record. The error about a record without a value names it. */
+  readonly recordClass: string;
 }
 
-const tombstoneText = '<DELETE>';
+/** The payload that is printed for a record without a value. */
+export const tombstoneText = '<DELETE>';
 
 /** Formats a key or a value as JSON. `field` is the JSON key for the version. A null value is a tombstone. */
-function versionedJson(
+export function versionedJson(
   versioned: { readonly version: number; readonly data: object } | null,
   field = 'version',
 ): string {
@@ -108,6 +115,9 @@ const missingKey = (decoder: string) => (offset: number) => ({
 export const dumpRules = factsByRelease<DumpRules>({
   '2.8': {
     startOffsetLabel: 'Starting',
+    transactionFormat: 'strict-text',
+    marksLonePayload: false,
+    recordClass: 'org.apache.kafka.common.record.Record',
     deleteHorizonText: () => '',
     codecName: (compression) => codecs[compression]!.toUpperCase(),
     optionalOffsetText: (offset) => (offset === undefined ? 'None' : `Some(${offset})`),
@@ -135,6 +145,7 @@ export const dumpRules = factsByRelease<DumpRules>({
   },
   '3.9': {
     startOffsetLabel: 'Log starting',
+    transactionFormat: 'text',
     deleteHorizonText: (deleteHorizonMs) => ` deleteHorizonMs: ${optionalLong(deleteHorizonMs)}`,
     codecName: (compression) => codecs[compression]!,
     optionalOffsetText: optionalLong,
@@ -146,10 +157,12 @@ export const dumpRules = factsByRelease<DumpRules>({
     groupKey: (record) => versionedJson(groupKey(record), 'type'),
     groupValue: (record) => versionedJson(groupValue(record, 'decoded')),
   },
-  '4.1': { printsLeaderChanges: true, missingKey: missingKey('the specified') },
+  '4.1': { printsLeaderChanges: true, missingKey: missingKey('the specified'), transactionFormat: 'json' },
   '4.3': {
     listsGapsInReverse: false,
     offsetsNotFoundText: (file) => `The following indexed offsets are not found in :${file}`,
+    recordClass: 'org.apache.kafka.common.record.internal.Record',
+    marksLonePayload: true,
     firstOffsetIsGap: true,
     ignoresNamesWithoutSuffix: true,
   },
