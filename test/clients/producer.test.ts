@@ -156,3 +156,15 @@ test.each([
   expect(found.filter((partition) => partition !== undefined)).toHaveLength(30);
   expect(found.some((partition, index) => partition === found[index - 1])).toBe(mayRepeat);
 });
+
+test('since KIP-794, a slow producer chooses a partition again after batch.size bytes', () => {
+  lab.create('wide', [1], [2], [3]);
+  const producer = started('4.3-kraft', { 'batch.size': '1000' });
+  const found: (number | undefined)[] = [];
+  for (let count = 0; count < 60; count++) {
+    producer.send({ topic: 'wide', key: null, value: Buffer.alloc(400) }, (_, at) => found.push(at?.partition));
+    producer.flush();
+  }
+  expect(new Set(found)).toEqual(new Set([0, 1, 2]));
+  expect(found.filter((partition, index) => index % 3 !== 0 && partition !== found[index - 1])).toEqual([]);
+});

@@ -8,11 +8,16 @@ interface RecordToPartition {
   readonly topic: string;
   readonly partition?: number;
   readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
 }
+
+/** The bytes that every record needs in a batch besides its key and value. */
+const minRecordOverhead = 7;
 
 /** Chooses the partition of each record (org.apache.kafka.clients.producer.Partitioner, BuiltInPartitioner). */
 export class PartitionChooser {
-  private readonly stickyPartitions = new Map<string, number>();
+  /** The sticky partition of each topic, with the bytes that it has received since it was chosen. */
+  private readonly stickyPartitions = new Map<string, { readonly partition: number; bytes: number }>();
   /** How many records of a topic were distributed round robin. */
   private readonly roundRobinCounts = new Map<string, number>();
 
@@ -35,7 +40,7 @@ export class PartitionChooser {
 
   /**
    * Returns the record's partition.
-   * @param isOpen whether a partition has an open batch. If it is omitted, the partitioner does not move on
+   * @param isOpen whether a partition has an open batch. If it is omitted, the partition does not change
    */
   choose(
     record: RecordToPartition,
@@ -46,7 +51,7 @@ export class PartitionChooser {
     if (partition !== undefined) return partition;
     if (this.settings.partitioner === 'round-robin') return this.nextRoundRobin(topic, partitions, isOpen);
     return key === null || this.isSticky(record)
-      ? this.stickyPartition(topic, partitions, isOpen)
+      ? this.stickyPartition(record, partitions, isOpen)
       : partitionOfKey(key, partitions.length);
   }
 
@@ -67,20 +72,24 @@ export class PartitionChooser {
     return partitionAt(skipsPartition ? count + 1 : count);
   }
 
-  /** A random partition with a leader, which is kept until a batch is sent (KIP-480) or full (KIP-794). */
+  /** A random partition with a leader, which is kept for one batch (KIP-480) or for batch.size bytes (KIP-794). */
   private stickyPartition(
-    topic: string,
+    { topic, key, value }: RecordToPartition,
     partitions: readonly PartitionLeader[],
     isOpen: ((partition: number) => boolean) | undefined,
   ): number {
-    const current = this.stickyPartitions.get(topic);
-    if (current !== undefined && (!this.settings.switchesEveryBatch || isOpen?.(current) !== false)) return current;
-    const all = available(partitions);
-    const candidates = all.length > 1 ? all.filter(({ partition }) => partition !== current) : all;
-    const index = candidates.length === 1 ? 0 : this.environment.random.nextInt(candidates.length);
-    const chosen = candidates[index]!.partition;
-    this.stickyPartitions.set(topic, chosen);
-    return chosen;
+    const { switchesEveryBatch, batchSize } = this.settings;
+    let sticky = this.stickyPartitions.get(topic);
+    if (!sticky || ((switchesEveryBatch || sticky.bytes >= batchSize) && isOpen?.(sticky.partition) === false)) {
+      const all = available(partitions);
+      const avoided = switchesEveryBatch && all.length > 1 ? sticky?.partition : undefined;
+      const candidates = all.filter(({ partition }) => partition !== avoided);
+      const index = candidates.length === 1 ? 0 : this.environment.random.nextInt(candidates.length);
+      sticky = { partition: candidates[index]!.partition, bytes: 0 };
+      this.stickyPartitions.set(topic, sticky);
+    }
+    sticky.bytes += minRecordOverhead + (key?.length ?? 0) + (value?.length ?? 0);
+    return sticky.partition;
   }
 }
 
