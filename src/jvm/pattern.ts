@@ -2,7 +2,7 @@ import { javaIntMax } from './numbers';
 import { readClass } from './patternClass';
 import { literal, readEscape, readGroupName, readProperty } from './patternEscape';
 import { createMatcher } from './patternMatch';
-import { alternatives, characterSet, type PatternNode, type RepeatCounts, sequence } from './patternNode';
+import { alternatives, characterSet, neverMatches, type PatternNode, type RepeatCounts, sequence } from './patternNode';
 import type { PatternFlag } from './patternReader';
 import { PatternReader, PatternSyntaxError } from './patternReader';
 
@@ -24,7 +24,7 @@ export function compileJavaPattern(pattern: string): CompiledPattern {
     if (!reader.isAtEnd) throw reader.error("Unmatched closing ')'");
     // If the pattern ends with a single backslash, Java reads past its end and reports this error.
     if (reader.position > reader.characters.length) throw reader.error('Unexpected internal error');
-    return { kind: 'pattern', matches: createMatcher(root, groups.count) };
+    return { kind: 'pattern', matches: createMatcher(root) };
   } catch (error) {
     if (error instanceof PatternSyntaxError) return { kind: 'error', message: error.message };
     throw error;
@@ -97,12 +97,12 @@ function readEscaped(reader: PatternReader, groups: Groups): PatternNode {
       while (/^\d$/.test(reader.peek()) && number * 10 + Number(reader.peek()) <= groups.count) {
         number = number * 10 + Number(reader.read());
       }
-      return { kind: 'reference', number, ignoresCase: reader.flags.has('i') };
+      return number > groups.count ? neverMatches : { kind: 'reference', number };
     }
     case 'name': {
       const number = groups.names.get(escape.name);
       if (number === undefined) throw reader.error(`named capturing group <${escape.name}> does not exist`);
-      return { kind: 'reference', number, ignoresCase: reader.flags.has('i') };
+      return { kind: 'reference', number };
     }
   }
 }

@@ -1,6 +1,5 @@
 import { LimitReached } from './limit';
 import type { PatternNode } from './patternNode';
-import { referencesWorkLikeJava } from './patternReferences';
 import { compileRe2, type Re2Pattern } from './re2';
 
 /** JavaScript's engine needs only a few milliseconds to try this number of backtracking paths. */
@@ -11,27 +10,21 @@ const asciiCodes = Array.from({ length: 128 }, (_, code) => code);
 /**
  * Returns a function that matches whole texts. Normally it uses JavaScript's engine. That engine needs exponential time
  * for patterns such as `([a-z]+-?)+`, which Java finishes quickly, so RE2 matches those. If RE2 cannot express such a
- * pattern, JavaScript's engine runs with a time limit. The function throws LimitReached after that time, and for back
- * references that work differently in Java.
+ * pattern, JavaScript's engine runs with a time limit, and the function may throw LimitReached.
  */
-export function createMatcher(root: PatternNode, groupCount: number): (text: string) => boolean {
-  const isSupported = referencesWorkLikeJava(root, groupCount);
+export function createMatcher(root: PatternNode): (text: string) => boolean {
   let native: RegExp | undefined;
   let re2Pattern: Re2Pattern | undefined;
   // node:vm enforces the time limit. All calls share this object, so that node:vm creates only one context.
   const globals = {};
   return (text) => {
-    if (!isSupported)
-      throw new LimitReached(
-        'This back reference is not simulated. Refer to a group that always matches before it, and do not use (?i).',
-      );
     const isSafe = countPaths(root, text.length) <= maxSafePaths;
     if (!isSafe && /^[\0-\x7f]*$/.test(text)) {
-      re2Pattern ??= compileRe2(toRegexSource(root, groupCount, asciiClass));
+      re2Pattern ??= compileRe2(toRegexSource(root, asciiClass));
       if (re2Pattern.kind === 'pattern') return re2Pattern.matches(text);
     }
     try {
-      native ??= new RegExp(`^${toRegexSource(root, groupCount, (set) => set)}$`, 'v');
+      native ??= new RegExp(`^${toRegexSource(root, (set) => set)}$`, 'v');
       if (isSafe) return native.test(text);
       const { runInNewContext } = process.getBuiltinModule('node:vm');
       return runInNewContext('native.test(text)', Object.assign(globals, { native, text }), {
@@ -66,7 +59,7 @@ function asciiClass(set: string): string {
 const assertions = { start: '^', end: '$', boundary: '\\b', inside: '\\B' } as const;
 
 /** Writes a pattern in JavaScript's syntax. RE2 accepts it too, unless it has look-around or back references. */
-function toRegexSource(root: PatternNode, groupCount: number, convertSet: (set: string) => string): string {
+function toRegexSource(root: PatternNode, convertSet: (set: string) => string): string {
   let atomicGroups = 0;
   const write = (node: PatternNode, inLookBehind: boolean): string => {
     switch (node.kind) {
@@ -77,7 +70,9 @@ function toRegexSource(root: PatternNode, groupCount: number, convertSet: (set: 
       case 'sequence':
         return node.parts.map((part) => write(part, inLookBehind)).join('');
       case 'alternatives':
-        return `(?:${node.parts.map((part) => write(part, inLookBehind)).join('|')})`;
+        return node.parts.length === 0
+          ? '(?!)'
+          : `(?:${node.parts.map((part) => write(part, inLookBehind)).join('|')})`;
       case 'repeat': {
         const { min, max } = node.counts;
         const counts = `{${min},${Number.isFinite(max) ? max : ''}}`;
@@ -86,8 +81,7 @@ function toRegexSource(root: PatternNode, groupCount: number, convertSet: (set: 
       case 'capture':
         return `(?<g${node.number}>${write(node.part, inLookBehind)})`;
       case 'reference':
-        // Java accepts a reference to a group that does not exist. It never matches.
-        return node.number > groupCount ? '(?!)' : `\\k<g${node.number}>`;
+        return `\\k<g${node.number}>`;
       case 'look':
         return `(?${node.isBehind ? '<' : ''}${node.isNegative ? '!' : '='}${write(node.part, node.isBehind)})`;
       case 'atomic': {

@@ -7,7 +7,7 @@ export type PatternNode =
   | { readonly kind: 'repeat'; readonly part: PatternNode; readonly counts: RepeatCounts; readonly isLazy: boolean }
   | { readonly kind: 'capture'; readonly number: number; readonly part: PatternNode }
   /** A back reference to the capturing group with this number. */
-  | { readonly kind: 'reference'; readonly number: number; readonly ignoresCase: boolean }
+  | { readonly kind: 'reference'; readonly number: number }
   /** Matches its part in the first possible way, and never tries another one. */
   | { readonly kind: 'atomic'; readonly part: PatternNode }
   | { readonly kind: 'look'; readonly isBehind: boolean; readonly isNegative: boolean; readonly part: PatternNode };
@@ -29,3 +29,5 @@ export const sequence = (parts: readonly PatternNode[]): PatternNode =>
 /** Parts that are tried in this order. */
 export const alternatives = (parts: readonly PatternNode[]): PatternNode =>
   parts.length === 1 ? parts[0]! : { kind: 'alternatives', parts };
+/** Never matches. */
+export const neverMatches: PatternNode = { kind: 'alternatives', parts: [] };

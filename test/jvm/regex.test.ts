@@ -13,16 +13,6 @@ function matches(pattern: string, text: string): boolean {
   return compiled.matches(text);
 }
 
-function isRefused(pattern: string): boolean {
-  try {
-    matches(pattern, '');
-    return false;
-  } catch (error) {
-    expect(String(error)).toContain('back reference is not simulated');
-    return true;
-  }
-}
-
 test('patterns match like Java, and have its error messages', () => {
   for (const [pattern, answer] of facts.patterns as [string, string | { error?: string; thrown?: string }][]) {
     // Java's own parser fails with a NullPointerException here.
@@ -43,19 +33,14 @@ test('patterns match like Java, and have its error messages', () => {
 
 test('groups, loops, back references and look-around work like Java', () => {
   const { patterns, texts } = backtracking;
-  const supported = patterns.filter(([pattern]) => !isRefused(pattern));
-  const different = supported
+  const different = patterns
     .filter(([pattern, answer]) => texts.map((text) => (matches(pattern, text) ? '1' : '0')).join('') !== answer)
     .map(([pattern]) => pattern);
-  // FIDELITY names this difference: an iteration that matches nothing.
-  expect(different).toEqual(['a(?>(b{0,2}+(?=.[ab])|a{1,3}+(?:[^a]?.++)*)?)']);
-  expect([supported.length, patterns.length]).toEqual([1364, 1499]);
-});
-
-test('a back reference is refused if Java would match it differently', () => {
-  const refused = ['(a)?b\\1', '(?:(a)|b)\\1', '(?:\\1b|(a))+', '(a*)+\\1', '(([ab]{2}))+\\2', '(?i)(a)\\1'];
-  const accepted = ['(a|b)\\1', '(a?)b\\1', '(?:(.)\\1)*', '(.)+\\1', '(?<x>a)\\k<x>', 'a\\1'];
-  expect([...refused, ...accepted].filter(isRefused)).toEqual(refused);
+  // FIDELITY names both differences: references to groups that did not match, and iterations that match nothing.
+  expect(different.filter((pattern) => !/\\[1-9k]/.test(pattern))).toEqual([
+    'a(?>(b{0,2}+(?=.[ab])|a{1,3}+(?:[^a]?.++)*)?)',
+  ]);
+  expect([different.length, patterns.length]).toEqual([39, 1499]);
 });
 
 test.each([
@@ -72,7 +57,7 @@ test('patterns that take exponential time in other engines are fast', () => {
   const before = process.cpuUsage();
   // A nested loop in a look-ahead reaches the time limit instead.
   for (const [pattern, letters, answer] of backtracking.long as [string, number, boolean][])
-    if (pattern !== '(?=(a+)+b)a.*' && !isRefused(pattern))
+    if (pattern !== '(?=(a+)+b)a.*')
       expect([pattern, letters, matches(pattern, `${'a'.repeat(letters)}!`)]).toEqual([pattern, letters, answer]);
   // JDK 17 never finishes these patterns.
   for (const pattern of [
