@@ -61,7 +61,11 @@ function whyCallIsUnsafe([name = '', ...args]: readonly string[]): UnsafeReason 
   }
   if (tool !== 'kafka-lab')
     return Object.hasOwn(tools, tool) ? undefined : ['calls {0}, which is not one of these tools', name];
-  if (args[0] === 'lab') return ['calls kafka-lab lab, which only the user may call'];
+  // `lab` and `shell` can run any program. The words "help" and "--" can stand before a subcommand.
+  const isOnlyHelp = args[0] === 'help' && !args.some((each) => each.startsWith('-'));
+  const subcommand = args.find((each) => each !== 'help' && each !== '--');
+  if (!isOnlyHelp && (subcommand === 'lab' || subcommand === 'shell'))
+    return ['calls kafka-lab {0}, which only the user may call', subcommand];
   // With host:port, --like copies the state of a running Kafka cluster.
   if (args.some((each) => each.startsWith('--like')) && args.some((each) => /:\d/.test(each)))
     return ['connects to a real cluster'];
@@ -76,22 +80,30 @@ export function toolsIn(command: string): readonly string[] {
 }
 
 /** The words, separators and redirections of a command. Returns the reason if only a shell can parse the command. */
-export function tokensOf(command: string): readonly Token[] | { readonly objection: UnsafeReason } {
+export function tokensOf(text: string): readonly Token[] | { readonly objection: UnsafeReason } {
   const tokens: Token[] = [];
   let word: string | undefined;
   const finishWord = () => {
     if (word !== undefined) tokens.push({ kind: 'word', text: word });
     word = undefined;
   };
-  const { text, objection } = withoutHereDocument(command);
-  if (objection !== undefined) return { objection };
-  for (let at = 0; at < text.length; ) {
+  let hereDocument: RegExpExecArray | null = null;
+  let at = 0;
+  // The text of a here-document begins on the next line.
+  while (at < text.length && !(hereDocument && text[at] === '\n')) {
     const rest = text.slice(at);
-    const [skipped] = (word === undefined ? /^(?:[ \t]+|\\\n|#[^\n]*)/ : /^(?:[ \t]+|\\\n)/).exec(rest) ?? [];
+    const [skipped] = (word === undefined ? /^(?:[ \t]+|#[^\n]*)/ : /^[ \t]+/).exec(rest) ?? [];
     const [quoted, single, double] = /^(?:'([^']*)'|"([^"$`\\]*)")/.exec(rest) ?? [];
-    const [redirection] = /^(?:2>&1|<<<|2?>>?|<)/.exec(rest) ?? [];
+    const [redirection] = /^(?:2>&1(?![^ \t\n|;&<>])|<<<|2?>>?|<)/.exec(rest) ?? [];
+    const hereDocumentStart = /^<<[ \t]*(?:'(\w+)'|(\w+))(?![^ \t\n|;&<>])/.exec(rest);
     const separator = commandSeparators.find((each) => rest.startsWith(each));
-    if (skipped !== undefined) {
+    // The shell joins two lines at a backslash, even inside a word.
+    if (rest.startsWith('\\\n')) at += 2;
+    else if (hereDocumentStart && !hereDocument) {
+      finishWord();
+      hereDocument = hereDocumentStart;
+      at += hereDocumentStart[0].length;
+    } else if (skipped !== undefined) {
       finishWord();
       at += skipped.length;
     } else if (quoted !== undefined) {
@@ -114,7 +126,8 @@ export function tokensOf(command: string): readonly Token[] | { readonly objecti
     } else return { objection: ['has a {0}, which the shell may interpret', JSON.stringify(text[at])] };
   }
   finishWord();
-  return tokens;
+  const objection = hereDocument ? whyHereDocumentIsUnsafe(hereDocument, text.slice(at + 1)) : undefined;
+  return objection === undefined ? tokens : { objection };
 }
 
 function isAtCommandStart(tokens: readonly Token[]): boolean {
@@ -122,15 +135,12 @@ function isAtCommandStart(tokens: readonly Token[]): boolean {
   return last === undefined || last.kind === 'separator';
 }
 
-/** Removes a here-document (`<<EOF`) from a command. It is only data, unless the shell would expand a part of it. */
-function withoutHereDocument(command: string): { readonly text: string; readonly objection?: UnsafeReason } {
-  const match = /<<\s*(?:'(\w+)'|(\w+))([^\n]*)\n([\s\S]*)$/.exec(command);
-  if (!match || command.includes('<<<')) return { text: command };
-  const [whole, quotedDelimiter, plainDelimiter, restOfLine = '', body = ''] = match;
+/** A here-document (`<<EOF`) is only data, unless the shell expands a part of it or runs commands after it. */
+function whyHereDocumentIsUnsafe(start: RegExpExecArray, body: string): UnsafeReason | undefined {
+  const [, quotedDelimiter, plainDelimiter] = start;
   const lines = body.split('\n');
-  const endsAt = lines.indexOf(quotedDelimiter ?? plainDelimiter!);
-  if (endsAt < 0 || endsAt < lines.length - 1) return { text: '', objection: ['does not end with its here-document'] };
-  if (plainDelimiter !== undefined && /[$`\\]/.test(body))
-    return { text: '', objection: ['has a here-document that the shell would expand'] };
-  return { text: command.slice(0, command.length - whole.length) + restOfLine };
+  if (lines.indexOf(quotedDelimiter ?? plainDelimiter!) !== lines.length - 1)
+    return ['does not end with its here-document'];
+  const isExpanded = plainDelimiter !== undefined && /[$`\\]/.test(body);
+  return isExpanded ? ['has a here-document that the shell would expand'] : undefined;
 }

@@ -6,6 +6,7 @@ describe('a lab without --shell may run', () => {
   test.each([
     'kafka-topics --bootstrap-server localhost:9092 --list',
     'kafka-topics.sh --list',
+    'kafka-lab help lab',
     `printf 'a\\nb\\n' | kafka-console-producer --topic "my topic"`,
     'kafka-lab broker stop 1 && kafka-lab settle || true; kafka-lab status',
     'kafka-topics --list \\\n  --topic a',
@@ -15,6 +16,7 @@ describe('a lab without --shell may run', () => {
     'kafka-console-producer --topic orders < values.txt',
     "kafka-console-producer --topic a <<'EOF'\n$(not run)\nEOF",
     'kafka-console-producer --topic a <<< "one"',
+    'cat <<EOF | kafka-console-producer \\\n  --topic a\none\nEOF',
     'kafka-dump-log --files /var/lib/kafka/orders-0/0.log',
   ])('%s', (command) => expect(whyUnsafe(command)).toBeUndefined());
 });
@@ -40,9 +42,16 @@ describe('a lab without --shell may not run', () => {
     ['(rm x)', /"\("/],
     ['{ rm x; }', /"\{"/],
     ['kafka-lab lab run x.md --shell', /calls kafka-lab lab/],
+    ['kafka-lab -- lab run x.md', /calls kafka-lab lab/],
+    ["echo 'rm x' | kafka-lab shell", /calls kafka-lab shell/],
     ['kafka-lab save ../../x', /gives kafka-lab the path/],
     ["kafka-console-producer <<'EOF'\na\nEOF\nrm x", /does not end with its here-document/],
     ['kafka-console-producer <<EOF\n$(rm x)\nEOF', /expand/],
+    ['echo a\\\n#; rm x', /"#"/],
+    ['echo a 2>&1#; rm x', /"&"/],
+    ["echo '<<X'\nrm x\nX", /calls rm/],
+    ['echo # <<X\nrm x\nX', /calls rm/],
+    ["cat <<X'Y'\nXY\nrm x\nX", /redirection without a target/],
     ['./kafka-topics', /calls/],
     ["'rm' x", /calls rm/],
     ['echo a | sh', /calls sh/],
