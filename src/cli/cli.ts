@@ -118,13 +118,16 @@ function linesOf(text: string): string[] {
   return text.trimEnd().split('\n');
 }
 
-/** Adds only the command that the user named, to start faster. Help, suggestions and Tab completion need them all. */
+/**
+ * Adds only the command that the user named, to start faster. Help and suggestions need all commands, and so does Tab
+ * completion, which `shell` has too.
+ */
 function addCommands(program: Command, context: CliContext): void {
   const [first = ''] = context.argv;
-  const isKnown = Object.values(commandGroups).some((group) => Object.hasOwn(group, first));
+  const needsAll = first === 'shell' || !Object.values(commandGroups).some((group) => Object.hasOwn(group, first));
   for (const [heading, group] of Object.entries(commandGroups)) {
     program.commandsGroup(heading);
-    for (const [name, load] of Object.entries(group)) if (name === first || !isKnown) load()(program, context);
+    for (const [name, load] of Object.entries(group)) if (name === first || needsAll) load()(program, context);
   }
 }
 
