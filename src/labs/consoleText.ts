@@ -30,7 +30,7 @@ function withPrompts(command: string): string {
 /** Whether a shell would wait for more lines. */
 export function isIncomplete(command: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(command)) return true;
-  const hereDocument = /<<-?\s*(['"]?)(\w+)\1/.exec(command);
+  const hereDocument = /(?<!<)<<-?\s*(['"]?)(\w+)\1/.exec(command);
   if (hereDocument) return !command.split('\n').slice(1).includes(hereDocument[2]!);
   let quote = '';
   for (let at = 0; at < command.length; at++) {

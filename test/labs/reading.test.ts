@@ -26,6 +26,10 @@ describe('a console block', () => {
     ]);
   });
 
+  test('has no further lines after a here-string', () => {
+    expect(parseConsoleEntries('$ cat <<< tea\n> a\n')).toEqual([{ command: 'cat <<< tea', expectedOutput: '> a\n' }]);
+  });
+
   test('is written back unchanged', () => {
     const line = fc.stringMatching(/^[ -~]{0,20}$/).filter((text) => !text.startsWith('$ ') && !text.startsWith('> '));
     const command = fc.stringMatching(/^[a-z][a-z "'.-]{0,15}$/).filter((text) => !isIncomplete(text));

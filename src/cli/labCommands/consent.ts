@@ -3,6 +3,7 @@ import { whyUnsafe } from '../../labs/commandSafety';
 import { isBundledLab } from '../../labs/labCatalog';
 import { normalizedText } from '../../labs/textEncoding';
 import { readBytes } from '../../runtime/wholeText';
+import { countPhrase } from '../../text/phrase';
 import { confirm } from '../ask';
 import { type CliContext, CliRefusal } from '../context';
 import { localized } from '../language';
@@ -54,7 +55,11 @@ export async function requireConsent(
     }
   if (yes || commands.length === 0 || isBundledLab(path, context.installedAt)) return;
   if (!context.isInteractive)
-    throw new CliRefusal(['{0} would run {1} commands. Read it, then agree with --yes', path, commands.length]);
+    throw new CliRefusal([
+      '{0} would run {1}. Read it, then agree with --yes',
+      path,
+      countPhrase(commands.length, 'command'),
+    ]);
   context.out(localized(context, ['{0} would run these commands in a temporary folder:', path]));
   for (const command of commands) context.out(`  $ ${command}`);
   if (!(await confirm(context, ['Run them?']))) throw new CliRefusal(['Nothing was run.']);

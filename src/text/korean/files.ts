@@ -99,8 +99,8 @@ export const fileSentences = {
   '{0} cannot be read: {1}': '{0}{을/를} 읽을 수 없습니다: {1}',
   "{0} runs more than Kafka Lab's tools: it {1}, in: {2}. If you trust it, add --shell":
     '{0}{은/는} Kafka Lab의 도구가 아닌 것을 실행합니다({1}): {2}. 신뢰할 수 있으면 --shell을 붙이세요',
-  '{0} would run {1} commands. Read it, then agree with --yes':
-    '{0}{은/는} 명령 {1}개를 실행합니다. 파일을 읽어 보고 동의하면 --yes를 붙이세요',
+  '{0} would run {1}. Read it, then agree with --yes':
+    '{0}{은/는} {1}{을/를} 실행합니다. 파일을 읽어 보고 동의하면 --yes를 붙이세요',
   '{0} would run these commands in a temporary folder:': '{0}{이/가} 임시 폴더에서 실행할 명령:',
   'Run them?': '실행할까요?',
   'Nothing was run.': '아무것도 실행하지 않았습니다.',
