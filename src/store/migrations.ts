@@ -40,14 +40,12 @@ const migrations: Readonly<Record<number, Migration>> = {
     addMissingTables(db);
   },
   5: addMissingTables,
-  6: (db) => {
+  6: addMissingTables,
+  7: (db) => {
     addMissingTables(db);
     // Delete the events, because their sentences have changed.
     db.exec('DELETE FROM event; DELETE FROM undone_event');
     rebuildEvents(db);
-  },
-  7: (db) => {
-    addMissingTables(db);
     // Undo needs the first row of each command in the new table `failed_action`.
     for (const table of ['command', 'undone_command'])
       db.exec(`UPDATE ${table} SET start = json_set(start, '$.next.failed_action', 0)`);

@@ -35,8 +35,13 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
   *RegisterBrokerRecord({ brokerId, brokerEpoch }, facts) {
     yield nodeEvent('session', facts, brokerId, ['registered (broker epoch {0})', brokerEpoch], 'registered');
   },
-  *UnregisterBrokerRecord({ brokerId }, facts) {
-    yield nodeEvent('session', facts, brokerId, ['no longer registered: its session expired'], 'unregistered');
+  *UnregisterBrokerRecord({ brokerId, byHand }, facts) {
+    // A clean shutdown closes the session. In KRaft, an expired session only fences the broker.
+    const hasExpired = facts.hasControlRequests() && nodeOf(facts, brokerId)?.process !== 'stopped';
+    const what: Phrase = byHand
+      ? ['no longer registered: its znode was deleted by hand']
+      : [hasExpired ? 'no longer registered: its session expired' : 'no longer registered'];
+    yield nodeEvent('session', facts, brokerId, what, english(what));
   },
   *BrokerRegistrationChangeRecord({ brokerId, fenced, inControlledShutdown }, facts) {
     if (inControlledShutdown)

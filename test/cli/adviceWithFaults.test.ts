@@ -71,3 +71,15 @@ test.each([
   prepare(profile, 'broker stop 3', ...faults, 'broker start 3 --no-wait');
   expect(JSON.parse(lab('explain orders-0 --format json').stdout).data.writes.missing).toEqual([{ broker: 3, remedy }]);
 });
+
+test.each([
+  ['3.9-zk', 'zookeeper-shell localhost:2181 delete /brokers/ids/2', ': its znode was deleted by hand'],
+  ['3.9-zk', 'kafka-lab fault pause 2', ': its session expired'],
+  ['3.9-zk', 'kafka-lab broker stop 2', ''],
+  ['4.3-kraft', 'kafka-cluster unregister --bootstrap-server localhost:9092 --id 2', ''],
+])('in %s after %s, the event says why the broker is no longer registered', (profile, command, why) => {
+  prepare(profile);
+  sandbox.run(command);
+  lab('clock advance 20s');
+  expect(lab('events').stdout).toContain(`broker 2: no longer registered${why}\n`);
+});

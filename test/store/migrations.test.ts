@@ -28,6 +28,7 @@ const earlier = [
 const reworded = (text: string) =>
   text
     .replaceAll(' alike, such as', ' similar events, such as')
+    .replace(/(process stopped\n.*no longer registered): its session expired/g, '$1')
     .replace(/(the ISR|the leader) has it/g, '$1 got it')
     .replace(/^ {4}by /gm, '    cause: ');
 

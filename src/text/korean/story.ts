@@ -45,6 +45,8 @@ export const storySentences = {
   'process frozen': '프로세스 일시 정지됨',
   'process resumed': '프로세스 재개됨',
   'registered (broker epoch {0})': '등록됨(브로커 에포크 {0})',
+  'no longer registered': '등록 해제됨',
+  'no longer registered: its znode was deleted by hand': '등록 해제됨: znode가 수동으로 삭제됨',
   'no longer registered: its session expired': '등록 해제됨: 세션 만료',
   'shuts down cleanly: its leaders move to other brokers': '정상 종료 중: 리더 역할을 다른 브로커로 넘김',
   "fenced: it can't lead": '차단됨(fenced): 리더가 될 수 없음',
