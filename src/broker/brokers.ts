@@ -60,8 +60,7 @@ export class Brokers {
   }
 
   /**
-   * Answers a request in one database transaction, which first runs all due events (expired timers). A handler `by`
-   * 'broker' (reads) or 'leader' (may write) runs on the receiving node. The other handlers need a controller.
+   * Answers a request in one database transaction, which first runs all due events (expired timers).
    * @param extract copies the needed parts of the response while the transaction is still open
    */
   answer<A extends ApiName, T>(
@@ -77,13 +76,13 @@ export class Brokers {
     const answerIfBlocked = (view: ClusterView): Answer<T> | undefined =>
       answerIfUnreachable(view, connection, retry) ??
       this.waitIfNoController(view, connection, handler, header, request, extract, retry);
-    if (handler.by === 'broker' || handler.by === 'last-controller')
+    if (handler.by === 'receiving-node-read-only' || handler.by === 'last-controller-read-only')
       return this.host.read(
         (view) => answerIfBlocked(view) ?? this.toAnswer(connection, handler.answer(view, request, call), extract),
       );
     return this.host.change(this.cause, (turn) => {
       // A frozen broker does not read the request. The Produce handler then stores writes with acks=0 as refused.
-      if (handler.by === 'leader' && turn.node(connection.nodeId)?.process === 'paused')
+      if (handler.by === 'receiving-node' && turn.node(connection.nodeId)?.process === 'paused')
         handler.onUnreadRequest?.(turn, request);
       return answerIfBlocked(turn) ?? this.toAnswer(connection, handler.answer(turn, request, call), extract);
     });
@@ -120,7 +119,7 @@ export class Brokers {
     retry: () => Answer<T>,
   ): Answer<T> | undefined {
     const { by } = handler;
-    if (by === 'broker' || by === 'leader') return undefined;
+    if (by === 'receiving-node-read-only' || by === 'receiving-node') return undefined;
     // A broker's cut link to the controller matters only in KRaft, where brokers forward requests. With ZooKeeper the
     // client contacts the controller directly.
     const isCutOff = (laterView: ClusterView) =>
@@ -200,6 +199,6 @@ function isSupported(profile: ProfileId, { listener }: BrokerConnection, name: A
 }
 
 /** Whether a controller can process the request. The quorum's last leader still answers reads that need no majority. */
-function isControllerAvailable(view: ClusterView, by: 'controller' | 'last-controller'): boolean {
-  return by === 'last-controller' ? view.controller.answersReads(view) : view.controller.isAvailable(view);
+function isControllerAvailable(view: ClusterView, by: 'controller' | 'last-controller-read-only'): boolean {
+  return by === 'last-controller-read-only' ? view.controller.answersReads(view) : view.controller.isAvailable(view);
 }

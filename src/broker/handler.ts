@@ -40,19 +40,20 @@ export type Outcome<A extends ApiName> = Response<A> | DelayedAnswer<A> | 'disco
 /**
  * The code that answers one type of request. `by` says which node answers:
  *
- * - broker: the node that receives the request. The handler only reads.
- * - leader: the node that receives the request, usually a partition's leader or a coordinator. The handler may write.
- *   If the node must be the leader, the handler checks that itself.
+ * - receiving-node: the broker or controller that receives the request. If the node must be a partition's leader or a
+ *   coordinator, the handler checks that itself.
  * - controller: the active controller. The request waits while there is none.
- * - last-controller: like `controller`, but the handler only reads. A quorum leader that lost its majority answers too.
+ * - last-controller-read-only: like `controller`, but a quorum leader that lost its majority answers too.
+ *
+ * A read-only handler gets a view of the cluster. The other handlers get a turn, so they may write.
  */
 export type Handler<A extends ApiName> =
   | {
-      readonly by: 'broker';
+      readonly by: 'receiving-node-read-only';
       readonly answer: (view: ClusterView, request: Request<A>, call: RequestContext<A>) => Outcome<A>;
     }
   | {
-      readonly by: 'leader';
+      readonly by: 'receiving-node';
       readonly answer: (turn: Turn, request: Request<A>, call: RequestContext<A>) => Outcome<A>;
       /** Called if the broker is frozen and therefore does not read the request. */
       readonly onUnreadRequest?: (turn: Turn, request: Request<A>) => void;
@@ -62,7 +63,7 @@ export type Handler<A extends ApiName> =
       readonly answer: (turn: Turn, request: Request<A>, call: RequestContext<A>) => Outcome<A>;
     })
   | (ControllerHandling<A> & {
-      readonly by: 'last-controller';
+      readonly by: 'last-controller-read-only';
       readonly answer: (view: ClusterView, request: Request<A>, call: RequestContext<A>) => Outcome<A>;
     });
 

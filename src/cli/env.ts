@@ -57,8 +57,8 @@ export function linkFolder(context: CliContext): string {
   const launcher = launcherOf(context);
   const user = currentUser();
   // Users who can change the launcher could already run any code. So they may also own the links in the package.
-  // `running` is the file of the running program. `whyCommandsUntrusted` trusts the users who can change it.
-  const packageUser = () => user && { ...user, running: statSync(launcher) };
+  // `whyCommandsUntrusted` trusts the users who can change the launcher.
+  const packageUser = () => user && { ...user, programFile: statSync(launcher) };
   const candidates = [
     { folder: join(context.installedAt, 'dist', 'path'), trustedUser: packageUser },
     ...(context.userFolder === undefined

@@ -189,10 +189,11 @@ export function expireOffsets(turn: Turn, group: Group, partitions: readonly Top
   removeOffsets(turn, group, partitions, partitions.length === group.offsets.size);
 }
 
-/** Removes offsets. Up to Kafka 3.9 ('go'), an empty group is removed with its last offsets (cleanupGroupMetadata). */
+/** Removes offsets. Up to Kafka 3.9 ('with-last-offsets'), an empty group is removed with its last offsets (cleanupGroupMetadata). */
 function dropOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[]): Failure {
   const removesEmptyGroup =
-    turn.profile.emptyGroups === 'go' && partitions.length >= group.offsets.size + group.pendingPartitions.size;
+    turn.profile.emptyGroupDeletion === 'with-last-offsets' &&
+    partitions.length >= group.offsets.size + group.pendingPartitions.size;
   return removeOffsets(turn, group, partitions, removesEmptyGroup);
 }
 

@@ -159,7 +159,7 @@ export class PendingBrokerWork {
 
   /** Changed partitions that may have records, with the kinds of change. */
   private changedLogs(turn: Turn): Iterable<ChangedLog> {
-    const withLogs = this.changes.length > listAllLogsThreshold ? turn.partitionsWithLogs() : undefined;
+    const withLogs = this.changes.length > listAllLogsThreshold ? turn.partitionIdsWithLogs() : undefined;
     const found = new Map<string, ChangedLog>();
     this.changedTopics.forEach((topicId, index) => {
       const partitionId = this.changedPartitions[index]!;

@@ -29,7 +29,7 @@ export interface ClusterNode {
   readonly lastContactMs: number;
   /** Known to the controller: an ephemeral znode (ZooKeeper), or a registration (KRaft). */
   readonly registered: boolean;
-  /** KRaft: registered, but not allowed to lead or serve clients. Always false in ZooKeeper mode. */
+  /** KRaft: registered, but not allowed to lead or serve clients. ZooKeeper: a user has deleted the broker's znode. */
   readonly fenced: boolean;
   /** Grows with every registration: the znode's czxid, or the offset of the registration record. */
   readonly brokerEpoch: number;

@@ -56,7 +56,7 @@ export interface LogView {
   /** No log of the cluster has ever had a record. */
   hasNoLogs(): boolean;
   /** Partitions with records, as "<topic id>-<partition>". */
-  partitionsWithLogs(): ReadonlySet<string>;
+  partitionIdsWithLogs(): ReadonlySet<string>;
   /** Partitions that have records and a replica on this broker. */
   partitionsWithLogsOn(brokerId: number): readonly Partition[];
   /** Followers that have not fetched from the new leader yet: the partition and the follower's broker id. */

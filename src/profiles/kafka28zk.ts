@@ -27,7 +27,7 @@ export const kafka28zk: Profile = {
   commit: '3146c6ff4a24cc24',
   toolVersion: '2.8',
   mode: 'zookeeper',
-  emptyGroups: 'go', // An empty group is deleted together with its last offsets.
+  emptyGroupDeletion: 'with-last-offsets',
   hasAssignmentTimestamps: false,
   acceptsCommitsWithOldEpoch: false,
   groupRecordFormat: 'classic',

@@ -8,7 +8,7 @@ import type { Profile } from './profile';
  */
 export const kafka41kraft: Profile = {
   ...kafka39kraft,
-  emptyGroups: 'stay', // An empty group without offsets stays until the next periodic check.
+  emptyGroupDeletion: 'at-periodic-check',
   groupRecordFormat: 'later', // The format of the new group coordinator (KIP-848).
   offersConsumerProtocol: 'always',
   fetchOfUnknownPartition: { abortedTransactions: [], records: new Uint8Array() },

@@ -130,11 +130,8 @@ export interface Profile {
      */
     readonly aclFieldOrder: 'as-put' | 'hashed';
   };
-  /**
-   * When an empty group is deleted. 'go': together with its last offsets. 'stay': at the first periodic check after
-   * its last offsets were deleted.
-   */
-  readonly emptyGroups: 'go' | 'stay';
+  /** An empty group is deleted together with its last offsets, or at the first periodic check after that. */
+  readonly emptyGroupDeletion: 'with-last-offsets' | 'at-periodic-check';
   /**
    * The format of the group coordinator's records. The new coordinator of KIP-848 ('later') also writes a record for
    * each new group, and it stores the topic id with each offset.

@@ -15,7 +15,7 @@ export interface ProcessUser {
    * The owner and permissions of kafka-lab's own program file. If this field is set, users who can change that file are
    * trusted, because they control kafka-lab anyway.
    */
-  readonly running?: Pick<Stats, 'uid' | 'gid' | 'mode'>;
+  readonly programFile?: Pick<Stats, 'uid' | 'gid' | 'mode'>;
   /** Absolute paths that the user trusts, including everything below them. */
   readonly trustedPaths: readonly string[];
 }
@@ -66,7 +66,7 @@ function checkPath(
   }
   const trustHint: Message = ['if you trust it: export KAFKA_LAB_TRUST={0}', shellQuote(path)];
   for (const { uid } of [entry, target])
-    if (uid !== user.uid && uid !== 0 && uid !== user.sudoUid && uid !== user.running?.uid)
+    if (uid !== user.uid && uid !== 0 && uid !== user.sudoUid && uid !== user.programFile?.uid)
       return ['{0} belongs to another user (uid {1}) and is not used; {2}', path, uid, trustHint];
   if (!mayBeWritable(target) && isWritableByOthers(target, user))
     return [
@@ -114,12 +114,12 @@ function isTrusted(path: string, { trustedPaths }: ProcessUser): boolean {
   return trustedPaths.some((each) => path === each || path.startsWith(each.endsWith('/') ? each : `${each}/`));
 }
 
-function isWritableByOthers({ mode, gid }: Stats, { uid, sudoUid, running }: ProcessUser): boolean {
+function isWritableByOthers({ mode, gid }: Stats, { uid, sudoUid, programFile }: ProcessUser): boolean {
   // On systems with a umask of 002, each user has a private group whose id is the user's id.
   const isOwnGroup = gid === uid || gid === sudoUid;
   const writeBits = isOwnGroup ? 0o002 : 0o022;
   // Write permissions that the program file also gives are accepted.
-  const codeWriteBits = running === undefined ? 0 : running.mode & (running.gid === gid ? 0o022 : 0o002);
+  const codeWriteBits = programFile === undefined ? 0 : programFile.mode & (programFile.gid === gid ? 0o022 : 0o002);
   // WSL shows Windows drives with all permissions for everyone, but only one person uses them.
   return (mode & writeBits & ~codeWriteBits) !== 0 && !/microsoft/i.test(release());
 }

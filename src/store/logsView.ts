@@ -50,7 +50,7 @@ export class LogsView extends BatchReader implements LogView {
     return this.logCache.cachedPerLog(this, derive);
   }
 
-  partitionsWithLogs(): ReadonlySet<string> {
+  partitionIdsWithLogs(): ReadonlySet<string> {
     const rows = this.sql('SELECT DISTINCT t.topic_id, l.partition FROM log l JOIN topic t ON t.key = l.topic')
       .raw()
       .all() as [string, number][];

@@ -225,8 +225,7 @@ export class Requests {
  */
 function isChange(name: ApiName, request: MessageData): boolean {
   const { by } = handlerOf(name, { ...request, allowAutoTopicCreation: false } as unknown as Request<ApiName>);
-  // `by` is the kind of the handler (see `Handler`). Only 'leader' and 'controller' may write.
-  return name !== 'FindCoordinator' && (by === 'leader' || by === 'controller');
+  return name !== 'FindCoordinator' && (by === 'receiving-node' || by === 'controller');
 }
 
 /** The first error in a response or in one of its parts. */

@@ -114,7 +114,7 @@ describe('a lab is refused', () => {
   test('until the user agrees to its commands', () => {
     const answer = lint(lab({}), '');
     expect(answer).toMatchObject({ exitCode: 1, stdout: '' });
-    expect(answer.stderr).toMatch(/would run 1 commands\. Read it, then agree with --yes/);
+    expect(answer.stderr).toMatch(/would run 1 command\. Read it, then agree with --yes/);
   });
 
   test('if it needs other programs, unless --shell is given', () => {

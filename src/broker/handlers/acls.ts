@@ -7,7 +7,7 @@ import type { Handler } from '../handler';
 
 /** DescribeAcls: the node that receives the request returns the ACLs by resource (AclApis.handleDescribeAcls). */
 export const describeAclsHandler: Handler<'DescribeAcls'> = {
-  by: 'broker',
+  by: 'receiving-node-read-only',
   answer: (view, filter) => {
     if (!hasAuthorizer(view))
       return { ...failure('SECURITY_DISABLED', 'No Authorizer is configured on the broker'), resources: [] };

@@ -3,7 +3,7 @@ import type { Handler } from '../handler';
 
 /** ApiVersions: the requests that this node supports, and the cluster's features. */
 export const apiVersionsHandler: Handler<'ApiVersions'> = {
-  by: 'broker', // The node that receives the request answers it, even a controller. The handler only reads.
+  by: 'receiving-node-read-only',
   answer: (view, _request, { connection }) => ({
     errorCode: 'NONE',
     // These fields are lazy getters: every client sends this request, but most only check that the node answers.

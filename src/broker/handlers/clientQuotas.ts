@@ -9,7 +9,7 @@ import type { Handler } from '../handler';
  * DescribeClientQuotas: the quotas of matching entities. With `strict` an entity must have exactly the requested types.
  */
 export const describeClientQuotasHandler: Handler<'DescribeClientQuotas'> = {
-  by: 'broker',
+  by: 'receiving-node-read-only',
   answer: (view, { components, strict }) => ({
     errorCode: 'NONE',
     errorMessage: null,

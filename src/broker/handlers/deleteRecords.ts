@@ -21,7 +21,7 @@ interface Deletion {
  * deleted the records, at most timeoutMs.
  */
 export const deleteRecordsHandler: Handler<'DeleteRecords'> = {
-  by: 'leader', // The receiving node answers. `partitionIfLeader` checks that it is the leader.
+  by: 'receiving-node',
   answer: (turn, { topics, timeoutMs }, { connection: { nodeId } }) => {
     const deletions = topics.flatMap(({ name, partitions }) =>
       partitions.map((requested) => deleteRecords(turn, nodeId, name, requested)),

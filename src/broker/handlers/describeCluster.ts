@@ -8,7 +8,7 @@ import type { BrokerConnection, Handler } from '../handler';
 
 /** DescribeCluster: the live brokers, and fenced ones on request. A controller returns the controllers (KIP-919). */
 export const describeClusterHandler: Handler<'DescribeCluster'> = {
-  by: 'broker', // The node that receives the request answers it, even if that node is a controller.
+  by: 'receiving-node-read-only',
   answer: (view, { endpointType = 'broker', includeFencedBrokers }, { connection }) => {
     if (endpointType !== connection.listener) {
       return {

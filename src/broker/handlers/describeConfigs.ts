@@ -21,7 +21,7 @@ type Describer = (name: string) => readonly ConfigDescription[] | Failure;
 
 /** DescribeConfigs. Resources are read one by one, when the iterator reaches them. */
 export const describeConfigsHandler: Handler<'DescribeConfigs'> = {
-  by: 'broker', // The receiving node answers, and the handler only reads.
+  by: 'receiving-node-read-only',
   answer: (view, { resources }) => ({ results: describe(view, resources) }),
 };
 

@@ -34,7 +34,7 @@ interface ReadSource {
  * broker waits for minBytes, at most maxWaitMs. It reports errors of partitions immediately.
  */
 export const fetchHandler: Handler<'Fetch'> = {
-  by: 'broker', // The broker that receives the request answers it. The handler only reads.
+  by: 'receiving-node-read-only',
   answer: (view, request, call) => {
     const context = contextOf(request, call);
     const neededBytes = Math.min(request.minBytes, request.maxBytes ?? request.minBytes);

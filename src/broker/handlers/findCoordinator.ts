@@ -10,8 +10,8 @@ import type { BrokerConnection, Handler } from '../handler';
 
 /** FindCoordinator. If the internal topic is missing, the broker creates it, and the client asks again. */
 export const findCoordinatorHandler: Handler<'FindCoordinator'> = {
-  // Any broker answers this request. 'leader' only means that the handler may write: it may create the topic.
-  by: 'leader',
+  // The handler is not read-only, because it may create the internal topic.
+  by: 'receiving-node',
   answer: (turn, { keyType, coordinatorKeys }, { connection }) => ({
     coordinators: coordinatorKeys.map((key) => find(turn, connection, keyType, key)),
   }),

@@ -33,7 +33,7 @@ const firstVersionWithProtocols = 5;
 
 /** JoinGroup: the answer waits until all members have joined or the rebalance times out. */
 export const joinGroupHandler: Handler<'JoinGroup'> = {
-  by: 'leader', // The receiving node answers and may write. This does not mean the group's leader.
+  by: 'receiving-node',
   answer: (turn, request, call) => {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const problem = coordinatorProblem(turn, groupId, call.connection.nodeId);
@@ -164,7 +164,7 @@ function refuseJoin(errorCode: ErrorCode, memberId: string): JoinGroupResponse {
 
 /** SyncGroup: the answer waits until the leader's assignments are replicated. */
 export const syncGroupHandler: Handler<'SyncGroup'> = {
-  by: 'leader',
+  by: 'receiving-node',
   answer: (turn, request, { connection, header }) => {
     const { groupId, protocolType = null, protocolName = null } = request;
     if (header.apiVersion >= firstVersionWithProtocols && (protocolType === null || protocolName === null))
@@ -204,11 +204,11 @@ function refuseSync(errorCode: ErrorCode): SyncGroupResponse {
 }
 
 /**
- * Heartbeat. The handler only reads (`by: 'broker'`), because most heartbeats need not be stored to detect an expired
+ * Heartbeat. The handler only reads (`by: 'receiving-node-read-only'`), because most heartbeats need not be stored to detect an expired
  * session. To store one, it returns a delayed answer that is ready at once and runs in a write transaction.
  */
 export const heartbeatHandler: Handler<'Heartbeat'> = {
-  by: 'broker',
+  by: 'receiving-node-read-only',
   answer: (view, request, { connection }) => {
     const { groupId, memberId } = request;
     const problem = coordinatorProblem(view, groupId, connection.nodeId);
@@ -229,7 +229,7 @@ export const heartbeatHandler: Handler<'Heartbeat'> = {
 
 /** LeaveGroup, with a result for each member. */
 export const leaveGroupHandler: Handler<'LeaveGroup'> = {
-  by: 'leader',
+  by: 'receiving-node',
   answer: (turn, { groupId, members }, { connection }) => {
     const problem = coordinatorProblem(turn, groupId, connection.nodeId);
     if (problem !== 'NONE') return { errorCode: problem, members: [] };

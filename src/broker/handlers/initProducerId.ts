@@ -12,7 +12,7 @@ const firstVersionWithFenced = 4;
  * producer.
  */
 export const initProducerIdHandler: Handler<'InitProducerId'> = {
-  by: 'leader', // The receiving node answers. It need not be a leader.
+  by: 'receiving-node',
   answer: (turn, request, { connection, header }) => {
     const expected = expectedProducer(request);
     if (expected === 'invalid') return { errorCode: 'INVALID_REQUEST', producerEpoch: -1 };

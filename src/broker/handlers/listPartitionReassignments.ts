@@ -3,7 +3,7 @@ import type { Handler } from '../handler';
 
 /** ListPartitionReassignments: all current reassignments, or those of the requested partitions. */
 export const listPartitionReassignmentsHandler: Handler<'ListPartitionReassignments'> = {
-  by: 'last-controller', // The controller answers. With KRaft, the last quorum leader does so even without a majority.
+  by: 'last-controller-read-only',
   changesMetadata: false,
   errorResponse: (_view, _request, failed) => ({ ...failed, topics: [] }),
   answer: (view, { topics = null }) => {

@@ -16,7 +16,7 @@ import type { Handler } from '../handler';
  * until their segment is deleted.
  */
 export const describeLogDirsHandler: Handler<'DescribeLogDirs'> = {
-  by: 'broker',
+  by: 'receiving-node-read-only',
   answer: (view, { topics }, { connection }) => {
     const broker = view.node(connection.nodeId)!;
     const requestedByTopic = topics && new Map(topics.map(({ topic, partitions }) => [topic, new Set(partitions)]));
@@ -67,7 +67,7 @@ function describeFutureReplica(view: ClusterView, copy: FutureReplica) {
  * earlier copy to another directory. If the broker has no such replica yet, it will create it in that directory.
  */
 export const alterReplicaLogDirsHandler: Handler<'AlterReplicaLogDirs'> = {
-  by: 'leader', // The broker that receives the request answers it and may write. It need not lead the partitions.
+  by: 'receiving-node',
   answer: (turn, { dirs }, { connection }) => {
     const moves = dirs.flatMap(({ path, topics }) =>
       topics.flatMap(({ name, partitions }) => partitions.map((partition) => ({ topic: name, partition, path }))),

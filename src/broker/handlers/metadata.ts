@@ -13,7 +13,7 @@ import { type OfflineReplicas, offlineReplicas } from '../offlineReplicas';
 
 /** Metadata: live brokers, the controller's id, and the topics that brokers know. */
 export const metadataHandler: Handler<'Metadata'> = {
-  by: 'broker',
+  by: 'receiving-node-read-only',
   answer: (view, request, { connection }) =>
     metadataForListener(view, connection, request, () =>
       respond(view, connection.nodeId, request, (name) => unknownTopicError(view, name)),
@@ -22,7 +22,7 @@ export const metadataHandler: Handler<'Metadata'> = {
 
 /** Like `metadataHandler`, but it may create a missing topic. */
 export const autoCreateMetadataHandler: Handler<'Metadata'> = {
-  by: 'leader', // This only allows the handler to write. Any broker answers.
+  by: 'receiving-node',
   answer: (turn, request, { connection, connection: { nodeId } }) =>
     metadataForListener(turn, connection, request, () =>
       respond(turn, nodeId, request, (name) => createMissingTopic(turn, nodeId, name)),

@@ -14,7 +14,7 @@ import { answerWhenAllReplicated } from './replicatedAnswer';
  * group coordinator (CoordinatorRuntime) answers only when its earlier writes are replicated.
  */
 export const offsetFetchHandler: Handler<'OffsetFetch'> = {
-  by: 'broker', // The broker that receives the request answers it. The handler only reads.
+  by: 'receiving-node-read-only',
   answer: (view, { groups, requireStable = false }, { connection }) => {
     const isCoordinatedHere = (id: string) =>
       coordinatorProblem(view, id, connection.nodeId, /* allowsEmptyId */ true) === 'NONE';

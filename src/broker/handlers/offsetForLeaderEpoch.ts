@@ -10,7 +10,7 @@ import { partitionIfLeader } from '../localPartition';
  * Consumers use it to detect lost records.
  */
 export const offsetForLeaderEpochHandler: Handler<'OffsetForLeaderEpoch'> = {
-  by: 'broker', // The receiving node answers, and the handler only reads.
+  by: 'receiving-node-read-only',
   answer: (view, { topics }, { connection }) => ({
     topics: topics.map(({ topic, partitions }) => ({
       topic,

@@ -40,7 +40,7 @@ interface WriteResult extends Failure {
  * waits until the ISR has the records, at most timeoutMs.
  */
 export const produceHandler: Handler<'Produce'> = {
-  by: 'leader', // The node that receives the request answers it and may write. `write` checks that it is the leader.
+  by: 'receiving-node',
   answer: (turn, { acks, timeoutMs, topicData, transactionalId = null }, { connection, header }) => {
     const { nodeId } = connection;
     const txnSupport = transactionSupport(header.apiVersion);

@@ -8,7 +8,7 @@ const [minIterations, maxIterations] = [4096, 16_384];
 
 /** DescribeUserScramCredentials: the mechanisms of each user, without secrets. */
 export const describeUserScramCredentialsHandler: Handler<'DescribeUserScramCredentials'> = {
-  by: 'broker',
+  by: 'receiving-node-read-only',
   answer: (view, { users }) => {
     const credentials = view.scramCredentials();
     const { userOrder, mechanisms } = view.controller.users; // ZooKeeper mode and KRaft order the response differently.

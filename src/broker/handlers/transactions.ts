@@ -17,8 +17,8 @@ import type { Handler } from '../handler';
 import { errorForVersion, errorOf, respondTo, respondToAll } from '../transactionAnswers';
 
 /*
- * The node that receives a request runs each of these handlers. A handler with `by: 'leader'` may write. A handler with
- * `by: 'broker'` only reads. `respondTo` and `respondToAll` delay the response until the change is replicated.
+ * The node that receives a request runs each of these handlers. A handler with `by: 'receiving-node'` may write. A handler with
+ * `by: 'receiving-node-read-only'` only reads. `respondTo` and `respondToAll` delay the response until the change is replicated.
  */
 
 /** From these versions on, clients support transaction version 2 (KIP-890). */
@@ -28,7 +28,7 @@ const firstVersionWithFenced = 2;
 
 /** AddPartitionsToTxn: the coordinator adds either all partitions to a transaction or none. */
 export const addPartitionsToTxnHandler: Handler<'AddPartitionsToTxn'> = {
-  by: 'leader',
+  by: 'receiving-node',
   answer: (turn, { transactions }, { connection, header }) => {
     const version = header.apiVersion >= firstVersionWithTxnV2.AddPartitionsToTxn ? transactionVersion(turn) : 0;
     const answers = transactions.map((transaction) => add(turn, connection.nodeId, transaction, version));
@@ -77,7 +77,7 @@ function add(
 
 /** AddOffsetsToTxn: adds the partition with the group's offsets to the transaction. */
 export const addOffsetsToTxnHandler: Handler<'AddOffsetsToTxn'> = {
-  by: 'leader',
+  by: 'receiving-node',
   answer: (turn, { transactionalId, producerId, producerEpoch, groupId }, { connection, header }) => {
     const topicPartition = offsetsPartition(turn, connection.nodeId, groupId);
     const producer = { producerId, producerEpoch };
@@ -97,7 +97,7 @@ export const addOffsetsToTxnHandler: Handler<'AddOffsetsToTxn'> = {
 
 /** EndTxn: commits or aborts a transaction. */
 export const endTxnHandler: Handler<'EndTxn'> = {
-  by: 'leader',
+  by: 'receiving-node',
   answer: (turn, { transactionalId, producerId, producerEpoch, committed }, { connection, header }) => {
     const version = header.apiVersion >= firstVersionWithTxnV2.EndTxn ? transactionVersion(turn) : 0;
     const producer = { producerId, producerEpoch };
@@ -134,7 +134,7 @@ const stateNames: ReadonlySet<string> = new Set<TransactionMetadata['state']>([
 
 /** ListTransactions: the transactions that this node coordinates. */
 export const listTransactionsHandler: Handler<'ListTransactions'> = {
-  by: 'broker',
+  by: 'receiving-node-read-only',
   answer: (view, request, { connection }) => {
     const { stateFilters, producerIdFilters, durationFilter = -1, transactionalIdPattern } = request;
     const pattern = transactionalIdPattern ? compileRe2(transactionalIdPattern) : undefined;
@@ -167,7 +167,7 @@ function coordinatedTransaction(
 
 /** DescribeTransactions: the state of each transaction, from its coordinator. */
 export const describeTransactionsHandler: Handler<'DescribeTransactions'> = {
-  by: 'broker',
+  by: 'receiving-node-read-only',
   answer: (view, { transactionalIds }, { connection }) => ({
     transactionStates: transactionalIds.map((id) => describe(view, connection.nodeId, id)),
   }),

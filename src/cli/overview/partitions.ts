@@ -121,7 +121,7 @@ function factsOf(view: StoredCluster): ClusterFacts {
   return {
     alive: aliveBrokerIds(view),
     lost: view.ledger.lostCounts(),
-    withLogs: view.hasNoLogs() ? new Set<string>() : view.partitionsWithLogs(),
+    withLogs: view.hasNoLogs() ? new Set<string>() : view.partitionIdsWithLogs(),
     ids: new IdListParser(),
   };
 }

@@ -53,7 +53,7 @@ export function calculateOffsets(
       return clampToLog(
         session,
         rules,
-        withPartitions(offsets).map((each) => ({ ...each, offset: each.offset + scenario.offsets })),
+        withPartitions(offsets).map((each) => ({ ...each, offset: each.offset + scenario.shift })),
       );
     }
     case 'to-current': {

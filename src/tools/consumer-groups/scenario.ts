@@ -7,7 +7,7 @@ import type { OptionName } from './versions';
  */
 export type ResetScenario =
   | { readonly kind: 'to-offset'; readonly offset: number }
-  | { readonly kind: 'shift-by'; readonly offsets: number }
+  | { readonly kind: 'shift-by'; readonly shift: number }
   | { readonly kind: 'to-datetime'; readonly dateTime: string }
   | { readonly kind: 'by-duration'; readonly duration: string }
   | { readonly kind: 'from-file'; readonly path: string }
@@ -34,7 +34,7 @@ export function readScenario(line: CommandLine<OptionName>): ResetScenario | und
     case 'to-offset':
       return { kind, offset: line.number(kind)! };
     case 'shift-by':
-      return { kind, offsets: line.number(kind)! };
+      return { kind, shift: line.number(kind)! };
     case 'to-datetime':
       return { kind, dateTime: line.text(kind)! };
     case 'by-duration':
