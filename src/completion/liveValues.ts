@@ -117,5 +117,5 @@ function tableOf(view: ClusterView, type: string): ConfigTable | undefined {
     'client-metrics': catalog.clientMetrics,
     groups: catalog.group,
   };
-  return tables[type];
+  return Object.hasOwn(tables, type) ? tables[type] : undefined;
 }

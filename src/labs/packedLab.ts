@@ -91,7 +91,7 @@ function readPackedLab(path: string): PackedLab {
   if (packed?.kind !== 'kafka-lab lab' || typeof packed.id !== 'string') throw damagedLab(path);
   if (packed.version !== 1) throw new ClusterFileError(['{0} was made by a newer kafka-lab: update kafka-lab', path]);
   const { files } = packed;
-  const areTexts = typeof files === 'object' && Object.values(files).every((text) => typeof text === 'string');
+  const areTexts = files instanceof Object && Object.values(files).every((text) => typeof text === 'string');
   if (!areTexts) throw damagedLab(path);
   return packed as PackedLab;
 }

@@ -58,6 +58,7 @@ export const kafka28zk: Profile = {
   zooKeeperFeatureEpoch: 0,
   canMakeQuorumDynamic: false,
   updatesFeaturesAtomically: false,
+  refusesUnknownFeatures: false,
   minSettableMetadataVersion: 4, // 3.3-IV0
   leaderRebalanceTimerStart: 'since-controller', // The timer starts when a node becomes the controller.
   reassignmentStopsRebalance: true,

@@ -26,6 +26,7 @@ export const kafka41kraft: Profile = {
   migration: null, // This release cannot migrate from ZooKeeper.
   featureDependencies: { 'eligible.leader.replicas.version=1': 23 }, // ELR needs metadata.version 23 (4.0-IV1).
   updatesFeaturesAtomically: true,
+  refusesUnknownFeatures: true,
   minSettableMetadataVersion: 7, // 3.3-IV3
   canMakeQuorumDynamic: true,
   sessionsOutliveFencing: true, // After a clean stop, a broker's session still lasts until its timeout.

@@ -68,6 +68,8 @@ export interface Profile {
   readonly featureDependencies: Readonly<Record<string, number>>;
   /** UpdateFeatures applies either all changes or none, and returns the first error (since 4.0). */
   readonly updatesFeaturesAtomically: boolean;
+  /** UpdateFeatures refuses to disable a feature that does not exist (since 4.0, Feature.featureFromName). */
+  readonly refusesUnknownFeatures: boolean;
   /** The lowest metadata.version that can be set, even if `features` supports lower levels. */
   readonly minSettableMetadataVersion: number;
   /** The epoch of a ZooKeeper cluster's finalized features. Null if the cluster has no such epoch. */

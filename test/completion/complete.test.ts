@@ -47,6 +47,7 @@ describe('Tab offers', () => {
     ['kafka-topics --list | kafka-leader-election --election-type ', ['preferred', 'unclean']],
     ['kafka-leader-election --topic orders --partition ', ['0', '1']],
     ['kafka-configs --entity-type topics --add-config unclean', ['unclean.leader.election.enable=']],
+    ['kafka-configs --entity-type constructor --add-config unclean', []],
     ['kafka-configs --entity-type topics --entity-name ', ['orders', 'payments']],
     [
       'kafka-configs --entity-type topics --add-config cleanup.policy=',

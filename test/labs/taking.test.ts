@@ -336,6 +336,8 @@ describe('an exported lab', () => {
   test('is refused if it is damaged, and replaces another lab only with --force', () => {
     all(...toStep2, 'kafka-lab export half.klab', 'head -c 3000 half.klab > cut.klab', 'echo mine > mine.klab');
     expect(sandbox.run('kafka-lab import --force cut.klab')).toMatchObject({ exitCode: 1, stdout: '' });
+    all(`gunzip < half.klab | sed 's/}$/,"files":null}/' | gzip > empty.klab`);
+    expect(sandbox.run('kafka-lab import --force empty.klab').stderr).toContain('or it is damaged');
     expect(data('kafka-lab lab status')).toMatchObject({ step: { number: 2 } });
     expect(sandbox.run('kafka-lab export half.klab').stderr).toContain('kafka-lab export half.klab --force');
     expect(sandbox.run('kafka-lab export --force half.klab').exitCode).toBe(0);

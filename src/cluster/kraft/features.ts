@@ -83,6 +83,8 @@ function updateFeature(turn: Turn, { name, level, type }: FeatureUpdate): Featur
   if (name === metadataVersion) return updateMetadataVersion(turn, current, level, type);
   if (name === kraftVersion && turn.profile.canMakeQuorumDynamic && level < current)
     return invalid("Can't downgrade the version of this feature.");
+  if (turn.profile.refusesUnknownFeatures && !Object.hasOwn(turn.profile.features, name))
+    return invalid(`Feature ${name} not found.`);
   const minLevel = turn.profile.featureDependencies[`${name}=${level}`];
   if (minLevel && (turn.features().get(metadataVersion) ?? 0) < minLevel)
     return invalid(`${name} could not be set to ${level} because it depends on ${metadataVersion} level ${minLevel}`);
@@ -94,7 +96,7 @@ function updateFeature(turn: Turn, { name, level, type }: FeatureUpdate): Featur
  */
 function reasonNotSupported(turn: Turn, name: string, level: number): string | undefined {
   const controller = `Local controller ${turn.activeController().id}`;
-  const range = turn.profile.features[name];
+  const range = Object.hasOwn(turn.profile.features, name) ? turn.profile.features[name] : undefined;
   if (!range) return level === 0 ? undefined : `${controller} does not support this feature.`;
   return level < range.min || level > range.max
     ? `${controller} only supports versions ${range.min}-${range.max}`
