@@ -189,7 +189,7 @@ export function expireOffsets(turn: Turn, group: Group, partitions: readonly Top
   removeOffsets(turn, group, partitions, partitions.length === group.offsets.size);
 }
 
-/** Removes offsets. Up to Kafka 3.9 ('with-last-offsets'), an empty group is removed with its last offsets (cleanupGroupMetadata). */
+/** Removes offsets. Up to Kafka 3.9, an empty group is removed with its last offsets (cleanupGroupMetadata). */
 function dropOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[]): Failure {
   const removesEmptyGroup =
     turn.profile.emptyGroupDeletion === 'with-last-offsets' &&

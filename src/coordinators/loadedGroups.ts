@@ -139,7 +139,7 @@ function applyRecord(view: ClusterView, groups: Map<string, LoadedGroup>, record
     else group.offsets.delete(partitionText(record));
   } else if (record.kind === 'epoch' && !record.value) group.consumer = undefined;
   else if (group.consumer || record.value) (group.consumer ??= new ConsumerGroup()).apply(record);
-  // 'with-last-offsets': the release removes an empty group together with its last offset. Later releases wait for its tombstone.
+  // Some releases remove an empty group together with its last offset. Later releases wait for its tombstone.
   const removesIfEmpty = view.profile.emptyGroupDeletion === 'with-last-offsets' || record.kind !== 'offset';
   if (removesIfEmpty && !group.metadata && !group.consumer && group.offsets.size === 0) groups.delete(record.group);
 }

@@ -56,7 +56,9 @@ const fields: { readonly [Name in keyof FrontMatter]: Field<FrontMatter[Name]> }
     ['a list of {0}', Object.keys(profiles).join(', ')],
     (value) => {
       const names = textList(value);
-      return names && names.length > 0 && names.every((name) => Object.hasOwn(profiles, name)) ? (names as ProfileId[]) : undefined;
+      return names && names.length > 0 && names.every((name) => Object.hasOwn(profiles, name))
+        ? (names as ProfileId[])
+        : undefined;
     },
     'required',
   ),

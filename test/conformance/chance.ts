@@ -43,7 +43,13 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
   },
   {
     what: 'which controller won the first election',
-    in: ['3.9-kraft/cluster-tools', '4.3-kraft/cluster-tools', '3.9-kraft/small-tools', '4.3-kraft/small-tools'],
+    in: [
+      '3.9-kraft/cluster-tools',
+      '4.3-kraft/cluster-tools',
+      '3.9-kraft/small-tools',
+      '4.3-kraft/small-tools',
+      '4.3-kraft/unusual-names',
+    ],
     command: /kafka-features.* (?:upgrade|disable)|kafka-metadata-quorum.* --status/,
     pattern: /(Local controller |^LeaderId: +)\d+/,
     by: '$1N',

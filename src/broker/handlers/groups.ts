@@ -204,8 +204,8 @@ function refuseSync(errorCode: ErrorCode): SyncGroupResponse {
 }
 
 /**
- * Heartbeat. The handler only reads (`by: 'receiving-node-read-only'`), because most heartbeats need not be stored to detect an expired
- * session. To store one, it returns a delayed answer that is ready at once and runs in a write transaction.
+ * Heartbeat. The handler only reads, because most heartbeats need not be stored to detect an expired session. To store
+ * one, it returns a delayed answer that is ready at once and runs in a write transaction.
  */
 export const heartbeatHandler: Handler<'Heartbeat'> = {
   by: 'receiving-node-read-only',

@@ -16,10 +16,7 @@ import type { TopicPartition } from '../../protocol/topicPartition';
 import type { Handler } from '../handler';
 import { errorForVersion, errorOf, respondTo, respondToAll } from '../transactionAnswers';
 
-/*
- * The node that receives a request runs each of these handlers. A handler with `by: 'receiving-node'` may write. A handler with
- * `by: 'receiving-node-read-only'` only reads. `respondTo` and `respondToAll` delay the response until the change is replicated.
- */
+// In these handlers, `respondTo` and `respondToAll` delay the response until the change is replicated.
 
 /** From these versions on, clients support transaction version 2 (KIP-890). */
 const firstVersionWithTxnV2 = { AddPartitionsToTxn: 4, EndTxn: 5 } as const;

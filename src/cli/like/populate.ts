@@ -9,7 +9,7 @@ import type { Turn } from '../../model/turn';
 import { isMissingInSomeTopic, isNeverCopied, sharedProperties } from './plan';
 import type { SavedCluster, SavedOffset, SavedTopic } from './savedCluster';
 
-/** What `kafka-lab init --like` could not copy from the original cluster. The user is told. */
+/** What `kafka-lab init --like` could not copy from the original cluster. The command prints this. */
 export interface Omissions {
   /** Settings that the release does not know. */
   readonly configs: Set<string>;
