@@ -47,11 +47,14 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
       });
       film.close();
       const timeline = timelineOf(wholeFilm);
-      if (svg !== undefined)
-        write(canvas.translate, context, svg, (await import('./picture/svg')).timelineSvg(timeline));
+      if (svg !== undefined) {
+        const { timelineSvg, svgMarker } = await import('./picture/svg');
+        write(canvas.translate, context, svg, timelineSvg(timeline, canvas.translate), svgMarker);
+      }
       if (html !== undefined) {
         const { filmPage } = await import('./picture/pageText');
-        write(canvas.translate, context, html, filmPage(context.installedAt, [wholeFilm], userLanguage(context)));
+        const page = filmPage(context.installedAt, [wholeFilm], userLanguage(context));
+        write(canvas.translate, context, html, page, /<title>.*?<\/title>/.exec(page)![0]);
       }
       if (svg === undefined && html === undefined)
         for (const line of timelineLines(timeline, canvas)) context.out(line);
@@ -59,9 +62,7 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
 }
 
 /** @throws CliRefusal if the file can't be written */
-function write(translate: Translator, context: CliContext, path: string, text: string): void {
-  // An existing file is replaced only if it has the same title, which shows that this command wrote it.
-  const titleElement = /<title>.*?<\/title>/.exec(text)![0];
-  writeOutput(path, text, titleElement);
+function write(translate: Translator, context: CliContext, path: string, text: string, marker: string): void {
+  writeOutput(path, text, marker);
   context.out(translate(['Wrote {0}', resolve(path)]));
 }

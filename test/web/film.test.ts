@@ -82,4 +82,16 @@ describe('kafka-lab timeline', () => {
       exitCode: 1,
     });
   });
+
+  test("the picture is in the user's language, and replaces a picture in another language", () => {
+    const svg = join(sandbox.folder, 'languages.svg');
+    const draw = (locale: string) => {
+      expect(sandbox.shell(`kafka-lab timeline --svg ${svg}`, { LC_ALL: locale }).exitCode).toBe(0);
+      return readFileSync(svg, 'utf8');
+    };
+    const english = draw('C');
+    expect(english).toMatch(/<title>Leaders and ISRs over time<.*\.lead\{fill:#2a74c9\}.*>leader<.*>Dark: leads\./);
+    expect(draw('ko_KR.UTF-8')).toMatch(/<title>시간에 따른 리더와 ISR의 변화<.*>리더<.*>진한 파랑: 리더\./);
+    expect(draw('C')).toBe(english);
+  });
 });

@@ -1,3 +1,4 @@
+import type { Translator } from '../../text/phrase';
 import { timeText } from '../../text/timeText';
 import type { Period, Timeline } from './timeline';
 
@@ -17,6 +18,9 @@ const baseline = 19;
 /** A narrower bar has no room for the word "leader". */
 const minLabelledBarWidth = 70;
 
+/** The colours of the bars. Keep this text: the command finds it in its earlier pictures, in every language. */
+export const svgMarker = '.lead{fill:#2a74c9}.sync{fill:#a9c9ee}.out{fill:#e4e1d8}.off{fill:#f3b9c2}';
+
 /**
  * The classes of bars: `lead` is a leader, `sync` a follower in the ISR, `out` a follower outside the ISR, and `off` an
  * offline leader. `on` is the text on a bar, and `moment` is a vertical line.
@@ -24,14 +28,14 @@ const minLabelledBarWidth = 70;
 const style =
   'text{font:20px system-ui,"Noto Sans",sans-serif;fill:#1b2130}.small{font-size:16px;fill:#5f6779}' +
   '.name{font-weight:700}.on{fill:#fff;font-size:17px}.moment{stroke:#c9c6ba}' +
-  '.lead{fill:#2a74c9}.sync{fill:#a9c9ee}.out{fill:#e4e1d8}.off{fill:#f3b9c2}';
+  svgMarker;
 
 /**
  * Draws leaders and ISRs over time as an SVG picture for slides. Each replica has a horizontal lane, which is thick and
  * dark while the replica leads. A moment is a change of a leader, an ISR or a broker's process. Moments are evenly
  * spaced, because a cluster's clock can jump by hours. A numbered list below the lanes gives their times and causes.
  */
-export function timelineSvg({ moments, partitions }: Timeline): string {
+export function timelineSvg({ moments, partitions }: Timeline, translate: Translator): string {
   const step = (width - 2 * margin - labelWidth) / Math.max(1, moments.length);
   const x = (moment: number) => margin + labelWidth + moment * step;
   const parts: string[] = [];
@@ -42,8 +46,8 @@ export function timelineSvg({ moments, partitions }: Timeline): string {
     for (const broker of replicas) {
       parts.push(text(margin + labelWidth - 14, y + baseline, String(broker), 'small', 'end'));
       for (const [at, period] of periods.entries()) {
-        const hasNewLeader = periods[at - 1]?.leader !== period.leader;
-        parts.push(bar(period, broker, x(period.from), x(period.to), y, hasNewLeader));
+        const label = periods[at - 1]?.leader === period.leader ? undefined : translate(['leader']);
+        parts.push(bar(period, broker, x(period.from), x(period.to), y, label));
       }
       y += laneHeight;
     }
@@ -60,13 +64,12 @@ export function timelineSvg({ moments, partitions }: Timeline): string {
     parts.push(text(margin, y, `${at + 1}`, 'name'), text(margin + 45, y, `${timeText(timeMs)}  ${cause}`));
     y += lineHeight;
   }
-  parts.push(
-    text(margin, y, 'Dark: leads. Light: in sync. Grey: out of sync. Red: leads, and nobody reaches it.', 'small'),
-  );
+  const legend = translate(['Dark: leads. Light: in sync. Grey: out of sync. Red: leads, and nobody reaches it.']);
+  parts.push(text(margin, y, legend, 'small'));
   y += lineHeight;
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${y}" role="img">` +
-    `<title>Leaders and ISRs over time</title><style>${style}</style>` +
+    `<title>${translate(['Leaders and ISRs over time'])}</title><style>${style}</style>` +
     `<rect width="${width}" height="${y}" fill="#fff"/>` +
     `${numbers.join('')}${parts.join('')}</svg>\n`
   );
@@ -78,7 +81,7 @@ function bar(
   from: number,
   to: number,
   y: number,
-  hasLabel: boolean,
+  label: string | undefined,
 ): string {
   if (!replicas.includes(broker)) return '';
   const leads = leader === broker;
@@ -86,9 +89,7 @@ function bar(
   const [top, height] = leads ? [2, 22] : [8, 10];
   const geometry = `x="${round(from)}" y="${y + top}" width="${round(to - from)}" height="${height}"`;
   const rect = `<rect class="${cssClass}" ${geometry}/>`;
-  return leads && hasLabel && to - from > minLabelledBarWidth
-    ? rect + text(from + 8, y + baseline, 'leader', 'on')
-    : rect;
+  return leads && label && to - from > minLabelledBarWidth ? rect + text(from + 8, y + baseline, label, 'on') : rect;
 }
 
 function text(x: number, y: number, content: string, cssClass = '', anchor = 'start'): string {

@@ -44,6 +44,9 @@ export const commandSentences = {
   // The timeline.
   From: '시작',
   Why: '원인',
+  'Leaders and ISRs over time': '시간에 따른 리더와 ISR의 변화',
+  'Dark: leads. Light: in sync. Grey: out of sync. Red: leads, and nobody reaches it.':
+    '진한 파랑: 리더. 연한 파랑: 동기화됨. 회색: 동기화 안 됨. 빨강: 리더이지만 접속할 수 없음.',
   '{0}, gone': '{0}, 없음',
   'Wrote {0}': '{0}{을/를} 저장했습니다',
 } as const;
