@@ -13,6 +13,26 @@ const riddles = [
   [/\bso (?:many|much) as\b/i, 'at most, or the number'],
 ] as const;
 
+/** Variants of Korean terms, and the term that the project uses. */
+const koreanVariants = [
+  [/카프카/, 'Kafka'],
+  [/주키퍼/, 'ZooKeeper'],
+  [/펜싱/, '차단'],
+  [/지표/, '메트릭'],
+  [/경보/, '알람'],
+  [/클린 리더 선출/, '클린 선출, 언클린 선출'],
+  [/선호 레플리카/, '선호 리더'],
+  [/복제본|복사본/, '레플리카, 사본'],
+  [/과반(?!수)/, '과반수'],
+  [/투표자/, '투표 노드'],
+  [/보관 기간/, '보존 기간'],
+  [/제한 시간|시간 ?제한/, '타임아웃'],
+  [/페치/, 'fetch'],
+  [/릴리스/, '버전'],
+  [/중지|크래시/, '정상 종료, 강제 종료, 비정상 종료, 일시 정지'],
+  [/[가-힣] id\b|(?<![\w.-])id[가-힣]/, 'ID'],
+] as const;
+
 /** The files below a folder of the project that people read as text, and source files. */
 function filesIn(folder: string, ending: RegExp): readonly string[] {
   return readdirSync(join(projectFolder, folder), { recursive: true, encoding: 'utf8' })
@@ -22,18 +42,32 @@ function filesIn(folder: string, ending: RegExp): readonly string[] {
 
 const files = ['README.md', ...filesIn('docs', /\.md$/), ...filesIn('fixtures/labs', /\d-[\w-]+\.md$/)];
 
+/** The lines that match a pattern. It skips the `also` lists, which hold the variants that `explain` accepts. */
+function findings(paths: readonly string[], patterns: readonly (readonly [RegExp, string])[]): readonly string[] {
+  return paths.flatMap((path) =>
+    readFileSync(join(projectFolder, path), 'utf8')
+      .split('\n')
+      .flatMap((line, index) =>
+        patterns
+          .filter(([pattern]) => pattern.test(line) && !/^ +also: \[/.test(line))
+          .map(([pattern, better]) => `${path}:${index + 1}: ${pattern.exec(line)![0]} - write: ${better}`),
+      ),
+  );
+}
+
 test.each([
   ['docs and labs', files],
   ['source', filesIn('src', /\.tsx?$/)],
 ])('%s name the subject of a sentence', (_, paths) => {
-  const found = paths.flatMap((path) =>
-    readFileSync(join(projectFolder, path), 'utf8')
-      .split('\n')
-      .flatMap((line, index) =>
-        riddles
-          .filter(([riddle]) => riddle.test(line))
-          .map(([riddle, better]) => `${path}:${index + 1}: ${riddle.exec(line)![0]} - write: ${better}`),
-      ),
-  );
-  expect(found).toEqual([]);
+  expect(findings(paths, riddles)).toEqual([]);
+});
+
+test('Korean texts use one term for one thing', () => {
+  const paths = [
+    'README.ko.md',
+    ...filesIn('fixtures/labs', /\.ko\.md$/),
+    ...filesIn('fixtures/explain', /\.yaml$/),
+    ...filesIn('src/text/korean', /\.ts$/),
+  ];
+  expect(findings(paths, koreanVariants)).toEqual([]);
 });

@@ -20,7 +20,7 @@ export const metricSentences = {
   'registered brokers that are not fenced': '차단되지 않은 브로커',
   'partitions that their preferred replica does not lead': '현재 리더가 선호 리더가 아닌 파티션',
   'records that a follower lacks in the partition where it lacks most':
-    '가장 뒤처진 파티션에서 팔로워에게 없는 레코드 수',
+    '가장 뒤처진 파티션에서 팔로워에 없는 레코드 수',
   '1 at the active controller, 0 at the others': '활성 컨트롤러는 1, 나머지는 0',
   'partitions whose ISR is exactly min.insync.replicas': 'ISR이 정확히 min.insync.replicas개인 파티션',
   'partitions that are being reassigned': '재할당 중인 파티션',
@@ -31,6 +31,6 @@ export const metricSentences = {
   'records that producers wrote to the broker': '프로듀서가 브로커에 쓴 레코드 수',
   'topics of the cluster': '클러스터의 토픽 수',
   'partitions of the cluster': '클러스터의 파티션 수',
-  'ALERT {0} {1}': '경보 {0} {1}',
+  'ALERT {0} {1}': '알람 {0} {1}',
   'Last log lines (for the full log of a node: kafka-lab log ID)': '최근 로그(노드별 전체 로그: kafka-lab log ID)',
 } as const;

@@ -62,7 +62,7 @@ export const pageSentences = {
   'It is on all in-sync replicas, so consumers can read it.':
     'ISR의 모든 레플리카에 복제되어 컨슈머가 읽을 수 있습니다.',
   'It is not yet on all in-sync replicas, so consumers do not see it.':
-    'ISR의 일부 레플리카에 아직 복제되지 않아 컨슈머에게 보이지 않습니다.',
+    'ISR의 일부 레플리카에 아직 복제되지 않아 컨슈머에 보이지 않습니다.',
   'It is gone. Its producer got no confirmation.': '사라진 레코드입니다. 프로듀서는 성공 응답을 받지 못했습니다.',
   'It is LOST, although its producer got a confirmation.': '유실되었습니다. 프로듀서는 성공 응답을 받았습니다.',
   'It was deleted by the settings of the topic.': '토픽 설정에 따라 삭제되었습니다.',

@@ -36,7 +36,7 @@ export const recordSentences = {
   '{0}. The leader waited until {1}': '{0}. 리더는 {1} 기다렸습니다',
   'broker {0} fetched it': '브로커 {0}{이/가} 복제할 때까지',
   'broker {0} left the ISR': '브로커 {0}{이/가} ISR에서 빠질 때까지',
-  '... and {0} more lines like these: the producer tried again': '... 비슷한 줄 {0}개 생략: 프로듀서가 다시 시도함',
+  '... and {0} more lines like these: the producer tried again': '... 비슷한 줄 {0}개 생략: 프로듀서가 재시도함',
   'No producer has used the transactional id {0} yet': '트랜잭션 ID {0}{을/를} 사용한 프로듀서가 아직 없습니다',
 
   // The replicas' logs.

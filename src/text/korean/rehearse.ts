@@ -8,7 +8,7 @@ export const rehearsalSentences = {
   '{0} below min.insync.replicas: writes with acks=all fail until a broker returns':
     'min.insync.replicas 미달: {0}(브로커가 돌아올 때까지 acks=all 쓰기 실패)',
   '{0} with a dead broker in the ISR: writes with acks=all time out':
-    'ISR에 죽은 브로커가 남음: {0}(acks=all 쓰기 시간 초과)',
+    'ISR에 죽은 브로커가 남음: {0}(acks=all 쓰기 타임아웃)',
   'a dead broker stays in the ISR': 'ISR에 죽은 브로커가 남음',
   '{0} interrupted only for a time': '일시 중단: {0}',
   'No partition is interrupted': '중단되는 파티션이 없습니다',
