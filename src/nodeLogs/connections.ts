@@ -5,6 +5,7 @@ import { logFacts } from '../profiles/logFacts';
 import { mutableMapOrder } from './collections';
 import type { LoggedCluster } from './loggedCluster';
 import { zooKeeperValues } from './processes';
+import { heartbeatIntervalMs } from './quorum';
 import { fetchSessionValues } from './replicas';
 import type { LoggedNode } from './state';
 import { markerReceivers } from './transactions';
@@ -20,7 +21,6 @@ const controllerRetryMs = 100;
 const reconnectBackoffMs = 1000;
 const quorumRequestTimeoutMs = 2000;
 const connectionSetupTimeoutMs = 10_000;
-const heartbeatIntervalMs = 2000;
 const heartbeatTimeoutMs = 4500;
 
 /** A connection that a node needs and cannot use. */
@@ -89,12 +89,14 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
       ...(hasWrongAddress && { repeats: 1, sessionId: 'INVALID' }),
       fetched: mutableMapOrder([...replicas]),
       timeoutMs,
+      isCut: cluster.isCut(node, peer),
     });
     yield {
       passage: timeoutMs ? 'fetch-times-out' : 'fetch-refused',
       peer,
       firstDelayMs: timeoutMs,
-      intervalMs: timeoutMs + backoffMs,
+      // Over a cut link, the later attempts already fail while they connect.
+      intervalMs: (cluster.isCut(node, peer) ? connectionSetupTimeoutMs : timeoutMs) + backoffMs,
       values,
     };
   }

@@ -1,7 +1,7 @@
 import type { FailedStart } from '../model/failedActions';
 import { logFacts } from '../profiles/logFacts';
 import type { LoggedCluster } from './loggedCluster';
-import { loadLogs, logProcessStart, openSession } from './processes';
+import { loadLogs, logListeners, logProcessStart, openSession } from './processes';
 import { type LoggedNode, NodeMemory } from './state';
 
 // A name such as 'exits-at-once' selects a group of log lines in fixtures/logs/failedStarts.txt.
@@ -25,7 +25,8 @@ export function logFailedStart(cluster: LoggedCluster, failure: FailedStart): vo
 /** Logs a start up to the point at which the broker loads its logs. */
 function begin(cluster: LoggedCluster, node: LoggedNode): void {
   logProcessStart(cluster, node);
-  if (!node.isKraft) openSession(cluster, node);
+  if (node.isKraft) logListeners(cluster, node, 'listener-created');
+  else openSession(cluster, node);
 }
 
 /** The process shuts down. @param values select the exception. Without them it is the error of a full disk. */
@@ -59,7 +60,8 @@ function logFullDisk(cluster: LoggedCluster, node: LoggedNode): void {
     if (node.isKraft) cluster.write(node, 'metadata-loading');
     loadLogs(cluster, node, node.fullDirs);
     cluster.write(node, 'logs-not-loaded');
-    // A KRaft broker halts here, without a shutdown.
+    // A KRaft broker halts here, without a shutdown. It has already deleted the marks of its last clean shutdown.
+    node.unclosedDirs = new Set(node.dirs);
     if (node.isKraft) return;
   }
   cluster.write(node, 'start-aborted');
@@ -101,7 +103,8 @@ function logExistingZnode(cluster: LoggedCluster, node: LoggedNode): void {
   const owner = node.zooKeeperSessionId;
   begin(cluster, node);
   loadLogs(cluster, node);
-  const { printsSessionsInDecimal } = logFacts[cluster.view.profile.toolVersion];
+  const { printsSessionsInDecimal, opensPortEarly } = logFacts[cluster.view.profile.toolVersion];
+  logListeners(cluster, node, opensPortEarly ? 'listener-opens' : 'listener-created');
   const textOf = (session: string) => (printsSessionsInDecimal ? BigInt(session) : session);
   cluster.write(node, 'znode-exists', { owner: textOf(owner), session: textOf(node.zooKeeperSessionId) });
   abort(cluster, node, { isIdTaken: true });

@@ -70,6 +70,8 @@ export class LoggedCluster {
   isControllerWanted = false;
   /** What each KRaft controller logs when it replays the metadata log. `write` explains passages. */
   readonly replayPassages: { readonly passage: string; readonly values: TemplateValues }[] = [];
+  /** KRaft: the replicas whose new directories a broker has reported, until the brokers see these changes. */
+  readonly reportedDirs: { readonly node: LoggedNode; readonly partitions: readonly LoggedPartition[] }[] = [];
   // The next five fields collect controller decisions that were read from the history but are not logged yet.
   failedElections: LoggedPartition[] = [];
   newPartitions: LoggedPartition[] = [];

@@ -53,10 +53,9 @@ export function logProcessStart(cluster: LoggedCluster, node: LoggedNode): void 
   for (const key of ['num.partitions', 'default.replication.factor'])
     if (!node.isController && key in node.properties) cluster.write(node, 'setting-in-wrong-role', { key });
   const metadataLog = { name: '__cluster_metadata-0', dir: node.metadataDir, endOffset: node.lastMetadataOffset };
-  const unclosedDirs = node.hasNewDisk ? node.dirs : [...node.unclosedDirs];
+  const dir = node.dirs.find((each) => node.hasNewDisk || node.unclosedDirs.has(each));
   cluster.write(node, 'process-starts', zooKeeperValues(cluster, node), metadataLog, { baseOffset: 0 });
-  if (node.isKraft && node.isBroker)
-    for (const dir of unclosedDirs) cluster.write(node, 'broker-epoch-unknown', { dir });
+  if (node.isKraft && node.isBroker && dir) cluster.write(node, 'broker-epoch-unknown', { dir });
   if (node.isKraft && node.hasNewDisk) enterRaftState(cluster, node, { epoch: 0, hasWatermark: false });
 }
 
@@ -130,11 +129,15 @@ export function logSettings(cluster: LoggedCluster, node: LoggedNode, resource: 
 /** Logs the last lines of a node's startup. A broker that rejoins without a restart does not repeat them. */
 export function finishStart(cluster: LoggedCluster, node: LoggedNode): void {
   if (node.memory.hasStarted) return;
-  if (node.isController) cluster.write(node, 'listener-opens', { name: 'CONTROLLER', port: node.quorumPort });
-  for (const each of node.listeners.bound)
-    cluster.write(node, 'listener-opens', { host: each.host || '0.0.0.0' }, each);
+  logListeners(cluster, node, 'listener-opens');
   cluster.write(node, 'process-started');
   node.memory.hasStarted = true;
+}
+
+/** Writes a passage for each of the node's listeners. */
+export function logListeners(cluster: LoggedCluster, node: LoggedNode, passage: string): void {
+  if (node.isController) cluster.write(node, passage, { name: 'CONTROLLER', port: node.quorumPort });
+  for (const each of node.listeners.bound) cluster.write(node, passage, { host: each.host || '0.0.0.0' }, each);
 }
 
 function shutDown(cluster: LoggedCluster, node: LoggedNode): void {

@@ -2,6 +2,14 @@ import type { LoggedCluster } from './loggedCluster';
 import type { LoggedNode } from './state';
 import type { TemplateValues } from './templates';
 
+// Kafka's default timing.
+const noOpIntervalMs = 500;
+const slowEventMs = 2000;
+/** The default of broker.heartbeat.interval.ms. */
+export const heartbeatIntervalMs = 2000;
+/** Limits the lines about one kind of failed event, in case the fetch timeout is very long. */
+const maxEvents = 60;
+
 /**
  * Makes each KRaft controller log that it has replayed a metadata record. A controller logs it again after a restart.
  * @param passage the name of the lines in fixtures/logs
@@ -34,10 +42,19 @@ export function discoverController(cluster: LoggedCluster, node: LoggedNode): vo
     if (node.isKraft && wasLeader) cluster.write(node, 'leadership-lost', { knownController });
     if (node.isKraft && node === controller) logElectionWon(cluster, node, knownController);
     else if (node.isKraft) becomeFollower(cluster, node, controller, knownController);
+    const { uncommittedFrom } = node.memory;
+    if (uncommittedFrom && uncommittedFrom !== controller) logMetadataTruncation(cluster, node);
     // `peer` is the previous controller, but only if its process has ended.
-    cluster.write(node, 'controller-found', { peer: knownController?.controller.isDown && knownController.controller });
+    const peer = knownController?.controller.isDown ? knownController.controller : null;
+    cluster.write(node, 'controller-found', { peer, wasKilled: peer?.process === 'killed' });
   }
+  node.memory.uncommittedFrom = undefined;
   logMissingReplays(cluster, node);
+}
+
+function logMetadataTruncation(cluster: LoggedCluster, node: LoggedNode): void {
+  const log = { name: '__cluster_metadata-0', dir: node.metadataDir, offset: cluster.metadataOffset - 1 };
+  cluster.write(node, 'metadata-truncated', log);
 }
 
 /**
@@ -93,7 +110,7 @@ function logElectionWon(cluster: LoggedCluster, node: LoggedNode, knownControlle
   };
   const isFirst = cluster.metadataRecordCount === 0;
   const epochStart = isFirst ? 0 : metadataOffset - 1;
-  cluster.write(node, 'election-begins', { knownController });
+  cluster.write(node, 'election-begins', { knownController, isAlone: voters.length === 1 });
   const { votedFor } = (node.memory.lastRaftState ?? {}) as { readonly votedFor?: LoggedNode };
   if (view.profile.hasPreVote) enterWithVotes({ isProspective: true, epoch: epoch - 1, votedFor, ...knownController });
   enterWithVotes({ isCandidate: true });
@@ -105,12 +122,38 @@ function logElectionWon(cluster: LoggedCluster, node: LoggedNode, knownControlle
 
 /** A leader without a majority resigns after one and a half fetch timeouts. */
 export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void {
-  const { lastElection } = cluster;
+  const { epoch } = cluster;
+  const { knownController } = node.memory;
+  const connectedNodes = () => cluster.filterNodes((each) => each.isRunning && !cluster.isCut(each, node));
   const timeoutMs = 1.5 * cluster.numberSetting(node, 'controller.quorum.fetch.timeout.ms');
   cluster.schedule(node, timeoutMs, () => {
-    if (cluster.lastElection !== lastElection) return;
-    const fetchingVoters = cluster.voters.filter((each) => each !== node && cluster.hasControllerLink(each));
-    cluster.write(node, 'majority-lost', { timeoutMs, fetchingVoters });
+    const hasRecovered = cluster.epoch === epoch && cluster.lastElection.lostSinceMs === null;
+    if (hasRecovered || !node.isRunning || !knownController || node.memory.knownController !== knownController) return;
+    const connected = connectedNodes();
+    const fetchingVoters = cluster.voters.filter((each) => each !== node && connected.includes(each));
+    cluster.write(node, 'majority-lost', { timeoutMs, fetchingVoters, epoch });
+    const brokers = connected.filter(({ isAlive }) => isAlive);
+    logFailedEvents(cluster, node, timeoutMs, brokers);
+    for (const peer of brokers) cluster.write(node, 'heartbeat-rejected', { peer, listenerPort: node.quorumPort });
+    cluster.write(node, 'leader-unknown', { epoch: epoch + 1 });
     node.memory.knownController = undefined;
   });
+  // The leader still writes records, and the nodes that reach it fetch them. A leader of the other side lacks them.
+  if (node.isRunning && cluster.voters.some((each) => each.isRunning && cluster.isCut(each, node)))
+    for (const each of connectedNodes()) each.memory.uncommittedFrom = node;
+}
+
+/** When the leader resigns, all events fail that have waited for a commit since it lost its majority. */
+function logFailedEvents(cluster: LoggedCluster, node: LoggedNode, waitedMs: number, brokers: readonly object[]): void {
+  const agesEvery = (intervalMs: number, oldestMs: number) =>
+    Array.from({ length: Math.min(Math.ceil(oldestMs / intervalMs), maxEvents) }, (_, n) => oldestMs - n * intervalMs);
+  const agesByName = {
+    writeNoOpRecord: agesEvery(noOpIntervalMs, waitedMs + noOpIntervalMs),
+    maybeFenceStaleBroker: agesEvery(cluster.numberSetting(node, 'broker.session.timeout.ms') / 8, waitedMs),
+    // A broker sends no heartbeat while its last one is unanswered.
+    processBrokerHeartbeat: brokers.map((_, index) => waitedMs - (index * heartbeatIntervalMs) / brokers.length),
+  };
+  const events = Object.entries(agesByName).flatMap(([name, ages]) => ages.map((ms) => ({ name, ms: Math.floor(ms) })));
+  for (const { name, ms } of events.sort((a, b) => b.ms - a.ms))
+    cluster.write(node, 'event-fails', { name, ms, isSlow: ms >= slowEventMs });
 }

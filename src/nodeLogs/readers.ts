@@ -3,7 +3,7 @@ import { topicPartitionHash } from '../jvm/hashOrder';
 import { type FaultRecord, parseFault } from '../model/faults';
 import { ignoredRecords } from '../model/ignoredRecords';
 import type { RecordOf, RecordReaders } from '../model/records';
-import { hideIfSecret } from './collections';
+import { groupBy, hideIfSecret } from './collections';
 import { useChannel } from './controllerChannels';
 import { logDeletedOffsets, logGroup, logGroupRecords } from './groups';
 import { applyMetadata } from './kraftBroker';
@@ -179,10 +179,17 @@ function assignDirectory(record: RecordOf<'AssignReplicasToDirsRecord'>, cluster
   if (record.moved) for (const partition of partitions) cluster.write(node, 'dir-changed', partition);
   if (!node.isKraft) return;
   // The broker reports the directory to the controller, so each replica sees a change of the partition.
-  cluster.schedule(node, 0, () => {
-    for (const partition of partitions) markUnapplied(cluster, partition);
-    for (const each of cluster.nodes.values()) applyMetadata(cluster, each);
-  });
+  cluster.reportedDirs.push({ node, partitions });
+  cluster.schedule(node, 0, () => applyReportedDirs(cluster));
+}
+
+/** The brokers report at the same time. The first report is committed alone, and the others together. */
+function applyReportedDirs(cluster: LoggedCluster): void {
+  const reports = cluster.reportedDirs.splice(0);
+  for (const batch of groupBy(reports, ({ node }) => node === reports[0]!.node).values()) {
+    for (const partition of batch.flatMap(({ partitions }) => partitions)) markUnapplied(cluster, partition);
+    for (const node of cluster.nodes.values()) applyMetadata(cluster, node);
+  }
 }
 
 /** A node logs a failed directory immediately. For all other faults, it logs only their later effects. */

@@ -57,6 +57,8 @@ export class NodeMemory {
   firstController: LoggedNode | undefined;
   /** The controller that each channel has last sent a request to, by the channel's name. */
   readonly channels = new Map<string, LoggedNode>();
+  /** The leader without a majority whose uncommitted metadata records this node has. */
+  uncommittedFrom: LoggedNode | undefined;
   /** The template values of the node's last Raft state, such as follower or candidate. */
   lastRaftState: object | null = null;
   /** The replicas of each fetcher thread, by the id of the leader that the thread fetches from. */

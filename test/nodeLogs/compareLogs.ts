@@ -37,15 +37,18 @@ export const isOfSubjects = ({ logger }: Line): boolean => !otherSubjects.test(`
 const masks: readonly RegExp[] = [
   /[0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{32}|0x[0-9a-f]+|@[0-9a-f]+/g,
   /(?<![\w.$-])(?=[\w-]*[A-Z])[\w-]{21}[AQgw](?![\w(=-])/g,
-  /\b\d{13}\b|(?<=\b(?:in|took|and|after|where|which|creation:|send:|value is) )\d+(?= ?m(?:s|illis))/g,
+  /\b\d{13}\b|(?<=\b(?:in|took|and|after|where|which|creation:|send:|value is) )\d+(?= ?m(?:s|illis|icros))/g,
+  // The id of a connection contains the client's port. Session ids of ZooKeeper contain its start time.
+  /(?<=connectionId=')[^']+|(?<=(?:owner|session) ')\d+/g,
   /(?<=correlation ?[iI]d[ =]|electionTimeoutMs=|sessionId=|sessionId=\d+, epoch=|metadata hash |client: \S+:)-?\d+/g,
   // Broker epochs and offsets of the metadata log grow with time.
   /(?<=[bB]roker ?[eE]poch(?:=| | is |\): | will become )|broker record |Fencing broker \d+ at epoch )\d+/g,
+  /(?<=BrokerRegistration.id=\d+, epoch=|currentMetadataOffset=|Truncated to offset )\d+/g,
   /(?<=(?:LogOffsetMetadata|OffsetAndEpoch).offset=|epochStartOffset=|, lastOffset=)\d+/g,
   // The zxids in a broker's znode are its broker epoch. The long number is the id of its session.
   /(?<=created znode at \S+ is: )\d+,\d+|(?<=^INFO Stat of the created.*,)(?:\d{17}|\d+$)/gm,
-  /(?<=(?:active|shutdown|write|stable) offset )\d+/g,
-  /(?<=^INFO .LogLoader partition=__cluster_metadata.*offset |^INFO \S+ \S+ \w+ broker epochs cache.* -> )\d+/g,
+  /(?<=(?:active|shutdown|write|stable|committed) offset )\d+/g,
+  /(?<=^INFO .\w+ partition=__cluster_metadata.*offset |^INFO \S+ \S+ \w+ broker epochs cache.* -> )\d+/g,
   // The controller keeps the live brokers of UpdateMetadata in a set without a fixed order.
   /(?<=liveBrokers=)UpdateMetadataBroker.*(?=\) to broker)/g,
   // Threads load logs at the same time, and each JVM has its own order of features.
