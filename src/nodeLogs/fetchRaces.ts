@@ -48,7 +48,7 @@ export function fenceSlowFetches(cluster: LoggedCluster, node: LoggedNode, state
     if (!peer || leader === node.id || newLeaders.has(peer.id)) continue;
     // A follower that the leader has already refused no longer fetches the partition.
     const isFetching = node.memory.fetchers.get(peer.id)?.has(replica);
-    if (isFetching && cluster.hasControllerLink(peer) && !cluster.isCut(node, peer))
+    if (isFetching && cluster.getsDecisions(peer) && !cluster.isCut(node, peer))
       cluster.writeForReplica(replica, 'fetch-fenced', { peer });
   }
 }

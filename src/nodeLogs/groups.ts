@@ -6,6 +6,7 @@ import type { GroupMetadata, JoiningMember } from '../model/groups';
 import type { AppendRecord, RecordOf } from '../model/records';
 import { offsetsTopic, transactionsTopic } from '../model/topicNames';
 import { decodeRecords } from '../protocol/records';
+import { mutableMapOrder } from './collections';
 import type { LoggedCluster } from './loggedCluster';
 import type { LoggedNode, LoggedPartition, LoggedTopic, Replica } from './state';
 
@@ -63,7 +64,10 @@ export function logDeletedOffsets(cluster: LoggedCluster, node: LoggedNode, topi
     cluster.writeForReplica(replica, 'shard-offsets-deleted', { count, deleted: topic });
     total += count;
   }
-  cluster.write(node, 'offsets-deleted', { count: total }, topic);
+  cluster.write(node, 'offsets-deleted', {
+    count: total,
+    partitions: node.isKraft ? topic.partitions : mutableMapOrder(topic.partitions),
+  });
 }
 
 function groupRecords(

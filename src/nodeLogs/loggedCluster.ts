@@ -162,6 +162,11 @@ export class LoggedCluster {
     );
   }
 
+  /** Whether the node learns of new decisions. The controller in ZooKeeper mode tells only brokers with a session. */
+  getsDecisions(node: LoggedNode): boolean {
+    return this.hasControllerLink(node) && (node.isKraft || node.isAlive);
+  }
+
   isCut(from: LinkEnd, to: LinkEnd): boolean {
     return this.cuts.size > 0 && cutSinceMs([...this.cuts.values()], from, to) !== undefined;
   }

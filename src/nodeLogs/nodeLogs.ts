@@ -137,7 +137,7 @@ export class NodeLogs {
     }
     this.logDecisions(undefined);
     for (const node of cluster.filterNodes(({ isLogWanted }) => isLogWanted)) {
-      if (node.isRunning && !cluster.hasControllerLink(node)) fenceOldFetches(cluster, node);
+      if (node.isRunning && !cluster.getsDecisions(node)) fenceOldFetches(cluster, node);
       checkConnections(cluster, node);
     }
     // Run the actions that this turn has scheduled without a delay.

@@ -15,6 +15,7 @@ import {
   markUnapplied,
 } from './kraftController';
 import type { LoggedCluster } from './loggedCluster';
+import { logOldController } from './oldController';
 import { logFailedDir, logProcess, replaceDisks } from './processes';
 import { discoverController, logLostMajority, logReplay } from './quorum';
 import { logAppend, logReplicaLogs } from './segments';
@@ -133,10 +134,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   ReplicaLogsRecord: logReplicaLogs,
   GroupMetadataRecord: logGroup,
   AssignReplicasToDirsRecord: assignDirectory,
-  ControllerFencedRecord(record, cluster) {
-    for (const node of cluster.aliveBrokers)
-      if (node.id !== record.brokerId) cluster.write(node, 'old-controller', record);
-  },
+  ControllerFencedRecord: logOldController,
   LogDirsLostRecord: replaceDisks,
   FaultRecord: logFault,
   ProducerIdsRecord(record, cluster) {

@@ -183,7 +183,7 @@ export function shutDownFetchers(cluster: LoggedCluster, node: LoggedNode, which
     node.memory.fetchers.delete(leaderId);
     // A leader answers a waiting fetch when it learns of the change. It cannot if it is frozen or cut off.
     const peer = cluster.nodes.get(leaderId);
-    const isWaiting = peer && !peer.isDown && (!peer.isRunning || !peer.isAlive || cluster.isCut(node, peer));
+    const isWaiting = peer && !peer.isDown && (!cluster.getsDecisions(peer) || cluster.isCut(node, peer));
     const isInterrupted = peer?.isRunning && node.memory.isShuttingDown;
     const values = { peer: { id: leaderId }, isWaiting, isInterrupted, isEnding: true };
     cluster.write(node, 'fetcher-ends', values, fetchSessionValues(cluster, node, leaderId));
@@ -209,7 +209,7 @@ export function stopFetching(cluster: LoggedCluster, replicas: readonly Replica[
 export function fenceOldFetches(cluster: LoggedCluster, node: LoggedNode): void {
   for (const [leaderId, replicas] of node.memory.fetchers) {
     const peer = cluster.nodes.get(leaderId);
-    if (!peer || !cluster.hasControllerLink(peer) || cluster.isCut(node, peer)) continue;
+    if (!peer || !cluster.getsDecisions(peer) || cluster.isCut(node, peer)) continue;
     for (const replica of replicas) {
       if (replica.appliedState!.leaderEpoch >= replica.topicPartition.state.leaderEpoch) continue;
       replicas.delete(replica);

@@ -49,6 +49,8 @@ export class NodeMemory {
   hasPartitionMetadata = false;
   /** ZooKeeper mode: the template values of the oldest request of the controller that this broker has not answered. */
   unansweredRequest: object | undefined;
+  /** ZooKeeper mode: the partitions that a controller which was cut off led when its session ended. */
+  ledAtSessionEnd: ReadonlyMap<LoggedPartition, PartitionState> = new Map();
   /** KRaft controller: how many of the cluster's `replayPassages` this process has logged. */
   replayedCount = 0;
   /** The controller that this node considers active, and that controller's epoch. */

@@ -11,7 +11,7 @@ import { currentStatesOf, requestValues } from './controllerRequests';
 import type { LoggedCluster } from './loggedCluster';
 import { finishStart, loadLogs, logResignation, openSession, zooKeeperValues } from './processes';
 import { fenceOldFetches, isLeaderRequest, logIsrChange, splitIntoRequests } from './replicas';
-import type { LoggedNode, LoggedPartition } from './state';
+import type { LoggedNode, LoggedPartition, LoggedTopic } from './state';
 import {
   applyChangeIf,
   electLeaders,
@@ -136,6 +136,9 @@ export function logNewSession(cluster: LoggedCluster, peer: LoggedNode): void {
 /** A broker's znode is gone (KafkaController.onBrokerFailure). */
 export function logLostSession(cluster: LoggedCluster, peer: LoggedNode): void {
   const { unansweredRequest } = peer.memory;
+  const isCutOffController = peer.isRunning && peer === cluster.controller;
+  const led = isCutOffController ? cluster.partitionsOn(peer).filter(({ state }) => state.leader === peer.id) : [];
+  peer.memory.ledAtSessionEnd = currentStatesOf(led);
   peer.memory.waitingActions = [];
   peer.memory.unansweredRequest = undefined;
   setReaction(cluster, () => {
@@ -179,14 +182,15 @@ export function logFailover(cluster: LoggedCluster): void {
   setReaction(cluster, () => {
     const { controller, aliveBrokers } = cluster;
     const deadBrokers = cluster.filterNodes(({ isAlive }) => !isAlive);
-    const all = scalaMutableOrder([...cluster.topics.values()], ({ topic }) => javaStringHash(topic));
+    const hashOf = ({ topic }: LoggedTopic) => javaStringHash(topic);
+    const all = scalaMutableOrder([...cluster.topics.values()], hashOf);
     // The topics that cannot be deleted now, because a replica is on a dead broker.
     const ineligible = all.filter(({ partitions }) =>
       partitions.some(({ state }) => deadBrokers.some(({ id }) => state.replicas.includes(id))),
     );
     cluster.write(controller, 'becomes-controller', {
       all,
-      ineligible,
+      ineligible: scalaMutableOrder(ineligible, hashOf, Math.floor((ineligible.length + 1) / 0.75)),
       isFirst: cluster.epoch === 1,
       deleting: all.filter(({ isDeleting }) => isDeleting),
     });

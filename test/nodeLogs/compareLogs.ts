@@ -50,7 +50,7 @@ const masks: readonly RegExp[] = [
   /(?<=(?:active|shutdown|write|stable|committed) offset )\d+/g,
   /(?<=^INFO .\w+ partition=__cluster_metadata.*offset |^INFO \S+ \S+ \w+ broker epochs cache.* -> )\d+/g,
   // The controller keeps the live brokers of UpdateMetadata in a set without a fixed order.
-  /(?<=liveBrokers=)UpdateMetadataBroker.*(?=\) to broker)/g,
+  /(?<=liveBrokers=)\[?UpdateMetadataBroker.*rack=[^)]*\)\]?(?=\) to broker|\) \(|\) with context)/g,
   // Threads load logs at the same time, and each JVM has its own order of features.
   /\(\d+(?=\/\d+ (?:loaded|completed))|BrokerFeature\([^)]*\)/g,
 ];

@@ -20,7 +20,7 @@ export function recordedLogs({ path }: Recording, ending = '.log.br'): LogFolder
   const files = text
     .replace(/(znode at \/brokers\/ids\/(\d+) is: (?:\d+,){8})(\d+)/g, withoutJmx)
     // For broken links, each node runs in a network of its own and has another address there.
-    .replaceAll(/(?<=clientAddress=\/)10\.99\.[\d.]+/g, '127.0.0.1')
+    .replaceAll(/(?<=client(?:Address|Host)=\/)10\.99\.[\d.]+/g, '127.0.0.1')
     .split(/^% file /m)
     .slice(1);
   return new Map(files.map((each) => [each.slice(0, each.indexOf('\n')), each.slice(each.indexOf('\n') + 1)]));

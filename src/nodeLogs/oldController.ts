@@ -1,0 +1,26 @@
+import type { RecordOf } from '../model/records';
+import { requestValues } from './controllerRequests';
+import type { LoggedCluster } from './loggedCluster';
+import { replicaLogOf } from './state';
+
+/**
+ * ZooKeeper mode: a controller that was replaced reaches ZooKeeper again. It fails to write the ISR changes that its
+ * own broker has asked for meanwhile. Then it sends UpdateMetadata for them, which the brokers refuse.
+ */
+export function logOldController(record: RecordOf<'ControllerFencedRecord'>, cluster: LoggedCluster): void {
+  const peer = cluster.nodes.get(record.brokerId);
+  if (!peer) return;
+  // The broker has asked for a smaller ISR if it has records that its followers did not fetch.
+  const shrinking = [...peer.memory.ledAtSessionEnd].filter(([partition]) => {
+    const { endOffset, highWatermark } = replicaLogOf(partition, peer.id);
+    return endOffset > highWatermark;
+  });
+  if (shrinking.length === 0) return;
+  for (const [partition, state] of shrinking)
+    cluster.write(peer, 'isr-not-written', partition, state, { outOfSync: state.isr.filter((id) => id !== peer.id) });
+  const receivers = cluster.aliveBrokers.filter((node) => node !== peer);
+  const request = requestValues(cluster, { type: 'UpdateMetadata', states: () => new Map(shrinking) });
+  // The old controller does not know that its own session has ended.
+  const liveBrokers = [peer, ...receivers];
+  for (const node of receivers) cluster.write(node, 'old-controller', record, { liveBrokers }, request);
+}
