@@ -5,7 +5,7 @@ import { logFacts } from '../profiles/logFacts';
 import { mutableMapOrder } from './collections';
 import type { LoggedCluster } from './loggedCluster';
 import { zooKeeperValues } from './processes';
-import { heartbeatIntervalMs } from './quorum';
+import { heartbeatIntervalMs, preVoteValues } from './quorum';
 import { fetchSessionValues } from './replicas';
 import type { LoggedNode } from './state';
 import { markerReceivers } from './transactions';
@@ -19,6 +19,7 @@ const maxRepeats = 60;
 // Kafka's default timing.
 const controllerRetryMs = 100;
 const reconnectBackoffMs = 1000;
+const electionTimeoutMs = 1000;
 const quorumRequestTimeoutMs = 2000;
 const connectionSetupTimeoutMs = 10_000;
 const heartbeatTimeoutMs = 4500;
@@ -131,9 +132,20 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
         peer,
         firstDelayMs: quorumRequestTimeoutMs,
         intervalMs: connectionSetupTimeoutMs,
+        values: () => ({ isLeaderOfNode: peer === node.memory.knownController?.controller }),
       };
     else if (peer.isDown) yield { passage: 'voter-refuses', peer, firstDelayMs: 0, intervalMs: reconnectBackoffMs };
   }
+  // The first round ends after the voter's fetch timeout, or a leader's resignation, and the election timeout.
+  const roundMs = 1.5 * cluster.numberSetting(node, 'controller.quorum.fetch.timeout.ms') + electionTimeoutMs;
+  if (cluster.voters.includes(node) && (!hasLeader || timesOut(controller)))
+    yield {
+      passage: 'pre-vote-fails',
+      peer: node,
+      firstDelayMs: roundMs,
+      intervalMs: roundMs,
+      values: () => preVoteValues(cluster, node),
+    };
   // A restarted broker cannot register while the session of its previous process still exists.
   if (hasLeader && node.isAlive && !node.memory.isReady)
     yield {

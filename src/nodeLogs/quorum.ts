@@ -66,7 +66,7 @@ export function enterRaftState(cluster: LoggedCluster, node: LoggedNode, state: 
   cluster.write(node, 'raft-transition', {
     to: newState,
     from: node.memory.lastRaftState,
-    isDurable: !('isProspective' in newState),
+    isDurable: !('isProspective' in newState || 'isResigned' in newState),
   });
   node.memory.lastRaftState = newState;
 }
@@ -135,12 +135,27 @@ export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void 
     const brokers = connected.filter(({ isAlive }) => isAlive);
     logFailedEvents(cluster, node, timeoutMs, brokers);
     for (const peer of brokers) cluster.write(node, 'heartbeat-rejected', { peer, listenerPort: node.quorumPort });
+    const others = cluster.voters.filter((each) => each !== node);
+    enterRaftState(cluster, node, { epoch, isResigned: true, others });
+    if (cluster.view.profile.hasPreVote) enterRaftState(cluster, node, { epoch: epoch + 1, hasWatermark: false });
     cluster.write(node, 'leader-unknown', { epoch: epoch + 1 });
     node.memory.knownController = undefined;
   });
   // The leader still writes records, and the nodes that reach it fetch them. A leader of the other side lacks them.
   if (node.isRunning && cluster.voters.some((each) => each.isRunning && cluster.isCut(each, node)))
     for (const each of connectedNodes()) each.memory.uncommittedFrom = node;
+}
+
+/** The states between which a voter alternates while it reaches no majority for its pre-vote (KIP-996). */
+export function preVoteValues(cluster: LoggedCluster, node: LoggedNode): object {
+  const resting = node.memory.lastRaftState ?? { epoch: cluster.epoch, hasWatermark: false };
+  const votes = cluster.voters.map((each) => ({ id: each.id, isGranted: each === node }));
+  return {
+    resting,
+    prospective: { ...resting, isProspective: true, votes },
+    votes,
+    hadLeader: 'isFollower' in resting,
+  };
 }
 
 /** When the leader resigns, all events fail that have waited for a commit since it lost its majority. */
