@@ -217,12 +217,21 @@ export function replicaLogOf({ logs }: LoggedPartition, brokerId: number): Repli
   return logs?.get(brokerId) ?? noLog;
 }
 
+/** Most partitions have one of a few lists of brokers. Sharing these lists saves memory. */
+const brokerLists = new Map<string, readonly number[]>();
+
+function shared(ids: readonly number[] | undefined): readonly number[] | undefined {
+  if (!ids) return undefined;
+  const key = ids.join();
+  return brokerLists.get(key) ?? brokerLists.set(key, ids).get(key);
+}
+
 /** A partition's state after a change. */
 export function stateAfterChange(before: PartitionState, change: Omit<PartitionChangeRecord, 'type'>): PartitionState {
   return {
     leader: change.leader ?? before.leader,
-    replicas: change.replicas ?? before.replicas,
-    isr: change.isr ?? before.isr,
+    replicas: shared(change.replicas) ?? before.replicas,
+    isr: shared(change.isr) ?? before.isr,
     elr: change.elr ?? before.elr,
     lastKnownElr: change.lastKnownElr ?? before.lastKnownElr,
     addingReplicas: change.addingReplicas ?? before.addingReplicas,

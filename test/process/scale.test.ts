@@ -143,6 +143,7 @@ const zooKeeper: readonly Step[] = [
   'kafka-lab events --all',
   ['kafka-lab explain t1-7', limitsOfOneTopic],
   'kafka-lab status',
+  ['kafka-lab log 1', { seconds: 4 * limits.seconds }],
   'kafka-lab verify',
   ['kafka-lab rehearse restart', { seconds: 5 * limits.seconds }],
   'kafka-lab broker stop 2',
