@@ -26,3 +26,9 @@ export function dropFailuresSinceUndo(view: StateView): void {
     .sql("DELETE FROM failed_action WHERE id >= (SELECT min(start ->> '$.next.failed_action') FROM undone_command)")
     .run();
 }
+
+/** Whether a stored action is neither a start nor an election with a list of partitions. */
+export function hasUnreadableFailure(view: StateView): boolean {
+  const isUnknown = "data ->> 'kind' IS NOT 'start' AND json_type(data, '$.partitions') IS NOT 'array'";
+  return view.sql(`SELECT 1 FROM failed_action WHERE iif(json_valid(data), ${isUnknown}, 1)`).get() !== undefined;
+}

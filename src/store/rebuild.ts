@@ -3,6 +3,7 @@ import { EventRebuilder } from '../story/eventRebuilder';
 import type { Connection } from './connection';
 import { memoryDatabase } from './database';
 import { EventWriter } from './eventRows';
+import { hasUnreadableFailure } from './failedActions';
 import { history } from './history';
 import { Replay } from './replay';
 import { schema } from './schema';
@@ -70,6 +71,9 @@ export function fileProblems(view: StateView): string[] {
       ? []
       : [`damaged in ${problemCount < maxProblems ? problemCount : `${maxProblems} or more`} places`]),
     ...missing.map((table) => `there is no table ${table}`),
+    ...(problemCount + missing.length === 0 && hasUnreadableFailure(view)
+      ? ['a row of table failed_action is damaged']
+      : []),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Sandbox } from '../process/sandbox';
 
@@ -73,6 +74,14 @@ describe('a failed start', () => {
     expect(failureCount()).toBe(3);
     expect(lab('redo').stderr).toBe('');
     expect(errorsOf(3)).toBe(before);
+  });
+
+  test.each(['{', '{"kind":"election"}'])('is reported as damage if it is stored as %s', (data) => {
+    const db = new Database(sandbox.file);
+    db.prepare('UPDATE failed_action SET data = ?').run(data);
+    db.close();
+    expect(lab('verify').stdout).toContain('a row of table failed_action is damaged');
+    expect(lab('log 3').stderr).toContain('damaged');
   });
 
   test('survives compact, a snapshot, export and import', () => {
