@@ -49,6 +49,8 @@ export class LoggedCluster {
   sessionCount = 0n;
   /** Dynamic settings by resource type and name, such as "topic orders". "broker " (no name) is for all brokers. */
   readonly configs = new Map<string, Map<string, string>>();
+  /** ZooKeeper mode: the notifications of changed settings. */
+  readonly settingChanges: { readonly resource: string; readonly timeMs: number }[] = [];
   readonly groups = new Map<string, GroupMetadata>();
   /** The transactional ids whose transaction is not complete. */
   readonly transactions = new Map<string, TransactionMetadata>();

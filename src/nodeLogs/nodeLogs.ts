@@ -169,9 +169,11 @@ export class NodeLogs {
     (cluster.hasQuorum ? logQuorumDecisions : logZooKeeperDecisions)(cluster, next);
     // With ZooKeeper, the settings of a new or deleted topic cause no notification.
     const notifiesBrokers = cluster.hasQuorum || (cluster.newTopicIds.size === 0 && !cluster.isRemovingTopic);
-    for (const resource of notifiesBrokers ? cluster.changedConfigs : [])
+    for (const resource of notifiesBrokers ? cluster.changedConfigs : []) {
+      if (!cluster.hasQuorum) cluster.settingChanges.push({ resource, timeMs: cluster.nowMs });
       for (const node of cluster.filterNodes(({ isLogWanted, memory }) => isLogWanted && memory.hasStarted))
         cluster.runWhenReachable(node, () => logSettings(cluster, node, resource));
+    }
     cluster.newPartitions = [];
     for (const collection of [cluster.pendingChanges, cluster.changedConfigs, cluster.newTopicIds]) collection.clear();
     for (const record of this.deferredRecords.splice(0)) readRecord(logReaders, record, cluster);

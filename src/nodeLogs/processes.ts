@@ -4,13 +4,16 @@ import { groupBy, immutableMapOrder, mutableMapOrder, settingsOf } from './colle
 import { closeChannelsTo } from './controllerChannels';
 import { applyMetadata } from './kraftBroker';
 import type { LoggedCluster } from './loggedCluster';
-import { discoverController, enterRaftState } from './quorum';
+import { discoverController, enterRaftState, resignFromQuorum } from './quorum';
 import { fenceOldFetches, shutDownFetchers, stopFetching } from './replicas';
 import { segmentFilesOf } from './segments';
 import { type LoggedNode, NodeMemory } from './state';
 
 // A name such as 'process-starts' selects a group of log lines in fixtures/logs. The objects after the name have the
 // values for these lines.
+
+/** ConfigChangeNotifications are purged after 15 minutes. */
+const notificationLifetimeMs = 900_000;
 
 /** A node's process starts, ends, freezes or continues. A killed process logs nothing. */
 export function logProcess({ id, process }: RecordOf<'NodeProcessRecord'>, cluster: LoggedCluster): void {
@@ -72,7 +75,9 @@ function start(cluster: LoggedCluster, node: LoggedNode): void {
 export function loadLogs(cluster: LoggedCluster, node: LoggedNode, fullDirs?: ReadonlySet<string>): void {
   node.memory.isReady = true;
   const liveDirs = node.dirs.filter((dir) => !node.failedDirs.has(dir) || fullDirs?.has(dir));
-  if (node.hasNewDisk) for (const dir of liveDirs) cluster.write(node, 'dir-new', { dir });
+  for (const dir of liveDirs)
+    if (node.hasNewDisk || node.replacedDirs.has(dir)) cluster.write(node, 'dir-new', { dir });
+  node.replacedDirs.clear();
   cluster.write(node, 'logs-loading', { liveDirs });
   const byDir = groupBy(
     [...node.localReplicas.values()].filter(({ dir }) => liveDirs.includes(dir)),
@@ -87,7 +92,9 @@ export function loadLogs(cluster: LoggedCluster, node: LoggedNode, fullDirs?: Re
       const files = segmentFilesOf(cluster, replica);
       const counts = { number: index + 1, count: replicas.length, segmentCount: files.length };
       const isUnclosed = node.unclosedDirs.has(replica.dir);
-      const recovery = { isUnclosed, baseOffset: files.at(-1)!.baseOffset };
+      const { baseOffset, fileName, bytes } = files.at(-1)!;
+      // After a roll, the new segment has no offset index file until its first record is written.
+      const recovery = { isUnclosed, baseOffset, fileName, lacksIndex: bytes === 0 && baseOffset > 0 };
       cluster.writeForReplica(
         replica,
         isUnclosed && fullDirs?.has(replica.dir) ? 'log-not-loaded' : 'log-loading',
@@ -131,6 +138,9 @@ export function finishStart(cluster: LoggedCluster, node: LoggedNode): void {
   if (node.memory.hasStarted) return;
   logListeners(cluster, node, 'listener-opens');
   cluster.write(node, 'process-started');
+  // ZooKeeper keeps the notifications of changed settings for a while, and a starting broker handles them again.
+  for (const { resource, timeMs } of node.isKraft ? [] : cluster.settingChanges)
+    if (cluster.nowMs - timeMs < notificationLifetimeMs) logSettings(cluster, node, resource);
   node.memory.hasStarted = true;
 }
 
@@ -146,6 +156,7 @@ function shutDown(cluster: LoggedCluster, node: LoggedNode): void {
   shutDownFetchers(cluster, node, 'all');
   if (node.isBroker) cluster.write(node, 'broker-stopped', { hasFailedDir: node.failedDirs.size > 0 });
   if (!node.isKraft) logResignation(cluster, node);
+  else if (node === cluster.controller && cluster.voters.length > 1) resignFromQuorum(cluster, node);
   cluster.write(node, 'process-ends');
 }
 
@@ -193,6 +204,7 @@ export function replaceDisks({ brokerId, dir }: RecordOf<'LogDirsLostRecord'>, c
   if (!node) return;
   node.hasNewDisk ||= dir === undefined;
   if (node.hasNewDisk) node.lastMetadataOffset = 0;
+  if (dir !== undefined) node.replacedDirs.add(dir);
   for (const partition of cluster.partitionsOn(node)) {
     if (dir !== undefined && node.dirOf(partition) !== dir) continue;
     node.localReplicas.delete(partition);

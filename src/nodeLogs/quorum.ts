@@ -135,8 +135,7 @@ export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void 
     const brokers = connected.filter(({ isAlive }) => isAlive);
     logFailedEvents(cluster, node, timeoutMs, brokers);
     for (const peer of brokers) cluster.write(node, 'heartbeat-rejected', { peer, listenerPort: node.quorumPort });
-    const others = cluster.voters.filter((each) => each !== node);
-    enterRaftState(cluster, node, { epoch, isResigned: true, others });
+    resignFromQuorum(cluster, node, epoch);
     if (cluster.view.profile.hasPreVote) enterRaftState(cluster, node, { epoch: epoch + 1, hasWatermark: false });
     cluster.write(node, 'leader-unknown', { epoch: epoch + 1 });
     node.memory.knownController = undefined;
@@ -144,6 +143,13 @@ export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void 
   // The leader still writes records, and the nodes that reach it fetch them. A leader of the other side lacks them.
   if (node.isRunning && cluster.voters.some((each) => each.isRunning && cluster.isCut(each, node)))
     for (const each of connectedNodes()) each.memory.uncommittedFrom = node;
+}
+
+/** A leader resigns. It refuses the fetches that are waiting for new records. */
+export function resignFromQuorum(cluster: LoggedCluster, node: LoggedNode, epoch = cluster.epoch): void {
+  for (const peer of cluster.filterNodes((each) => each !== node && each.isKraft && each.isRunning))
+    if (!cluster.isCut(peer, node)) cluster.write(node, 'metadata-fetch-refused', { peer });
+  enterRaftState(cluster, node, { epoch, isResigned: true, others: cluster.voters.filter((each) => each !== node) });
 }
 
 /** The states between which a voter alternates while it reaches no majority for its pre-vote (KIP-996). */

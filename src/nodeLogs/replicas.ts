@@ -168,10 +168,12 @@ export function addFetchers(cluster: LoggedCluster, node: LoggedNode, replicas: 
  */
 function checkLastEpoch(cluster: LoggedCluster, replica: Replica, peer: LoggedNode): void {
   // `lineage` lists the leader epochs of the log, oldest first.
-  const { lineage, endOffset } = replica.log;
+  const { lineage, startOffset, endOffset } = replica.log;
   const commonEpoch = lineage.at(-1)?.epoch ?? replica.lastEpochAsLeader;
   const values = { peer, commonEpoch, offset: endOffset, lastOffset: endOffset - 1 };
-  if (replica.lastEpoch < 0) cluster.writeForReplica(replica, 'truncates-to-watermark', values);
+  // Retention also deletes the epochs of the deleted records.
+  if (replica.lastEpoch < 0 || (startOffset === endOffset && replica.lastEpochAsLeader < 0))
+    cluster.writeForReplica(replica, 'truncates-to-watermark', values);
   else if (replica.lastEpochAsLeader > commonEpoch) cluster.writeForReplica(replica, 'truncates-nothing', values);
   if (lineage.length > 0) replica.lastEpochAsLeader = -1;
 }

@@ -46,7 +46,15 @@ export function logReplicaLogs(record: ReplicaLogsRecord, cluster: LoggedCluster
   for (const log of record.logs) {
     const replica = cluster.nodes.get(log.broker)?.localReplicas.get(partition);
     const offset = record.truncations?.find(({ broker }) => broker === log.broker)?.fromOffset;
-    if (replica && offset !== undefined) {
+    // A log without records has no leader epoch to compare. The follower learns only from a failed fetch that it is
+    // ahead of the leader.
+    if (replica && offset !== undefined && replica.log.startOffset === replica.log.endOffset)
+      cluster.writeForReplica(replica, 'ahead-of-leader', {
+        peer,
+        offset: log.endOffset,
+        files: segmentFilesOf(cluster, replica),
+      });
+    else if (replica && offset !== undefined) {
       const truncatedSegment = segmentFilesOf(cluster, replica, { ...replica.log, endOffset: offset }).at(-1)!;
       const commonEpoch = epochAt(replica.log, Math.max(0, offset - 1));
       const losesCommitted = replica.log.highWatermark > offset;

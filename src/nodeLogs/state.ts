@@ -94,6 +94,8 @@ export class LoggedNode {
   lastMetadataOffset = 0;
   readonly failedDirs = new Set<string>();
   readonly fullDirs = new Set<string>();
+  /** Single directories that were replaced with empty ones since the broker last loaded its logs. */
+  readonly replacedDirs = new Set<string>();
   /** The directories of replicas by "topic id-partition", if the broker has several log directories. */
   readonly replicaDirs = new Map<string, string>();
   /** The replicas on the node's disks. Empty if `isLogWanted` is false. */

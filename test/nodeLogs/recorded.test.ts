@@ -17,11 +17,13 @@ const limits: Readonly<Record<string, readonly [number, number, number, number]>
   '2.8-zk/black-friday': [95, 22, 93, 2],
   '2.8-zk/broken-links': [90, 10, 94, 2],
   '2.8-zk/incidents': [96, 7, 93, 2],
+  '2.8-zk/long-night': [82, 8, 93, 2],
   '2.8-zk/maintenance': [75, 7, 94, 2],
   '2.8-zk/weekend': [88, 34, 87, 3],
   '3.9-kraft/bad-morning': [100, 0, 80, 5],
   '3.9-kraft/bad-week': [100, 0, 87, 2],
   '3.9-kraft/black-friday': [100, 23, 92, 1],
+  '3.9-kraft/long-night': [92, 0, 89, 2],
   '3.9-kraft/maintenance': [100, 10, 92, 2],
   '3.9-kraft/weekend': [92, 8, 89, 2],
   '3.9-zk/bad-morning': [84, 16, 91, 3],
@@ -39,7 +41,7 @@ const limits: Readonly<Record<string, readonly [number, number, number, number]>
   '4.3-kraft/broken-links': [100, 0, 95, 4],
   '4.3-kraft/full-dir': [97, 0, 90, 3],
   '4.3-kraft/incidents': [93, 18, 89, 5],
-  '4.3-kraft/rough-evening': [88, 0, 84, 5],
+  '4.3-kraft/rough-evening': [88, 0, 85, 5],
   '4.3-kraft/weekend': [100, 7, 89, 3],
 };
 const texts = readLogTexts(projectFolder);

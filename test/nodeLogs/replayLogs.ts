@@ -37,6 +37,8 @@ async function simulatedLogs({ profile, path }: Recording, names: readonly strin
   const shell = new ReplayShell();
   try {
     for (const command of birthCommands(profile, transcript)) await shell.run(command);
+    // Brokers begin their periodic tasks 30 s after their start. A real cluster is that old after the first steps.
+    await shell.run('kafka-lab clock advance 30s');
     for (const step of transcript.steps) {
       if (step.kind === 'command')
         await shell.run(withoutWaiting(step.text), step.stdin.map((line) => `${line}\n`).join(''));
