@@ -4,7 +4,8 @@ import { groupBy, immutableMapOrder, mutableMapOrder, settingsOf } from './colle
 import { closeChannelsTo } from './controllerChannels';
 import { applyMetadata } from './kraftBroker';
 import type { LoggedCluster } from './loggedCluster';
-import { discoverController, enterRaftState, resignFromQuorum } from './quorum';
+import { resignFromQuorum } from './lostMajority';
+import { discoverController, enterRaftState } from './quorum';
 import { fenceOldFetches, shutDownFetchers, stopFetching } from './replicas';
 import { segmentFilesOf } from './segments';
 import { type LoggedNode, NodeMemory } from './state';

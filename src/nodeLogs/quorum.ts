@@ -2,14 +2,6 @@ import type { LoggedCluster } from './loggedCluster';
 import type { LoggedNode } from './state';
 import type { TemplateValues } from './templates';
 
-// Kafka's default timing.
-const noOpIntervalMs = 500;
-const slowEventMs = 2000;
-/** The default of broker.heartbeat.interval.ms. */
-export const heartbeatIntervalMs = 2000;
-/** Limits the lines about one kind of failed event, in case the fetch timeout is very long. */
-const maxEvents = 60;
-
 /**
  * Makes each KRaft controller log that it has replayed a metadata record. A controller logs it again after a restart.
  * @param passage the name of the lines in fixtures/logs
@@ -118,63 +110,4 @@ function logElectionWon(cluster: LoggedCluster, node: LoggedNode, knownControlle
   // A new cluster starts with one bootstrap record for each enabled feature.
   const count = Object.values(view.profile.features).filter(({ initial }) => initial > 0).length;
   cluster.write(node, 'wins-election', { isFirst, count, metadataOffset: epochStart + 1 });
-}
-
-/** A leader without a majority resigns after one and a half fetch timeouts. */
-export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void {
-  const { epoch } = cluster;
-  const { knownController } = node.memory;
-  const connectedNodes = () => cluster.filterNodes((each) => each.isRunning && !cluster.isCut(each, node));
-  const timeoutMs = 1.5 * cluster.numberSetting(node, 'controller.quorum.fetch.timeout.ms');
-  cluster.schedule(node, timeoutMs, () => {
-    const hasRecovered = cluster.epoch === epoch && cluster.lastElection.lostSinceMs === null;
-    if (hasRecovered || !node.isRunning || !knownController || node.memory.knownController !== knownController) return;
-    const connected = connectedNodes();
-    const fetchingVoters = cluster.voters.filter((each) => each !== node && connected.includes(each));
-    cluster.write(node, 'majority-lost', { timeoutMs, fetchingVoters, epoch });
-    const brokers = connected.filter(({ isAlive }) => isAlive);
-    logFailedEvents(cluster, node, timeoutMs, brokers);
-    for (const peer of brokers) cluster.write(node, 'heartbeat-rejected', { peer, listenerPort: node.quorumPort });
-    resignFromQuorum(cluster, node, epoch);
-    if (cluster.view.profile.hasPreVote) enterRaftState(cluster, node, { epoch: epoch + 1, hasWatermark: false });
-    cluster.write(node, 'leader-unknown', { epoch: epoch + 1 });
-    node.memory.knownController = undefined;
-  });
-  // The leader still writes records, and the nodes that reach it fetch them. A leader of the other side lacks them.
-  if (node.isRunning && cluster.voters.some((each) => each.isRunning && cluster.isCut(each, node)))
-    for (const each of connectedNodes()) each.memory.uncommittedFrom = node;
-}
-
-/** A leader resigns. It refuses the fetches that are waiting for new records. */
-export function resignFromQuorum(cluster: LoggedCluster, node: LoggedNode, epoch = cluster.epoch): void {
-  for (const peer of cluster.filterNodes((each) => each !== node && each.isKraft && each.isRunning))
-    if (!cluster.isCut(peer, node)) cluster.write(node, 'metadata-fetch-refused', { peer });
-  enterRaftState(cluster, node, { epoch, isResigned: true, others: cluster.voters.filter((each) => each !== node) });
-}
-
-/** The states between which a voter alternates while it reaches no majority for its pre-vote (KIP-996). */
-export function preVoteValues(cluster: LoggedCluster, node: LoggedNode): object {
-  const resting = node.memory.lastRaftState ?? { epoch: cluster.epoch, hasWatermark: false };
-  const votes = cluster.voters.map((each) => ({ id: each.id, isGranted: each === node }));
-  return {
-    resting,
-    prospective: { ...resting, isProspective: true, votes },
-    votes,
-    hadLeader: 'isFollower' in resting,
-  };
-}
-
-/** When the leader resigns, all events fail that have waited for a commit since it lost its majority. */
-function logFailedEvents(cluster: LoggedCluster, node: LoggedNode, waitedMs: number, brokers: readonly object[]): void {
-  const agesEvery = (intervalMs: number, oldestMs: number) =>
-    Array.from({ length: Math.min(Math.ceil(oldestMs / intervalMs), maxEvents) }, (_, n) => oldestMs - n * intervalMs);
-  const agesByName = {
-    writeNoOpRecord: agesEvery(noOpIntervalMs, waitedMs + noOpIntervalMs),
-    maybeFenceStaleBroker: agesEvery(cluster.numberSetting(node, 'broker.session.timeout.ms') / 8, waitedMs),
-    // A broker sends no heartbeat while its last one is unanswered.
-    processBrokerHeartbeat: brokers.map((_, index) => waitedMs - (index * heartbeatIntervalMs) / brokers.length),
-  };
-  const events = Object.entries(agesByName).flatMap(([name, ages]) => ages.map((ms) => ({ name, ms: Math.floor(ms) })));
-  for (const { name, ms } of events.sort((a, b) => b.ms - a.ms))
-    cluster.write(node, 'event-fails', { name, ms, isSlow: ms >= slowEventMs });
 }

@@ -15,9 +15,10 @@ import {
   markUnapplied,
 } from './kraftController';
 import type { LoggedCluster } from './loggedCluster';
+import { logLostMajority } from './lostMajority';
 import { logOldController } from './oldController';
 import { logFailedDir, logProcess, replaceDisks } from './processes';
-import { discoverController, logLostMajority, logReplay } from './quorum';
+import { discoverController, logReplay } from './quorum';
 import { logAppend, logReplicaLogs } from './segments';
 import { LoggedNode, type PartitionState, stateAfterChange } from './state';
 import { logTransaction } from './transactions';

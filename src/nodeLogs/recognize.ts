@@ -18,8 +18,9 @@ export function subjectOfLine({ passages, definitions }: LogTexts, line: string)
       // Clients log some of the same texts. Only the prefix shows that a node wrote them.
       const prefixScore = Math.max(...loggers.map(([, ...words]) => matchLength(words.join(' '), line)));
       if (loggers[0]![0]!.includes('.clients.') && prefixScore === 0) continue;
-      // In a template, " !! " separates the message from the exception.
-      const messageScore = matchLength(text.split(' !! ')[0]!, line);
+      // In a template, " !! " separates the message from the exception. A few lines have only an exception.
+      const [message, exception = ''] = text.split(' !! ');
+      const messageScore = matchLength(message || (hasLoggerName ? exception : ''), line);
       const score = messageScore + prefixScore + (hasLoggerName ? minMatchLength : 0);
       if (messageScore > 0 && score > best.score) best = { subject, score };
     }

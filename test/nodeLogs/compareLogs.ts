@@ -43,7 +43,8 @@ const masks: readonly RegExp[] = [
   /(?<=correlation ?[iI]d[ =]|electionTimeoutMs=|sessionId=|sessionId=\d+, epoch=|metadata hash |client: \S+:)-?\d+/g,
   // Broker epochs and offsets of the metadata log grow with time.
   /(?<=[bB]roker ?[eE]poch(?:=| | is |\): | will become )|broker record |Fencing broker \d+ at epoch )\d+/g,
-  /(?<=BrokerRegistration.id=\d+, epoch=|currentMetadataOffset=|Truncated to offset |Failed to handle fetch .* at )\d+/g,
+  /(?<=BrokerRegistration.id=\d+, epoch=|currentMetadataOffset=)\d+/g,
+  /(?<=Truncated to offset |Failed to handle fetch .* at )\d+/g,
   /(?<=(?:LogOffsetMetadata|OffsetAndEpoch).offset=|epochStartOffset=|, lastOffset=)\d+/g,
   // The zxids in a broker's znode are its broker epoch. The long number is the id of its session.
   /(?<=created znode at \S+ is: )\d+,\d+|(?<=^INFO Stat of the created.*,)(?:\d{17}|\d+$)/gm,
