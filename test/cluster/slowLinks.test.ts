@@ -114,3 +114,13 @@ test.each([2, 'clients'] as const)('a real client waits in real time for the lin
   // The answer comes with the follower's fetch, long before the request's timeout of 30 s.
   expect(performance.now() - startMs).toBeLessThan(15_000);
 });
+
+test('kafka-topics describes a topic over a slow link to the clients', async () => {
+  await lab('init --seed 7 --brokers 1');
+  const topics = 'kafka-topics --bootstrap-server localhost:9092';
+  await console.run(`${topics} --create --topic a --config retention.ms=5`);
+  const fast = await console.run(`${topics} --describe`);
+  expect(fast.out).toContain('retention.ms=5');
+  await lab('fault delay 1 clients 100ms');
+  expect(await console.run(`${topics} --describe`)).toMatchObject({ out: fast.out, err: '', exitCode: 0 });
+});

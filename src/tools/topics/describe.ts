@@ -30,11 +30,19 @@ export function describe(session: Session, options: TopicsOptions): void {
     liveBrokers: new Set(describeNodes(admin).map(({ nodeId }) => nodeId)),
   };
   const resources = ordered.map((name) => ({ resourceType: 'topic' as const, resourceName: name }));
+  // A request must not be sent while another response is read: it could not wait for a slow or frozen broker.
+  const configs = describeConfigs(admin, resources, (results) => Array.from(results, shownConfigs));
   describeTopics(admin, ordered, (descriptions) =>
-    describeConfigs(admin, resources, (configResults) =>
-      printTopics(session.context, options, descriptions, configResults, clusterState),
-    ),
+    printTopics(session.context, options, descriptions, configs, clusterState),
   );
+}
+
+/** Keeps only what the output needs, so that not all settings of all topics are in memory at once. */
+function shownConfigs({ configs }: DescribeConfigsResult) {
+  return {
+    overridden: inHashMapOrder(configs, ({ name }) => name).filter((entry) => entry.configSource !== 'DEFAULT_CONFIG'),
+    minIsr: Number(configs.find((entry) => entry.name === 'min.insync.replicas')?.value ?? 1),
+  };
 }
 
 interface ClusterState {
@@ -46,23 +54,20 @@ function printTopics(
   context: ToolContext,
   options: TopicsOptions,
   descriptions: Iterable<TopicDescription>,
-  configResults: Iterable<DescribeConfigsResult>,
+  configs: readonly ReturnType<typeof shownConfigs>[],
   { reassignments, liveBrokers }: ClusterState,
 ): void {
   const showsHeader = showsWholeTopics(options);
-  const configIterator = configResults[Symbol.iterator]();
+  const configIterator = configs.values();
   for (const topic of descriptions) {
     throwFirstFailure([topic]);
-    const { configs: entries } = configIterator.next().value as DescribeConfigsResult;
-    const configs = inHashMapOrder(entries, ({ name }) => name);
-    const overridden = configs.filter((entry) => entry.configSource !== 'DEFAULT_CONFIG');
+    const { overridden, minIsr } = configIterator.next().value as ReturnType<typeof shownConfigs>;
     const first = topic.partitions[0];
     if (showsHeader && first && !(options.withOverrides && overridden.length === 0)) {
       const replicationFactor = replicationFactorOf(first, reassignments.get(`${topic.name}-${first.partition}`));
       context.out(topicLine(topic, replicationFactor, overridden));
     }
     if (options.withOverrides) continue;
-    const minIsr = Number(configs.find((entry) => entry.name === 'min.insync.replicas')?.value ?? 1);
     for (const partition of topic.partitions) {
       const reassignment = reassignments.get(`${topic.name}-${partition.partition}`);
       if (showsHeader || isPartitionShown(options, partition, { minIsr, liveBrokers, reassignment }))
