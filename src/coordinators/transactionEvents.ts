@@ -19,6 +19,12 @@ import {
 const expirationConfig = 'transactional.id.expiration.ms';
 const checkIntervalConfig = 'transaction.remove.expired.transaction.cleanup.interval.ms';
 
+/**
+ * Kafka writes an abort again and again until the followers have it. We do that only for an hour, and then wait for the
+ * last write. Otherwise moving the clock by days would take minutes.
+ */
+const maxAbortRetriesMs = 3_600_000;
+
 const expirySettings = (view: ClusterView, broker: ClusterNode | undefined): string =>
   [expirationConfig, checkIntervalConfig].map((name) => brokerConfig(view, broker, name)).join();
 
@@ -53,6 +59,8 @@ function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: 
   const pending = stored.memory?.pending;
   if (pending) {
     const isWaiting = replicationStatus(view, transactionalId, pending.place) === 'waiting';
+    const overdueMs = pending.untilMs - stored.startMs - stored.timeoutMs;
+    if (isWaiting && pending.next.state === 'PrepareAbort' && overdueMs > maxAbortRetriesMs) return undefined;
     return {
       atMs: isWaiting ? Math.max(pending.untilMs, view.nowMs) : view.nowMs,
       cause: {

@@ -71,3 +71,18 @@ function transaction() {
     })),
   );
 }
+
+test('an abort that the followers do not replicate lets years pass, and ends when they return', async () => {
+  const read = `kafka-transactions ${servers} describe --transactional-id t`;
+  await all(
+    'kafka-lab init --seed 7 --profile 3.9-kraft --combined',
+    'kafka-lab produce a x --transactional-id t --end none',
+    'kafka-lab broker kill 2',
+    'kafka-lab fault cut 1 controllers',
+    'kafka-lab clock advance 876600h',
+    'kafka-lab fault clear',
+    'kafka-lab broker start 2',
+    'kafka-lab settle',
+  );
+  expect(await all(read)).toContain('CompleteAbort');
+});
