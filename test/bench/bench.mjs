@@ -20,8 +20,11 @@ for (const name of ['kafka-lab', 'kafka-topics', 'kafka-leader-election'])
 const bootstrap = ['--bootstrap-server', 'localhost:9092'];
 writeFileSync(
   join(work, 'memory.cjs'),
-  "process.on('exit', () => require('node:fs').writeFileSync(process.env.BENCH_MEMORY, " +
-    'String(process.resourceUsage().maxRSS)));',
+  // maxRSS can include the memory of the parent process, so Linux's own figure is better.
+  `const fs = require('node:fs');
+  const ownPeak = () => fs.existsSync('/proc') && /VmHWM:\\s*(\\d+)/.exec(fs.readFileSync('/proc/self/status'))[1];
+  const peak = () => String(ownPeak() || process.resourceUsage().maxRSS);
+  process.on('exit', () => fs.writeFileSync(process.env.BENCH_MEMORY, peak()));`,
 );
 
 function run(command, args, home, { memory = false } = {}) {
