@@ -68,7 +68,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   story: ['model', 'text'],
   store: ['cluster/controllers', 'jvm', 'log', 'model', 'profiles', 'protocol', 'story', 'text/phrase'],
   // What nodes measure, computed from the state and the history.
-  metrics: ['cluster', 'log', 'model', 'profiles', 'text/korean/'],
+  metrics: ['cluster', 'log', 'model', 'profiles', 'protocol/fields', 'text/korean/'],
   // What nodes log, computed from the history.
   nodeLogs: ['cluster', 'coordinators', 'jvm', 'log', 'model', 'profiles', 'protocol', 'text/visible'],
   runtime: [

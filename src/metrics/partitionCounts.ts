@@ -3,6 +3,7 @@ import type { PartitionTexts } from '../model/clusterState';
 import { requiredIsrSize } from '../model/effectiveConfig';
 import { hasStaleMetadata, partitionsKnownTo } from '../model/linkedNodes';
 import type { ClusterView } from '../model/turn';
+import { brokerIdList } from '../protocol/fields';
 
 /** The counts that a broker reports for its partitions (kafka.server.ReplicaManager). */
 export interface BrokerPartitions {
@@ -24,8 +25,6 @@ export class PartitionCounts {
   /** Partitions whose leader is not their first replica, except in topics that wait for their deletion. */
   withoutPreferredLeader = 0;
   private readonly byBroker = new Map<number, { -readonly [Name in keyof BrokerPartitions]: number }>();
-  /** A partition stores its broker ids as texts such as "1,2,3". Few texts differ, so the parsed lists are cached. */
-  private readonly idLists = new Map<string, readonly number[]>([['', []]]);
 
   /** By broker id, for brokers with stale metadata: the counts from that metadata, not from the current state. */
   private readonly staleCounts = new Map<number, BrokerPartitions>();
@@ -55,11 +54,8 @@ export class PartitionCounts {
 
   private add(topic: Topic, texts: PartitionTexts, minIsrOf: (leader: number, replicas: number) => number): void {
     const { leader } = texts;
-    const [replicas, isr, adding] = [texts.replicas, texts.isr, texts.adding].map((text) => this.idsOf(text)) as [
-      readonly number[],
-      readonly number[],
-      readonly number[],
-    ];
+    const replicas = brokerIdList(texts.replicas);
+    const isr = brokerIdList(texts.isr);
     this.partitions++;
     if (!topic.deleting) {
       if (leader === noLeader) this.offline++;
@@ -71,7 +67,7 @@ export class PartitionCounts {
     const minIsr = minIsrOf(leader, replicas.length);
     counts.leaders++;
     // Replicas that a reassignment adds do not count before it is complete.
-    if (isr.length < replicas.length - adding.length) counts.underReplicated++;
+    if (isr.length < replicas.length - brokerIdList(texts.adding).length) counts.underReplicated++;
     if (isr.length < minIsr) counts.underMinIsr++;
     if (isr.length === minIsr) counts.atMinIsr++;
   }
@@ -80,11 +76,5 @@ export class PartitionCounts {
     let counts = this.byBroker.get(brokerId);
     if (!counts) this.byBroker.set(brokerId, (counts = { ...noPartitions }));
     return counts;
-  }
-
-  private idsOf(text: string): readonly number[] {
-    let ids = this.idLists.get(text);
-    if (!ids) this.idLists.set(text, (ids = text.split(',').map(Number)));
-    return ids;
   }
 }

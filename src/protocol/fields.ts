@@ -15,9 +15,18 @@ export const zeroUuid: Uuid = 'AAAAAAAAAAAAAAAAAAAAAA';
  */
 export type BrokerIds = string;
 
+/** Even a big cluster usually has few different lists, so equal texts share one array. */
+const parsedIdLists = new Map<BrokerIds, readonly number[]>();
+const maxParsedIdLists = 10_000;
+
 /** The ids of a list, in its order. */
-export function brokerIdList(ids: BrokerIds): readonly number[] {
-  return ids === '' ? [] : ids.split(',').map(Number);
+export function brokerIdList(text: BrokerIds): readonly number[] {
+  let ids = parsedIdLists.get(text);
+  if (ids === undefined) {
+    ids = text === '' ? [] : text.split(',').map(Number);
+    if (parsedIdLists.size < maxParsedIdLists) parsedIdLists.set(text, ids);
+  }
+  return ids;
 }
 
 /** The replicas that must have a record before the leader answers: the whole ISR (-1), none (0), or the leader (1). */

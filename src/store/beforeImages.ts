@@ -1,10 +1,10 @@
 import type { Statement } from 'better-sqlite3';
 import type { Partition } from '../model/cluster';
 import { type ClusterRecord, type PartitionChangeRecord, type RecordReaders, readRecord } from '../model/records';
+import { brokerIdList } from '../protocol/fields';
 import { inDir, lostDirs } from './disksView';
 import { type ColumnValue, type RowImage, whereKey } from './images';
 import { lastProducerIdCounter } from './producerRows';
-import { idsFromText } from './rows';
 import type { StateView } from './stateView';
 
 const imagesPerText = 1000;
@@ -195,7 +195,7 @@ export class BeforeImages {
     const before = this.view
       .sql('SELECT replicas FROM partition WHERE topic = ? AND partition = ?')
       .get(topic, partition) as { replicas: string };
-    for (const broker of new Set([...idsFromText(before.replicas), ...replicas]))
+    for (const broker of new Set([...brokerIdList(before.replicas), ...replicas]))
       this.saveRow('replica', broker, topic, partition);
     this.saveRows('replica_dir', 'topic = ? AND partition = ?', topic, partition);
   }

@@ -1,14 +1,11 @@
 import type { Statement } from 'better-sqlite3';
 import type { Statements } from './connection';
 
-/** Values for some columns of the table `partition`. */
-export interface ColumnValues {
-  /** The names of the columns, separated by commas. */
-  readonly columns: string;
-  readonly values: readonly (string | number)[];
-}
-
+type Value = string | number;
 type Action = 'insert' | 'update';
+
+/** Values by the names of columns. A column whose value is undefined does not change. */
+export type ColumnValues = Readonly<Record<string, Value | undefined>>;
 
 /** Writes rows of the table `partition`. `topic` is the key of the topic's row. */
 export interface PartitionRows {
@@ -23,7 +20,15 @@ export class DirectPartitionRows implements PartitionRows {
 
   constructor(private readonly file: Statements) {}
 
-  write(action: Action, topic: number, partition: number, { columns, values }: ColumnValues): void {
+  write(action: Action, topic: number, partition: number, change: ColumnValues): void {
+    let columns = '';
+    const values: Value[] = [];
+    for (const column in change) {
+      const value = change[column];
+      if (value === undefined) continue;
+      columns += columns === '' ? column : `,${column}`;
+      values.push(value);
+    }
     let statement = this.statements[action].get(columns);
     if (!statement) this.statements[action].set(columns, (statement = this.file.sql(writeSql(action, columns, false))));
     statement.run(values, topic, partition);
@@ -32,16 +37,25 @@ export class DirectPartitionRows implements PartitionRows {
   flush(): void {}
 }
 
-/** All waiting changes of a partition, merged into one. Partitions with equal changes share one object. */
-interface MergedChange {
+/**
+ * The waiting changes of a partition, as a chain with one link for each value that was set. Partitions with equal
+ * changes share one chain.
+ */
+interface Change {
   readonly action: Action;
-  readonly byColumn: Readonly<Record<string, string | number>>;
-  /** The result of adding one more change, by the text of that change. */
-  readonly next: Map<string, MergedChange>;
+  /** The last value that was set, and the chain before it. The first link has none. */
+  readonly last?: { readonly column: string; readonly value: Value; readonly earlier: Change };
+  /** The chains that are one link longer, by the column and the value of that link. */
+  readonly longer: Record<string, Map<Value, Change>>;
 }
 
-/** The buffer flushes at this many MergedChange objects. This limits its memory if few changes are equal. */
-const maxMergedChanges = 10_000;
+const emptyChanges = (): Readonly<Record<Action, Change>> => ({
+  insert: { action: 'insert', longer: {} },
+  update: { action: 'update', longer: {} },
+});
+
+/** The buffer flushes at this many links. This limits its memory if few changes are equal. */
+const maxLinks = 20_000;
 
 /**
  * Collects changes until `flush`, which makes a long replay much faster. All changes of a partition become one, and
@@ -49,48 +63,58 @@ const maxMergedChanges = 10_000;
  */
 export class BufferedPartitionRows implements PartitionRows {
   /** By the topic's key, and then by the partition's number. */
-  private readonly waiting = new Map<number, Map<number, MergedChange>>();
-  private readonly empty: Readonly<Record<Action, MergedChange>> = {
-    insert: { action: 'insert', byColumn: {}, next: new Map() },
-    update: { action: 'update', byColumn: {}, next: new Map() },
-  };
-  private mergedCount = 0;
+  private readonly waiting = new Map<number, Map<number, Change>>();
+  private empty = emptyChanges();
+  private linkCount = 0;
 
   constructor(private readonly file: Statements) {}
 
-  write(action: Action, topic: number, partition: number, { columns, values }: ColumnValues): void {
+  write(action: Action, topic: number, partition: number, values: ColumnValues): void {
     // Only a damaged history creates a partition twice. SQLite must then see both rows, so that it refuses the second.
-    if (this.mergedCount >= maxMergedChanges || (action === 'insert' && this.waiting.get(topic)?.has(partition)))
-      this.flush();
+    if (this.linkCount >= maxLinks || (action === 'insert' && this.waiting.get(topic)?.has(partition))) this.flush();
     let ofTopic = this.waiting.get(topic);
     if (!ofTopic) this.waiting.set(topic, (ofTopic = new Map()));
-    const earlier = ofTopic.get(partition) ?? this.empty[action];
-    const text = columns + values.join(' ');
-    let merged = earlier.next.get(text);
-    if (!merged) {
-      const added = Object.fromEntries(columns.split(',').map((name, index) => [name, values[index]!]));
-      merged = { action: earlier.action, byColumn: { ...earlier.byColumn, ...added }, next: new Map() };
-      earlier.next.set(text, merged);
-      this.mergedCount++;
+    let change = ofTopic.get(partition) ?? this.empty[action];
+    for (const column in values) {
+      const value = values[column];
+      if (value !== undefined) change = this.withValue(change, column, value);
     }
-    ofTopic.set(partition, merged);
+    ofTopic.set(partition, change);
   }
 
   flush(): void {
+    if (this.waiting.size === 0) return;
     for (const [topic, ofTopic] of this.waiting) {
-      const groups = new Map<MergedChange, number[]>();
+      const groups = new Map<Change, number[]>();
       for (const [partition, change] of ofTopic)
         if (!groups.get(change)?.push(partition)) groups.set(change, [partition]);
-      for (const [{ action, byColumn }, partitions] of groups) {
-        const isList = partitions.length > 1;
-        this.file
-          .sql(writeSql(action, Object.keys(byColumn).join(), isList))
-          .run(Object.values(byColumn), topic, isList ? `[${partitions}]` : partitions[0]);
-      }
+      for (const [change, partitions] of groups) this.run(change, topic, partitions);
     }
     this.waiting.clear();
-    for (const { next } of Object.values(this.empty)) next.clear();
-    this.mergedCount = 0;
+    this.empty = emptyChanges();
+    this.linkCount = 0;
+  }
+
+  private withValue(earlier: Change, column: string, value: Value): Change {
+    const byValue = (earlier.longer[column] ??= new Map());
+    let change = byValue.get(value);
+    if (!change) {
+      byValue.set(value, (change = { action: earlier.action, last: { column, value, earlier }, longer: {} }));
+      this.linkCount++;
+    }
+    return change;
+  }
+
+  private run(change: Change, topic: number, partitions: readonly number[]): void {
+    const latest: Record<string, Value> = {};
+    for (let link = change.last; link; link = link.earlier.last) latest[link.column] ??= link.value;
+    // Sorted, so that equal sets of columns share one prepared statement.
+    const columns = Object.keys(latest).sort();
+    const values = columns.map((column) => latest[column]);
+    const isList = partitions.length > 1;
+    this.file
+      .sql(writeSql(change.action, columns.join(), isList))
+      .run(values, topic, isList ? `[${partitions}]` : partitions[0]);
   }
 }
 

@@ -1,10 +1,8 @@
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord, PartitionRecord } from '../model/records';
-import { BufferedPartitionRows, DirectPartitionRows, type PartitionRows } from './partitionRows';
-import { idsFromText } from './rows';
+import { brokerIdList } from '../protocol/fields';
+import { BufferedPartitionRows, type ColumnValues, DirectPartitionRows, type PartitionRows } from './partitionRows';
 import type { StateView } from './stateView';
-
-const epochColumns = 'leader_epoch,partition_epoch,controller_epoch';
 
 /** Applies records to the tables of partitions and replicas. */
 export class PartitionTables {
@@ -36,51 +34,20 @@ export class PartitionTables {
   }
 
   addPartition(record: PartitionRecord): void {
-    const { partitionId, leader, replicas, isr, leaderEpoch, partitionEpoch, controllerEpoch } = record;
     const topic = this.topicKey(record.topicId);
-    this.rows.write('insert', topic, partitionId, {
-      columns: `${epochColumns},leader,replicas,isr,preferred`,
-      values: [
-        leaderEpoch,
-        partitionEpoch,
-        controllerEpoch,
-        leader,
-        replicas.join(),
-        isr.join(),
-        preferredOf(replicas),
-      ],
-    });
-    this.addReplicas(topic, partitionId, replicas);
+    this.rows.write('insert', topic, record.partitionId, columnsOf(record));
+    this.addReplicas(topic, record.partitionId, record.replicas);
   }
 
   changePartition(record: PartitionChangeRecord): void {
     const topic = this.topicKey(record.topicId);
     const partition = record.partitionId;
-    // Only the columns that the record contains are set.
-    let columns = epochColumns;
-    const values: (string | number)[] = [record.leaderEpoch, record.partitionEpoch, record.controllerEpoch];
-    const set = (column: string, value: string | number | undefined) => {
-      if (value === undefined) return;
-      columns += `,${column}`;
-      values.push(value);
-    };
-    set('leader', record.leader);
-    set('isr', record.isr?.join());
-    set('elr', record.elr?.join());
-    set('last_known_elr', record.lastKnownElr?.join());
-    set('adding', record.addingReplicas?.join());
-    set('removing', record.removingReplicas?.join());
-    if (record.recovering !== undefined) set('recovering', Number(record.recovering));
-    if (record.replicas) {
-      set('replicas', record.replicas.join());
-      set('preferred', preferredOf(record.replicas));
-      this.replaceReplicas(topic, partition, record.replicas);
-    }
+    if (record.replicas) this.replaceReplicas(topic, partition, record.replicas);
     if (record.leader !== undefined) this.view.logCache.markChanged(topic, partition);
     // A new leader does not know yet where its followers' logs end.
     if (record.leader !== undefined && !this.view.hasNoLogs())
       this.view.sql('UPDATE log SET fetched_offset = -1 WHERE topic = ? AND partition = ?').run(topic, partition);
-    this.rows.write('update', topic, partition, { columns, values });
+    this.rows.write('update', topic, partition, columnsOf(record));
   }
 
   /** Empties the ELR and the last known ELR of a topic's partitions. An empty name means all topics. */
@@ -107,7 +74,7 @@ export class PartitionTables {
     const rows = this.view.sql('SELECT DISTINCT replicas FROM partition WHERE topic = ?').all(key) as {
       replicas: string;
     }[];
-    const brokers = new Set(rows.flatMap(({ replicas }) => idsFromText(replicas)));
+    const brokers = new Set(rows.flatMap(({ replicas }) => brokerIdList(replicas)));
     for (const broker of brokers) this.view.sql('DELETE FROM replica WHERE broker = ? AND topic = ?').run(broker, key);
     for (const table of ['replica_dir', 'log', 'acknowledged', 'refused', 'partition'])
       this.view.sql(`DELETE FROM ${table} WHERE topic = ?`).run(key);
@@ -119,7 +86,7 @@ export class PartitionTables {
     const select = this.view.sql('SELECT replicas FROM partition WHERE topic = ? AND partition = ?');
     const before = select.get(topic, partition) as { replicas: string };
     // A broker deletes the log of a replica that it no longer has.
-    for (const broker of idsFromText(before.replicas))
+    for (const broker of brokerIdList(before.replicas))
       for (const table of replicas.includes(broker) ? ['replica'] : ['replica', 'log', 'replica_dir'])
         this.view
           .sql(`DELETE FROM ${table} WHERE topic = ? AND partition = ? AND broker = ?`)
@@ -136,7 +103,21 @@ export class PartitionTables {
   }
 }
 
-/** The preferred leader. The list can be empty, because ZooKeeper mode accepts a partition without replicas. */
-function preferredOf(replicas: readonly number[]): number {
-  return replicas[0] ?? noLeader;
+/** The values that a record contains, by the names of their columns. */
+function columnsOf(record: Omit<PartitionChangeRecord, 'type'>): ColumnValues {
+  return {
+    leader_epoch: record.leaderEpoch,
+    partition_epoch: record.partitionEpoch,
+    controller_epoch: record.controllerEpoch,
+    leader: record.leader,
+    isr: record.isr?.join(),
+    elr: record.elr?.join(),
+    last_known_elr: record.lastKnownElr?.join(),
+    adding: record.addingReplicas?.join(),
+    removing: record.removingReplicas?.join(),
+    recovering: record.recovering === undefined ? undefined : Number(record.recovering),
+    replicas: record.replicas?.join(),
+    // The list can be empty, because ZooKeeper mode accepts a partition without replicas.
+    preferred: record.replicas && (record.replicas[0] ?? noLeader),
+  };
 }

@@ -1,6 +1,6 @@
 import type { Statement } from 'better-sqlite3';
+import { brokerIdList } from '../protocol/fields';
 import { type AddedImage, type Image, type PartitionImage, whereKey } from './images';
-import { idsFromText } from './rows';
 import type { StateView } from './stateView';
 
 /** The column for each letter in a PartitionImage. The epochs have no letters, because every image has them. */
@@ -63,12 +63,12 @@ export class RowRestorer {
       replicas: string;
     }[];
     for (const { partition, replicas } of rows)
-      for (const broker of idsFromText(replicas)) insert.run(broker, topic, partition);
+      for (const broker of brokerIdList(replicas)) insert.run(broker, topic, partition);
   }
 
   private deletePartition([, topic, partition, replicas]: AddedImage): void {
     this.view.sql('DELETE FROM partition WHERE topic = ? AND partition = ?').run(topic, partition);
-    for (const broker of idsFromText(replicas))
+    for (const broker of brokerIdList(replicas))
       this.view
         .sql('DELETE FROM replica WHERE broker = ? AND topic = ? AND partition = ?')
         .run(broker, topic, partition);

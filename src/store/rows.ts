@@ -1,6 +1,6 @@
 import type { ClusterNode, Partition, Topic } from '../model/cluster';
 import type { CleanedLog, EpochStart, ReplicaLog, StoredBatch } from '../model/log';
-import type { Acks } from '../protocol/fields';
+import { type Acks, brokerIdList } from '../protocol/fields';
 import { appendTimeFlag } from '../protocol/recordBatch';
 
 /** Columns of a PartitionRow, from table `partition` with the alias p. */
@@ -46,24 +46,13 @@ type PartitionLists = Pick<
 >;
 
 /** Parsed lists of broker ids. Even a big cluster has few different lists. */
-const idsCache = new Map<string, readonly number[]>();
 const listsCache = new Map<string, PartitionLists>();
 const maxCacheSize = 10_000;
-
-/** Parses a stored list of broker ids ("1,2,3"). */
-export function idsFromText(text: string): readonly number[] {
-  let ids = idsCache.get(text);
-  if (ids === undefined) {
-    ids = text === '' ? [] : text.split(',').map(Number);
-    if (idsCache.size < maxCacheSize) idsCache.set(text, ids);
-  }
-  return ids;
-}
 
 function listsFromText(text: string): PartitionLists {
   let lists = listsCache.get(text);
   if (lists === undefined) {
-    const [replicas, isr, elr, lastKnownElr, addingReplicas, removingReplicas] = text.split('|').map(idsFromText);
+    const [replicas, isr, elr, lastKnownElr, addingReplicas, removingReplicas] = text.split('|').map(brokerIdList);
     lists = {
       replicas: replicas!,
       isr: isr!,
@@ -185,7 +174,11 @@ export function cleanedText({ cleaned, original }: ReplicaLog): string {
 function cleanedFromText(text: string): CleanedLog | null {
   if (text === '') return null;
   const [cleaning, endOffset, segments = ''] = text.split(':');
-  return { cleaning: Number(cleaning), endOffset: Number(endOffset), segments: idsFromText(segments) };
+  return {
+    cleaning: Number(cleaning),
+    endOffset: Number(endOffset),
+    segments: segments === '' ? [] : segments.split(',').map(Number),
+  };
 }
 
 /** Converts a row to a replica's log. */

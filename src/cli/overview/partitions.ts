@@ -5,6 +5,7 @@ import { aliveBrokerIds } from '../../model/liveness';
 import { emptyLog, type ReplicaLog } from '../../model/log';
 import type { StoredCluster } from '../../model/storedCluster';
 import { isInternalTopic } from '../../model/topicNames';
+import { brokerIdList } from '../../protocol/fields';
 import { RoleCounter } from './roles';
 import { TopicCache } from './topicCache';
 
@@ -114,7 +115,6 @@ interface ClusterFacts {
   readonly lost: ReadonlyMap<string, number>;
   /** The partitions that have logs, as "topicId-partition". */
   readonly withLogs: ReadonlySet<string>;
-  readonly ids: IdListParser;
 }
 
 function factsOf(view: StoredCluster): ClusterFacts {
@@ -122,7 +122,6 @@ function factsOf(view: StoredCluster): ClusterFacts {
     alive: aliveBrokerIds(view),
     lost: view.ledger.lostCounts(),
     withLogs: view.hasNoLogs() ? new Set<string>() : view.partitionIdsWithLogs(),
-    ids: new IdListParser(),
   };
 }
 
@@ -140,15 +139,15 @@ function scanTopic(
   const minIsr = minInsyncReplicas(view, topic.name);
   counts.topicCount++;
   for (const texts of view.partitionTexts(topic)) {
-    const partition = partitionOverview(view, topic, texts, minIsr, facts);
-    roles.add(partition.leader, partition.isr, partition.replicas);
-    counts.add(partition);
-    const rank = rankOf(partition);
+    const health = healthOf(topic, texts, minIsr, facts);
+    roles.add(health.leader, health.isr, health.replicas);
+    counts.add(health);
+    const rank = rankOf(health);
     if (!scope || (rank === healthyRank && onlyProblems)) continue;
     const list = listedByRank[byName ? 0 : rank]!;
-    if (list.length < maxPartitions) list.push(partition);
+    if (list.length < maxPartitions) list.push(partitionOverview(view, topic, texts, health, facts));
   }
-  return { counts, roles, listedByRank: listedByRank };
+  return { counts, roles, listedByRank };
 }
 
 /** The rank of a partition without problems. It follows the five ranks in `rankOf`. */
@@ -156,7 +155,7 @@ const healthyRank = 5;
 const emptyRankLists = (): PartitionOverview[][] => Array.from({ length: healthyRank + 1 }, () => []);
 
 /** The rank of a partition's worst problem: 0 for the worst. */
-function rankOf({ offline, underMinIsr, lostRecords, underReplicated, notPreferred }: PartitionOverview): number {
+function rankOf({ offline, underMinIsr, lostRecords, underReplicated, notPreferred }: Health): number {
   const rank = [offline, underMinIsr, lostRecords > 0, underReplicated, notPreferred].indexOf(true);
   return rank < 0 ? healthyRank : rank;
 }
@@ -167,7 +166,7 @@ class Counts implements PartitionCounts {
   lostRecords = 0;
   readonly problems = { offline: 0, underMinIsr: 0, underReplicated: 0, notPreferred: 0 };
 
-  add(partition: PartitionOverview): void {
+  add(partition: Health): void {
     this.partitionCount++;
     this.lostRecords += partition.lostRecords;
     for (const problem of partitionProblems) if (partition[problem]) this.problems[problem]++;
@@ -181,29 +180,19 @@ class Counts implements PartitionCounts {
   }
 }
 
-function partitionOverview(
-  view: StoredCluster,
-  topic: Topic,
-  texts: PartitionTexts,
-  minIsr: number,
-  { alive, withLogs, lost, ids }: ClusterFacts,
-): PartitionOverview {
-  const [replicas, isr] = [ids.parse(texts.replicas), ids.parse(texts.isr)];
+/** The part of the overview that is needed to count a partition. The rest takes longer, and few partitions need it. */
+type Health = Omit<PartitionOverview, 'topic' | 'partition' | 'leaderEpoch' | 'offlineReplicas' | 'elr' | 'logs'>;
+
+function healthOf(topic: Topic, texts: PartitionTexts, minIsr: number, { alive, lost }: ClusterFacts): Health {
+  const { partition, leader } = texts;
+  const replicas = brokerIdList(texts.replicas);
+  const isr = brokerIdList(texts.isr);
   // A dead broker stays the leader until a controller replaces it. Then the partition is offline too.
-  const offline = !alive.has(texts.leader);
-  const { partition, leader, leaderEpoch } = texts;
-  const hasLogs = withLogs.size > 0 && withLogs.has(`${topic.topicId}-${partition}`);
-  const isOnline = (id: number) => alive.has(id) && !view.isOffline({ topicKey: topic.key, partition }, id);
-  const logs = hasLogs ? view.replicaLogs({ topicKey: topic.key, partition }) : undefined;
+  const offline = !alive.has(leader);
   return {
-    topic: topic.name,
-    partition,
     leader: leader === noLeader ? null : leader,
-    leaderEpoch,
     replicas,
     isr,
-    offlineReplicas: replicas.every(isOnline) ? noReplicas : replicas.filter((id) => !isOnline(id)),
-    elr: ids.parse(texts.elr),
     minIsr,
     offline,
     // Like kafka-topics --under-min-isr-partitions, this includes every partition without a leader.
@@ -211,6 +200,35 @@ function partitionOverview(
     underReplicated: isr.length < replicas.length,
     notPreferred: leader !== replicas[0],
     lostRecords: lost.size === 0 ? 0 : (lost.get(`${topic.key}-${partition}`) ?? 0),
+  };
+}
+
+function partitionOverview(
+  view: StoredCluster,
+  topic: Topic,
+  { partition, leaderEpoch, elr }: PartitionTexts,
+  health: Health,
+  { alive, withLogs }: ClusterFacts,
+): PartitionOverview {
+  const { leader, replicas, isr, minIsr, offline, underMinIsr, underReplicated, notPreferred, lostRecords } = health;
+  const hasLogs = withLogs.size > 0 && withLogs.has(`${topic.topicId}-${partition}`);
+  const isOnline = (id: number) => alive.has(id) && !view.isOffline({ topicKey: topic.key, partition }, id);
+  const logs = hasLogs ? view.replicaLogs({ topicKey: topic.key, partition }) : undefined;
+  return {
+    topic: topic.name,
+    partition,
+    leader,
+    leaderEpoch,
+    replicas,
+    isr,
+    offlineReplicas: replicas.every(isOnline) ? noReplicas : replicas.filter((id) => !isOnline(id)),
+    elr: brokerIdList(elr),
+    minIsr,
+    offline,
+    underMinIsr,
+    underReplicated,
+    notPreferred,
+    lostRecords,
     logs: logs ? replicas.map((id) => logOverview(logs.get(id) ?? emptyLog(id))) : noLogs,
   };
 }
@@ -221,14 +239,3 @@ function logOverview({ broker, startOffset, endOffset, highWatermark }: ReplicaL
 
 const noLogs: readonly LogOverview[] = [];
 const noReplicas: readonly number[] = [];
-
-/** Parses lists of broker ids such as "1,2,3". Equal texts give the same array, which saves memory. */
-class IdListParser {
-  private readonly lists = new Map([['', [] as readonly number[]]]);
-
-  parse(text: string): readonly number[] {
-    let list = this.lists.get(text);
-    if (!list) this.lists.set(text, (list = text.split(',').map(Number)));
-    return list;
-  }
-}
