@@ -17,7 +17,6 @@ import { localized } from './language';
 import { chosenNodes } from './metrics';
 import { sleepUntilChange } from './sleepUntilChange';
 
-/** The options of `kafka-lab log`. */
 export interface LogOptions extends FormatOption {
   readonly file?: LogFile;
   readonly follow?: boolean;
@@ -43,7 +42,7 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
   limitHeapGrowth();
   const { path } = context;
   const isJson = options.format === 'json';
-  /** If this list is defined, lines are collected here instead of being printed. */
+  /** If this list is defined, lines are collected here instead of being printed. Only the `last` ones are needed. */
   let pendingLines: (readonly [NodeLogLine, string])[] | undefined;
   const { last = Number.POSITIVE_INFINITY } = options;
   const onLine = (line: NodeLogLine, text: string): void => {

@@ -15,7 +15,6 @@ const joinLimitMs = 60_000;
 /** Duration of a controlled shutdown, ms of cluster time. */
 export const shutdownMs = 500;
 
-/** The kind of node that a command is about. */
 export type Role = 'broker' | 'controller';
 
 /**
@@ -48,7 +47,7 @@ export function changeNodes(
   }
 }
 
-/** The refusal of a start that Kafka would begin. `changeNodes` stores the failure for the node's log. */
+/** Kafka's process would start and then exit with an error. `changeNodes` stores the failure for the node's log. */
 export class RefusedStart extends CliRefusal {
   constructor(
     text: Message,

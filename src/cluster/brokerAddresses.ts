@@ -110,7 +110,7 @@ export function addressProblem(
       return problem(
         ['port {0} is taken by {1}', port, portOwner ? ['node {0}', portOwner.id] : 'ZooKeeper'],
         listener,
-        true,
+        /* isTaken */ true,
       );
   }
   return conflict === undefined ? undefined : problem(verbatim(conflict));

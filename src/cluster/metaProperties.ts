@@ -43,7 +43,7 @@ export function ownerProblem(
   );
 }
 
-/** Why a KRaft node cannot start with its directories. */
+/** Why a KRaft node cannot start. */
 export interface StorageProblem {
   /** Kafka's error message. */
   readonly message: string;

@@ -1,7 +1,10 @@
 import type { ElectionType } from '../protocol/fields';
 import type { Listener } from './listeners';
 
-/** Why Kafka's process exits during its start. The fields have the values for its log lines. */
+/**
+ * Why Kafka's process exits during its start, with the values for its log lines. 'other-cluster': the disks are
+ * formatted for another cluster. 'wrong-storage': meta.properties is missing or wrong in another way.
+ */
 export type StartFailure =
   | { readonly reason: 'invalid-setting'; readonly exceptionClass: string; readonly message: string }
   | { readonly reason: 'full-disk' | 'failed-dirs' | 'other-cluster' | 'id-taken' }
@@ -18,7 +21,7 @@ export type StartFailure =
 /** A node's process has started and has exited with an error. */
 export type FailedStart = StartFailure & { readonly kind: 'start'; readonly nodeId: number };
 
-/** A client has asked for leader elections, and the controller could not or need not do all of them. */
+/** A client has asked for leader elections, and some of them were impossible or unnecessary. */
 export interface FailedElection {
   readonly kind: 'election';
   readonly electionType: ElectionType;
@@ -34,7 +37,6 @@ export interface FailedElection {
  */
 export type FailedAction = FailedStart | FailedElection;
 
-/** A stored FailedAction. */
 export interface FailedActionEntry {
   readonly id: number;
   /** The action happened before the record with this offset. */

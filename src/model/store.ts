@@ -55,17 +55,14 @@ export interface Appender extends BatchStorage, FailureStorage {
   finishCommand(effect: CommandEffect): void;
 }
 
-/** What a command did in one transaction. */
 export interface CommandEffect {
   /** The transaction changed something, possibly only the clock. */
   readonly hasEffect: boolean;
   /** The command itself changed the cluster. False if it only read the cluster, even if time passed meanwhile. */
   readonly isChange: boolean;
-  /** The transaction wrote records. */
   readonly hasRecords: boolean;
 }
 
-/** A command that was undone or redone. */
 export interface UndoRedoCommand {
   /** The arguments as the user typed them. */
   readonly words: readonly string[];

@@ -11,7 +11,7 @@ const hashOf = (item: Item): number => ('topicPartition' in item ? item.topicPar
 /** The order of partitions in a java.util.HashMap whose first `putAll` added `firstCount` of them. */
 export const javaMapOrder = <T extends Item>(items: readonly T[], firstCount: number): readonly T[] =>
   javaHashOrder(items, hashOf, Math.floor(firstCount / 0.75) + 1);
-/** The order of partitions in a part of an immutable Scala collection that has more than four items. */
+/** The order in Scala's immutable collections of more than four items. A filtered subset keeps this order. */
 export const trieOrder = <T extends Item>(items: readonly T[]): readonly T[] => scalaTrieOrder(items, hashOf);
 /** The order of partitions in Scala's mutable maps and sets. */
 export const mutableMapOrder = <T extends Item>(items: readonly T[]): readonly T[] => scalaMutableOrder(items, hashOf);

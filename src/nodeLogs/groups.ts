@@ -13,7 +13,7 @@ import type { LoggedNode, LoggedPartition, LoggedTopic, Replica } from './state'
 /** Writes a passage (a named group of lines in fixtures/logs) to the log of a coordinator. */
 type PassageWriter = (passage: string, ...values: readonly object[]) => void;
 
-/** A broker loads or unloads the groups of the internal partitions whose state it has just applied. */
+/** A broker has applied new states of these replicas. It loads or unloads their groups and transactions. */
 export function logCoordinatorChanges(cluster: LoggedCluster, replicas: readonly Replica[]): void {
   for (const replica of replicas) {
     const { topic } = replica.topicPartition;

@@ -12,7 +12,6 @@ import type { LoggedNode, LoggedPartition, LoggedTopic, Replica } from './state'
 import { type LineKind, type LineTemplate, LogTemplates, type TemplateValues } from './templates';
 import type { LogTexts } from './texts';
 
-/** A line of a node's log. */
 export interface NodeLogLine extends Omit<LineKind, 'isImportant'> {
   /** Cluster time, ms. */
   readonly timeMs: number;
@@ -64,7 +63,6 @@ export class LoggedCluster {
   hasQuorum = false;
   /** The voters of a dynamic quorum. Undefined for a static quorum, in which every controller is a voter. */
   voterIds: readonly number[] | undefined;
-  /** The number of metadata records that have been read so far. */
   metadataRecordCount = 0;
   /** The level of the feature metadata.version. Undefined until a record sets it. */
   metadataLevel: number | undefined;
@@ -201,7 +199,7 @@ export class LoggedCluster {
   get timerKind(): DueCause['rule'] | undefined {
     return this.cause.kind === 'due' ? this.cause.rule : undefined;
   }
-  /** The active controller. */
+  /** The winner of the last election. Its process may be down. */
   get controller(): LoggedNode | undefined {
     return this.nodes.get(this.lastElection.id);
   }

@@ -164,6 +164,7 @@ export class NodeLogs {
       discoverController(cluster, node);
       if (cluster.hasControllerLink(node)) for (const action of node.memory.waitingActions.splice(0)) action();
     }
+    // `reaction` logs how the controller handled the last event.
     cluster.reaction?.();
     cluster.reaction = undefined;
     (cluster.hasQuorum ? logQuorumDecisions : logZooKeeperDecisions)(cluster, next);

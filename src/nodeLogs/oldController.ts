@@ -5,7 +5,8 @@ import { replicaLogOf } from './state';
 
 /**
  * ZooKeeper mode: a controller that was replaced reaches ZooKeeper again. It fails to write the ISR changes that its
- * own broker has asked for meanwhile. Then it sends UpdateMetadata for them, which the brokers refuse.
+ * own broker (`peer`) has asked for meanwhile. Then it sends UpdateMetadata for them, which the brokers refuse. A name
+ * such as 'old-controller' selects a group of log lines in fixtures/logs.
  */
 export function logOldController(record: RecordOf<'ControllerFencedRecord'>, cluster: LoggedCluster): void {
   const peer = cluster.nodes.get(record.brokerId);

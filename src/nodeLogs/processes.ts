@@ -71,7 +71,7 @@ function start(cluster: LoggedCluster, node: LoggedNode): void {
 
 /**
  * A starting broker loads the logs in its directories (LogManager.startup).
- * @param fullDirs the directories in which it tries to recover logs and fails
+ * @param fullDirs given only if the start fails: the directories that have no space to recover logs
  */
 export function loadLogs(cluster: LoggedCluster, node: LoggedNode, fullDirs?: ReadonlySet<string>): void {
   node.memory.isReady = true;

@@ -11,6 +11,7 @@ export function subjectOfLine({ passages, definitions }: LogTexts, line: string)
   let best: { readonly subject?: string; readonly score: number } = { score: minMatchLength - 1 };
   for (const { subject, rows } of passages.values())
     for (const { kind, name, text } of rows) {
+      // An 'include' row only inserts another passage. In the other rows, `name` selects the logger.
       if (kind === 'include') continue;
       // The definition of a logger is its class name, followed by the template for the prefix of its messages.
       const loggers = definitions.get(name)!.map((row) => row.text.split(' '));

@@ -41,6 +41,7 @@ export interface LoggedTopic extends Pick<Partition, 'topicKey' | 'topicId' | 't
 export class NodeMemory {
   /** The broker has loaded its logs, and applies the controller's decisions. */
   isReady = false;
+  /** The node has logged the last line of its startup. */
   hasStarted = false;
   isShuttingDown = false;
   /** ZooKeeper mode: numbers the requests that the controller sends to this broker. */
@@ -49,7 +50,7 @@ export class NodeMemory {
   hasPartitionMetadata = false;
   /** ZooKeeper mode: the template values of the oldest request of the controller that this broker has not answered. */
   unansweredRequest: object | undefined;
-  /** ZooKeeper mode: the partitions that a controller which was cut off led when its session ended. */
+  /** ZooKeeper mode: the partitions that this broker led when it lost its session as the running controller. */
   ledAtSessionEnd: ReadonlyMap<LoggedPartition, PartitionState> = new Map();
   /** KRaft controller: how many of the cluster's `replayPassages` this process has logged. */
   replayedCount = 0;

@@ -30,6 +30,7 @@ export function receiveLeaderAndIsr(cluster: LoggedCluster, node: LoggedNode, st
   const leaders = replicasInRole(true);
   fenceSlowFetches(cluster, node, states);
   stopFetching(cluster, leaders);
+  // Without leaders, this logs nothing.
   cluster.write(leaders[0]?.node, 'leaders-stop-fetching', { count: leaders.length });
   for (const replica of leaders) {
     const wasLeader = replica.appliedState?.leader === node.id;
@@ -45,7 +46,7 @@ export function receiveLeaderAndIsr(cluster: LoggedCluster, node: LoggedNode, st
     replica.appliedState ??= { ...state, leaderEpoch: -1 };
     return false;
   });
-  removeFetchers(cluster, mutableMapOrder(followers), 'HashSet');
+  removeFetchers(cluster, mutableMapOrder(followers), /* setName */ 'HashSet');
   if (accepted.length > leaders.length) cluster.write(node, 'followers-stop-fetching', { count: followers.length });
   if (!node.memory.isShuttingDown) addFetchers(cluster, node, immutableMapOrder(followers));
   shutDownFetchers(cluster, node);

@@ -153,7 +153,7 @@ export function logOfflineReplicas(cluster: LoggedCluster, peer: LoggedNode, dir
   setReaction(cluster, () => {
     sendLeaderAndIsr(cluster, cluster.partitionsOn(peer), (node) => node === peer);
     cluster.write(cluster.controller, 'dir-failure-noticed', { peer });
-    // The controller deletes the notification, which triggers its watch again.
+    // The controller deletes the notification. That triggers its watch again, with an empty list of brokers.
     cluster.write(cluster.controller, 'dir-failure-noticed', { peer: [] });
     handleFailedDirs(cluster, peer, new Set([dir]));
   });

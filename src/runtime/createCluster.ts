@@ -29,7 +29,6 @@ import { draftName, removeDrafts } from './drafts';
 import { requireTrusted } from './ownership';
 import { SeededRandom } from './seededRandom';
 
-/** The settings of a new cluster. */
 export interface NewCluster extends Omit<ClusterPlan, 'directoryIdRandom'> {
   readonly profile: Profile;
   readonly seed: bigint;
@@ -40,7 +39,6 @@ export interface NewCluster extends Omit<ClusterPlan, 'directoryIdRandom'> {
   readonly words: readonly string[];
 }
 
-/** A cluster's settings in the form in which its file stores them. */
 type StoredPlan = Omit<NewCluster, 'profile' | 'seed'> & { readonly profile: ProfileId; readonly seed: string };
 
 /** Parses the settings with which a cluster was created, to create it again. Its file has them in the `meta` table. */

@@ -86,6 +86,7 @@ export class SqliteAppender implements Appender {
   }
 
   beginCommand(words: readonly string[] | undefined, meta: Readonly<Record<string, string>>): void {
+    // The changes so far were made by timers. Undo reverts them with the previous command.
     this.commands.saveDueChanges(this.images);
     this.command = words && this.commands.captureStart(words, meta);
   }

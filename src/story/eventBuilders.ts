@@ -18,7 +18,7 @@ const processTexts: Readonly<Record<ProcessState, Phrase>> = {
 
 /**
  * Creates the events for each record type. Story itself handles TopicRecord, PartitionRecord and PartitionChangeRecord.
- * The last argument of `nodeEvent` and `basicEvent` is not printed. It is the key by which similar events are grouped.
+ * The first argument of `nodeEvent` and `basicEvent` is the event's kind. The last is a key for grouping, not printed.
  */
 export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = {
   *RegisterNodeRecord({ id, role, rack }) {
@@ -36,7 +36,8 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
     yield nodeEvent('session', facts, brokerId, ['registered (broker epoch {0})', brokerEpoch], 'registered');
   },
   *UnregisterBrokerRecord({ brokerId, byHand }, facts) {
-    // A clean shutdown closes the session. In KRaft, an expired session only fences the broker.
+    // Only ZooKeeper mode has control requests. In KRaft, an expired session only fences the broker.
+    // A clean shutdown closes the session.
     const hasExpired = facts.hasControlRequests() && nodeOf(facts, brokerId)?.process !== 'stopped';
     const what: Phrase = byHand
       ? ['no longer registered: its znode was deleted by hand']

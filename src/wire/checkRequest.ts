@@ -74,7 +74,10 @@ function* elementContexts(path: readonly string[], current: CheckContext, depth 
     yield* elementContexts(path, { ...current, element, siblings, parent: current.element }, depth + 1);
 }
 
-/** The values of the checked field. If the element has no such field, the request's field is used. */
+/**
+ * The values of the checked field. If the element has no such field, the request's field is used. A path that ends with
+ * "configs.name" gives one value for each item of `configs`.
+ */
 function valuesOf(path: readonly string[], { element, request }: CheckContext): readonly unknown[] {
   const [name, ...inner] = path.filter((step) => !step.endsWith('[]')) as [string, ...string[]];
   const value = name in element ? element[name] : request[name];
@@ -132,7 +135,6 @@ function mergeRefused(
   return { ...refused, ...answered, [responseList.name]: parts.sort((a, b) => indexes.get(a)! - indexes.get(b)!) };
 }
 
-/** Fields that identify an element. */
 const identityFields = [
   'name',
   'topic',

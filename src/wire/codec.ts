@@ -101,7 +101,7 @@ function array({ write, read }: Codec, isFlexible: boolean, isNullable: boolean)
       // The length is written first. An iterable that is not an array has no length, so copy it into an array.
       const elements =
         value === null || Array.isArray(value) ? (value as unknown[] | null) : [...(value as Iterable<unknown>)];
-      to.size(elements?.length ?? null, isFlexible, 32);
+      to.size(elements?.length ?? null, isFlexible, /* bits */ 32);
       if (elements) for (const element of elements) write(to, element);
     },
     read: (from) => {
@@ -114,7 +114,7 @@ function array({ write, read }: Codec, isFlexible: boolean, isNullable: boolean)
   };
 }
 
-/** Handles a null array in a message. @throws MalformedMessage if the field is not nullable */
+/** @throws MalformedMessage if the array is not nullable */
 function nullArray(isNullable: boolean): null {
   if (isNullable) return null;
   throw new MalformedMessage('a non-nullable array is null');

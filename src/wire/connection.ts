@@ -11,7 +11,6 @@ import type { EncodedResponse, Requests } from './requests';
 /** Maximum number of bytes that a client may send while it still waits for an answer. */
 const maxBufferedBytes = 1 << 20;
 
-/** The server's callbacks for a connection. */
 export interface ConnectionEvents {
   /** Bytes have arrived from the client, so there may be requests to answer. */
   onData(connection: Connection): void;
@@ -40,7 +39,7 @@ export class Connection {
   private waiting: WaitingRequest | undefined;
   /** The next complete request. It starts with its API key, an int16. */
   private frame: Buffer | undefined;
-  /** The reason for closing the connection after the last answers are sent. */
+  /** If this reason is set, the next `send` closes the connection. */
   private closeReason: string | undefined;
   private isClosed = false;
   /** Wall time (ms) since which only a part of the next request has arrived. Undefined if there is no such part. */
@@ -127,7 +126,6 @@ export class Connection {
     if (this.closeReason !== undefined) this.end(this.closeReason);
   }
 
-  /** Closes the connection. */
   end(reason: string): void {
     if (this.isClosed) return;
     this.isClosed = true;

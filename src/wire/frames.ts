@@ -1,6 +1,5 @@
 import { MalformedMessage } from './bytes';
 
-/** Size of the length before each request, bytes. */
 const lengthBytes = 4;
 
 /** Splits the received bytes into requests. Each one starts with its length. */

@@ -7,7 +7,6 @@ import { zeroUuid } from '../protocol/fields';
 import { timestampErrors } from './recordTimestamps';
 import type { MessageData } from './versionConversion';
 
-/** The context in which a value is checked. */
 export interface CheckContext {
   readonly view: ClusterView;
   /** The id of the node that received the request. */
@@ -83,12 +82,12 @@ const ifLeader =
 
 /** The first version of ListOffsets that supports each special timestamp (KafkaApis.handleListOffsetRequest). */
 const firstVersionByTimestamp: Readonly<Record<number, number>> = {
-  [-1]: 0,
-  [-2]: 0,
-  [-3]: 7,
-  [-4]: 8,
-  [-5]: 9,
-  [-6]: 11,
+  [-1]: 0, // latest
+  [-2]: 0, // earliest
+  [-3]: 7, // max timestamp
+  [-4]: 8, // earliest local
+  [-5]: 9, // latest tiered
+  [-6]: 11, // earliest pending upload
 };
 
 const quotaTypes: readonly unknown[] = ['user', 'client-id', 'ip'];
@@ -98,7 +97,7 @@ const entityText = (value: unknown) =>
     .map(({ entityType, entityName }) => `${String(entityType)}=${String(entityName)}`)
     .join(', ');
 
-/** The conditions of the table in requestChecks, by their text. */
+/** The table in requestChecks.ts names these conditions. In a request, the number -1 usually means "not given". */
 export const conditions: Readonly<Record<string, Condition>> = {
   // Brokers also refuse an empty string. kafka-lab allows it, so that clients that worked with earlier releases of
   // kafka-lab keep working.

@@ -1,6 +1,5 @@
 import type { MessageReader } from './bytes';
 
-/** The header of a received request. */
 export interface ReceivedHeader {
   readonly name: string;
   readonly version: number;

@@ -22,13 +22,11 @@ import { usesTopicIds, withIds, withNames } from './topicIds';
 import type { Codec } from './types';
 import { downgradeResponse, type MessageData, upgradeRequest } from './versionConversion';
 
-/** A request with its outcome. */
 export interface Exchange {
   readonly header: ReceivedHeader;
   readonly answer: Answer<EncodedResponse>;
 }
 
-/** An encoded response. */
 export interface EncodedResponse {
   /** The bytes with their length before them. Undefined if no response is sent. */
   readonly bytes: Buffer | undefined;
@@ -47,7 +45,6 @@ const firstVersionWithSessions = 7;
 /** How long to wait for a controller if the request has no timeout, ms (default.api.timeout.ms). */
 const defaultWaitMs = 60_000;
 
-/** Settings for answering requests. */
 export interface RequestOptions extends AdvertiseOptions {
   /** Clients may not change anything. */
   readonly isReadOnly: boolean;
@@ -140,8 +137,8 @@ export class Requests {
         const hinted = withLeaderHints(name, version, withRefusals, view, connection);
         const detailed =
           name === 'DescribeConfigs' ? withConfigDetails(view, received, hinted, this.options.documentation) : hinted;
-        const complete = withAuthorizedOperations(view, name, received, detailed);
-        const withTopicIds = withIds(name, complete, (topic) => view.topic(topic)?.topicId);
+        const withOperations = withAuthorizedOperations(view, name, received, detailed);
+        const withTopicIds = withIds(name, withOperations, (topic) => view.topic(topic)?.topicId);
         const isKraft = view.controller.quorum.holdsMetadata;
         return isKraft ? withBrokerAsController(name, withTopicIds) : withTopicIds;
       });
@@ -224,6 +221,7 @@ export class Requests {
  * Whether a request may change the cluster. FindCoordinator does not count, although it can create an internal topic.
  */
 function isChange(name: ApiName, request: MessageData): boolean {
+  // `by` says which node answers. The values for handlers that only read end with '-read-only'.
   const { by } = handlerOf(name, { ...request, allowAutoTopicCreation: false } as unknown as Request<ApiName>);
   return name !== 'FindCoordinator' && (by === 'receiving-node' || by === 'controller');
 }

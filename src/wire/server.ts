@@ -9,7 +9,6 @@ import { Connection, type ConnectionEvents } from './connection';
 import type { ReceivedHeader } from './requestHeader';
 import { type RequestOptions, Requests } from './requests';
 
-/** The cluster behind the server, with its change counter. */
 export interface ServedCluster extends ClusterHost {
   /** Runs an action in one SQLite transaction. */
   inOneTransaction<T>(action: () => T): T;
@@ -31,7 +30,6 @@ export interface ServerOptions extends RequestOptions {
   readonly requestTimeoutMs: number;
 }
 
-/** Callbacks for events at the ports, for example to log them. */
 export interface ServerEvents {
   portOpened(nodeId: number, port: number): void;
   portClosed(nodeId: number, port: number): void;
@@ -65,7 +63,7 @@ export class WireServer implements ConnectionEvents {
   private readonly ports = new Map<number, Port>();
   /** The open connections, each with its client's "address:port". */
   private readonly connections = new Map<Connection, string>();
-  /** Connections that have received data since the last `work`. */
+  /** Connections that have received data since `work` last ran. */
   private readonly connectionsWithData = new Set<Connection>();
   private timer: NodeJS.Timeout | undefined;
   private isWorkScheduled = false;
@@ -88,7 +86,6 @@ export class WireServer implements ConnectionEvents {
     this.work();
   }
 
-  /** Closes all ports and connections. */
   stop(): void {
     this.isStopped = true;
     clearTimeout(this.timer);
@@ -193,7 +190,7 @@ export class WireServer implements ConnectionEvents {
    * real kernel still accepts connections.
    */
   private updatePorts(): void {
-    const runningNodes = this.cluster.read(listeners);
+    const runningNodes = this.cluster.read(runningNodesByPort);
     for (const [port, { server, nodeId }] of this.ports) {
       if (runningNodes.get(port) === nodeId) continue;
       this.ports.delete(port);
@@ -235,8 +232,7 @@ export class WireServer implements ConnectionEvents {
   }
 }
 
-/** Running nodes by the ports of their listeners. */
-function listeners(view: ClusterView): ReadonlyMap<number, number> {
+function runningNodesByPort(view: ClusterView): ReadonlyMap<number, number> {
   const addresses = new Addresses(view);
   const running = view.nodes().filter(hasProcess);
   return new Map(running.flatMap((node) => addresses.portsOf(node).map((port) => [port, node.id] as const)));

@@ -2,13 +2,11 @@ import type { Outage } from './outages';
 
 /** The number of partitions for each kind of outage. A partition counts only for its worst outage. */
 export interface OutageCounts {
-  /** Without a leader until a broker returns. */
+  /** No leader until a broker returns. */
   readonly offline: number;
-  /** They have a leader, but writes with acks=all fail until a broker returns. */
+  /** Writes with acks=all fail until a broker returns. */
   readonly belowMinIsr: number;
-  /**
-   * They have a leader, but writes with acks=all time out, because no controller can remove a dead broker from the ISR.
-   */
+  /** Writes with acks=all time out, because no controller can remove a dead broker from the ISR. */
   readonly waiting: number;
   /** Temporarily without a leader or below min.insync.replicas. */
   readonly interrupted: number;

@@ -54,7 +54,7 @@ export interface Reassignment {
   readonly partitions: readonly Move[];
 }
 
-/** The options of kafka-reassign-partitions that a rehearsal accepts. */
+/** The supported options of kafka-reassign-partitions. */
 export interface ReassignOptions {
   readonly throttle?: number;
   readonly additional?: boolean;
@@ -156,9 +156,9 @@ function planTraffic(view: ClusterView, targets: readonly ZnodeReassignment[]) {
   const serving = servingBrokerIds(view);
   const trafficOf = (broker: number) =>
     traffic.get(broker) ?? traffic.set(broker, { broker, sentBytes: 0, receivedBytes: 0 }).get(broker)!;
-  const addTraffic = (partition: Partition, targets: readonly number[]) => {
+  const addTraffic = (partition: Partition, brokerIds: readonly number[]) => {
     let sum = 0;
-    for (const id of targets) {
+    for (const id of brokerIds) {
       const bytes = serving.has(id) && !partition.isr.includes(id) ? missingBytes(view, partition, id) : 0;
       if (bytes === 0) continue;
       trafficOf(partition.leader).sentBytes += bytes;

@@ -14,7 +14,6 @@ export interface Delivery {
   /** The encoded batch. It gets the producer id and epoch when it is sent for the first time. */
   bytes?: Uint8Array;
   attempts: number;
-  /** The error of the last attempt. */
   lastFailure?: BatchResult;
   /** Cluster time (ms) of the next attempt. */
   notBeforeMs: number;

@@ -9,10 +9,9 @@ const metadataBackoffMs = 100;
 
 const invalidTopic = 'org.apache.kafka.common.errors.InvalidTopicException';
 
-/** A partition in a producer's metadata. */
 export interface PartitionLeader {
   readonly partition: number;
-  /** Broker id, or -1. */
+  /** Broker id, or -1 without a leader. */
   readonly leader: number;
 }
 

@@ -111,7 +111,7 @@ const missingKey = (decoder: string) => (offset: number) => ({
   message: `Failed to decode message at offset ${offset} using ${decoder} decoder (message had a missing key)`,
 });
 
-/** The messages of each release. */
+/** Each release sets only its differences from the previous one. */
 export const dumpRules = factsByRelease<DumpRules>({
   '2.8': {
     startOffsetLabel: 'Starting',
@@ -155,7 +155,7 @@ export const dumpRules = factsByRelease<DumpRules>({
     corruptionMessage: ({ message }) => message,
     missingKey: missingKey('offset topic'),
     groupKey: (record) => versionedJson(groupKey(record), 'type'),
-    groupValue: (record) => versionedJson(groupValue(record, 'decoded')),
+    groupValue: (record) => versionedJson(groupValue(record, /* format of members' bytes */ 'decoded')),
   },
   '4.1': { printsLeaderChanges: true, missingKey: missingKey('the specified'), transactionFormat: 'json' },
   '4.3': {
@@ -168,7 +168,6 @@ export const dumpRules = factsByRelease<DumpRules>({
   },
 });
 
-/** The classes that --value-decoder-class and --key-decoder-class accept. */
 interface DecoderClasses {
   readonly package: string;
   /** The old package of these classes. It still works, with a warning. */
@@ -191,7 +190,7 @@ const classCastError = (className: string) => ({
   message: `class ${className}`,
 });
 
-/** The decoder classes of each release. */
+/** The classes that --value-decoder-class and --key-decoder-class accept. */
 export const decoderClasses = byRelease<DecoderClasses>({
   '2.8': { package: earlyPackage, invalidClassException: oldDecoderError },
   '3.9': { package: laterPackage, movedFrom: earlyPackage, invalidClassException: oldDecoderError },
