@@ -111,7 +111,7 @@ function* partitionsOf(restarts: readonly Restart[]): Iterable<Outage & { readon
 
 /** Runs `action` on a copy of the cluster. The copy has a manual clock, so that the times are exact. */
 function onCopy<T>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
-  // By default V8 lets the heap grow to four times its live data, and the state of every partition stays live here.
+  // Saves memory. A rehearsal keeps the state of all partitions, and V8 lets the heap grow to four times its live data.
   setFlagsFromString('--heap-growing-percent=50');
   return inScratchFolder('trial', async (folder) => {
     const copy = clusterFileIn(folder);

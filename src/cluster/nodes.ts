@@ -136,7 +136,7 @@ export function registerBroker(turn: Turn, node: ClusterNode): void {
 /** The part of an error message that lists the commands which format a node's directories. */
 function formatAdvice(turn: Turn, node: ClusterNode, problem: StorageProblem): Message {
   const { id, role } = node;
-  // With 'none', formatting does not help, because a directory is already formatted for another node or cluster.
+  // 'none' means that a directory is already formatted for another node or cluster. Then formatting does not help.
   if (problem.unformatted === 'none')
     return ['Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted', id];
   const file = `server-${id}.properties`;

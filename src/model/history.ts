@@ -17,13 +17,10 @@ export interface HistoryEntry {
 export interface HistoryFilter {
   readonly firstOffset?: number;
   readonly lastOffset?: number;
-  /**
-   * Records of partitions with this number. Records that concern a whole topic or every partition are also included.
-   */
+  /** Records of partitions with this number. Records that concern a whole topic or every partition are included. */
   readonly partition?: number | undefined;
   /** Records with this topic id. Records of lost disks are included, because they concern every topic. */
   readonly topicId?: string;
-  /** Only records of this type. */
   readonly type?: RecordType;
 }
 
@@ -36,7 +33,7 @@ export interface PastMoment {
   readonly cause: RecordCause;
 }
 
-/** One step of a replay: a command, or a timer that caused an event. It includes all records up to the next step. */
+/** A part of the history. It begins with a command or with a timer that caused an event, and ends at the next step. */
 export interface PastStep {
   /** The offset of its last record in the history. */
   readonly lastOffset: number;
@@ -55,15 +52,13 @@ export interface History {
   records(filter?: HistoryFilter): Iterable<HistoryEntry>;
   /** The records that caused the events of the topics with this name, or of one partition. */
   recordsOfTopic(topic: string, partition?: number): Iterable<HistoryEntry>;
-  /** The starts and elections that failed between the records, from this id on. */
+  /** The failed starts and elections whose id is at least `firstId`. They are stored apart from the records. */
   failedActions(firstId: number): readonly FailedActionEntry[];
   /** The offset of the last record; -1 if there is none. */
   lastOffset(): number;
   nextOffset(): number;
-  /**
-   * The ids of the causes that are timers of these kinds. A `rule` is the kind of a timer, such as 'session-expired'.
-   */
-  causeIdsOfTimers(rules: readonly DueCause['rule'][]): ReadonlySet<number>;
+  /** The ids of the causes that are timers of these kinds, such as 'session-expired'. */
+  causeIdsOfTimers(timerKinds: readonly DueCause['rule'][]): ReadonlySet<number>;
   /** The whole history, divided into steps. */
   timelineSteps(): readonly PastStep[];
   lastCommand(translate?: Translator): LastCommand | undefined;

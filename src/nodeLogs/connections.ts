@@ -28,6 +28,7 @@ const heartbeatTimeoutMs = 4500;
 interface FailedConnection {
   /** The name of the lines in fixtures/logs that the node writes at each attempt. */
   readonly passage: string;
+  /** The node at the other end. If there is no single such node, this is the node that logs. */
   readonly peer: LoggedNode;
   /** The time until the node first logs the failure. */
   readonly firstDelayMs: number;
@@ -65,7 +66,7 @@ export function routeTo(cluster: LoggedCluster, node: LoggedNode, peer: LoggedNo
   return new Addresses(nodesView(cluster)).route(node as unknown as ClusterNode, peer.address);
 }
 
-/** Whether the advertised address of `peer` leads to no listener when `node` connects to it. */
+/** Whether `node` reaches no listener at the advertised address of `peer`. Then `end` is the reason, as a string. */
 function isUnreachable(cluster: LoggedCluster, node: LoggedNode, peer: LoggedNode): boolean {
   return typeof routeTo(cluster, node, peer).end === 'string';
 }
@@ -136,7 +137,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
       };
     else if (peer.isDown) yield { passage: 'voter-refuses', peer, firstDelayMs: 0, intervalMs: reconnectBackoffMs };
   }
-  // The first round ends after the voter's fetch timeout, or a leader's resignation, and the election timeout.
+  // A pre-vote begins after a voter's fetch timeout or a leader's resignation. It fails after the election timeout.
   const roundMs = 1.5 * cluster.numberSetting(node, 'controller.quorum.fetch.timeout.ms') + electionTimeoutMs;
   if (cluster.voters.includes(node) && (!hasLeader || timesOut(controller)))
     yield {

@@ -6,7 +6,7 @@ import { type LoggedNode, NodeMemory } from './state';
 
 // A name such as 'exits-at-once' selects a group of log lines in fixtures/logs/failedStarts.txt.
 
-/** Logs a process that exits during its start. Afterwards the node is as before, and may even have another process. */
+/** Logs a process that exits during its start. Then restores the node, which may have another running process. */
 export function logFailedStart(cluster: LoggedCluster, failure: FailedStart): void {
   const node = cluster.nodes.get(failure.nodeId);
   if (!node) return;
@@ -29,7 +29,7 @@ function begin(cluster: LoggedCluster, node: LoggedNode): void {
   else openSession(cluster, node);
 }
 
-/** The process shuts down. @param values select the exception. Without them it is the error of a full disk. */
+/** The process shuts down. @param values a field such as `isIdTaken` or `conflict` selects the logged exception */
 function abort(cluster: LoggedCluster, node: LoggedNode, values: object): void {
   cluster.write(node, 'start-aborted', values, { hasSockets: true });
   exit(cluster, node, values);
@@ -45,6 +45,7 @@ function logFailedDirs(cluster: LoggedCluster, node: LoggedNode): void {
   // A KRaft node reads its directories before it does anything else.
   if (!node.isKraft) begin(cluster, node);
   for (const dir of node.failedDirs) cluster.write(node, 'dir-unreadable', { dir });
+  // `isLast`: no usable directory is left.
   const isLast = [...node.dirs, node.metadataDir].every((dir) => dir === undefined || node.failedDirs.has(dir));
   cluster.write(node, 'no-usable-dir', { isLast });
 }
@@ -70,6 +71,7 @@ function logFullDisk(cluster: LoggedCluster, node: LoggedNode): void {
   exit(cluster, node);
 }
 
+/** The broker cannot open `listener`, or another broker has registered its address (`conflict` is Kafka's message). */
 function logWrongAddress(
   cluster: LoggedCluster,
   node: LoggedNode,

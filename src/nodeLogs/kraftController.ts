@@ -52,6 +52,7 @@ export function logQuorumDecisions(cluster: LoggedCluster, next: ClusterRecord |
   const reassignedCount = [...cluster.pendingChanges.values()].filter((all) =>
     all.some(({ replicas }) => replicas),
   ).length;
+  // Without a timer as the cause, a request has changed the replicas. A timer completes a reassignment.
   if (reassignedCount > 0 && cluster.timerKind === undefined)
     cluster.write(cluster.controller, 'reassignments-altered', { count: reassignedCount });
   const changed = [...cluster.pendingChanges.keys()];
@@ -159,7 +160,7 @@ function textOf(value: Registration[keyof Registration]): string {
 
 /**
  * Logs a passage (a named group of lines in fixtures/logs) after the controller's next decisions have been read. The
- * lines must wait, because they contain the number of changed partitions.
+ * lines contain the number of changed partitions, so they must wait. NodeLogs then calls `cluster.reaction`.
  */
 export function logAfterChanges(cluster: LoggedCluster, passage: string, values: object): void {
   cluster.reaction = () => cluster.write(cluster.controller, passage, values, { count: cluster.pendingChanges.size });
@@ -187,7 +188,7 @@ export function logControllerRegistration(
 ): void {
   const peer = cluster.nodes.get(controllerId);
   if (!peer) return;
-  const incarnation = incarnationOf(controllerId, 0);
+  const incarnation = incarnationOf(controllerId, /* epoch */ 0);
   logReplay(cluster, 'controller-replayed', {
     peer,
     incarnation,

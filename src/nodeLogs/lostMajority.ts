@@ -32,7 +32,8 @@ export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void 
     cluster.write(node, 'leader-unknown', { epoch: epoch + 1 });
     node.memory.knownController = undefined;
   });
-  // The leader still writes records, and the nodes that reach it fetch them. A leader of the other side lacks them.
+  // The leader still writes records, and the nodes that reach it fetch them. If the voters behind the cut link elect a
+  // new leader, it lacks these records.
   if (node.isRunning && cluster.voters.some((each) => each.isRunning && cluster.isCut(each, node)))
     for (const each of connectedNodes()) each.memory.uncommittedFrom = node;
 }
@@ -44,7 +45,7 @@ export function resignFromQuorum(cluster: LoggedCluster, node: LoggedNode, epoch
   enterRaftState(cluster, node, { epoch, isResigned: true, others: cluster.voters.filter((each) => each !== node) });
 }
 
-/** The states between which a voter alternates while it reaches no majority for its pre-vote (KIP-996). */
+/** A voter without a majority alternates between `prospective` (a pre-vote, KIP-996) and its last state, `resting`. */
 export function preVoteValues(cluster: LoggedCluster, node: LoggedNode): object {
   const resting = node.memory.lastRaftState ?? { epoch: cluster.epoch, hasWatermark: false };
   const votes = cluster.voters.map((each) => ({ id: each.id, isGranted: each === node }));

@@ -139,6 +139,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   LogDirsLostRecord: replaceDisks,
   FaultRecord: logFault,
   ProducerIdsRecord(record, cluster) {
+    // Files of older kafka-lab versions have records without `brokerId`.
     if (record.brokerId === undefined) return;
     useChannel(cluster, cluster.nodes.get(record.brokerId), 'forwarding');
     logReplay(cluster, 'producer-ids-replayed', record);
@@ -182,7 +183,7 @@ function assignDirectory(record: RecordOf<'AssignReplicasToDirsRecord'>, cluster
   cluster.schedule(node, 0, () => applyReportedDirs(cluster));
 }
 
-/** The brokers report at the same time. The first report is committed alone, and the others together. */
+/** Brokers report directories at the same time. The first broker's reports are committed alone, the others together. */
 function applyReportedDirs(cluster: LoggedCluster): void {
   const reports = cluster.reportedDirs.splice(0);
   for (const batch of groupBy(reports, ({ node }) => node === reports[0]!.node).values()) {

@@ -151,6 +151,7 @@ export function addFetchers(cluster: LoggedCluster, node: LoggedNode, replicas: 
       fetchers.set(leaderId, new Set());
       cluster.write(node, 'fetcher-starts', { peer });
     }
+    // Scala stores an immutable map with more than four entries as a hash trie, which changes their order.
     const isTrie = !node.isKraft && replicas.length > 4;
     const mapName = node.isKraft || isTrie ? 'HashMap' : 'Map';
     cluster.write(node, 'fetchers-added', { peer, added: isTrie ? trieOrder(added) : added, mapName });
@@ -167,7 +168,6 @@ export function addFetchers(cluster: LoggedCluster, node: LoggedNode, replicas: 
  * epoch without records.
  */
 function checkLastEpoch(cluster: LoggedCluster, replica: Replica, peer: LoggedNode): void {
-  // `lineage` lists the leader epochs of the log, oldest first.
   const { lineage, startOffset, endOffset } = replica.log;
   const commonEpoch = lineage.at(-1)?.epoch ?? replica.lastEpochAsLeader;
   const values = { peer, commonEpoch, offset: endOffset, lastOffset: endOffset - 1 };

@@ -11,7 +11,7 @@ import { type LoggedNode, type LoggedPartition, type Replica, replicaLogOf } fro
 
 type SegmentFile = Segment & { readonly fileName: string; readonly modifiedMs: number };
 
-/** The segments of a replica's log. */
+/** The segments of a replica's log. Pass `log` to get the segments of another state of that log. */
 export function segmentFilesOf(cluster: LoggedCluster, replica: Replica, log = replica.log): readonly SegmentFile[] {
   return [...segmentsOf(cluster.view, replica.topicPartition, log)].map((segment) => ({
     ...segment,
@@ -24,8 +24,8 @@ export function segmentFilesOf(cluster: LoggedCluster, replica: Replica, log = r
 export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
   const partition = cluster.partitionOf(record);
   if (!partition) return;
-  const { leader, leaderEpoch: epoch, baseOffset: startOffset } = record;
-  const before = replicaLogOf(partition, leader);
+  const { leader: writerId, leaderEpoch: epoch, baseOffset: startOffset } = record;
+  const before = replicaLogOf(partition, writerId);
   const endOffset = record.lastOffset + 1;
   for (const id of partition.state.replicas)
     if (replicaLogOf(partition, id).endOffset === startOffset)
@@ -34,8 +34,8 @@ export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
   if (startOffset > before.firstSegment && cluster.view.batchPositionAt('first', range)?.segment === startOffset)
     (partition.rollOffsets ??= []).push(startOffset);
   const lineage = extendLineage(before.lineage, epoch, startOffset);
-  updateLog(cluster, partition, { ...before, broker: leader, endOffset, lineage });
-  if (leader !== partition.state.leader) logFailedShrink(cluster, partition, leader);
+  updateLog(cluster, partition, { ...before, broker: writerId, endOffset, lineage });
+  if (writerId !== partition.state.leader) logFailedShrink(cluster, partition, writerId);
 }
 
 /** Replicas have fetched, truncated or deleted records. */

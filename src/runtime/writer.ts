@@ -56,14 +56,14 @@ export class TransactionWriter {
 
   /** Runs `action` as one turn. Afterwards the followers of the changed partitions fetch, or start to catch up. */
   turn<T>(cause: Cause, action: (turn: Turn) => T): T {
-    const { view, appender, random, emittedCount } = this;
+    const { view, appender, random, emittedCount: countBeforeTurn } = this;
     const isCommand = cause.kind === 'command';
     const laggingIds = new Set<number>();
     let brokerWork = new PendingBrokerWork();
-    const emit = (record: ClusterRecord, before?: Partition): void => {
-      appender.append(cause, record, before);
+    const emit = (record: ClusterRecord, oldPartition?: Partition): void => {
+      appender.append(cause, record, oldPartition);
       this.nextDueMs = undefined;
-      brokerWork.note(record, before);
+      brokerWork.note(record, oldPartition);
     };
     const storeAndCountBatch: Turn['storeBatch'] = (partition, batch) => {
       appender.storeBatch(partition, batch);
@@ -103,11 +103,11 @@ export class TransactionWriter {
     }
     if (this.emittedCount > 0) recordImbalance(turn);
     appender.finishCause();
-    if (isCommand && this.emittedCount > emittedCount) this.requests++;
+    if (isCommand && this.emittedCount > countBeforeTurn) this.requests++;
     return result;
   }
 
-  /** Whether the transaction has written records. */
+  /** Whether the transaction has added records to the history. */
   get hasChanged(): boolean {
     return this.emittedCount > 0;
   }
@@ -195,7 +195,6 @@ export class TransactionWriter {
     }
   }
 
-  /** The state of the random generator, as text. */
   get randomState(): string {
     return this.random.toText();
   }

@@ -18,8 +18,8 @@ export function failedActions(view: StateView, firstId: number): FailedActionEnt
 }
 
 /**
- * Deletes the actions that failed after the last undo or redo. They did not make a redo impossible, but they do not
- * belong between the commands that it restores.
+ * Deletes the actions that failed after the last undo or redo. A redo is still possible after a failed action, but the
+ * action does not belong between the restored commands. `$.next.failed_action` is the first row id of a command.
  */
 export function dropFailuresSinceUndo(view: StateView): void {
   view

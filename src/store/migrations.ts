@@ -46,7 +46,7 @@ const migrations: Readonly<Record<number, Migration>> = {
     // Delete the events, because their sentences have changed.
     db.exec('DELETE FROM event; DELETE FROM undone_event');
     rebuildEvents(db);
-    // Undo needs the first row of each command in the new table `failed_action`.
+    // Undo needs the id of each command's first row in `failed_action`. The table is new, so 0 fits all commands.
     for (const table of ['command', 'undone_command'])
       db.exec(`UPDATE ${table} SET start = json_set(start, '$.next.failed_action', 0)`);
   },
@@ -94,7 +94,7 @@ function addVoterDirectories(db: Connection): void {
     ORDER BY offset DESC LIMIT 1`);
 }
 
-/** Copies the broker's id out of the sentences of version 1, so that other code need not search in them. */
+/** Copies the broker's id out of version 1's sentences about timers ('due'), so that other code need not parse them. */
 function addNodesToCauses(db: Connection): void {
   const causes = db.prepare("SELECT id, data ->> 'text' AS text FROM cause WHERE data ->> 'by' = 'due'").all();
   const update = db.prepare(`UPDATE cause SET data = json_set(data, '$.node', json_object('role', 'broker', 'id', ?))

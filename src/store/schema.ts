@@ -46,7 +46,7 @@ CREATE INDEX batch_transactional ON batch (topic, partition, base_offset) WHERE 
 CREATE TABLE cleaned_batch (${historyColumns.cleaned_batch});
 CREATE UNIQUE INDEX cleaned_batch_place ON cleaned_batch (topic, partition, leader_epoch, base_offset, cleaning);`;
 
-/** Columns of a command that can be undone (see store/latestCommands). */
+/** Columns of a command that can be undone (see CommandRow in undoRedo.ts). `bytes`: the size of its before-images. */
 const commandColumns =
   'id INTEGER PRIMARY KEY, words TEXT NOT NULL, changes INTEGER NOT NULL, start TEXT NOT NULL, bytes INTEGER NOT NULL';
 
@@ -68,8 +68,8 @@ CREATE TABLE acl (id TEXT PRIMARY KEY, data TEXT NOT NULL) WITHOUT ROWID;
 CREATE TABLE znode_acl (path TEXT PRIMARY KEY, data TEXT NOT NULL) WITHOUT ROWID;`;
 
 /**
- * The replicas' directories on brokers with several directories, copies to other directories, formatted directories,
- * and the quorum's voters once they have changed.
+ * `replica_dir` has the directory of each replica on a broker with several directories. `future` is the target of a
+ * running move. `voters` has the quorum's voters once they have changed.
  */
 const storageTables = `
 CREATE TABLE replica_dir (topic INTEGER NOT NULL, partition INTEGER NOT NULL, broker INTEGER NOT NULL,
@@ -89,7 +89,8 @@ CREATE TABLE refused (topic INTEGER NOT NULL, partition INTEGER NOT NULL, checks
  * - `batch` has the produced records (see AppendRecord). `cleaned_batch` has batches after log compaction (a cleaning).
  *   Neither can be derived from the history.
  * - `event` describes the history in sentences (column `told`). It is also the index of a topic's history. Similar
- *   events of one cause and topic share a row, but each event of a node has its own.
+ *   events (equal `shape`) of one cause and topic share a row, but each event of a node has its own.
+ * - `acknowledged` lists the batches whose producers got an acknowledgement.
  * - `failed_action` has the starts and elections that failed. Only the nodes' logs show them.
  * - `txn` has the transactions. `txn_memory` has their additional fields as JSON; `waits` is 1 while a new state of
  *   the transaction is not replicated yet.

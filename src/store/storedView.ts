@@ -28,12 +28,11 @@ export class StoredView extends StateView implements StoredCluster {
     lastOffset: () => lastOffset(this),
     nextOffset: () => lastOffset(this) + 1,
     causeIdsOfTimers: (timerKinds) => causesOfRules(this, timerKinds),
-    // One step for each command, and for each timer that caused an event.
     timelineSteps: () => pastSteps(this),
     lastCommand: (translate) => lastCommand(this, translate),
   };
 
-  /** A "group" here is a set of events that have the same cause and differ only in their subject. */
+  /** A "group" here is a set of events of one cause that differ only in their subject, such as the partition. */
   readonly events: Events = {
     all: (...query) => singleEvents(this, ...query),
     grouped: (...query) => eventGroups(this, ...query),

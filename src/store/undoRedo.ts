@@ -66,11 +66,11 @@ export function redoCommands(view: StateView, replay: Replay, count: number): Un
   const rows = view
     .sql('SELECT id, words, changes, start, finish FROM undone_command ORDER BY id')
     .all() as UndoneRow[];
-  const changes = rows.filter((row) => row.changes === 1);
-  if (changes.length < count) return tooFew(rows);
+  const changingRows = rows.filter((row) => row.changes === 1);
+  if (changingRows.length < count) return tooFew(rows);
   dropFailuresSinceUndo(view);
   // Commands that only moved the clock belong to the change before them.
-  const selected = rows.filter(({ id }) => id < (changes[count]?.id ?? Number.POSITIVE_INFINITY));
+  const selected = rows.filter(({ id }) => id < (changingRows[count]?.id ?? Number.POSITIVE_INFINITY));
   for (const [index, row] of selected.entries()) redoCommand(view, replay, row, rows[index + 1]);
   setMeta(view, JSON.parse(selected.at(-1)!.finish) as CommandStart['meta']);
   return { kind: 'taken', commands: changesOf(selected) };

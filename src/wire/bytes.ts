@@ -21,10 +21,7 @@ export class MessageReader extends BinaryReader {
     return bits === 16 ? this.int16() : this.int32();
   }
 
-  /**
-   * Reads the number of elements. -1 means null. Each element needs a byte, so a count above the remaining bytes is an
-   * error.
-   */
+  /** Reads an array's length. -1 means null. Each element needs a byte, so the remaining bytes limit the length. */
   count(isFlexible: boolean): number {
     const count = this.size(isFlexible, 32);
     if (count > this.remaining) throw this.malformed(`an array of ${count} elements in ${this.remaining} bytes`);

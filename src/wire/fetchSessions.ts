@@ -40,7 +40,7 @@ const firstVersionWithIds = 13;
  * replaced by one with more partitions.
  */
 const evictionMs = 120_000;
-const maxEpoch = 2 ** 31 - 1;
+const int32Max = 2 ** 31 - 1;
 
 /**
  * The fetch sessions of one broker (KIP-227, FetchManager). A consumer sends its complete list of partitions once, and
@@ -53,13 +53,13 @@ export class FetchSessions {
 
   /**
    * @param maxSessions max.incremental.fetch.session.cache.slots
-   * @param firstId differs after each start, so that a restarted broker does not accept an old session
+   * @param idSeed session ids follow this number. It differs after each start, so that old ids are not accepted.
    */
   constructor(
     private readonly maxSessions: number,
-    firstId: number,
+    idSeed: number,
   ) {
-    this.lastId = firstId % maxEpoch;
+    this.lastId = idSeed % int32Max;
   }
 
   /**
@@ -91,7 +91,7 @@ export class FetchSessions {
       return { kind: 'read', request: { ...request, topics: [] }, shorten: (response) => response };
     }
     session.lastUsedMs = nowMs;
-    session.epoch = session.epoch === maxEpoch ? 1 : session.epoch + 1;
+    session.epoch = session.epoch === int32Max ? 1 : session.epoch + 1;
     return {
       kind: 'read',
       request: { ...request, topics: topicsOf(session) },
@@ -103,16 +103,14 @@ export class FetchSessions {
   private start(request: MessageData, response: MessageData, usesTopicIds: boolean, nowMs: number): MessageData {
     const partitions = partitionsOf(request, usesTopicIds);
     if (this.sessions.size >= this.maxSessions && !this.tryEvict(partitions.size, nowMs)) return response;
-    this.lastId = (this.lastId % maxEpoch) + 1;
+    this.lastId = (this.lastId % int32Max) + 1;
     const session = { id: this.lastId, usesTopicIds, createdMs: nowMs, lastUsedMs: nowMs, epoch: 1, partitions };
     this.sessions.set(session.id, session);
     changesIn(session, response);
     return { ...response, sessionId: session.id };
   }
 
-  /**
-   * Removes a session that was unused for long, or else an old one with fewer partitions (FetchSessionCache.tryEvict).
-   */
+  /** Removes a long unused session, or else an old one with fewer than `size` partitions (FetchSessionCache). */
   private tryEvict(size: number, nowMs: number): boolean {
     const all = [...this.sessions.values()];
     if (all.length === 0) return false;

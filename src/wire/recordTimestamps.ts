@@ -12,7 +12,8 @@ const maxTimestampAt = 35;
 
 /**
  * How far a record's timestamp may be before and after the broker's time, ms
- * (LogConfig.getMessageTimestampBeforeMaxMs). Undefined if the broker sets the timestamps itself.
+ * (LogConfig.getMessageTimestampBeforeMaxMs). The older setting message.timestamp.difference.max.ms applies to a
+ * direction without its own limit. Undefined if the broker sets the timestamps itself.
  */
 function limitsOf(view: ClusterView, topic: string, nodeId: number) {
   const config = new LogConfig(view, topic, nodeId);
@@ -49,10 +50,10 @@ export function timestampErrors(
   const earliestMs = Math.min(view.nowMs, wallMs) - before;
   // Without a lower limit, the batch's largest timestamp decides. Then the records need not be decoded.
   if (!isLimit(before) && Number(records.readBigInt64BE(maxTimestampAt)) <= latestMs) return false;
-  const recordErrors = timesOf(records).flatMap(([batchIndex, timeMs]) =>
+  const recordErrors = timesOf(records).flatMap(([index, timeMs]) =>
     timeMs === -1 || (timeMs >= earliestMs && timeMs <= latestMs)
       ? []
-      : [{ batchIndex, batchIndexErrorMessage: outOfRangeText(timeMs, batchIndex, view.nowMs, limits) }],
+      : [{ batchIndex: index, batchIndexErrorMessage: outOfRangeText(timeMs, index, view.nowMs, limits) }],
   );
   if (recordErrors.length === 0) return false;
   const partition = findPartition(view, { topic: parent.name as string, partition: element.index as number });

@@ -31,8 +31,8 @@ function refuseAll(message: Message, version: number, request: MessageData, refu
 }
 
 /**
- * Creates the part of a response that refuses some elements of a request, such as partitions. Undefined if there are
- * none.
+ * Creates the part of a response that refuses some elements of a request, such as partitions. Undefined if nothing is
+ * refused.
  * @param failureOf returns the failure of an element or of the request, else undefined
  */
 export function refusedParts(

@@ -5,9 +5,7 @@ import { noError } from '../../protocol/errors';
 import type { ComponentData, EntityData } from '../../protocol/messages/configs';
 import type { Handler } from '../handler';
 
-/**
- * DescribeClientQuotas: the quotas of matching entities. With `strict` an entity must have exactly the requested types.
- */
+/** DescribeClientQuotas: the quotas of matching entities. With `strict`, an entity must have only the listed types. */
 export const describeClientQuotasHandler: Handler<'DescribeClientQuotas'> = {
   by: 'receiving-node-read-only',
   answer: (view, { components, strict }) => ({

@@ -64,7 +64,7 @@ interface TrackedPartition {
   /**
    * Replicas that stay outside the ISR although their brokers run. This happens in a copy of a real cluster (`kafka-lab
    * like`). The simulation does not know why they lag, and adds them to the ISR at the next election. The real cluster
-   * might not, so this class counts them as in sync only after their broker has restarted.
+   * might not, so OutageTracker counts them as in sync only after their broker's restart or an unclean election.
    */
   lagging: readonly number[];
   nextLeader: number | null;

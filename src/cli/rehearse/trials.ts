@@ -102,7 +102,7 @@ export function restartBrokers(
     restarts,
     waitedMs,
     startFirst: outOfSyncIds.filter((id) => !ids.includes(id)).sort((one, other) => one - other),
-    // `noLeader` (-1) is passed as the controller's id, so that the controller's position is not compared.
+    // `safeOrder` moves the controller to the end. That does not count as better, so pass -1 (`noLeader`) as its id.
     hasBetterOrder: order !== 'safe' && safeOrder(shrunkIsrs, restartOrder, noLeader).join() !== restartOrder.join(),
   };
 }

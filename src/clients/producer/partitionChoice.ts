@@ -40,7 +40,7 @@ export class PartitionChooser {
 
   /**
    * Returns the record's partition.
-   * @param isOpen whether a partition has an open batch. If it is omitted, the partition does not change
+   * @param isOpen whether a partition has an open batch. Omit it to ask without moving on to the next partition.
    */
   choose(
     record: RecordToPartition,

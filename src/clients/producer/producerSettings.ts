@@ -9,10 +9,7 @@ import { producerVersions } from './versions';
 const int32Max = 2147483647;
 const inFlightSetting = 'max.in.flight.requests.per.connection';
 
-/**
- * An error that the producer's constructor finds after the configuration was parsed. It becomes the cause of another
- * exception.
- */
+/** An error that the producer's constructor finds after parsing the configuration. A KafkaException wraps it. */
 class ConstructorError extends ConfigError {}
 
 /**
@@ -45,7 +42,7 @@ export interface ProducerSettings {
   /** retry.backoff.max.ms. In releases without this setting it equals `retryBackoffMs`. */
   readonly retryBackoffMaxMs: number;
   readonly partitioner: Partitioner;
-  /** The sticky partition changes with every new batch, even if the last batch was not full. It never repeats. */
+  /** Each new batch gets a different sticky partition than the last batch, even if that batch was not full. */
   readonly switchesEveryBatch: boolean;
   /** compression.type as the codec's number in a batch header, such as 0 for none. */
   readonly compression: number;
@@ -103,7 +100,7 @@ function read(properties: Properties, toolVersion: Profile['toolVersion']): Prod
     retryBackoffMs,
     retryBackoffMaxMs: hasMaxBackoff ? number('retry.backoff.max.ms', 1000, 'LONG') : retryBackoffMs,
     partitioner: partitionerOf(properties, toolVersion),
-    // These two classes keep their old behaviour in the releases that have a newer default.
+    // DefaultPartitioner and UniformStickyPartitioner switch with every batch in all releases.
     switchesEveryBatch:
       producerVersions[toolVersion].switchesEveryBatch ||
       /\.(?:Default|UniformSticky)Partitioner\s*$/.test(properties.get('partitioner.class') ?? ''),

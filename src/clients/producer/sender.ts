@@ -50,7 +50,6 @@ export class Sender {
     this.sequences.clear();
   }
 
-  /** Whether there is no batch left to send. */
   get isIdle(): boolean {
     return this.queues.size === 0;
   }
@@ -72,7 +71,7 @@ export class Sender {
     else this.queues.set(queueKey, [delivery]);
   }
 
-  /** Drops all unfinished batches. */
+  /** Drops all unfinished batches without calling their callbacks. */
   discard(): void {
     this.queues.clear();
   }
@@ -173,6 +172,7 @@ export class Sender {
     const { acks, requestTimeoutMs, transactionalId = null } = this.settings;
     const { cluster } = this.metadata;
     const leader = this.metadata.leaderOf(topic, partition);
+    // A retry sends the same bytes again, so it needs no producer id.
     const identity = leader && !delivery.bytes ? this.getIdentity() : 'none';
     if (!leader || !identity) return false;
     delivery.bytes ??= this.encode(delivery.batch, identity === 'none' ? undefined : identity);
@@ -192,8 +192,8 @@ export class Sender {
     const { topic, partition } = delivery.batch;
     const { answer, leader, untilMs } = delivery.request!;
     const { network, clock } = this.metadata.cluster.identity.environment;
-    const wasCompleted = answer.state !== 'waiting';
-    if (!wasCompleted) network.poll([answer], 0);
+    const endedBeforePoll = answer.state !== 'waiting';
+    if (!endedBeforePoll) network.poll([answer], 0);
     if (answer.state === 'waiting' && this.settings.acks === 0) {
       this.unreadRequests.push(answer);
       delete delivery.request;
@@ -206,7 +206,7 @@ export class Sender {
     const result = (!isTooLate && answer.value) || disconnectError(this.versions, answer.state, leader.nodeId);
     if (staleLeaderErrors.has(result.errorCode)) this.metadata.forgetLeader(topic, partition);
     // The connection was already closed. A real client notices that before it sends, so this is not an attempt.
-    if (wasCompleted && answer.state === 'disconnected' && !this.metadata.cluster.connectTo(leader.nodeId))
+    if (endedBeforePoll && answer.state === 'disconnected' && !this.metadata.cluster.connectTo(leader.nodeId))
       return 'not-sent';
     return result;
   }

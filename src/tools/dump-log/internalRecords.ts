@@ -10,7 +10,7 @@ export interface Content {
   readonly payload?: string | undefined;
 }
 
-/** A type of record in a coordinator's log. The readers throw BufferUnderflow or Thrown for other bytes. */
+/** A type of record in a coordinator's log. Its readers throw BufferUnderflow or Thrown for bytes of another format. */
 export interface RecordType {
   /** The highest version of the value. */
   readonly highestVersion: number;
@@ -62,7 +62,7 @@ export function coordinatorContent(
     const typeNumber = (version = keyReader.int16());
     const type = types[typeNumber];
     if (!type) return { key: `Unknown record type ${typeNumber} at offset ${offset}, skipping.` };
-    const keyText = versionedJson({ version, data: type.readKey(keyReader) }, 'type');
+    const keyText = versionedJson({ version, data: type.readKey(keyReader) }, /* field */ 'type');
     if (!value) return { key: keyText, payload: tombstoneText };
     [part, version] = ['value', undefined];
     const reader = new BinaryReader(value);

@@ -133,9 +133,7 @@ function* recordsOf(batch: FileBatch, rules: DumpRules): Iterable<LogRecord> {
   }
 }
 
-/**
- * The first and the last sequence number of a batch, or -1 if the batch has none. Sequence numbers wrap around at 2^31.
- */
+/** The first and the last sequence number of a batch, or -1 if it has none. Sequence numbers wrap around at 2^31. */
 function sequenceRange(batch: FileBatch): readonly [first: number, last: number] {
   return [
     batch.baseSequence,
@@ -178,9 +176,9 @@ type Decode = (record: LogRecord) => Content;
 
 /** Formats the key and the payload. `startsLine` is true if no metadata is printed before them. */
 function contentText({ key, payload }: Content, startsLine: boolean, rules: DumpRules): string {
-  const isMarked = startsLine && (key !== undefined || (payload !== undefined && rules.marksLonePayload));
+  const startsWithBar = startsLine && (key !== undefined || (payload !== undefined && rules.marksLonePayload));
   return (
-    (isMarked ? '|' : '') +
+    (startsWithBar ? '|' : '') +
     (key === undefined ? '' : ` key: ${key}`) +
     (payload === undefined ? '' : ` payload: ${payload}`)
   );

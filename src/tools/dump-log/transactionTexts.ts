@@ -75,16 +75,16 @@ function scalaContent({ key, value }: LogRecord, rules: DumpRules): Content {
     });
   const keyReader = new BinaryReader(key);
   const keyVersion = keyReader.int16();
-  const isStrict = rules.transactionFormat === 'strict-text';
+  const knowsOnlyVersion0 = rules.transactionFormat === 'strict-text';
   if (keyVersion !== 0) {
-    if (isStrict) throw unknownVersion(keyVersion, 'message');
+    if (knowsOnlyVersion0) throw unknownVersion(keyVersion, 'message');
     return { key: `unknown::version=${keyVersion}` };
   }
   const keyText = `transaction_metadata::transactionalId=${readKeyText(keyReader, 'transactionalId')}`;
   if (!value) return { key: keyText, payload: tombstoneText };
   const reader = new BinaryReader(value);
   const version = reader.int16();
-  if (version < 0 || version > (isStrict ? 0 : transactionType.highestVersion))
+  if (version < 0 || version > (knowsOnlyVersion0 ? 0 : transactionType.highestVersion))
     throw unknownVersion(version, 'message value');
   const data = readValue(reader, version);
   const partitions = scalaMutableOrder(
