@@ -21,6 +21,8 @@ import { slowFetch } from './slowLinks';
 export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedUpTo = leader.firstSegment): ReplicaLog {
   // Records before the leader's log start cannot be fetched. The follower starts a new log there.
   const fetchOffset = Math.max(commonEndOffset(leader, follower), leader.startOffset);
+  // The follower also starts a new log if it must truncate more than it has (UnifiedLog.truncateFullyAndStartAt).
+  const startsNewLog = fetchOffset > follower.endOffset || fetchOffset < follower.firstSegment;
   const { endOffset } = leader;
   // `kafka-lab init --like` copies a real cluster. `original` has the real log's end offset and size. A follower keeps
   // its own `original` if both real logs ended at the same offset.
@@ -32,9 +34,8 @@ export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedUpTo 
     highWatermark: Math.min(endOffset, leader.highWatermark),
     fetchedOffset: fetchOffset,
     lineage: truncateLineage(leader.lineage, endOffset),
-    // A new log starts its first segment at `fetchOffset`. Otherwise the follower deletes the same segments as the
-    // leader.
-    firstSegment: Math.max(fetchOffset > follower.endOffset ? fetchOffset : follower.firstSegment, deletedUpTo),
+    // The follower deletes the same segments as the leader.
+    firstSegment: Math.max(startsNewLog ? fetchOffset : follower.firstSegment, deletedUpTo),
     cleaned: leader.cleaned,
     ...(original && { original }),
   };

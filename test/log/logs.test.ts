@@ -59,6 +59,11 @@ describe('fetching', () => {
     expect(nextHighWatermark(leader, [second], true)).toBe(4);
   });
 
+  test('a follower starts a new log if it must truncate to an offset before its first segment', () => {
+    const emptiedByRetention = { ...log(2, 4, [0, 0]), startOffset: 4, firstSegment: 4 };
+    expect(fetchOnce(log(1, 2, [1, 0]), emptiedByRetention)).toMatchObject({ endOffset: 2, firstSegment: 0 });
+  });
+
   test("a follower starts again from the leader's first offset if it lacks deleted records", () => {
     expect(fetchOnce({ ...log(1, 7, [0, 0]), startOffset: 5 }, log(2, 2, [0, 0]))).toMatchObject({
       startOffset: 5,
