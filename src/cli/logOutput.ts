@@ -31,15 +31,19 @@ const markerFile = '.kafka-lab-logs';
 /** The text for a file is collected up to this length before it is written. */
 const bufferedCharacters = 1 << 18;
 
+/** A history with more records than this is long. */
+const longHistoryRecords = 50_000;
+
 /**
  * By default V8 lets the heap grow to four times the live data before it collects garbage. The logs of 100,000
- * partitions would then need 400 MB.
+ * partitions would then need 400 MB. Short histories keep the default, because V8 refuses cached code after a change.
  */
-const limitHeapGrowth = (): void => setFlagsFromString('--heap-growing-percent=20');
+function limitHeapGrowth(view: StoredCluster): void {
+  if (view.past.lastOffset() > longHistoryRecords) setFlagsFromString('--heap-growing-percent=20');
+}
 
 /** Prints a node's log, and follows it if the user asks for that. */
 export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
-  limitHeapGrowth();
   const { path } = context;
   const isJson = options.format === 'json';
   /** If this list is defined, lines are collected here instead of being printed. Only the `last` ones are needed. */
@@ -53,6 +57,7 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
   const read = (view: StoredCluster): void => {
     if (logs?.canContinueWith(view)) return logs.read(view);
     if (logs) context.err(localized(context, ["The cluster's history has changed. The log begins again."]));
+    limitHeapGrowth(view);
     const nodes = chosenNodes(view, [id]);
     // By default, print server.log. For a KRaft controller, also print controller.log.
     const files = options.file ? [options.file] : logFiles.slice(0, isController(nodes[0]!) ? 2 : 1);
@@ -82,7 +87,6 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
 
 /** Writes the files of one node, or of all nodes, into a folder. */
 export function writeLogs(context: CliContext, id: number | undefined, folder: string, options: LogOptions): void {
-  limitHeapGrowth();
   const files = options.file ? [options.file] : logFiles;
   const buffers = new Map<string, string>();
   const onLine = ({ node, file }: NodeLogLine, text: string): void => {
@@ -93,6 +97,7 @@ export function writeLogs(context: CliContext, id: number | undefined, folder: s
     buffers.set(name, isFull ? '' : buffer);
   };
   context.open().read((view) => {
+    limitHeapGrowth(view);
     const nodes = chosenNodes(view, id === undefined ? [] : [id]);
     withWriteErrors(folder, () => createFiles(folder, nodes, files));
     new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, onLine)).read(view);
