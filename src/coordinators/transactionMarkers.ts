@@ -36,6 +36,7 @@ const retriableErrors: ReadonlySet<string> = new Set([
 export function sendMarkers(turn: Turn, transactionalId: string): void {
   const coordinator = coordinatorPartitionOf(turn, 'transaction', transactionalId);
   const stored = coordinator && knownTransaction(turn, coordinator, transactionalId);
+  // `memory` has further fields of the state (TransactionExtraState). `pending` is a new state that waits for replicas.
   if (!coordinator || !stored?.state.startsWith('Prepare') || stored.memory?.pending) return;
   // `markers` are the markers that leaders have written, but that are not replicated yet.
   const { markers: sentMarkers = [], ...memory } = memoryOf(stored);
@@ -64,6 +65,7 @@ function completeTransaction(turn: Turn, coordinator: Partition, stored: Transac
   const { nextProducerId, version } = memoryOf(stored); // `version` is the client's transaction version (KIP-890).
   const newIdentity = version >= 2 && nextProducerId >= 0 ? { producerId: nextProducerId, producerEpoch: 0 } : {};
   const state = stored.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
+  // `changeState` needs a function that creates the answer to a client. No client waits for this change.
   const emptyAnswer = () => ({});
   return changeState(turn, coordinator, stored, { state, nextProducerId: -1, ...newIdentity }, emptyAnswer);
 }

@@ -215,7 +215,7 @@ export interface QuorumControl {
   readonly defaultControllers: number;
   /** The quorum's leader. During a migration it exists before it becomes the active controller. */
   leader(view: ClusterView): ActiveController;
-  /** Enough controllers run to elect one. Always true if brokers are the controllers. */
+  /** Enough controllers run to elect one. Always true in ZooKeeper mode. */
   hasMajority(view: ClusterView): boolean;
   /** The next election of a controller that is due. */
   nextElection(view: ClusterView): DueEvent | undefined;

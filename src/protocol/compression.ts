@@ -113,8 +113,9 @@ function lz4(): Codec {
 const lz4MatchLimit = 12;
 
 /**
- * Replaces a match that starts too late with literals. lz4js writes such matches, and Java cannot read them in a full
- * block. A compressed block is a list of sequences: a token with two lengths, the literals, and the match's offset.
+ * Replaces a match that starts too late with literals. lz4js writes such matches. Java cannot read them if the block
+ * has the maximum size (`lz4BlockBytes` before compression).
+ * A compressed block is a list of sequences: a token with two lengths, the literals, and the match's offset.
  */
 function withValidEnd(compressed: Uint8Array, block: Uint8Array): Uint8Array {
   let at = 0;
