@@ -88,8 +88,12 @@ function newTransactionState(
   return { transactionalId, producerId, producerEpoch: -1, timeoutMs, state: 'Empty', startMs: -1, partitions: [] };
 }
 
-/** Whether the producer id in the request is the one that this transactional id got last (isValidProducerId). */
+/**
+ * Whether the request may use its producer id (isValidProducerId). The current id is valid. The previous id is valid if
+ * its epochs are used up. Any id is valid if the transactional id has no epoch yet.
+ */
 function isValidProducerId(transaction: TransactionMetadata, { producerId, producerEpoch }: ProducerIdentity): boolean {
+  // `memoryOf` returns the coordinator's additional fields for a transaction. Most of them are also in its log.
   return (
     transaction.producerEpoch === -1 ||
     producerId === transaction.producerId ||
@@ -240,6 +244,7 @@ function fence(turn: Turn, coordinator: Partition, transaction: TransactionMetad
 export function abortTimedOut(turn: Turn, transactionalId: string): void {
   const coordinator = coordinatorPartitionOf(turn, 'transaction', transactionalId);
   const transaction = coordinator && knownTransaction(turn, coordinator, transactionalId);
+  // `pending` is a next state that the coordinator has written, but that is not replicated yet.
   if (coordinator && transaction?.state === 'Ongoing' && !transaction.memory?.pending)
     fence(turn, coordinator, transaction);
 }

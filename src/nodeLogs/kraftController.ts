@@ -56,9 +56,10 @@ export function logQuorumDecisions(cluster: LoggedCluster, next: ClusterRecord |
   if (reassignedCount > 0 && cluster.timerKind === undefined)
     cluster.write(cluster.controller, 'reassignments-altered', { count: reassignedCount });
   const changed = [...cluster.pendingChanges.keys()];
-  const areLeaderRequests =
+  // A partition's leader requests a change of the ISR with AlterPartition. The controller starts the other changes.
+  const areRequestedByLeaders =
     changed[0] && isLeaderRequest(cluster, changed[0].state, cluster.pendingChanges.get(changed[0])![0]!);
-  for (const batch of areLeaderRequests ? splitIntoRequests(changed) : [changed]) {
+  for (const batch of areRequestedByLeaders ? splitIntoRequests(changed) : [changed]) {
     for (const partition of batch)
       for (const change of cluster.pendingChanges.get(partition)!) logPartitionChange(cluster, partition, change);
     for (const node of cluster.nodes.values()) applyMetadata(cluster, node);
@@ -214,6 +215,8 @@ export function logFencing(record: RecordOf<'BrokerRegistrationChangeRecord'>, c
     logAfterChanges(cluster, 'broker-unfenced', values);
     finishStart(cluster, peer);
   } else if (peer.memory.isShuttingDown && cluster.view.profile.sessionsOutliveFencing && cluster.controller) {
+    // In this release, a broker's session continues after a controlled shutdown. When the session expires, the
+    // controller fences the broker again. This second fencing changes nothing.
     const { controller } = cluster;
     const registration = { ...registrationValues(cluster, peer), ...values };
     cluster.schedule(controller, cluster.numberSetting(peer, 'broker.session.timeout.ms'), () => {

@@ -33,8 +33,8 @@ export interface LogTexts {
 }
 
 /**
- * `{name}` inserts a value. `{list,}` and `{list }` join the items of a list with a comma or a space. `{name:text}`
- * renders the value, or each item of a list, with the placeholder `text`.
+ * `{name}` inserts a value. `{list,}` and `{list }` join the items of a list with a comma or a space. `{peer:id}`
+ * inserts `{id}` of the object `peer`. If `peer` is a list, it inserts `{id}` of each item.
  */
 export const placeholderPattern = /\{([a-z]\w*(?::\w+)?[, ]?)\}/;
 

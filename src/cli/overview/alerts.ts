@@ -21,6 +21,7 @@ export interface Alert {
 export function alertsOf(view: StoredCluster, cache = new TopicCache<PartitionCounts>()): readonly Alert[] {
   const cluster = new Measurements(view);
   const running = view.nodes().filter(({ process }) => process === 'running');
+  // No observing broker is given, so the counts use the current state instead of one broker's metadata.
   const topics = view
     .topics()
     .map((topic) =>

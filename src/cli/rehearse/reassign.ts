@@ -38,7 +38,7 @@ export interface Move extends ZnodeReassignment {
   readonly waitsFor: readonly number[];
   /** The plan gives the partition fewer replicas than min.insync.replicas. */
   readonly isBelowMinIsr: boolean;
-  /** The replicas are in fewer racks than before. */
+  /** The replicas are in fewer racks than before, and at least two of them share a rack. */
   readonly losesRack: boolean;
 }
 

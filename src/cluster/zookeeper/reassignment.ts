@@ -104,7 +104,7 @@ export function isBeingReassigned({ addingReplicas, removingReplicas }: Assignme
   return addingReplicas.length > 0 || removingReplicas.length > 0;
 }
 
-/** Whether all target replicas are in the ISR (isReassignmentComplete). */
+/** Whether all target replicas are in the ISR (isReassignmentComplete). Always true if no reassignment runs. */
 export function areTargetReplicasInSync(partition: Partition): boolean {
   return !isBeingReassigned(partition) || targetReplicas(partition).every((id) => partition.isr.includes(id));
 }

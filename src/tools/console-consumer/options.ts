@@ -155,6 +155,7 @@ function readScalaOptions(line: Line, readFile: ReadFile): ConsoleConsumerOption
   const offset = readOffset(line);
   line.require('bootstrap-server');
   const group = readGroup(line, file, overrides, (groups) => groups);
+  // The real tool starts its work here. It prints later exceptions differently from errors in the options.
   line.enterCommand();
   const consumerProperties = mergeConsumerProperties(line, file, overrides, group);
   return {
@@ -210,6 +211,7 @@ function readJavaOptions(line: Line, readFile: ReadFile, hasNewNames: boolean): 
   const offset = readOffset(line);
   const timeoutMs = readTimeout(line);
   const { formatter, formatterProperties } = line.withUsageOnError(() => readFormatter(line, readFile, hasNewNames));
+  // The real tool starts its work here. It prints later exceptions differently from errors in the options.
   line.enterCommand();
   const include = line.deferError(readInclude);
   const maxMessages = line.deferError(() => line.number('max-messages') ?? -1);
