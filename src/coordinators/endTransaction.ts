@@ -3,7 +3,7 @@ import type { Turn } from '../model/turn';
 import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import { maxClientEpoch, prepareEnd } from './producerRequests';
-import { type Answer, isInTransition, knownTransaction, localCoordinator, memoryOf } from './transactionStates';
+import { type Answer, extraStateOf, isInTransition, knownTransaction, localCoordinator } from './transactionStates';
 
 type Outcome = 'commit' | 'abort';
 /** What to do with an EndTxn request. `already-ended`: the request is a retry, and only needs its response again. */
@@ -50,7 +50,7 @@ function decideV2(stored: TransactionMetadata, producer: ProducerIdentity, outco
   if (isInTransition(stored)) return failure('CONCURRENT_TRANSACTIONS');
   // The producer used up its epochs. The coordinator gave it a new id, but the response was lost.
   const hasNewId =
-    memoryOf(stored).previousProducerId === producer.producerId &&
+    extraStateOf(stored).previousProducerId === producer.producerId &&
     producer.producerEpoch === maxClientEpoch &&
     stored.producerEpoch === 0;
   if (stored.producerId !== producer.producerId && !hasNewId) return failure('INVALID_PRODUCER_ID_MAPPING');

@@ -12,11 +12,11 @@ import { sendMarkers } from './transactionMarkers';
 import {
   type Answer,
   changeState,
+  extraStateOf,
   isInTransition,
   knownTransaction,
   localCoordinator,
   mapAnswer,
-  memoryOf,
   storeTransaction,
 } from './transactionStates';
 
@@ -93,11 +93,11 @@ function newTransactionState(
  * its epochs are used up. Any id is valid if the transactional id has no epoch yet.
  */
 function isValidProducerId(transaction: TransactionMetadata, { producerId, producerEpoch }: ProducerIdentity): boolean {
-  // `memoryOf` returns the coordinator's additional fields for a transaction. Most of them are also in its log.
+  // `extraStateOf` returns the coordinator's additional fields for a transaction. Most of them are also in its log.
   return (
     transaction.producerEpoch === -1 ||
     producerId === transaction.producerId ||
-    (producerId === memoryOf(transaction).previousProducerId && producerEpoch >= maxClientEpoch)
+    (producerId === extraStateOf(transaction).previousProducerId && producerEpoch >= maxClientEpoch)
   );
 }
 
@@ -112,7 +112,7 @@ function nextIdentity(
   expected: ProducerIdentity | undefined,
 ): (ProducerIdentity & { readonly lastProducerEpoch: number }) | Failure {
   const { producerId, producerEpoch } = transaction;
-  const { lastProducerEpoch } = memoryOf(transaction);
+  const { lastProducerEpoch } = extraStateOf(transaction);
   const hasCurrentEpoch = expected !== undefined && (producerEpoch === -1 || expected.producerEpoch === producerEpoch);
   if (producerEpoch >= maxClientEpoch) {
     if (expected && !hasCurrentEpoch) return failure('UNKNOWN_SERVER_ERROR');
@@ -227,7 +227,7 @@ export function prepareEnd(
 function fence(turn: Turn, coordinator: Partition, transaction: TransactionMetadata): Answer<ProducerIdentity> {
   const version = transactionVersion(turn);
   if (version >= 2) return prepareEnd(turn, coordinator, transaction, 'abort', version);
-  const memory = memoryOf(transaction);
+  const memory = extraStateOf(transaction);
   // `hasFailedFence`: an earlier attempt has raised the epoch, but could not write it. Do not raise it again.
   const producerEpoch = memory.hasFailedFence ? transaction.producerEpoch : transaction.producerEpoch + 1;
   const fenced = { ...transaction, producerEpoch, memory: { ...memory, lastProducerEpoch: -1 } };

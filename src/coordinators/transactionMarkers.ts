@@ -14,7 +14,7 @@ import { type Failure, failure } from '../protocol/errors';
 import type { ProducerIdentity } from '../protocol/fields';
 import type { TopicPartition } from '../protocol/topicPartition';
 import { coordinatorPartitionOf } from './internalTopics';
-import { acceptsAcksAll, changeState, knownTransaction, memoryOf, storeTransaction } from './transactionStates';
+import { acceptsAcksAll, changeState, extraStateOf, knownTransaction, storeTransaction } from './transactionStates';
 
 const maxProducerEpoch = 32767;
 
@@ -39,7 +39,7 @@ export function sendMarkers(turn: Turn, transactionalId: string): void {
   // `memory` has further fields of the state (TransactionExtraState). `pending` is a new state that waits for replicas.
   if (!coordinator || !stored?.state.startsWith('Prepare') || stored.memory?.pending) return;
   // `markers` are the markers that leaders have written, but that are not replicated yet.
-  const { markers: sentMarkers = [], ...memory } = memoryOf(stored);
+  const { markers: sentMarkers = [], ...memory } = extraStateOf(stored);
   const markers: SentMarker[] = [];
   const remaining = stored.partitions.filter((topicPartition) => {
     const sent = sentMarkers.find((each) => isSamePartition(each, topicPartition));
@@ -62,7 +62,7 @@ export function sendMarkers(turn: Turn, transactionalId: string): void {
 
 /** Writes the final state of a transaction. If the producer's epochs are used up, it continues with a new id. */
 function completeTransaction(turn: Turn, coordinator: Partition, stored: TransactionMetadata) {
-  const { nextProducerId, version } = memoryOf(stored); // `version` is the client's transaction version (KIP-890).
+  const { nextProducerId, version } = extraStateOf(stored); // `version` is the client's transaction version (KIP-890).
   const newIdentity = version >= 2 && nextProducerId >= 0 ? { producerId: nextProducerId, producerEpoch: 0 } : {};
   const state = stored.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
   // `changeState` needs a function that creates the answer to a client. No client waits for this change.
@@ -85,7 +85,7 @@ function sendMarker(
   if (!hasActiveLeader(turn, partition) || !reachesBroker(turn, coordinator.leader, partition.leader)) return 'retry';
   const control = transaction.state === 'PrepareCommit' ? 'commit' : 'abort';
   // The request carries the client's transaction version only from version 2 of WriteTxnMarkers on.
-  const version = hasApiVersion(turn, 'WriteTxnMarkers', 2) ? memoryOf(transaction).version : 0;
+  const version = hasApiVersion(turn, 'WriteTxnMarkers', 2) ? extraStateOf(transaction).version : 0;
   const appended = writeMarker(turn, partition, transaction, control, coordinator.leaderEpoch, version);
   if ('errorCode' in appended) return retriableErrors.has(appended.errorCode) ? 'retry' : 'skip';
   const timeoutMs = brokerConfigMs(turn, turn.node(partition.leader), 'request.timeout.ms');

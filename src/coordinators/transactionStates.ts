@@ -74,7 +74,7 @@ export function isInTransition({ state, memory }: TransactionMetadata): boolean 
  * but a new coordinator loads most of it from the log. Returns defaults if the field is missing: for a new
  * transactional id, or a state from a cluster file with format version 5.
  */
-export function memoryOf({ memory, startMs }: TransactionMetadata): TransactionExtraState {
+export function extraStateOf({ memory, startMs }: TransactionMetadata): TransactionExtraState {
   const defaults = { lastProducerEpoch: -1, previousProducerId: -1, nextProducerId: -1, version: 0 };
   return memory ?? { ...defaults, coordinatorEpoch: -1, updatedMs: startMs };
 }
@@ -106,7 +106,7 @@ export function changeState<T>(
   }
   const untilMs = turn.nowMs + next.timeoutMs;
   const pending = { next, place: position, untilMs };
-  const memory = { ...memoryOf(current), coordinatorEpoch: coordinator.leaderEpoch, pending };
+  const memory = { ...extraStateOf(current), coordinatorEpoch: coordinator.leaderEpoch, pending };
   storeTransaction(turn, { ...current, memory });
   const outcome = (view: ClusterView) => replicationStatus(view, transactionalId, position);
   return new PendingResult(
@@ -128,7 +128,7 @@ function nextState(
   current: TransactionMetadata,
   { lastProducerEpoch, nextProducerId, version, ...change }: StateChange,
 ): TransactionMetadata {
-  const before = memoryOf(current);
+  const before = extraStateOf(current);
   return {
     ...current,
     ...change,
@@ -145,7 +145,7 @@ function nextState(
 
 /** Applies a pending state once it is replicated, or drops it after an error. Its record stays in the log. */
 export function resolvePendingState(turn: Turn, current: TransactionMetadata): void {
-  const { pending, ...memory } = memoryOf(current);
+  const { pending, ...memory } = extraStateOf(current);
   if (!pending) return;
   const outcome = replicationStatus(turn, current.transactionalId, pending.place);
   // A new coordinator loads the state from its own log.

@@ -214,7 +214,7 @@ export function logFencing(record: RecordOf<'BrokerRegistrationChangeRecord'>, c
   } else if (!record.fenced) {
     logAfterChanges(cluster, 'broker-unfenced', values);
     finishStart(cluster, peer);
-  } else if (peer.memory.isShuttingDown && cluster.view.profile.sessionsOutliveFencing && cluster.controller) {
+  } else if (peer.memory.isShuttingDown && cluster.view.profile.keepsSessionAfterCleanStop && cluster.controller) {
     // In this release, a broker's session continues after a controlled shutdown. When the session expires, the
     // controller fences the broker again. This second fencing changes nothing.
     const { controller } = cluster;

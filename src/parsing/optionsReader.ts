@@ -31,7 +31,7 @@ export class OptionsReader {
    * Marks the point at which the real tool has checked its options and starts its work (the command). Later exceptions
    * count as errors of the command. This matters because tools print the two kinds of errors differently.
    */
-  enterCommand(): void {
+  endOptionChecks(): void {
     this.phase = 'command';
   }
 

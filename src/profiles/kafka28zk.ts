@@ -50,7 +50,7 @@ export const kafka28zk: Profile = {
   metadataRecordVersions: {},
   reassignmentCompletion: 'all-in-sync',
   uncleanElection: 'on-config-change',
-  sessionsOutliveFencing: false,
+  keepsSessionAfterCleanStop: false,
   hasPreVote: false,
   electionWinner: 'highest-id', // The KRaft controller with the highest id becomes the quorum's leader.
   features: {},

@@ -29,7 +29,7 @@ export const kafka41kraft: Profile = {
   refusesUnknownFeatures: true,
   minSettableMetadataVersion: 7, // 3.3-IV3
   canMakeQuorumDynamic: true,
-  sessionsOutliveFencing: true, // After a clean stop, a broker's session still lasts until its timeout.
+  keepsSessionAfterCleanStop: true, // After a clean stop, a broker's session still lasts until its timeout.
   hasPreVote: true,
   features: {
     'eligible.leader.replicas.version': { min: 0, max: 1, initial: 1 },

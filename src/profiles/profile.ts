@@ -57,7 +57,7 @@ export interface Profile {
    * KRaft: after a clean stop, a broker's session still lasts until its timeout, and the controller refuses the
    * broker's next process until then. Earlier releases end the session when they fence the broker.
    */
-  readonly sessionsOutliveFencing: boolean;
+  readonly keepsSessionAfterCleanStop: boolean;
   /** KIP-996: a voter checks whether it could win before it raises the epoch. */
   readonly hasPreVote: boolean;
   /** Which candidate becomes the quorum's leader. In Kafka this is random. The value matches the recorded runs. */

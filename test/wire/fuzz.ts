@@ -96,7 +96,8 @@ async function illness(port: number): Promise<string | undefined> {
   }
 }
 
-const memoryOf = (id: number) => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))![1]) * 1024;
+const extraStateOf = (id: number) =>
+  Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))![1]) * 1024;
 
 /** Runs the test for one profile. Returns the problems. */
 async function play(profile: ProfileId, untilMs: number, seed: number): Promise<readonly string[]> {
@@ -113,9 +114,9 @@ async function play(profile: ProfileId, untilMs: number, seed: number): Promise<
       const told = [...(cluster.news().match(/^kafka-lab: .*/gm) ?? []), ...(problem ? [problem] : [])];
       for (const line of told) if (!faults.has(line)) console.log(`${line} (${profile}, seeds ${round[0]} and on)`);
       for (const line of told) faults.add(line);
-      if (Date.now() < begunMs + (untilMs - begunMs) / 5) early = memoryOf(cluster.pid);
+      if (Date.now() < begunMs + (untilMs - begunMs) / 5) early = extraStateOf(cluster.pid);
     }
-    const late = memoryOf(cluster.pid);
+    const late = extraStateOf(cluster.pid);
     const [from, to] = [early, late].map((bytes) => Math.round(bytes / 2 ** 20));
     console.log(`${profile}: ${next - seed} connections from seed ${seed} on, memory ${from} MB, at the end ${to} MB`);
     return [...faults, ...(early > 0 && late > early + mostGrowth ? [`${profile}: memory grew`] : [])];

@@ -107,7 +107,7 @@ function registrationMs(view: ClusterView, broker: ClusterNode): number {
   // A new active controller only knows the sessions of unfenced brokers.
   const hasSession = registered && lastContactMs >= view.activeController().sinceMs;
   // In earlier releases the session ends when the broker is fenced. In later ones it lasts until its timeout.
-  if (!hasSession || !view.profile.sessionsOutliveFencing) return firstMs;
+  if (!hasSession || !view.profile.keepsSessionAfterCleanStop) return firstMs;
   return Math.max(firstMs, lastContactMs + brokerConfigMs(view, broker, 'broker.session.timeout.ms'));
 }
 

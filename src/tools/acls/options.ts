@@ -198,7 +198,7 @@ export function parseAclsOptions(argv: readonly string[], profile: ToolProfile):
       checkActions(line);
       // The real tool makes the following checks in its try block. So it prints their exceptions after the words
       // "Error while executing ACL command".
-      line.enterCommand();
+      line.endOptionChecks();
       const patternType = line.text('resource-pattern-type') as PatternType;
       const action = line.has('add') ? 'add' : line.has('remove') ? 'remove' : 'list';
       if (action === 'add' && (patternType === 'ANY' || patternType === 'MATCH'))

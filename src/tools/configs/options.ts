@@ -138,7 +138,7 @@ export function parseConfigsOptions(argv: readonly string[], profile: ToolProfil
       checkNames(line, version, types, hasName);
       if (line.has('zookeeper')) warnOfZooKeeperOption(line);
       // The real tool makes the next checks after it has started its work, so their errors count as command errors.
-      line.enterCommand();
+      line.endOptionChecks();
       const connection = {
         zookeeper: line.text('zookeeper'),
         commandConfig: line.text('command-config'),

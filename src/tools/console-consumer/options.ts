@@ -156,7 +156,7 @@ function readScalaOptions(line: Line, readFile: ReadFile): ConsoleConsumerOption
   line.require('bootstrap-server');
   const group = readGroup(line, file, overrides, (groups) => groups);
   // The real tool starts its work here. It prints later exceptions differently from errors in the options.
-  line.enterCommand();
+  line.endOptionChecks();
   const consumerProperties = mergeConsumerProperties(line, file, overrides, group);
   return {
     ...readCommon(line),
@@ -212,7 +212,7 @@ function readJavaOptions(line: Line, readFile: ReadFile, hasNewNames: boolean): 
   const timeoutMs = readTimeout(line);
   const { formatter, formatterProperties } = line.withUsageOnError(() => readFormatter(line, readFile, hasNewNames));
   // The real tool starts its work here. It prints later exceptions differently from errors in the options.
-  line.enterCommand();
+  line.endOptionChecks();
   const include = line.deferError(readInclude);
   const maxMessages = line.deferError(() => line.number('max-messages') ?? -1);
   return {

@@ -106,7 +106,7 @@ export function parseConsoleProducerOptions(
       if (versions[line.version].hasNewOptionNames) checkRenamedOptions(line);
       if (versions[line.version].hasBrokerList) checkBrokerList(line);
       else requireServers(line, line.text('bootstrap-server') ?? '');
-      line.enterCommand(); // The real tool's option checks end here.
+      line.endOptionChecks(); // The real tool's option checks end here.
       // Refuses a value that is not a number, even if the release ignores the option.
       line.number('batch-size');
       const topic = line.text('topic')!;

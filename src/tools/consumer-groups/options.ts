@@ -180,13 +180,13 @@ export function parseConsumerGroupsOptions(
     exceptionsShowUsage: rules.exceptionsShowUsage,
     read: (line) => {
       checkArguments(line, rules);
-      // After `enterCommand`, an exception counts as an error of the command and no longer prints the usage text.
-      if (!rules.exceptionsShowUsage) line.enterCommand();
+      // After `endOptionChecks`, an exception counts as an error of the command and no longer prints the usage text.
+      if (!rules.exceptionsShowUsage) line.endOptionChecks();
       const action = rules.actions.find((name) => line.has(name))!;
       // The tool does not check the other options for this action.
       if (action === 'validate-regex') return { ...emptyOptions, action, regex: line.text(action) };
       const connection = { commandConfig: line.text('command-config'), bootstrapServer: line.text('bootstrap-server') };
-      line.enterCommand();
+      line.endOptionChecks();
       const isList = action === 'list';
       return {
         action,

@@ -81,7 +81,7 @@ export function parseConsumerPerfTestOptions(
       line.helpOrVersion(about);
       const countOption = checkRequiredOptions(line);
       // The real tool starts its work here. It prints later exceptions differently from errors in the options.
-      line.enterCommand();
+      line.endOptionChecks();
       const consumerProperties = readConsumerProperties(line, readFile);
       const readInterval = (): number => {
         const intervalMs = line.number('reporting-interval')!;

@@ -36,7 +36,7 @@ export function parseDeleteRecordsOptions(
         commandConfig: line.text('command-config'),
         bootstrapServer: line.text('bootstrap-server')!,
       };
-      line.enterCommand(); // Later exceptions count as errors of the command, not of its options.
+      line.endOptionChecks(); // Later exceptions count as errors of the command, not of its options.
       return { ...connection, offsetJsonFile: line.text('offset-json-file')! };
     },
   });

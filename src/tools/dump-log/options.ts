@@ -50,7 +50,7 @@ export function parseDumpLogOptions(argv: readonly string[], profile: ToolProfil
       );
       line.require('files');
       // From here on, an exception is an error of the tool's work, not of its arguments.
-      line.enterCommand();
+      line.endOptionChecks();
       const decoder = decoders.find((name) => line.has(`${name}-decoder`)) ?? 'classes';
       const decodes = decoder !== 'classes' || line.has('value-decoder-class') || line.has('key-decoder-class');
       const printDataLog = line.has('print-data-log') || decodes;

@@ -123,7 +123,7 @@ function readJavaOptions(line: Line): GetOffsetsOptions {
   if (!line.has('broker-list')) line.require('bootstrap-server');
   const bootstrapServer = line.text(line.has('bootstrap-server') ? 'bootstrap-server' : 'broker-list')!;
   requireServers(line, bootstrapServer);
-  line.enterCommand(); // Later exceptions count as errors of the tool's work, not of its options.
+  line.endOptionChecks(); // Later exceptions count as errors of the tool's work, not of its options.
   if (line.has('topic-partitions') && line.count('topic', 'partitions') > 0) {
     line.fail(terseException, '--topic-partitions cannot be used with --topic or --partitions');
   }

@@ -24,7 +24,7 @@ export function parseLogDirsOptions(argv: readonly string[], profile: ToolProfil
       line.require('bootstrap-server', 'describe');
       const commandConfig = line.text('command-config');
       const bootstrapServer = line.text('bootstrap-server')!;
-      line.enterCommand(); // Later exceptions are printed as errors of the command, not of its options.
+      line.endOptionChecks(); // Later exceptions are printed as errors of the command, not of its options.
       const topics = splitList(line.text('topic-list')!);
       const list = line.text('broker-list');
       const ids = list === undefined ? undefined : splitList(list).map((piece) => readInt(line, piece));

@@ -38,7 +38,7 @@ export function parseMetadataQuorumOptions(
         bootstrapController: line.text('bootstrap-controller'),
       };
       // Errors after this call count as errors of the command, not of its options.
-      line.enterCommand();
+      line.endOptionChecks();
       const dryRun = line.has('dry-run');
       switch (line.command) {
         case 'describe': {

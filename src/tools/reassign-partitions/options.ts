@@ -108,7 +108,7 @@ export function parseReassignPartitionsOptions(
     options: reassignPartitionsOptions[profile.toolVersion],
     read: (line) => {
       const action = validate(line, profile.toolVersion);
-      line.enterCommand(); // The real tool's option checks end here.
+      line.endOptionChecks(); // The real tool's option checks end here.
       if (line.has('zookeeper')) {
         line.print(
           line.has('bootstrap-server')

@@ -115,7 +115,7 @@ export function parseTransactionsOptions(
     versionLine: versionWithCommit(profile),
     helpStatus: 1, // The exit code after --help.
     read: (line) => {
-      line.enterCommand(); // Later exceptions count as errors of the tool's work, not of its options.
+      line.endOptionChecks(); // Later exceptions count as errors of the tool's work, not of its options.
       return {
         bootstrapServer: line.text('bootstrap-server')!,
         commandConfig: line.text('command-config'),
