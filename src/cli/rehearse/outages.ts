@@ -80,8 +80,6 @@ interface TrackedPartition {
 export class OutageTracker {
   /** The partitions of each topic id, by their numbers. */
   private readonly partitions = new Map<string, TrackedPartition[]>();
-  /** Partitions share equal lists of broker ids. Separate lists would need more memory than all other fields. */
-  private readonly idLists = new Map<string, readonly number[]>();
   private readonly byBroker = new Map<number, TrackedPartition[]>();
   private readonly runningIds: Set<number>;
   /** Brokers that died since the beginning and have not returned. */
@@ -107,8 +105,8 @@ export class OutageTracker {
       const states: TrackedPartition[] = [];
       this.partitions.set(topic.topicId, states);
       for (const { partition, leader, replicas, isr } of view.partitionTexts(topic)) {
-        const inSync = this.sharedList(isr);
-        const replicaIds = this.sharedList(replicas);
+        const inSync = brokerIdList(isr);
+        const replicaIds = brokerIdList(replicas);
         const lagging = this.runningIds.has(leader)
           ? replicaIds.filter((id) => idle.has(id) && !inSync.includes(id))
           : [];
@@ -120,7 +118,8 @@ export class OutageTracker {
           leader,
           replicas: replicaIds,
           isr: inSync,
-          lagging: this.sharedList(lagging.join()),
+          // `brokerIdList` shares equal lists. Separate lists would need more memory than all other fields.
+          lagging: brokerIdList(lagging.join()),
           nextLeader: null,
           withoutLeader: new ProblemTimer(!this.runningIds.has(leader)),
           belowMinIsr: new ProblemTimer(inSync.length < minIsr),
@@ -175,12 +174,6 @@ export class OutageTracker {
     );
   }
 
-  private sharedList(text: string): readonly number[] {
-    let ids = this.idLists.get(text);
-    if (!ids) this.idLists.set(text, (ids = brokerIdList(text)));
-    return ids;
-  }
-
   private apply({ record, timeMs }: HistoryEntry): void {
     if (record.type === 'PartitionChangeRecord') this.applyPartitionChange(record, timeMs);
     else if (record.type === 'NodeProcessRecord') {
@@ -208,7 +201,7 @@ export class OutageTracker {
     }
     state.replicas = replicas ?? state.replicas;
     state.leader = leader ?? state.leader;
-    if (isr) state.isr = this.sharedList(isr.filter((id) => !state.lagging.includes(id)).join());
+    if (isr) state.isr = brokerIdList(isr.filter((id) => !state.lagging.includes(id)).join());
     state.belowMinIsr.update(state.isr.length < state.minIsr, timeMs);
     this.trackLeader(state, timeMs);
   }
