@@ -43,7 +43,7 @@ const limits: Readonly<Record<string, readonly [number, number, number, number]>
   '4.3-kraft/black-friday': [100, 9, 92, 1],
   '4.3-kraft/broken-links': [100, 0, 95, 4],
   '4.3-kraft/full-dir': [97, 0, 90, 3],
-  '4.3-kraft/incidents': [93, 18, 89, 5],
+  '4.3-kraft/incidents': [93, 20, 89, 5],
   '4.3-kraft/month-end': [76, 17, 92, 3],
   '4.3-kraft/rough-evening': [88, 0, 85, 5],
   '4.3-kraft/weekend': [100, 7, 89, 3],
