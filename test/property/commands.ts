@@ -69,7 +69,7 @@ const deeds: Readonly<Record<string, number>> = {
   'kafka-lab fault (pause|pause|resume|resume|resume) ({broker}|{broker}|101)': 4,
   'kafka-lab fault slow-follower {broker}': 6,
   'kafka-lab fault (clear|clear|clear 1|lose-ack a-0|lose-disk {broker})': 3,
-  'kafka-lab fault fill-disk ({broker}|1 --dir /var/kafka/y-1|2 --dir /var/kafka/(x|y)-2)': 2,
+  'kafka-lab fault fill-disk ({broker}|1 --dir /var/kafka/y-1|2 --dir /var/kafka/x-2|2 --dir /var/kafka/y-2)': 2,
   'kafka-lab fault cut {broker} ({broker}|controllers|zookeeper|clients|{broker} --outgoing)': 4,
   'kafka-lab fault cut (101|102|103|1) (|controllers|101|102|103 --outgoing|--outgoing)': 3,
   'kafka-lab fault delay {broker} (||{broker}|clients) (0ms|200ms|3s|12s|40s)': 4,
@@ -153,7 +153,7 @@ const serverProperties = choice(
 
 /** Generates the texts of a template part by part, so that fast-check can shrink them. */
 function texts(template: string): fc.Arbitrary<string> {
-  const pieces = [...template.matchAll(/\{(\w+)\}|\(((?:[^()]|\{\w+\})*)\)|[^{(]+|\{/g)].map(
+  const pieces = [...template.matchAll(/\{(\w+)\}|\(((?:[^()]|\(\{\))*)\)|[^{(]+|\{/g)].map(
     ([piece, name, choices]) => {
       if (name !== undefined) return texts({ producer, consumer, ...parts }[name]!);
       if (choices !== undefined) return fc.oneof(...choices.split('|').map(texts));
