@@ -118,17 +118,14 @@ function linesOf(text: string): string[] {
   return text.trimEnd().split('\n');
 }
 
-/**
- * Adds only the command that the user named, to start faster. Help and suggestions need all commands, and so does Tab
- * completion, which `shell` has too.
- */
-function addCommands(program: Command, context: CliContext): void {
-  const [first = ''] = context.argv;
-  const needsAll = first === 'shell' || !Object.values(commandGroups).some((group) => Object.hasOwn(group, first));
+/** Adds the command with this name, which is faster than adding all. Adds all commands if none has the name. */
+function addCommands(program: Command, context: CliContext, wanted = ''): Command {
+  const isKnown = Object.values(commandGroups).some((group) => Object.hasOwn(group, wanted));
   for (const [heading, group] of Object.entries(commandGroups)) {
     program.commandsGroup(heading);
-    for (const [name, load] of Object.entries(group)) if (name === first || needsAll) load()(program, context);
+    for (const [name, load] of Object.entries(group)) if (name === wanted || !isKnown) load()(program, context);
   }
+  return program;
 }
 
 const usageExitCode = 2;
@@ -146,16 +143,17 @@ export async function cli(context: CliContext): Promise<number> {
     .configureOutput({
       writeOut: (text) => linesOf(text).forEach(context.out),
       writeErr: (text) => linesOf(text).forEach(context.err),
-      outputError: (text) => failUsage(usageError(text, program, context.argv)),
+      outputError: (text) => failUsage(usageError(text, addCommands(new Command('kafka-lab'), context), context.argv)),
     })
     .configureHelp(translatedHelp(context))
     .enablePositionalOptions()
     .helpCommand(false)
     .addHelpText('after', commandSection('A first lesson:', firstLesson))
     .addHelpText('after', () => nextSteps.map(userTranslator(context)).join('\n'));
-  addCommands(program, context);
+  const [first, ...rest] = context.argv;
+  // The Tab completion of `shell` needs all commands.
+  addCommands(program, context, first === 'shell' ? undefined : first);
   try {
-    const [first, ...rest] = context.argv;
     if (first === '--version') context.out(versionText(context));
     else await program.parseAsync(first === 'help' ? [...rest, '--help'] : [...context.argv], { from: 'user' });
     return 0;
