@@ -59,6 +59,7 @@ export const kafka28zk: Profile = {
   canMakeQuorumDynamic: false,
   updatesFeaturesAtomically: false,
   refusesUnknownFeatures: false,
+  unreleasedFeatures: [],
   minSettableMetadataVersion: 4, // 3.3-IV0
   leaderRebalanceTimerStart: 'since-controller', // The timer starts when a node becomes the controller.
   reassignmentStopsRebalance: true,

@@ -27,6 +27,7 @@ export const kafka41kraft: Profile = {
   featureDependencies: { 'eligible.leader.replicas.version=1': 23 }, // ELR needs metadata.version 23 (4.0-IV1).
   updatesFeaturesAtomically: true,
   refusesUnknownFeatures: true,
+  unreleasedFeatures: ['streams.version'],
   minSettableMetadataVersion: 7, // 3.3-IV3
   canMakeQuorumDynamic: true,
   keepsSessionAfterCleanStop: true, // After a clean stop, a broker's session still lasts until its timeout.

@@ -20,6 +20,7 @@ export const kafka43kraft: Profile = {
   // Only the added replicas must be in sync, unless the reassignment lowers the replication factor.
   reassignmentCompletion: 'additions-in-sync',
   // Features must be sorted by name. So transaction.version is removed above, and added again at the end.
+  unreleasedFeatures: [],
   features: {
     ...features,
     'metadata.version': { min: 7, max: 30, initial: 30 },

@@ -70,6 +70,8 @@ export interface Profile {
   readonly updatesFeaturesAtomically: boolean;
   /** UpdateFeatures refuses to disable a feature that does not exist (since 4.0, Feature.featureFromName). */
   readonly refusesUnknownFeatures: boolean;
+  /** Features that exist in the release's code, but that no node offers yet. */
+  readonly unreleasedFeatures: readonly string[];
   /** The lowest metadata.version that can be set, even if `features` supports lower levels. */
   readonly minSettableMetadataVersion: number;
   /** The epoch of a ZooKeeper cluster's finalized features. Null if the cluster has no such epoch. */

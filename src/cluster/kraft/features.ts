@@ -83,8 +83,8 @@ function updateFeature(turn: Turn, { name, level, type }: FeatureUpdate): Featur
   if (name === metadataVersion) return updateMetadataVersion(turn, current, level, type);
   if (name === kraftVersion && turn.profile.canMakeQuorumDynamic && level < current)
     return invalid("Can't downgrade the version of this feature.");
-  if (turn.profile.refusesUnknownFeatures && !Object.hasOwn(turn.profile.features, name))
-    return invalid(`Feature ${name} not found.`);
+  const exists = Object.hasOwn(turn.profile.features, name) || turn.profile.unreleasedFeatures.includes(name);
+  if (!exists && turn.profile.refusesUnknownFeatures) return invalid(`Feature ${name} not found.`);
   const minLevel = turn.profile.featureDependencies[`${name}=${level}`];
   if (minLevel && (turn.features().get(metadataVersion) ?? 0) < minLevel)
     return invalid(`${name} could not be set to ${level} because it depends on ${metadataVersion} level ${minLevel}`);
