@@ -30,7 +30,7 @@ export function* reportOf(
     ];
   if (deadIds.length > 0)
     yield [
-      apiVersions ? 'Dead, as in the original: {0}' : 'Dead, because no partition has them in its ISR: {0}',
+      apiVersions ? 'Dead, as in the original: {0}' : 'Dead, because no online partition has them in its ISR: {0}',
       deadIds.join(', '),
     ];
   const staticConfigs = [...brokers.values()].map((broker) => broker.staticConfigs);
