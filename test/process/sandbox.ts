@@ -83,7 +83,7 @@ export class Sandbox {
       cwd: this.folder,
       env: this.environment({ PATH: path, ...environment }),
       encoding: 'utf8',
-      maxBuffer: 1 << 28,
+      maxBuffer: 1 << 29,
     });
     return { stdout, stderr, exitCode: status };
   }

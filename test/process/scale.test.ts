@@ -143,8 +143,7 @@ const zooKeeper: readonly Step[] = [
   'kafka-lab events --all',
   ['kafka-lab explain t1-7', limitsOfOneTopic],
   'kafka-lab status',
-  // The log has more than 300 MB, which is too much for the buffer of the test.
-  ['kafka-lab log 1 > /dev/null', { seconds: 4 * limits.seconds }],
+  ['kafka-lab log 1', { seconds: 4 * limits.seconds }],
   'kafka-lab verify',
   ['kafka-lab rehearse restart', { seconds: 5 * limits.seconds }],
   'kafka-lab broker stop 2',
