@@ -9,6 +9,7 @@ import { nextMarkerMs, sendMarkers } from './transactionMarkers';
 import {
   acceptsAcksAll,
   appendTransactionState,
+  fitsIntoLog,
   isFromCurrentCoordinator,
   knownTransaction,
   replicationStatus,
@@ -73,7 +74,8 @@ function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: 
   }
   if (stored.state === 'Ongoing') {
     const hasTimeout = stored.timeoutMs !== noTimeoutMs && acceptsAcksAll(view, coordinator);
-    return hasTimeout ? timeoutEvent(view, stored, coordinator) : undefined;
+    // An abort that the log refuses would be due again at once, without end.
+    return hasTimeout && fitsIntoLog(view, coordinator, stored) ? timeoutEvent(view, stored, coordinator) : undefined;
   }
   const atMs = nextMarkerMs(view, stored, coordinator);
   return atMs === undefined

@@ -1,9 +1,12 @@
+import { sizeFailure } from '../log/append';
 import { type WritePosition, writeStatus } from '../log/confirmation';
 import { effectiveMinIsr, hasActiveLeader } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import type { TransactionExtraState, TransactionMetadata } from '../model/transactions';
 import type { ClusterView, Turn } from '../model/turn';
 import { type ErrorCode, type Failure, failure } from '../protocol/errors';
+import { batchSize } from '../protocol/recordBatch';
+import { BatchBuilder } from '../protocol/records';
 import { appendToCoordinator, coordinatorPartitionOf } from './internalTopics';
 import { loadTransactions, transactionKey, transactionValue, transactionVersion } from './transactionLog';
 
@@ -176,10 +179,21 @@ export function appendTransactionState(
   coordinator: Partition,
   transaction: TransactionMetadata,
 ): WritePosition | Failure {
+  return appendToCoordinator(turn, coordinator, /* acks */ -1, { records: [stateRecord(turn, transaction)] });
+}
+
+/** Whether the record of this state is small enough for the settings of the coordinator's log. */
+export function fitsIntoLog(view: ClusterView, coordinator: Partition, transaction: TransactionMetadata): boolean {
+  const { key, value } = stateRecord(view, transaction);
+  const builder = new BatchBuilder(/* batchSize */ Number.MAX_SAFE_INTEGER);
+  builder.add(view.nowMs, key, value);
+  return sizeFailure(view, coordinator, batchSize({ records: builder.records() })) === undefined;
+}
+
+function stateRecord(view: ClusterView, transaction: TransactionMetadata) {
   const isDead = transaction.state === 'Dead';
-  const value = isDead ? null : transactionValue(transaction, /* isFlexible */ transactionVersion(turn) > 0);
-  const records = [{ key: transactionKey(transaction.transactionalId), value }];
-  return appendToCoordinator(turn, coordinator, /* acks */ -1, { records });
+  const value = isDead ? null : transactionValue(transaction, /* isFlexible */ transactionVersion(view) > 0);
+  return { key: transactionKey(transaction.transactionalId), value };
 }
 
 /** The error that clients get for an error of the log. */

@@ -56,10 +56,8 @@ export function appendBatch(
   skipAcknowledge = false,
 ): AppendResult | Failure | InvalidRecords {
   if (acks === -1 && partition.isr.length < effectiveMinIsr(turn, partition)) return failure('NOT_ENOUGH_REPLICAS');
-  if (batchSize(batch) > maxMessageBytes(turn, partition)) return failure('MESSAGE_TOO_LARGE');
-  // UnifiedLog.append: a batch must fit into one segment.
-  if (batchSize(batch) > new LogConfig(turn, partition.topic, partition.leader).number('segment.bytes'))
-    return failure('RECORD_LIST_TOO_LARGE');
+  const tooLarge = sizeFailure(turn, partition, batchSize(batch));
+  if (tooLarge) return tooLarge;
   const invalid = batch.control === 'none' ? validateRecords(turn, partition, batch) : undefined;
   if (invalid) return invalid;
   // The result is an error, or the earlier copy of a duplicate batch, or undefined for a valid new batch.
@@ -145,4 +143,11 @@ function append(
   });
   replicate(turn, partition);
   return stored;
+}
+
+/** The error for a batch that is too big for the topic's settings. It must fit into one segment (UnifiedLog.append). */
+export function sizeFailure(view: ClusterView, partition: Partition, bytes: number): Failure | undefined {
+  if (bytes > maxMessageBytes(view, partition)) return failure('MESSAGE_TOO_LARGE');
+  const segmentBytes = new LogConfig(view, partition.topic, partition.leader).number('segment.bytes');
+  return bytes > segmentBytes ? failure('RECORD_LIST_TOO_LARGE') : undefined;
 }

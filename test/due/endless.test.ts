@@ -86,3 +86,11 @@ test('an abort that the followers do not replicate lets years pass, and ends whe
   );
   expect(await all(read)).toContain('CompleteAbort');
 });
+
+test.each(testedProfiles)('an abort that is too big for its log waits for a higher limit: %s', async (profile) => {
+  const limit = `kafka-configs ${servers} --alter --topic __transaction_state --add-config max.message.bytes=`;
+  const ledger = 'kafka-lab ledger a';
+  await all(`kafka-lab init --seed 7 --profile ${profile}`, 'kafka-lab produce a x --transactional-id t --end none');
+  expect(await all(`${limit}90`, 'kafka-lab clock advance 1h', ledger)).not.toContain('aborted');
+  expect(await all(`${limit}9000`, 'kafka-lab clock advance 1m', ledger)).toContain('aborted');
+});
