@@ -2,6 +2,7 @@ import { resultOrFailure } from '../../clients/admin/outcomes';
 import { describeTopics, listTopics } from '../../clients/admin/topics';
 import { describeProducers, describeTransaction, listTransactions } from '../../clients/admin/transactions';
 import type { AdminClient } from '../../clients/adminClient';
+import { brokerIdList } from '../../protocol/fields';
 import type { CommandOf } from './options';
 import { requestFailed } from './requestFailed';
 
@@ -48,7 +49,7 @@ function partitionsOf(admin: AdminClient, topic: string | undefined, brokerId: n
   if (failed) throw requestFailed(`Failed to describe ${names.length} topics`, failed);
   return descriptions.flatMap(({ name, partitions }) =>
     partitions
-      .filter(({ replicas }) => brokerId === undefined || replicas.split(',').includes(String(brokerId)))
+      .filter(({ replicas }) => brokerId === undefined || brokerIdList(replicas).includes(brokerId))
       .map(({ partition }) => ({ topic: name, partition })),
   );
 }
