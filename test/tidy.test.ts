@@ -41,9 +41,9 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'model/topicNames',
   ],
   // The brokers' ports as sockets.
-  wire: ['broker', 'cluster', 'model', 'profiles', 'protocol'],
+  wire: ['broker', 'cluster', 'model', 'profiles', 'protocol', 'text/phrase'],
   // A web server for one page. It does not know the page's content.
-  web: [],
+  web: ['text/korean/sentences', 'text/phrase'],
   // The code of the page, which runs in a browser.
   page: ['cli/picture/', 'story/basicEvents', 'text'],
   // Kafka's tools, which use clients, and read some file formats themselves.
@@ -103,7 +103,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'tools/registry',
   ],
   // Completion of command lines.
-  completion: ['cluster', 'coordinators', 'model', 'profiles'],
+  completion: ['cluster', 'coordinators', 'model', 'profiles', 'text/phrase'],
   // kafka-lab itself may read the whole simulation. It knows only the names of Kafka's tools.
   cli: [
     'broker',

@@ -1,19 +1,20 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Argument, type Command, Help } from 'commander';
 import type { Candidate, Completions } from '../completion/candidates';
 import { complete } from '../completion/complete';
 import { completionScript, type ShellName, shells } from '../completion/scripts';
 import type { CompletionSources } from '../completion/sources';
-import { readToolHelp } from '../completion/toolHelp';
-import { bundledLabsFolder } from '../labs/labCatalog';
+import { readToolHelp, type ToolHelp } from '../completion/toolHelp';
+import { bundledLabsFolder, labTitles } from '../labs/labCatalog';
 import { ensureCompanion, runCompanion } from '../runtime/companion';
 import { snapshotsOf } from '../runtime/snapshots';
+import type { Translator } from '../text/phrase';
 import { isPlainWord, splitShellWords } from '../text/typedWords';
 import { tools } from '../tools/registry';
 import type { CliContext } from './context';
 import { launcherOf } from './env';
-import { example } from './help';
+import { example, translatedHelp } from './help';
+import { userLanguage, userTranslator } from './language';
 
 /** The names of all commands of the package. */
 export const commandNames: readonly string[] = ['kafka-lab', ...Object.keys(tools)];
@@ -35,7 +36,9 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
       // The "companion" is the background process of --shell. It runs `accompany`, and ends if dist/modules.js changes.
       if (shell !== undefined) ensureCompanion(shell, [launcherOf(context), 'accompany', shell], line);
       // "*" tells the shell's script to complete file names.
-      for (const text of completions === 'files' ? ['*'] : completions.map(candidateLine)) context.print(text);
+      if (completions === 'files') return context.print('*');
+      const translate = userTranslator(context);
+      for (const candidate of completions) context.print(candidateLine(candidate, translate));
     });
   program
     .command('accompany <shell> <folder>', { hidden: true })
@@ -45,8 +48,13 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
         { shell: Number(shell), folder, program: join(context.installedAt, 'dist', 'modules.js') },
         context.pause,
         async (question) => {
-          const argv = ['complete', '--line', question.line];
-          const { texts } = await context.runCall({ ...question, name: 'kafka-lab', argv, input: new Uint8Array() });
+          const { texts } = await context.runCall({
+            ...question,
+            name: 'kafka-lab',
+            argv: ['complete', '--line', question.line],
+            input: new Uint8Array(),
+            language: context.language ?? 'en',
+          });
           // Stream 1 is standard output.
           return texts.map(({ stream, text }) => (stream === 1 ? text : '')).join('');
         },
@@ -55,7 +63,8 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
 }
 
 /** A completion as the shell's script reads it: the word, then a tab and its description. */
-const candidateLine = ({ text, description }: Candidate) => (description === '' ? text : `${text}\t${description}`);
+const candidateLine = ({ text, description }: Candidate, translate: Translator) =>
+  description === '' ? text : `${text}\t${translate(description)}`;
 
 /**
  * Returns the completions for the last command of a line. Words with special characters of the shell are left out,
@@ -69,18 +78,24 @@ export async function completeLine(line: string, program: Command, context: CliC
   return completions === 'files' ? completions : completions.filter(({ text }) => isPlainWord(text));
 }
 
-/** The help of a command of kafka-lab. It is always English, because `readToolHelp` looks for English headings. */
-function englishHelp(program: Command, names: readonly string[]): string {
+/** The options and subcommands of a command of kafka-lab, with descriptions in the user's language. */
+function cliHelp(program: Command, names: readonly string[], context: CliContext): ToolHelp {
   const command = names.reduce((parent, name) => parent.commands.find((each) => each.name() === name)!, program);
+  // `readToolHelp` looks for English headings, so it gets the English help.
   const help = new Help();
-  return help.formatHelp(command, help);
+  const { options, commands } = readToolHelp(help.formatHelp(command, help));
+  const translate = translatedHelp(context).styleDescriptionText!;
+  return {
+    options: options.map((option) => ({ ...option, description: translate(option.description) })),
+    commands: commands.map(({ name, description }) => ({ name, description: translate(description) })),
+  };
 }
 
 function completionSources(program: Command, context: CliContext): CompletionSources {
   return {
     help: async ([name = '', ...rest]) => {
       if (!commandNames.includes(name)) return { options: [], commands: [] };
-      if (name === program.name()) return readToolHelp(englishHelp(program, rest));
+      if (name === program.name()) return cliHelp(program, rest, context);
       const { texts } = await context.runCaptured(name, [...rest, '--help']);
       return readToolHelp(texts.map(({ text }) => text).join(''));
     },
@@ -94,14 +109,10 @@ function completionSources(program: Command, context: CliContext): CompletionSou
     },
     commands: commandNames,
     snapshots: () => snapshotsOf(context.path).map(({ name }) => name),
-    labs: () => shippedLabs(context),
+    labs: () =>
+      Array.from(labTitles(bundledLabsFolder(context.installedAt), userLanguage(context)), ([number, title]) => ({
+        text: String(number),
+        description: title,
+      })),
   };
-}
-
-/** The labs of the package, by number. Each file name begins with the lab's number. */
-function shippedLabs({ installedAt }: CliContext): readonly Candidate[] {
-  return readdirSync(bundledLabsFolder(installedAt)).flatMap((name) => {
-    const [, number, title] = /^0*(\d+)-([^.]+)\.md$/.exec(name) ?? [];
-    return number === undefined ? [] : [{ text: number, description: title!.replaceAll('-', ' ') }];
-  });
 }

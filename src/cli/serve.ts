@@ -12,7 +12,6 @@ import { type CliContext, CliRefusal, causeOf } from './context';
 import { entryForProfile, readTable } from './explain/entries';
 import { example } from './help';
 import { userTranslator } from './language';
-
 import { MetricsServer } from './serveMetrics';
 import { portNumber } from './wholeNumber';
 
@@ -160,18 +159,18 @@ function eventPrinter(context: CliContext, { log }: ServeOptions, failures: Mess
   };
   return {
     portOpened: (nodeId, port) => printLine(['node {0} listens on port {1}', nodeId, port]),
-    portClosed: (nodeId, port) => printLine(['node {0} is gone: port {1} is closed', nodeId, port]),
+    portClosed: (nodeId, port) => printLine(['node {0} is down: port {1} is closed', nodeId, port]),
     portFailed: (nodeId, port, reason) => failures.push(portFailure(nodeId, port, reason)),
     internalError: (error) => context.err(`kafka-lab: ${translate(phraseOf(error))}`),
     connected: (client, nodeId) => printLine(['{0} connects to node {1}', client, nodeId]),
-    closed: (client, nodeId, why) => printLine(['{0} leaves node {1}: {2}', client, nodeId, why]),
+    closed: (client, nodeId, why) => printLine(['{0} is disconnected from node {1}: {2}', client, nodeId, why]),
     answered: (client, nodeId, { name, version, clientId }, outcome) => {
       if (log) printLine(['{0} at node {1}: {2}', `${client} ${clientId} ${name} v${version}`, nodeId, outcome]);
     },
   };
 }
 
-function portFailure(nodeId: number, port: number, reason: string): Message {
+function portFailure(nodeId: number, port: number, reason: Phrase): Message {
   return reason === 'EADDRINUSE'
     ? [
         'Port {0} of node {1} is taken, probably by another kafka-lab serve or a real broker. Use other ports: {2}',

@@ -51,7 +51,8 @@ export class MetricsServer {
   private answer({ method, url, headers }: IncomingMessage, response: ServerResponse): void {
     const end = (status: number, text: string) =>
       response.writeHead(status, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text);
-    if (this.isLocal && !loopbackHost.test(headers.host ?? '')) return void end(403, 'This server has another name.\n');
+    if (this.isLocal && !loopbackHost.test(headers.host ?? ''))
+      return void end(403, 'This server answers only for localhost.\n');
     if (method !== 'GET' || url?.split('?')[0] !== '/metrics') return void end(404, 'The metrics are at /metrics.\n');
     try {
       end(200, this.session.read(metricsText));

@@ -1,8 +1,10 @@
+import type { Phrase } from '../text/phrase';
+
 /** A word that the user can type next. */
 export interface Candidate {
   readonly text: string;
   /** A short description, or ''. */
-  readonly description: string;
+  readonly description: Phrase;
   /** The word is not complete, so no space is added. For example, the user types a value after "retention.ms=". */
   readonly isPartial?: true;
 }
@@ -10,9 +12,9 @@ export interface Candidate {
 /** The completion of a line: words, or file names. */
 export type Completions = readonly Candidate[] | 'files';
 
-/** Candidates with a common description. */
-export const candidatesOf = (texts: Iterable<string | number>, description = ''): readonly Candidate[] =>
-  Array.from(texts, (text) => ({ text: String(text), description }));
+/** Candidates without a description. */
+export const candidatesOf = (texts: Iterable<string | number>): readonly Candidate[] =>
+  Array.from(texts, (text) => ({ text: String(text), description: '' }));
 
 /** Completes the last item of a list in one word ("a,b,c"). Items that the list already has are not offered again. */
 export function completeList(current: string, candidates: readonly Candidate[]): readonly Candidate[] {

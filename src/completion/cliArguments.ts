@@ -1,7 +1,8 @@
-import { hasProcess } from '../model/liveness';
+import type { ClusterNode } from '../model/cluster';
+import { hasProcess, isBroker, isController } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import { type Candidate, type Completions, candidatesOf } from './candidates';
-import { liveValues } from './liveValues';
+import { liveValues, nodeIds } from './liveValues';
 import type { CompletionSources } from './sources';
 
 type Source = (sources: CompletionSources, prefix: string) => Completions;
@@ -11,37 +12,31 @@ const fromCluster =
   (sources, prefix) =>
     sources.read((view) => read(view, prefix)) ?? [];
 
-/** Offers the nodes whose process state matches. That state is the candidate's `description`. */
-const nodesWhere = (kind: 'brokers' | 'controllers', matches: (process: string) => boolean): Source =>
-  fromCluster((view) => liveValues[kind](view).filter(({ description }) => matches(description)));
-/** The process is running or frozen. */
-const isUp = (process: string) => hasProcess({ process });
-
-const allNodes = fromCluster((view) => [...liveValues.brokers(view), ...liveValues.controllers(view)]);
+/** Offers the nodes for which all conditions are true. */
+const nodesWhere = (...conditions: readonly ((node: ClusterNode) => boolean)[]): Source =>
+  fromCluster((view) => nodeIds(view, (node) => conditions.every((condition) => condition(node))));
+const allNodes = nodesWhere();
+const isDown = (node: ClusterNode) => !hasProcess(node);
 
 /** Sources of arguments, by kafka-lab command. The result 'files' means: offer file names. */
 const argumentSources: Readonly<Record<string, Source>> = {
-  'broker stop': nodesWhere('brokers', isUp),
-  'broker kill': nodesWhere('brokers', isUp),
-  'rehearse lose': nodesWhere('brokers', isUp),
-  'broker start': nodesWhere('brokers', (process) => !isUp(process)),
-  'broker remove': nodesWhere('brokers', () => true),
-  'broker config': nodesWhere('brokers', () => true),
-  'controller stop': nodesWhere('controllers', isUp),
-  'controller kill': nodesWhere('controllers', isUp),
-  'controller start': nodesWhere('controllers', (process) => !isUp(process)),
-  'controller config': nodesWhere('controllers', () => true),
+  'broker stop': nodesWhere(isBroker, hasProcess),
+  'broker kill': nodesWhere(isBroker, hasProcess),
+  'rehearse lose': nodesWhere(isBroker, hasProcess),
+  'broker start': nodesWhere(isBroker, isDown),
+  'broker remove': nodesWhere(isBroker),
+  'broker config': nodesWhere(isBroker),
+  'controller stop': nodesWhere(isController, hasProcess),
+  'controller kill': nodesWhere(isController, hasProcess),
+  'controller start': nodesWhere(isController, isDown),
+  'controller config': nodesWhere(isController),
   'fault pause': allNodes,
-  'fault resume': fromCluster((view) =>
-    [...liveValues.brokers(view), ...liveValues.controllers(view)].filter(
-      ({ description }) => description === 'paused',
-    ),
-  ),
-  'fault slow-follower': nodesWhere('brokers', isUp),
+  'fault resume': nodesWhere(({ process }) => process === 'paused'),
+  'fault slow-follower': nodesWhere(isBroker, hasProcess),
   'fault cut': allNodes,
-  'fault delay': nodesWhere('brokers', () => true),
-  'fault lose-disk': nodesWhere('brokers', () => true),
-  'fault fill-disk': nodesWhere('brokers', () => true),
+  'fault delay': nodesWhere(isBroker),
+  'fault lose-disk': nodesWhere(isBroker),
+  'fault fill-disk': nodesWhere(isBroker),
   'fault lose-ack': fromCluster(liveValues.topicPartitions),
   'metadata files': allNodes,
   explain: fromCluster(liveValues.topicPartitions),

@@ -25,8 +25,7 @@ export const liveValues = {
     return [...(exactTopic ? partitionsOf(view, exactTopic) : []), ...partitionsOrPrefixes(view, otherTopics)];
   },
   groups: (view: ClusterView) => candidatesOf(allGroups(view).map(({ group }) => group.id)),
-  brokers: (view: ClusterView) => nodes(view, isBroker),
-  controllers: (view: ClusterView) => nodes(view, isController),
+  brokers: (view: ClusterView) => nodeIds(view, isBroker),
   bootstrapServers: (view: ClusterView) => addresses(view, isBroker, ({ port }) => port),
   bootstrapControllers: (view: ClusterView) => addresses(view, isController, controllerPort),
 } as const;
@@ -47,11 +46,12 @@ function partitionsOrPrefixes(view: ClusterView, topics: readonly Topic[]): read
     : topics.flatMap((topic) => partitionsOf(view, topic));
 }
 
-function nodes(view: ClusterView, matches: (node: ClusterNode) => boolean): readonly Candidate[] {
+/** The ids of the matching nodes. The description is the state of the node's process, such as "running". */
+export function nodeIds(view: ClusterView, matches: (node: ClusterNode) => boolean): readonly Candidate[] {
   return view
     .nodes()
     .filter(matches)
-    .map(({ id, process }) => ({ text: String(id), description: process }));
+    .map(({ id, process }) => ({ text: String(id), description: [process] }));
 }
 
 /**
@@ -64,12 +64,12 @@ function addresses(
   portOf: (node: ClusterNode) => number,
 ): readonly Candidate[] {
   const runningNodes = view.nodes().filter((node) => matches(node) && node.process === 'running');
-  const singleAddresses = runningNodes.map((node) => ({
+  const singleAddresses = runningNodes.map<Candidate>((node) => ({
     text: `${node.host}:${portOf(node)}`,
-    description: `node ${node.id}`,
+    description: ['node {0}', node.id],
   }));
   return singleAddresses.length > 1
-    ? [...singleAddresses, { text: singleAddresses.map(({ text }) => text).join(), description: 'all running nodes' }]
+    ? [...singleAddresses, { text: singleAddresses.map(({ text }) => text).join(), description: ['all running nodes'] }]
     : singleAddresses;
 }
 

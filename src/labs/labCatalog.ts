@@ -80,6 +80,16 @@ export function frontMattersIn(folder: string, language: string): readonly Front
   );
 }
 
+/** The titles of a folder's labs, in a language if they were translated. The key is the number in the file name. */
+export function labTitles(folder: string, language: string): ReadonlyMap<number, string> {
+  return new Map(
+    originalsIn(folder).flatMap((path) => {
+      const front = frontMatterOf(translationOf(path, language)) ?? frontMatterOf(path);
+      return front ? [[Number.parseInt(basename(path), 10), front.title]] : [];
+    }),
+  );
+}
+
 interface NextLab {
   /** The number at the beginning of the lab's file name. */
   readonly number: number;

@@ -1,6 +1,8 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import type { Sentence } from '../text/korean/sentences';
+import type { Translator } from '../text/phrase';
 
 /** The content and the actions of the page. */
 export interface PageSource {
@@ -33,7 +35,11 @@ export class PageServer {
   private readonly openStreams = new Set<ServerResponse>();
   private port = 0;
 
-  constructor(private readonly source: PageSource) {
+  /** @param translate translates the text of a refusal, which the browser shows to the user */
+  constructor(
+    private readonly source: PageSource,
+    private readonly translate: Translator,
+  ) {
     this.server = createServer((request, response) => {
       this.handleRequest(request, response).catch(() => response.destroy());
     });
@@ -71,8 +77,9 @@ export class PageServer {
     response.setHeader('Referrer-Policy', 'no-referrer');
     response.setHeader('X-Content-Type-Options', 'nosniff');
     response.setHeader('X-Frame-Options', 'DENY');
+    const refuse = (status: number, reason: Sentence) => respond(response, status, this.translate([reason]));
     const refusal = this.whyForbidden(request, url);
-    if (refusal !== undefined) return respond(response, 403, refusal);
+    if (refusal !== undefined) return refuse(403, refusal);
     const { act } = this.source;
     switch (`${request.method} ${url.pathname}`) {
       case 'GET /': {
@@ -87,24 +94,24 @@ export class PageServer {
         response.once('close', () => this.openStreams.delete(response));
         return undefined;
       case 'POST /act': {
-        if (!act) return respond(response, 403, 'This page is read-only.');
+        if (!act) return refuse(403, 'This page is read-only.');
         const action = parseJson(await readBody(request));
-        if (action === undefined) return respond(response, 400, 'The request is not a valid action.');
+        if (action === undefined) return refuse(400, 'The request is not a valid action.');
         return respond(response, 200, JSON.stringify((await act(action)) ?? null), 'application/json');
       }
       default:
-        return respond(response, 404, 'There is nothing here.');
+        return refuse(404, 'This address has no page. Open the address that kafka-lab web printed.');
     }
   }
 
-  private whyForbidden({ headers }: IncomingMessage, url: URL): string | undefined {
+  private whyForbidden({ headers }: IncomingMessage, url: URL): Sentence | undefined {
     const hosts = [`127.0.0.1:${this.port}`, `localhost:${this.port}`];
-    if (!hosts.includes(headers.host ?? '')) return 'This server does not answer for this host name.';
+    if (!hosts.includes(headers.host ?? '')) return 'This server answers only for 127.0.0.1 and localhost.';
     if (headers.origin !== undefined && headers.origin !== `http://${headers.host}`)
-      return 'This server answers only its own page.';
+      return 'This server refuses requests from other web pages.';
     const [actual, expected] = [Buffer.from(url.searchParams.get('token') ?? ''), Buffer.from(this.token)];
     if (actual.length !== expected.length || !timingSafeEqual(actual, expected))
-      return 'The address has no valid token. Open the one that kafka-lab web printed.';
+      return 'This address has no valid token. Open the address that kafka-lab web printed.';
     return undefined;
   }
 }

@@ -3,6 +3,7 @@ import type { Answer } from '../broker/brokers';
 import type { BrokerConnection } from '../broker/handler';
 import type { ClusterView } from '../model/turn';
 import { apiKeys } from '../protocol/apiKeys';
+import type { Phrase } from '../text/phrase';
 import { MalformedMessage } from './bytes';
 import { Frames } from './frames';
 import type { ReceivedHeader } from './requestHeader';
@@ -15,10 +16,10 @@ export interface ConnectionEvents {
   /** Bytes have arrived from the client, so there may be requests to answer. */
   onData(connection: Connection): void;
   /**
-   * @param outcome the response's first error code, 'NONE', or 'cut off' if the connection closes without a response
+   * @param outcome the response's first error code, or 'NONE'; a sentence if the request gets no response
    */
-  onAnswered(connection: Connection, header: ReceivedHeader, outcome: string): void;
-  onClosed(connection: Connection, reason: string): void;
+  onAnswered(connection: Connection, header: ReceivedHeader, outcome: Phrase): void;
+  onClosed(connection: Connection, reason: Phrase): void;
 }
 
 interface WaitingRequest {
@@ -39,8 +40,8 @@ export class Connection {
   private waiting: WaitingRequest | undefined;
   /** The next complete request. It starts with its API key, an int16. */
   private frame: Buffer | undefined;
-  /** If this reason is set, the next `send` closes the connection. */
-  private closeReason: string | undefined;
+  /** If this reason is set, `send` closes the connection after the last answer. */
+  private closeReason: Phrase | undefined;
   private isClosed = false;
   /** Wall time (ms) since which only a part of the next request has arrived. Undefined if there is no such part. */
   incompleteSinceMs: number | undefined;
@@ -60,8 +61,8 @@ export class Connection {
       this.readNextFrame();
       events.onData(this);
     });
-    socket.on('error', () => this.end('the connection failed'));
-    socket.on('close', () => this.end('the client left'));
+    socket.on('error', () => this.end(['the connection failed']));
+    socket.on('close', () => this.end(['the client closed the connection']));
   }
 
   /** Whether a request waits for the cluster or for other clients. */
@@ -102,8 +103,7 @@ export class Connection {
         this.handleAnswer(header, answer);
       } catch (error) {
         // A malformed request closes only this connection.
-        if (!(error instanceof MalformedMessage)) throw error;
-        this.closeReason = error.message;
+        this.closeIfMalformed(error);
       }
       this.frame = undefined;
     }
@@ -119,14 +119,14 @@ export class Connection {
       if (delayMs === 0 && this.delayed.length === 0) this.socket.write(bytes);
       else {
         this.delayed.push(bytes);
-        setTimeout(() => this.isClosed || this.socket.write(this.delayed.shift()!), delayMs).unref();
+        setTimeout(() => this.sendDelayed(), delayMs).unref();
       }
       this.answers.length = 0;
     }
-    if (this.closeReason !== undefined) this.end(this.closeReason);
+    this.endAfterLastAnswer();
   }
 
-  end(reason: string): void {
+  end(reason: Phrase): void {
     if (this.isClosed) return;
     this.isClosed = true;
     this.waiting = undefined;
@@ -135,13 +135,29 @@ export class Connection {
     this.events.onClosed(this, reason);
   }
 
+  private sendDelayed(): void {
+    if (this.isClosed) return;
+    this.socket.write(this.delayed.shift()!);
+    this.endAfterLastAnswer();
+  }
+
+  /** On a real slow link, answers that are on their way arrive before the client sees that the connection closed. */
+  private endAfterLastAnswer(): void {
+    if (this.closeReason !== undefined && this.delayed.length === 0) this.end(this.closeReason);
+  }
+
+  /** Throws all other errors again. */
+  private closeIfMalformed(error: unknown): void {
+    if (!(error instanceof MalformedMessage)) throw error;
+    this.closeReason = ['the node cannot read the request ({0})', error.message];
+  }
+
   private readNextFrame(): void {
     if (this.frame || this.isClosed || this.closeReason !== undefined) return;
     try {
       this.frame = this.frames.next();
     } catch (error) {
-      if (!(error instanceof MalformedMessage)) throw error;
-      this.closeReason = error.message;
+      this.closeIfMalformed(error);
     }
     const isIncomplete = this.frame === undefined && this.frames.bufferedBytes > 0;
     this.incompleteSinceMs = isIncomplete ? (this.incompleteSinceMs ?? this.now()) : undefined;
@@ -153,9 +169,11 @@ export class Connection {
       return;
     }
     if (answer.kind !== 'response') {
-      this.events.onAnswered(this, header, 'cut off');
+      this.events.onAnswered(this, header, ['no response']);
       this.closeReason =
-        answer.kind === 'closed' ? `node ${this.node.nodeId} is gone` : `${header.name} is not offered`;
+        answer.kind === 'closed'
+          ? ['node {0} is down', this.node.nodeId]
+          : ['the node does not support {0}', header.name];
       return;
     }
     const { bytes, errorCode } = answer.value;
@@ -163,6 +181,6 @@ export class Connection {
     if (bytes) this.answers.push(bytes);
     // A client with acks=0 gets no answer. Closing the connection tells it about the error
     // (KafkaApis.handleProduceRequest).
-    else if (errorCode !== 'NONE') this.closeReason = `${header.name} failed with ${errorCode}`;
+    else if (errorCode !== 'NONE') this.closeReason = ['{0} failed with {1}', header.name, errorCode];
   }
 }

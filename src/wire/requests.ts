@@ -79,12 +79,12 @@ export class Requests {
     const correlationId = from.int32();
     const message = messages.get(key)?.();
     const range = this.rangeOf(connection, key);
-    if (!message || !range) throw new MalformedMessage(`no request with key ${key} is offered here`);
+    if (!message || !range) throw new MalformedMessage(`unsupported API key ${key}`);
     // The client id has an int16 length even in flexible versions.
     const clientId = from.text() ?? '';
     const header: ReceivedHeader = { name: message.name, version, clientId, correlationId };
     if (version < range.min || version > range.max) {
-      if (key !== apiVersionsKey) throw new MalformedMessage(`${message.name} is not offered in version ${version}`);
+      if (key !== apiVersionsKey) throw new MalformedMessage(`unsupported version ${version} of ${message.name}`);
       return { header: { ...header, version: 0 }, answer: this.refuseVersion(connection, message, header) };
     }
     if (version >= message.flexibleFrom) skipTags(from);

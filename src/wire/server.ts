@@ -5,6 +5,7 @@ import { Addresses } from '../model/addresses';
 import { roundTripMs } from '../model/linkedNodes';
 import { hasProcess } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
+import type { Phrase } from '../text/phrase';
 import { Connection, type ConnectionEvents } from './connection';
 import type { ReceivedHeader } from './requestHeader';
 import { type RequestOptions, Requests } from './requests';
@@ -34,12 +35,12 @@ export interface ServerEvents {
   portOpened(nodeId: number, port: number): void;
   portClosed(nodeId: number, port: number): void;
   /** A port can't be opened, for example because another process uses it. */
-  portFailed(nodeId: number, port: number, reason: string): void;
+  portFailed(nodeId: number, port: number, reason: Phrase): void;
   /** Requests could not be answered because of a bug in kafka-lab or a limit of the simulation. */
   internalError(error: unknown): void;
   connected(client: string, nodeId: number): void;
-  closed(client: string, nodeId: number, reason: string): void;
-  answered(client: string, nodeId: number, header: ReceivedHeader, outcome: string): void;
+  closed(client: string, nodeId: number, reason: Phrase): void;
+  answered(client: string, nodeId: number, header: ReceivedHeader, outcome: Phrase): void;
 }
 
 /** How often the server checks for changes by other processes, ms of wall time. */
@@ -89,7 +90,7 @@ export class WireServer implements ConnectionEvents {
   stop(): void {
     this.isStopped = true;
     clearTimeout(this.timer);
-    for (const connection of [...this.connections.keys()]) connection.end('the server stops');
+    for (const connection of [...this.connections.keys()]) connection.end(['kafka-lab serve stops']);
     for (const { server } of this.ports.values()) server.close();
     this.ports.clear();
   }
@@ -102,14 +103,14 @@ export class WireServer implements ConnectionEvents {
     setImmediate(() => this.work());
   }
 
-  onClosed(connection: Connection, reason: string): void {
+  onClosed(connection: Connection, reason: Phrase): void {
     const client = this.connections.get(connection) ?? '';
     this.connections.delete(connection);
     this.connectionsWithData.delete(connection);
     this.events.closed(client, connection.node.nodeId, reason);
   }
 
-  onAnswered(connection: Connection, header: ReceivedHeader, outcome: string): void {
+  onAnswered(connection: Connection, header: ReceivedHeader, outcome: Phrase): void {
     this.events.answered(this.connections.get(connection) ?? '', connection.node.nodeId, header, outcome);
   }
 
@@ -171,7 +172,7 @@ export class WireServer implements ConnectionEvents {
     } catch (error) {
       // The transaction was rolled back. These clients reconnect. Other clients are not affected.
       this.events.internalError(error);
-      for (const connection of connections) connection.end('an internal error of kafka-lab');
+      for (const connection of connections) connection.end(['kafka-lab had an internal error']);
     }
     for (const connection of connections)
       connection.send(roundTripMs(this.cluster.view, 'clients', connection.node.nodeId));
@@ -182,7 +183,7 @@ export class WireServer implements ConnectionEvents {
     const { now, requestTimeoutMs } = this.options;
     for (const connection of this.connections.keys())
       if ((connection.incompleteSinceMs ?? Number.POSITIVE_INFINITY) + requestTimeoutMs < now())
-        connection.end('its request did not arrive completely in time');
+        connection.end(['its request did not arrive completely in time']);
   }
 
   /**
@@ -197,7 +198,7 @@ export class WireServer implements ConnectionEvents {
       server.close();
       this.requests.dropSessions(nodeId);
       for (const connection of [...this.connections.keys()])
-        if (connection.node.nodeId === nodeId) connection.end(`node ${nodeId} is gone`);
+        if (connection.node.nodeId === nodeId) connection.end(['node {0} is down', nodeId]);
       this.events.portClosed(nodeId, port + this.options.portOffset);
     }
     for (const [port, nodeId] of runningNodes) if (!this.ports.has(port)) this.open(port, nodeId);
@@ -208,7 +209,7 @@ export class WireServer implements ConnectionEvents {
     const server = createServer((socket) => this.accept(socket, port, nodeId));
     this.ports.set(port, { server, nodeId });
     if (realPort > maxPort) {
-      this.events.portFailed(nodeId, realPort, `ports end with ${maxPort}`);
+      this.events.portFailed(nodeId, realPort, ['the highest port is {0}', maxPort]);
       return;
     }
     server.on('error', (error: NodeJS.ErrnoException) =>

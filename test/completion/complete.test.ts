@@ -102,6 +102,20 @@ describe('Tab offers', () => {
   });
 });
 
+test.each([
+  ['kafka-lab verif', "verify\tcheck that the cluster's state is consistent\n", /^verify\t클러스터/],
+  ['kafka-lab init --see', /^--seed\t[a-z]/, /^--seed\t.*[가-힣]/],
+  ['kafka-lab broker remove ', /^1\trunning\n/, /^1\t실행 중\n/],
+  ['kafka-topics --bootstrap-server ', /\tall running nodes\n$/, /\t실행 중인 모든 노드\n$/],
+  ['kafka-lab lab start ', /^9\tThe last in-sync replica is gone/m, /^9\t.*[가-힣]/m],
+])('the descriptions after "%s" are in the language of the user', async (line, english, korean) => {
+  const call = { folder, home: '', name: 'kafka-lab', argv: ['complete', '--line', line], input: none };
+  const textIn = async (language: string) =>
+    (await answerCall({ ...call, language })).texts.map(({ text }) => text).join('');
+  expect(await textIn('en')).toMatch(english);
+  expect(await textIn('ko')).toMatch(korean);
+});
+
 test('bash, zsh and fish can parse the completion scripts', async () => {
   for (const shell of ['bash', 'zsh', 'fish']) {
     if (spawnSync(shell, ['-c', 'true']).status !== 0) continue;

@@ -11,6 +11,7 @@ import type { ApiName } from '../../src/protocol/messages';
 import { ClusterSession } from '../../src/runtime/clusterSession';
 import { createCluster } from '../../src/runtime/createCluster';
 import { openStore } from '../../src/store/sqliteStore';
+import { english } from '../../src/text/phrase';
 import { MessageReader, MessageWriter } from '../../src/wire/bytes';
 import { codecOf } from '../../src/wire/codec';
 import { messages } from '../../src/wire/schema';
@@ -71,11 +72,12 @@ export class Served {
       {
         portOpened: () => undefined,
         portClosed: (nodeId) => this.log.push(`node ${nodeId} is gone`),
-        portFailed: (nodeId, port, reason) => this.log.push(`port ${port} of node ${nodeId}: ${reason}`),
+        portFailed: (nodeId, port, reason) => this.log.push(`port ${port} of node ${nodeId}: ${english(reason)}`),
         internalError: (error) => this.log.push(String(error)),
         connected: () => undefined,
-        closed: (_, nodeId, why) => this.log.push(`${nodeId}: ${why}`),
-        answered: (_, nodeId, { name, version }, outcome) => this.log.push(`${nodeId} ${name} ${version}: ${outcome}`),
+        closed: (_, nodeId, why) => this.log.push(`${nodeId}: ${english(why)}`),
+        answered: (_, nodeId, { name, version }, outcome) =>
+          this.log.push(`${nodeId} ${name} ${version}: ${english(outcome)}`),
       },
     );
     this.server.start();

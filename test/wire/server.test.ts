@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
+import { delayLink } from '../../src/cluster/linkChanges';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/cluster/nodes';
 import type { Turn } from '../../src/model/turn';
 import type { ProfileId } from '../../src/profiles/profile';
@@ -70,6 +71,17 @@ describe('a port', () => {
       await client.closed;
     }
     expect(await (await served.client(1)).ask('Metadata', 9, { topics: [] })).toMatchObject({ errorCode: 'NONE' });
+  });
+
+  test('sends its answers over a slow link before it closes the connection after malformed data', async () => {
+    const served = serve();
+    command(served, (turn) => delayLink(turn, { kind: 'delay', brokerId: 1, peer: 'clients', delayMs: 200 }));
+    const client = await served.client(1);
+    client.send('Metadata', 9, { topics: [] });
+    client.socket.write(Buffer.from([255, 255, 255, 255]));
+    expect(await client.next('Metadata', 9)).toMatchObject({ errorCode: 'NONE' });
+    await client.closed;
+    expect(served.log).toContain('1: the node cannot read the request (invalid size: -1 bytes)');
   });
 
   test('closes a connection whose request stays incomplete', async () => {

@@ -4,7 +4,7 @@ import { fileFingerprint } from '../../runtime/fileFingerprint';
 import { WakeUp } from '../../runtime/wakeUp';
 import { translatorFor } from '../../text/language';
 import { phraseOf } from '../../text/phrase';
-import { type PageEvent, PageServer } from '../../web/server';
+import { type PageEvent, PageServer, type PageSource } from '../../web/server';
 import { type CliContext, CliRefusal } from '../context';
 import { localized, userLanguage } from '../language';
 import { sleepUntilChange } from '../sleepUntilChange';
@@ -76,7 +76,7 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
       return true;
     }
   };
-  const server = new PageServer({
+  const source: PageSource = {
     page: (nonce) => pageText(code, '', nonce, { kind: 'live', canAct: !options.readOnly, language }),
     initialEvents: () => [currentScene(), ...sentParts.map((data) => ({ name: 'past', data }))],
     act: options.readOnly
@@ -91,7 +91,8 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
             isActionRunning = false;
           }
         },
-  });
+  };
+  const server = new PageServer(source, translatorFor(language));
   const address = await server.start(options.port).catch((error: NodeJS.ErrnoException) => {
     throw new CliRefusal(["Port {0} can't be opened: {1}", options.port, error.code ?? error.message]);
   });

@@ -54,10 +54,24 @@ export const nodeSentences = {
 
   // The log of serve.
   'node {0} listens on port {1}': '노드 {0}: 포트 {1} 열림',
-  'node {0} is gone: port {1} is closed': '노드 {0} 종료: 포트 {1} 닫힘',
+  'node {0} is down: port {1} is closed': '노드 {0} 종료: 포트 {1} 닫힘',
   '{0} connects to node {1}': '{0} 연결됨(노드 {1})',
-  '{0} leaves node {1}: {2}': '{0} 연결 종료(노드 {1}): {2}',
+  '{0} is disconnected from node {1}: {2}': '{0} 연결 종료(노드 {1}): {2}',
   '{0} at node {1}: {2}': '{0} (노드 {1}): {2}',
+  'no response': '응답 없음',
+  'the connection failed': '연결 오류',
+  'the client closed the connection': '클라이언트가 연결을 닫음',
+  'the node cannot read the request ({0})': '요청을 읽을 수 없음({0})',
+  'the node does not support {0}': '노드가 {0} 요청을 지원하지 않음',
+  'its request did not arrive completely in time': '요청을 끝까지 받기 전에 타임아웃',
+  'node {0} is down': '노드 {0} 종료됨',
+  '{0} failed with {1}': '{0} 요청 실패({1})',
+  'kafka-lab serve stops': 'kafka-lab serve 종료',
+  'kafka-lab had an internal error': 'kafka-lab 내부 오류',
+  'the highest port is {0}': '포트 번호는 {0}까지입니다',
+
+  // Tab completion.
+  'all running nodes': '실행 중인 모든 노드',
 
   // Sessions.
   'its old session still holds /brokers/ids/{0} in ZooKeeper (NodeExists)':

@@ -165,4 +165,15 @@ export const pageSentences = {
   'the end': '끝',
   'back to live': '실시간으로',
   'to the end': '끝으로',
+
+  // Refusals of the web server.
+  'This page is read-only.': '읽기 전용 페이지입니다.',
+  'The request is not a valid action.': '올바른 동작 요청이 아닙니다.',
+  'This address has no page. Open the address that kafka-lab web printed.':
+    '이 주소에는 페이지가 없습니다. kafka-lab web이 출력한 주소를 여세요.',
+  'This address has no valid token. Open the address that kafka-lab web printed.':
+    '이 주소에는 유효한 토큰이 없습니다. kafka-lab web이 출력한 주소를 여세요.',
+  'This server answers only for 127.0.0.1 and localhost.':
+    '이 서버에는 127.0.0.1이나 localhost로만 접속할 수 있습니다.',
+  'This server refuses requests from other web pages.': '다른 웹 페이지에서 보낸 요청은 거부합니다.',
 } as const;
