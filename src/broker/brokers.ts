@@ -76,12 +76,13 @@ export class Brokers {
     const answerIfBlocked = (view: ClusterView): Answer<T> | undefined =>
       answerIfUnreachable(view, connection, retry) ??
       this.waitIfNoController(view, connection, handler, header, request, extract, retry);
+    // `handler.by` says which node answers the request, and whether that node only reads.
     if (handler.by === 'receiving-node-read-only' || handler.by === 'last-controller-read-only')
       return this.host.read(
         (view) => answerIfBlocked(view) ?? this.toAnswer(connection, handler.answer(view, request, call), extract),
       );
     return this.host.change(this.cause, (turn) => {
-      // A frozen broker does not read the request. The Produce handler then stores writes with acks=0 as refused.
+      // A frozen broker does not read the request. For Produce with acks=0, `onUnreadRequest` stores a refused write.
       if (handler.by === 'receiving-node' && turn.node(connection.nodeId)?.process === 'paused')
         handler.onUnreadRequest?.(turn, request);
       return answerIfBlocked(turn) ?? this.toAnswer(connection, handler.answer(turn, request, call), extract);
@@ -128,7 +129,8 @@ export class Brokers {
     if (isReady(view)) return undefined;
     const resume = (): Answer<T> => {
       if (this.host.read(isReady)) return retry();
-      // If the quorum's leader has lost its majority, it refuses the change. Brokers then stop asking it, even to read.
+      // If the quorum's leader has lost its majority, it refuses the change. After that, brokers send it no more
+      // requests, not even requests that only read.
       if (handler.changesMetadata)
         this.host.change(this.cause, (turn) => turn.controller.quorum.forgetLastLeader(turn));
       return this.host.read((laterView): Answer<T> => {
@@ -156,7 +158,7 @@ function answerIfUnreachable<T>(
   return { kind: 'waiting', isReady, untilMs: Number.POSITIVE_INFINITY, waitsFor: 'cluster', resume: retry };
 }
 
-/** The result of a request whose client times out before real Kafka would answer. */
+/** An answer that never arrives. It is used where a real client times out before real Kafka answers. */
 export const neverAnswered: Answer<never> = {
   kind: 'waiting',
   isReady: () => false,

@@ -84,6 +84,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
     .addHelpText('after', example('kafka-lab broker kill 1 && kafka-lab settle'))
     .action(() => {
       const session = context.open();
+      // Moves the clock until only periodic timers remain, and none of them would elect a leader.
       session.settle();
       // Consumers in other processes need real time to react to the new cluster time.
       waitForClients(session, context.wallClock);

@@ -41,11 +41,11 @@ export function addMembershipCommands(broker: Command, context: CliContext): voi
       // Without --properties, a new broker gets the settings of `init --broker-config`.
       const brokerConfigs = JSON.parse(session.view.meta('brokerConfigs') ?? '{}') as Record<string, string>;
       const id = session.change(causeOf(context), (turn) => {
-        const result = configs
+        const idOrRefusal = configs
           ? addBrokerFromProperties(turn, properties!, configs)
           : addBroker(turn, { ...brokerConfigs, ...(rack !== undefined && { 'broker.rack': rack }) });
-        if (typeof result !== 'number') throw new CliRefusal(result.message);
-        return result;
+        if (typeof idOrRefusal !== 'number') throw new CliRefusal(idOrRefusal.message);
+        return idOrRefusal;
       });
       if (wait) waitForJoin(session, [id]);
       const { host, port } = session.read((view) => view.node(id)!);
@@ -123,9 +123,9 @@ export function addQuorumCommands(controller: Command, context: CliContext): voi
     .action(() => {
       const session = context.open();
       const id = session.change(causeOf(context), (turn) => {
-        const result = addController(turn);
-        if (typeof result !== 'number') throw new CliRefusal(result.message);
-        return result;
+        const idOrRefusal = addController(turn);
+        if (typeof idOrRefusal !== 'number') throw new CliRefusal(idOrRefusal.message);
+        return idOrRefusal;
       });
       const file = `c${id}.properties`;
       const server = session.read(bootstrapServer);

@@ -47,6 +47,7 @@ export function addStatusCommand(program: Command, context: CliContext): void {
           ...(!showAll && { maxPartitions: maxListed }),
           onlyProblems: problems === true,
           events: recentEventCount,
+          // JSON output is never translated.
           ...(format !== 'json' && { translate: canvas.translate }),
         });
         if (format === 'json')

@@ -8,8 +8,8 @@ export interface Call {
 }
 
 /**
- * Parses a line that this process can run without bash. The tool's name may begin with "./" and end with ".sh". Returns
- * undefined for every other line.
+ * Parses a typed line that calls kafka-lab or a Kafka tool. The tool's name may begin with "./" and end with ".sh".
+ * Returns undefined if the line calls another program or needs bash, for example for a pipe.
  */
 export function toolCall(line: string): Call | undefined {
   const { words, needsShell } = splitShellWords(line);

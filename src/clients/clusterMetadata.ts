@@ -46,6 +46,7 @@ export class ClusterMetadata {
     return [...this.connections.keys()];
   }
 
+  /** The correlation id of the last request. It is 1 before this object has sent a request. */
   get correlationId(): number {
     return this.lastCorrelationId;
   }
@@ -144,7 +145,10 @@ export class ClusterMetadata {
     return { nodeId, connection };
   }
 
-  /** A new connection to a coordinator. The client logs a failure only if no node has that address (`hasNoNode`). */
+  /**
+   * A new connection to a coordinator. The client logs a failure only if the address is wrong. `hasNoNode` means that
+   * the address belongs to no node, neither running nor stopped.
+   */
   connectToCoordinator(node: MetadataResponseBroker): NodeConnection | undefined {
     const { network } = this.identity.environment;
     const connection = network.connect(node);

@@ -1,4 +1,4 @@
-import { type BrokerWithRack, placeShifted } from '../cluster/placement/shiftedPlacer';
+import { type BrokerWithRack, placeShifted, type ShiftStart } from '../cluster/placement/shiftedPlacer';
 import {
   addedAssignmentProblem,
   newAssignmentProblem,
@@ -110,6 +110,7 @@ export class ZooKeeperAdmin {
       const problem = addedAssignmentProblem(assignments, existing.length, firstReplicas.length, alive) ?? noError;
       if (problem.errorCode !== 'NONE') return problem;
     }
+    // As in Kafka, the placement starts at the broker of partition 0's first replica, or at the next live broker.
     const startIndex = Math.max(
       0,
       brokers.findIndex(({ id }) => id >= firstReplicas[0]!),
@@ -182,9 +183,10 @@ export class ZooKeeperAdmin {
       logNow(this.environment, 'WARN', message, 'kafka.zk.KafkaZkClient');
   }
 
-  /** Creates a persistent znode (no `session`) that is open to all (no `acl`), as a client without identities. */
+  /** Creates a persistent znode (no `session`) that is open to all (no `acl`). Returns false if that fails. */
   private createAdminZnode(path: string, data: string | null): boolean {
-    return !('failed' in this.zooKeeper.create({ path, data, isSequential: false, acl: null, session: null }, []));
+    const znode = { path, data, isSequential: false, acl: null, session: null };
+    return !('failed' in this.zooKeeper.create(znode, /* the client's authenticated identities */ []));
   }
 
   /**
@@ -195,7 +197,7 @@ export class ZooKeeperAdmin {
     partitions: number,
     replicationFactor: number,
     rackAware: boolean,
-    start?: Parameters<typeof placeShifted>[4],
+    start?: ShiftStart,
   ): { readonly assignments: readonly (readonly number[])[] } | Failure {
     const brokers: readonly BrokerWithRack[] = this.brokers;
     const countWithRack = brokers.filter(({ rack }) => rack !== null).length;

@@ -7,7 +7,10 @@ export function causeBroker(id: number): { readonly node: { readonly role: 'brok
   return { node: { role: 'broker', id } };
 }
 
-/** The `config` field of a timer's cause: the setting that decides its time. Without `broker`, the default value. */
+/**
+ * The `config` field of a timer's cause: the setting that decides when the timer expires.
+ * @param broker the broker whose value is used. If it is undefined, the cluster's default is used
+ */
 export function causeConfig(
   view: ClusterView,
   name: string,

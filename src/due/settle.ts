@@ -40,7 +40,7 @@ export class PendingBrokerWork {
   private readonly topicsToCreate = new Set<string>();
   /** The fault `stepwise` (followers fetch one at a time) has ended, so the followers of all partitions fetch. */
   private replicatesAll = false;
-  /** Changes after which brokers open new connections. Only then does a wrong advertised address have an effect. */
+  /** Changes that make brokers open new connections. A wrong advertised address affects only new connections. */
   private readonly connections = new NewConnections();
   /**
    * After a link is repaired, all followers are checked. Any of them may have waited for its leader, or for an ISR
@@ -137,6 +137,7 @@ export class PendingBrokerWork {
   settle(turn: Turn): void {
     this.connections.updateAddressFaults(turn);
     if (this.isLinkRepaired) for (const { id } of turn.nodes().filter(isBroker)) this.recoveredBrokers.add(id);
+    // The brokers in `laggingFollowers` start to catch up when the turn ends.
     for (const broker of this.recoveredBrokers) turn.laggingFollowers.add(broker);
     for (const topic of this.removedTopics) removeTopicOffsets(turn, topic);
     if (this.topicsToCreate.size > 0 || this.changedBrokers.size > 0)
@@ -150,6 +151,7 @@ export class PendingBrokerWork {
       if (!partition) continue;
       if (changes.has('leader')) resetFollowerOffsets(turn, partition);
       const isOnlyIsr = changes.size === 1 && changes.has('isr');
+      // In some releases, the high watermark moves only with the next write after the ISR has shrunk (KAFKA-13091).
       if (!isOnlyIsr || turn.profile.raisesHighWatermarkOnShrink) replicate(turn, partition);
     }
     if (this.replicatesAll) for (const partition of turn.partitionsHoldingRecords()) replicate(turn, partition);
@@ -157,7 +159,7 @@ export class PendingBrokerWork {
       for (const partition of turn.partitionsWithLogsOn(broker)) replicate(turn, partition);
   }
 
-  /** Changed partitions that may have records, with the kinds of change. */
+  /** The changed partitions with the kinds of change. If there are many changes, it omits partitions without logs. */
   private changedLogs(turn: Turn): Iterable<ChangedLog> {
     const withLogs = this.changes.length > listAllLogsThreshold ? turn.partitionIdsWithLogs() : undefined;
     const found = new Map<string, ChangedLog>();

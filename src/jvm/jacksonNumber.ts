@@ -51,7 +51,7 @@ function skipDigits(reader: JacksonReader): void {
 
 /** The error for a sign without a number. The reader is after the sign. */
 function signError(reader: JacksonReader, sign: string): JacksonError {
-  const { release } = reader; // The release of Jackson.
+  const { release } = reader; // The texts and rules that differ between releases of Jackson.
   const infinity = /^(?:INF|Infinity)/.exec(reader.text.slice(reader.position))?.[0];
   if (infinity !== undefined) {
     reader.position += infinity.length;

@@ -7,14 +7,14 @@ export interface HandIn {
   /** The learner's name. */
   readonly name: string;
   readonly progress: Progress;
-  /** Commands that changed the lab's cluster since its beginning, with the cluster's time, ms. */
+  /** All commands that changed the lab's cluster. `timeMs` is the time on the cluster's clock. */
   readonly commands: readonly { readonly timeMs: number; readonly text: string }[];
 }
 
 /** The value of `kind` in the JSON file of a hand-in. */
 export const handInKind = 'lab-hand-in';
 
-/** The commands that caused the records of a cluster, each one once. */
+/** The commands that changed a cluster. A command that caused several records of the history is listed once. */
 export function commandHistory(view: StoredCluster): HandIn['commands'] {
   const commands = new Map<number, HandIn['commands'][number]>();
   for (const { cause, timeMs } of view.past.records())
@@ -75,7 +75,7 @@ export function resultOf({ name, progress }: HandIn): HandInResult {
     stepsSkipped: sum(({ isSkipped, doneMs }) => Number(isSkipped === true && doneMs === null)),
     finished: progress.finishedMs !== null,
     hints: sum(({ hints }) => hints.length),
-    solutions: sum(({ hasSolution }) => Number(hasSolution)),
+    solutions: sum(({ hasSolution: hasSeenSolution }) => Number(hasSeenSolution)),
     failedChecks: sum(({ failedChecks }) => failedChecks),
     rightAnswers: sum(({ answers }) => answers.filter(({ isRight }) => isRight === true).length),
     answers: sum(({ answers }) => answers.length),

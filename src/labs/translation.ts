@@ -31,16 +31,19 @@ export function translationsOf(path: string): readonly string[] {
     .map((name) => join(dirname(path), name));
 }
 
-/** A lab in another language. Commands, checks and untranslated steps come from the original. */
+/**
+ * A lab in another language. Commands, checks and untranslated steps come from the original. `front` is the file's
+ * front matter. A lab's `after` is the text after its last step. A step's `after` is shown when the step is done.
+ */
 export function applyTranslation(original: Lab, translation: Lab): Lab {
   return {
     front: { ...original.front, title: translation.front.title },
-    intro: translation.intro.length > 0 ? withBlocks(translation.intro, original.intro) : original.intro,
+    intro: translation.intro.length > 0 ? mergeParts(translation.intro, original.intro) : original.intro,
     steps: original.steps.map((step) => {
       const match = translation.steps.find(({ number }) => number === step.number);
       return match ? translatedStep(step, match) : step;
     }),
-    after: translation.after.length > 0 ? withBlocks(translation.after, original.after) : original.after,
+    after: translation.after.length > 0 ? mergeParts(translation.after, original.after) : original.after,
   };
 }
 
@@ -48,13 +51,13 @@ function translatedStep(step: Step, translation: Step): Step {
   return {
     ...step,
     title: translation.title,
-    parts: withBlocks(translation.parts, step.parts),
+    parts: mergeParts(translation.parts, step.parts),
     hints: step.hints.map((hint, index) => {
       const match = translation.hints[index];
-      return match ? { ...hint, parts: withBlocks(match.parts, hint.parts) } : hint;
+      return match ? { ...hint, parts: mergeParts(match.parts, hint.parts) } : hint;
     }),
-    solution: step.solution && (translation.solution ? withBlocks(translation.solution, step.solution) : step.solution),
-    after: withBlocks(translation.after, step.after),
+    solution: step.solution && (translation.solution ? mergeParts(translation.solution, step.solution) : step.solution),
+    after: mergeParts(translation.after, step.after),
   };
 }
 
@@ -62,7 +65,7 @@ function translatedStep(step: Step, translation: Step): Step {
  * Combines the prose of a translation with the original's console blocks and right answers. They are matched by their
  * order.
  */
-function withBlocks(prose: readonly Part[], original: readonly Part[]): readonly Part[] {
+function mergeParts(prose: readonly Part[], original: readonly Part[]): readonly Part[] {
   const [consoles, questions] = [consoleGroupsOf(original), questionsOf({ parts: original })];
   let [nextConsole, nextQuestion] = [0, 0];
   return prose.flatMap((part): readonly Part[] => {

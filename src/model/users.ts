@@ -12,7 +12,10 @@ export type DescribedQuotas = readonly {
 
 /** How SCRAM credentials and quotas differ between ZooKeeper mode and KRaft. */
 export interface UserControl {
-  /** AlterUserScramCredentials may name a user only once. If false, it may name each mechanism of a user once. */
+  /**
+   * If true, an AlterUserScramCredentials request may have only one change for each user. If false, it may have one
+   * change for each mechanism of a user.
+   */
   readonly rejectsDuplicateUsers: boolean;
   /** The order of mechanisms in responses. */
   readonly mechanisms: readonly ScramMechanism[];

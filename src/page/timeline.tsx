@@ -8,7 +8,7 @@ const maxAnswerLength = 300;
 interface TimelineProps extends Playback {
   /** The cluster's history, as far as the page has received it. */
   readonly story: Story;
-  /** The page has a server. False for a page that was saved as a file. */
+  /** True if the page gets updates from a server. False for a page that was saved as a file. */
   readonly isLive: boolean;
   /** The description of the element under the pointer. */
   readonly hint: string;
@@ -23,6 +23,7 @@ export function Timeline({ story, pastIndex, seek, isPlaying, togglePlay, isLive
   const current = pastIndex ?? last;
   // A frame is the cluster after one command or timer. Its field `why` describes that cause.
   const frame = frames[current];
+  // An event's `subject` is what changed, such as a partition. Its `what` describes the change.
   const eventText = frame?.events
     .map(({ subject, what }) => `${subject}: ${what}`)
     .slice(0, 2)

@@ -1,19 +1,20 @@
 /**
- * A piece of text up to the next possible line break. It matches the results of
+ * Matches a piece of text up to the next possible line break. The breaks are the same as those of
  * `java.text.BreakIterator.getLineInstance()` for English text. An opening bracket stays with the next word. A piece
  * ends after hyphens or closing marks and the spaces after them. It also ends after a number with a sign, dots or
  * commas.
  */
-const piece = /[([{]*(?:-\d+(?:[.,]\d+)*|\d+(?:[.,]\d+)+|[^\s\-([{)\]}.,:;!?]+)?(?:-+|[)\]}.,:;!?][)\]}.,:;!?"]*)?\s*/g;
+const piecePattern =
+  /[([{]*(?:-\d+(?:[.,]\d+)*|\d+(?:[.,]\d+)+|[^\s\-([{)\]}.,:;!?]+)?(?:-+|[)\]}.,:;!?][)\]}.,:;!?"]*)?\s*/g;
 
 /** Splits a text at possible line breaks. The pieces keep their spaces, so that joining them gives the text again. */
 export function lineBreakPieces(line: string): readonly string[] {
-  return line.match(piece)?.filter((part) => part !== '') ?? [];
+  return line.match(piecePattern)?.filter((part) => part !== '') ?? [];
 }
 
 /**
- * Wraps a text to `width` columns and indents all lines but the first, as joptsimple's help does
- * (joptsimple.internal.Columns).
+ * Wraps a text to `width` columns, as joptsimple's help does (joptsimple.internal.Columns). Each line that the wrapping
+ * creates is indented by two spaces.
  */
 export function wrapColumn(raw: string, width: number): readonly string[] {
   const lines: string[] = [];

@@ -61,7 +61,10 @@ export class OptionsReader {
     this.fail('java.lang.IllegalArgumentException', message);
   }
 
-  /** Ends the tool after its output, as `Exit.exit` does. Every exit without an exception has the kind 'usage'. */
+  /**
+   * Ends the tool, as `Exit.exit` does. The collected lines are still printed. The outcome has the kind 'usage' even if
+   * the lines are not a usage text.
+   */
   exit(exitCode: number): never {
     throw new ReadingEnded({ kind: 'usage', lines: this.lines, exitCode });
   }

@@ -32,7 +32,7 @@ export function removeDrafts(folder: string): void {
 
 function isRunning(pid: number): boolean {
   try {
-    process.kill(pid, 0);
+    process.kill(pid, 0); // Signal 0 only checks that the process exists.
     return true;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code !== 'ESRCH';

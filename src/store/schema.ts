@@ -4,7 +4,12 @@ export const schemaVersion = 8;
 /** "KLAB": identifies a cluster's file among SQLite files. */
 export const applicationId = 0x4b4c4142;
 
-/** Columns of the tables to which commands only add rows. */
+/**
+ * Columns of the tables to which commands only add rows. These columns are offsets in the history:
+ * - `event.first` and `event.last`: the offsets of the first and the last of the row's `count` events.
+ * - `batch.record`: the offset at which the batch was appended.
+ * - `failed_action.next_offset`: the offset of the first record after the action.
+ */
 const historyColumns = {
   cause: 'id INTEGER PRIMARY KEY, time_ms INTEGER NOT NULL, data TEXT NOT NULL',
   record:
@@ -46,11 +51,17 @@ CREATE INDEX batch_transactional ON batch (topic, partition, base_offset) WHERE 
 CREATE TABLE cleaned_batch (${historyColumns.cleaned_batch});
 CREATE UNIQUE INDEX cleaned_batch_place ON cleaned_batch (topic, partition, leader_epoch, base_offset, cleaning);`;
 
-/** Columns of a command that can be undone (see CommandRow in undoRedo.ts). `bytes`: the size of its before-images. */
+/**
+ * Columns of a command that can be undone. `words` has its arguments. `changes` is 1 if it changed something. `start`
+ * is the state before the command. `bytes` is the size of its before-images.
+ */
 const commandColumns =
   'id INTEGER PRIMARY KEY, words TEXT NOT NULL, changes INTEGER NOT NULL, start TEXT NOT NULL, bytes INTEGER NOT NULL';
 
-/** Tables for undo and redo: the latest commands, the rows from before each of them, and the undone history. */
+/**
+ * Tables for undo and redo: the latest commands, the rows from before each of them, and the undone history.
+ * `undone_command.finish` is a copy of the table `meta` after the command.
+ */
 export const undoTables = `
 CREATE TABLE command (${commandColumns});
 CREATE TABLE before_image (id INTEGER PRIMARY KEY, command INTEGER NOT NULL, images TEXT NOT NULL);
@@ -95,8 +106,11 @@ CREATE TABLE refused (topic INTEGER NOT NULL, partition INTEGER NOT NULL, checks
  * - `txn` has the transactions. `txn_memory` has their additional fields as JSON; `waits` is 1 while a new state of
  *   the transaction is not replicated yet.
  * - `controller.unlisted` counts the records of a real KRaft log that are not stored here, such as NoOpRecords.
+ *   `controller.lost_since_ms` is the time at which the KRaft leader lost its majority or stopped.
+ * - `meta` has values about the whole cluster, such as its clock. `counter` has the counters for producer ids.
+ * - The index `partition_away` has the partitions that are not led by their preferred leader.
  * - `log.lineage` has the log's leader epochs with their first offsets. `log.cleaned` describes its last compaction.
- *   `log.fetched_offset` is -1 until the replica has fetched from the current leader.
+ *   `log.fetched_offset` is -1 until the replica has fetched from the current leader (index `log_unheard`).
  * - A table with the key `one` has at most one row.
  * - Lists of broker ids are stored as the tools print them ("1,2,3"), so describing a big cluster only copies strings.
  */

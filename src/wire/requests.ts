@@ -22,6 +22,7 @@ import { usesTopicIds, withIds, withNames } from './topicIds';
 import type { Codec } from './types';
 import { downgradeResponse, type MessageData, upgradeRequest } from './versionConversion';
 
+/** The header of a received request, and the answer to that request. */
 export interface Exchange {
   readonly header: ReceivedHeader;
   readonly answer: Answer<EncodedResponse>;
@@ -73,23 +74,23 @@ export class Requests {
    * @throws MalformedMessage if the request or its version is unknown. The connection must then be closed
    */
   answer(connection: BrokerConnection, frame: Buffer): Exchange {
-    const from = new MessageReader(frame);
-    const key = from.int16();
-    const version = from.int16();
-    const correlationId = from.int32();
+    const reader = new MessageReader(frame);
+    const key = reader.int16();
+    const version = reader.int16();
+    const correlationId = reader.int32();
     const message = messages.get(key)?.();
     const range = this.rangeOf(connection, key);
     if (!message || !range) throw new MalformedMessage(`unsupported API key ${key}`);
     // The client id has an int16 length even in flexible versions.
-    const clientId = from.text() ?? '';
+    const clientId = reader.text() ?? '';
     const header: ReceivedHeader = { name: message.name, version, clientId, correlationId };
     if (version < range.min || version > range.max) {
       if (key !== apiVersionsKey) throw new MalformedMessage(`unsupported version ${version} of ${message.name}`);
       return { header: { ...header, version: 0 }, answer: this.refuseVersion(connection, message, header) };
     }
-    if (version >= message.flexibleFrom) skipTags(from);
+    if (version >= message.flexibleFrom) skipTags(reader);
     const codec = this.codecOf(message, version);
-    const request = codec.request.read(from) as MessageData;
+    const request = codec.request.read(reader) as MessageData;
     const name = apiNames.get(key);
     const respond = (response: MessageData) => this.encode(message, version, correlationId, response);
     // `apiNames` has only the requests that are simulated.
@@ -139,11 +140,13 @@ export class Requests {
           name === 'DescribeConfigs' ? withConfigDetails(view, received, hinted, this.options.documentation) : hinted;
         const withOperations = withAuthorizedOperations(view, name, received, detailed);
         const withTopicIds = withIds(name, withOperations, (topic) => view.topic(topic)?.topicId);
+        // KRaft's brokers report one of the brokers as the controller, because they forward requests to the real one.
         const isKraft = view.controller.quorum.holdsMetadata;
         return isKraft ? withBrokerAsController(name, withTopicIds) : withTopicIds;
       });
       const shortened = session ? session.shorten(fullResponse) : fullResponse;
-      const sent = respond(downgradeResponse(name, version, advertise(name, shortened, this.options)));
+      const withReachableAddresses = advertise(name, shortened, this.options);
+      const sent = respond(downgradeResponse(name, version, withReachableAddresses));
       return hasNoResponse ? { ...sent, bytes: undefined } : sent;
     };
     // `checked` exists if a part of the request was refused. `checked.rest` is the accepted part.
@@ -183,13 +186,14 @@ export class Requests {
   }
 
   private encode(message: Message, version: number, correlationId: number, response: MessageData): EncodedResponse {
-    const to = new MessageWriter();
-    to.int32(0); // The length, filled in below.
-    to.int32(correlationId);
-    if (version >= message.flexibleFrom && message.key !== apiVersionsKey) to.unsignedVarint(0); // No tagged fields.
-    this.codecOf(message, version).response.write(to, response);
-    to.patchInt32(0, to.length - 4);
-    return { bytes: to.toBuffer(), errorCode: firstError(response) ?? 'NONE' };
+    const writer = new MessageWriter();
+    writer.int32(0); // The length, filled in below.
+    writer.int32(correlationId);
+    // A flexible header ends with the number of its tagged fields.
+    if (version >= message.flexibleFrom && message.key !== apiVersionsKey) writer.unsignedVarint(0);
+    this.codecOf(message, version).response.write(writer, response);
+    writer.patchInt32(0, writer.length - 4);
+    return { bytes: writer.toBuffer(), errorCode: firstError(response) ?? 'NONE' };
   }
 
   private codecOf(message: Message, version: number) {

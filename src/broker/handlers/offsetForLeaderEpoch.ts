@@ -29,6 +29,7 @@ function endOffset(
   { partition: number, leaderEpoch, currentLeaderEpoch }: OffsetForLeaderPartition,
 ) {
   const partition = partitionIfLeader(view, nodeId, { topic, partition: number }, currentLeaderEpoch);
+  // A string is an error code, such as NOT_LEADER_OR_FOLLOWER.
   if (typeof partition === 'string') return { errorCode: partition };
   const end = endOfEpoch(leaderLog(view, partition), partition.leaderEpoch, leaderEpoch);
   return { errorCode: 'NONE' as const, ...(end && { leaderEpoch: end.epoch, endOffset: end.endOffset }) };

@@ -6,7 +6,7 @@ import type { ExplainPrinter, Row } from './printer';
 
 type ToolVersion = Profile['toolVersion'];
 
-/** The nodes and clients that read settings: the keys in settings.yaml, with the texts that `explain` prints. */
+/** Who reads a setting. The keys are the values of `node` in settings.yaml. `kafka-lab explain` prints the texts. */
 const nodes = {
   leader: 'the leader of the partition',
   follower: 'the follower',
@@ -24,12 +24,13 @@ const clients = { producer: 'a producer', consumer: 'a consumer', admin: 'an adm
 export interface SettingsReader extends Translations<string> {
   readonly settings: readonly string[];
   readonly node: keyof typeof nodes;
+  /** The name of the Kafka class that reads the settings. */
   readonly class: string;
   /** The clients that have these settings; undefined for settings of topics and brokers. */
   readonly clients?: readonly (keyof typeof clients)[];
   /** For clients' settings: one default for all releases, or one for each release that has the setting. */
   readonly default?: string | Partial<Record<ToolVersion, string>>;
-  /** Their effect in this simulation. Undefined if they have none, or if configs.yaml describes it. */
+  /** The effect of the settings in this simulation. Undefined if they have none, or if configs.yaml describes it. */
   readonly text?: string;
 }
 

@@ -6,8 +6,8 @@ const characters = 'abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWX
 
 /**
  * Replaces the names of topics and groups with meaningless names of the same length. A name gets the same replacement
- * everywhere. Log directories get neutral paths. The cluster's id is removed. Hosts in the brokers' settings stay,
- * because `kafka-lab init --like` never copies settings with addresses.
+ * everywhere. Internal topics keep their names. Log directories get neutral paths. The cluster's id is removed. Hosts
+ * in the brokers' settings stay, because `kafka-lab init --like` never copies settings with addresses.
  */
 export function anonymize(cluster: SavedCluster): SavedCluster {
   const names = new Map<string, string>();

@@ -1,6 +1,9 @@
 import type { EntryParser } from './entryParser';
 import type { SavedDir } from './savedCluster';
 
+// A parser's `read` returns a function that adds the parsed data to the saved cluster. It returns undefined if the
+// lines are not a complete entry. `expected` describes a valid entry for the error message.
+
 interface PrintedDir {
   readonly logDir: string;
   readonly error: string | null;

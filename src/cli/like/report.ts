@@ -7,7 +7,12 @@ import type { Gap, SavedCluster } from './savedCluster';
 /** The maximum number of names in one line. Also the maximum number of lines about one missing part of the cluster. */
 const maxListed = 5;
 
-/** Sentences about a finished copy: what it has, what it assumes, and what it lacks. */
+/**
+ * Sentences about the copy of a real cluster that `kafka-lab init --like` has made: what the copy has, what it assumes,
+ * and what it lacks.
+ * @param deadIds the nodes that are dead in the copy
+ * @param omissions the settings and groups that could not be copied
+ */
 export function* reportOf(
   cluster: SavedCluster,
   profile: Profile,
@@ -22,7 +27,8 @@ export function* reportOf(
     countPhrase(groups.size, 'group'),
   ];
   yield ['It is a copy with {0}, {1} and {2}', ...sizes];
-  // `apiVersions` is set only if the copy was read from a running cluster, and not from files.
+  // `apiVersions` is set only if the copy was read from a running cluster, and not from files. A distance of 0
+  // means that the original and the profile have the same API versions.
   if (apiVersions && apiVersionDistance(apiVersions, profile.id) > 0)
     yield [
       'The original runs another release. The copy follows the rules of {0} (--profile selects others)',
@@ -35,6 +41,7 @@ export function* reportOf(
     ];
   const staticConfigs = [...brokers.values()].map((broker) => broker.staticConfigs);
   const hasRacks = [...racks.values()].some(Boolean) || staticConfigs.some((each) => each?.has('broker.rack'));
+  // `deadVoters` are KRaft controllers that no longer fetch from the quorum's leader.
   const withoutRack = deadIds.filter((id) => !racks.has(id) && !cluster.deadVoters.has(id));
   if (hasRacks && withoutRack.length > 0)
     yield ['The rack of these dead brokers is not known: {0}', withoutRack.join(', ')];

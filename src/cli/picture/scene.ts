@@ -42,7 +42,10 @@ export interface Scene extends Omit<ClusterOverview, 'partitions'> {
 
 /** The maximum number of partitions on the page. Those with the worst problems are chosen. */
 const maxPartitions = 120;
-/** If a topic has more records, the page does not draw them. It shows only the offsets of the logs. */
+/**
+ * If the end offsets of a topic's shown partitions add up to more than this, the page does not draw the topic's
+ * records. It shows only the offsets of the logs.
+ */
 const maxRecords = 400;
 const maxValueBytes = 24;
 const maxZnodes = 24;
@@ -100,7 +103,10 @@ function znodesOf(view: StoredCluster): Scene['znodes'] {
   return result;
 }
 
-/** Adds the log records of the topic `name` to `result`, whose keys are partitions such as "orders-0". */
+/**
+ * Adds the log records of the topic `name` to `result`, whose keys are partitions such as "orders-0".
+ * @param lastOffset an offset in the cluster's history, not in a log
+ */
 function addRecords(view: StoredCluster, name: string, lastOffset: number, result: Map<string, SceneRecord[]>): void {
   const topic = view.topic(name);
   if (!topic) return;

@@ -37,16 +37,16 @@ export function readScreenData(
   translate: Translator = english,
   nodeLogTail?: LogTail,
 ): ScreenData {
-  const { topic, byName, scrollOffset, untilOffset, steps } = options;
+  const { topic: topicFilter, byName, scrollOffset, untilOffset, steps } = options;
   // The user has paused at the history offset `untilOffset`, or wants to move `steps` steps through the history.
   const position = untilOffset === undefined && steps === 0 ? undefined : moveInHistory(view, untilOffset, steps);
   const shownView = position ? replay.at(view, position.offset) : view;
   const overview = clusterOverview(shownView, {
-    ...(topic !== '' && { hasTopic: (name: string) => name.includes(topic) }),
+    ...(topicFilter !== '' && { hasTopic: (name: string) => name.includes(topicFilter) }),
     byName, // Sorts by name instead of the worst partitions first.
     maxPartitions: scrollOffset + rows,
   });
-  const dueMs = position || overview.clockMode === 'manual' ? undefined : dueEvents(view)[0]?.atMs;
+  const dueAtMs = position || overview.clockMode === 'manual' ? undefined : dueEvents(view)[0]?.atMs;
   return {
     overview: {
       ...overview,
@@ -58,6 +58,6 @@ export function readScreenData(
     position,
     topics: shownView.topics().flatMap(({ name }) => (isInternalTopic(name) ? [] : [name])),
     lastOffset: view.past.lastOffset(),
-    dueInMs: dueMs === undefined ? undefined : Math.max(0, dueMs - view.nowMs),
+    dueInMs: dueAtMs === undefined ? undefined : Math.max(0, dueAtMs - view.nowMs),
   };
 }

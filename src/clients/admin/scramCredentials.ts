@@ -25,6 +25,7 @@ export function describeUserScramCredentials(
   options: CallOptions = {},
 ): readonly DescribeUserScramCredentialsResult[] {
   const request = { users: names.map((name) => ({ name })) };
+  // The first name is the method of Kafka's Admin, for timeout messages. The second name is the request's type.
   const described = admin.call('describeUserScramCredentials', 'DescribeUserScramCredentials', request, options);
   throwIfFailed(described);
   return described.results;
@@ -74,7 +75,7 @@ export function saltedCredential(
   return { name, mechanism, iterations, salt, saltedPassword };
 }
 
-/** ScramFormatter.secureRandomBytes: a random number of 130 bits in base 36. */
+/** ScramFormatter.secureRandomBytes: writes a random number of 130 bits in base 36, and returns that text as bytes. */
 function secureRandomText(random: ClientRandom): Uint8Array {
   const bits = random.bytes(17);
   bits[0]! &= 3; // Keeps 2 bits of the first byte: 2 + 16 * 8 = 130.

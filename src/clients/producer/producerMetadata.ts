@@ -54,7 +54,8 @@ export class ProducerMetadata {
       const error = answer?.errorCode ?? 'UNKNOWN_TOPIC_OR_PARTITION';
       this.cluster.warnOfTopicErrors(correlationId, `${topic}=${error}`);
       if (error === 'INVALID_TOPIC_EXCEPTION') return this.markInvalid(topic);
-      if (!deadline.pause(metadataBackoffMs)) return timedOut();
+      const hasTimeToRetry = deadline.pause(metadataBackoffMs);
+      if (!hasTimeToRetry) return timedOut();
     }
   }
 

@@ -113,11 +113,11 @@ function read(properties: Properties, toolVersion: Profile['toolVersion']): Prod
       ? `Idempotence will be disabled because ${inFlightSetting} is set to ${inFlight}, which is greater than 5. ` +
         'Please note that in v4.0.0 and onward, this will become an error.'
       : undefined;
-  const minimum = Math.min(settings.lingerMs + settings.requestTimeoutMs, int32Max);
-  if (settings.deliveryTimeoutMs < minimum && properties.has('delivery.timeout.ms'))
+  const minDeliveryMs = Math.min(settings.lingerMs + settings.requestTimeoutMs, int32Max);
+  if (settings.deliveryTimeoutMs < minDeliveryMs && properties.has('delivery.timeout.ms'))
     throw new ConstructorError('delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms');
-  const raisesDeliveryTimeout = settings.deliveryTimeoutMs < minimum;
-  const deliveryTimeoutMs = raisesDeliveryTimeout ? minimum : settings.deliveryTimeoutMs;
+  const raisesDeliveryTimeout = settings.deliveryTimeoutMs < minDeliveryMs;
+  const deliveryTimeoutMs = raisesDeliveryTimeout ? minDeliveryMs : settings.deliveryTimeoutMs;
   return { ...settings, isIdempotent: outcome === true, idempotenceWarning, deliveryTimeoutMs, raisesDeliveryTimeout };
 }
 
@@ -149,13 +149,15 @@ function resolveIdempotence(
   const { idempotentByDefault, maxInFlightCheck } = clientVersions[toolVersion];
   const isExplicit = !idempotentByDefault || properties.has('enable.idempotence');
   let outcome: boolean | 'disabled-with-warning' = enabled;
-  const refuse = (message: string) => {
+  const throwOrDisable = (message: string) => {
     if (isExplicit) throw new ConfigError(message);
     outcome = false;
   };
-  if (enabled && retries === 0) refuse('Must set retries to non-zero when using the idempotent producer.');
+  if (enabled && retries === 0) throwOrDisable('Must set retries to non-zero when using the idempotent producer.');
   if (enabled && acks !== -1)
-    refuse('Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.');
+    throwOrDisable(
+      'Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.',
+    );
   if (enabled && inFlight > 5) {
     // Depending on the release, this is always an error of ProducerConfig ('always'), an error of the producer's
     // constructor ('constructor'), or an error only if idempotence was requested.
@@ -165,7 +167,7 @@ function resolveIdempotence(
       );
     const message = `Must set ${inFlightSetting} to at most 5 to use the idempotent producer.`;
     if (maxInFlightCheck === 'constructor') throw new ConstructorError(message);
-    refuse(message);
+    throwOrDisable(message);
     outcome = 'disabled-with-warning';
   }
   if (outcome !== true && properties.has('transactional.id'))

@@ -73,7 +73,8 @@ function isMatchPattern(pattern: string): boolean {
 /** `ConfigHelper.describeConfigs` for a subscription. Before Kafka 4.1 it lists only configurations that are set. */
 export function describeClientMetrics(catalog: ConfigCatalog, texts: ConfigTexts): readonly DescribedConfig[] {
   const { rules, clientMetrics = new Map() } = catalog;
-  if (!rules.parsesClientMetrics) {
+  const isBefore41 = !rules.parsesClientMetrics;
+  if (isBefore41) {
     return javaHashMapOrder([...texts.keys()]).map((name) => ({
       ...describedConfig(name, texts.get(name)!, /* synonyms */ []),
       source: 'DYNAMIC_CLIENT_METRICS_CONFIG',

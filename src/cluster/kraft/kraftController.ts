@@ -11,6 +11,7 @@ import { kraftUsers } from './users';
 /** The KRaft quorum's active controller (org.apache.kafka.controller.QuorumController). */
 export const kraftController: Controller = {
   isAvailable: hasQuorum,
+  // The quorum's last leader answers read requests even without a majority.
   answersReads: isLastLeaderRunning,
   // Brokers fetch the metadata log, so the controller sends them no LeaderAndIsr or UpdateMetadata requests.
   sendsRequests: false,
@@ -22,6 +23,7 @@ export const kraftController: Controller = {
   quorum: {
     ...kraftQuorum,
     onLinkRestored: handleVoterReconnect,
+    // Without pre-vote, a voter that cannot reach the leader forces a new election.
     nextElection: (view) => kraftQuorum.nextElection(view) ?? forcedElection(view),
   },
   features: kraftFeatures,

@@ -19,8 +19,9 @@ export function metadataPaths(view: ClusterView, node: ClusterNode): readonly st
 }
 
 /**
- * The batches of a file from `metadataPaths`; undefined if there is no such file. The log of a stopped node has only
- * the records from before its stop.
+ * The batches of the metadata file at `path`; undefined if there is no such file. The bootstrap file is found in each
+ * directory of log.dirs. The log and the snapshots are found in the metadata directory. The log of a stopped node has
+ * only the records from before its stop.
  */
 export function metadataFile(view: ClusterView, path: string): Iterable<MetadataBatch> | undefined {
   const [, dir = '', folder, name = ''] = /^(.*?)\/(__cluster_metadata-0\/)?([^/]+)$/.exec(path) ?? [];

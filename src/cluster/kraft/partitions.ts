@@ -16,6 +16,7 @@ const initialEpoch = 0;
 export const kraftPartitions: PartitionControl = {
   allowsEmptyReplicaList: false,
   tracksReplicaDirs: true,
+  // Creates new partitions with the assigned replicas.
   start(turn, topic, assignments) {
     for (const record of newPartitions(turn, topic, assignments, () => initialEpoch)) turn.emit(record);
   },
@@ -24,7 +25,9 @@ export const kraftPartitions: PartitionControl = {
     const isNotNeeded =
       type === 'preferred' ? partition.leader === partition.replicas[0] : partition.leader !== noLeader;
     if (isNotNeeded) return failure('ELECTION_NOT_NEEDED');
-    if (partitionChanger(turn)(partition, { election: type })) return undefined;
+    const hasChanged = partitionChanger(turn)(partition, { election: type });
+    if (hasChanged) return undefined;
+    // During a migration from ZooKeeper, the controller's profile may differ from the brokers' profile.
     const { messages } = controllerProfile(turn);
     const { topic, partition: partitionId } = partition;
     return type === 'preferred'
@@ -67,6 +70,7 @@ export const kraftPartitions: PartitionControl = {
   // The order of the HashMap in LocalReplicaChanges. Kafka adds all replicas of a topic to it in one step.
   replicaCreationOrder: (replicas) => javaTopicPartitionOrder(replicas, javaMapCopyCapacity(replicas.length)),
 
+  // `isLost` selects the partitions whose replica on this broker is in a failed directory.
   takeReplicasOffline: (turn, brokerId, isLost) => removeFromIsrs(turn, brokerId, { isLost }),
 
   isrWriter(turn) {

@@ -24,6 +24,7 @@ const maxShutdownMs = 300_000;
  */
 export const kraftSessions: SessionControl = {
   timeoutConfig: 'broker.session.timeout.ms',
+  // Sessions can begin and end only while the controllers have a majority.
   canOpenAndEnd: hasQuorum,
 
   // A new active controller restarts the session timeout of each broker.
@@ -49,6 +50,7 @@ export const kraftSessions: SessionControl = {
     const wasLeader = turn.activeController().id === node.id;
     if (isBroker(node)) controlledShutdown(turn, node);
     setProcess(turn, node, 'stopped');
+    // The quorum's leader names a successor, which is elected immediately (EndQuorumEpoch).
     if (wasLeader) handOver(turn);
   },
 
@@ -56,6 +58,7 @@ export const kraftSessions: SessionControl = {
   // (BrokerHeartbeatManager.calculateNextBrokerState).
   shutdownEndMs(view) {
     if (!hasQuorum(view)) return view.nowMs;
+    // `isAlive` means registered and not fenced, even if the process is dead.
     const silent = view.nodes().filter((node) => isBroker(node) && isAlive(node) && !isHeartbeating(node));
     const endMs = Math.max(view.nowMs, ...silent.map((broker) => kraftSessions.endMs(view, broker)));
     return Math.min(endMs, view.nowMs + maxShutdownMs);
@@ -104,7 +107,8 @@ export function registerAndUnfence(turn: Turn, broker: ClusterNode, brokerEpoch:
 function registrationMs(view: ClusterView, broker: ClusterNode): number {
   const firstMs = broker.processSinceMs + brokerStartUpMs;
   const { lastContactMs, registered } = broker;
-  // A new active controller only knows the sessions of unfenced brokers.
+  // The previous incarnation is already fenced. A controller that was elected after its last heartbeat has no session
+  // for it, because a new controller creates sessions only for unfenced brokers.
   const hasSession = registered && lastContactMs >= view.activeController().sinceMs;
   // In earlier releases the session ends when the broker is fenced. In later ones it lasts until its timeout.
   if (!hasSession || !view.profile.keepsSessionAfterCleanStop) return firstMs;

@@ -108,7 +108,7 @@ export function configChangeJson(entityPath: string): string {
 
 /**
  * /migration (MigrationZNode): the KRaft controller, and the metadata offset up to which ZooKeeper is up to date. The
- * values are -1 until the quorum has taken over.
+ * values are -1 until a KRaft controller has become the cluster's controller.
  */
 export function migrationJson(controllerId: number, epoch: number, metadataOffset: number): string {
   return mapText({

@@ -144,7 +144,7 @@ export const transactionMessages = {
       topics: list({ name: 'string', partitions: list({ partitionIndex: 'int32', errorCode: 'error' }) }),
     },
   },
-  /** The partitions' leader answers. */
+  /** Lists the active producers of partitions. The request goes to the leader of those partitions. */
   DescribeProducers: {
     key: 61,
     flexibleFrom: 0,
@@ -163,7 +163,7 @@ export const transactionMessages = {
       }),
     },
   },
-  /** The coordinator answers. */
+  /** Describes the state of transactions. The request goes to their transaction coordinator. */
   DescribeTransactions: {
     key: 65,
     flexibleFrom: 0,

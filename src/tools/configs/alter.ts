@@ -20,6 +20,7 @@ const alterTimeouts = { timeoutMs: 30_000, getTimeoutMs: 60_000 } as const;
 type ConfigEntry = ReturnType<typeof resourceConfigs>[number];
 
 interface Change {
+  /** The value of --entity-type. It is a plural, such as 'topics'. */
   readonly type: string;
   /** The entity's name, or '' for the default entity. */
   readonly name: string;
@@ -51,9 +52,10 @@ function alterResource(context: ToolContext, admin: AdminClient, change: Change)
   const entries = (which: 'all' | 'dynamic') => resourceConfigs(context.profile, admin, type, name, which === 'all');
   if (type === 'broker-loggers') requireKnown([...deleted, ...added.keys()], entries('all'), 'broker logger');
   const { checksDeletions, replacesAllBrokerConfigs } = versions[context.profile.toolVersion];
-  const isChecked = checksDeletions && type !== 'broker-loggers';
-  const old = isChecked ? entries('dynamic') : [];
-  if (isChecked) requireKnown(deleted, old, 'config');
+  // In some releases the tool refuses to delete a configuration that is not set.
+  const mustBeSet = checksDeletions && type !== 'broker-loggers';
+  const old = mustBeSet ? entries('dynamic') : [];
+  if (mustBeSet) requireKnown(deleted, old, 'config');
   if (replacesAllBrokerConfigs && type === 'brokers') replaceBrokerConfigs(admin, change, old);
   else alterIncrementally(admin, change);
 }
@@ -80,6 +82,7 @@ function replaceBrokerConfigs(admin: AdminClient, change: Change, old: readonly 
   const configs = new Map<string, string>();
   const sensitiveNames: string[] = [];
   for (const [key, value] of all) {
+    // Brokers return null instead of a sensitive value.
     if (value === null) sensitiveNames.push(key);
     else configs.set(key, value);
   }

@@ -23,13 +23,14 @@ export function parseOtherGroupsOptions(
   argv: readonly string[],
   profile: ToolProfile,
 ): ParseOutcome<OtherGroupsOptions> {
-  const { options, about, oneActionMessage, states } = groupKinds[profile.toolVersion][kind];
+  const { options, about: toolDescription, oneActionMessage, states } = groupKinds[profile.toolVersion][kind];
   return parseCommandLine(argv, profile, {
     options,
     read: (line): OtherGroupsOptions => {
-      line.helpOrVersion(about);
+      line.helpOrVersion(toolDescription);
       line.require('bootstrap-server');
       const hasScope = line.count('group', 'all-groups') > 0;
+      // `line.usage` prints its message and the usage text, and ends the tool.
       if (line.has('describe')) {
         if (!hasScope) line.usage('Option [describe] takes one of these options: [all-groups], [group]');
         if (line.count('members', 'offsets', 'state') > 1)
@@ -42,6 +43,7 @@ export function parseOtherGroupsOptions(
             ? 'Option [delete] takes the options [group] or [all-groups]'
             : 'Option [delete] takes one of these options: [all-groups], [group]',
         );
+      // `line.reject` ends the tool if --group is combined with the listed option.
       line.reject('group', ['all-groups']);
       line.reject('group', ['list']);
       if (line.count(...actions) !== 1) line.usage(oneActionMessage);

@@ -100,8 +100,8 @@ export function partitionMoves(
 }
 
 /**
- * Removes every throttle that a reassignment may have set. This includes all running brokers, because the tool does not
- * know which ones took part.
+ * Removes every throttle that a reassignment may have set. The tool does not know which brokers took part, so it also
+ * removes the throttles of all running brokers.
  */
 export function clearAllThrottles(session: Session, targets: readonly PartitionAssignment[]): void {
   const { version } = session;
@@ -116,6 +116,7 @@ export function clearAllThrottles(session: Session, targets: readonly PartitionA
     [logDirRate, null],
   ]);
   const names = [...new Set(targets.map(({ topic }) => topic))];
+  // The real tool prints the topics in the order of its set. Depending on the release, that is a Scala or a Java set.
   const topics = version.collections === 'scala' ? scalaSetOrder(names, javaStringHash) : javaHashMapOrder(names);
   session.out(`Clearing topic-level throttles on topic${topics.length === 1 ? '' : 's'} ${topics.join()}`);
   for (const name of topics) {

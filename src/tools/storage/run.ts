@@ -43,6 +43,7 @@ function run(context: ToolContext, options: StorageOptions): number {
 
 function printInfo(context: ToolContext, config: Config): number {
   const { disks } = context;
+  // `found` is a directory's meta.properties. `disks.isEmpty` means that the directory exists but is not formatted.
   const all = directories(config).map((directory) => ({ directory, found: disks.metaProperties(directory) }));
   const present = all.filter(({ directory, found }) => found !== undefined || disks.isEmpty(directory));
   const first = all.find(({ found }) => found !== undefined);
@@ -134,7 +135,7 @@ function metaPropertiesText({ clusterId, directoryId, nodeId, version }: MetaPro
     : `{cluster.id=${clusterId}${directory}, node.id=${nodeId}, version=1}`;
 }
 
-/** Checks that each feature has the form "name=level". */
+/** Checks that each feature contains "=", as in "name=level". */
 function requireLevels({ profile }: ToolContext, features: readonly string[]): void {
   const withoutLevel = features.find((feature) => !feature.includes('='));
   if (withoutLevel === undefined) return;
@@ -142,7 +143,7 @@ function requireLevels({ profile }: ToolContext, features: readonly string[]): v
     throw exitError(
       `Invalid feature format: ${withoutLevel}. Expected format: 'feature=version' (e.g. 'group.version=1')`,
     );
-  // The real tool fails with a MatchError that prints a Java array. The hash code in that text is random there.
+  // The real tool fails with a MatchError that prints a Java array. Its hash code is random; ours is fixed.
   const message = '[Ljava.lang.String;@1b6d3586 (of class [Ljava.lang.String;)';
   throw new Thrown({ exception: 'scala.MatchError', message });
 }

@@ -52,6 +52,7 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
   const [input, splitter] = [new InputChunks(context), new LineSplitter()];
   for (;;) {
     const chunk = input.nextChunk();
+    // 'nothing' means that no new input has arrived yet.
     if (chunk === 'nothing') {
       const ctrlCExitCode = await context.pause(watchPollMs, () => input.peek() !== 'nothing');
       if (ctrlCExitCode !== undefined) return ctrlCExitCode;

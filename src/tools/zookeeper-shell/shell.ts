@@ -81,11 +81,9 @@ export class InteractiveShell implements Shell {
 
   private failure(code: 'AuthFailed' | 'ConnectionLoss', path: string, command: 'get' | undefined): ShellFailure {
     const text = `KeeperErrorCode = ${code} for ${path}`;
-    return new ShellFailure(
-      command === 'get' && this.release.getShowsExceptions
-        ? `org.apache.zookeeper.KeeperException$${code}Exception: ${text}`
-        : text,
-    );
+    // In older releases, the command `get` also prints the class of the Java exception.
+    const showsClass = command === 'get' && this.release.getShowsExceptions;
+    return new ShellFailure(showsClass ? `org.apache.zookeeper.KeeperException$${code}Exception: ${text}` : text);
   }
 
   /** Returns the client, or undefined if no server answers. Prints the SyncConnected event when it opens a session. */
@@ -102,7 +100,7 @@ export class InteractiveShell implements Shell {
   }
 
   failAuthentication(): void {
-    // A script sends its next command before the refusal arrives, so that command gets the error. A user is slower.
+    // In a script, the next command is sent before the refusal arrives and gets the error. At a terminal it is not.
     this.hasPendingAuthError = !this.context.isTerminal;
     this.endSession('AuthFailed');
   }
@@ -201,6 +199,7 @@ export class InteractiveShell implements Shell {
     if (problem !== undefined) throw new ShellFailure(problem);
     const usage = `${name} ${command.usage}`;
     if (line.args.length < command.minArgs) throw new ShellFailure(usage);
+    // Some commands accept a deprecated third word. For example, "ls path watch" means "ls -w path".
     if (command.deprecatedArgument === undefined || line.args.length <= 2) return line;
     const options = command.usage.replace(/ path$/, '');
     this.err(
