@@ -3,8 +3,8 @@ import type { Identity, ZnodeAcl, ZnodeContent, ZnodeOutcome, ZnodeStat, ZooKeep
 import { isLocal } from './bootstrap';
 
 /**
- * A client's session with ZooKeeper (org.apache.zookeeper.ZooKeeper). Paths must be valid and relative to the
- * connection's chroot.
+ * A client's session with ZooKeeper (org.apache.zookeeper.ZooKeeper). Paths must be valid, so they begin with "/".
+ * The client puts the connection's chroot in front of them.
  */
 export class ZooKeeperClient {
   /** The session's id. The simulated server creates a session only for the client's first ephemeral znode. */
@@ -34,7 +34,10 @@ export class ZooKeeperClient {
     return this.server.stat(this.withChroot(path));
   }
 
-  /** Creates a znode and returns its path, with the number of a sequential znode. Without `acl`, it is open to all. */
+  /**
+   * Creates a znode and returns its path. The path of a sequential znode ends with its sequence number. Without `acl`,
+   * every client has all permissions on the znode.
+   */
   create(znode: {
     readonly path: string;
     readonly data: string | null;

@@ -28,7 +28,7 @@ export interface ConsumerMember {
   readonly revoking: readonly OwnedPartition[];
 }
 
-/** A member before its first heartbeat. */
+/** A member before its first heartbeat. -1 means that the member has no such value yet. */
 export function newMember(memberId: string): ConsumerMember {
   const metadata = {
     instanceId: null,
@@ -106,7 +106,7 @@ export class ConsumerGroup {
         if (record.value) this.patterns.set(id ?? '', record.value);
         else this.patterns.delete(id ?? '');
         return;
-      case 'topics':
+      case 'topics': // The metadata of the subscribed topics. Only its hash is kept.
         this.metadataHash = hashOfTopics(record.value?.topics ?? []);
         return;
       case 'targetEpoch':
@@ -162,7 +162,7 @@ export class ConsumerGroup {
     return [...this.members.values()].every((member) => this.isReconciled(member)) ? 'Stable' : 'Reconciling';
   }
 
-  /** The member has its whole target assignment. */
+  /** Whether the member has reached its target assignment: it has no partitions to give up or to wait for. */
   isReconciled({ state, epoch }: ConsumerMember): boolean {
     return state === memberStates.stable && epoch === this.assignmentEpoch;
   }

@@ -56,7 +56,9 @@ function syncProblem(view: ClusterView, state: GroupMetadata | undefined, reques
 function storeAssignments(turn: Turn, state: GroupMetadata, { groupId, assignments }: SyncGroupRequest): void {
   const byMember = new Map(assignments.map((each) => [each.memberId, each.assignment]));
   const { errorCode } = writeGroup(turn, groupId, generationRecord(state, byMember, turn.nowMs));
+  // If the write fails, a new rebalance starts, and the members that wait for their partitions get an error.
   if (errorCode !== 'NONE') return prepareRebalance(turn, groupId, state, errorForFailedWrite(turn, errorCode));
+  // `written` is undefined if the followers already have the record.
   const written = unreplicatedWrite(turn, groupId);
   storeGroupState(turn, groupId, written ? { ...state, written } : { ...state, phase: 'Stable' });
 }

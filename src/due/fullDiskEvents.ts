@@ -19,16 +19,18 @@ export function fullDiskEvents(fullDir: BrokerDir, view: ClusterView): readonly 
   const { broker: id, dir } = fullDir;
   const broker = view.node(id);
   if (broker?.process !== 'running' || view.failedDirs(id).has(dir)) return [];
-  // The broker survives if it has another directory and `dir` lacks the metadata log. It then reports the failure
-  // to the controller only once. So the event waits for a controller.
+  // The broker keeps running if it has another directory and the metadata log is not in `dir`. Such a broker reports
+  // the failure to the controller only once. So the event waits until a controller is available.
   if (logDirsOf(broker).length > 1 && dir !== metadataDirOf(broker) && !view.controller.isAvailable(view)) return [];
   const fullSinceMs = view.faultSinceMs('full-disk', dirTargetFormat.write(fullDir))!;
   const checkpointMs = nextTickMs(broker.processSinceMs + firstCheckpointMs, checkpointIntervalMs, fullSinceMs);
   return [
     {
+      // A directory that has logs on an alive broker fails at once. Any other fails at the next checkpoint.
       atMs: isAlive(broker) && hasLogs(view, broker, dir) ? view.nowMs : Math.max(checkpointMs, view.nowMs),
-      cause: { kind: 'due', rule: 'disk-full', ...causeBroker(id), dir },
-      run: (turn) => failDir(turn, turn.node(id)!, dir, 'offline-dir'), // A restart of the broker ends this fault.
+      cause: { kind: 'due', rule: 'disk-full', ...causeBroker(id), dir }, // `causeBroker` adds the field `node`.
+      // 'offline-dir' is the kind of fault that a restart of the broker ends.
+      run: (turn) => failDir(turn, turn.node(id)!, dir, 'offline-dir'),
     },
   ];
 }

@@ -19,8 +19,8 @@ const markdownName = 'lab.md';
 const presentName = 'step-00.db';
 
 /**
- * Converts between a file's name in the folder and its name in an export. In an export, step-0.db is the present
- * cluster. In the folder, step-0.db is the start of step 0. So step-0.db and step-00.db are swapped.
+ * Converts between a file's name in the folder and its name in an export. The format of exports uses step-0.db for
+ * the present cluster. In the folder, step-0.db is the start of step 0. So step-0.db and step-00.db are swapped.
  */
 const swapName = (name: string) =>
   name === presentName ? stepStartName(0) : name === stepStartName(0) ? presentName : name;
@@ -114,6 +114,7 @@ export class LabFolder {
     const progress = readProgress(() => files[progressName]?.toString());
     const { lab } = readLab(normalizedText(files[markdownName] ?? Buffer.of()));
     const cluster = files[swapName(presentName)];
+    // `front` is the YAML front matter of the lab's Markdown file.
     if (!progress || !cluster || lab?.front.id !== progress.id || this.path !== labFolder(this.home, progress.id))
       return false;
     this.requireNoForeignFiles();

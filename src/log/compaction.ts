@@ -15,7 +15,7 @@ import { activeSegment, type Segment, segmentsOf } from './segments';
 interface CleanableRange {
   readonly firstDirtyOffset: number;
   readonly cleanBytes: number;
-  /** Closed segments after `firstDirtyOffset` that end at or before the last stable offset. */
+  /** Closed segments that end after `firstDirtyOffset`, and at or before the last stable offset. */
   readonly dirty: readonly Segment[];
 }
 
@@ -67,8 +67,9 @@ export function compactableAtMs(view: ClusterView, partition: Partition, log: Re
 }
 
 /**
- * Compacts a partition's log (Cleaner.clean). The last record of each key before the active segment remains. Tombstones
- * remain for delete.retention.ms. Small segments are merged. Followers copy the leader's result.
+ * Compacts a partition's log (Cleaner.clean). The compacted part ends at the active segment, or earlier because of the
+ * last stable offset or min.compaction.lag.ms. In this part, the last record of each key remains. Tombstones remain for
+ * delete.retention.ms. Small segments are merged. Followers copy the leader's result.
  */
 export function compactLog(turn: Turn, partition: Partition): void {
   const before = turn.replicaLogs(partition);
@@ -87,12 +88,13 @@ export function compactLog(turn: Turn, partition: Partition): void {
     tombstonesUntilMs: tombstoneCutoffMs(turn, partition, log, firstDirtyOffset, config),
     isAborted: (batch) => markers.isAborted(batch),
   });
+  // A cleaning is one run of the log cleaner. Its number is its offset in the cluster's history.
   // Replicas share the stored batches. If another replica was compacted later than this log, the newest stored form of
   // a batch may lack records that this log still has. Then unchanged batches must be stored again too.
-  // A cleaning is one run of the log cleaner. It is identified by its offset in the cluster's history.
   const hasDiverged = turn.lastCleaning(partition) > (log.cleaned?.cleaning ?? -1);
   let removedRecords = 0;
   const changes: CleanedBatch[] = [];
+  // `firstSegment` is the base offset of the oldest segment.
   for (const batch of batchesOf(turn, partition, log, log.firstSegment)) {
     if (batch.baseOffset >= endOffset && !hasDiverged) break;
     const cleanedBatch = batch.baseOffset < endOffset ? filter.filter(batch) : undefined;
@@ -141,7 +143,10 @@ function tombstoneCutoffMs(
   return cutoffMs;
 }
 
-/** Merges the segments below `endOffset` up to `maxBytes` each (Cleaner.groupSegmentsBySize). Returns base offsets. */
+/**
+ * Groups consecutive segments below `endOffset` (Cleaner.groupSegmentsBySize). A group of several segments has at most
+ * `maxBytes`. Returns the base offset of each group. Compaction merges each group into one segment.
+ */
 function groupedSegments(
   view: ClusterView,
   partition: Partition,

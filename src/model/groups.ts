@@ -25,7 +25,7 @@ export interface JoiningMember {
   readonly heardMs: number;
   /**
    * Only in a group of the consumer protocol (KIP-848): the cluster time (ms) by which the member must release
-   * partitions. A member that uses the classic protocol must join again by then.
+   * partitions. Such a group can also have members that use the classic protocol. They must join again by this time.
    */
   readonly releaseUntilMs?: number;
 }
@@ -38,8 +38,8 @@ export interface GroupCoordinator {
 
 /**
  * A group as its coordinator has it in memory (kafka.coordinator.group.GroupMetadata). Completed generations are
- * records of __consumer_offsets. The rest is stored in the cluster's file, because each command is a separate process
- * and no coordinator keeps running.
+ * records of __consumer_offsets. Kafka keeps the other data only in memory. kafka-lab stores it in the cluster's file,
+ * because each command is a separate process and no coordinator keeps running.
  */
 export interface GroupMetadata {
   /**

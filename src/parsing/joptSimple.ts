@@ -105,8 +105,8 @@ function looksLikeAnOption(text: string): boolean {
 }
 
 /**
- * Whether an option with an optional argument uses the next word as that argument. A word that looks like an option is
- * accepted only if it is a number and the option expects a number.
+ * Whether an option with an optional argument uses the next word as that argument. The word must be convertible to the
+ * argument's type. A word that looks like an option, such as "-1", is accepted only if that type is a number.
  */
 function acceptsWord(argument: JoptArgument, word: string): boolean {
   const convertible = splitList(argument, word).every((token) => convert(argument, token) !== undefined);
@@ -119,8 +119,8 @@ function acceptsWord(argument: JoptArgument, word: string): boolean {
  * `--name=value`, and the same with one hyphen, but no abbreviations. `--` ends the options. Words that belong to no
  * option are ignored.
  *
- * Returns UnrecognizedOptionException, OptionMissingRequiredArgumentException, MissingRequiredOptionsException or
- * UnavailableOptionException as a value.
+ * For a wrong command line it returns a JoptError: UnrecognizedOptionException, OptionMissingRequiredArgumentException,
+ * MissingRequiredOptionsException or UnavailableOptionException.
  */
 export function parseJopt(options: readonly JoptOption[], args: readonly string[]): OptionSet | JoptError {
   const optionsByName = new Map(options.map((option) => [option.name, option]));
@@ -129,11 +129,11 @@ export function parseJopt(options: readonly JoptOption[], args: readonly string[
     const word = args[i]!;
     if (word === '--') break;
     if (!looksLikeAnOption(word)) continue;
-    const [, body = '', inlineValue] = /^--?([^=]*)(?:=(.*))?$/s.exec(word)!;
-    const option = optionsByName.get(body);
+    const [, givenName = '', inlineValue] = /^--?([^=]*)(?:=(.*))?$/s.exec(word)!;
+    const option = optionsByName.get(givenName);
     if (option === undefined) {
       // One hyphen starts a group of one-letter options. Kafka's tools have none, so the first letter is unknown.
-      const unknown = word.startsWith('--') ? body : word.charAt(1);
+      const unknown = word.startsWith('--') ? givenName : word.charAt(1);
       return joptError('UnrecognizedOptionException', `${unknown} is not a recognized option`);
     }
     const { name, argument } = option;

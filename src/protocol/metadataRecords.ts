@@ -22,8 +22,8 @@ const entity = {
 const scramUser: MessageDefinition = { name: 'string', mechanism: 'int8' };
 
 /**
- * The definitions from common/metadata in Kafka's jars, in their newest version. `each` means an array of structures. A
- * tagged field with the value 0 is omitted, unless it has `writesZero`.
+ * The definitions from common/metadata in Kafka's jars, in their newest version. `{ each: fields }` is an array of
+ * structures with these fields. A tagged field with the value 0 is omitted, unless it has `writesZero`.
  */
 const types: Readonly<Record<string, MetadataRecordType>> = {
   RegisterBrokerRecord: {
@@ -130,6 +130,7 @@ export interface MetadataRecord {
 
 const typesByKey = new Map(Object.entries(types).map(([type, { key, fields }]) => [key, { type, fields }]));
 
+/** The version of the header before a record's fields. Kafka calls that header the frame. */
 const frameVersion = 1;
 
 /** Encodes a record's value (MetadataRecordSerde): frame version, type number, type version, and then the fields. */

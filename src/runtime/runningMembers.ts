@@ -11,9 +11,9 @@ export class RunningMembers {
 
   constructor(private readonly store: ClusterStore) {}
 
-  /** Notes that a member runs in this process. With `isInThisProcess` false, it notes that the member has left. */
-  trackMember(memberId: string, isInThisProcess: boolean): void {
-    if (isInThisProcess) this.ownMembers.add(memberId);
+  /** Adds a member of this process, or removes it if `isActive` is false. */
+  trackMember(memberId: string, isActive: boolean): void {
+    if (isActive) this.ownMembers.add(memberId);
     else if (this.ownMembers.delete(memberId) && this.store.view.meta(metaKeyOf(memberId)) !== undefined)
       this.store.setMeta(metaKeyOf(memberId), undefined);
   }
@@ -26,7 +26,7 @@ export class RunningMembers {
 
   /** Whether any member runs in another process. */
   get hasOtherProcess(): boolean {
-    // `metaValues` returns the values of all keys with this prefix in the file's table `meta`.
+    // `metaValues` returns the values of all keys with this prefix.
     const identities = this.store.metaValues(metaKeyOf(''));
     return identities.some((identity) => identity !== processIdentity(process.pid) && isRunning(identity));
   }
@@ -39,4 +39,5 @@ export class RunningMembers {
   }
 }
 
+/** A member's key in the table `meta` of the cluster's file. The value identifies its process: id and start time. */
 const metaKeyOf = (memberId: string) => `client ${memberId}`;

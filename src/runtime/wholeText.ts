@@ -13,12 +13,16 @@ export class ChunkCollector {
   private readonly pieces: Uint8Array[] = [];
   private size = 0;
 
+  /**
+   * @param name the input's name in the error message
+   * @param maxBytes the size limit. The error message always says 200 MB, which is the default
+   */
   constructor(
     private readonly name: Phrase,
     private readonly maxBytes = defaultMaxBytes,
   ) {}
 
-  /** @throws LimitReached when the text becomes too long */
+  /** @throws TranslatedLimit (a subclass of LimitReached) when the input becomes too long */
   add(piece: Uint8Array): void {
     this.pieces.push(piece);
     this.size += piece.length;

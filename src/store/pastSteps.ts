@@ -1,6 +1,7 @@
 import type { PastStep } from '../model/history';
 import type { Statements } from './connection';
 
+/** A cause (`data`, as JSON), with the offsets of its first and last record. */
 interface CauseRow {
   readonly first: number;
   readonly last: number;
@@ -18,9 +19,10 @@ export function pastSteps(file: Statements): readonly PastStep[] {
        WHERE c.data ->> 'kind' = 'command' OR c.id IN (SELECT cause FROM event) GROUP BY r.cause ORDER BY first`,
     )
     .all() as CauseRow[];
-  const last = lastOffset(file);
+  const endOffset = lastOffset(file) + 1;
   const stepStarts = rows.filter(({ data }, index) => data !== rows[index - 1]?.data);
-  return stepStarts.map((_, index) => ({ lastOffset: (stepStarts[index + 1]?.first ?? last + 1) - 1 }));
+  // A step ends just before the next one starts.
+  return stepStarts.map((_, index) => ({ lastOffset: (stepStarts[index + 1]?.first ?? endOffset) - 1 }));
 }
 
 /** The offset of the last record in the history; -1 if there is none. */

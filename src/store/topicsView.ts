@@ -75,6 +75,7 @@ export class TopicsView extends Statements {
     )
       .raw()
       .get(partition, topicId) as PartitionRow | undefined;
+    // The first column of a PartitionRow is the topic's key.
     return row && partitionFromRow(row, this.topicByKey(row[0]));
   }
 
@@ -115,6 +116,7 @@ export class TopicsView extends Statements {
   }
 
   partitionsWithoutPreferredLeader(): PartitionPages {
+    // The column `preferred` has the preferred leader, which is the first replica.
     return this.pagesWhere('leader <> preferred');
   }
 
@@ -169,14 +171,15 @@ export class TopicsView extends Statements {
     yield* this.pages((topic, partition) => next.raw().all(topic, partition) as PartitionRow[]);
   }
 
-  private *pages(next: (topic: number, partition: number) => PartitionRow[]): PartitionPages {
-    let topic = -1;
+  /** @param pageAfter reads the page that follows a partition. A row begins with the topic's key and the partition */
+  private *pages(pageAfter: (topicKey: number, partition: number) => PartitionRow[]): PartitionPages {
+    let topicKey = -1;
     let partition = -1;
     for (;;) {
-      const rows = next(topic, partition);
+      const rows = pageAfter(topicKey, partition);
       const last = rows.at(-1);
       if (!last) return;
-      [topic, partition] = last;
+      [topicKey, partition] = last;
       yield rows.map((row) => partitionFromRow(row, this.topicByKey(row[0])));
       if (rows.length < pageSize) return;
     }

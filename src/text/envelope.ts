@@ -22,6 +22,7 @@ export function printEnvelope(print: (lines: string) => void, kind: string, data
 function* jsonLines(value: unknown, prefix: string, depth: number, suffix: string): Iterable<string> {
   const indent = '  '.repeat(depth);
   if (isStream(value)) {
+    // An element is yielded one step late, because only then it is known whether a comma follows it.
     let pending: string | undefined;
     for (const element of value) {
       yield pending === undefined ? `${prefix}[` : `${pending},`;

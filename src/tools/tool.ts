@@ -38,8 +38,8 @@ export interface ToolContext {
    */
   pause(ms: number, isWoken?: () => boolean): Promise<number | undefined>;
   /**
-   * While this is true, the tool's clients wait in real time, so that other processes can work. Otherwise waiting moves
-   * the cluster's clock.
+   * The tool sets this field. While it is true, the tool's clients wait in real time, so that other processes can work.
+   * While it is false, waiting moves the cluster's clock.
    */
   isLongRunning: boolean;
   /** Whether another process has changed the cluster since the last call. */

@@ -2,8 +2,10 @@ import { type ErrorCode, type Failure, failure } from '../protocol/errors';
 import type { Field, Message } from './schema';
 import type { MessageData } from './versionConversion';
 
+// A `Message` is the schema of a request and of its response. `MessageData` has the values of their fields.
+
 /** A broker's errors if SASL or delegation tokens are off. Other unsimulated requests get UNSUPPORTED_VERSION. */
-const notSimulated: Readonly<Record<string, ErrorCode>> = {
+const disabledFeatureErrors: Readonly<Record<string, ErrorCode>> = {
   SaslHandshake: 'ILLEGAL_SASL_STATE',
   SaslAuthenticate: 'ILLEGAL_SASL_STATE',
   CreateDelegationToken: 'DELEGATION_TOKEN_AUTH_DISABLED',
@@ -14,7 +16,7 @@ const notSimulated: Readonly<Record<string, ErrorCode>> = {
 
 /** Refuses a request that the simulation does not support, including each of its elements. */
 export function refusalOf(message: Message, version: number, request: MessageData): MessageData {
-  return refuseAll(message, version, request, failure(notSimulated[message.name] ?? 'UNSUPPORTED_VERSION'));
+  return refuseAll(message, version, request, failure(disabledFeatureErrors[message.name] ?? 'UNSUPPORTED_VERSION'));
 }
 
 /** Refuses a change on a read-only server, with the error for a user without permission. */
@@ -44,7 +46,10 @@ export function refusedParts(
   return refusalFor(response, fields, version, request, undefined, failureOf);
 }
 
-/** The first list of the request, and the list of the response that has the results for its elements. */
+/**
+ * The first list of the request, and the response's list of results for its elements. That is the list of structures
+ * with the same name, or else the first list of structures. Undefined if one of the two lists does not exist.
+ */
 export function matchingLists(response: readonly Field[], request: readonly Field[]) {
   const requestList = request.find(({ isArray }) => isArray);
   const lists = response.filter(({ isArray, fields }) => isArray && fields.length > 0);
@@ -62,7 +67,7 @@ const identityFields = new Set(
 const errorFields: ReadonlySet<string> = new Set(['errorCode', 'partitionErrorCode']);
 const existsInVersion = ({ versions }: Field, version: number) => version >= versions.first && version <= versions.last;
 /** Lists of a response that have a result for each requested element, even if the whole response has an error. */
-const filledLists: ReadonlySet<string> = new Set(['replicaElectionResults']);
+const alwaysFilledLists: ReadonlySet<string> = new Set(['replicaElectionResults']);
 /** The values that these fields have in the response for a refused element. */
 const failedValues: MessageData = {
   baseOffset: -1,
@@ -94,9 +99,10 @@ function refusalFor(
   );
   const copiedFields = Object.fromEntries(repeated.map(({ name }) => [name, values[name]]));
   const lists = matchingLists(response, request);
-  const error = refusal && response.find((field) => errorFields.has(field.name) && existsInVersion(field, version));
-  const ownError = refusal && error && { ...refusal, [error.name]: refusal.errorCode };
-  if (ownError && !(lists && filledLists.has(lists.responseList.name))) {
+  const errorField =
+    refusal && response.find((field) => errorFields.has(field.name) && existsInVersion(field, version));
+  const ownError = refusal && errorField && { ...refusal, [errorField.name]: refusal.errorCode };
+  if (ownError && !(lists && alwaysFilledLists.has(lists.responseList.name))) {
     const empty = response.filter(({ isArray, nullable, fields }) => isArray && !nullable && fields.length > 0);
     return { ...Object.fromEntries(empty.map(({ name }) => [name, []])), ...copiedFields, ...ownError };
   }

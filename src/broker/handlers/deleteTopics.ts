@@ -14,6 +14,7 @@ const firstVersionWithDeletionDisabled = 3;
 export const deleteTopicsHandler: Handler<'DeleteTopics'> = {
   by: 'controller',
   changesMetadata: true,
+  // The response if no controller answers in time.
   errorResponse: (_view, { topics }, failed) => ({
     responses: topics.map(({ name }) => ({ name: name ?? '', ...failed })),
   }),

@@ -3,7 +3,7 @@ import type { Handler } from '../handler';
 
 /**
  * UpdateFeatures: the active controller returns a result for each feature. Some releases apply either all updates or
- * none. They return one error for the whole request (QuorumController.updateFeatures).
+ * none. If an update fails in such a release, the whole request gets one error (QuorumController.updateFeatures).
  */
 export const updateFeaturesHandler: Handler<'UpdateFeatures'> = {
   by: 'controller',

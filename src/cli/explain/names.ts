@@ -23,7 +23,7 @@ import { clusterValue, labOf, noEffectText, printConfig, printTerm, termAnswer }
 const looksLikePartition = /^.+-\d{1,9}$/;
 
 /**
- * `kafka-lab explain`: explains a line that a tool printed, or a name. Without both, it explains the last change.
+ * `kafka-lab explain`: explains a line that a tool printed, or a name. With neither, it explains the last change.
  * @returns an error message if the command line is wrong
  */
 export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
@@ -45,8 +45,8 @@ function subjectOf(text: string): string {
 }
 
 /**
- * Explains a broker, partition, term, group or configuration, or a line that a tool printed. It looks for them in this
- * order.
+ * Explains `name` as the first of these that matches: a broker, a partition, a term, a group, a configuration, or a
+ * line that a tool printed.
  * @returns an error message if the name is unknown
  * @throws CliRefusal if the partition does not exist
  */
@@ -98,6 +98,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
       ...termAnswer(found, cluster, language),
       lab: labOf(found[0], context.installedAt, language),
     };
+    // The table 'configs' describes the effect of each configuration.
     const facts = config === undefined ? undefined : configFacts(id, config, readTable(context.installedAt, 'configs'));
     if (options.format === 'json') {
       printEnvelope(context.print, 'explain', {
@@ -116,6 +117,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
     if (word && facts) printer.printBlankLine();
     if (facts) printConfig(printer, facts, cluster, language, kafkaClassThatReads(readers, facts.name));
     if (client && (word || facts)) printer.printBlankLine();
+    // `noEffectText` is printed only if the setting has no description. It says that the simulation ignores it.
     if (client) printClientSetting(printer, client, language, [noEffectText]);
     return undefined;
   });

@@ -15,10 +15,17 @@ export interface NextLeader {
   readonly cause: RecordCause | undefined;
 }
 
-/** The longest wait (ms of cluster time) in a copy of the cluster until a restarted broker becomes the leader. */
+/**
+ * How long (ms of cluster time) a copy of the cluster waits for a restarted broker to become the leader. `nextLeader`
+ * adds two intervals of the controller's check for preferred leaders.
+ */
 export const leaderTimeoutMs = 120_000;
 
-/** Finds a partition's next leader for which `accepts` returns true. It advances the clock in a copy of the cluster. */
+/**
+ * Finds a partition's next leader for which `accepts` returns true; undefined if none is elected in time.
+ * @param runTrial makes a copy of the cluster. The clock advances only in that copy
+ * @param original the partition in the user's cluster
+ */
 export function nextLeader(
   runTrial: RunTrial,
   original: Partition,

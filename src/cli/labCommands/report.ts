@@ -38,7 +38,7 @@ const columns: readonly (readonly [title: Message, cell: (result: HandInResult) 
 const skippedColumn: (typeof columns)[number] = [['Skipped steps'], ({ stepsSkipped }) => stepsSkipped];
 
 /**
- * `kafka-lab lab report`: prints the results of a class as a table, by name and lab.
+ * `kafka-lab lab report`: prints the learners' results as a table, sorted by name and lab.
  * @throws CliRefusal if none of the files is a hand-in
  * @throws CheckFailed if one of them cannot be read
  */
@@ -74,18 +74,18 @@ async function printResults(
   if (out === undefined && format === 'json') return printEnvelope(context.print, 'lab-report', results);
   const shownColumns = results.some(({ stepsSkipped }) => stepsSkipped > 0) ? [...columns, skippedColumn] : columns;
   // CSV is always English, because programs read it.
-  const head = shownColumns.map(([title]) => english(title)).join();
+  const csvHeader = shownColumns.map(([title]) => english(title)).join();
   const rowsAsCsv = () => results.map((result) => shownColumns.map(([, cell]) => csvCell(cell(result))).join());
   if (out !== undefined) {
     // Excel reads a file as UTF-8 only if it begins with a byte order mark.
-    const csv = `\ufeff${[head, ...rowsAsCsv()].join('\r\n')}\r\n`;
+    const csv = `\ufeff${[csvHeader, ...rowsAsCsv()].join('\r\n')}\r\n`;
     // An existing file is replaced only if it has this marker: the titles of the first two columns.
     const marker = `\ufeff${english(columns[0]![0])},${english(columns[1]![0])}`;
     writeOutput(out, csv, marker);
     return context.out(localized(context, ['Wrote {0}', resolve(out)]));
   }
   if (format === 'csv') {
-    context.print(head);
+    context.print(csvHeader);
     for (const row of rowsAsCsv()) context.print(row);
     return undefined;
   }

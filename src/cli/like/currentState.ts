@@ -15,6 +15,7 @@ export function deadNodes(
   { topics, brokers, racks, deadVoters }: SavedCluster,
   voters: readonly number[],
 ): readonly number[] {
+  // The keys of `racks` are broker ids. They can include fenced brokers.
   const knownIds = new Set([...racks.keys(), ...voters.filter((id) => deadVoters.has(id))]);
   const alive = new Set(brokers.keys());
   for (const { partitions } of topics.values())
@@ -83,7 +84,8 @@ function changeOf(copy: Partition, original: SavedPartition): Change {
 }
 
 /**
- * Deletes the topics that are marked for deletion in the original. With ZooKeeper, a deletion waits for dead replicas.
+ * Deletes the topics that are marked for deletion in the original. With ZooKeeper, a topic stays marked as long as a
+ * broker with one of its replicas is dead.
  */
 export function markDeletions(turn: Turn, { topics }: SavedCluster): void {
   for (const [name, { isMarkedForDeletion }] of topics)

@@ -14,7 +14,7 @@ export interface EntryParser {
   readonly expected: Message;
 }
 
-/** Broker ids such as "1,2,3"; undefined if the text is something else. */
+/** Parses broker ids such as "1,2,3". A missing or blank text, or "N/A", gives []. Any other text gives undefined. */
 export function idList(text: string | undefined): readonly number[] | undefined {
   const withoutSpaces = text?.replaceAll(/\s/g, '') ?? '';
   if (withoutSpaces === '' || withoutSpaces === 'N/A') return [];

@@ -19,13 +19,16 @@ export interface Omissions {
 
 const maxOffsetsPerCommit = 1000;
 
-/** Adds the settings and topics of the original (`cluster`) to its new copy, whose brokers must all be running. */
+/** Adds the settings and topics of the original (`cluster`) to the copy. All brokers of the copy must be running. */
 export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Omissions): void {
   setBrokerConfigs(turn, cluster, omissions);
   const describe = topicConfigDescriber(catalogOf(turn), brokerConfigState(turn, firstLiveBroker(turn)));
   // `kafka-topics --describe` also shows settings that a topic inherits from the brokers, except Kafka's defaults.
-  const notDefault = describe(new Map()).filter(({ source }) => source !== 'DEFAULT_CONFIG');
+  const notDefault = describe(/* the topic's overrides */ new Map()).filter(
+    ({ source }) => source !== 'DEFAULT_CONFIG',
+  );
   const inherited = new Map(notDefault.map(({ name, value }) => [name, value]));
+  // `sharedProperties` is undefined if no server.properties of the original is known.
   const areBrokerConfigsKnown = sharedProperties(cluster) !== undefined;
   const ids = new Set<string>();
   for (const [name, topic] of cluster.topics) {
@@ -59,6 +62,7 @@ function ownConfigs(
 
 function setBrokerConfigs(turn: Turn, cluster: SavedCluster, omissions: Omissions): void {
   const set = (resourceName: string, name: string, value: string | null) => {
+    // Both are tables of the broker settings that the release knows. Those in `throttles` can only be set dynamically.
     const { broker, throttles } = catalogOf(turn);
     if (isNeverCopied(name)) return;
     if (value !== null && !broker.has(name) && !throttles.has(name)) omissions.configs.add(name);
@@ -66,6 +70,7 @@ function setBrokerConfigs(turn: Turn, cluster: SavedCluster, omissions: Omission
   };
   const areConfigsKnown = sharedProperties(cluster) !== undefined;
   // The resource name '' means the defaults of all brokers. First remove (null) those that the original does not have.
+  // If its brokers' settings are unknown, remove those that `kafka-topics --describe` did not show for some topic.
   for (const name of turn.configs('broker', '').keys())
     if (areConfigsKnown ? !cluster.defaultConfigs.has(name) : isMissingInSomeTopic(cluster, name)) set('', name, null);
   for (const [name, value] of cluster.defaultConfigs)
@@ -76,7 +81,7 @@ function setBrokerConfigs(turn: Turn, cluster: SavedCluster, omissions: Omission
 
 /** Writes the offsets of all groups. The copy has no clients, so the groups have no members. */
 export function commitGroups(turn: Turn, { groups }: SavedCluster, omissions: Omissions): void {
-  const [broker = -1] = aliveBrokerIds(turn);
+  const [broker = -1] = aliveBrokerIds(turn); // -1 if no broker is alive
   if (groups.size > 0 && !turn.topic(offsetsTopic)) createTopicOnDemand(turn, offsetsTopic, broker);
   // The generation is 2, as in a group that its members have joined once and then left.
   const noMembers = { protocolType: 'consumer', generation: 2, protocol: null, leader: null, members: [] };

@@ -45,7 +45,7 @@ export function* eventLines(events: Iterable<EventOverview>, { paint, translate,
   };
   for (const event of events) {
     if (event.cause.id !== last?.cause.id) yield* lastCauseLines();
-    for (const [at, line] of wrap(whatText(event, translate)).entries())
+    for (const [at, line] of wrap(eventText(event, translate)).entries())
       yield (at === 0 ? '' : '  ') + colourOf(event, paint)(line);
     last = event;
   }
@@ -55,10 +55,11 @@ export function* eventLines(events: Iterable<EventOverview>, { paint, translate,
 /** An event on one line, followed by its time and cause. */
 export function eventLine(event: EventOverview, { paint, translate }: Pick<Canvas, 'paint' | 'translate'>): string {
   const timeAndCause = paint.faint(`${timeText(event.timeMs)} ${event.why}`);
-  return `${colourOf(event, paint)(whatText(event, translate))}  ${timeAndCause}`;
+  return `${colourOf(event, paint)(eventText(event, translate))}  ${timeAndCause}`;
 }
 
-function whatText({ count, subject, what }: EventOverview, translate: Translator): string {
+/** The text of an event: its `subject`, such as a partition or a broker, and `what` happened to that subject. */
+function eventText({ count, subject, what }: EventOverview, translate: Translator): string {
   const text = `${subject}: ${what}`;
   return count === 1 ? text : translate(['{0} similar events, such as {1}', count, text]);
 }

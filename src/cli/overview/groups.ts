@@ -16,7 +16,7 @@ export interface GroupOverview {
   readonly members: number;
   /** The broker that is its coordinator; null if none answers. */
   readonly coordinator: number | null;
-  /** The partition of __consumer_offsets whose leader is its coordinator. */
+  /** The partition that stores the group, such as "__consumer_offsets-7". Its leader is the coordinator. */
   readonly place: string;
   /** Records up to the high watermarks that the group has not committed, summed over all its partitions. */
   readonly lag: number;
@@ -29,7 +29,7 @@ export interface GroupOverview {
   }[];
 }
 
-/** All groups, sorted by id. If a group has no coordinator, its data comes from the most complete replica. */
+/** All groups, sorted by id. If a group has no coordinator, its data comes from the replica with the newest log. */
 export function groupOverviews(view: ClusterView): readonly GroupOverview[] {
   const topic = view.topic(offsetsTopic);
   if (!topic) return [];
@@ -72,9 +72,9 @@ function latestLog(view: ClusterView, partition: Partition): ReplicaLog {
 function offsetsOf(view: ClusterView, group: Group): GroupOverview['offsets'] {
   return [...group.offsets.values()]
     .flatMap(({ topic, partition, offset }) => {
-      const state = findPartition(view, { topic, partition });
-      if (!state) return [];
-      return [{ topic, partition, offset, lag: Math.max(0, leaderLog(view, state).highWatermark - offset) }];
+      const found = findPartition(view, { topic, partition });
+      if (!found) return [];
+      return [{ topic, partition, offset, lag: Math.max(0, leaderLog(view, found).highWatermark - offset) }];
     })
     .sort(byTopicPartition);
 }

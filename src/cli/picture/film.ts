@@ -53,7 +53,7 @@ const maxMetadataPerFrame = 12;
 export class Film {
   /** A second copy of the cluster, into which the history is replayed step by step. */
   private past: PastCluster | undefined;
-  /** Indices of partitions, by their JSON text. */
+  /** The index of each state of a partition that was already sent (see `Frame.partitions`), by its JSON text. */
   private indices = new Map<string, number>();
   /** The previous scene as JSON. If nothing has changed since then, no frame is added. */
   private lastSceneJson = '';
@@ -64,6 +64,7 @@ export class Film {
   private metadataLog = new MetadataLogReader();
   private overviewCache = new TopicCache<TopicPartitions>();
   private countCache = new TopicCache<PartitionCounts>();
+  /** The latest log lines at the previous frame. The next frame gets only the lines that are not among them. */
   private logLines: readonly TailLine[] = [];
 
   /**
@@ -111,8 +112,8 @@ export class Film {
     const onRecord = (entry: HistoryEntry) => {
       this.overviewCache.invalidate(entry.record);
       this.countCache.invalidate(entry.record);
-      const found = scope.isForTimeline ? [] : this.metadataLog.read(entry);
-      if (found.length > 0) metadata = [...metadata, ...found].slice(-maxMetadataPerFrame);
+      const newMetadata = scope.isForTimeline ? [] : this.metadataLog.read(entry);
+      if (newMetadata.length > 0) metadata = [...metadata, ...newMetadata].slice(-maxMetadataPerFrame);
     };
     // A moment is the state after the last record of one cause.
     for (const { offset, timeMs, cause } of past.moments(view, onRecord)) {
@@ -120,11 +121,12 @@ export class Film {
       const events = (this.events.get(cause.id) ?? []).map((group) => eventOverview(group, this.translate));
       this.events.delete(cause.id);
       const indices = scenePartitions.map((partition) => this.indexOf(partition, partitions));
-      const text = JSON.stringify([{ ...scene, nowMs: 0 }, indices]);
+      // The time is set to 0, because a change of only the time needs no frame.
+      const sceneJson = JSON.stringify([{ ...scene, nowMs: 0 }, indices]);
       const shownLines = this.logLines;
       this.logLines = this.logs?.linesAt(view, offset) ?? [];
       const logLines = this.logLines.filter((line) => !shownLines.includes(line));
-      if (text !== this.lastSceneJson || events.length > 0 || logLines.length > 0)
+      if (sceneJson !== this.lastSceneJson || events.length > 0 || logLines.length > 0)
         frames.push({
           timeMs,
           why: this.translate === english ? causeText(cause) : this.translate(causePhrase(cause)),
@@ -136,7 +138,7 @@ export class Film {
           partitions: indices,
         });
       metadata = [];
-      this.lastSceneJson = text;
+      this.lastSceneJson = sceneJson;
       if (shouldPause()) return { isFirst, partitions, frames, isLast: false };
     }
     return { isFirst, partitions, frames, isLast: true };

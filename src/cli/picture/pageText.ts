@@ -31,7 +31,7 @@ export function pageCode(installedAt: string): PageCode {
 /**
  * The whole page as HTML.
  * @param head further lines for the <head> element
- * @param nonce allows the script and style in the content security policy
+ * @param nonce the nonce of the content security policy. Only a script or style with this nonce is allowed
  * @param data the options of a live page, or the whole history
  */
 export function pageText({ script, style }: PageCode, head: string, nonce: string, data: PageStart): string {
@@ -57,8 +57,9 @@ ${head}<link rel="icon" href="data:,">
 
 /** A page that contains the whole history. It plays from a file, without a server or any request. */
 export function filmPage(installedAt: string, parts: readonly FilmPart[], language: string): string {
-  // A file cannot get a new nonce for each request, so it uses a fixed text. The source 'none' forbids all requests.
+  // A file cannot get a new nonce for each request, so it uses a fixed text.
   const nonce = 'film';
+  // 'none' is the policy's connect-src: the script may not send requests to any server.
   const head = `<meta http-equiv="Content-Security-Policy" content="${cspHeader(`'nonce-${nonce}'`, "'none'")}">\n`;
   return pageText(pageCode(installedAt), head, nonce, { kind: 'film', parts, language });
 }

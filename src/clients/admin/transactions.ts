@@ -43,6 +43,7 @@ export function listTransactions(
   { producerIds = [], durationMs = -1 }: ListTransactionsFilter = {},
 ): readonly ListedTransaction[] {
   const request = { stateFilters: [], producerIdFilters: producerIds, durationFilter: durationMs };
+  // With `canUseOtherBroker`, a call does not wait for a broker that has left the cluster (since Kafka 4.3).
   const answers = askEachBroker(admin, describeNodes(admin, 'listTransactions'), (options) =>
     admin.call('listTransactions', 'ListTransactions', request, { ...options, canUseOtherBroker: true }),
   );
@@ -117,6 +118,7 @@ export function abortTransaction(admin: AdminClient, spec: AbortTransactionSpec)
   const [answer] = askLeadersWithRetries(admin, 'abortTransaction', [spec], (options) => {
     const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = spec;
     const topics = [{ name: topic, partitionIndexes: [partition] }];
+    // `transactionResult` is false for an abort, and true for a commit.
     const marker = { producerId, producerEpoch, coordinatorEpoch, transactionResult: false, topics };
     const response = admin.call('abortTransaction', 'WriteTxnMarkers', { markers: [marker] }, options);
     return response.markers.flatMap((written) => written.topics.flatMap(({ partitions }) => partitions));

@@ -3,7 +3,7 @@ import { handledTypes, type RecordType } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import { metadataFields } from './metadataFields';
 
-/** Types of the records in __cluster_metadata. */
+/** The record types that appear in __cluster_metadata: those that the table `metadataFields` does not ignore. */
 export const metadataRecordTypes: ReadonlySet<RecordType> = new Set(handledTypes(metadataFields));
 
 /** metadata.max.idle.interval.ms: the interval at which an idle active controller writes a NoOpRecord. */
@@ -26,7 +26,10 @@ export function metadataEndOffset(view: ClusterView, atMs = view.nowMs): number 
   return view.countRecords(metadataRecordTypes, atMs) + unstoredRecordCount(view.controller.quorum.leader(view), atMs);
 }
 
-/** The time (ms) of the last NoOpRecord up to `atMs`. This is also the time of an idle follower's last fetch. */
+/**
+ * The time (ms) of the last NoOpRecord up to `atMs`, or of the controller's election if it has written none yet. This
+ * is also the time of an idle follower's last fetch.
+ */
 export function lastNoOpMs(view: ClusterView, atMs = view.nowMs): number {
   const { sinceMs } = view.activeController();
   return sinceMs + Math.max(0, Math.floor((atMs - sinceMs) / noOpIntervalMs)) * noOpIntervalMs;

@@ -1,7 +1,7 @@
 import { javaHashOrder, javaStringHash } from '../../jvm/hashOrder';
 import type { RandomGenerator } from '../../model/randomGenerator';
 
-/** A broker that may get replicas. Fenced ones come last. */
+/** A broker that may get replicas. Within a rack, fenced brokers are used only after all unfenced ones. */
 export interface PlacementBroker {
   readonly id: number;
   readonly rack: string | null;
@@ -18,14 +18,14 @@ class BrokerList {
   private round = 0;
   constructor(private readonly ids: number[]) {}
 
-  start(chance: RandomGenerator): void {
+  start(random: RandomGenerator): void {
     if (this.ids.length === 0) return;
     this.ids.sort((a, b) => a - b);
-    this.offset = chance.nextInt(this.ids.length);
+    this.offset = random.nextInt(this.ids.length);
   }
 
-  shuffle(chance: RandomGenerator): void {
-    shuffle(this.ids, chance);
+  shuffle(random: RandomGenerator): void {
+    shuffle(this.ids, random);
   }
 
   /** The next broker for the partition of this round; undefined if the partition has used all of them. */
@@ -51,7 +51,7 @@ export function placeStriped(
   brokers: readonly PlacementBroker[],
   partitions: number,
   replicationFactor: number,
-  chance: RandomGenerator,
+  random: RandomGenerator,
 ): number[][] {
   const racks = [...new Set(brokers.map((broker) => broker.rack))].sort(byJavaOrder);
   const listsByRack = new Map(
@@ -64,33 +64,33 @@ export function placeStriped(
     }),
   );
   for (const lists of listsByRack.values()) {
-    lists.fenced.start(chance);
-    lists.unfenced.start(chance);
+    lists.fenced.start(random);
+    lists.unfenced.start(random);
   }
   const unfencedCount = brokers.filter((broker) => !broker.fenced).length;
-  let offset = chance.nextInt(racks.length);
-  let round = 0;
+  let firstRack = random.nextInt(racks.length); // The index in `racks` at which the next partition starts.
+  let round = 0; // The number of partitions since the last shuffle.
 
   const placeOne = (): number[] => {
     if (round === unfencedCount && unfencedCount > 1) {
-      shuffle(racks, chance);
+      shuffle(racks, random);
       for (const lists of listsByRack.values()) {
-        lists.fenced.shuffle(chance);
-        lists.unfenced.shuffle(chance);
+        lists.fenced.shuffle(random);
+        lists.unfenced.shuffle(random);
       }
       round = 0;
     }
-    if (offset === racks.length) offset = 0;
+    if (firstRack === racks.length) firstRack = 0;
     const listsAt = (index: number) => listsByRack.get(racks[index] ?? null)!;
-    let leaderRack = offset;
+    let leaderRack = firstRack;
     let leader = listsAt(leaderRack).unfenced.next(round);
     while (leader === undefined) {
       leaderRack = (leaderRack + 1) % racks.length;
       leader = listsAt(leaderRack).unfenced.next(round);
     }
     const replicas = [leader];
-    let rack = offset;
-    let rackToSkip = leaderRack; // Skip the leader's rack once, because it already has a replica.
+    let rack = firstRack;
+    let rackToSkip = leaderRack; // Skip the leader's rack once, because it already has a replica. -1 means none.
     while (replicas.length < replicationFactor) {
       let follower: number | undefined;
       if (rack === rackToSkip) rackToSkip = -1;
@@ -99,16 +99,16 @@ export function placeStriped(
       if (follower !== undefined) replicas.push(follower);
     }
     round++;
-    offset++;
+    firstRack++;
     return replicas;
   };
   return Array.from({ length: partitions }, placeOne);
 }
 
 /** Fisher-Yates from the end, as java.util.Collections.shuffle. */
-function shuffle<T>(items: T[], chance: RandomGenerator): void {
+function shuffle<T>(items: T[], random: RandomGenerator): void {
   for (let last = items.length; last > 1; last--) {
-    const other = chance.nextInt(last);
+    const other = random.nextInt(last);
     const swapped = items[last - 1] as T;
     items[last - 1] = items[other] as T;
     items[other] = swapped;

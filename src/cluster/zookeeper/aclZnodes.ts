@@ -21,8 +21,11 @@ export const aclRootNames = [
   'kafka-acl-extended-changes',
 ] as const;
 
-/** The name in znodes: "TRANSACTIONAL_ID" becomes TransactionalId (SecurityUtils.resourceTypeName, operationName). */
-function camelCase(constant: string): string {
+/**
+ * Spells an enum constant as znodes do: "TRANSACTIONAL_ID" becomes "TransactionalId" (SecurityUtils.resourceTypeName,
+ * operationName).
+ */
+function pascalCase(constant: string): string {
   return constant.replace(/([A-Z])([A-Z]*)_?/g, (_, first: string, rest: string) => first + rest.toLowerCase());
 }
 
@@ -40,7 +43,7 @@ export function aclZnode(
   path: string,
 ): { readonly data: string | null; readonly children: readonly string[] } | undefined {
   const brokerPaths = authorizerPaths(view);
-  // kafka-acls creates these paths too, with its own authorizer.
+  // kafka-acls creates these paths too, with its own authorizer. They are then stored as znodes that a user made.
   const userPaths = view.userZnodes().flatMap((znode) => (znode.path.startsWith('/kafka-acl') ? [znode.path] : []));
   const paths = brokerPaths.length > 0 ? brokerPaths : userPaths;
   if (paths.length === 0) return undefined;
@@ -80,7 +83,7 @@ export function aclPaths(types: readonly string[]): readonly string[] {
     ...Object.values(stores).flatMap(({ entries }) => [
       ...(entries === stores.PREFIXED.entries ? ['/kafka-acl-extended'] : []),
       entries,
-      ...types.map((type) => `${entries}/${camelCase(type)}`),
+      ...types.map((type) => `${entries}/${pascalCase(type)}`),
     ]),
     ...Object.values(stores).map(({ changes }) => changes),
   ];
@@ -88,7 +91,7 @@ export function aclPaths(types: readonly string[]): readonly string[] {
 
 /** The path of a resource's entries. */
 function aclPath({ patternType, resourceType, resourceName }: AclResource): string {
-  return `${storeOf(patternType).entries}/${camelCase(resourceType)}/${resourceName}`;
+  return `${storeOf(patternType).entries}/${pascalCase(resourceType)}/${resourceName}`;
 }
 
 const storeOf = (patternType: string) => (patternType === 'LITERAL' ? stores.LITERAL : stores.PREFIXED);
@@ -101,7 +104,7 @@ function aclJson(entries: readonly AclEntry[], order: 'as-put' | 'hashed'): stri
   const fields = (map: Readonly<Record<string, Encodable>>) =>
     order === 'as-put' ? map : Object.fromEntries(javaHashMapOrder(Object.keys(map)).map((name) => [name, map[name]!]));
   const acls = entries.map(({ principal, permissionType, operation, host }) =>
-    fields({ principal, permissionType: camelCase(permissionType), operation: camelCase(operation), host }),
+    fields({ principal, permissionType: pascalCase(permissionType), operation: pascalCase(operation), host }),
   );
   return jacksonText(fields({ version: 1, acls }));
 }
@@ -118,6 +121,7 @@ export type AclChange = RecordOf<'AccessControlEntryRecord' | 'RemoveAccessContr
 
 /** Converts changes of access control lists to writes in ZooKeeper. */
 export class AclWrites {
+  /** The ids of each resource's ACL entries, by the path of its znode. */
   private readonly entries = new Map<string, Set<string>>();
   private readonly notifications = {
     LITERAL: new Notifications(`${stores.LITERAL.changes}/acl_changes_`),

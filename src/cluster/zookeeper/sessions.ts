@@ -19,8 +19,9 @@ export const zooKeeperSessions: SessionControl = {
   timeoutConfig: 'zookeeper.session.timeout.ms',
   canOpenAndEnd: () => true,
   endMs: znodeExpiryMs,
-  // The time at which a running broker gets its znode. It is null (never) if a user deleted the znode of this process,
-  // which is the case that the condition tests. Only a restart or a new session creates the znode again.
+  // The time at which a running broker gets its znode, or null for never. The condition below is true if this process
+  // had registered (`incarnationRegistered`) and a user then deleted its znode. Only a restart or a new session creates
+  // the znode again.
   openMs: (_view, { registered, fenced, incarnationRegistered, processSinceMs }) =>
     !registered && fenced && incarnationRegistered ? null : processSinceMs + brokerStartUpMs,
 
@@ -34,7 +35,7 @@ export const zooKeeperSessions: SessionControl = {
     if (turn.activeController().id === noLeader) becomeController(turn, broker.id);
     if (!turn.controller.isAvailable(turn)) return;
     electForOfflinePartitions(turn);
-    resumeReassignments(turn, partitionWriter(turn), (target) => target.includes(broker.id));
+    resumeReassignments(turn, partitionWriter(turn), (targetReplicas) => targetReplicas.includes(broker.id));
     resumeDeletions(turn);
   },
 
@@ -86,6 +87,7 @@ export function znodeProblem(view: ClusterView, broker: ClusterNode): Message {
 
 /**
  * Ends a broker's session and removes its znodes. If /controller was one of them, the brokers elect another controller.
+ * Otherwise the controller, if it is available, takes the broker's replicas offline (`loseReplicas`).
  */
 function endSession(turn: Turn, { id, registered }: ClusterNode): void {
   if (!registered) return;
@@ -96,6 +98,7 @@ function endSession(turn: Turn, { id, registered }: ClusterNode): void {
 
 /** A user deletes /brokers/ids/ID. The controller treats the broker as dead, even if it is the controller itself. */
 export function deleteRegistration(turn: Turn, brokerId: number): void {
+  // `byHand` means that a user deleted the znode. The broker still runs and keeps its session.
   turn.emit({ type: 'UnregisterBrokerRecord', brokerId, byHand: true });
   if (turn.controller.isAvailable(turn)) loseReplicas(turn, brokerId);
 }

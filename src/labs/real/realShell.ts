@@ -25,11 +25,12 @@ export class RealShell implements CommandRunner {
     answer: (call: ToolCall) => Promise<ToolResult>,
     action: (shell: RealShell) => Promise<T>,
   ): Promise<T> {
-    return inScratchFolder('real', async (folder) => {
+    return inScratchFolder(/* purpose */ 'real', async (folder) => {
+      // This folder is added to the shell's PATH. Its scripts start the official Kafka tools.
       const wrapperFolder = join(folder, 'path');
       writeToolWrappers(home, wrapperFolder);
-      const tools = new Map([['kafka-lab', { readsInput: false }]]);
-      const shell = new CommandShell(folder, tools, answer, wrapperFolder, commandTimeoutMs);
+      const interceptedCommands = new Map([['kafka-lab', { readsInput: false }]]);
+      const shell = new CommandShell(folder, interceptedCommands, answer, wrapperFolder, commandTimeoutMs);
       try {
         return await action(new RealShell(shell, addresses));
       } finally {

@@ -1,5 +1,7 @@
 import { atLeast, type ConfigRow } from './configDefinition';
 
+// A row has the name, the type, the default value (null if there is none), and optionally a validator.
+
 /** Quotas of users and clients. They are the same in all profiles (`QuotaConfigs`, since 4.0 `QuotaConfig`). */
 export const userAndClientQuotaRows: readonly ConfigRow[] = [
   ['producer_byte_rate', 'LONG', '9223372036854775807'],

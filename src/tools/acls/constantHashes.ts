@@ -22,8 +22,10 @@ export interface ConstantHashes {
 
 /**
  * Returns the hash codes for one run of the tool.
- * A resource type's position in the hash sequence is `resources` plus its code in Kafka's protocol. The same holds for
- * `operations`. `permissions` and `patterns` give the position of the first used constant and the step to the next.
+ * The arguments are positions in the JVM's sequence of hash codes:
+ * - A resource type has the position `resources` plus its code in Kafka's protocol.
+ * - An operation has the position `operations` plus its code in Kafka's protocol.
+ * - `permissions` and `patterns` are pairs: the position of the constant that is used first, and the step to the next.
  */
 export function constantHashes({ resources, operations }: HashPositions, permissions: Positions, patterns: Positions) {
   const byFirstUse = <T extends string>([first, step]: Positions) => {

@@ -1,6 +1,7 @@
 import type { ArgparseArgument, ArgparseCommand, ArgparseGroup, ArgparseParser } from '../../parsing/argparseParser';
 import { byRelease } from '../../profiles/releases';
 
+// The help texts are those of the real tool, including their typing errors.
 const description = 'The Kafka cluster tool.';
 const clusterId = { name: 'cluster-id', help: 'Get information about the ID of a cluster.' } as const;
 const unregister = { name: 'unregister', help: 'Unregister a broker.' } as const;
@@ -21,14 +22,14 @@ const connection: ArgparseGroup = {
   ],
 };
 
-const earlyArguments: readonly ArgparseArgument[] = [
+const argumentsIn28: readonly ArgparseArgument[] = [
   {
     flags: ['--bootstrap-server', '-b'],
     help: 'A list of host/port pairs to use for establishing the connection to the kafka cluster.',
   },
   { flags: ['--config', '-c'], help: 'A property file containing configs to passed to AdminClient.' },
 ];
-const laterArguments = [
+const argumentsSince39 = [
   connection,
   { flags: ['--config', '-c'], help: 'A property file containing configurations for the Admin client.' },
 ] as const;
@@ -67,13 +68,13 @@ function commandsWithListEndpoints(common: ArgparseCommand['arguments']): readon
 /** Commands and options of kafka-cluster by release. */
 export const versions = byRelease<ClusterVersion>({
   '2.8': version([
-    { ...clusterId, arguments: earlyArguments },
-    { ...unregister, help: 'Unregister a broker..', arguments: [...earlyArguments, brokerId] },
+    { ...clusterId, arguments: argumentsIn28 },
+    { ...unregister, help: 'Unregister a broker..', arguments: [...argumentsIn28, brokerId] },
   ]),
   '3.9': version([
-    { ...clusterId, arguments: laterArguments },
-    { ...unregister, arguments: [...laterArguments, { ...brokerId, required: true }] },
+    { ...clusterId, arguments: argumentsSince39 },
+    { ...unregister, arguments: [...argumentsSince39, { ...brokerId, required: true }] },
   ]),
-  '4.1': version(commandsWithListEndpoints(laterArguments)),
+  '4.1': version(commandsWithListEndpoints(argumentsSince39)),
   '4.3': version(commandsWithListEndpoints(argumentsWithCommandConfig), { configIsDeprecated: true }),
 });

@@ -18,7 +18,10 @@ import { consoleConsumerOptions, versions } from './versions';
 
 export interface ConsoleConsumerOptions {
   readonly bootstrapServer: string;
-  /** Exactly one of `topic` and `include` is given. Each holds a value, or an exception that the tool throws later. */
+  /**
+   * The user gives exactly one of `topic` and `include`. The other one has the value undefined. Instead of a value, a
+   * field can hold an exception that the tool throws later.
+   */
   readonly topic: ValueOrThrown<string | undefined>;
   readonly include: ValueOrThrown<string | undefined>;
   readonly partition: number | undefined;
@@ -56,6 +59,7 @@ function readOffset(line: Line): ConsoleConsumerOptions['offset'] {
   if (lower === 'earliest' || lower === 'latest') return lower;
   const offset = parseJavaLong(text);
   if (offset.kind === 'number' && offset.value >= 0) return Number(offset.value);
+  // The tool of 2.8, which is written in Scala, prints the value in lower case.
   const shown = versions[line.version].isScala ? lower : text;
   return line.usage(
     `The provided offset value '${shown}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.`,

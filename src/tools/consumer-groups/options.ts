@@ -47,11 +47,15 @@ const about =
 
 const bracketed = (names: readonly string[]): string => names.map((name) => `[${name}]`).join(', ');
 
-/** Checks the combination of options (ConsumerGroupCommandOptions.checkArgs). */
+/**
+ * Checks the combination of options (ConsumerGroupCommandOptions.checkArgs). `line.reject(option, others)` fails if
+ * `option` is given together with one of `others`. `rules.optionOrder` and `rules.scenarioOrder` sort options into the
+ * order that the real tool uses in its checks and messages.
+ */
 function checkArguments(line: Line, rules: ConsumerGroupsRules): void {
   if (rules.helpOrder === 'before-checks') line.helpOrVersion(about);
   if (!line.has('validate-regex')) line.require('bootstrap-server');
-  const hasScope = line.count(...groupSelectionOptions) > 0;
+  const selectsGroups = line.count(...groupSelectionOptions) > 0;
   const failWithList = (
     action: OptionName,
     names: readonly OptionName[],
@@ -60,14 +64,14 @@ function checkArguments(line: Line, rules: ConsumerGroupsRules): void {
     return line.usage(`Option [${action}] ${verb}: ${bracketed(rules.optionOrder(names))}`);
   };
   if (line.has('describe')) {
-    if (!hasScope) failWithList('describe', rules.suggestedOptions.describe);
+    if (!selectsGroups) failWithList('describe', rules.suggestedOptions.describe);
     const views = ['members', 'offsets', 'state'] as const;
     if (line.count(...views) > 1)
       line.usage(`Option [describe] takes at most one of these options: ${bracketed(views)}`);
     if (line.text('state') !== undefined) line.usage('Option [describe] does not take a value for [state]');
   }
   if (line.has('delete')) {
-    if (!hasScope) failWithList('delete', groupSelectionOptions);
+    if (!selectsGroups) failWithList('delete', groupSelectionOptions);
     if (line.has('topic'))
       line.usage('The consumer does not support topic-specific offset deletion from a consumer group.');
   }
@@ -78,7 +82,7 @@ function checkArguments(line: Line, rules: ConsumerGroupsRules): void {
     if (line.count('dry-run', 'execute') === 2)
       line.usage('Option [reset-offsets] only accepts one of [execute] and [dry-run]');
     if (line.count('dry-run', 'execute') === 0) line.print(rules.dryRunWarning, 'stderr');
-    if (!hasScope) failWithList('reset-offsets', groupSelectionOptions);
+    if (!selectsGroups) failWithList('reset-offsets', groupSelectionOptions);
     for (const used of [
       'to-offset',
       'to-datetime',
@@ -134,6 +138,7 @@ function readTopic(line: Line, text: string): ConsumerGroupsOptions['topics'][nu
   const partitions = javaSplit(list, ',').map((piece) => {
     const parsed = parseJavaInt(piece);
     if (parsed.kind === 'number') return parsed.value;
+    // The real tool's message also ends with two quotes.
     return line.usage(isStrict ? `Invalid partition '${piece}' specified in topic arg '${text}''` : parsed.message);
   });
   return { topic, partitions };
@@ -186,7 +191,7 @@ export function parseConsumerGroupsOptions(
       // The tool does not check the other options for this action.
       if (action === 'validate-regex') return { ...emptyOptions, action, regex: line.text(action) };
       const connection = { commandConfig: line.text('command-config'), bootstrapServer: line.text('bootstrap-server') };
-      line.endOptionChecks();
+      line.endOptionChecks(); // Releases with `exceptionsShowUsage` end their checks only here.
       const isList = action === 'list';
       return {
         action,

@@ -27,6 +27,7 @@ type Line = CommandLine<OptionName>;
 
 /** Checks the required options. Returns the name of the option that has the number of records. */
 function checkRequiredOptions(line: Line): 'messages' | 'num-records' {
+  // The new names include --num-records for --messages, and --command-config for --consumer.config.
   if (!versions[line.version].hasNewOptionNames) {
     line.require('topic', 'messages');
     return 'messages';
@@ -34,7 +35,7 @@ function checkRequiredOptions(line: Line): 'messages' | 'num-records' {
   line.require('bootstrap-server');
   line.requireOneOf('topic', 'include');
   line.requireOneOf('messages', 'num-records');
-  line.reject('consumer.config', ['command-config']);
+  line.reject('consumer.config', ['command-config']); // Fails if both options are given.
   if (line.has('messages')) line.print('Warning: --messages is deprecated. Use --num-records instead.');
   if (line.has('consumer.config'))
     line.print('Warning: --consumer.config is deprecated. Use --command-config instead.');

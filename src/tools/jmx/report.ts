@@ -3,10 +3,10 @@ import { jmxName, type MetricBean, type MetricValue } from '../../metrics/metric
 import type { ObjectQuery } from './objectName';
 import type { JmxOptions } from './options';
 
-/** The JMX objects (MBeans) that match a query, with the requested attributes. */
+/** The JMX objects (MBeans) that match at least one query, with the requested attributes. */
 export interface QueryResult {
   readonly names: ReadonlySet<string>;
-  /** Queries that match an object. */
+  /** The queries that match at least one object. */
   readonly matchedQueries: ReadonlySet<ObjectQuery>;
   /**
    * The values as text. A key is an object name and an attribute, such as
@@ -16,7 +16,7 @@ export interface QueryResult {
 }
 
 /**
- * Reads the objects that match a query.
+ * Reads the objects that match at least one of the queries.
  * @param queries undefined for all objects
  * @param attributes undefined for all attributes
  */

@@ -9,7 +9,7 @@ export interface LogDirsOptions {
   readonly commandConfig: string | undefined;
   /** The topics to describe. An empty list means all. */
   readonly topics: readonly string[];
-  /** The brokers to describe, in the given order. Undefined means all. Only in 2.8, `--broker-list ,` means none. */
+  /** The brokers to describe, in the given order. Undefined means all, and an empty list means none. */
   readonly brokers: readonly number[] | undefined;
 }
 
@@ -28,6 +28,7 @@ export function parseLogDirsOptions(argv: readonly string[], profile: ToolProfil
       const topics = splitList(line.text('topic-list')!);
       const list = line.text('broker-list');
       const ids = list === undefined ? undefined : splitList(list).map((piece) => readInt(line, piece));
+      // The tool of 2.8 (`isScala`) reads an empty --broker-list as no brokers. Later releases read it as all brokers.
       const isAllBrokers = ids === undefined || (ids.length === 0 && !versions[profile.toolVersion].isScala);
       return { commandConfig, bootstrapServer, topics, brokers: isAllBrokers ? undefined : ids };
     },

@@ -40,6 +40,7 @@ export function describe(session: Session, options: TopicsOptions): void {
 /** Keeps only what the output needs, so that not all settings of all topics are in memory at once. */
 function shownConfigs({ configs }: DescribeConfigsResult) {
   return {
+    // These are all settings that do not have Kafka's default, also those that the topic inherits from the brokers.
     overridden: inHashMapOrder(configs, ({ name }) => name).filter((entry) => entry.configSource !== 'DEFAULT_CONFIG'),
     minIsr: Number(configs.find((entry) => entry.name === 'min.insync.replicas')?.value ?? 1),
   };
@@ -57,20 +58,21 @@ function printTopics(
   configs: readonly ReturnType<typeof shownConfigs>[],
   { reassignments, liveBrokers }: ClusterState,
 ): void {
-  const showsHeader = showsWholeTopics(options);
+  // A filter such as --unavailable-partitions hides the topics' header lines and the partitions that do not match.
+  const hasNoFilter = showsWholeTopics(options);
   const configIterator = configs.values();
   for (const topic of descriptions) {
     throwFirstFailure([topic]);
     const { overridden, minIsr } = configIterator.next().value as ReturnType<typeof shownConfigs>;
     const first = topic.partitions[0];
-    if (showsHeader && first && !(options.withOverrides && overridden.length === 0)) {
+    if (hasNoFilter && first && !(options.withOverrides && overridden.length === 0)) {
       const replicationFactor = replicationFactorOf(first, reassignments.get(`${topic.name}-${first.partition}`));
       context.out(topicLine(topic, replicationFactor, overridden));
     }
     if (options.withOverrides) continue;
     for (const partition of topic.partitions) {
       const reassignment = reassignments.get(`${topic.name}-${partition.partition}`);
-      if (showsHeader || isPartitionShown(options, partition, { minIsr, liveBrokers, reassignment }))
+      if (hasNoFilter || isPartitionShown(options, partition, { minIsr, liveBrokers, reassignment }))
         context.out(partitionLine(context.profile, topic.name, partition, reassignment));
     }
   }

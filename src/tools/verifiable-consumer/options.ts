@@ -16,6 +16,7 @@ export interface VerifiableConsumerOptions {
   readonly properties: Properties;
 }
 
+/** @param hasNewOptionNames whether the release has --command-config. Then --consumer.config prints a warning */
 function read(
   line: ArgparseCommandLine<VerifiableConsumerOptions>,
   readFile: ReadFile,
