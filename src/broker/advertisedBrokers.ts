@@ -8,7 +8,7 @@ import type { BrokerConnection } from './handler';
 
 /**
  * The brokers with the host and port that they advertise for the listener of a connection. A broker without this
- * listener is left out. `areDefault`: all brokers are local and advertise their only listener.
+ * listener is left out.
  */
 export function advertisedBrokers(
   view: ClusterView,
@@ -16,6 +16,7 @@ export function advertisedBrokers(
   brokers: readonly ClusterNode[],
 ): readonly ClusterNode[] {
   const addresses = new Addresses(view);
+  // `areDefault` means that all brokers run on this computer and advertise their only listener.
   if (addresses.areDefault) return brokers;
   return brokers.flatMap((broker) => {
     const address = addresses.advertisedListener(broker, listenerName);
@@ -44,7 +45,8 @@ export function metadataForListener(
 ): MetadataResponse {
   const addresses = new Addresses(view);
   if (addresses.areDefault) return respond();
-  if (view.node(connection.nodeId)?.metadataCutSinceMs === neverInformedMs) return emptyMetadata(view, request);
+  const hasReceivedNoMetadata = view.node(connection.nodeId)?.metadataCutSinceMs === neverInformedMs;
+  if (hasReceivedNoMetadata) return emptyMetadata(view, request);
   const response = respond();
   const missing = new Set<number>();
   const brokers = response.brokers.flatMap((broker) => {
@@ -63,7 +65,10 @@ export function metadataForListener(
   return { ...response, brokers, topics };
 }
 
-/** The answer of a broker without metadata since its start (`neverInformedMs`). It knows no broker, not even itself. */
+/**
+ * The answer of a broker that has received no metadata since it started. It knows no broker, not even itself. So any
+ * replication factor is too large for a topic that it would create automatically.
+ */
 function emptyMetadata(
   { clusterId }: ClusterView,
   { topics, allowAutoTopicCreation }: MetadataRequest,

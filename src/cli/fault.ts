@@ -140,11 +140,11 @@ const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   'lose-ack': (fault, turn, ids) => {
     if (ids.length === 0) turn.emit(faultRecord(fault, null));
   },
-  stepwise: 'nothing', // `kafka-lab replication settled` ends it.
+  stepwise: 'nothing', // With this fault, followers fetch one at a time. `kafka-lab replication settled` ends it.
   'full-disk': (fault, turn, ids) => {
     if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },
-  // A full directory went offline. A running broker does not use it again until it restarts.
+  // A full directory went offline. It stays offline until the broker restarts, so only a stopped broker's fault ends.
   'offline-dir': (fault, turn, ids) => {
     const broker = turn.node(fault.broker);
     if (isSelected(ids, fault.broker) && !(broker && hasProcess(broker))) turn.emit(faultRecord(fault, null));

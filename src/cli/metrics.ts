@@ -20,13 +20,14 @@ export function addMetricsCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab metrics', 'kafka-lab metrics 1 2', 'kafka-lab metrics --format json'))
     .action(async (ids: readonly number[], { format }: FormatOption) => {
+      // The canvas has the terminal's colours and width, and translates texts into the user's language.
       const canvas = await terminalCanvas(context);
       context.open().read((view) => {
-        const nodes = nodeReadings(view, chosenNodes(view, ids));
+        const metricsOfNodes = nodeReadings(view, chosenNodes(view, ids));
         const groups = groupOverviews(view);
-        if (format === 'json') return printEnvelope(context.print, 'metrics', { nodes, groups });
+        if (format === 'json') return printEnvelope(context.print, 'metrics', { nodes: metricsOfNodes, groups });
         if (!view.controller.isAvailable(view)) context.out(canvas.paint.bad(canvas.translate(['Controller: none'])));
-        for (const line of metricsLines(nodes, groups, canvas)) context.out(line);
+        for (const line of metricsLines(metricsOfNodes, groups, canvas)) context.out(line);
       });
     });
 }

@@ -81,8 +81,8 @@ export function importCluster(
 }
 
 /**
- * The same command with --force, to suggest if the target exists. Returns undefined if the user gave --force. That
- * allows the called function to replace the target.
+ * The same command with --force. An error message suggests it if the target exists. Returns undefined if the user gave
+ * --force. A function that gets undefined as its hint replaces the target.
  */
 function forceHint(command: readonly string[], file: string, { force }: ForceOption): string | undefined {
   return force ? undefined : shellText(['kafka-lab', ...command, file, '--force']);

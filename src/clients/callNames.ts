@@ -12,8 +12,8 @@ const specialCallNames: Readonly<Record<string, string>> = {
   'alterConsumerGroupOffsets OffsetCommit': 'commitOffsets',
 };
 
-/** Methods that ask coordinators, leaders or all brokers, with the name of their AdminApiHandler since 3.0. */
-const handlers: ReadonlyMap<string, string> = new Map([
+/** The name of the AdminApiHandler (since 3.0) of each Admin method that asks coordinators, leaders or all brokers. */
+const handlerNames: ReadonlyMap<string, string> = new Map([
   ['abortTransaction', 'abortTransaction'],
   ['alterConsumerGroupOffsets', 'offsetCommit'],
   ['deleteConsumerGroupOffsets', 'offsetDelete'],
@@ -37,7 +37,7 @@ export const legacyCallName: CallName = (method, apiKey, nodeId) => {
 
 /** Since 3.0 the name comes from AdminApiDriver: "offsetFetch(api=FIND_COORDINATOR)". */
 export const driverCallName: CallName = (method, apiKey) => {
-  const handler = handlers.get(method);
+  const handler = handlerNames.get(method);
   // describeTopics first asks for the list of brokers, so its timeout message names that call, listNodes.
   if (handler === undefined) return method === 'describeTopics' ? 'listNodes' : method;
   return `${handler}(api=${apiKeyText(apiKey)})`;

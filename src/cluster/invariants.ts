@@ -37,6 +37,7 @@ export interface Violation {
 
 /** What the checks of a partition need to know. */
 export interface InvariantFacts {
+  /** The release has eligible leader replicas (ELR, KIP-966). */
   readonly hasElr: boolean;
   /** An empty replica list is allowed (ZooKeeper mode). */
   readonly mayLackReplicas: boolean;
@@ -84,7 +85,7 @@ function areDistinct(ids: readonly number[]): boolean {
 }
 
 /**
- * Checks the invariants of a whole cluster's present state. Topics that wait for deletion are skipped, because their
+ * Checks the invariants of a whole cluster's present state. Topics that wait for deletion are skipped, because the
  * controller ignores them too.
  */
 export function* clusterViolations(view: ClusterView): Iterable<Violation> {
@@ -125,6 +126,7 @@ export class EpochChecker {
     return readRecord(this.readers, record) ?? noViolations;
   }
 
+  /** One entry for each record type. 'nothing' means that the record is ignored. */
   private readonly readers: RecordReaders<[], readonly Violation[]> = {
     ...ignoredRecords('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord', 'RegisterBrokerRecord'),
     ...ignoredRecords('UnregisterBrokerRecord', 'BrokerRegistrationChangeRecord', 'BrokerCatchUpRecord'),

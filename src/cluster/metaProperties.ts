@@ -18,8 +18,8 @@ export function metaPropertiesOf(
   // Version 1 of the file is for KRaft, version 0 for ZooKeeper mode.
   if (formatted) return { ...formatted, version: 1 };
   const node = reader ?? view.nodes().find((each) => allDirsOf(each).includes(directory));
-  // `formatted` is null for an empty, unformatted disk. A KRaft node without a directory id has no formatted disk
-  // either.
+  // `formatted` is null for an empty, unformatted disk, and undefined if nothing is stored about the directory.
+  // Only a KRaft node has a metadata directory. If such a node has no directory id, its disk is not formatted either.
   if (!node || formatted === null || (metadataDirOf(node) !== undefined && node.directoryId === '')) return undefined;
   const { id: nodeId, directoryId } = node;
   return { clusterId: view.clusterId, directoryId, nodeId, version: view.profile.metaPropertiesVersion };

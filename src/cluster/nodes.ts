@@ -115,10 +115,14 @@ export function resumeNode(turn: Turn, node: ClusterNode): Refusal | undefined {
 export function nextExpiryMs(view: ClusterView, node: ClusterNode): number | null {
   if (!isBroker(node) || !isAlive(node) || isHeartbeating(node)) return null;
   const { sessions } = view.controller;
+  // `canOpenAndEnd`: a controller or ZooKeeper is available to open and end sessions.
   return sessions.canOpenAndEnd(view) ? sessions.endMs(view, node) : null;
 }
 
-/** The time (ms) at which a running broker without a session gets one; null if it has one or cannot get one. */
+/**
+ * The time (ms) at which a running broker without a session gets one; null if it has one or cannot get one. It cannot
+ * get one while a cut link separates it from the controller or ZooKeeper (`sessionCutSinceMs`).
+ */
 export function nextRegistrationMs(view: ClusterView, node: ClusterNode): number | null {
   if (!isBroker(node) || node.process !== 'running' || isAlive(node) || node.sessionCutSinceMs !== undefined)
     return null;
@@ -151,6 +155,7 @@ function formatAdvice(turn: Turn, node: ClusterNode, problem: StorageProblem): M
 function startCatchUp(turn: Turn, brokerId: number): void {
   turn.laggingFollowers.add(brokerId);
   const alive = aliveBrokerIds(turn);
-  for (const page of turn.partitionsOnBroker(brokerId, 'leader'))
-    for (const { leader, replicas, isr } of page) collectLaggingFollowers(turn, alive, leader, replicas, isr);
+  for (const pageOfPartitions of turn.partitionsOnBroker(brokerId, 'leader'))
+    for (const { leader, replicas, isr } of pageOfPartitions)
+      collectLaggingFollowers(turn, alive, leader, replicas, isr);
 }

@@ -31,7 +31,7 @@ export function dueEvents(view: ClusterView): DueEvent[] {
     ...transactionEvents(view),
     ...allGroupEvents(view),
     ...faultEvents(view),
-    ...firstFetches(view),
+    ...firstFetches(view), // The first fetches of followers from a new leader.
     ...dirMoves(view),
     ...logTaskEvents(view),
   ];
@@ -58,7 +58,10 @@ function* shellSessions(view: ClusterView): Iterable<DueEvent> {
   };
 }
 
-/** The timers of each broker: session expiry, removal from ISRs, registration, and catching up to join ISRs. */
+/**
+ * The timers of each broker: session expiry, removal from ISRs, registration, and catching up to join ISRs.
+ * `causeBroker` adds the broker to a timer's cause. `causeConfig` adds the setting that decides the timer's time.
+ */
 function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
   const { controller } = view;
   // Leaders send ISR changes to the controller (KIP-497), in ZooKeeper clusters too.
@@ -99,6 +102,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
           kind: 'due',
           rule: 'came-up',
           ...causeBroker(node.id),
+          // `incarnationRegistered`: this process has registered before, so the broker was not restarted.
           ...(node.incarnationRegistered && { wasRunning: true }),
         },
         run: (turn) => registerBroker(turn, turn.node(node.id)!),
@@ -135,7 +139,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
   }
 }
 
-/** Brokers continue to copy replicas between their directories. */
+/** Brokers continue to copy replicas between their directories. Kafka calls an unfinished copy a future replica. */
 function* dirMoves(view: ClusterView): Iterable<DueEvent> {
   for (const id of new Set(view.futureReplicas().map(({ brokerId }) => brokerId))) {
     const atMs = nextCopyMs(view, view.node(id)!);

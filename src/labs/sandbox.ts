@@ -118,7 +118,8 @@ export class Sandbox {
   /** Undoes the last command that changed the cluster and returns its words. Undefined if there is nothing to undo. */
   undo(): readonly string[] | undefined {
     const result = this.host.withCluster(this.cluster, (session) => session.undo(1));
-    return result.kind === 'taken' ? result.commands[0]?.words : undefined;
+    const wasUndone = result.kind === 'taken';
+    return wasUndone ? result.commands[0]?.words : undefined;
   }
 
   read<T>(action: (view: StoredCluster) => T): T {
@@ -129,8 +130,8 @@ export class Sandbox {
    * Copies the cluster's file, and returns a function that restores the copy. A plain file copy is safe, because no
    * transaction is open between commands.
    */
-  checkpoint(name: string): () => void {
-    const copy = join(this.folder, name);
+  checkpoint(fileName: string): () => void {
+    const copy = join(this.folder, fileName);
     copyFileSync(this.cluster, copy);
     return () => copyFileSync(copy, this.cluster);
   }

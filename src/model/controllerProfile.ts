@@ -7,6 +7,6 @@ import type { ClusterView } from './turn';
  * profile earlier than the brokers.
  */
 export function controllerProfile({ profile, controller }: ClusterView): Profile {
-  // The controller stops watching znodes when the KRaft quorum takes over.
+  // The controller stops watching znodes when the KRaft quorum takes over. `migration.to` is the KRaft profile's id.
   return profile.migration && !controller.znodes.areWatchedByController ? profiles[profile.migration.to] : profile;
 }

@@ -46,7 +46,7 @@ export interface Appender extends BatchStorage, FailureStorage {
   /** Runs an action and rolls back the records that it appended. */
   dryRun<T>(action: () => T): T;
   /**
-   * Marks the point to which undo returns. Earlier records of the transaction belong to the command before.
+   * Marks the point to which undo returns. Earlier records of the transaction belong to the previous command.
    * @param words the command as typed; undefined if no command asked for the change
    * @param meta the values of `view.meta` at this point that are not written yet
    */
@@ -60,6 +60,7 @@ export interface CommandEffect {
   readonly hasEffect: boolean;
   /** The command itself changed the cluster. False if it only read the cluster, even if time passed meanwhile. */
   readonly isChange: boolean;
+  /** The transaction added records to the history. */
   readonly hasRecords: boolean;
 }
 

@@ -1,7 +1,8 @@
 import type { LoggedCluster } from './loggedCluster';
 import type { LoggedNode } from './state';
 
-// A broker has a separate connection to the controller for each kind of request (NodeToControllerChannelManager).
+// A channel is a broker's connection to the controller for one kind of request (NodeToControllerChannelManager).
+// `node.memory` is the state of the node's process. `cluster.write` writes the named lines to a node's log file.
 
 /**
  * A broker sends a request to the controller. A channel keeps the address of a controller until a request fails. So the
@@ -14,6 +15,7 @@ export function useChannel(
 ): void {
   if (!node || !cluster.controller) return;
   const { channels, firstController } = node.memory;
+  // A channel that was never used has the address of the first controller that the process discovered.
   const peer = channels.get(channel) ?? firstController;
   if (peer?.isDown) cluster.write(node, 'channel-refused', { channel, peer });
   channels.set(channel, cluster.controller);

@@ -27,7 +27,13 @@ import { logDeletionEnd, logDeletionStart } from './zooKeeperTopics';
 
 const defaultState = { elr: [], lastKnownElr: [], addingReplicas: [], removingReplicas: [], recovering: false };
 
-/** One function for each record type. The function updates the LoggedCluster and writes the nodes' log lines. */
+/**
+ * One function for each record type. The function updates the LoggedCluster and writes the nodes' log lines.
+ *
+ * - A name such as 'voters-changed' selects a group of log lines in fixtures/logs.
+ * - `cluster.write` writes these lines to one node's log. `logReplay` writes them to the log of each KRaft controller.
+ * - `cluster.hasQuorum` is true if the controller is a KRaft quorum, and false in ZooKeeper mode.
+ */
 export const logReaders: RecordReaders<[LoggedCluster], void> = {
   RegisterNodeRecord(record, cluster) {
     const { id, role, host, port, rack } = record;
@@ -49,7 +55,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
     const node = cluster.nodes.get(brokerId);
     if (!node) return;
     node.isAlive = false;
-    node.incarnation = '';
+    node.incarnation = ''; // Only a registered broker has an incarnation id.
     logReplay(cluster, 'unregistration-replayed', { brokerId, brokerEpoch: node.brokerEpoch });
     if (!cluster.hasQuorum) logLostSession(cluster, node);
   },
@@ -94,6 +100,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   },
   PartitionChangeRecord(record, cluster) {
     const partition = cluster.partitionOf(record);
+    // The change is logged later. Add it to the partition's list, or start a list if there is none.
     if (partition && !cluster.pendingChanges.get(partition)?.push(record))
       cluster.pendingChanges.set(partition, [record]);
   },
@@ -161,6 +168,7 @@ function removeTopic({ topicId, name }: RecordOf<'RemoveTopicRecord'>, cluster: 
   if (cluster.hasQuorum) {
     cluster.write(cluster.controller, 'topic-deleted', topic);
     logReplay(cluster, 'deletion-replayed', topic);
+    // `markUnapplied` notes that the brokers with a replica must still apply the change.
     for (const partition of topic.partitions) markUnapplied(cluster, partition);
     for (const node of cluster.filterNodes(({ memory }) => memory.isReady))
       cluster.runWhenReachable(node, () => logDeletedOffsets(cluster, node, topic));
@@ -183,7 +191,10 @@ function assignDirectory(record: RecordOf<'AssignReplicasToDirsRecord'>, cluster
   cluster.schedule(node, 0, () => applyReportedDirs(cluster));
 }
 
-/** Brokers report directories at the same time. The first broker's reports are committed alone, the others together. */
+/**
+ * Applies the directory reports that brokers sent at the same time. The controller commits them in two batches: the
+ * reports of the first broker, and then the reports of all other brokers.
+ */
 function applyReportedDirs(cluster: LoggedCluster): void {
   const reports = cluster.reportedDirs.splice(0);
   for (const batch of groupBy(reports, ({ node }) => node === reports[0]!.node).values()) {
@@ -205,6 +216,7 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
     cluster.nodes.get(fault.broker)?.fullDirs[sinceMs === null ? 'delete' : 'add'](fault.dir);
   // 'failed-dir': the directory gives I/O errors. 'offline-dir': a write has failed because the disk is full.
   if (fault.kind !== 'failed-dir' && fault.kind !== 'offline-dir') return;
+  // The log lines call this broker `peer`. `logFailedDir` returns whether the broker keeps running.
   const peer = cluster.nodes.get(fault.broker);
   if (sinceMs === null) peer?.failedDirs.delete(fault.dir);
   else if (peer && logFailedDir(cluster, peer, fault.dir, fault.kind === 'offline-dir')) {

@@ -5,7 +5,10 @@ import { translate } from './start';
 
 type Broker = Scene['brokers'][number];
 
-/** The broker runs, but a cut link keeps it without a session. It is still registered ('fenced') or not ('gone'). */
+/**
+ * Whether the broker runs but has no session, because a link is cut. Its state is 'fenced' if it is still registered,
+ * and 'gone' otherwise.
+ */
 export function isCutOff({ process, state }: Broker): boolean {
   return process === 'running' && (state === 'fenced' || state === 'gone');
 }

@@ -12,15 +12,17 @@ export const kafka43kraft: Profile = {
   commit: '26b251a451ce941d',
   toolVersion: '4.3',
   brokerLoggers: brokerLoggers43kraft,
-  hasAssignmentTimestamps: true,
+  hasAssignmentTimestamps: true, // KIP-1263: the assignments of a consumer group have a timestamp.
+  // A group member may commit offsets with an earlier epoch if it already had the partitions in that epoch.
   acceptsCommitsWithOldEpoch: true,
+  // A transaction coordinator sends no end marker to a partition without a leader, so the transaction hangs there.
   skipsMarkersOfLeaderlessPartitions: true,
   electionWinner: 'lowest-id', // The controller with the lowest id becomes the quorum's leader.
-  isrOrder: 'java-hash-set',
+  isrOrder: 'java-hash-set', // When a leader changes an ISR, the ids get the order of a java.util.HashSet.
   // Only the added replicas must be in sync, unless the reassignment lowers the replication factor.
   reassignmentCompletion: 'additions-in-sync',
-  // Features must be sorted by name. So transaction.version is removed above, and added again at the end.
   unreleasedFeatures: [],
+  // Features must be sorted by name. So transaction.version is removed above, and added again at the end.
   features: {
     ...features,
     'metadata.version': { min: 7, max: 30, initial: 30 },

@@ -1,7 +1,7 @@
 import { BinaryReader, BinaryWriter } from './binary';
 import { fixedTypes } from './fixedTypes';
 
-/** A value of a generated message. Structures have the field names of Kafka's definitions. */
+/** A value in a message that Kafka defines in a JSON file. Structures have the field names of these definitions. */
 export type MessageValue = string | number | boolean | null | Uint8Array | readonly MessageValue[] | MessageFields;
 export interface MessageFields {
   readonly [name: string]: MessageValue;
@@ -13,7 +13,10 @@ type NamedType = keyof typeof fixedTypes | 'string' | 'bytes' | '[]string' | '[]
 /** The type of a field. `each` means an array of structures. */
 export type FieldType = NamedType | { readonly each: MessageDefinition } | { readonly struct: MessageDefinition };
 
-/** Field types by name, in order. A tagged field is not written if its value is falsy. `writesZero` writes a 0. */
+/**
+ * Field types by name, in order. A tagged field is not written if its value is falsy. The exception is the value 0 in a
+ * field with `writesZero`.
+ */
 export interface MessageDefinition {
   readonly [name: string]: FieldType | { readonly tag: number; readonly type: FieldType; readonly writesZero?: true };
 }

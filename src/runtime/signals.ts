@@ -30,7 +30,7 @@ export class Signals {
       });
   }
 
-  /** Sleeps until a signal comes, at most for this real time (ms). */
+  /** Sleeps for this real time (ms), or until a signal comes. It does not sleep if a signal has already come. */
   sleep(ms: number): Promise<void> {
     this.listen();
     return new Promise((resolve) => {

@@ -1,7 +1,7 @@
 import { emitKeypressEvents, type Key } from 'node:readline';
 import { displayWidth } from '../text/columns';
 
-/** The terminal as a full-screen command uses it. */
+/** The interface through which a full-screen command uses the terminal. */
 export interface Screen {
   readonly columns: number;
   readonly rows: number;

@@ -6,10 +6,10 @@ import type { Statements } from './connection';
 /** An entry of an access control list. */
 export type StoredAcl = AclBinding & { readonly id: string };
 
-type Rows = Pick<Statements, 'sql'>;
+type Database = Pick<Statements, 'sql'>;
 
 /** The quotas of each entity, sorted by the entity's JSON text. */
-export function readQuotas(file: Rows): ReturnType<ClusterState['clientQuotas']> {
+export function readQuotas(file: Database): ReturnType<ClusterState['clientQuotas']> {
   const rows = file.sql('SELECT entity, key, value FROM client_quota ORDER BY entity, key').all() as {
     entity: string;
     key: string;
@@ -28,20 +28,20 @@ export function readQuotas(file: Rows): ReturnType<ClusterState['clientQuotas']>
 }
 
 /** All credentials, sorted by user and mechanism. */
-export function readScramCredentials(file: Rows): readonly ScramCredential[] {
+export function readScramCredentials(file: Database): readonly ScramCredential[] {
   const rows = file.sql('SELECT data FROM scram_credential ORDER BY name, mechanism').all() as { data: string }[];
   return rows.map(({ data }) => JSON.parse(data) as ScramCredential);
 }
 
 /** All ACL entries, sorted by id. */
-export function readAcls(file: Rows): readonly StoredAcl[] {
+export function readAcls(file: Database): readonly StoredAcl[] {
   const rows = file.sql('SELECT data FROM acl ORDER BY id').all() as { data: string }[];
   return rows.map(({ data }) => JSON.parse(data) as StoredAcl);
 }
 
 /** The functions that apply records about quotas, SCRAM credentials and ACLs to the tables. */
 export function securityReaders(
-  file: () => Rows,
+  file: () => Database,
 ): Pick<
   RecordReaders<[], void>,
   | 'ClientQuotaRecord'

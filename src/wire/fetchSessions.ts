@@ -53,7 +53,7 @@ export class FetchSessions {
 
   /**
    * @param maxSessions max.incremental.fetch.session.cache.slots
-   * @param idSeed session ids follow this number. It differs after each start, so that old ids are not accepted.
+   * @param idSeed ids count up from this number. It differs after each start, so that old ids are not accepted.
    */
   constructor(
     private readonly maxSessions: number,
@@ -95,7 +95,7 @@ export class FetchSessions {
     return {
       kind: 'read',
       request: { ...request, topics: topicsOf(session) },
-      shorten: (response) => changesIn(session, response),
+      shorten: (response) => updateSessionAndShorten(session, response),
     };
   }
 
@@ -106,7 +106,8 @@ export class FetchSessions {
     this.lastId = (this.lastId % int32Max) + 1;
     const session = { id: this.lastId, usesTopicIds, createdMs: nowMs, lastUsedMs: nowMs, epoch: 1, partitions };
     this.sessions.set(session.id, session);
-    changesIn(session, response);
+    // This call only stores the partitions' state. Its result is not used, because a full fetch returns all partitions.
+    updateSessionAndShorten(session, response);
     return { ...response, sessionId: session.id };
   }
 
@@ -155,17 +156,22 @@ function topicsOf({ partitions }: FetchSession): readonly MessageData[] {
 }
 
 /** Keeps only the partitions that have changed since the last answer, and stores their new state. */
-function changesIn(session: FetchSession, response: MessageData): MessageData {
+function updateSessionAndShorten(session: FetchSession, response: MessageData): MessageData {
   const responses = (response.responses as readonly MessageData[]).flatMap((topic) => {
     const partitions = (topic.partitions as readonly MessageData[]).filter((partition) =>
-      hasChanged(session, topic, partition),
+      updateCachedPartition(session, topic, partition),
     );
     return partitions.length > 0 ? [{ ...topic, partitions }] : [];
   });
   return { ...response, sessionId: session.id, responses };
 }
 
-function hasChanged({ partitions, usesTopicIds }: FetchSession, topic: MessageData, partition: MessageData): boolean {
+/** Stores a partition's new state in the session. Returns whether the response must include the partition. */
+function updateCachedPartition(
+  { partitions, usesTopicIds }: FetchSession,
+  topic: MessageData,
+  partition: MessageData,
+): boolean {
   const key = keyOf(topic, partition.partitionIndex, usesTopicIds);
   const cached = partitions.get(key);
   if (!cached) return true;

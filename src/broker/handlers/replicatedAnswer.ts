@@ -23,7 +23,9 @@ export function answerWhenAllReplicated<A extends ApiName>(
   if (writes.length === 0) return answer(() => 'NONE', view);
   const isReady = (laterView: ClusterView) =>
     writes.every((write) => coordinatorWriteStatus(laterView, write) !== 'waiting');
-  return new DelayedAnswer<A>(isReady, writes[0]!.untilMs, (turn) => {
+  // The cluster time at which the coordinator stops waiting (offsets.commit.timeout.ms).
+  const deadlineMs = writes[0]!.untilMs;
+  return new DelayedAnswer<A>(isReady, deadlineMs, (turn) => {
     const errors = new Map<string, ErrorCode>();
     for (const write of writes) {
       const outcome = coordinatorWriteStatus(turn, write);

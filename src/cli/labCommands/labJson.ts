@@ -21,6 +21,7 @@ export function printLabJson(context: CliContext, attempt: LabAttempt, result?: 
       number: step.number,
       title: step.title,
       done: attempt.stepProgress.doneMs !== null,
+      // While a question has no answer (`openQuestion`), the text after it and all commands of the step are hidden.
       text: textOf(step.parts.slice(0, openQuestion ? step.parts.indexOf(openQuestion) : step.parts.length)),
       commands: openQuestion
         ? []

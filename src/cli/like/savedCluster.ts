@@ -71,7 +71,10 @@ export interface Gap {
   readonly names: Set<string>;
 }
 
-/** What `init --like` knows about the real cluster that it copies. If output was saved twice, the later one is used. */
+/**
+ * What `init --like` knows about the real cluster that it copies. The source is a running cluster, or saved output of
+ * Kafka's tools. If the saved output describes something twice, the later description is used.
+ */
 export interface SavedCluster {
   readonly topics: Map<string, SavedTopic>;
   /** Topics' own settings, from `kafka-configs`. */
@@ -92,7 +95,10 @@ export interface SavedCluster {
   readonly offsets: Readonly<Record<'earliest' | 'latest', Map<string, number>>>;
   /** By broker id. */
   readonly logDirs: Map<number, readonly SavedDir[]>;
-  /** The highest version of each request, by API key. Only a running cluster fills this field and all below it. */
+
+  // The fields below are filled only if the source is a running cluster.
+
+  /** The highest version of each request, by API key. */
   apiVersions?: ReadonlyMap<number, number>;
   /** Racks by broker id. Fenced brokers are included if the release lists them. */
   readonly racks: Map<number, string | null>;

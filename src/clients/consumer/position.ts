@@ -21,7 +21,7 @@ export interface OffsetToCommit extends TopicPartition {
 export interface Position extends TopicPartition {
   /** Offset of the next record; undefined until the start is known. */
   offset: number | undefined;
-  /** Leader epoch of the record before it; -1 if not known. */
+  /** Leader epoch of the record before `offset`; -1 if not known. */
   leaderEpoch: number;
   /** The leader for which the offset is valid; undefined until metadata has one. */
   currentLeader: LeaderAndEpoch | undefined;
@@ -51,8 +51,8 @@ export function newPosition({ topic, partition }: TopicPartition, startAt: Start
 }
 
 /** Sets the offset of the next record, and the leader epoch of the record before it (-1 if not known). */
-export function seek(current: Position, offset: number, leaderEpoch = -1): void {
-  Object.assign(current, { offset, leaderEpoch, currentLeader: undefined });
+export function seek(position: Position, offset: number, leaderEpoch = -1): void {
+  Object.assign(position, { offset, leaderEpoch, currentLeader: undefined });
 }
 
 /** The offsets of these positions, for a commit. */
@@ -72,12 +72,12 @@ export function positionText({ offset, leaderEpoch, currentLeader }: Position, v
 }
 
 /** The exception of a consumer without a reset policy whose offset is not in the log. */
-export function outOfRangeError(current: Position, version: ClientVersion): JavaException {
+export function outOfRangeError(position: Position, version: ClientVersion): JavaException {
   return {
     exception: 'org.apache.kafka.clients.consumer.OffsetOutOfRangeException',
     message:
-      `Fetch position ${positionText(current, version)} is out of range for partition ` +
-      `${current.topic}-${current.partition}`,
+      `Fetch position ${positionText(position, version)} is out of range for partition ` +
+      `${position.topic}-${position.partition}`,
   };
 }
 

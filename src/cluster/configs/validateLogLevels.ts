@@ -5,7 +5,7 @@ const levels: ReadonlySet<string> = new Set(['DEBUG', 'ERROR', 'FATAL', 'INFO', 
 
 /**
  * Checks a change of a broker's log levels (RuntimeLoggerManager.validateLogLevelConfigs). Returns the error, if there
- * is one.
+ * is one. The error for an unknown level depends on the release, so it comes from the profile (`badLogLevel`).
  * @param changes new levels by logger; null removes the logger's own level
  */
 export function validateLogLevels(

@@ -23,8 +23,9 @@ export const handleVoterReconnect: QuorumControl['onLinkRestored'] = (turn, node
 };
 
 /**
- * A voter cannot reach the leader, but can reach another voter. Without pre-vote it forces new elections. They end when
- * all connected voters can reach the winner. We simulate this as one failed and one successful election: two epochs.
+ * The timer for an election that a voter forces if it can reach another voter, but not the leader. This happens only
+ * without pre-vote. In Kafka, elections repeat until all connected voters can reach the winner. We simulate one failed
+ * and one successful election, so the epoch grows by two.
  */
 export function forcedElection(view: ClusterView): DueEvent | undefined {
   if (view.cuts().length === 0 || view.profile.hasPreVote || !hasQuorum(view)) return undefined;

@@ -40,7 +40,7 @@ export function becomeController(turn: Turn, brokerId: number): void {
     sinceMs: turn.nowMs,
   });
   // If a user has removed a topic's znode under /admin/delete_topics, the new controller does not know of the deletion.
-  // The mark `missed` cancels the deletion.
+  // `markedForDeletion` is false in that case. A record with `mark: 'missed'` cancels the deletion.
   for (const { topicId, markedForDeletion } of turn.deletingTopics())
     if (!markedForDeletion) turn.emit({ type: 'TopicDeletionRecord', topicId, mark: 'missed' });
   syncWithZooKeeper(turn);
@@ -51,6 +51,7 @@ export function becomeController(turn: Turn, brokerId: number): void {
  * this. So does a frozen controller that resumes before its session expires.
  */
 export function syncWithZooKeeper(turn: Turn): void {
+  // A broker that is not registered has no znode. Its replicas leave their ISRs.
   for (const node of turn.nodes()) if (!node.registered) removeReplicas(turn, node.id);
   electForOfflinePartitions(turn);
   resumeReassignments(turn, partitionWriter(turn), /* isAffected */ () => true);

@@ -40,6 +40,8 @@ export const eventMatchers = {
   'controller change': ({ record }) => record.type === 'ControllerChangeRecord' && record.controllerId !== noLeader,
   'fenced controller': ({ record }) => record.type === 'ControllerFencedRecord',
   'fenced broker': ({ record }) => record.type === 'BrokerRegistrationChangeRecord' && record.fenced,
+  // This matches each end of a broker's registration, also if no session expired. In KRaft, an expired session only
+  // fences the broker, so it does not match.
   'expired session': ({ record }) => record.type === 'UnregisterBrokerRecord',
   truncation: ({ record }) => record.type === 'ReplicaLogsRecord' && (record.truncations ?? []).length > 0,
   'lost disk': ({ record }) => record.type === 'LogDirsLostRecord',
@@ -52,6 +54,7 @@ export const eventAspect: Aspect<EventFilter> = {
   kind: 'number',
   label: ({ name, subjectName }) =>
     subjectName === '' ? ['number of events "{0}"', [name]] : ['number of events "{0}" of {1}', [name], subjectName],
+  // The message of a check that expects "some" or "none" instead of a number.
   someOrNoneMessage({ name, subjectName }, value) {
     // As a Phrase, `[name]` is translated. A plain string is not.
     const what: Phrase = subjectName === '' ? [name] : ['{0} of {1}', [name], subjectName];

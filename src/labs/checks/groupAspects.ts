@@ -74,7 +74,7 @@ export const groupChecks: SubjectKind<string> = {
       label: (id) => ['number of members of group {0}', id],
       read: (view, id) => {
         const { metadata, consumer } = groupOf(view, id);
-        // `metadata` has the members in the coordinator's memory. `consumer` is set with the protocol of KIP-848.
+        // `metadata` is the group's state in the coordinator's memory. `consumer` is set if the group uses KIP-848.
         return metadata?.members.length ?? consumer?.members.size ?? 0;
       },
       readReal: async (cluster, id) => (await realGroupOf(cluster, id)).members,
@@ -86,7 +86,7 @@ export const groupChecks: SubjectKind<string> = {
     },
     offset: {
       kind: 'number',
-      argument: 'required',
+      argument: 'required', // In a check, a partition name such as "orders-0" follows the word "offset".
       label: (id, partitionName) => ['offset of {0} in group {1}', partitionName, id],
       read: (view, id, partitionName) => {
         const committed = groupOf(view, id).offsets.get(partitionName);

@@ -33,7 +33,7 @@ export class BrokerRequests {
 
   /**
    * @param bootstrap such as "localhost:9092,localhost:9093"
-   * @throws RealClusterError if the client is not installed, or if no broker answers
+   * @throws RealClusterError if the client library is not installed, or if no broker answers
    */
   static async connect(bootstrap: string): Promise<BrokerRequests> {
     const requests = new BrokerRequests(await clientLibrary(), bootstrap.split(',').map(addressOf));
@@ -104,6 +104,7 @@ export class BrokerRequests {
   private async send<A extends unknown[], R>(address: Address, apis: readonly Api<A, R>[], ...args: A): Promise<R> {
     const api = apis.find(({ key, version }) => {
       const range = this.versions.get(key);
+      // `versions` is empty during the first request, which asks the cluster for them.
       return this.versions.size === 0 || (range && version >= range.minVersion && version <= range.maxVersion);
     });
     if (!api) throw new ValueUnavailable(['the client and the cluster support no common version of the request']);

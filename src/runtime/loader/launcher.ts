@@ -1,12 +1,16 @@
 /** The values and functions that bin/kafka-lab.cjs passes to the loader. */
 export interface Launcher {
-  /** The path of dist/modules.js, the table of all modules (scripts/moduleTable.mjs). */
+  /** The path of the module table, dist/modules.js. This file has the built code of all modules. */
   readonly tablePath: string;
-  /** The file descriptor of the table. */
+  /** The file descriptor of the module table. scripts/moduleTable.mjs defines the file's format. */
   readonly tableFile: number;
-  /** Why the code at a path must not run, or undefined. Other users may have only the write bits of `allowedMode`. */
+  /**
+   * Returns why the code at a path must not run, or undefined if the code is trusted.
+   * @param allowedMode a file mode with the write permissions that other users may have. 0 allows none.
+   */
   readonly trustProblem: (path: string, allowedMode: number) => string | undefined;
   /** Ends the process if another user can change this file of code. */
   readonly requireTrusted: (path: string) => void;
+  /** Prints the message to standard error and exits with code 1. */
   readonly fail: (message: string) => never;
 }

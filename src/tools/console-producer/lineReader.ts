@@ -24,7 +24,7 @@ export type LineReader = (lines: Iterable<Uint8Array>) => Iterable<LineRecord>;
  */
 export function lineReader(properties: Properties, messageStyle: 'short' | 'detailed'): LineReader {
   const isSet = (name: string) => properties.get(name)?.trim().toLowerCase() === 'true';
-  const reader = {
+  const settings = {
     parseKey: isSet('parse.key'),
     keySeparator: properties.get('key.separator') ?? '\t',
     parseHeaders: messageStyle === 'detailed' && isSet('parse.headers'),
@@ -34,10 +34,10 @@ export function lineReader(properties: Properties, messageStyle: 'short' | 'deta
     ignoreError: isSet('ignore.error'),
     nullMarker: messageStyle === 'detailed' ? properties.get('null.marker') : undefined,
   };
-  if (messageStyle === 'detailed') checkSeparators(reader);
-  if (!reader.parseKey && !reader.parseHeaders && reader.nullMarker === undefined) return plainRecords;
+  if (messageStyle === 'detailed') checkSeparators(settings);
+  if (!settings.parseKey && !settings.parseHeaders && settings.nullMarker === undefined) return plainRecords;
   let lineNumber = 0;
-  return (lines) => parseRecords(lines, reader, messageStyle, () => ++lineNumber);
+  return (lines) => parseRecords(lines, settings, messageStyle, () => ++lineNumber);
 }
 
 type ReaderSettings = Readonly<
@@ -49,8 +49,8 @@ type ReaderSettings = Readonly<
   readonly nullMarker: string | undefined;
 };
 
-function checkSeparators(reader: ReaderSettings): void {
-  const { keySeparator, headersDelimiter, headersSeparator, headersKeySeparator, nullMarker } = reader;
+function checkSeparators(settings: ReaderSettings): void {
+  const { keySeparator, headersDelimiter, headersSeparator, headersKeySeparator, nullMarker } = settings;
   const pairs: readonly (readonly [name: string, value: string | undefined, otherName: string, other: string])[] = [
     ['headers.delimiter', headersDelimiter, 'headers.separator', headersSeparator],
     ['headers.delimiter', headersDelimiter, 'headers.key.separator', headersKeySeparator],
@@ -75,11 +75,11 @@ function decodedAsJava(line: Uint8Array): Uint8Array {
 
 function* parseRecords(
   lines: Iterable<Uint8Array>,
-  reader: ReaderSettings,
+  settings: ReaderSettings,
   messageStyle: 'short' | 'detailed',
   nextLineNumber: () => number,
 ): Iterable<LineRecord> {
-  const { nullMarker } = reader;
+  const { nullMarker } = settings;
   const bytes = (text: string | null) => (text === null || text === nullMarker ? null : Buffer.from(text));
   for (const raw of lines) {
     const lineNumber = nextLineNumber();
@@ -88,38 +88,38 @@ function* parseRecords(
       if (!enabled) return null;
       const index = line.indexOf(delimiter, from);
       if (index !== -1) return line.slice(from, index);
-      if (reader.ignoreError) return null;
+      if (settings.ignoreError) return null;
       throw new ReaderError(
         messageStyle === 'short'
           ? `No key found on line ${lineNumber}: ${line}`
           : `No ${name} found on line number ${lineNumber}: '${line}'`,
       );
     };
-    const headers = readField(reader.parseHeaders, 0, reader.headersDelimiter, 'headers delimiter');
-    const headersEnd = headers === null ? 0 : headers.length + reader.headersDelimiter.length;
-    const key = readField(reader.parseKey, headersEnd, reader.keySeparator, 'key separator');
-    const value = line.slice(headersEnd + (key === null ? 0 : key.length + reader.keySeparator.length));
+    const headers = readField(settings.parseHeaders, 0, settings.headersDelimiter, 'headers delimiter');
+    const headersEnd = headers === null ? 0 : headers.length + settings.headersDelimiter.length;
+    const key = readField(settings.parseKey, headersEnd, settings.keySeparator, 'key separator');
+    const value = line.slice(headersEnd + (key === null ? 0 : key.length + settings.keySeparator.length));
     yield {
       key: bytes(key),
       value: bytes(value),
-      headers: headers === null || headers === nullMarker ? noHeaders : splitHeaders(headers, reader, lineNumber),
+      headers: headers === null || headers === nullMarker ? noHeaders : splitHeaders(headers, settings, lineNumber),
     };
   }
 }
 
-function splitHeaders(text: string, reader: ReaderSettings, lineNumber: number): Header[] {
-  return text.split(reader.headersSeparator).map((pair) => {
-    const index = pair.indexOf(reader.headersKeySeparator);
+function splitHeaders(text: string, settings: ReaderSettings, lineNumber: number): Header[] {
+  return text.split(settings.headersSeparator).map((pair) => {
+    const index = pair.indexOf(settings.headersKeySeparator);
     if (index === -1) {
-      if (reader.ignoreError) return { key: pair, value: null };
+      if (settings.ignoreError) return { key: pair, value: null };
       throw new ReaderError(`No header key separator found in pair '${pair}' on line number ${lineNumber}`);
     }
     const key = pair.slice(0, index);
-    if (key === reader.nullMarker)
+    if (key === settings.nullMarker)
       throw new ReaderError(
-        `Header keys should not be equal to the null marker '${reader.nullMarker}' as they can't be null`,
+        `Header keys should not be equal to the null marker '${settings.nullMarker}' as they can't be null`,
       );
-    const value = pair.slice(index + reader.headersKeySeparator.length);
-    return { key, value: value === reader.nullMarker ? null : Buffer.from(value) };
+    const value = pair.slice(index + settings.headersKeySeparator.length);
+    return { key, value: value === settings.nullMarker ? null : Buffer.from(value) };
   });
 }

@@ -91,13 +91,14 @@ function offsetsAt(
 ): readonly (number | undefined)[] {
   const found = fetchOffsets(session, rules, partitions, timestampMs);
   const ends = fetchOffsets(session, rules, partitions);
-  const withoutRecord = partitions.filter((_, index) => found[index] === -1);
+  const noRecord = -1;
+  const withoutRecord = partitions.filter((_, index) => found[index] === noRecord);
   if (rules.warnsOfEmptyPartitions)
     for (const { topic, partition } of javaTopicPartitionOrder(withoutRecord))
       session.context.out(
         `\nWarn: Partition ${partition} from topic ${topic} is empty. Falling back to latest known offset.`,
       );
-  return found.map((offset, index) => (offset === -1 ? ends[index] : offset));
+  return found.map((offset, index) => (offset === noRecord ? ends[index] : offset));
 }
 
 /** ConsumerGroupService.checkOffsetsRange: moves an offset outside the log to its nearest end, with a warning. */
@@ -125,7 +126,10 @@ function clampToLog(session: Session, rules: OutputRules, requested: readonly Ne
   });
 }
 
-/** Orders offsets like the tool's maps. `capacity` is the initial size of a Java map, if it is not the default. */
+/**
+ * Sorts offsets into the order of the Scala or Java hash map in which the real tool keeps them.
+ * @param capacity the initial capacity of the Java map, if it is not the default
+ */
 export function inMapOrder<T extends TopicPartition>(
   rules: OutputRules,
   offsets: readonly T[],

@@ -30,6 +30,7 @@ export class MetadataShell {
     private readonly context: ToolContext,
     private readonly root: ShellNode,
     private readonly enabledCommands: readonly ArgparseCommand[],
+    /** The width in which `ls` arranges its columns. If it is undefined, each name has its own line. */
     private readonly terminalWidth: number | undefined,
   ) {}
 

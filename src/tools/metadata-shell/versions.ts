@@ -29,7 +29,7 @@ const earlyParser: ArgparseParser = {
 
 /**
  * The differences between the releases of kafka-metadata-shell. An entry applies until the next one changes it. So the
- * entry '2.8' is also for releases up to 4.0. The shell of 2.8 itself cannot read a log.
+ * entry '2.8' is also for releases up to 4.0. In Kafka 2.8 itself, the shell cannot read a metadata log.
  */
 export const versions = factsByRelease<MetadataShellVersion>({
   '2.8': {
@@ -52,8 +52,12 @@ export const versions = factsByRelease<MetadataShellVersion>({
 });
 
 /** A positional argument. 'any' means zero or more words, and 'some' means at least one. */
-const paths = (name: string, takes: 'any' | 'some', help: string): ArgparsePositional => ({ name, takes, help });
-const define = (name: string, help: string, positional?: ArgparsePositional): ArgparseCommand => ({
+const pathsArgument = (name: string, takes: 'any' | 'some', help: string): ArgparsePositional => ({
+  name,
+  takes,
+  help,
+});
+const shellCommand = (name: string, help: string, positional?: ArgparsePositional): ArgparseCommand => ({
   name,
   help,
   arguments: [],
@@ -63,32 +67,40 @@ const define = (name: string, help: string, positional?: ArgparsePositional): Ar
 
 /** The shell's own commands (Commands.TYPES). */
 export const commands: readonly ArgparseCommand[] = [
-  define('cat', 'Show the contents of metadata files.', paths('targets', 'some', 'The metadata files to display.')),
-  define('cd', 'Set the current working directory.', {
+  shellCommand(
+    'cat',
+    'Show the contents of metadata files.',
+    pathsArgument('targets', 'some', 'The metadata files to display.'),
+  ),
+  shellCommand('cd', 'Set the current working directory.', {
     name: 'target',
     takes: 'optional',
     help: 'The directory to change to.',
   }),
-  define('exit', 'Exit the metadata shell.'),
-  define('find', 'Search for nodes in the directory hierarchy.', paths('paths', 'any', 'The paths to start at.')),
-  define('help', 'Display this help message.'),
-  define('history', 'Print command history.', {
+  shellCommand('exit', 'Exit the metadata shell.'),
+  shellCommand(
+    'find',
+    'Search for nodes in the directory hierarchy.',
+    pathsArgument('paths', 'any', 'The paths to start at.'),
+  ),
+  shellCommand('help', 'Display this help message.'),
+  shellCommand('history', 'Print command history.', {
     name: 'numEntriesToShow',
     takes: 'optional',
     type: 'Integer',
     help: 'The number of entries to show.',
   }),
-  define('ls', 'List metadata nodes.', paths('targets', 'any', 'The metadata node paths to list.')),
-  define('man', 'Show the help text for a specific command.', {
+  shellCommand('ls', 'List metadata nodes.', pathsArgument('targets', 'any', 'The metadata node paths to list.')),
+  shellCommand('man', 'Show the help text for a specific command.', {
     name: 'cmd',
     takes: 'one',
     help: 'The command to get help text for.',
   }),
-  define('pwd', 'Print the current working directory.'),
-  define(
+  shellCommand('pwd', 'Print the current working directory.'),
+  shellCommand(
     'tree',
     'Show the contents of metadata nodes in a tree structure.',
-    paths('targets', 'some', 'The metadata nodes to display.'),
+    pathsArgument('targets', 'some', 'The metadata nodes to display.'),
   ),
 ];
 

@@ -18,11 +18,11 @@ export interface ProducerPerfTestOptions {
   /** Records per second. -1 means no limit. */
   readonly throughput: number;
   readonly printsMetrics: boolean;
-  /** Properties of the producer, merged from the file and the command line, with the transactional id. */
+  /** Properties of the producer, merged from the file and the command line. They may include transactional.id. */
   readonly producerProperties: Properties;
   /**
-   * How long a transaction stays open, ms. Undefined means no transactions. Without a transactional id in the
-   * properties, the tool creates one.
+   * How long a transaction stays open, ms. Undefined means no transactions. If transactions are used and
+   * `producerProperties` has no transactional.id, the tool creates an id.
    */
   readonly transactionDurationMs: number | undefined;
   readonly warmupRecords: number;

@@ -25,7 +25,8 @@ export function parseReplicaVerificationOptions(
       line.helpOrVersion('Validate that all replicas for a set of topics have the same data.');
       line.require('broker-list');
       const { topicsOption } = versions[line.version];
-      // --topics-include is the new name of --topic-white-list. The two cannot be combined.
+      // `topicsOption` is this release's name for the option that selects topics. --topics-include is the new name of
+      // --topic-white-list. The old name still works, but `reject` fails if the user gives both.
       if (topicsOption === 'topics-include') line.reject('topics-include', ['topic-white-list']);
       const bootstrapServer = line.text('broker-list')!;
       requirePorts(line, bootstrapServer);

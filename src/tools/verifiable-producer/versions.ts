@@ -9,7 +9,7 @@ function parser({ hasBrokerList = false, hasNewOptionNames = false }): ArgparseP
     description: 'Writes increasing numbers to a topic, and prints the result of each write as JSON.',
     arguments: [
       { flags: ['--topic'], metavar: 'TOPIC', required: true, help: 'topic to write to' },
-      verifiableClientConnection({ hasBrokerList }),
+      verifiableClientConnection({ hasBrokerList }), // --bootstrap-server, and in old releases --broker-list
       {
         flags: ['--max-messages'],
         metavar: 'MAX-MESSAGES',
@@ -65,7 +65,7 @@ interface VerifiableProducerVersion {
   readonly hasNewOptionNames: boolean;
 }
 
-/** The differences between the releases of kafka-verifiable-producer. */
+/** The differences between the releases of kafka-verifiable-producer. A field applies until a later entry sets it. */
 export const versions = factsByRelease<VerifiableProducerVersion>({
   '2.8': { parser: parser({ hasBrokerList: true }), hasNewOptionNames: false },
   '4.1': { parser: parser({}) },

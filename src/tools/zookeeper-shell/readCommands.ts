@@ -7,6 +7,8 @@ import { childPath, readZnode, subtree, validPath } from './paths';
 /*
  * In each command, `options` says for each option letter whether it takes a value. `args[0]` is the command's name, and
  * `minArgs` counts it. `deprecatedArgument` names a word after the path that the shell accepts with a warning.
+ *
+ * `shell.zooKeeper(path)` returns the connected client. It uses `path` only in the error message if it cannot connect.
  */
 
 /** Prints a znode's metadata. */
@@ -32,7 +34,7 @@ export const get: ShellCommand = {
   deprecatedArgument: 'watch',
   run(shell, { options, args }) {
     const path = validPath(args[1]!);
-    // In older releases `get` prints errors as Java exceptions. Passing 'get' gives connection errors that form too.
+    // In older releases `get` prints errors as Java exceptions. The argument 'get' applies this to connection errors.
     const client = shell.zooKeeper(path, 'get');
     const problem = !client.read(path) ? 'NoNode' : client.mayRead(path) ? undefined : 'NoAuth';
     if (problem && shell.release.getShowsExceptions)
