@@ -16,8 +16,8 @@ interface LogOptions extends FormatOption {
 }
 
 /**
- * `kafka-lab metadata`. `log` prints the records of __cluster_metadata, newest last (see kafka-dump-log
- * --cluster-metadata-decoder). `files` lists a node's files of this log, as `ls` would on a real node.
+ * `kafka-lab metadata`. `log` prints the records of __cluster_metadata, newest last. The real tool for this is
+ * kafka-dump-log --cluster-metadata-decoder. `files` lists a node's files of this log, as `ls` would on a real node.
  */
 export function addMetadataCommand(program: Command, context: CliContext): void {
   const metadata = program
@@ -60,8 +60,10 @@ export function addMetadataCommand(program: Command, context: CliContext): void 
     });
 }
 
+/** Refuses the command in ZooKeeper mode, which includes an unfinished migration to KRaft. */
 function requireQuorum(view: ClusterView): void {
   if (view.controller.quorum.holdsMetadata) return;
+  // In this phase of a migration, a KRaft controller is already active and also writes each change to ZooKeeper.
   if (kraftHasTakenOver(view))
     throw new CliRefusal(["The quorum's log can be read when the brokers run with KRaft too: kafka-lab migrate next"]);
   throw new CliRefusal(['This cluster keeps its metadata in ZooKeeper: zookeeper-shell localhost:2181']);

@@ -68,9 +68,9 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     .action((ids: readonly number[], options: WaitOption) => {
       const session = context.open();
       // The shutdown of a broker that leads partitions can take longer.
-      const leaders = session.read((view) => ids.filter((id) => leadsPartitions(view, id)));
+      const leaderIds = session.read((view) => ids.filter((id) => leadsPartitions(view, id)));
       change(session, ids, stopNode);
-      if (options.wait) waitForShutdown(session, leaders);
+      if (options.wait) waitForShutdown(session, leaderIds);
     });
   command
     .command('kill')
@@ -95,9 +95,9 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
       else change(session, ids, options.asDuplicate ? startDuplicate : startNode);
       if (options.wait) waitForJoin(session, ids);
       for (const id of ids) {
-        const why = session.read((view) => fullDiskProblem(view, view.node(id)!));
-        if (why !== undefined)
-          context.err(localized(context, ['broker {0} started, but its first write failed: {1}', id, why]));
+        const diskProblem = session.read((view) => fullDiskProblem(view, view.node(id)!));
+        if (diskProblem !== undefined)
+          context.err(localized(context, ['broker {0} started, but its first write failed: {1}', id, diskProblem]));
       }
       if (session.read((view) => !view.controller.quorum.hasMajority(view)))
         context.err(
@@ -131,11 +131,11 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
         return printEnvelope(context.print, `${role}s`, role === 'broker' ? status.brokers : controllers);
       const canvas = await terminalCanvas(context);
       const { paint, translate, columns } = canvas;
-      const rows = controllers.map(({ id, address, process, votes, active }) => [
+      const rows = controllers.map(({ id, address, process, votes: isVoter, active }) => [
         String(id),
         address,
         translate([process]),
-        votes ? translate(['yes']) : '-',
+        isVoter ? translate(['yes']) : '-',
         active ? translate(['yes, epoch {0}', status.controller.epoch]) : '-',
       ]);
       if (role === 'controller' && rows.length === 0)

@@ -36,21 +36,26 @@ export function usageError(text: string, program: Command, argv: readonly string
   const [, kind, word = '', similar] =
     /^unknown (command|option) '(.*)'(?:\n\(Did you mean (?:one of )?(.*)\?\))?$/.exec(message) ?? [];
   if (kind === undefined) return message;
-  const spellings = similar?.split(', ') ?? [];
-  if (kind === 'option') return withSuggestions(["unknown option '{0}'", word], spellings);
+  const similarNames = similar?.split(', ') ?? [];
+  if (kind === 'option') return withSuggestions(["unknown option '{0}'", word], similarNames);
   const problem: Phrase = ["unknown command '{0}'", word];
   const parent = program.commands.find((command) => command.name() === argv[0]);
   const suggestions = suggestCommands(word, argv.slice(argv.indexOf(word) + 1), program, parent);
-  if (parent && suggestions.length + spellings.length === 0)
+  if (parent && suggestions.length + similarNames.length === 0)
     return ['{0}. Choose one of: {1}', problem, subcommandNames(parent).join(', ')];
-  return withSuggestions(problem, suggestions.length > 0 ? suggestions : spellings);
+  return withSuggestions(problem, suggestions.length > 0 ? suggestions : similarNames);
 }
 
-/** @param parserMessage commander's list of the allowed choices, or a phrase as JSON, from `invalidValue` */
+/**
+ * The error for an invalid value of an argument or option.
+ * @param parserMessage commander's list of the allowed choices, or a phrase as JSON. Our own value parsers write their
+ * phrase as JSON (`invalidValue`), because commander passes on only text.
+ */
 function valueError(sentence: Sentence, value: string, name: string, parserMessage: string): Phrase {
   const choices = /^Allowed choices are (.*)\.$/.exec(parserMessage)?.[1];
   const advice: Phrase = choices ? ['Allowed choices are {0}.', choices] : JSON.parse(parserMessage);
-  // `advice` is a text, or an array of a sentence and its values. If it names the wrong value, it is enough alone.
+  // `advice` is a text, or an array of a sentence and its values.
+  // If `advice` already contains the invalid value, `sentence` is left out.
   return value !== '' && advice.includes(value) ? advice : [sentence, value, name, advice];
 }
 

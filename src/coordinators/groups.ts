@@ -14,7 +14,10 @@ import { type CommittedOffset, encodeGroupRecord, type GroupMetadataValue, type 
 import { appendToCoordinator, coordinatorPartitionOf } from './internalTopics';
 import { type Group, groupsIn, newGroup, readableGroupsIn } from './loadedGroups';
 
-/** A group's state in ListGroups and DescribeGroups. `Heard` is no Kafka state: it marks a consumer protocol group. */
+// A `Group` is read from __consumer_offsets. A classic group has `metadata`; a KIP-848 group has `consumer` instead.
+// `view.groupMetadata` is different: it is the coordinator's memory. There, a KIP-848 group has the phase 'Heard'.
+
+/** A group's state in ListGroups and DescribeGroups. Kafka has no state 'Heard'. */
 export type GroupState = 'Empty' | 'Stable' | 'Assigning' | 'Reconciling' | Exclude<GroupMetadata['phase'], 'Heard'>;
 
 /** All groups whose coordinator runs, with the coordinator's id. */
@@ -58,7 +61,7 @@ export function findGroup(view: ClusterView, groupId: string): Group | undefined
 /** Like `findGroup`, but as the coordinator's responses show it: without unreplicated records. */
 export function readableGroup(view: ClusterView, groupId: string): Group | undefined {
   const partition = coordinatorPartitionOf(view, 'group', groupId);
-  return partition && readableGroupsIn(view, partition, groupId).get(groupId);
+  return partition && readableGroupsIn(view, partition, /* onlyGroup */ groupId).get(groupId);
 }
 
 /** The group's state for ListGroups and DescribeGroups. */
@@ -80,7 +83,7 @@ export function writeRecords(
   if (!partition) return failure('NOT_LEADER_OR_FOLLOWER');
   if (records.length === 0) return noError;
   const isCommit = records.every(({ kind, value }) => kind === 'offset' && value !== null);
-  // 'later' is the record format of Kafka 4. Older releases write sequence 0 only for offset commits.
+  // Kafka 4 (record format 'later') always writes sequence 0. Older releases write it only for offset commits.
   const baseSequence = isCommit || turn.profile.groupRecordFormat === 'later' ? 0 : -1;
   const written = appendToCoordinator(turn, partition, coordinatorAcks(turn, partition), {
     records: records.map(encodeGroupRecord),
@@ -103,10 +106,7 @@ export function writeGroupIfNew(turn: Turn, group: string): void {
   writeGroup(turn, group, { ...emptyValue, stateTimestampMs: turn.nowMs });
 }
 
-/**
- * Commits a group's offsets, from a member or another client (OffsetCommit).
- * @param producer set for TxnOffsetCommit. The offsets then become valid when the producer's transaction is committed.
- */
+/** OffsetCommit, from any client. With `producer` (TxnOffsetCommit), offsets are valid once its transaction commits. */
 export function commitOffsets(
   turn: Turn,
   group: string,
@@ -172,7 +172,7 @@ export function deleteOffsets(
       errors[index] === 'NONE' &&
       (group.offsets.has(partitionText(each)) || group.pendingPartitions.has(partitionText(each))),
   );
-  const writeResult = dropOffsets(turn, group, deleted);
+  const writeResult = removeOffsetsAndCleanUp(turn, group, deleted);
   return writeResult.errorCode === 'NONE' ? errors : writeResult;
 }
 
@@ -180,7 +180,7 @@ export function deleteOffsets(
 export function removeTopicOffsets(turn: Turn, topic: string): void {
   for (const { group } of allGroups(turn)) {
     const topicOffsets = [...group.offsets.values()].filter((committed) => committed.topic === topic);
-    dropOffsets(turn, group, topicOffsets);
+    removeOffsetsAndCleanUp(turn, group, topicOffsets);
   }
 }
 
@@ -190,7 +190,7 @@ export function expireOffsets(turn: Turn, group: Group, partitions: readonly Top
 }
 
 /** Removes offsets. Up to Kafka 3.9, an empty group is removed with its last offsets (cleanupGroupMetadata). */
-function dropOffsets(turn: Turn, group: Group, partitions: readonly TopicPartition[]): Failure {
+function removeOffsetsAndCleanUp(turn: Turn, group: Group, partitions: readonly TopicPartition[]): Failure {
   const removesEmptyGroup =
     turn.profile.emptyGroupDeletion === 'with-last-offsets' &&
     partitions.length >= group.offsets.size + group.pendingPartitions.size;

@@ -20,7 +20,7 @@ export function validateHeartbeatRequest(
   const needsMemberId =
     apiVersion >= firstVersionWithOwnIds || memberEpoch > 0 || memberEpoch === leavingEpochs.permanent;
   const isBlank = (text: string | null | undefined) => text?.trim() === '';
-  const message =
+  const firstProblem =
     (needsMemberId && isBlank(request.memberId) && "MemberId can't be empty.") ||
     (isBlank(request.groupId) && "GroupId can't be empty.") ||
     (isBlank(request.instanceId) && "InstanceId can't be empty.") ||
@@ -28,7 +28,7 @@ export function validateHeartbeatRequest(
     (memberEpoch === 0 && joinProblem(request)) ||
     (memberEpoch === leavingEpochs.temporary && request.instanceId == null && "InstanceId can't be null.") ||
     (memberEpoch < leavingEpochs.temporary && 'MemberEpoch is invalid.');
-  if (message) return failure('INVALID_REQUEST', message);
+  if (firstProblem) return failure('INVALID_REQUEST', firstProblem);
   if (serverAssignor == null || assignors.includes(serverAssignor)) return noError;
   return failure(
     'UNSUPPORTED_ASSIGNOR',
@@ -36,7 +36,7 @@ export function validateHeartbeatRequest(
   );
 }
 
-/** A joining member must send all fields and own no partitions. */
+/** A joining member must send its rebalance timeout, its subscription, and an empty list of owned partitions. */
 function joinProblem(request: ConsumerGroupHeartbeatRequest): string | undefined {
   const { rebalanceTimeoutMs = -1, topicPartitions = null, subscribedTopicNames, subscribedTopicRegex } = request;
   if (rebalanceTimeoutMs === -1) return 'RebalanceTimeoutMs must be provided in first request.';

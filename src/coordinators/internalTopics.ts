@@ -34,7 +34,9 @@ export function createTopicOnDemand(turn: Turn, name: string, brokerId: number):
   const topic = { name, ...sizes, assignments: undefined, configs: internalConfigs(config, name) };
   const skipConfigCheck = () => undefined;
   const outcome = createTopic(turn, topic, skipConfigCheck);
-  return turn.controller.topics.autoCreationError('errorCode' in outcome ? outcome : undefined);
+  const creationFailure = 'errorCode' in outcome ? outcome : undefined;
+  // The error for the client depends on the mode (ZooKeeper or KRaft).
+  return turn.controller.topics.autoCreationError(creationFailure);
 }
 
 const configPrefixOf = (name: string) => (name === offsetsTopic ? 'offsets.topic' : 'transaction.state.log');

@@ -6,7 +6,7 @@ import { coordinatorPartitionOf } from './internalTopics';
 /**
  * Checks that a client is a member of the group (GroupCoordinator.validateCurrentMember). Returns NONE if it is.
  * @param request the kind of request. JoinGroup always refuses an unknown group.instance.id. Other requests refuse it
- * only in releases after 2.8 (`validatesMemberInOneCheck`).
+ * only in releases after 2.8, which check it together with the member id (`validatesMemberInOneCheck`).
  */
 export function memberProblem(
   view: ClusterView,

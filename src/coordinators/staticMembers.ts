@@ -16,15 +16,15 @@ export function replaceStaticMember(
   group: string,
   state: GroupMetadata,
   oldMember: JoiningMember,
-  { memberId, protocols, ...joiner }: JoinRequestMember,
+  { memberId, protocols, ...request }: JoinRequestMember,
 ): AcceptedJoin | JoinRefusal {
-  const { sessionTimeoutMs, rebalanceTimeoutMs } = turn.profile.rejoiningUpdatesTimeouts ? joiner : oldMember;
+  const { sessionTimeoutMs, rebalanceTimeoutMs } = turn.profile.rejoiningUpdatesTimeouts ? request : oldMember;
   // `heardMs` is the time of the member's last request. Its session timeout starts again.
   const member = { ...oldMember, memberId, protocols, sessionTimeoutMs, rebalanceTimeoutMs, heardMs: turn.nowMs };
-  const groupWith = (next: JoiningMember): GroupMetadata => ({
+  const groupWith = (replacement: JoiningMember): GroupMetadata => ({
     ...state,
     leader: state.leader === oldMember.memberId ? memberId : state.leader,
-    members: state.members.map((each) => (each === oldMember ? next : each)),
+    members: state.members.map((each) => (each === oldMember ? replacement : each)),
   });
   const updatedGroup = groupWith(member);
   if (state.phase === 'Stable' && commonProtocol(updatedGroup.members) === state.protocol) {
@@ -32,12 +32,14 @@ export function replaceStaticMember(
     const assignments = new Map(
       storedMembers.map((each) => [each.memberId === oldMember.memberId ? memberId : each.memberId, each.assignment]),
     );
+    // Store the same generation in __consumer_offsets again, now with the new member id.
     const { errorCode } = writeGroup(turn, group, generationRecord(updatedGroup, assignments, turn.nowMs));
     if (errorCode !== 'NONE') return { errorCode: errorForFailedWrite(turn, errorCode), memberId: '' };
     storeGroupState(turn, group, updatedGroup);
     // `replacedLeader` is the leader's id before this request. It also tells the caller that there is no rebalance.
     return { memberId, generation: state.generation, replacedLeader: state.leader };
   }
+  // `hasJoined` means that the member's JoinGroup request waits for the next generation.
   startOrContinueRebalance(turn, group, groupWith({ ...member, hasJoined: true }));
   return { memberId, generation: state.generation + 1 };
 }

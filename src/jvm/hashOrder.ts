@@ -44,8 +44,8 @@ export function javaMapCopyCapacity(size: number): number {
  *
  * Resizing splits a bucket without changing the order inside it, so the order is a stable sort by bucket of the last
  * (largest) table. A bucket of more than 8 items in a table of 64 or more becomes a tree. A tree's order is not
- * reproduced, because Java orders equal hashes there by memory address. Topic names do not fill a bucket like that, but
- * thousands of topic-partitions fill a few.
+ * reproduced, because Java orders equal hashes there by memory address. In practice, topic names do not produce such
+ * trees, but thousands of topic-partitions produce a few.
  * @param hash the item's `hashCode()`, signed 32-bit
  * @param initialCapacity the first table size, as the argument of `new HashMap<>(n)`; the table never shrinks
  */
@@ -84,9 +84,9 @@ function finalCapacity(spreadHashes: Int32Array, firstCapacity: number): number 
     for (let i = 0; i < inserted; i++) bucketSizes[spreadHashes[i]! & (capacity - 1)]!++;
   };
   while (capacity < minTreeCapacity && inserted < spreadHashes.length) {
-    const bucketSize = bucketSizes[spreadHashes[inserted]! & (capacity - 1)]!++;
+    const sizeBeforeInsert = bucketSizes[spreadHashes[inserted]! & (capacity - 1)]!++;
     inserted++;
-    if (bucketSize >= maxBucketSize) grow();
+    if (sizeBeforeInsert >= maxBucketSize) grow();
     if (inserted > Math.floor(capacity * 0.75)) grow();
   }
   while (spreadHashes.length > capacity * 0.75) capacity *= 2;

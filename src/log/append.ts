@@ -27,7 +27,7 @@ export interface ProducedBatch {
   /** 'none' for a batch with data. Otherwise the batch is a transaction's commit or abort marker. */
   readonly control: StoredBatch['control'];
   readonly records: Uint8Array;
-  /** The id of the compression codec. Missing if the records are not compressed. */
+  /** The id of the compression codec. Missing or 0 if the records are not compressed. */
   readonly compression?: number;
   /** The producer's checksum. Missing for batches that the leader creates itself. */
   readonly checksum?: number;
@@ -46,7 +46,9 @@ export interface AppendResult {
  * A leader appends a batch (ReplicaManager.appendRecords, Partition.appendRecordsToLeader), and the followers fetch it
  * (see `replicate`). The caller must check that the leader is alive. An error leaves the log unchanged, unless it comes
  * from `writeStatus`, such as NOT_ENOUGH_REPLICAS_AFTER_APPEND.
- * @param skipAcknowledge true if the producer gets no response now, so the write is not stored as acknowledged
+ * @param acks the producer's setting: 0, 1, or -1 for acks=all
+ * @param skipAcknowledge if true, this function does not store the write as acknowledged. This is for a producer that
+ * gets no success response now, or for a caller that stores the acknowledgement itself.
  */
 export function appendBatch(
   turn: Turn,
@@ -61,8 +63,9 @@ export function appendBatch(
   const invalid = batch.control === 'none' ? validateRecords(turn, partition, batch) : undefined;
   if (invalid) return invalid;
   // The result is an error, or the earlier copy of a duplicate batch, or undefined for a valid new batch.
-  const duplicate = checkProducer(turn, partition, batch);
-  if (duplicate && 'errorCode' in duplicate) return duplicate;
+  const producerCheck = checkProducer(turn, partition, batch);
+  if (producerCheck && 'errorCode' in producerCheck) return producerCheck;
+  const duplicate = producerCheck;
   // A duplicate is not appended again, but followers fetch, which can raise the high watermark.
   if (duplicate) replicate(turn, partition);
   const isAcknowledgedNow = acks === 1 && !skipAcknowledge;
@@ -106,15 +109,15 @@ function append(
 ): StoredBatch {
   const log = leaderLog(turn, partition);
   const config = new LogConfig(turn, partition.topic, partition.leader);
-  const { checksum, ...header } = recompressed(config, batch);
-  const { recordCount, records } = header;
+  const { checksum, ...content } = recompressed(config, batch);
+  const { recordCount, records } = content;
   const hasAppendTime = config.text('message.timestamp.type') === 'LogAppendTime';
-  const maxTimestampMs = hasAppendTime ? turn.nowMs : header.maxTimestampMs;
+  const maxTimestampMs = hasAppendTime ? turn.nowMs : content.maxTimestampMs;
   const withOffsets = {
-    ...header,
+    ...content,
     maxTimestampMs,
     hasAppendTime,
-    compression: header.compression ?? 0,
+    compression: content.compression ?? 0,
     deleteHorizonMs: null,
     leaderEpoch: partition.leaderEpoch,
     baseOffset: log.endOffset,

@@ -14,7 +14,7 @@ interface FilterOptions {
   /** The first offset that this run leaves unchanged. */
   readonly endOffset: number;
   readonly deleteRetentionMs: number;
-  /** Before KIP-534, batches newer than this timestamp (ms) keep their tombstones. */
+  /** Only for releases without KIP-534: batches newer than this timestamp (ms) keep their tombstones. */
   readonly tombstonesUntilMs: number;
   readonly isAborted: (batch: StoredBatch) => boolean;
 }
@@ -22,10 +22,13 @@ interface FilterOptions {
 /**
  * Decides which records log compaction keeps (Cleaner.cleanInto, MemoryRecords.filterTo). Call `filter` with the
  * batches in offset order, because the filter tracks open transactions.
+ *
+ * A marker is the batch that commits or aborts a transaction. A batch's delete horizon (KIP-534) is the time at which
+ * its tombstones, or the marker, may be removed.
  */
 export class RecordFilter {
   private readonly producers: ReadonlyMap<number, ProducerState>;
-  /** Producers with records since their last end marker. */
+  /** Ids of the producers that have a transactional batch since their last marker. Aborted batches do not count. */
   private readonly inTransaction = new Set<number>();
 
   constructor(
@@ -40,7 +43,7 @@ export class RecordFilter {
 
   /** The cleaned form of a batch; undefined if it stays unchanged. */
   filter(batch: StoredBatch): CleanedBatch | undefined {
-    const isObsolete = this.canDiscard(batch);
+    const isObsolete = this.isObsolete(batch);
     const isMarker = batch.control !== 'none';
     const isDiscarded = isObsolete && (!isMarker || this.isPastHorizon(batch));
     const keptRecords: LogRecord[] = [];
@@ -105,8 +108,11 @@ export class RecordFilter {
    * CleanedTransactionMetadata: whether the batch has aborted records, or is the marker of a transaction without
    * remaining records.
    */
-  private canDiscard(batch: StoredBatch): boolean {
-    if (batch.control !== 'none') return !this.inTransaction.delete(batch.producerId);
+  private isObsolete(batch: StoredBatch): boolean {
+    if (batch.control !== 'none') {
+      const transactionHasRecords = this.inTransaction.delete(batch.producerId);
+      return !transactionHasRecords;
+    }
     if (!batch.isTransactional) return false;
     if (this.options.isAborted(batch)) return true;
     this.inTransaction.add(batch.producerId);

@@ -2,10 +2,10 @@ import type { SentStates } from './controllerRequests';
 import type { LoggedCluster } from './loggedCluster';
 import type { LoggedNode, LoggedPartition } from './state';
 
-// Real brokers apply a decision at slightly different times, so a fetch can meet a leader that is ahead or behind. The
-// simulation has no such races. This file logs the outcome that real clusters show in most runs. A name such as
-// 'fetch-fenced' selects a group of log lines in fixtures/logs. In these lines, `peer` is the broker that is fetched
-// from.
+// Real brokers apply a decision of the controller at slightly different times. So a leader can have newer or older
+// metadata than the follower that fetches from it. The simulation has no such races. This file only logs the outcome
+// that real clusters show in most runs. A name such as 'fetch-fenced' selects a group of log lines in fixtures/logs.
+// In these lines, `peer` is the broker that the follower fetches from.
 
 /**
  * ZooKeeper mode: a broker is slow when it handles its first partitions, because the JVM still loads the classes. So
@@ -29,10 +29,12 @@ export function logEarlyFetches(
 }
 
 /**
+ * Logs the fetches of `node` that an old leader refuses after a change of leaders.
+ *
  * A broker first becomes the leader of its new partitions, and only then changes its fetchers. An old leader that
  * becomes the leader of no other partition skips the first step, so it is faster. It already has the new leader epoch,
  * so it refuses the fetches that `node` still sends.
- * @param states the new states of the broker's replicas, before it applies them
+ * @param states the partition states that the controller sent to `node`. `node` has not applied them yet.
  */
 export function fenceSlowFetches(cluster: LoggedCluster, node: LoggedNode, states: SentStates): void {
   if (!cluster.wouldLog(node, 'fetch-fenced')) return;
@@ -48,6 +50,7 @@ export function fenceSlowFetches(cluster: LoggedCluster, node: LoggedNode, state
     if (!peer || leader === node.id || newLeaders.has(peer.id)) continue;
     // A follower that the leader has already refused no longer fetches the partition.
     const isFetching = node.memory.fetchers.get(peer.id)?.has(replica);
+    // `peer` must get the controller's decisions to know the new epoch, and the link to it must not be cut.
     if (isFetching && cluster.getsDecisions(peer) && !cluster.isCut(node, peer))
       cluster.writeForReplica(replica, 'fetch-fenced', { peer });
   }

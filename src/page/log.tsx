@@ -2,9 +2,9 @@ import type { Scene, ScenePartition } from '../cli/picture/scene';
 import { describeRecord } from './descriptions';
 import { translate } from './start';
 
-/** Up to this many offsets of a log are drawn one by one. */
+/** A slot is the space for one offset. If a log needs more slots than this, it is drawn as a bar. */
 const maxSlots = 14;
-/** A log with few records is drawn with the width of this many offsets. */
+/** A log with few records is still divided into this many slots. */
 const minSlots = 6;
 
 interface LogProps {
@@ -20,14 +20,15 @@ export function Log({ partition, broker, groups }: LogProps) {
   const log = logs.find((each) => each.broker === broker);
   if (!logs.some(({ endOffset }) => endOffset > 0)) return <div class="log empty" data-label={translate(['empty'])} />;
   if (!log) return <div class="log" />;
+  // All replicas use the same range of offsets, so equal offsets have the same position in each drawn log.
   const first = Math.min(...logs.map(({ startOffset }) => startOffset));
   const end = Math.max(...logs.map(({ endOffset }) => endOffset));
-  // `records` is empty if the partition has too many records to draw. A slot is the space for one offset.
+  // `records` is empty if the partition has too many records to draw.
   const drawsRecords = end - first <= maxSlots && records.length > 0;
   const slots = drawsRecords ? Math.max(minSlots, end - first) : Math.max(1, end - first);
   const leftOf = (offset: number) => `${((offset - first) / slots) * 100}%`;
   const width = (from: number, to: number) => `${(Math.max(0, to - from) / slots) * 100}%`;
-  // The more records there are, the smaller their text is.
+  // The text has its full size (0.8em) with 6 slots. With more slots it gets smaller, down to 0.5em.
   const textSize = `${Math.max(0.5, Math.min(0.8, 4.8 / slots))}em`;
   const { startOffset, endOffset, highWatermark } = log;
   // `heldBy` lists the brokers that have a record. A record's `fate` is its status, such as "committed" or "lost".

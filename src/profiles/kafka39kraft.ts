@@ -6,28 +6,30 @@ const {
   'broker.id': _brokerId,
   'zookeeper.connect': _connect,
   'zookeeper.connection.timeout.ms': _timeout,
-  ...shared
+  ...sharedWithZooKeeperMode
 } = kafka39zk.serverProperties;
 
 /** Apache Kafka 3.9.2 with a KRaft quorum. The interface `Profile` explains each field. */
 export const kafka39kraft: Profile = {
   ...kafka39zk,
-  requestRules: 'kraft',
+  requestRules: 'kraft', // Brokers validate requests as Kafka with KRaft does.
   id: '3.9-kraft',
   mode: 'kraft',
   offersConsumerProtocol: 'by-config', // Only if group.coordinator.rebalance.protocols includes it.
   brokerLoggers: brokerLoggers39kraft,
   extraBrokerLoggers: { configChange: '', quota: '' }, // Changes of configurations or quotas add no loggers.
   brokerLoggerOrder: 'name',
-  metaPropertiesVersion: 1,
+  metaPropertiesVersion: 1, // The format of the file meta.properties.
+  // The schema version of each record type in __cluster_metadata. Other types have version 0.
   metadataRecordVersions: { RegisterBrokerRecord: 3, PartitionRecord: 1, PartitionChangeRecord: 1 },
   uncleanElection: 'on-interval', // The controller checks periodically whether an unclean election is needed.
+  // The supported levels of each feature, and its level in a new cluster.
   features: { 'kraft.version': { min: 0, max: 1, initial: 0 }, 'metadata.version': { min: 1, max: 21, initial: 21 } },
   leaderRebalanceTimerStart: 'since-imbalance', // The timer starts when a leader is not the preferred replica.
   clusterId: 'MkU3OEVBNTcwNTJENDM2Qg',
   // `{id}`, `{port}` and `{voters}` stand for the node's id, its port and the quorum's voters.
   serverProperties: {
-    ...shared,
+    ...sharedWithZooKeeperMode,
     'node.id': '{id}',
     'process.roles': 'broker',
     'advertised.listeners': 'PLAINTEXT://localhost:{port}',
@@ -36,7 +38,7 @@ export const kafka39kraft: Profile = {
     'listener.security.protocol.map': 'CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT',
   },
   controllerProperties: {
-    ...shared,
+    ...sharedWithZooKeeperMode,
     'node.id': '{id}',
     'process.roles': 'controller',
     listeners: 'CONTROLLER://localhost:{port}',

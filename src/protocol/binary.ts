@@ -1,5 +1,6 @@
 /** How many different values fit into 32 bits. */
 const int32Range = 2 ** 32;
+/** Java's Long.MAX_VALUE + 1. */
 const int64Limit = 2 ** 63;
 
 /** Writes the fields of Kafka's generated message classes into a buffer that grows. */
@@ -51,7 +52,7 @@ export class BinaryWriter {
     return this;
   }
 
-  /** Writes an unsigned number in groups of seven bits, the lowest group first. */
+  /** Writes an unsigned number with seven bits per byte, lowest bits first. The top bit (128) means: more follow. */
   unsignedVarint(value: number): this {
     this.reserve(5);
     let rest = value;
@@ -154,6 +155,7 @@ export class BinaryReader {
     return this.buffer.readDoubleBE(this.advance(8));
   }
 
+  /** Reads at most five bytes with seven bits each (35 bits). */
   unsignedVarint(): number {
     let value = 0;
     for (let shift = 0; shift < 35; shift += 7) {
@@ -194,7 +196,7 @@ export class BinaryReader {
     return this.readBytes(this.remaining);
   }
 
-  /** Reads an array. Every element needs at least one byte, so a larger count is an error. */
+  /** Reads an array. Every element needs at least one byte, so more elements than remaining bytes are an error. */
   array<T>(read: (reader: this) => T): T[] {
     const length = this.int32();
     if (length < 0 || length > this.remaining)

@@ -36,16 +36,16 @@ export const currentPaths: ClusterPaths = {
 };
 
 /**
- * The folder of the user's own cluster. A lab (an exercise) has a separate cluster in a subfolder. The result is the
- * same while a lab is active.
+ * The folder of the user's own cluster. A lab (an exercise) has a separate cluster in a subfolder. This function never
+ * returns that subfolder, even while a lab is active.
  */
 export function clusterHome(): string {
-  const ownFolder = initHome();
-  if (process.env.KAFKA_LAB_HOME) return ownFolder;
-  for (let folder = dirname(ownFolder); ; folder = dirname(folder)) {
+  const initFolder = initHome();
+  if (process.env.KAFKA_LAB_HOME) return initFolder;
+  for (let folder = dirname(initFolder); ; folder = dirname(folder)) {
     const home = join(folder, homeFolderName);
     if (mayExist(clusterFileIn(home)) || activeLab(home) !== undefined) return home;
-    if (folder === dirname(folder)) return ownFolder;
+    if (folder === dirname(folder)) return initFolder;
   }
 }
 
@@ -80,11 +80,11 @@ export function setActiveLab(home: string, id: string | undefined): void {
   );
 }
 
-/** The folder that contains a cluster's file. But for the file of an active lab, in <home>/labs/<id>, it is <home>. */
+/** The folder that contains a cluster's file. If the file is the active lab's, in <home>/labs/<id>, returns <home>. */
 export function homeOf(clusterFile: string): string {
-  const ownFolder = dirname(clusterFile);
-  const grandparent = dirname(dirname(ownFolder));
-  return activeClusterIn(grandparent) === clusterFile ? grandparent : ownFolder;
+  const folder = dirname(clusterFile);
+  const grandparent = dirname(dirname(folder));
+  return activeClusterIn(grandparent) === clusterFile ? grandparent : folder;
 }
 
 /**

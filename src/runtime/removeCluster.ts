@@ -17,7 +17,7 @@ import { requireTrusted } from './ownership';
 export function removeCluster(path: string): void {
   const home = dirname(path);
   requireRemovable(path);
-  withFileErrors(path, 'written', () => {
+  withFileErrors(path, /* access */ 'written', () => {
     withExclusiveLock(path, () => {
       const journals = journalsOf(path);
       for (const each of [path, ...journals]) unlinkSync(each);
@@ -28,8 +28,8 @@ export function removeCluster(path: string): void {
 
 /** @throws ClusterFileError when there is no cluster, or when it must not be deleted */
 export function requireRemovable(path: string): void {
-  requireTrusted(path);
-  requireOwnFile(path);
+  requireTrusted(path); // No other user may control the file or its folder.
+  requireOwnFile(path); // The file must be a cluster's file, and not a symbolic link.
 }
 
 /**

@@ -14,7 +14,7 @@ export function isRunning(identity: string): boolean {
     return found?.startTime === startTime && !/[TtZX]/.test(found.state);
   }
   try {
-    process.kill(Number(pid), 0);
+    process.kill(Number(pid), 0); // Signal 0 does not stop the process. It only tests whether the process exists.
     return true;
   } catch {
     return false;
@@ -25,7 +25,8 @@ export function isRunning(identity: string): boolean {
 function readProcessStat(pid: number): { readonly state: string; readonly startTime: string } | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The process name before these fields may have spaces and parentheses. proc(5) describes the fields.
+    // Skip the process name, which may have spaces and parentheses. In proc(5), the state is field 3 (here index 0),
+    // and the start time is field 22 (here index 19).
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     return { state: fields[0]!, startTime: fields[19]! };
   } catch {

@@ -2,7 +2,10 @@ import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 
 import { dirname, join } from 'node:path';
 import { whyUntrusted } from './ownership';
 
-/** How many lines the user can recall with the arrow keys. The file is shortened when it has twice as many. */
+/**
+ * How many lines a new shell loads from the file, for the arrow keys. When a running shell has more than twice as many
+ * lines in memory, it removes this many old lines and rewrites the file.
+ */
 const maxLines = 1000;
 /** The first line identifies the file as ours. */
 const header = '# What was typed into kafka-lab shell here';

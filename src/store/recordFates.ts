@@ -16,8 +16,8 @@ import type { StateView } from './stateView';
 /** Whether a log still has the record at this offset after its cleanings (runs of log compaction). */
 function survivesCleaning({ cleaned }: ReplicaLog, remaining: readonly RemainingRecords[], offset: number): boolean {
   // A cleaning is identified by its offset in the history. `cleaned.cleaning` is this log's last cleaning.
-  const remainder = cleaned && remaining.findLast(({ cleaning }) => cleaning <= cleaned.cleaning);
-  return !remainder || remainder.offsets.has(offset);
+  const afterLastCleaning = cleaned && remaining.findLast(({ cleaning }) => cleaning <= cleaned.cleaning);
+  return !afterLastCleaning || afterLastCleaning.offsets.has(offset);
 }
 
 /** Decides the fate of each record of a partition: whether it is committed, lost, deleted, and so on. */
@@ -34,7 +34,7 @@ class RecordClassifier {
     private readonly view: StateView,
     readonly partition: Partition,
   ) {
-    this.isCleaned = view.lastCleaning(partition) >= 0;
+    this.isCleaned = view.lastCleaning(partition) >= 0; // -1 means that there was none.
     const logs = view.replicaLogs(partition);
     this.replicas = partition.replicas.flatMap((id) => {
       const log = logs.get(id);
@@ -67,8 +67,8 @@ class RecordClassifier {
 }
 
 /**
- * Every record that was ever written to a topic, with its fate, by partition and in the order of writing. SQLite
- * refuses writes until the iteration has ended.
+ * Every record that was ever written to a topic, with its fate. Transaction markers are left out. The records are
+ * sorted by partition, then in the order of writing. SQLite refuses writes until the iteration has ended.
  * @throws DamagedRecords
  */
 export function* recordFates(view: StateView, topic: Topic): Iterable<RecordWithFate> {

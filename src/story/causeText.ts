@@ -2,9 +2,9 @@ import type { Cause, DueCause } from '../model/causes';
 import { english, nodePhrase, type Phrase } from '../text/phrase';
 import { shellText } from '../text/shell';
 
-/** A cause with its preposition: "by kafka-topics --create ..." or "because broker 1 came up". */
+/** A cause with its preposition: "by kafka-topics --create ..." or "because broker 1 started". */
 export function causePhrase(cause: Cause): Phrase {
-  // The kind 'told' is a cause from a file of schema version 1, which stored only a sentence.
+  // A cause of the kind 'told' comes from an old cluster file (schema version 1). Such files stored causes as text.
   if (cause.kind === 'command' || (cause.kind === 'told' && cause.by === 'command'))
     return ['by {0}', commandOrReason(cause)];
   const reason = commandOrReason(cause);
@@ -31,32 +31,32 @@ type Reasons = { readonly [Rule in DueCause['rule']]: (cause: Extract<DueCause, 
 
 /** The reason for each kind of timer (`rule`). `config` is the setting that defines the timer's duration. */
 const reasons: Reasons = {
-  'session-expired': ({ node, config }) => ['session of {0} expired ({1})', nodeText(node), config.name],
-  'stopped-fetching': ({ node, config }) => ['{0} did not fetch for {1}', nodeText(node), config.name],
-  'fell-behind': ({ node, config }) => ['{0} was behind the leader for longer than {1}', nodeText(node), config.name],
-  'came-up': ({ node, wasRunning }) => [wasRunning ? '{0} got a new session' : '{0} started', nodeText(node)],
+  'session-expired': ({ node, config }) => ['session of {0} expired ({1})', nodeName(node), config.name],
+  'stopped-fetching': ({ node, config }) => ['{0} did not fetch for {1}', nodeName(node), config.name],
+  'fell-behind': ({ node, config }) => ['{0} was behind the leader for longer than {1}', nodeName(node), config.name],
+  'came-up': ({ node, wasRunning }) => [wasRunning ? '{0} got a new session' : '{0} started', nodeName(node)],
   'caught-up': ({ node, throttled }) => [
     throttled ? '{0} caught up with its leaders under a throttle' : '{0} caught up with its leaders',
-    nodeText(node),
+    nodeName(node),
   ],
-  'disk-full': ({ node, dir }) => ['{0} could not write to {1} (No space left on device)', nodeText(node), dir],
-  'moved-directories': ({ node }) => ['{0} copied replicas into other directories', nodeText(node)],
+  'disk-full': ({ node, dir }) => ['{0} could not write to {1} (No space left on device)', nodeName(node), dir],
+  'moved-directories': ({ node }) => ['{0} copied replicas into other directories', nodeName(node)],
   fetched: ({ node, partition, fromOffset }) => [
     '{0} fetched {1} from offset {2}',
-    nodeText(node),
+    nodeName(node),
     partition,
     fromOffset,
   ],
-  'fetched-slowly': ({ node }) => ['{0} fetched over a slow link', nodeText(node)],
+  'fetched-slowly': ({ node }) => ['{0} fetched over a slow link', nodeName(node)],
   'controller-lost': ({ config }) => ['the leader was silent for {0}', config.name],
   'leader-imbalance-check': ({ config }) => config.name,
   'unclean-election-check': ({ config }) => config.name,
-  retention: ({ node, config }) => ['{0} looked for old segments ({1})', nodeText(node), config.name],
-  'size-limit': ({ node, config }) => ['{0} looked for logs that are too large ({1})', nodeText(node), config.name],
-  compaction: ({ node, config }) => ['the cleaner of {0} looked for dirty logs ({1})', nodeText(node), config.name],
+  retention: ({ node, config }) => ['{0} looked for old segments ({1})', nodeName(node), config.name],
+  'size-limit': ({ node, config }) => ['{0} looked for logs that are too large ({1})', nodeName(node), config.name],
+  compaction: ({ node, config }) => ['the cleaner of {0} looked for dirty logs ({1})', nodeName(node), config.name],
   'offset-retention': ({ node, config }) => [
     '{0} looked for offsets older than offsets.retention.minutes ({1})',
-    nodeText(node),
+    nodeName(node),
     config.name,
   ],
   'shell-session-expired': () => ['session of a zookeeper-shell expired'],
@@ -104,6 +104,6 @@ export function reasonOf(cause: DueCause): string {
   return english(reasonPhrase(cause));
 }
 
-function nodeText({ role, id }: { readonly role: 'broker' | 'controller'; readonly id: number }): Phrase {
+function nodeName({ role, id }: { readonly role: 'broker' | 'controller'; readonly id: number }): Phrase {
   return nodePhrase(role, id);
 }

@@ -10,7 +10,7 @@ export type PartitionState = Pick<
   'partition' | 'leader' | 'leaderEpoch' | 'replicas' | 'isr' | 'elr' | 'addingReplicas' | 'removingReplicas'
 >;
 
-const none: readonly number[] = [];
+const noBrokers: readonly number[] = [];
 
 /** The state of a new partition. */
 export function initialPartitionState({
@@ -26,9 +26,9 @@ export function initialPartitionState({
     leaderEpoch,
     replicas,
     isr,
-    elr: none,
-    addingReplicas: none,
-    removingReplicas: none,
+    elr: noBrokers,
+    addingReplicas: noBrokers,
+    removingReplicas: noBrokers,
   };
 }
 
@@ -52,6 +52,7 @@ export function applyChange(before: PartitionState, record: PartitionChangeRecor
  */
 export class PartitionChangeEvent implements StoryEvent {
   readonly kind: EventKind;
+  /** Similar changes of different partitions have the same key, so their events can be shown as one group. */
   readonly groupKey: string;
   private readonly after: PartitionState;
 
@@ -94,6 +95,7 @@ export class PartitionChangeEvent implements StoryEvent {
     return `${this.topic}-${this.before.partition}`;
   }
 
+  /** What happened to the partition. */
   what(): Phrase {
     const { before, after } = this;
     const phrases: readonly (Phrase | undefined)[] = [

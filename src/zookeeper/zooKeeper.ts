@@ -39,6 +39,7 @@ export interface TopicInZooKeeper {
 /** A partition's assignment and state. */
 export interface PartitionInZooKeeper {
   readonly partition: number;
+  /** The leader's broker id; -1 if there is no leader. */
   readonly leader: number;
   readonly replicas: string;
   readonly isr: string;
@@ -57,10 +58,10 @@ export interface ZooKeeper {
   /** Whether a ZooKeeper server answers at this port. */
   answersAt(port: number): boolean;
   read(path: string): ZnodeContent | undefined;
-  /** Names of a znode's children in the order of the server's answer. Empty if the znode does not exist. */
+  /** Names of a znode's children, in the order of a real ZooKeeper's HashSet. Empty if the znode does not exist. */
   children(path: string): readonly string[];
   stat(path: string): ZnodeStat | undefined;
-  /** Returns the path, and the session of an ephemeral znode. */
+  /** Creates a znode. Returns its path and, if it is ephemeral, the id of the session that owns it. */
   create(
     znode: NewZnode,
     identities: readonly Identity[],
@@ -75,7 +76,7 @@ export interface ZooKeeper {
   delete(path: string, version: number | undefined, identities: readonly Identity[]): ZnodeOutcome<undefined>;
   /** Whether a client with these identities may read an existing znode. */
   mayRead(path: string, identities: readonly Identity[]): boolean;
-  /** The access control list of a znode. Digests are hidden from clients that may not change the list. */
+  /** The access control list of a znode. Clients that may not change the list do not see its password hashes. */
   acl(path: string, identities: readonly Identity[]): ZnodeOutcome<readonly ZnodeAcl[]>;
   /** @param version the expected version of the list, or undefined for any */
   setAcl(
@@ -101,7 +102,10 @@ export interface ZooKeeper {
   topic(name: string): TopicInZooKeeper | undefined;
   /** The brokers that have a ZooKeeper session, sorted by id. */
   liveBrokers(): readonly { readonly id: number; readonly rack: string | null }[];
-  /** Writes the znodes of a new topic. The controller then creates it. */
+  /**
+   * Writes the znodes of a new topic. The controller then creates the topic.
+   * @param assignments for each partition, the broker ids of its replicas
+   */
   writeTopic(name: string, assignments: readonly (readonly number[])[], configs: ReadonlyMap<string, string>): void;
   /** Adds partitions to a topic's znode. Their numbers start after the last existing one. */
   writePartitions(name: string, added: readonly (readonly number[])[]): void;

@@ -21,7 +21,7 @@ type Describer = (name: string) => readonly ConfigDescription[] | Failure;
 
 /** DescribeConfigs. Resources are read one by one, when the iterator reaches them. */
 export const describeConfigsHandler: Handler<'DescribeConfigs'> = {
-  by: 'receiving-node-read-only',
+  by: 'receiving-node-read-only', // The node that receives the request answers it and changes nothing.
   answer: (view, { resources }) => ({ results: describe(view, resources) }),
 };
 
@@ -49,6 +49,7 @@ function* describe(view: ClusterView, resources: readonly DescribeConfigsResourc
   }
 }
 
+/** If a resource does not name a broker, the broker's defaults come from the live broker with the lowest id. */
 function describerOf(view: ClusterView, type: ConfigResourceType): Describer {
   const catalog = catalogOf(view);
   switch (type) {

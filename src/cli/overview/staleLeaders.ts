@@ -21,7 +21,8 @@ const maxListedPartitions = 3;
  * network link is cut, so that the broker gets no metadata updates.
  */
 export function staleLeaders(view: ClusterView, partitions: readonly PartitionInfo[]): readonly StaleLeader[] {
-  if (view.cuts().length === 0) return [];
+  const cutLinks = view.cuts();
+  if (cutLinks.length === 0) return [];
   // Brokers that get no metadata updates, and that have not restarted since they registered.
   const isolatedBrokers = view
     .nodes()
@@ -31,8 +32,8 @@ export function staleLeaders(view: ClusterView, partitions: readonly PartitionIn
       const topicState = view.topic(topic);
       const current =
         leader !== id && replicas.includes(id) && topicState ? view.partition(topicState, partition) : undefined;
-      const brokerView = current && view.partitionKnownTo(id, current);
-      return brokerView?.leader === id ? [{ broker: id, topic, partition, leaderEpoch: brokerView.leaderEpoch }] : [];
+      const knownState = current && view.partitionKnownTo(id, current);
+      return knownState?.leader === id ? [{ broker: id, topic, partition, leaderEpoch: knownState.leaderEpoch }] : [];
     }),
   );
 }

@@ -25,7 +25,7 @@ type Content = Pick<ScreenData, 'overview' | 'position' | 'alerts' | 'logLines'>
 interface Part {
   /** All lines, not shortened. */
   readonly lines: readonly string[];
-  /** Its fraction of the height, if the parts do not all fit on the screen. */
+  /** The fraction of the available height that this part gets if the parts do not all fit on the screen. */
   readonly share: number;
   /** Returns at most `height` lines: the most important rows, and the number of hidden rows. */
   readonly shortenTo: (height: number) => readonly string[];
@@ -38,7 +38,7 @@ interface TableOptions<T> extends Pick<Part, 'share'> {
   readonly byPriority?: readonly T[];
 }
 
-/** From this width on, an event fits on one line. */
+/** From this width on, each event is drawn on one line. */
 const wideColumns = 120;
 /** Below this width, tables leave out the less important columns. */
 const narrowColumns = 100;
@@ -48,8 +48,8 @@ const tallRows = 30;
 const minHeight = 3;
 
 /**
- * Draws the cluster as a whole screen, with the keys in the last line. If there is not enough room, parts get shorter,
- * and the least important ones disappear.
+ * Draws the cluster as a whole screen. The last line explains the keyboard keys. If there is not enough room, parts get
+ * shorter, and the least important ones disappear.
  */
 export function screenLines(content: Content, options: ViewOptions, style: TextStyle, size: Size): readonly string[] {
   const { columns, rows } = size;
@@ -58,8 +58,8 @@ export function screenLines(content: Content, options: ViewOptions, style: TextS
   const height = rows - 1 - head.length;
   const parts = partsOf(content, options.scrollOffset, { ...style, columns, isNarrow: columns < narrowColumns });
   const heights = partHeights(parts, height, gap);
-  const lines = parts.flatMap((part, at) => {
-    const lineCount = heights[at]!;
+  const lines = parts.flatMap((part, index) => {
+    const lineCount = heights[index]!;
     if (lineCount === 0) return [];
     return [
       ...Array<string>(gap).fill(''),
@@ -73,7 +73,7 @@ export function screenLines(content: Content, options: ViewOptions, style: TextS
 
 /**
  * The parts from top to bottom: brokers, partitions, groups, events, log lines.
- * @param scrollOffset the number of partitions above the first visible one. `overview.partitions` leaves them out
+ * @param scrollOffset the number of partitions above the first visible one. They are not in `overview.partitions`
  */
 function partsOf({ overview, logLines }: Content, scrollOffset: number, canvas: Canvas): readonly Part[] {
   const { brokers, partitions, partitionCount, groups, events } = overview;
@@ -160,7 +160,7 @@ function withMoreLine(lines: readonly string[], rest: number, { paint, translate
  * Indices into the result of `partsOf`, the least important part first: log lines, groups, events, brokers, partitions.
  * A less important part disappears earlier, and gets spare lines later.
  */
-const byImportance = [4, 2, 3, 0, 1] as const;
+const leastImportantFirst = [4, 2, 3, 0, 1] as const;
 
 /** How many lines each part gets, 0 for a hidden part. `gap` is the number of empty lines before each part. */
 function partHeights(parts: readonly Part[], height: number, gap: number): readonly number[] {
@@ -168,14 +168,15 @@ function partHeights(parts: readonly Part[], height: number, gap: number): reado
   const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each + (each > 0 ? gap : 0), 0);
   // Give each part its minimum, then its share. Then take back the lines that do not fit, and distribute spare lines.
   const minimums = needs.map((need) => Math.min(need, minHeight));
-  for (const at of byImportance) if (sum(minimums) > height) minimums[at] = 0;
-  const heights = minimums.map((lineCount, at) =>
-    lineCount === 0 ? 0 : Math.max(lineCount, Math.min(needs[at]!, Math.floor(parts[at]!.share * height))),
+  for (const index of leastImportantFirst) if (sum(minimums) > height) minimums[index] = 0;
+  const heights = minimums.map((lineCount, index) =>
+    lineCount === 0 ? 0 : Math.max(lineCount, Math.min(needs[index]!, Math.floor(parts[index]!.share * height))),
   );
-  for (const at of byImportance)
-    heights[at]! -= Math.min(heights[at]! - minimums[at]!, Math.max(0, sum(heights) - height));
-  for (const at of byImportance.toReversed())
-    if (heights[at]! > 0) heights[at]! += Math.min(needs[at]! - heights[at]!, Math.max(0, height - sum(heights)));
+  for (const index of leastImportantFirst)
+    heights[index]! -= Math.min(heights[index]! - minimums[index]!, Math.max(0, sum(heights) - height));
+  for (const index of leastImportantFirst.toReversed())
+    if (heights[index]! > 0)
+      heights[index]! += Math.min(needs[index]! - heights[index]!, Math.max(0, height - sum(heights)));
   return heights;
 }
 

@@ -25,6 +25,7 @@ import { newPosition, type OffsetToCommit, offsetsOf, outOfRangeError, type Posi
 import type { RebalanceListener } from './rebalanceListener';
 import { type Subscription, TopicMetadata } from './topicMetadata';
 
+/** The longest time for one attempt of `poll` to connect to any node. */
 const bootstrapTimeoutMs = 60_000;
 /** How long a closing consumer tries to commit, ms (DEFAULT_CLOSE_TIMEOUT_MS). */
 const closeTimeoutMs = 30_000;
@@ -71,8 +72,8 @@ export class ConsumerClient {
     warnOfStaticBackoff(environment, properties);
     const configError = emptyGroupProblem(properties, environment) ?? missingClassError(properties, 'consumer');
     if (configError) return { thrown: configError };
-    const list = properties.get('bootstrap.servers') ?? '';
-    const addresses = resolveBootstrap(environment, list, 'Failed to construct kafka consumer');
+    const bootstrapServers = properties.get('bootstrap.servers') ?? '';
+    const addresses = resolveBootstrap(environment, bootstrapServers, 'Failed to construct kafka consumer');
     if ('thrown' in addresses) return addresses;
     const problem =
       heartbeatProblem(settings) ?? (subscription.kind === 'partition' ? undefined : subscriptionProblem(settings));
@@ -102,6 +103,7 @@ export class ConsumerClient {
         // The fetch had only control records or aborted ones, so there may be more after them.
         if (hasFetched) continue;
       }
+      // Wait until something in the cluster changes. The result is false if no time is left.
       if (!deadline.pauseUntilChange()) return undefined;
     }
   }
@@ -127,14 +129,14 @@ export class ConsumerClient {
    */
   commitSync(consumed: readonly OffsetToCommit[] = offsetsOf(this.positions), limitMs = 0): boolean {
     this.lastCommitMs = this.environment.clock.nowMs;
-    const state = JSON.stringify(consumed);
-    if (consumed.length === 0 || state === this.lastCommittedJson) return true;
+    const offsetsJson = JSON.stringify(consumed);
+    if (consumed.length === 0 || offsetsJson === this.lastCommittedJson) return true;
     const deadline = new RetryDeadline(this.environment.clock, limitMs);
     for (;;) {
       const connection = this.cluster.connectToAnyNode();
       const outcome =
         connection && this.membership.findCoordinator(connection) ? this.membership.commit(consumed) : 'retriable';
-      if (outcome === 'committed') this.lastCommittedJson = state;
+      if (outcome === 'committed') this.lastCommittedJson = offsetsJson;
       if (outcome !== 'retriable' || limitMs === 0 || !deadline.pause(commitBackoffMs)) return outcome === 'committed';
     }
   }
@@ -143,7 +145,10 @@ export class ConsumerClient {
     if (this.settings.isAutoCommitEnabled) this.commitSync();
   }
 
-  /** Joins the group and finds the start offsets. Returns false if the consumer has no assignment yet. */
+  /**
+   * Joins the group, unless the consumer reads one fixed partition. Then finds the start offsets. Returns false if the
+   * consumer has no assignment yet.
+   */
   private prepare(connection: NodeConnection, limitMs: number): boolean {
     if (this.subscription.kind !== 'partition') {
       const topics = this.metadata.subscribedTopics(connection, this.subscription);
@@ -161,7 +166,7 @@ export class ConsumerClient {
       if (this.membership.generation !== this.notifiedGeneration) this.listener?.assigned(assignment);
       this.notifiedGeneration = this.membership.generation;
     }
-    this.metadata.forgetLeaders();
+    this.metadata.forgetLeaders(); // The cached leaders may have changed.
     this.offsetFetcher.findStartOffsets(connection, this.positions, () =>
       this.membership.fetchCommittedOffsets(this.positions),
     );
@@ -177,10 +182,10 @@ export class ConsumerClient {
   /** Keeps only the positions of the assigned partitions. New partitions start at the committed offset. */
   private applyAssignment(assignment: readonly TopicPartition[]): void {
     const isSame = (a: TopicPartition, b: TopicPartition) => a.topic === b.topic && a.partition === b.partition;
-    const keptPositions = this.positions.filter((each) => assignment.some((name) => isSame(name, each)));
-    const added = assignment.filter((name) => !keptPositions.some((each) => isSame(name, each)));
+    const keptPositions = this.positions.filter((each) => assignment.some((assigned) => isSame(assigned, each)));
+    const added = assignment.filter((assigned) => !keptPositions.some((each) => isSame(assigned, each)));
     if (added.length > 0 || keptPositions.length < this.positions.length)
-      this.positions = [...keptPositions, ...added.map((name) => newPosition(name, 'committed'))];
+      this.positions = [...keptPositions, ...added.map((partition) => newPosition(partition, 'committed'))];
   }
 
   /**
@@ -203,6 +208,7 @@ export class ConsumerClient {
     // The second round fetches from the offsets that the first round has reset.
     for (let round = 0; round < 2; round++) {
       if (round > 0) this.metadata.forgetLeaders();
+      // After a change of the leader or its epoch, check whether the log was truncated (KIP-320).
       this.offsetFetcher.validate(connection, this.positions);
       const outOfRangePositions = this.fetcher.fetch(this.positions, nodeOf, limitMs);
       if (outOfRangePositions.length === 0) break;

@@ -1,11 +1,10 @@
 import { byRelease, type Release } from '../../profiles/releases';
 
-/**
- * The names in a metric group, separated by white space. Every release has those in `all`. `only` has the additional
- * names of each release. A release that is not listed in `only` has the names of the release before it.
- */
+/** The names of the metrics in a metric group, separated by white space. */
 export interface MetricNames {
+  /** The names that every release has. */
   readonly all: string;
+  /** The names that a release has in addition to `all`. `byRelease` gives an unlisted release the previous entry. */
   readonly only?: Readonly<Record<Release, string>>;
 }
 

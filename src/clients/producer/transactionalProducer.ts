@@ -46,7 +46,12 @@ export class TransactionalProducer {
     const { transactionalId } = this;
     const { transactionTimeoutMs } = this.producer.settings;
     const request = { transactionalId, transactionTimeoutMs, ...previous };
-    const answer = this.askWithRetries('InitProducerId', request, 'InitProducerId', ({ errorCode }) => errorCode);
+    const answer = this.askWithRetries(
+      'InitProducerId',
+      request,
+      /* stepName */ 'InitProducerId',
+      ({ errorCode }) => errorCode,
+    );
     if ('thrown' in answer) return answer.thrown;
     const { producerId = -1, producerEpoch } = answer.value;
     this.useIdentity({ producerId, producerEpoch });
@@ -87,7 +92,7 @@ export class TransactionalProducer {
   }
 
   private useIdentity(identity: ProducerIdentity): void {
-    const isNew =
+    const isNewEpoch =
       identity.producerEpoch !== this.identity?.producerEpoch || identity.producerId !== this.identity.producerId;
     this.identity = identity;
     this.addedPartitions.clear();
@@ -95,7 +100,7 @@ export class TransactionalProducer {
     const onFailure = (thrown: JavaException) => {
       this.failure ??= thrown;
     };
-    this.producer.useTransaction({ ...identity, addPartition, onFailure }, isNew);
+    this.producer.useTransaction({ ...identity, addPartition, onFailure }, isNewEpoch);
   }
 
   private addPartition(topic: string, partition: number): JavaException | undefined {
@@ -111,7 +116,7 @@ export class TransactionalProducer {
     const answer = this.askWithRetries(
       'AddPartitionsToTxn',
       { transactions: [transaction] },
-      'AddPartitionsToTxn',
+      /* stepName */ 'AddPartitionsToTxn',
       ({ resultsByTransaction: [result] }) => result?.topicResults[0]?.resultsByPartition[0]?.partitionErrorCode,
     );
     if ('thrown' in answer) {
@@ -140,7 +145,8 @@ export class TransactionalProducer {
       if (errorCode === 'NONE' && 'value' in answer) return { value: answer.value };
       if (!retriableErrors.has(errorCode)) return { thrown: exceptionOf(failure(errorCode)) };
       this.coordinator = undefined;
-      if (deadline.pause(settings.retryBackoffMs)) continue;
+      const hasTimeToRetry = deadline.pause(settings.retryBackoffMs);
+      if (hasTimeToRetry) continue;
       const { transactionTimeout } = clientVersions[environment.profile.toolVersion];
       return { thrown: timeoutException(transactionTimeout(settings.maxBlockMs, stepName)) };
     }
@@ -167,7 +173,7 @@ export class TransactionalProducer {
     const [found] =
       cluster.sendAndWait(connection, 'FindCoordinator', request, requestTimeoutMs).value?.coordinators ?? [];
     if (found?.errorCode !== 'NONE') return undefined;
-    const node = cluster.connectToCoordinator(found);
-    return node && { nodeId: found.nodeId, connection: node };
+    const coordinatorConnection = cluster.connectToCoordinator(found);
+    return coordinatorConnection && { nodeId: found.nodeId, connection: coordinatorConnection };
   }
 }

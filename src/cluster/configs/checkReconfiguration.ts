@@ -68,6 +68,7 @@ function runCheck(catalog: ConfigCatalog, check: ReconfigurationCheck, change: C
   }
 }
 
+/** The value of an integer setting. `texts` has the broker's settings as unparsed text. */
 function intOf(catalog: ConfigCatalog, texts: ConfigTexts, name: string): number {
   return brokerValue(catalog, texts, name) as number;
 }
@@ -92,7 +93,7 @@ function listenerInt(catalog: ConfigCatalog, texts: ConfigTexts, listener: strin
   return intOf(catalog, listenerValue === undefined ? texts : new Map([[name, listenerValue]]), name);
 }
 
-/** A listener's connection limits must stay positive (`ListenerConnectionQuota`). */
+/** If one of a listener's two connection limits changes, both must be positive (`ListenerConnectionQuota`). */
 function checkListenerQuotas(catalog: ConfigCatalog, { before, after }: Change): ConfigFailure | undefined {
   const limits = ['max.connections', 'max.connection.creation.rate'];
   for (const listener of listenerNames(catalog, before)) {
@@ -162,7 +163,7 @@ function checkCleanerThreads(before: number, after: number): ConfigFailure | und
   return undefined;
 }
 
-/** `DynamicLogConfig.validateReconfiguration` (KIP-405). */
+/** The local retention must not exceed the total retention (`DynamicLogConfig.validateReconfiguration`, KIP-405). */
 function checkLocalRetention(catalog: ConfigCatalog, texts: ConfigTexts): ConfigFailure | undefined {
   const valueOf = (name: string): bigint =>
     name === 'log.retention.ms'

@@ -41,16 +41,16 @@ export function validateGroupConfigs(
   texts: ConfigTexts,
   controllerTexts: ConfigTexts,
 ): Failure | undefined {
-  const table = catalog.group ?? new Map<string, ConfigDefinition>();
+  const definitions = catalog.group ?? new Map<string, ConfigDefinition>();
   const invalid = (message: string): Failure => failure('INVALID_CONFIG', message);
   if (group === '') return failure('INVALID_REQUEST', 'Default group resources are not allowed.');
-  const unknown = javaHashMapOrder([...table.keys(), ...texts.keys()]).find((name) => !table.has(name));
+  const unknown = javaHashMapOrder([...definitions.keys(), ...texts.keys()]).find((name) => !definitions.has(name));
   if (unknown !== undefined) return invalid(`Unknown group config name: ${unknown}`);
-  const parsed = parseConfigs(table, new Map([...groupDefaults(catalog, controllerTexts), ...texts]));
+  const parsed = parseConfigs(definitions, new Map([...groupDefaults(catalog, controllerTexts), ...texts]));
   if (parsed.kind === 'failure') return invalid(parsed.failure.message);
   const valueOf = (name: string): number => parsed.values.get(name) as number;
   const brokerLimit = (name: string): number => brokerValue(catalog, controllerTexts, name) as number;
-  for (const name of boundedConfigs.filter((each) => table.has(each))) {
+  for (const name of boundedConfigs.filter((each) => definitions.has(each))) {
     const [protocol, ...rest] = name.split('.');
     const min = `group.${protocol}.min.${rest.join('.')}`;
     const max = irregularMaximums.get(name) ?? `group.${protocol}.max.${rest.join('.')}`;
@@ -70,6 +70,7 @@ export function validateGroupConfigs(
 function groupDefaults(catalog: ConfigCatalog, brokerTexts: ConfigTexts): ConfigTexts {
   const defaults = new Map<string, string>();
   for (const definition of catalog.group?.values() ?? []) {
+    // `brokerName` is the name of the broker configuration that holds the default.
     if (definition.brokerName === undefined) continue;
     const text = configText(definition, brokerValue(catalog, brokerTexts, definition.brokerName));
     if (text !== null) defaults.set(definition.name, text);
@@ -87,9 +88,9 @@ export function describeGroupConfigs(
   texts: ConfigTexts,
 ): readonly DescribedConfig[] {
   const fromBroker = groupDefaults(catalog, effectiveConfigs(state));
-  const table = catalog.group ?? new Map<string, ConfigDefinition>();
-  return javaHashMapOrder([...table.keys()]).map((name) => {
-    const definition = table.get(name)!;
+  const definitions = catalog.group ?? new Map<string, ConfigDefinition>();
+  return javaHashMapOrder([...definitions.keys()]).map((name) => {
+    const definition = definitions.get(name)!;
     const parsed = parseConfig(definition, texts.get(name) ?? fromBroker.get(name));
     const value = parsed.kind === 'value' ? configText(definition, parsed.value) : null;
     if (!catalog.rules.groupsShowBrokerSynonyms)

@@ -25,8 +25,9 @@ import { voters, votersRecord } from './quorum';
 export function* kraftInitialRecords(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord> {
   const { profile } = turn;
   // `control` has the facts that were copied from a real cluster: its voters, active controller and features.
+  // `combined` means that every broker is also a controller.
   const { brokerConfigs, combined, dynamicQuorum, control = {} } = plan;
-  const sinceMs = upSinceMs(plan);
+  const sinceMs = upSinceMs(plan); // When the nodes started.
   const directoryId = () => newDirectoryId(plan.directoryIdRandom, profile);
   const brokers = plannedIdsAndPorts(plan, firstBrokerPort);
   const controllers =
@@ -35,27 +36,28 @@ export function* kraftInitialRecords(turn: Turn, plan: ClusterPlan): Iterable<Pl
       ? plannedIdsAndPorts(plan, firstControllerPort)
       : controllerIdsAndPorts(plan.controllers, plannedControllerId(plan)));
   const votersValue = votersText(controllers);
-  const ports = controllers.map(({ port }) => port);
+  const controllerPorts = controllers.map(({ port }) => port);
   const nodeProperties = (
     properties: Readonly<Record<string, string>>,
     idAndPort: IdAndPort,
     overrides = brokerConfigs,
   ) => {
     const allProperties = fillPlaceholders({ ...properties, ...overrides }, idAndPort, votersValue);
-    return dynamicQuorum ? withoutVoters(allProperties, ports) : allProperties;
+    // In a dynamic quorum (KIP-853), controller.quorum.bootstrap.servers replaces controller.quorum.voters.
+    return dynamicQuorum ? withoutVoters(allProperties, controllerPorts) : allProperties;
   };
   for (const controller of controllers) {
     if (!brokers.some(({ id }) => id === controller.id)) {
       const properties = nodeProperties(
         { ...profile.controllerProperties, ...control.properties },
         controller,
-        withoutAddresses(brokerConfigs),
+        withoutAddresses(brokerConfigs), // A separate controller must not get the brokers' listener settings.
       );
       yield* runningNodeRecords(controller, 'controller', properties, sinceMs, directoryId());
     }
   }
   for (const [index, broker] of brokers.entries()) {
-    const planned = plan.plannedBrokers?.[index];
+    const planned = plan.plannedBrokers?.[index]; // Set only if each broker has its own id and properties.
     const voter = controllers.find(({ id }) => id === broker.id);
     const roles = voter ? combinedProperties(broker.port, voter.port) : {};
     const brokerProperties = nodeProperties({ ...(planned?.properties ?? profile.serverProperties), ...roles }, broker);

@@ -24,7 +24,7 @@ function topicsOf(view: StoredCluster, { topic: name }: RecordScope): readonly T
 
 /**
  * Every record that was ever written, with its fate: its present state, such as 'committed' or 'lost'.
- * @throws NotFoundError if the records are damaged
+ * @throws NotFoundError if the topic does not exist, or if its records are damaged and cannot be read
  */
 function* writtenRecords(view: StoredCluster, scope: RecordScope): Iterable<RecordWithFate> {
   try {
@@ -40,17 +40,18 @@ function* writtenRecords(view: StoredCluster, scope: RecordScope): Iterable<Reco
 /** Whether the record is in the leader's log. Without a leader, the logs of the replicas that may lead count. */
 const isInLog = ({ fate }: RecordWithFate) => fate === 'committed' || fate === 'waiting' || fate === 'aborted';
 
-type Title =
+/** The end of a check's label, "number of records that ...". */
+type LabelEnd =
   | 'are there'
   | 'are not committed yet'
   | 'were written'
   | 'were acknowledged'
   | 'were lost after an acknowledgement';
 
-function countAspect(title: Title, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
+function countAspect(labelEnd: LabelEnd, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
   return {
     kind: 'number',
-    label: (scope) => [`number of records{0} that ${title}`, scopePhrase(scope)],
+    label: (scope) => [`number of records{0} that ${labelEnd}`, scopePhrase(scope)],
     read(view, scope) {
       let count = 0;
       for (const record of writtenRecords(view, scope)) if (matches(record)) count++;
@@ -96,7 +97,8 @@ export const recordChecks: SubjectKind<RecordScope> = {
   aspects: {
     count: {
       ...countAspect('are there', isInLog),
-      // On a real cluster this counts offsets, even those without a record. An exact count would read the whole log.
+      // `readReal` reads from a real Kafka cluster. It counts offsets, even those without a record, because an exact
+      // count would have to read the whole log.
       readReal: async (cluster, { topic, partition }) => {
         let count = 0;
         for (const name of topic === undefined ? await cluster.topics() : [topic]) {
@@ -134,5 +136,5 @@ export const recordChecks: SubjectKind<RecordScope> = {
       read: duplicateCount,
     },
   },
-  states: {},
+  states: {}, // Records have no one-word checks such as "stopped" in "broker 2 stopped".
 };

@@ -16,6 +16,7 @@ export const acls: Tool = (context) =>
   runCommand(context, parseAclsOptions(context.argv, context.profile), (options) => run(context, options), fail);
 
 function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
+  // Only the old Scala tool has a local authorizer. That tool lets the JVM print an exception in the options.
   const { hasLocalAuthorizer: isScala } = versions[context.profile.toolVersion];
   if (thrownIn === 'options') return isScala ? failInJvm(context, thrown) : failUncaught(context, thrown);
   return failOnStdout(context, `Error while executing ACL command: ${thrown.message}`, thrown);
@@ -25,6 +26,7 @@ interface Session {
   readonly context: ToolContext;
   readonly options: AclsOptions;
   readonly service: AclService;
+  /** Sorts resources and entries in the order of the real tool's hash sets and maps. */
   readonly orders: AclOrders;
   readonly version: AclsVersion;
   /** The remaining lines of standard input. Each line answers one question of --remove. */
@@ -69,6 +71,7 @@ function add(session: Session, { entries, ...resource }: ResourceAcls): void {
   }
 }
 
+/** Removes these entries from a resource. If `entries` is empty, it removes all ACLs that match the resource. */
 function remove(session: Session, { entries, ...resource }: ResourceAcls): void {
   const filter = resourceText(resource);
   const question =

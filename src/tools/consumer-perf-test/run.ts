@@ -46,10 +46,10 @@ function runTest(context: ToolContext, options: ConsumerPerfTestOptions): void {
   const consumer = orThrow(
     ConsumerClient.create(context.environment, options.consumerProperties, subscriptionOf(options)),
   );
-  // After 2.8, the tool reports an invalid --reporting-interval only here.
+  // Releases after 2.8 report an invalid --reporting-interval only after they have created the consumer.
   const intervalMs = orThrow(options.reportingIntervalMs).value;
-  const dateText = orThrow(simpleDateFormat(options.dateFormat)).format;
-  const progress = new ConsumerProgress(clock.nowMs, dateText);
+  const formatDate = orThrow(simpleDateFormat(options.dateFormat)).format;
+  const progress = new ConsumerProgress(clock.nowMs, formatDate);
   let joinStartMs = clock.nowMs;
   let partitions: readonly TopicPartition[] = [];
   consumer.listener = {
@@ -76,13 +76,13 @@ function runTest(context: ToolContext, options: ConsumerPerfTestOptions): void {
 function consumerMetricGroups(
   { cluster }: ConsumerClient,
   partitions: readonly TopicPartition[],
-  count: number,
+  recordCount: number,
   version: ToolVersion,
 ): readonly MetricGroup[] {
   const fetchGroup = 'consumer-fetch-manager-metrics';
-  const consumed = { 'records-consumed-total': count };
+  const consumed = { 'records-consumed-total': recordCount };
   const assigned = { 'assigned-partitions': partitions.length };
-  // `count` is the total of all topics, so a topic's metrics show it only if there is just one topic.
+  // `recordCount` is the total of all topics, so a topic's metrics show it only if there is just one topic.
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   return [
     { group: 'consumer-metrics', values: initialMetrics(consumerMetrics, version) },

@@ -2,6 +2,7 @@ import type { JavaException } from '../../clients/exceptions';
 import { boolean, defaultOptions, flag, integer, text } from '../../parsing/joptOption';
 import { byRelease } from '../../profiles/releases';
 
+/** Options of all releases. The arguments are the name, the value's placeholder (except for a flag), and the help. */
 const common = [
   text('attributes', 'name', 'Only these attributes, as a list with commas.'),
   text('date-format', 'format', 'Format of the time, as java.text.SimpleDateFormat reads it.'),
@@ -38,7 +39,7 @@ interface JmxRules {
   readonly malformedNameException: (message: string) => JavaException;
   /** The message of the NullPointerException that 2.8 throws for a name with wildcards. Undefined if wildcards work. */
   readonly wildcardErrorMessage: ((hasAttributes: boolean) => string) | undefined;
-  /** The tool expects every requested attribute from each object, even if the object does not have it. */
+  /** The number of expected values counts every requested attribute for each object, even if the object lacks it. */
   readonly expectsAllAttributes: boolean;
   /** The tool prints the usage text if nothing was found. */
   readonly nothingFoundShowsUsage: boolean;

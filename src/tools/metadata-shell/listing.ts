@@ -23,15 +23,16 @@ export function listingLines({ files, folders }: Listing, terminalWidth: number 
 function inColumns(names: readonly string[], terminalWidth = 0): readonly string[] {
   // Start with the most columns that the real shell tries: one for every four characters of the terminal.
   for (let columnCount = Math.floor(terminalWidth / 4); columnCount > 1; columnCount--) {
-    const rows = Math.ceil(names.length / columnCount);
+    const rowCount = Math.ceil(names.length / columnCount);
     const widths = Array.from({ length: columnCount }, (_, column) =>
-      Math.max(0, ...names.slice(column * rows, (column + 1) * rows).map((name) => name.length + 2)),
+      Math.max(0, ...names.slice(column * rowCount, (column + 1) * rowCount).map((name) => name.length + 2)),
     );
-    if (widths.at(-1) === 0 || widths.reduce((sum, width) => sum + width) > terminalWidth) continue;
-    return Array.from({ length: rows }, (_, row) =>
+    const isLastColumnEmpty = widths.at(-1) === 0;
+    if (isLastColumnEmpty || widths.reduce((sum, width) => sum + width) > terminalWidth) continue;
+    return Array.from({ length: rowCount }, (_, row) =>
       widths
         .map((width, column) => {
-          const name = names[row + column * rows];
+          const name = names[row + column * rowCount];
           return name === undefined ? '' : column < columnCount - 1 ? name.padEnd(width) : name;
         })
         .join(''),

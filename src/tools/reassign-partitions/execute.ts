@@ -22,9 +22,10 @@ export const alreadyRunningText =
 
 /** Runs --execute (ReassignPartitionsCommand.executeAssignment). In `options`, a throttle of -1 means no throttle. */
 export function execute(session: AdminSession, planJson: string, options: ReassignPartitionsOptions): void {
-  // `targets` are the new replicas of each partition. `moves` are moves between the log directories of a broker.
-  const { targets, moves } = readExecutablePlan(session.context, planJson);
+  // `targets` are the new replicas of each partition. `logDirMoves` move replicas between directories of a broker.
+  const { targets, moves: logDirMoves } = readExecutablePlan(session.context, planJson);
   const ongoing = session.reassignments();
+  // A `terseError` stops the tool with a message and no stack trace.
   if (!options.additional && ongoing.length > 0) throw terseError(alreadyRunningText);
   requireBrokers(session, targets);
   const current = partitionAssignments(session, targets);
@@ -33,7 +34,8 @@ export function execute(session: AdminSession, planJson: string, options: Reassi
     session.out(verifyWarning);
     if (options.throttle >= 0)
       throttleReassignment(session, partitionMoves(ongoing, targets, current), options.throttle);
-    if (options.replicaAlterLogDirsThrottle >= 0) throttleLogDirs(session, moves, options.replicaAlterLogDirsThrottle);
+    if (options.replicaAlterLogDirsThrottle >= 0)
+      throttleLogDirs(session, logDirMoves, options.replicaAlterLogDirsThrottle);
   }
   const results = alterReassignments(session.admin, targets, !options.disallowReplicationFactorChange);
   const failed = sortedPartitions(results)
@@ -41,7 +43,7 @@ export function execute(session: AdminSession, planJson: string, options: Reassi
     .map((result) => `${partitionText(result)}: ${exceptionOf(result).message}`);
   if (failed.length > 0) throw terseError(`Error reassigning partition(s):\n${failed.join('\n')}`);
   session.out(startedText(targets));
-  if (moves.length > 0) startMoves(session, moves, options.timeoutMs);
+  if (logDirMoves.length > 0) startMoves(session, logDirMoves, options.timeoutMs);
 }
 
 /** The current assignment with the advice to save it (currentPartitionReplicaAssignmentToString). */

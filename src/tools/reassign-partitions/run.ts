@@ -57,7 +57,10 @@ function run(session: AdminSession, options: ReassignPartitionsOptions): void {
   }
 }
 
-/** Prints an exception to standard output. The real tool does not catch errors in options, so the JVM prints those. */
+/**
+ * Prints an exception to standard output, and returns the exit code. The real tool does not catch an exception in the
+ * options, so the JVM prints that one to standard error.
+ */
 function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
   if (thrownIn === 'options') return failInJvm(context, thrown);
   return failOnStdout(context, `Error: ${thrown.message}`, thrown);

@@ -5,6 +5,8 @@ import { Balancer } from './balance';
 import { type Claimant, noGeneration, type Ownership } from './owned';
 import { type PartitionPool, unassignedPartitions } from './partitions';
 
+// `pool` has one shared object for each partition, so that partitions can be keys of a Map. `pool.intern` returns it.
+
 interface Owner {
   readonly memberId: string;
   readonly generation: number;
@@ -19,6 +21,7 @@ interface InitialOwners {
 /**
  * Finds the current and previous owners as releases since 3.2 do (AbstractStickyAssignor.GeneralAssignmentBuilder). A
  * claimant is a member. Its claim has the partitions that it says it owns, and the generation in which it got them.
+ * `owned` has the current partitions of each member. `maxGeneration` is the highest generation in any claim.
  */
 export function initialFromOwnership(
   { owned, maxGeneration }: Ownership,
@@ -72,8 +75,9 @@ export function initialFromClaims(claimants: readonly Claimant[], pool: Partitio
 /**
  * The assignment for members with different subscriptions. Members keep the partitions that they still subscribe to.
  * The other partitions go to the members with the fewest partitions. Then partitions move until the counts are even.
- * @param usesOldRules as in 2.8: members lose partitions that no longer exist, and a difference of one partition
- * already counts as unbalanced
+ * @param counts the number of partitions of each existing topic
+ * @param usesOldRules true for the two rules of 2.8. A member loses a partition whose topic exists but no longer has
+ * that partition. A difference of one partition between two members can already count as unbalanced.
  */
 export function generalAssign(
   claimants: readonly Claimant[],
@@ -91,7 +95,7 @@ export function generalAssign(
   const bySubscriberCount = (a: TopicPartition, b: TopicPartition) =>
     subscriberCount(a) - subscriberCount(b) || byTopicPartition(a, b);
   const owners = new Map([...current].flatMap(([id, partitions]) => partitions.map((each) => [each, id] as const)));
-  const all = pool.all(counts.keys(), counts).sort(bySubscriberCount);
+  const allPartitions = pool.all(counts.keys(), counts).sort(bySubscriberCount);
   const assigned: TopicPartition[] = [];
   let hasRevoked = false;
   for (const { memberId, subscription } of claimants) {
@@ -105,7 +109,7 @@ export function generalAssign(
     current.set(memberId, keptPartitions);
     assigned.push(...keptPartitions);
   }
-  const unassigned = unassignedPartitions(all, assigned.sort(bySubscriberCount));
+  const unassigned = unassignedPartitions(allPartitions, assigned.sort(bySubscriberCount));
   const balance = new Balancer({
     current,
     previous,
@@ -114,6 +118,6 @@ export function generalAssign(
     counts,
     allowedDifference: usesOldRules ? 0 : 1,
   });
-  balance.run(all, unassigned, hasRevoked);
+  balance.run(allPartitions, unassigned, hasRevoked);
   return current;
 }
