@@ -2,10 +2,11 @@ import { noLeader } from '../model/cluster';
 import type { Turn } from '../model/turn';
 
 /**
- * In ZooKeeper mode, brokers answer only when every partition of the topic has a leader, including older partitions
- * (DelayedCreatePartitions). After a timeout the new partitions exist nevertheless.
+ * Whether a request that creates this topic, or adds partitions to it, must wait for leaders. In ZooKeeper mode,
+ * brokers answer only when every partition of the topic has a leader, including older partitions
+ * (DelayedCreatePartitions). The new partitions exist even if the request times out.
  */
-export function waitsForLeaders(turn: Turn, name: string): boolean {
-  const topic = turn.controller.topics.creationWaitsForLeaders ? turn.topic(name) : undefined;
+export function waitsForLeaders(turn: Turn, topicName: string): boolean {
+  const topic = turn.controller.topics.creationWaitsForLeaders ? turn.topic(topicName) : undefined;
   return topic !== undefined && turn.partitions(topic).some(({ leader }) => leader === noLeader);
 }

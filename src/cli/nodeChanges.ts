@@ -35,6 +35,7 @@ export function changeNodes(
         const node = turn.node(id);
         if (!node || !hasRole(node)) throw unknownNode(id, turn.nodes().filter(hasRole), role);
         const refusal = action(turn, node);
+        // `failure` is set if Kafka's process would start, log this failure, and exit.
         if (refusal?.failure) throw new RefusedStart(refusal.message, id, refusal.failure);
         if (refusal) throw new CliRefusal(refusal.message);
       }
@@ -98,19 +99,22 @@ export function waitForShutdown(session: ClusterSession, leaders: readonly numbe
   session.advance(Math.max(shutdownMs, controlledMs));
 }
 
-/** Moves the clock forward until these brokers have joined and caught up. */
+/**
+ * Moves the clock forward until the brokers among these nodes have joined and caught up, at most by `joinLimitMs`. For
+ * a node that is only a controller, it waits until the quorum has a leader that a majority follows (`hasQuorum`).
+ */
 export function waitForJoin(session: ClusterSession, ids: readonly number[]): void {
   session.advanceUntil((view) => {
     const started = ids.map((id) => view.node(id)!).filter(({ process }) => process !== 'killed');
     // `catchUpSinceMs` is null once the broker has caught up with every leader that it can reach.
     const hasJoined = (node: ClusterNode) => isAlive(node) && isHeartbeating(node) && node.catchUpSinceMs === null;
-    // Without a majority of controllers no broker can register, so do not wait.
+    // If too few controllers run to elect a leader, no broker can register, so do not wait.
     const isStuck = !view.controller.quorum.hasMajority(view);
     return isStuck || started.every((node) => (isBroker(node) ? hasJoined(node) : hasQuorum(view)));
   }, joinLimitMs);
 }
 
-/** The error for an id that no node has. It lists the ids of `nodes`. */
+/** The error for an id that no node with this role has. It lists the ids of `nodes`, the nodes that have the role. */
 export function unknownNode(id: number, nodes: readonly ClusterNode[], role: Role | 'node'): CliRefusal {
   const node: Phrase = [`${role} {0}`, id];
   return new CliRefusal(

@@ -96,6 +96,7 @@ async function serve(context: CliContext, options: ServeOptions): Promise<void> 
   warn();
   server.start();
   try {
+    // `pause` returns 'slept' unless the user ends the command.
     while (failures.length === 0 && (await context.pause(pollMs)) === 'slept') warn();
   } finally {
     server.stop();
@@ -113,6 +114,7 @@ function createAddressWarner(context: CliContext, session: ClusterSession, { adv
   const warned = new Set<string>();
   let changeCount = -1;
   return () => {
+    // Check the addresses again only if the cluster has changed.
     if (changeCount === session.changes.count) return;
     changeCount = session.changes.count;
     for (const line of session.read((view) => Array.from(addressWarnings(view, advertise), userTranslator(context)))) {
@@ -130,6 +132,7 @@ function* addressWarnings(view: ClusterView, givenHost: string | undefined): Ite
   if (addresses.areDefault) return;
   for (const broker of view.nodes().filter(isBroker))
     for (const port of addresses.portsOf(broker)) {
+      // The listener's name is undefined for a controller listener.
       const { name } = addresses.listenerOnThisComputer(port)!;
       const address = name === undefined ? undefined : addresses.advertisedListener(broker, name);
       if (!address) continue;

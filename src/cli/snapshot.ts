@@ -67,12 +67,12 @@ export function addSnapshotCommand(program: Command, context: CliContext): void 
       const { paint, translate, columns } = await terminalCanvas(context);
       if (snapshots.length === 0)
         return context.out(translate(['No snapshots yet. Save one with: kafka-lab snapshot save NAME']));
-      const rows = snapshots.map(({ name, size, moment }) => [
+      const rows = snapshots.map(({ name, size, moment: summary }) => [
         name,
-        moment ? timeText(moment.nowMs) : translate(['damaged']),
-        moment?.profile ?? '-',
+        summary ? timeText(summary.nowMs) : translate(['damaged']),
+        summary?.profile ?? '-',
         `${(size / 1e6).toFixed(1)} MB`,
-        moment ? shellText(moment.lastCommand) : '-',
+        summary ? shellText(summary.lastCommand) : '-',
       ]);
       const head: Phrase[] = [['Snapshot'], ['Cluster time'], ['Profile'], ['Size'], ['Last change']];
       for (const line of tableLines(paint, head.map(translate), () => rows, columns)) context.out(line);

@@ -18,8 +18,8 @@ const adminClient39: AdminClientDefinitions = {
   dnsLookupValues: ['use_all_dns_ips', 'resolve_canonical_bootstrap_servers_only'],
 };
 
-const transactionTimeout39: ClientVersion['transactionTimeout'] = (ms, step) =>
-  `Timeout expired after ${ms}ms while awaiting ${step}`;
+const transactionTimeout39: ClientVersion['transactionTimeout'] = (ms, request) =>
+  `Timeout expired after ${ms}ms while awaiting ${request}`;
 
 /**
  * The behaviour of Kafka's Java clients in each release. A release lists only the fields that differ from the release
@@ -40,24 +40,26 @@ export const clientVersions = factsByRelease<ClientVersion>({
     listGroupsMethod: 'listConsumerGroups',
     reportsRecordErrors: false,
     idempotentByDefault: false,
+    // KafkaProducer's constructor refuses more than five requests in flight for an idempotent producer.
     maxInFlightCheck: 'constructor',
     classicMemberLogger: 'AbstractCoordinator',
     checksCompressionInConstructor: true,
-    stickyRules: 'latest-generation',
+    stickyRules: 'latest-generation', // Members keep only partitions that they had in the latest generation.
     defaultAssignors: ['range'],
-    duplicateAssignors: 'used',
+    duplicateAssignors: 'used', // An assignor that is listed twice is used twice.
     subscriptionVersion: 1,
     groupProtocols: 'classic',
+    // Parts of the log lines after a fatal heartbeat error in the consumer protocol (KIP-848).
     heartbeats: {
       request: 'GroupHeartbeatRequest',
       manager: 'HeartbeatRequestManager',
       membership: 'MembershipManagerImpl',
       state: 'FATAL state',
-      unsupported: undefined,
+      unsupported: undefined, // If the cluster lacks the protocol, the client prints the broker's message.
     },
     sessionTimeoutMs: 10_000,
     mismatchedEndpointMessage: 'Metadata update failed due to mismatched endpoint type error',
-    fatalMetadataMessage: null,
+    fatalMetadataMessage: null, // The client logs no extra line.
     nodeNoun: 'Broker',
     metadataErrorPrefix: 'Error while fetching metadata',
     metadataErrorSuffix: '.',
@@ -75,7 +77,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     alteredOffsetsNoun: 'consumer group offsets',
     logsCommitTimeouts: false,
     producerTimesOutFirst: false,
-    transactionTimeout: (ms, step) => `Timeout expired after ${ms} milliseconds while awaiting ${step}`,
+    transactionTimeout: (ms, request) => `Timeout expired after ${ms} milliseconds while awaiting ${request}`,
     resetsByDuration: false,
     invalidOffsetResetMessage: 'String must be one of: latest, earliest, none',
     listsTruncations: true,
@@ -93,6 +95,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     logsFailedDeletions: true,
     retriesLeaderLookup: true,
     reportsRecordErrors: true,
+    // ProducerConfig refuses more than five requests in flight only if the user has set enable.idempotence.
     maxInFlightCheck: 'asked',
     classicMemberLogger: 'ConsumerCoordinator',
     checksCompressionInConstructor: false,
@@ -100,6 +103,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     defaultAssignors: ['range', 'cooperative-sticky'],
     duplicateAssignors: 'refused',
     subscriptionVersion: 3,
+    // Both protocols exist, but group.protocol=consumer does not yet refuse the settings of the classic protocol.
     groupProtocols: 'preview',
     sessionTimeoutMs: 45_000,
     nodeNoun: 'Node',
@@ -121,11 +125,12 @@ export const clientVersions = factsByRelease<ClientVersion>({
   },
   '4.0': {
     resetsByDuration: true,
+    // {} is replaced by the invalid value.
     invalidOffsetResetMessage:
       "Invalid value `{}` for configuration auto.offset.reset. The value must be either 'earliest', 'latest', 'none' " +
       "or of the format 'by_duration:<PnDTnHnMn.nS.>'.",
     nodesShowFencing: true,
-    legacyAdminLogger: undefined,
+    legacyAdminLogger: undefined, // kafka-broker-api-versions logs nothing when its client thread ends.
   },
   '4.1': {
     alteredOffsetsNoun: 'group offsets',
@@ -146,13 +151,14 @@ export const clientVersions = factsByRelease<ClientVersion>({
     mismatchedEndpointMessage: 'Fatal error during metadata update',
     fatalMetadataMessage: 'Fatal error during metadata update',
     errorTexts: {},
-    emptyGroupLogger: undefined,
+    emptyGroupLogger: undefined, // An empty group.id is refused, so there is no warning about it.
   },
   '4.3': {
     retriesIfBrokerLeft: true,
     duplicateAssignors: 'left-out',
     expiryMessageSuffix: '. The request has not been sent, or no server response has been received yet.',
     halvesSplitBatches: true,
-    transactionTimeout: (ms, step) => `${transactionTimeout39(ms, step)}. ${transactionTimeoutReasons[step] ?? ''}`,
+    transactionTimeout: (ms, request) =>
+      `${transactionTimeout39(ms, request)}. ${transactionTimeoutReasons[request] ?? ''}`,
   },
 });

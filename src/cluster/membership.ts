@@ -8,7 +8,7 @@ import { type Refusal, refused, stopNode } from './nodes';
 
 const maxListedPartitions = 3;
 
-/** The id of the next broker: the first id after the highest broker id that is not reserved for controllers. */
+/** The id for a new broker. It follows the highest broker id, but skips the ids that are reserved for controllers. */
 export function nextBrokerId(view: ClusterView): number {
   const brokers = view.nodes().filter(isBroker);
   return brokerIdAfter(Math.max(0, ...brokers.map(({ id }) => id)));
@@ -29,11 +29,13 @@ export function removeBroker(turn: Turn, broker: ClusterNode): Refusal | undefin
     const list: Phrase = more > 0 ? ['{0} and {1} more', names, more] : names;
     return refused(['broker {0} has replicas of {1}: move them first with kafka-reassign-partitions', id, list]);
   }
+  // A running or paused broker is stopped first.
   const refusal = hasProcess(broker) ? stopNode(turn, broker) : undefined;
   if (refusal) return refusal;
   const stopped = turn.node(id)!;
   const problem = turn.controller.sessions.removeBroker(turn, stopped);
   if (problem !== undefined) return refused(problem);
+  // The simulated faults of the broker's log directories end with the broker.
   endDirFaults(turn, ['failed-dir', 'full-disk', 'offline-dir'], stopped);
   turn.emit({ type: 'UnregisterNodeRecord', id });
   return undefined;

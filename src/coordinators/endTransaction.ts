@@ -33,7 +33,10 @@ export function endTransaction(
   return decision === 'end-now' ? prepareEnd(turn, coordinator, stored, outcome, version) : decision;
 }
 
-/** Before transaction version 2, a retry has the same epoch, and an empty transaction cannot end. */
+/**
+ * Before transaction version 2, a retry has the same epoch, and an empty transaction cannot end. In all versions, the
+ * producer must wait while a change of the transaction's state is not complete (`isInTransition`).
+ */
 function decideBeforeV2(stored: TransactionMetadata, producer: ProducerIdentity, outcome: Outcome): Decision {
   if (stored.producerId !== producer.producerId) return failure('INVALID_PRODUCER_ID_MAPPING');
   if (stored.producerEpoch !== producer.producerEpoch) return failure('PRODUCER_FENCED');
@@ -48,9 +51,10 @@ function decideBeforeV2(stored: TransactionMetadata, producer: ProducerIdentity,
  */
 function decideV2(stored: TransactionMetadata, producer: ProducerIdentity, outcome: Outcome): Decision {
   if (isInTransition(stored)) return failure('CONCURRENT_TRANSACTIONS');
+  const { previousProducerId } = extraStateOf(stored);
   // The producer used up its epochs. The coordinator gave it a new id, but the response was lost.
   const hasNewId =
-    extraStateOf(stored).previousProducerId === producer.producerId &&
+    previousProducerId === producer.producerId &&
     producer.producerEpoch === maxClientEpoch &&
     stored.producerEpoch === 0;
   if (stored.producerId !== producer.producerId && !hasNewId) return failure('INVALID_PRODUCER_ID_MAPPING');

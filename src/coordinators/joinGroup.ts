@@ -91,10 +91,12 @@ function joinAgain(turn: Turn, group: string, state: GroupMetadata, join: JoinIn
   if (errorCode !== 'NONE') return { errorCode, memberId };
   const member = state.members.find((each) => each.memberId === memberId)!;
   const { phase, leader, generation } = state;
-  // A member with unchanged protocols may only have missed a response. Then no new rebalance is needed.
+  // If the protocols are unchanged, the member may be repeating its request after a lost response. That needs no new
+  // rebalance.
   const hasSameProtocols = JSON.stringify(member.protocols) === JSON.stringify(joiner.protocols);
   const keepsGeneration = phase === 'CompletingRebalance' || (phase === 'Stable' && leader !== memberId);
   if (hasSameProtocols && keepsGeneration) return { memberId, generation };
+  // In some releases, the timeouts in the request replace the member's old timeouts.
   const timeouts = turn.profile.rejoiningUpdatesTimeouts ? joiner : member;
   const { sessionTimeoutMs, rebalanceTimeoutMs } = timeouts;
   const { protocols } = joiner;
@@ -110,7 +112,7 @@ function addMember(
   joiner: JoinRequestMember,
 ): AcceptedJoin {
   const { memberId } = joiner;
-  // `delay` is set while a new group waits for more members (group.initial.rebalance.delay.ms).
+  // `delay` is set while a group that was empty waits for more members (group.initial.rebalance.delay.ms).
   const { delay, members, pendingMembers = [] } = state;
   const updatedGroup: GroupMetadata = {
     ...state,

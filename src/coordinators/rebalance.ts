@@ -10,7 +10,7 @@ function rebalanceTimeoutMs(members: readonly JoiningMember[]): number {
   return Math.max(0, ...members.map((member) => member.rebalanceTimeoutMs));
 }
 
-/** How long (ms) a new group waits for more members. */
+/** How long (ms) a group that was empty waits for more members. */
 const initialDelayMs = (view: ClusterView, group: string) =>
   Number(coordinatorConfig(view, group, 'group.initial.rebalance.delay.ms'));
 
@@ -19,7 +19,8 @@ const initialDelayMs = (view: ClusterView, group: string) =>
  * @param syncError the error for members that wait for their partitions; default: REBALANCE_IN_PROGRESS
  */
 export function prepareRebalance(turn: Turn, group: string, state: GroupMetadata, syncError?: ErrorCode): void {
-  // `rest` is the state without the fields of the previous rebalance.
+  // `rest` is the state without the fields of the previous rebalance. `written` tracks the log record with the
+  // assignments of that rebalance.
   const { written: _written, syncError: _oldError, delay: _delay, ...rest } = state;
   const isInitial = state.phase === 'Empty';
   const timeoutMs = rebalanceTimeoutMs(state.members);
@@ -55,8 +56,8 @@ function completeIfJoined(turn: Turn, group: string): void {
 }
 
 /**
- * Starts the next generation (GroupCoordinator.onCompleteJoin). Dynamic members that have not joined again are removed.
- * Static members remain until their session ends.
+ * Starts the next generation, unless the group must wait longer (GroupCoordinator.onCompleteJoin). Dynamic members that
+ * have not joined again are removed. Static members remain until their session ends.
  */
 export function completeJoin(turn: Turn, group: string): void {
   const state = classicGroupState(turn, group);
@@ -81,8 +82,8 @@ export function completeJoin(turn: Turn, group: string): void {
     members: members.map(({ isNew: _isNew, ...member }) => ({
       ...member,
       hasJoined: false,
-      hasSynced: false,
-      heardMs: turn.nowMs,
+      hasSynced: false, // The member has not sent SyncGroup in this generation.
+      heardMs: turn.nowMs, // The member's session timeout starts again.
     })),
   });
 }
@@ -97,8 +98,9 @@ function extendInitialDelay(turn: Turn, group: string, state: GroupMetadata, rem
   });
 }
 
-/** The last member has left, so an empty generation is written. */
+/** After the last member has left, writes a new generation without members to __consumer_offsets. */
 function becomeEmpty(turn: Turn, group: string, state: GroupMetadata): void {
+  // `failedCommits` lists the offset commits that were not replicated in time. The empty group must remember them.
   const { protocolType = 'consumer', pendingMembers = [], failedCommits } = state;
   const empty = { protocolType, generation: state.generation + 1, protocol: null, leader: null, members: [] };
   writeGroup(turn, group, { ...empty, stateTimestampMs: turn.nowMs });

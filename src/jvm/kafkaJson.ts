@@ -5,8 +5,8 @@ import type { JsonNode } from './jsonNode';
 export class JsonMappingError extends Error {}
 
 /**
- * Type names in Kafka's messages. The older Scala classes (kafka.utils.json) say Int, the Java classes Integer. The
- * Java classes also put quotes around array types.
+ * Selects the wording of error messages. Kafka's older Scala classes (kafka.utils.json) say "Int" and "JSON array". Its
+ * Java classes say "Integer" and, in `jsonList`, "`JSON array` value".
  */
 export type JsonMessageStyle = 'scala' | 'java';
 

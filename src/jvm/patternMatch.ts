@@ -8,9 +8,11 @@ const timeLimitMs = 2000;
 const asciiCodes = Array.from({ length: 128 }, (_, code) => code);
 
 /**
- * Returns a function that matches whole texts. Normally it uses JavaScript's engine. That engine needs exponential time
- * for patterns such as `([a-z]+-?)+`, which Java finishes quickly, so RE2 matches those. If RE2 cannot express such a
- * pattern, JavaScript's engine runs with a time limit, and the function may throw LimitReached.
+ * Returns a function that tests whether a whole text matches a Java pattern. Normally it uses JavaScript's engine.
+ * That engine needs exponential time for patterns such as `([a-z]+-?)+`, which Java finishes quickly. So the function
+ * uses RE2 for those patterns. If the text is not ASCII, or RE2 cannot express the pattern, JavaScript's engine runs
+ * with a time limit. The function throws LimitReached after that time, or if the pattern is too big for the engine.
+ * @param root the syntax tree of the pattern
  */
 export function createMatcher(root: PatternNode): (text: string) => boolean {
   let native: RegExp | undefined;
@@ -48,7 +50,10 @@ function countPaths(node: PatternNode, length: number): number {
   return (iterations + 1) * inner ** iterations;
 }
 
-/** Lists the ASCII characters of a set, because RE2 does not support nested character classes. */
+/**
+ * Rewrites a character class as a flat list of its ASCII characters, because RE2 does not support nested classes.
+ * @param set one character or a character class, in JavaScript's syntax
+ */
 function asciiClass(set: string): string {
   const member = new RegExp(set, 'v');
   const codes = asciiCodes.filter((code) => member.test(String.fromCharCode(code)));
@@ -56,6 +61,7 @@ function asciiClass(set: string): string {
   return `[\\x80${codes.map((code) => `\\x{${code.toString(16)}}`).join('')}]`;
 }
 
+/** The syntax of each assertion. `boundary` is a word boundary, and `inside` is any other position. */
 const assertions = { start: '^', end: '$', boundary: '\\b', inside: '\\B' } as const;
 
 /** Writes a pattern in JavaScript's syntax. RE2 accepts it too, unless it has look-around or back references. */

@@ -15,12 +15,13 @@ export interface FrontMatter {
   readonly controllers: number | undefined;
   /** KRaft: every broker is a controller as well. */
   readonly combined: boolean;
+  /** The seed of the cluster's random generator. */
   readonly seed: number;
   /** Lines of every broker's server.properties. */
   readonly config: Readonly<Record<string, string>>;
   /** Commands that prepare the cluster before the first step, one list for each variant of the lab; at least one. */
   readonly variants: readonly (readonly string[])[];
-  /** Id of the lab that comes before this one in the list. Without it, labs are sorted by file name. */
+  /** Id of the lab that comes before this one in the list. If undefined, the file name decides the position. */
   readonly follows: string | undefined;
   /** Ids of labs that teach technical terms which this lab may use. */
   readonly requires: readonly string[];
@@ -32,7 +33,7 @@ export interface FrontMatter {
 export interface ConsoleEntry {
   /** The command, without the prompts `$` and `>`. */
   readonly command: string;
-  /** The expected output, as lines of the file with their line ends. */
+  /** The expected output, as it is written in the lab's file. It includes the line ends. */
   readonly expectedOutput: string;
 }
 
@@ -87,6 +88,7 @@ export interface Step {
   /** From 1. */
   readonly number: number;
   readonly title: string;
+  /** The line of the lab's file at which the step begins. */
   readonly line: number;
   readonly parts: readonly Part[];
   readonly checks: readonly Check[];
@@ -160,7 +162,7 @@ export function blocksIn(parts: readonly Part[], scenario: Scenario): readonly C
   return consoleGroupsOf(parts).flatMap((group) => blockFor(group, scenario) ?? []);
 }
 
-/** All commands of a lab that may run: set-ups, blocks, solutions, and those for the conditions of hints. */
+/** All commands of a lab that may run: its set-up commands, all console blocks, and the `triggerCommands` of hints. */
 export function commandsOf(lab: Lab): readonly string[] {
   const inParts = (parts: readonly Part[]) =>
     consoleGroupsOf(parts).flatMap(({ blocks }) =>

@@ -58,7 +58,7 @@ export function containsRecord(log: ReplicaLog, epoch: number, offset: number): 
   return offset >= log.startOffset && epochAt(log, offset) === epoch;
 }
 
-/** The leader epoch of the record at an offset; undefined after the log's end. */
+/** The leader epoch of the record at an offset. Undefined from the log end offset on, and before the first epoch. */
 export function epochAt(log: Pick<ReplicaLog, 'lineage' | 'endOffset'>, offset: number): number | undefined {
   if (offset >= log.endOffset) return undefined;
   return log.lineage.findLast(({ startOffset }) => startOffset <= offset)?.epoch;
@@ -86,8 +86,8 @@ export function startOfLeaderEpoch(log: ReplicaLog, leaderEpoch: number): number
 
 /**
  * The end offset of an epoch in the leader's log (LeaderEpochFileCache.endOffsetFor). If the log does not have `epoch`,
- * it returns the closest earlier epoch and its end offset. Undefined if `epoch` is -1 (unknown) or later than
- * `leaderEpoch`.
+ * it returns the closest earlier epoch and its end offset. If there is no earlier one, it returns `epoch` and the start
+ * offset of the oldest known epoch. Undefined if `epoch` is -1 (unknown) or later than `leaderEpoch`.
  */
 export function endOfEpoch(
   log: ReplicaLog,

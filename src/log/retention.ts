@@ -7,10 +7,12 @@ import { replicateFrom } from './replication';
 import { bytesOfLog, segmentsOf } from './segments';
 
 /**
- * The time (ms) at which the oldest segment exceeds retention.ms, or Infinity if it never does. Returns 0 if the
- * segment is already below the log start offset, for example after DeleteRecords.
+ * The time (ms) at which the oldest segment exceeds retention.ms. Returns 0 if the segment is already below the log
+ * start offset, for example after DeleteRecords. Returns Infinity if the topic does not delete by age, if the segment
+ * is empty, or while the high watermark is below the segment's end.
  */
 export function oldestSegmentExpiryMs(log: ReplicaLog, oldest: OldestSegment, config: LogConfig): number {
+  // `maxTimestampMs` is -1 if the segment is empty.
   // `nextSegment` is the base offset of the second segment; undefined if the log has only one.
   const { maxTimestampMs, nextSegment } = oldest;
   if (nextSegment !== undefined && nextSegment <= log.startOffset) return 0;
@@ -30,18 +32,22 @@ export function mayBeTooLarge({ nextSegment }: OldestSegment, config: LogConfig)
  * as their leader.
  */
 export function deleteOldSegments(turn: Turn, partition: Partition): void {
-  const before = turn.replicaLogs(partition);
-  const log = before.get(partition.leader) ?? emptyLog(partition.leader);
+  const logsBefore = turn.replicaLogs(partition);
+  const log = logsBefore.get(partition.leader) ?? emptyLog(partition.leader);
   const found = oldSegments(turn, partition, log);
   if (!found) return;
   const { endOffset, config } = found;
   const startOffset = Math.max(log.startOffset, endOffset);
-  const leader = { ...log, startOffset, firstSegment: endOffset };
+  // `firstSegment` is the base offset of the oldest segment that remains.
+  const newLeaderLog = { ...log, startOffset, firstSegment: endOffset };
   const deletion: Deletion = { fromOffset: log.startOffset, endOffset: startOffset, ...(config && { config }) };
-  replicateFrom(turn, partition, before, leader, startOffset > log.startOffset ? { deletion } : {});
+  replicateFrom(turn, partition, logsBefore, newLeaderLog, startOffset > log.startOffset ? { deletion } : {});
 }
 
-/** The end offset of the segments to delete, and the retention setting that the last of these segments exceeds. */
+/**
+ * The end offset of the segments to delete; undefined if there are none. `config` is the retention setting that the
+ * last of these segments exceeds. It is missing if that segment is below the log start offset.
+ */
 function oldSegments(
   view: ClusterView,
   partition: Partition,

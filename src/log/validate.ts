@@ -6,7 +6,7 @@ import { type Failure, failure } from '../protocol/errors';
 import type { RecordBatch } from '../protocol/recordBatch';
 import { decodeRecords } from '../protocol/records';
 
-/** The error of one record, with its index in the batch. */
+/** The error of one record. The fields have Kafka's names: `batchIndex` is the record's index in its batch. */
 export interface RecordError {
   readonly batchIndex: number;
   readonly batchIndexErrorMessage: string;
@@ -18,7 +18,7 @@ export interface InvalidRecords extends Failure {
 
 const maxListedErrors = 3;
 
-/** LogValidator.validateKey: a compacted log accepts no record without a key. */
+/** Refuses records without a key in a compacted topic (LogValidator.validateKey). Internal topics are not checked. */
 export function validateRecords(
   view: ClusterView,
   { topic, partition, leader }: Partition,

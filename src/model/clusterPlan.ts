@@ -12,8 +12,9 @@ export interface ControllerPlan {
   readonly clusterId?: string | undefined;
   /** KRaft: ids of the quorum's voters. Those that are also brokers have both roles. */
   readonly voters?: readonly number[] | undefined;
-  /** The id of the active controller. In KRaft, `epoch` is its leader epoch. */
+  /** The id of the active controller. */
   readonly activeId?: number | undefined;
+  /** KRaft: the leader epoch of the active controller. */
   readonly epoch?: number | undefined;
   /** KRaft: finalized levels by feature name. Features that are not listed are off. */
   readonly features?: Readonly<Record<string, number>> | undefined;

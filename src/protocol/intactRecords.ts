@@ -1,7 +1,7 @@
 import { CorruptBatchError } from './recordBatch';
 import { decodeRecords, type LogRecord } from './records';
 
-/** Returns a batch's records up to the first damaged one. */
+/** Returns a batch's records. It stops without an error before the first damaged record. */
 export function* intactRecords(batch: Parameters<typeof decodeRecords>[0]): Iterable<LogRecord> {
   try {
     yield* decodeRecords(batch);

@@ -19,7 +19,7 @@ import { type ChangeCounts, TransactionWriter } from './writer';
  */
 export class ClusterSession implements ClusterHost {
   readonly view: ClusterStore['view'];
-  /** What this session has committed. A later error does not undo it. */
+  /** Counts committed write requests, and records written to users' topics. A later error does not undo them. */
   committed: ChangeCounts = { requests: 0, records: 0 };
   /** The cached time of the next due event, ms; undefined if it must be computed, because the cluster has changed. */
   nextDueMs: number | undefined;
@@ -167,7 +167,7 @@ export class ClusterSession implements ClusterHost {
 
   private isEventDue(): boolean {
     const clock = this.time.clock();
-    if (this.time.isStopped) return false;
+    if (this.time.isStopped) return false; // The clock has stopped before due events that would never end.
     const presentMs = this.time.currentMs(clock);
     if (this.nextDueMs === undefined) {
       this.view.nowMs = clock.nowMs;
@@ -203,6 +203,7 @@ export class ClusterSession implements ClusterHost {
           for (const [name, value] of Object.entries(clockMeta())) this.store.setMeta(name, value);
           const hasRecords = writer.emittedCount > atStart.emitted;
           const hasClockChanged = this.view.nowMs !== atStart.nowMs || this.hasSetMeta;
+          // Undo stores each transaction with `hasEffect`, but it counts only the commands with `isChange`.
           writer.appender.finishCommand({
             hasRecords,
             hasEffect: hasRecords || hasClockChanged || writer.randomState !== atStart.random,

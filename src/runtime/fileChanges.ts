@@ -23,15 +23,19 @@ export class FileChanges {
     return this.changes;
   }
 
-  /** Whether another process has written records or moved the cluster's clock since the last call. */
+  /**
+   * Whether another process has written records or moved the cluster's clock since the last call. The first call
+   * returns true.
+   */
   haveOthersChanged(): boolean {
     const { dataVersion: version, view } = this.store;
     if (version === this.checkedVersion) return false;
     this.checkedVersion = version;
     const lastOffset = view.past.lastOffset();
     const isLive = view.meta('clockMode') !== 'manual';
-    // `aheadMs` is how far a live clock is ahead of real time, or the time of a manual clock. In both cases it changes
-    // only if a command moves the clock. 'wallMs' is the real time at which the cluster time was 'nowMs'.
+    // 'wallMs' is the real time at which the cluster time was 'nowMs'. So for a live clock, `aheadMs` is how far the
+    // clock is ahead of real time. For a manual clock, `aheadMs` is the cluster time itself. In both cases it changes
+    // only if a command moves the clock.
     const aheadMs = Number(view.meta('nowMs')) - (isLive ? Number(view.meta('wallMs')) : 0);
     const hasChanged =
       lastOffset !== this.checkedOffset || Math.abs(aheadMs - this.checkedAheadMs) > (isLive ? jitterMs : 0);

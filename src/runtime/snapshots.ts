@@ -47,8 +47,8 @@ export function snapshotsOf(clusterPath: string): readonly Snapshot[] {
 /**
  * Stores the cluster's present state under a name, beside its file.
  * @param forceCommand if given, an earlier snapshot is not replaced, and the error suggests this command
- * @throws ClusterFileError when an earlier snapshot may not be replaced, or the folder is not writable or is controlled
- * by another user
+ * @throws ClusterFileError when an earlier snapshot may not be replaced, when there is no cluster, or when the folder
+ * is not writable or is controlled by another user
  */
 export function saveSnapshot(clusterPath: string, name: string, wallClock: () => number, forceCommand?: string): void {
   requireTrusted(clusterPath);
@@ -72,6 +72,11 @@ export function deleteSnapshot(clusterPath: string, name: string): void {
   withFileErrors(path, 'written', () => unlinkSync(path));
 }
 
+/**
+ * Returns the path of a snapshot.
+ * @throws ClusterFileError when the snapshot does not exist, when another user controls it or the cluster
+ * (`requireTrusted`), or when it is a symbolic link or not a cluster's file (`requireOwnFile`)
+ */
 function requireSnapshot(clusterPath: string, name: string): string {
   const path = pathOf(clusterPath, name);
   requireTrusted(clusterPath);

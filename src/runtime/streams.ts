@@ -10,12 +10,12 @@ import { ChunkCollector } from './wholeText';
 const pipeWaitMs = 5;
 /** How often a sleeping command checks whether it should wake up, ms. */
 const pollMs = 20;
-/** Text is written once it has this size, bytes. */
+/** The size of the buffers for output and input, bytes. */
 const chunkBytes = 1 << 16;
 /** The largest size of a UTF-16 code unit in UTF-8. */
 const maxBytesPerUnit = 3;
 
-/** The reader of the output has closed the pipe, so a command that only prints can stop. */
+/** The program that reads standard output has closed the pipe, so a command that only prints can stop. */
 export class BrokenPipeError extends Error {}
 
 /**
@@ -85,7 +85,10 @@ export class Output {
     if (this.failure?.code === 'EPIPE') throw new BrokenPipeError();
   }
 
-  /** Flushes the buffer. Returns why text was lost, unless the reader closed the pipe or the error was reported. */
+  /**
+   * Flushes the buffer. Returns the error message if a write to standard output has failed. Returns undefined if the
+   * reader only closed the pipe, or if `checkError` has already returned the failure.
+   */
   finish(): string | undefined {
     this.flush();
     return this.failure === undefined || this.failure.code === 'EPIPE' || this.isFailureReported

@@ -19,10 +19,10 @@ export function* batchDamage(view: StateView): Iterable<BatchDamage> {
     const copies = wasCompacted ? cleanedCopies(view, { topicKey: row.topic, partition: row.partition }, batch) : [];
     const topic = row.topicName ?? `topic ${row.topic}, which is deleted,`;
     const where = `${topic}-${row.partition} at offset ${row.base_offset}`;
-    const found = damageOf({ ...batch, bytes: row.bytes });
-    if (found !== undefined) yield { where, found };
+    const damage = damageOf({ ...batch, bytes: row.bytes });
+    if (damage !== undefined) yield { where, found: damage };
     for (const copy of copies) {
-      // A copy is the batch after one log compaction. A negative count means that the whole batch was removed.
+      // A copy is the batch after one log compaction. `recordCount` is negative if that compaction removed the batch.
       const copyDamage = copy.recordCount < 0 ? undefined : damageOf(copy);
       if (copyDamage !== undefined) yield { where, found: `as compaction left it: ${copyDamage}` };
     }

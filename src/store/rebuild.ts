@@ -15,8 +15,8 @@ import { StateView } from './stateView';
  */
 const notReplayedPattern = /^(?:meta|cause|record|batch|cleaned_batch|failed_action|command|before_image|undone_\w+)$/;
 /**
- * This table lists the partitions of each broker. A replay with `isCopy` leaves it empty. So it is compared with the
- * file's table `partition`, not with the replay.
+ * This table lists the partitions of each broker. The replay below leaves it empty to save time (option `isCopy`). So
+ * the file's table `replica` is compared with the file's table `partition`, not with the replay.
  */
 const replicaTable = 'replica';
 
@@ -57,7 +57,7 @@ export function tablesOtherThanReplayed(
 /** SQLite's check stops after this many problems. */
 const maxProblems = 100;
 
-/** The problems that SQLite's own check finds, and missing tables; empty if the file is intact. */
+/** Lists the problems that SQLite's own check finds, missing tables, and unreadable rows of table `failed_action`. */
 export function fileProblems(view: StateView): string[] {
   const rows = view.db.pragma(`quick_check(${maxProblems})`) as { quick_check: string }[];
   const problemCount = rows.filter((row) => row.quick_check !== 'ok').length;
@@ -141,6 +141,7 @@ function haveSameRows(actual: Connection, expected: Connection, table: string): 
     `${pageSize})`;
   const lastKeySql = (condition: string) =>
     `SELECT ${key} FROM "${table}" ${condition} ORDER BY ${key} LIMIT 1 OFFSET ${pageSize - 1}`;
+  // `from` is the primary key of the previous page's last row. It is undefined for the first page.
   const readPage = (db: Connection, from: readonly unknown[] | undefined) =>
     db
       .prepare(pageSql(from ? `WHERE ${afterKeySql}` : ''))

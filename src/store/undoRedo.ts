@@ -25,8 +25,8 @@ interface UndoneRow extends CommandRow {
 
 /**
  * Undoes the latest commands that changed something, and everything since. The tables, the history, the clock and the
- * random generator return to the state before the first of them. Call it in a transaction, and roll back if there are
- * too few commands.
+ * random generator return to the state before the first of them. Call it in a transaction. If there are too few
+ * commands, it changes nothing.
  * @param count the number of commands
  * @returns the kind 'taken' (success) with the undone commands, or 'too-few' with the number of available commands
  */
@@ -34,6 +34,7 @@ export function undoCommands(view: StateView, count: number): UndoRedoResult {
   const rows = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
   const selected = firstChanges(rows, count);
   if (!selected) return tooFew(rows);
+  // Actions that failed after the last undo or redo do not belong between the commands that a redo restores.
   dropFailuresSinceUndo(view);
   let metaAfter: CommandStart['meta'] = metaRows(view);
   for (const row of selected) {
@@ -42,6 +43,7 @@ export function undoCommands(view: StateView, count: number): UndoRedoResult {
   }
   const { id } = selected.at(-1)!;
   const { meta, next: firstRowIds, topicKey: lastTopicRowId } = startOf(selected.at(-1)!);
+  // Commands only add rows to these tables. `historyTables[table]` is the column that numbers the rows.
   for (const table of historyTableNames) {
     const fromClause = `FROM ${table} WHERE ${historyTables[table]} >= ?`;
     view.sql(`INSERT INTO undone_${table} SELECT * ${fromClause}`).run(firstRowIds[table]);
@@ -81,9 +83,9 @@ function redoCommand(view: StateView, replay: Replay, row: UndoneRow, nextRow: U
   const endRowIds = nextRow && startOf(nextRow).next;
   for (const table of historyTableNames) {
     const fromClause = `FROM undone_${table} WHERE ${historyTables[table]} < ?`;
-    const before = endRowIds?.[table] ?? Number.MAX_SAFE_INTEGER;
-    view.sql(`INSERT INTO ${table} SELECT * ${fromClause}`).run(before);
-    view.sql(`DELETE ${fromClause}`).run(before);
+    const endRowId = endRowIds?.[table] ?? Number.MAX_SAFE_INTEGER;
+    view.sql(`INSERT INTO ${table} SELECT * ${fromClause}`).run(endRowId);
+    view.sql(`DELETE ${fromClause}`).run(endRowId);
   }
   const images = new BeforeImages(view);
   const records = view.sql('SELECT data FROM record WHERE offset >= ? ORDER BY offset');
@@ -93,7 +95,8 @@ function redoCommand(view: StateView, replay: Replay, row: UndoneRow, nextRow: U
     replay.apply(record);
   }
   view.sql('INSERT INTO command SELECT id, words, changes, start, bytes FROM undone_command WHERE id = ?').run(row.id);
-  view.sql('INSERT INTO before_image (command, images) VALUES (?, ?)').run(row.id, images.drain());
+  const imagesText = images.drain();
+  view.sql('INSERT INTO before_image (command, images) VALUES (?, ?)').run(row.id, imagesText);
   view.sql('DELETE FROM undone_command WHERE id = ?').run(row.id);
 }
 
@@ -108,6 +111,7 @@ function tooFew(rows: readonly CommandRow[]): UndoRedoResult {
   return { kind: 'too-few', available: rows.filter((row) => row.changes === 1).length };
 }
 
+/** The arguments and start times of those commands that changed something. */
 function changesOf(rows: readonly CommandRow[]): readonly UndoRedoCommand[] {
   return rows
     .filter((row) => row.changes === 1)

@@ -22,7 +22,10 @@ export class TrackedStoryFacts implements StoryFacts {
   controller = { id: noLeader, epoch: 0 };
   beganWithZooKeeper = true;
   phase: MigrationPhase = 'not-started';
-  /** Partitions share equal lists of broker ids, to save memory. Even a big cluster has few different lists. */
+  /**
+   * Lists of broker ids, by their text such as "1,2,3". Partitions with equal lists share one array, to save memory.
+   * Even a big cluster has few different lists.
+   */
   private readonly lists = new Map<string, readonly number[]>();
   private readonly internedLists = new Set<readonly number[]>();
 
@@ -46,6 +49,7 @@ export class TrackedStoryFacts implements StoryFacts {
     return this.topics.get(topicId)?.partitions[partition];
   }
 
+  /** Whether the controller sends its decisions to the brokers in requests, as in ZooKeeper mode. */
   hasControlRequests(): boolean {
     return usesControlRequests(this.beganWithZooKeeper, this.phase);
   }
@@ -84,7 +88,7 @@ export class TrackedStoryFacts implements StoryFacts {
   }
 }
 
-const none: readonly number[] = [];
+const noBrokers: readonly number[] = [];
 
 const stateUpdaters: RecordReaders<[TrackedStoryFacts], void> = {
   RegisterNodeRecord: ({ id, role }, facts) => {
@@ -110,7 +114,7 @@ const stateUpdaters: RecordReaders<[TrackedStoryFacts], void> = {
     for (const [topicId, topic] of facts.topics)
       if (topicName === '' || topicName === topic.name)
         for (const state of topic.partitions)
-          if (state.elr.length > 0) facts.setPartition(topicId, { ...state, elr: none });
+          if (state.elr.length > 0) facts.setPartition(topicId, { ...state, elr: noBrokers });
   },
   ...ignoredRecords('BrokerRegistrationChangeRecord', 'BrokerCatchUpRecord', 'ThrottledFetchRecord'),
   ...ignoredRecords('RegisterControllerRecord', 'FeatureLevelRecord', 'LeaderImbalanceRecord', 'TopicDeletionRecord'),

@@ -7,7 +7,7 @@ const wideCharacters = new RegExp(
   'gu',
 );
 const printableAscii = /^[ -~]*$/;
-/** Extra indentation of a wrapped line from its second line on. */
+/** When `wrapLine` splits a line, all parts but the first get this extra indentation. */
 const continuationIndent = '    ';
 const colourCode = /\u001b\[[0-9;]*m/g;
 
@@ -51,7 +51,7 @@ const unbreakable = /'[^']*'|"(?:\\.|[^"\\])*"| (?!--)/g;
 /**
  * Wraps a command, with a backslash at the end of each line but the last, so that users can paste it. An option stays
  * with its value. A command that already has several lines does not change.
- * @param columns the longest allowed line
+ * @param columns the maximum width of a line. A part that cannot be split may exceed it
  */
 export function wrapCommand(command: string, columns: number): readonly string[] {
   // A command with an escaped space is not wrapped either.
@@ -64,7 +64,7 @@ export function wrapCommand(command: string, columns: number): readonly string[]
 
 /**
  * Wraps an output line between words and indents the further lines. A terminal would break the line within a word.
- * @param columns the longest allowed line
+ * @param columns the maximum width of a line. A long word may exceed it
  */
 export function wrapLine(line: string, columns: number): readonly string[] {
   const [, indent = '', text = ''] = /^( *)(.*)$/s.exec(line) ?? [];
@@ -74,7 +74,7 @@ export function wrapLine(line: string, columns: number): readonly string[] {
   );
 }
 
-/** Cuts a line to the width of the terminal and adds "…". It keeps all colour codes, so that every colour also ends. */
+/** Cuts a line that is wider than `columns`, and adds "…". It keeps all colour codes, so that every colour ends. */
 export function cutLine(line: string, columns: number): string {
   if (displayWidth(line) <= columns) return line;
   let remaining = columns;

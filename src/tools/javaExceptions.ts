@@ -26,7 +26,7 @@ export function classNotFound(className: string): JavaException & { readonly mes
   return { exception: 'java.lang.ClassNotFoundException', message: className };
 }
 
-/** java.lang.RuntimeException, with a message or around another exception. */
+/** java.lang.RuntimeException. Its message is the given text, or the class and message of the given exception. */
 export function runtimeException(cause: JavaException | string): JavaException {
   const message = typeof cause === 'string' ? cause : throwableText(cause);
   return { exception: 'java.lang.RuntimeException', message };

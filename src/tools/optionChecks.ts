@@ -15,6 +15,7 @@ const missingPortMessage = 'Please provide valid host:port like host1:9091,host2
 
 /**
  * Ends the tool with its usage text if an address has no port (ToolsUtils.validatePortOrDie).
+ * @param line the tool's parsed command line
  * @param suffix the end of the message; some tools print a space there
  */
 export function requirePorts<N extends string>(line: CommandLine<N>, servers: string, suffix = ''): void {
@@ -27,7 +28,7 @@ export function requireServers<N extends string>(line: CommandLine<N>, servers: 
   requirePorts(line, servers);
 }
 
-/** Reads an integer in an option's value (Integer.parseInt). Ends the tool with a NumberFormatException otherwise. */
+/** Parses an integer (Integer.parseInt). If the text is invalid, it ends the tool with a NumberFormatException. */
 export function readInt(line: OptionsReader, text: string): number {
   const parsed = parseJavaInt(text);
   return parsed.kind === 'number' ? parsed.value : line.fail('java.lang.NumberFormatException', parsed.message);

@@ -4,6 +4,6 @@ import type { FormatOption } from '../format';
 export interface ExplainOptions extends FormatOption {
   /** The language of the explanation, such as "ko". */
   readonly lang?: string;
-  /** A line that a tool printed. */
+  /** The text to explain: a line of --describe output, a log line, or an error message. */
   readonly line?: string;
 }

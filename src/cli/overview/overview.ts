@@ -26,18 +26,19 @@ export interface ClusterOverview extends PartitionCounts {
   readonly clusterId: string;
   readonly nowMs: number;
   readonly clockMode: ClockMode;
-  /** `available`: the controller is active and can change metadata. With ZooKeeper, the id is that of a broker. */
+  /**
+   * `id` is null if there is no controller. With ZooKeeper, it is the id of a broker. `available` means that the
+   * controller is active and can change metadata.
+   */
   readonly controller: { readonly id: number | null; readonly epoch: number; readonly available: boolean };
   /** Sorted by id. */
   readonly brokers: readonly BrokerOverview[];
-  /**
-   * KRaft's controllers, sorted by id; empty with ZooKeeper. Controllers without a vote in the quorum only observe
-   * (KIP-853).
-   */
+  /** KRaft's controllers, sorted by id; empty with ZooKeeper. */
   readonly controllers: readonly {
     readonly id: number;
     readonly address: string;
     readonly process: ClusterNode['process'];
+    /** True for a voter of the quorum, false for an observer (KIP-853). */
     readonly votes: boolean;
   }[];
   /**
@@ -73,12 +74,14 @@ export interface OverviewScope extends PartitionScope {
  * @param scope by default all partitions except those of internal topics, without events
  */
 export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}): ClusterOverview {
+  // `roles` counts the partitions that each broker leads and stores.
   const { roles, ...partitions } = overviewPartitions(view, scope);
   const { id, epoch } = view.activeController();
   const nodes = view.nodes();
   const quorumVoters = voters(view);
   const stale = staleLeaders(view, partitions.partitions);
   const { translate = english } = scope;
+  // `clientPlace` is the network in which the clients run (KAFKA_LAB_FROM). It decides which addresses they can reach.
   const badAddresses = wrongAddresses(view, clientPlace()).map((each) => ({ ...each, text: translate(each.text) }));
   return {
     profile: view.profile.id,

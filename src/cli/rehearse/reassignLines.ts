@@ -5,7 +5,11 @@ import type { Canvas } from '../overview/canvas';
 import { limitedTable, longDurationText, wrapText } from './lines';
 import type { Move, Reassignment } from './reassign';
 
-/** What a plan does: a summary, the traffic of the brokers, and the partitions. Those with a problem come first. */
+/**
+ * Describes what a reassignment plan does: a summary, a table of the brokers' traffic, and a table of the partitions.
+ * Partitions with a problem come first.
+ * @param showAll if false, a long table shows only its first rows
+ */
 export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint, translate } = canvas;
   const { brokers, partitions, isComplete } = result;
@@ -17,7 +21,7 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: bo
         paint.good(
           translate(['The plan completes: {0}, {1} to copy', countPhrase(partitions.length, 'partition'), bytes]),
         ),
-        translate(durationOf(result)),
+        translate(durationOrHint(result)),
         ...(problemMoves.length > 0
           ? [paint.warning(translate(['{0} less safe afterwards', countPhrase(problemMoves.length, 'partition')]))]
           : []),
@@ -45,9 +49,10 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: bo
   yield* limitedTable([['Partition'], ['Replicas'], ['Leader'], ['To copy'], ['Problem']], rows, canvas, showAll);
 }
 
-function durationOf({ brokers: [busiest], throttle, durationMs }: Reassignment): Phrase {
-  // No broker has data to copy. A cluster from `kafka-lab init --like` knows the sizes of logs only from
-  // kafka-log-dirs.
+/** Says how long the plan takes, or what the user must add to find that out. */
+function durationOrHint({ brokers: [busiest], throttle, durationMs }: Reassignment): Phrase {
+  // `busiest` is undefined if no broker has data to copy. The sizes may only be unknown: `kafka-lab init --like` needs
+  // the output of kafka-log-dirs for them.
   if (!busiest)
     return ['If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe'];
   if (throttle === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];

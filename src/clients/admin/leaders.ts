@@ -45,7 +45,8 @@ export function lookupTimeout({ environment }: AdminClient, callName: string): J
  * Sends requests to the leaders of partitions (PartitionLeaderStrategy). A missing partition, or one whose leader does
  * not answer, gets its own error. The results have the order of the partitions.
  * @param ask sends a request to one broker about partitions that it leads, and returns the results in their order
- * @throws CallFailed
+ * @param isRetry true in the second and last attempt, after a leader has left the cluster
+ * @throws CallFailed if a call fails, except after a timeout or an unsupported request: those become a `Failure`
  */
 export function askLeaders<P extends TopicPartition, R>(
   admin: AdminClient,
@@ -99,8 +100,9 @@ export const leaderLookupErrors: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Like `askLeaders`. But since 3.x, partitions that are missing or have no leader are looked up again until the
- * client's timeout (AdminApiDriver). So a leader that is elected meanwhile still answers.
+ * Like `askLeaders`, but repeats the requests after one of the `leaderLookupErrors`, until the client's timeout
+ * (AdminApiDriver). So a leader that is elected meanwhile still answers. Clients without `retriesLeaderLookup`, such as
+ * 2.8, do not repeat them.
  * @throws CallFailed
  */
 export function askLeadersWithRetries<P extends TopicPartition, R extends Pick<Failure, 'errorCode'>>(
@@ -115,7 +117,9 @@ export function askLeadersWithRetries<P extends TopicPartition, R extends Pick<F
   const deadline = new RetryDeadline(clock, admin.timeoutMs);
   const indexesToRetry = () => [...answers.keys()].filter((index) => leaderLookupErrors.has(answers[index]!.errorCode));
   for (let indexes = indexesToRetry(); indexes.length > 0; indexes = indexesToRetry()) {
-    if (!deadline.pauseUntilChange()) {
+    // Wait for a change in the cluster before the next attempt.
+    const hadTimeLeft = deadline.pauseUntilChange();
+    if (!hadTimeLeft) {
       const failed = failure('REQUEST_TIMED_OUT', lookupTimeout(admin, callName).message);
       for (const index of indexes) answers[index] = failed;
       break;

@@ -7,9 +7,11 @@ import { replicaListProblem } from './replicaLists';
 
 /**
  * Adds the new replicas and marks the old ones for removal (ReplicationControlManager.changePartitionReassignment,
- * PartitionReassignmentReplicas). `change` completes the reassignment as soon as the ISR allows it. Without new
- * replicas, this can be at once. As in Kafka, the target is compared with all present replicas, even during another
- * reassignment. `addingReplicas` and `removingReplicas` each keep their old value if the new list is empty.
+ * PartitionReassignmentReplicas). As in Kafka, the target is compared with all present replicas, even during another
+ * reassignment. If no replica is added, `addingReplicas` keeps its old value. If none is removed, `removingReplicas`
+ * keeps its old value.
+ * @param change applies a change to a partition. It also completes the reassignment if the ISR allows that. So a
+ * reassignment without new replicas can complete at once
  */
 export function startReassignment(
   turn: Turn,

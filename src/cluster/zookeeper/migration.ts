@@ -11,17 +11,23 @@ import { removeTopic } from './deletions';
 import { kraftHasTakenOver, leaderWhileMigrating, migrationPhases } from './migrationState';
 import { zxidOf } from './zxids';
 
-/* A migration from ZooKeeper to KRaft (KIP-866), and its rollback. "Phase N" means `migrationPhases[N]`. */
+/*
+ * A migration from ZooKeeper to KRaft (KIP-866), and its rollback. The phases are: 0 not-started,
+ * 1 controllers-provisioned, 2 brokers-in-migration-mode, 3 dual-write, 4 brokers-in-kraft, 5 finalised.
+ */
 
 const controllerCount = 3;
 
 /** Phase 1: starts three KRaft controllers in migration mode. They wait for the brokers. */
-export function provisionControllers(turn: Turn, kraft: Profile): void {
+export function provisionControllers(turn: Turn, kraftProfile: Profile): void {
   const controllers = controllerIdsAndPorts(controllerCount);
   const voters = votersText(controllers);
   for (const controller of controllers) {
-    const properties = { ...fillPlaceholders(kraft.controllerProperties, controller, voters), ...migrationProperties };
-    const directoryId = newDirectoryId(turn.random, kraft);
+    const properties = {
+      ...fillPlaceholders(kraftProfile.controllerProperties, controller, voters),
+      ...migrationProperties,
+    };
+    const directoryId = newDirectoryId(turn.random, kraftProfile);
     for (const record of runningNodeRecords(controller, 'controller', properties, turn.nowMs, directoryId))
       turn.emit(record);
   }
@@ -45,9 +51,10 @@ export function finalizeController(turn: Turn, controller: ClusterNode): void {
  */
 export function takeOver(turn: Turn, controllerId: number): void {
   for (const topic of turn.deletingTopics()) removeTopic(turn, topic);
+  const quorumLeader = leaderWhileMigrating(turn);
   // `unlisted` counts the metadata log's records that the history does not store: the records so far, one
   // LeaderChangeMessage, and the records copied from ZooKeeper. Count them before the phase changes.
-  const unlisted = unstoredRecordCount(leaderWhileMigrating(turn), turn.nowMs) + 1 + countRecordsToCopy(turn);
+  const unlisted = unstoredRecordCount(quorumLeader, turn.nowMs) + 1 + countRecordsToCopy(turn);
   const epoch = turn.activeController().epoch + 1;
   turn.emit({ type: 'ControllerChangeRecord', controllerId, epoch, sinceMs: turn.nowMs, unlisted });
   enterPhase(turn, 'dual-write');
@@ -65,7 +72,7 @@ export function removeQuorum(turn: Turn): void {
   if (hadTakenOver) electController(turn);
 }
 
-/** Rollback from KRaft brokers: running brokers open sessions in ZooKeeper again. */
+/** Rollback from phase 4: unregisters the brokers from the quorum. Running brokers register in ZooKeeper again. */
 export function registerInZooKeeper(turn: Turn): void {
   for (const broker of turn.nodes().filter(isBroker)) {
     if (broker.registered) turn.emit({ type: 'UnregisterBrokerRecord', brokerId: broker.id });
@@ -111,7 +118,7 @@ export function enterKraft(turn: Turn, broker: ClusterNode): void {
 }
 
 /** Rollback to ZooKeeper only: removes the migration settings from a broker's server.properties. */
-export function leaveMigration(turn: Turn, broker: ClusterNode, zooKeeper: Profile): void {
+export function leaveMigration(turn: Turn, broker: ClusterNode, zooKeeperProfile: Profile): void {
   const {
     'node.id': id,
     'process.roles': _roles,
@@ -121,7 +128,8 @@ export function leaveMigration(turn: Turn, broker: ClusterNode, zooKeeper: Profi
     'zookeeper.metadata.migration.enable': _enable,
     ...rest
   } = broker.properties;
-  const { 'zookeeper.connect': connect, 'zookeeper.connection.timeout.ms': timeout } = zooKeeper.serverProperties;
+  const { 'zookeeper.connect': connect, 'zookeeper.connection.timeout.ms': timeout } =
+    zooKeeperProfile.serverProperties;
   turn.emit({
     type: 'NodeConfigRecord',
     id: broker.id,
@@ -154,7 +162,7 @@ export function registerWithQuorum(turn: Turn): void {
   }
 }
 
-/** Sets the phase. The metadata offset is -1 until the quorum has taken over. */
+/** Stores the new phase with the end offset of the metadata log. That offset is -1 before phase 3. */
 export function enterPhase(turn: Turn, phase: MigrationPhase): void {
   const hasMetadataLog = migrationPhases.indexOf(phase) >= migrationPhases.indexOf('dual-write');
   turn.emit({ type: 'MigrationRecord', phase, metadataOffset: hasMetadataLog ? metadataEndOffset(turn) : -1 });

@@ -10,7 +10,10 @@ import type { AclsVersion } from './versions';
  * on the hash codes of enum constants (see constantHashes).
  */
 export interface AclOrders {
-  /** Orders the resources and entries from the command line. */
+  /**
+   * Orders the resources and entries from the command line. It merges the `sets` of entries of each resource. There can
+   * be two sets, because --producer and --consumer each add one.
+   */
   orderRequested(resources: readonly RequestedAcls[]): readonly ResourceAcls[];
   /** Orders the printed entries, which the tool collects in a set. */
   orderLines(lines: readonly string[]): readonly string[];
@@ -24,6 +27,7 @@ export interface AclOrders {
  */
 export function aclOrders({ hashPositions }: AclsVersion, options: AclsOptions): AclOrders {
   if (!hashPositions) return plainOrders;
+  // The positions of the permission types and of the pattern types depend on the command line.
   const hashingOptions = { optionCounts: options.optionCounts, resourceCount: options.resources.length };
   const hashes = constantHashes(
     hashPositions,
@@ -75,7 +79,7 @@ function byResource(acls: readonly AclBinding[]): readonly ResourceAcls[] {
   return [...groups.values()];
 }
 
-/** The orders up to 3.9: the tool collects items in a mutable set or map and then copies them to an immutable one. */
+/** The orders of the Scala tool. It collects items in a mutable set or map and then copies them to an immutable one. */
 function scalaOrders(hashes: ConstantHashes): AclOrders {
   const [hashEntry, hashResource] = [entryHash(hashes), resourceHash(hashes)];
   const inCopyOrder = <T>(items: readonly T[], hash: (item: T) => number) =>

@@ -20,6 +20,7 @@ export const brokerApiVersions: Tool = (context) =>
     context,
     parseBrokerApiVersionsOptions(context.argv, context.profile),
     (options) => run(context, options),
+    // The Scala tool lets the JVM print an uncaught exception. The Java tool prints the exception itself.
     versions[context.profile.toolVersion].isScala ? failInJvm : failUncaught,
   );
 
@@ -37,6 +38,7 @@ function run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApi
       message: `Request METADATA failed on brokers ${nodes}`,
     });
   }
+  // LimitReached ends a command that kafka-lab does not simulate, here an endless wait.
   if (brokers.length === 0)
     throw new LimitReached('the metadata of this broker lists no brokers. The real tool waits until it lists one');
   const clientApis = apiVersions(context.profile.id);

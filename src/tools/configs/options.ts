@@ -28,6 +28,7 @@ export interface ConfigsOptions extends BootstrapOptions {
 }
 
 function readEntityTypes(line: Line, version: ConfigsVersion): readonly string[] {
+  // Options such as --topic and --user-defaults select an entity type too. Each entry is [option name, entity type].
   const typeFlags = [...version.entityOptions, ...defaultEntityFlags].filter(([name]) => line.has(name));
   return [...line.texts('entity-type'), ...typeFlags.map(([, type]) => type)];
 }
@@ -42,7 +43,7 @@ function readEntityNames(line: Line, version: ConfigsVersion): readonly string[]
   ];
 }
 
-/** Whether the host exists. Kafka resolves the name. kafka-lab accepts only localhost, '' and IP addresses. */
+/** Whether a name is localhost, '' or looks like an IP address. Kafka resolves the name instead. */
 function isHost(name: string): boolean {
   return /^\d{1,10}(\.\d{1,3}){0,3}$|^[\da-f.]*:[\da-f:.]*$|^localhost$|^$/i.test(name);
 }
@@ -73,9 +74,9 @@ function checkNames(line: Line, version: ConfigsVersion, types: readonly string[
         line.illegalArgument(`The entity name for ${types[0]} must be a valid IP or resolvable host, but it is: ${ip}`);
     }
   }
-  const hasDefaults = types.some((type) => ['users', 'clients', 'brokers', 'ips'].includes(type));
+  const typeHasDefaultEntity = types.some((type) => ['users', 'clients', 'brokers', 'ips'].includes(type));
   if (line.has('describe')) {
-    if (version.refusesMissingDefaultEntity && !hasDefaults && line.has('entity-default')) {
+    if (version.refusesMissingDefaultEntity && !typeHasDefaultEntity && line.has('entity-default')) {
       line.illegalArgument(`--entity-default must not be specified with --describe of ${types.join(',')}`);
     }
     if (types.includes('broker-loggers') && !hasName) {
@@ -83,13 +84,13 @@ function checkNames(line: Line, version: ConfigsVersion, types: readonly string[
     }
     return;
   }
-  if (hasDefaults && readEntityNames(line, version).length === 0) {
+  if (typeHasDefaultEntity && readEntityNames(line, version).length === 0) {
     line.illegalArgument(
       `${version.missingNamePrefix}-name or default entity must be specified with --alter of ` +
         'users, clients, brokers or ips',
     );
   }
-  if (!hasDefaults && !hasName)
+  if (!typeHasDefaultEntity && !hasName)
     line.illegalArgument(`${version.missingNamePrefix} name must be specified with --alter of ${types.join(',')}`);
   if (line.count('add-config', 'add-config-file') === 2) {
     line.illegalArgument('Only one of --add-config or --add-config-file must be specified');
@@ -124,8 +125,10 @@ export function parseConfigsOptions(argv: readonly string[], profile: ToolProfil
     options: version.options,
     read: (line) => {
       line.helpOrVersion(version.about);
+      // `count` says how many of these options are given.
       if (line.count('alter', 'describe') !== 1)
         line.usage('Command must include exactly one action: --describe, --alter');
+      // --describe cannot be combined with these options.
       line.reject('describe', ['add-config', 'delete-config']);
       const types = readEntityTypes(line, version);
       const repeated = types.filter((type, i) => types.indexOf(type) !== i);
@@ -137,7 +140,7 @@ export function parseConfigsOptions(argv: readonly string[], profile: ToolProfil
       const hasName = names.some((name) => name !== '');
       checkNames(line, version, types, hasName);
       if (line.has('zookeeper')) warnOfZooKeeperOption(line);
-      // The real tool makes the next checks after it has started its work, so their errors count as command errors.
+      // The real tool makes the next checks after it has started its work, so it prints their errors in another format.
       line.endOptionChecks();
       const connection = {
         zookeeper: line.text('zookeeper'),

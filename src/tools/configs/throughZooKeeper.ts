@@ -33,6 +33,7 @@ type Entity = readonly { readonly type: string; readonly name: string | undefine
 export function configsThroughZooKeeper(context: ToolContext, connectString: string, options: ConfigsOptions): void {
   const admin = orThrow(ZooKeeperAdmin.connect(context, connectString));
   const parts = options.entityTypes.map((type, index) => ({ type, name: options.entityNames[index] }));
+  // For a client of a user, the user comes first.
   const entity: Entity = parts.length === 2 && parts[0]!.type === 'clients' ? [parts[1]!, parts[0]!] : parts;
   if (options.action === 'describe') describe(context, admin, entity);
   else alter(context, admin, entity, options);
@@ -40,7 +41,8 @@ export function configsThroughZooKeeper(context: ToolContext, connectString: str
 
 function describe(context: ToolContext, admin: ZooKeeperAdmin, entity: Entity): void {
   const [root] = entity;
-  if (root?.type === 'brokers') requireBrokersStopped(context, admin, root.name ?? '', 'describe brokers', '');
+  if (root?.type === 'brokers')
+    requireBrokersStopped(context, admin, root.name ?? '', 'describe brokers', /* changesText */ '');
   const allUsers = root?.type === 'users' && root.name === undefined && entity.length === 1;
   for (const each of expandEntity(admin, entity)) {
     const configs = configsOf(admin, each);
@@ -76,6 +78,7 @@ function requireAllowedThroughZooKeeper(
   deleted: readonly string[],
 ): void {
   const { type, name } = entity[0]!;
+  // Since 3.0, --zookeeper is only for settings that brokers need before they start.
   if (versions[context.profile.toolVersion].restrictsZooKeeperAccess) {
     const properties = javaPropertiesOrder([...added.keys()]).map((key) => `${key}=${added.get(key)}`);
     const changes =
@@ -105,17 +108,20 @@ function requireAllowedThroughZooKeeper(
   throw new Thrown(illegalArgument(`${message} ${condition}. ${info}`));
 }
 
-/** Since 3.0, the tool reads or changes a broker's znode only while that broker is stopped. '' means all brokers. */
+/**
+ * Since 3.0, the tool reads or changes a broker's znode only while that broker is stopped.
+ * @param name the broker's id. With '', all brokers must be stopped
+ */
 function requireBrokersStopped(
   context: ToolContext,
   admin: ZooKeeperAdmin,
   name: string,
-  verb: string,
-  changes: string,
+  actionText: string,
+  changesText: string,
 ): void {
   if (!versions[context.profile.toolVersion].restrictsZooKeeperAccess) return;
   const running = admin.liveBrokers();
-  const message = `requirement failed: --bootstrap-server option must be specified to ${verb}${changes}`;
+  const message = `requirement failed: --bootstrap-server option must be specified to ${actionText}${changesText}`;
   const info =
     'Broker configuration operations using ZooKeeper are only supported if the affected broker(s) are not running.';
   if (name !== '' ? !running.includes(Number(name)) : running.length === 0) return;

@@ -6,7 +6,10 @@ import { type PartitionAssignment, readPlan } from './plan';
 import type { AdminSession } from './session';
 import { clearAllThrottles } from './throttles';
 
-/** Runs --verify (verifyAssignment). Removes the throttles if no reassignment is running in the cluster. */
+/**
+ * Runs --verify (verifyAssignment). It removes the throttles if no reassignment is running in the cluster, and the
+ * plan's moves between log directories have ended. With --preserve-throttles it never removes them.
+ */
 export function verify(session: AdminSession, planJson: string, preservesThrottles: boolean): void {
   const { targets, moves: logDirMoves } = readPlan(session.context, planJson);
   const ongoing = session.reassignments();
@@ -55,8 +58,8 @@ export function statusLines(
 }
 
 /**
- * The current replicas of a partition (topicDescriptionFutureToState). The real tool's range check accepts a partition
- * number that is one too high, and the tool then fails. This bug is reproduced.
+ * The current replicas of a partition (topicDescriptionFutureToState). The real tool's range check is off by one: it
+ * accepts a partition number equal to the number of partitions. The tool then fails. kafka-lab reproduces this bug.
  */
 function replicasAt(partitions: readonly (readonly number[])[] | undefined, partition: number): readonly number[] {
   if (!partitions || partitions.length < partition) return [];

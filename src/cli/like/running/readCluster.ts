@@ -10,7 +10,7 @@ import type { ReadOnlyConnection } from './readingConnection';
 const topicsPerRequest = 500;
 /** A voter that has not fetched for this time (ms) is dead. A running voter fetches twice a second. */
 const voterTimeoutMs = 10_000;
-const controllerTimeoutMs = 15_000;
+const listReassignmentsTimeoutMs = 15_000;
 
 /**
  * Reads the brokers and all topics with their partitions into `cluster`. If a part cannot be read, the functions of
@@ -20,6 +20,7 @@ export async function readMetadata(
   connection: ReadOnlyConnection,
   cluster: SavedCluster,
 ): Promise<Response<'Metadata'>> {
+  // `topics: null` asks for all topics.
   const metadata = await connection.sendRequest('Metadata', { topics: null, allowAutoTopicCreation: false });
   for (const { nodeId, rack } of metadata.brokers) {
     cluster.brokers.set(nodeId, { dynamicConfigs: new Map() });
@@ -29,7 +30,7 @@ export async function readMetadata(
     if (!isOkElseRecordGap(cluster, errorCode, 'whole topics', name!)) continue;
     cluster.topics.set(name!, {
       // Error messages show `location`. A running cluster has no file and line, so they show the topic's name.
-      location: verbatim(name!),
+      location: verbatim(name!), // A verbatim text is not translated.
       topicId: topicId === zeroUuid ? undefined : topicId,
       isMarkedForDeletion: false,
       partitions: new Map(partitions.map((each) => [each.partitionIndex, partitionOf(each)])),
@@ -37,13 +38,14 @@ export async function readMetadata(
     if (name === offsetsTopic && partitions.some(({ leaderId }) => leaderId === noLeader))
       recordGap(cluster, 'offsets of groups', ['a partition of {0} has no leader', offsetsTopic]);
   }
+  // `connection.versions` is the broker's ApiVersions response.
   const { apiKeys, finalizedFeatures = [] } = connection.versions;
   cluster.apiVersions = new Map(apiKeys.map(({ apiKey, maxVersion }) => [apiKey, maxVersion]));
   const features = Object.fromEntries(finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]));
   cluster.controllerPlan = {
     clusterId: metadata.clusterId ?? undefined,
     features: finalizedFeatures.length > 0 ? features : undefined,
-    // With KRaft, Metadata reports a random broker as the controller.
+    // Only KRaft brokers support DescribeQuorum. With KRaft, Metadata reports a random broker as the controller.
     activeId: connection.maxVersionOf('DescribeQuorum') === undefined ? metadata.controllerId : undefined,
   };
   // From version 2 on, DescribeCluster can list fenced brokers, which Metadata leaves out.
@@ -55,6 +57,7 @@ export async function readMetadata(
   return metadata;
 }
 
+/** A partition in a response. Each string is a list of broker ids, such as "1,2,3". */
 interface PartitionInfo {
   readonly leaderId: number;
   readonly replicaNodes: string;
@@ -117,7 +120,7 @@ export async function readTopicConfigs(connection: ReadOnlyConnection, cluster: 
 /** Reads the running reassignments. With ZooKeeper only the controller answers. */
 export async function readReassignments(connection: ReadOnlyConnection, cluster: SavedCluster): Promise<void> {
   const { errorCode, topics } = await connection.sendRequest('ListPartitionReassignments', {
-    timeoutMs: controllerTimeoutMs,
+    timeoutMs: listReassignmentsTimeoutMs,
   });
   if (!isOkElseRecordGap(cluster, errorCode, 'running reassignments')) return;
   for (const { name, partitions } of topics)
@@ -139,7 +142,8 @@ export async function readQuorum(connection: ReadOnlyConnection, cluster: SavedC
   const { currentVoters, leaderId, leaderEpoch } = quorum;
   const voters = currentVoters.map(({ replicaId }) => replicaId).sort((one, other) => one - other);
   cluster.controllerPlan = { ...cluster.controllerPlan, voters, activeId: leaderId, epoch: leaderEpoch };
-  const nowMs = Math.max(...currentVoters.map(({ lastFetchTimestamp = -1 }) => lastFetchTimestamp));
+  const latestFetchMs = Math.max(...currentVoters.map(({ lastFetchTimestamp = -1 }) => lastFetchTimestamp));
   for (const { replicaId, lastFetchTimestamp = -1 } of currentVoters)
-    if (replicaId !== leaderId && nowMs - lastFetchTimestamp > voterTimeoutMs) cluster.deadVoters.add(replicaId);
+    if (replicaId !== leaderId && latestFetchMs - lastFetchTimestamp > voterTimeoutMs)
+      cluster.deadVoters.add(replicaId);
 }

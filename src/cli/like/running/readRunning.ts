@@ -16,27 +16,28 @@ const parallelReads = 16;
 type Read<T> = (connection: ReadOnlyConnection, cluster: SavedCluster) => Promise<T>;
 
 /**
- * Reads a running cluster. The result's `gaps` list the parts that could not be read.
- * @param configFile a client.properties
- * @throws CliRefusal if none of the addresses answers
+ * Reads a running cluster, so that `kafka-lab init --like` can copy it. The result's `gaps` list the parts that could
+ * not be read.
+ * @param configFile the path of a client.properties file
+ * @throws CliRefusal if the client library cannot be loaded, or if no address answers with a list of running brokers
  */
 export async function readRunningCluster(
   bootstrap: readonly Address[],
   configFile: string | undefined,
 ): Promise<SavedCluster> {
-  const kafka = await clientLibrary().catch((error) => {
+  const library = await clientLibrary().catch((error) => {
     throw error instanceof RealClusterError ? new CliRefusal(error.phrase) : error;
   });
   const options = configFile === undefined ? {} : await connectionOptions(configFile);
   const cluster = emptySavedCluster();
   const readFrom = <T>(address: Address, read: Read<T>): Promise<T | ConnectionError> =>
-    new ReadOnlyConnection(kafka, address, options)
+    new ReadOnlyConnection(library, address, options)
       .whileConnected((connection) => read(connection, cluster))
       .catch((error) => (error instanceof ConnectionError ? error : Promise.reject(error)));
   // If the connection fails, the copy continues without this part. The gap is reported to the user later.
-  const readPart = async (part: ClusterPart, address: Address, read: Read<void>, name?: string) => {
+  const readPart = async (part: ClusterPart, address: Address, read: Read<void>, brokerId?: string) => {
     const failure = await readFrom(address, read);
-    if (failure) recordGap(cluster, part, failure.phrase, name);
+    if (failure) recordGap(cluster, part, failure.phrase, brokerId);
   };
   const failures: Message[] = [];
   for (const address of bootstrap) {
