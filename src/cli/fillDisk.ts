@@ -29,7 +29,7 @@ export function addFillDiskCommand(fault: Command, context: CliContext): void {
     .action((ids: readonly number[], { dir }: { readonly dir?: string }) => {
       const session = context.open();
       changeNodes(session, causeOf(context), 'broker', ids, (turn, broker) => fillDisk(turn, broker, dir));
-      // Run the timers that take full directories offline now, so that one undo reverts them with this command.
+      // Timers take the full directories offline. Run them now, so that one undo also reverts their changes.
       session.advance(0);
     });
 }

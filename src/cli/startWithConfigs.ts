@@ -38,7 +38,7 @@ export function startWithConfigs(
     if (!catalog.broker.has(name) && !name.startsWith('listener.name.') && changes[name] !== '')
       throw new CliRefusal(['{0} is not a setting of brokers. Look for it with: kafka-lab explain {0}', name]);
   }
-  // The new values may contain the placeholders {id} and {port}.
+  // The new values may contain the placeholders {id} and {port}. The placeholder {voters} is replaced with nothing.
   const merged = Object.entries({ ...broker.properties, ...fillPlaceholders(changes, broker, /* voters */ '') });
   const lines = Object.fromEntries(merged.filter(([name]) => changes[name] !== ''));
   const properties = broker.role === 'combined' ? withControllerListener(lines, controllerPort(broker)) : lines;
@@ -48,8 +48,8 @@ export function startWithConfigs(
       reason: 'invalid-setting',
       ...invalid,
     });
-  // The broker's port follows its new listeners. But a broker in a container keeps the port that the container
-  // publishes.
+  // The broker gets the port of its new external listener. But a broker in a container keeps the port that the
+  // container publishes.
   const port = broker.container ? undefined : externalListener(listenersIn(properties))?.port;
   turn.emit({ type: 'NodeConfigRecord', id, properties, ...(port !== undefined && { port }) });
   return startNode(turn, turn.node(id)!);

@@ -1,5 +1,6 @@
 /** Differences between releases in org.apache.kafka.clients.admin.AdminClientConfig. */
 export interface AdminClientDefinitions {
+  /** Whether a new client logs a warning for each property that it does not use (only in 2.8). */
   readonly warnsOfUnknownConfigs: boolean;
   /** Whether the values of security.protocol and metadata.recovery.strategy are validated (not in 2.8). */
   readonly checksProtocols: boolean;

@@ -37,8 +37,10 @@ export type PartitionErrorLookup = (topicPartition: TopicPartition) => Failure |
  */
 export function ensureInTransaction(turn: Turn, write: TransactionalWrite): Answer<PartitionErrorLookup> {
   const { producer, partitions, clientSupport } = write;
+  // The leader can add partitions only if the cluster's feature transaction.version is at least 2.
   const leaderAdds = clientSupport === 'is-added' && transactionVersion(turn) >= 2;
   const problems = new Map<string, Failure>();
+  // The leader asks the coordinator, unless it already knows a transaction of this epoch or a newer producer epoch.
   const toVerify = partitions.filter((partition) => {
     if (!isVerificationEnabled(turn, partition.leader) && !leaderAdds) return false;
     const producerState = rememberedProducer(turn, partition, producer.producerId);

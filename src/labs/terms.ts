@@ -6,47 +6,47 @@ import { commandsOf, type Lab, type Part } from './lab';
 export type LabTerms = Pick<Lab['front'], 'id' | 'title' | 'requires' | 'teaches'>;
 
 /**
- * Terms and tools that a lab uses, but that neither the lab nor one that it requires has taught. A word counts as
- * a term only if some other lab lists it in `teaches`. Each entry of `teaches` has the spellings of one term. Every
- * Kafka tool is checked, even if no lab lists it.
- * @param others all labs; the lab itself may be among them
+ * Returns a message for each term or tool that a lab uses, but that neither this lab nor its required labs teach. A
+ * word counts as a term only if some other lab lists it in `teaches`. Each entry of `teaches` has the spellings of one
+ * term. Every Kafka tool is checked, even if no lab lists it.
+ * @param allLabs may include `lab`
  */
-export function untaughtTerms(lab: Lab, others: readonly LabTerms[]): readonly Message[] {
+export function untaughtTerms(lab: Lab, allLabs: readonly LabTerms[]): readonly Message[] {
   const taughtTerms = new Set(
-    withPrerequisites(lab.front, others)
+    withPrerequisites(lab.front, allLabs)
       .flatMap(({ teaches }) => teaches.flat())
       .map(lower),
   );
   const text = proseOf(lab);
-  const terms = others
+  const terms = allLabs
     .filter(({ id }) => id !== lab.front.id)
     .flatMap(({ title, teaches }) => teaches.map((spellings) => ({ title, spellings })));
-  const found = terms.flatMap(({ title, spellings }): Message[] => {
+  const termMessages = terms.flatMap(({ title, spellings }): Message[] => {
     if (spellings.some((each) => taughtTerms.has(lower(each)))) return [];
     const used = spellings.find((each) => occursIn(each, text));
     return used === undefined ? [] : [['"{0}" is used before it was taught: by "{1}"', used, title]];
   });
   const tools = toolsIn(commandsOf(lab).join('\n')).filter((name) => !taughtTerms.has(name));
   return [
-    ...new Map(found.map((message) => [english(message), message])).values(),
+    ...new Map(termMessages.map((message) => [english(message), message])).values(),
     ...tools.map((name): Message => ['{0} is used before it was taught: no required lab has it in "teaches"', name]),
   ];
 }
 
 /** Required labs that do not exist. */
-export function unknownLabs(lab: Lab, others: readonly LabTerms[]): readonly string[] {
-  return lab.front.requires.filter((id) => !others.some((other) => other.id === id));
+export function unknownLabs(lab: Lab, allLabs: readonly LabTerms[]): readonly string[] {
+  return lab.front.requires.filter((id) => !allLabs.some((other) => other.id === id));
 }
 
 /** A lab, and all labs that it requires directly or indirectly. */
 function withPrerequisites(
   lab: LabTerms,
-  others: readonly LabTerms[],
+  allLabs: readonly LabTerms[],
   seen: readonly string[] = [],
 ): readonly LabTerms[] {
   if (seen.includes(lab.id)) return [];
-  const prerequisites = lab.requires.flatMap((id) => others.filter((other) => other.id === id));
-  return [lab, ...prerequisites.flatMap((each) => withPrerequisites(each, others, [...seen, lab.id]))];
+  const prerequisites = lab.requires.flatMap((id) => allLabs.filter((other) => other.id === id));
+  return [lab, ...prerequisites.flatMap((each) => withPrerequisites(each, allLabs, [...seen, lab.id]))];
 }
 
 function proseOf(lab: Lab): string {

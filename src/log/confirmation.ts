@@ -20,7 +20,7 @@ export interface WritePosition {
 /**
  * The state of a write with acks=all (DelayedProduce.tryComplete, Partition.checkEnoughReplicasReachOffset). The write
  * is `confirmed` once the leader's high watermark has passed its last record, unless the ISR is too small then. It
- * fails if another broker has become the leader, but not after a new leader epoch with the same leader.
+ * fails if another broker has become the leader. A new leader epoch with the same leader does not make it fail.
  */
 export function writeStatus(view: ClusterView, position: WritePosition): 'waiting' | 'confirmed' | Failure {
   const current = view.partitionById(position.topicId, position.partition);
@@ -42,7 +42,7 @@ function statusOnLeader(view: ClusterView, partition: Partition, { leaderEpoch, 
     : 'confirmed';
 }
 
-/** Adds a record to the history, which says that the producer got a successful response for this write. */
+/** Stores in the history that the producer got a successful response for this write. */
 export function acknowledge(turn: Turn, { topicId, partition, leaderEpoch, baseOffset }: WritePosition): void {
   turn.emit({ type: 'AcknowledgeRecord', topicId, partitionId: partition, leaderEpoch, baseOffset });
 }

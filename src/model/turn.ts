@@ -28,7 +28,7 @@ export interface Turn extends ClusterView, BatchStorage, FailureStorage {
   readonly laggingFollowers: Set<number>;
   /** Offset of the next record. It serves as broker epoch in KRaft and as zxid in ZooKeeper. */
   nextOffset(): number;
-  /** Emits a record. The change of a partition needs the partition's state before it. */
+  /** Adds a record to the history. A PartitionChangeRecord also needs the partition's state before the change. */
   emit(record: PlainRecord): void;
   emit(record: PartitionChangeRecord, before: Partition): void;
   /** Runs `action`, returns its result, and rolls back everything that it changed, random numbers included. */
@@ -45,8 +45,8 @@ export interface DueEvent {
    */
   readonly periodic?: true | 'elects';
   /**
-   * Set if the event is a client's timeout. If that client runs in the process that moves the clock, it is still alive.
-   * Then `recordHeartbeat` is called instead of `run`.
+   * Set if the event is a client's timeout. A client that runs in the process that moves the clock is still alive and
+   * must not time out. For such a client, `recordHeartbeat` is called instead of `run`.
    */
   readonly client?: { readonly id: string; recordHeartbeat(turn: Turn): void };
   run(turn: Turn): void;
@@ -57,13 +57,13 @@ export interface DueEvent {
  * decisions that differ between the modes are here. Operations emit records and never wait.
  */
 export interface Controller {
-  /** A controller is active and can write. Otherwise requests to it time out. */
+  /** Whether a controller is active and can write. Otherwise requests to it time out. */
   isAvailable(view: ClusterView): boolean;
-  /** The controller answers read requests. In KRaft the last leader does so even without a majority. */
+  /** Whether the controller answers read requests. In KRaft the last leader does so even without a majority. */
   answersReads(view: ClusterView): boolean;
   /**
-   * The controller sends requests to brokers (LeaderAndIsr, UpdateMetadata, StopReplica). KRaft's brokers read the
-   * metadata log instead.
+   * Whether the controller sends requests to brokers (LeaderAndIsr, UpdateMetadata, StopReplica). KRaft's brokers read
+   * the metadata log instead.
    */
   readonly sendsRequests: boolean;
   /**
@@ -84,13 +84,13 @@ export interface Controller {
 
 /** Leaders, ISRs and replicas of partitions. */
 export interface PartitionControl {
-  /** A partition without any replica is accepted (`--replica-assignment :`). */
+  /** Whether a partition without any replica is accepted (`--replica-assignment :`). */
   readonly allowsEmptyReplicaList: boolean;
-  /** A replica moves to another directory only after the controller knows about it (KIP-858). */
+  /** Whether a replica moves to another directory only after the controller knows about it (KIP-858). */
   readonly tracksReplicaDirs: boolean;
   /** Creates partitions from their replicas, by partition number. A partition without a live replica has no leader. */
   start(turn: Turn, topic: Pick<Topic, 'topicId' | 'name'>, assignments: ReadonlyMap<number, readonly number[]>): void;
-  /** Runs an election that a command asked for. Returns why it failed. */
+  /** Runs an election that a command asked for. Returns the error if it fails. */
   elect(turn: Turn, partition: Partition, type: ElectionType): Failure | undefined;
   /** Gives leadership back to preferred replicas, as the periodic check does. */
   balanceLeaders(turn: Turn): void;
@@ -98,7 +98,7 @@ export interface PartitionControl {
   firstBalanceMs(view: ClusterView, intervalMs: number): number;
   /** Elects out-of-sync replicas if the configuration allows it, for one topic or for all. */
   electUnclean(turn: Turn, topic?: string): void;
-  /** Starts a reassignment to these replicas. With null it cancels the current one. Returns why it was refused. */
+  /** Starts a reassignment to these replicas. Null cancels the current one. Returns the error if it is refused. */
   reassign(
     turn: Turn,
     partition: Partition,
@@ -126,7 +126,7 @@ export type CreationCheck = 'count' | 'name' | 'existing' | 'configs' | 'replica
 export interface TopicControl {
   /** The order of the checks of a new topic. The first failure is reported. */
   readonly creationChecks: readonly CreationCheck[];
-  /** Why a topic cannot have this number of partitions, however it is created. */
+  /** The error if a topic cannot have this number of partitions. It applies to every way of creating a topic. */
   partitionCountProblem(partitions: number): Failure | undefined;
   /** What is wrong with the replicas of a new topic. `configs` is the number of its configurations. */
   assignmentProblem(assignments: Assignments, configs: number): Failure | undefined;
@@ -141,7 +141,8 @@ export interface TopicControl {
    */
   isOverloaded(turn: Turn, partitions: number): boolean;
   /**
-   * A request that creates partitions is answered once each of them has a leader (ZooKeeper's DelayedCreatePartitions).
+   * Whether the response to a request that creates partitions waits until each of them has a leader
+   * (DelayedCreatePartitions in ZooKeeper mode).
    */
   readonly creationWaitsForLeaders: boolean;
   /**
@@ -178,9 +179,9 @@ export interface TopicControl {
 
 /** Brokers' sessions: ephemeral znodes, or registrations and heartbeats. */
 export interface SessionControl {
-  /** The configuration with the session timeout. */
+  /** The name of the configuration that sets the session timeout. */
   readonly timeoutConfig: string;
-  /** A controller or ZooKeeper is available to open and end broker sessions. */
+  /** Whether a controller or ZooKeeper is available to open and end broker sessions. */
   canOpenAndEnd(view: ClusterView): boolean;
   /** Cluster time (ms) at which a broker's session ends if the broker is silent from now on. */
   endMs(view: ClusterView, broker: ClusterNode): number;
@@ -209,13 +210,13 @@ export interface SessionControl {
 
 /** The KRaft quorum. A ZooKeeper cluster has one only during its migration. */
 export interface QuorumControl {
-  /** The metadata is in the quorum's log, which brokers follow. False with ZooKeeper, even during a migration. */
+  /** Whether brokers get the metadata from the quorum's log. False with ZooKeeper, even during a migration. */
   readonly holdsMetadata: boolean;
   /** The default number of separate controllers in a new cluster. */
   readonly defaultControllers: number;
   /** The quorum's leader. During a migration it exists before it becomes the active controller. */
   leader(view: ClusterView): ActiveController;
-  /** Enough controllers run to elect one. Always true in ZooKeeper mode. */
+  /** Whether enough controllers run to elect one. Always true in ZooKeeper mode. */
   hasMajority(view: ClusterView): boolean;
   /** The next election of a controller that is due. */
   nextElection(view: ClusterView): DueEvent | undefined;
@@ -237,10 +238,10 @@ export interface FeatureControl {
 
 /** The znodes that Kafka uses. */
 export interface ZnodeControl {
-  /** ZooKeeper runs. It stops only when the migration to KRaft is finalized. */
+  /** Whether ZooKeeper runs. It stops only when the migration to KRaft is finalized. */
   isUp(view: ClusterView): boolean;
-  /** Each live broker has an ephemeral znode. */
+  /** Whether each live broker has an ephemeral znode. */
   readonly hasEphemeralBrokerZnodes: boolean;
-  /** The controller reacts when an ephemeral znode disappears, and processes the requests under /admin. */
+  /** Whether the controller reacts when an ephemeral znode disappears, and processes the requests under /admin. */
   readonly areWatchedByController: boolean;
 }

@@ -13,6 +13,7 @@ import { receiveLeaderAndIsr } from './zooKeeperBroker';
 
 /** A broker applies the changes of the metadata log that it has not seen yet (ReplicaManager.applyDelta). */
 export function applyMetadata(cluster: LoggedCluster, node: LoggedNode): void {
+  // `memory` is the state of the node's process. `isReady` means that the broker has loaded its logs.
   const { unappliedPartitions, isReady } = node.memory;
   if (unappliedPartitions.size === 0 || !isReady || !cluster.hasControllerLink(node)) return;
   const changed = [...unappliedPartitions];
@@ -35,7 +36,7 @@ export function applyMetadata(cluster: LoggedCluster, node: LoggedNode): void {
   fenceSlowFetches(cluster, node, states);
   const replicasInRole = (isLeader: boolean): readonly Replica[] => {
     const inRole = localPartitions.filter(({ state }) => (state.leader === node.id) === isLeader);
-    // Kafka collects the partitions topic by topic.
+    // Kafka fills a HashMap topic by topic. The first topic decides its initial capacity, which affects the order.
     const ofFirstTopic = inRole.filter(({ topicKey }) => topicKey === inRole[0]!.topicKey);
     return javaMapOrder(inRole, ofFirstTopic.length).map((each) => replicaOn(node, each));
   };

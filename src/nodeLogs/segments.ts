@@ -7,7 +7,8 @@ import { logFailedShrink } from './replicas';
 import { type LoggedNode, type LoggedPartition, type Replica, replicaLogOf } from './state';
 
 // What a broker logs about the files of its replicas: kafka.log.UnifiedLog. A name such as 'rolls' selects a group of
-// log lines in fixtures/logs. A segment is identified by its base offset, for example in `firstSegment`.
+// log lines in fixtures/logs. The objects after that name hold the values for these lines. `peer` is the leader from
+// which a follower fetches. A segment is identified by its base offset, for example in `firstSegment`.
 
 type SegmentFile = Segment & { readonly fileName: string; readonly modifiedMs: number };
 
@@ -27,14 +28,17 @@ export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
   const { leader: writerId, leaderEpoch: epoch, baseOffset: startOffset } = record;
   const before = replicaLogOf(partition, writerId);
   const endOffset = record.lastOffset + 1;
+  // Remember which replicas had the leader's whole log until this append.
   for (const id of partition.state.replicas)
     if (replicaLogOf(partition, id).endOffset === startOffset)
       (partition.caughtUpMs ??= new Map()).set(id, cluster.nowMs);
   const range = { topicKey: partition.topicKey, partition: partition.partition, epoch, startOffset, endOffset };
+  // If the batch is the first one of a new segment, remember its offset. `updateLog` logs the roll for each replica.
   if (startOffset > before.firstSegment && cluster.view.batchPositionAt('first', range)?.segment === startOffset)
     (partition.rollOffsets ??= []).push(startOffset);
   const lineage = extendLineage(before.lineage, epoch, startOffset);
   updateLog(cluster, partition, { ...before, broker: writerId, endOffset, lineage });
+  // The writer has missed an election, so no follower fetches from it. It tries to shrink the ISR, and fails.
   if (writerId !== partition.state.leader) logFailedShrink(cluster, partition, writerId);
 }
 
@@ -45,19 +49,20 @@ export function logReplicaLogs(record: ReplicaLogsRecord, cluster: LoggedCluster
   const peer = { id: partition.state.leader };
   for (const log of record.logs) {
     const replica = cluster.nodes.get(log.broker)?.localReplicas.get(partition);
-    const offset = record.truncations?.find(({ broker }) => broker === log.broker)?.fromOffset;
+    const truncationOffset = record.truncations?.find(({ broker }) => broker === log.broker)?.fromOffset;
     // A log without records has no leader epoch to compare. The follower learns only from a failed fetch that it is
     // ahead of the leader.
-    if (replica && offset !== undefined && replica.log.startOffset === replica.log.endOffset)
+    if (replica && truncationOffset !== undefined && replica.log.startOffset === replica.log.endOffset)
       cluster.writeForReplica(replica, 'ahead-of-leader', {
         peer,
         offset: log.endOffset,
         files: segmentFilesOf(cluster, replica),
       });
-    else if (replica && offset !== undefined) {
-      const truncatedSegment = segmentFilesOf(cluster, replica, { ...replica.log, endOffset: offset }).at(-1)!;
-      const commonEpoch = epochAt(replica.log, Math.max(0, offset - 1));
-      const losesCommitted = replica.log.highWatermark > offset;
+    else if (replica && truncationOffset !== undefined) {
+      const truncatedLog = { ...replica.log, endOffset: truncationOffset };
+      const truncatedSegment = segmentFilesOf(cluster, replica, truncatedLog).at(-1)!;
+      const commonEpoch = epochAt(replica.log, Math.max(0, truncationOffset - 1));
+      const losesCommitted = replica.log.highWatermark > truncationOffset;
       const leaderWatermark = Math.min(replica.log.endOffset, replicaLogOf(partition, peer.id).highWatermark);
       const watermarkSegment = segmentFilesOf(cluster, replica, {
         ...replica.log,
@@ -72,9 +77,9 @@ export function logReplicaLogs(record: ReplicaLogsRecord, cluster: LoggedCluster
           leaderWatermark,
           watermarkSegment,
           dropsToLeaderWatermark,
-          dropsToTruncationOffset: leaderWatermark > offset,
+          dropsToTruncationOffset: leaderWatermark > truncationOffset,
         },
-        { peer, offset, commonEpoch, losesCommitted, truncatedSegment },
+        { peer, offset: truncationOffset, commonEpoch, losesCommitted, truncatedSegment },
       );
     }
     // `log` is the new state and `replica.log` the old one. A follower that is behind the leader's log start offset
@@ -113,11 +118,11 @@ function logDeletion(cluster: LoggedCluster, replica: Replica, log: ReplicaLog, 
   if (files.length === allFiles.length) cluster.writeForReplica(replica, 'rolls', { offset: log.firstSegment });
   if (config) {
     let bytesLeft = allFiles.reduce((sum, { bytes }) => sum + bytes, 0);
-    const limit = { limit: config.value, isSize: config.name === 'retention.bytes', offset };
+    const retention = { limit: config.value, isSize: config.name === 'retention.bytes', offset };
     for (const file of files) {
       bytesLeft -= file.bytes;
       const progress = { bytesLeft, isFirst: file === files[0], isLast: file === files.at(-1) };
-      cluster.writeForReplica(replica, 'segment-expires', limit, progress, file);
+      cluster.writeForReplica(replica, 'segment-expires', retention, progress, file);
     }
   } else cluster.writeForReplica(replica, 'segments-below-start', { offset, files });
   cluster.schedule(replica.node, deleteDelayMs(cluster, replica.node), () => deleteFiles(cluster, replica, files, ''));

@@ -9,7 +9,7 @@ export type ActionHandler = ((action: PageAction) => void) | undefined;
 
 interface BarProps {
   readonly scene: Scene;
-  /** The page shows the present state from a server. False for a past state, and for a page saved as a file. */
+  /** Whether the page shows the present state from a server. False for a past state, and for a page saved as a file. */
   readonly isLive: boolean;
   readonly isConnected: boolean;
   readonly onAction: ActionHandler;
@@ -102,6 +102,7 @@ function Clock({ scene, isRunning }: { readonly scene: Scene; readonly isRunning
 function HealthSummary({ scene }: { readonly scene: Scene }) {
   const { problems, lostRecords, brokers, controller, staleLeaders = [] } = scene;
   const { offline, underMinIsr, underReplicated } = problems;
+  // A stale leader still acts as the leader, although another broker was elected.
   const withTwoLeaders = [...new Set(staleLeaders.map(({ topic, partition }) => `${topic}-${partition}`))];
   const unavailableIds = brokers.filter(({ state }) => state !== 'alive').map(({ id }) => id);
   // A chip is a small coloured label. The count `underMinIsr` includes the offline partitions.

@@ -4,7 +4,7 @@ import { wrapColumn } from './lineBreaks';
 const overallWidth = 80;
 const separatorWidth = 2;
 
-function placeholder(option: JoptOption): string {
+function argumentPlaceholder(option: JoptOption): string {
   const { argument } = option;
   if (argument === undefined) return '';
   const type = argument.oneOf === undefined ? argument.type : `[${argument.oneOf.join(',')}]`;
@@ -12,9 +12,9 @@ function placeholder(option: JoptOption): string {
   return argument.required ? ` <${inside}>` : ` [${inside}]`;
 }
 
-function describe(option: JoptOption): string {
-  const fallback = option.argument?.defaultValue;
-  return fallback === undefined ? option.description : `${option.description} (default: ${fallback})`.trim();
+function descriptionOf(option: JoptOption): string {
+  const defaultValue = option.argument?.defaultValue;
+  return defaultValue === undefined ? option.description : `${option.description} (default: ${defaultValue})`.trim();
 }
 
 const maxLength = (texts: readonly string[]): number => Math.max(...texts.map((text) => text.length));
@@ -30,7 +30,10 @@ export function joptHelp(options: readonly JoptOption[]): readonly string[] {
   const rows = [
     [title, 'Description'],
     ['-'.repeat(title.length), '-----------'],
-    ...sorted.map((option) => [`${requiredMark(option)}--${option.name}${placeholder(option)}`, describe(option)]),
+    ...sorted.map((option) => [
+      `${requiredMark(option)}--${option.name}${argumentPlaceholder(option)}`,
+      descriptionOf(option),
+    ]),
   ] as [string, string][];
   const optionLimit = Math.min((overallWidth - separatorWidth) / 2, maxLength(rows.map(([left]) => left)));
   const descriptionLimit = Math.min(

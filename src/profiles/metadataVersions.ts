@@ -6,7 +6,7 @@ export interface MetadataVersion {
   readonly level: number;
   /** Such as "4.3-IV0". */
   readonly name: string;
-  /** It introduced records that older releases cannot read, so a downgrade across it is impossible. */
+  /** Whether this level introduced records that older releases cannot read, so a downgrade across it is impossible. */
   readonly changesMetadata: boolean;
 }
 
@@ -14,15 +14,15 @@ export interface MetadataVersion {
 const firstLevels =
   '3.0-IV1* 3.1-IV0 3.2-IV0* 3.3-IV0 3.3-IV1* 3.3-IV2* 3.3-IV3* 3.4-IV0* 3.5-IV0 3.5-IV1 3.5-IV2* 3.6-IV0 3.6-IV1* ' +
   '3.6-IV2* 3.7-IV0* 3.7-IV1 3.7-IV2* 3.7-IV3 3.7-IV4 3.8-IV0 3.9-IV0';
-const levelsOf41 = '4.0-IV0 4.0-IV1* 4.0-IV2 4.0-IV3 4.1-IV0 4.1-IV1 4.2-IV0 4.2-IV1';
+const laterLevelsIn41 = '4.0-IV0 4.0-IV1* 4.0-IV2 4.0-IV3 4.1-IV0 4.1-IV1 4.2-IV0 4.2-IV1';
 /**
  * The levels after 3.9. A release also has unfinished levels of the next release. The entry '2.8' applies to all
  * releases before 4.1, and has the levels that 3.9 knows.
  */
 const laterLevels = byRelease<string>({
   '2.8': '4.0-IV0* 4.0-IV1',
-  '4.1': levelsOf41,
-  '4.3': `${levelsOf41} 4.3-IV0* 4.4-IV0`,
+  '4.1': laterLevelsIn41,
+  '4.3': `${laterLevelsIn41} 4.3-IV0* 4.4-IV0`,
 });
 
 /** The levels that a release knows, from the oldest to the unreleased ones. */
@@ -48,7 +48,7 @@ export function metadataVersionNamed(profile: Profile, name: string): MetadataVe
   );
 }
 
-/** The last level of each release before 3.0-IV1, the first level of KRaft. These levels have a name but no number. */
+/** The last level of each release before KRaft, which begins with 3.0-IV1. These levels have a name but no number. */
 const levelsBeforeKraft =
   '0.8.0 0.8.1 0.8.2 0.9.0 0.10.0-IV1 0.10.1-IV2 0.10.2-IV0 0.11.0-IV2 1.0-IV0 1.1-IV0 2.0-IV1 2.1-IV2 2.2-IV1 ' +
   '2.3-IV1 2.4-IV1 2.5-IV0 2.6-IV0 2.7-IV2 2.8-IV1 3.0-IV0';
@@ -65,6 +65,7 @@ export function versionBeforeKraft(profile: Profile, name: string): string | und
     .slice(0, name.startsWith('0.') ? 3 : 2)
     .join('.');
   const last = levelsBeforeKraft.split(' ').find((level) => level.split('-')[0] === release.split('-')[0]);
+  // A name with "-IV" is kept if it is not after the release's last level. Any other name means that last level.
   return last !== undefined && release.includes('-IV') && release <= last ? release : last;
 }
 

@@ -11,8 +11,8 @@ const pageSize = 250;
 /** The records of the history, or of a part of it, oldest first. Reads them in pages. */
 export function* history(file: Statements, filter: HistoryFilter = {}): Iterable<HistoryEntry> {
   const { firstOffset = 0, lastOffset = Number.MAX_SAFE_INTEGER, partition, topicId, type } = filter;
-  // The filters for a partition and a topic search in the record's JSON text. They also keep the record types that may
-  // affect the partition or topic without naming it.
+  // To filter by partition or topic, the query searches the record's JSON text (`data`). It also keeps the record types
+  // that may affect the partition or topic without naming it.
   const conditions = [
     'offset BETWEEN $from AND $to',
     ...(partition !== undefined

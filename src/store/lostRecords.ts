@@ -22,23 +22,24 @@ interface EpochOffset {
 }
 
 /**
- * The number of acknowledged records that no authoritative log has any more. The map's keys are
- * "<topic key>-<partition>". Internal topics and records below the log start offset do not count. The function needs
- * only one index search for each partition and leader epoch.
+ * For each partition, the number of acknowledged records that no authoritative log has any more. The map's keys are
+ * "<topic key>-<partition>", where the topic key is the topic's numeric id in the SQLite tables. Internal topics and
+ * records below the log start offset do not count. The function needs only one index search for each partition and
+ * leader epoch.
  */
 export function lostRecords(view: StateView): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   const rows = view.sql('SELECT DISTINCT topic, partition FROM acknowledged').all();
-  for (const { topic: key, partition: number } of rows as { topic: number; partition: number }[]) {
-    const topic = view.topicByKey(key);
-    const partition = isInternalTopic(topic.name) ? undefined : view.partition(topic, number);
-    const count = partition ? countIn(view, partition) : 0;
-    if (count > 0) counts.set(`${key}-${number}`, count);
+  for (const { topic: topicKey, partition: partitionId } of rows as { topic: number; partition: number }[]) {
+    const topic = view.topicByKey(topicKey);
+    const partition = isInternalTopic(topic.name) ? undefined : view.partition(topic, partitionId);
+    const count = partition ? countLostRecords(view, partition) : 0;
+    if (count > 0) counts.set(`${topicKey}-${partitionId}`, count);
   }
   return counts;
 }
 
-function countIn(view: StateView, partition: Partition): number {
+function countLostRecords(view: StateView, partition: Partition): number {
   const [firstLog = emptyLog(partition.leader), ...others] = authoritativeLogs(partition, view.replicaLogs(partition));
   const batchesInGap = view.sql(
     `SELECT b.leader_epoch AS epoch, b.base_offset AS first, b.last_offset AS last FROM batch b

@@ -12,7 +12,9 @@ export function producerReaders(
     file().sql('INSERT OR REPLACE INTO counter (name, value) VALUES (?, ?)').run(name, value);
   };
   return {
+    // A broker takes a block of ids. `nextProducerId` is the first id after the block.
     ProducerIdsRecord: ({ nextProducerId }) => setCounter('nextProducerId', nextProducerId),
+    // A broker gives one id of its block to a producer.
     ProducerIdRecord: ({ brokerId, producerId }) => setCounter(lastProducerIdCounter(brokerId), producerId),
   };
 }

@@ -7,6 +7,7 @@ import type { StateView } from './stateView';
 
 /** The records of a topic that a leader refused and never accepted later, in the order of their first attempt. */
 export function* refusedWrites(view: StateView, topic: Topic): Iterable<RefusedWrite> {
+  // The table `refused` has a row for each refused batch. If the topic has none, the history need not be read.
   if (!view.sql('SELECT 1 FROM refused WHERE topic = ? LIMIT 1').get(topic.key)) return;
   const findBatch = view.sql('SELECT 1 FROM batch WHERE topic = ? AND partition = ? AND checksum = ?');
   for (const entry of history(view, { topicId: topic.topicId, type: 'RefusedWriteRecord' })) {

@@ -9,7 +9,10 @@ export interface TransactionRow {
   readonly state: TransactionState;
   readonly start_ms: number;
   readonly partitions: string;
-  /** A TransactionExtraState (table `txn_memory`), as JSON. Null for a row from schema version 5 or older. */
+  /**
+   * The other fields that the coordinator has in memory (a TransactionExtraState), as JSON from the table `txn_memory`.
+   * Null for a row from schema version 5 or older.
+   */
   readonly memory: string | null;
 }
 

@@ -55,7 +55,10 @@ export class ControlRequests {
 
   constructor(private readonly facts: StoryFacts) {}
 
-  /** The active controller, which sends the requests; undefined if its session has ended. */
+  /**
+   * The active controller, which sends the requests; undefined if its session has ended. During a migration it is a
+   * KRaft node with the role 'controller', which is not registered as a broker.
+   */
   get controllerId(): number | undefined {
     const { id } = this.facts.activeController();
     const node = this.facts.nodes().find((each) => each.id === id);
@@ -70,7 +73,10 @@ export class ControlRequests {
     return readRecord(this.readers, record);
   }
 
-  /** These readers ignore the records of partitions. `addChange` handles those, because it needs the previous state. */
+  /**
+   * One function for each record type. Most types cause no request and are ignored. PartitionRecord and
+   * PartitionChangeRecord are ignored too: `addChange` handles them, because it needs the partition's previous state.
+   */
   private readonly readers: RecordReaders<[], Phrase | undefined> = {
     RegisterBrokerRecord: ({ brokerId }) => {
       this.newBrokerIds.add(brokerId);
@@ -146,6 +152,7 @@ export class ControlRequests {
       this.isDeletion = true;
       stop(id);
     }
+    // The controller also stops a live follower that it removes from the ISR, as in a controlled shutdown.
     for (const id of before.isr) if (id !== before.leader && !after.isr.includes(id) && this.isAlive(id)) stop(id);
     if (hasStopped && isNewEpoch) this.stopReplica.add(topic, after.partition, after.leaderEpoch);
   }

@@ -10,20 +10,20 @@ export class EventRebuilder {
   private readonly facts = new TrackedStoryFacts();
   private readonly story: Story;
   /** The id of the command or timer that wrote the current records. */
-  private cause: number | undefined;
+  private causeId: number | undefined;
   private lastOffset = -1;
 
-  /** @param finishCause called with a cause's id after its last event */
+  /** @param onCauseFinished called after the last event of each command or timer */
   constructor(
     onEvent: StoryListener,
-    private readonly finishCause: (cause: number) => void,
+    private readonly onCauseFinished: (causeId: number) => void,
   ) {
     this.story = new Story(this.facts, onEvent);
   }
 
-  addRecord(record: ClusterRecord, offset: number, cause: number): void {
-    if (this.cause !== cause) this.finish();
-    this.cause = cause;
+  addRecord(record: ClusterRecord, offset: number, causeId: number): void {
+    if (this.causeId !== causeId) this.finish();
+    this.causeId = causeId;
     this.lastOffset = offset;
     const before = 'partitionId' in record ? this.facts.partition(record.topicId, record.partitionId) : undefined;
     this.story.addRecord(record, offset, before);
@@ -32,9 +32,9 @@ export class EventRebuilder {
 
   /** Finishes the events of the current cause. Call this after the last record. */
   finish(): void {
-    if (this.cause === undefined) return;
+    if (this.causeId === undefined) return;
     this.story.finishCause(this.lastOffset);
-    this.finishCause(this.cause);
-    this.cause = undefined;
+    this.onCauseFinished(this.causeId);
+    this.causeId = undefined;
   }
 }

@@ -9,7 +9,7 @@ import { Frames } from './frames';
 import type { ReceivedHeader } from './requestHeader';
 import type { EncodedResponse, Requests } from './requests';
 
-/** Maximum number of bytes that a client may send while it still waits for an answer. */
+/** While a request waits, the connection stops reading from the socket once it has buffered more bytes than this. */
 const maxBufferedBytes = 1 << 20;
 
 export interface ConnectionEvents {
@@ -43,7 +43,7 @@ export class Connection {
   /** If this reason is set, `send` closes the connection after the last answer. */
   private closeReason: Phrase | undefined;
   private isClosed = false;
-  /** Wall time (ms) since which only a part of the next request has arrived. Undefined if there is no such part. */
+  /** If the next request has arrived only in part: the wall time (ms) at which the wait for its rest began. */
   incompleteSinceMs: number | undefined;
 
   constructor(
@@ -78,6 +78,7 @@ export class Connection {
   /** Whether the next request writes records. Such requests share one SQLite transaction, because that is faster. */
   get hasProduceRequest(): boolean {
     const { frame } = this;
+    // The first two bytes are the API key, with the high byte first.
     return this.waiting === undefined && frame !== undefined && frame[0] === 0 && frame[1] === apiKeys.Produce;
   }
 

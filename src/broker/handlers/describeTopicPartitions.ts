@@ -70,7 +70,8 @@ function* describe(
   connection: BrokerConnection,
   names: readonly string[],
 ): Iterable<DescribeTopicPartitionsResponseTopic> {
-  const offline = offlineReplicas(view);
+  const offlineAmong = offlineReplicas(view);
+  // A leader without an address for the client's listener is reported as "no leader".
   const idsWithoutListener = brokersWithoutListener(view, connection);
   const notYetSentToBrokers = view.controller.topics.unannouncedPartitions(view);
   // In ZooKeeper mode the controller sends metadata to the brokers in requests (`sendsRequests`). These requests do not
@@ -100,7 +101,7 @@ function* describe(
           isrNodes: isr,
           eligibleLeaderReplicas: knowsElr ? elr : null,
           lastKnownElr: knowsElr ? lastKnownElr : null,
-          offlineReplicas: offline(replicas),
+          offlineReplicas: offlineAmong(replicas),
         })),
       };
     }

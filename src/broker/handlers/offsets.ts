@@ -41,8 +41,10 @@ export const offsetCommitHandler: Handler<'OffsetCommit'> = {
 };
 
 /**
- * What the client's version of TxnOffsetCommit supports (KIP-890). 'is-added': the broker adds the partition to the
- * transaction itself. 'knows-abortable': the client knows the error TRANSACTION_ABORTABLE. 'earlier': neither.
+ * What the client's version of TxnOffsetCommit supports (KIP-890).
+ * - 'is-added': the broker itself adds the group's partition of __consumer_offsets to the transaction.
+ * - 'knows-abortable': the client knows the error TRANSACTION_ABORTABLE.
+ * - 'earlier': neither.
  */
 function transactionSupport(apiVersion: number): TransactionSupport {
   if (apiVersion >= 5) return 'is-added';
@@ -72,7 +74,7 @@ export const txnOffsetCommitHandler: Handler<'TxnOffsetCommit'> = {
       const refusal =
         problemOf(offsetsPartition)?.errorCode ?? coordinatorProblem(currentTurn, groupId, connection.nodeId);
       return refusal === 'NONE'
-        ? commit.answer(currentTurn, request)
+        ? commit.answer(currentTurn, /* producer */ request)
         : commit.response(commitError(currentTurn, refusal));
     });
   },
@@ -146,7 +148,10 @@ class Commit {
     );
   }
 
-  /** Each partition gets its own error or `outcome`, which is the result of the write. */
+  /**
+   * Builds the response. Each partition gets `outcome`, the result of the whole commit. But an unknown partition always
+   * keeps its own error, and other refused partitions keep theirs if `outcome` is NONE.
+   */
   response(outcome: ErrorCode): TxnOffsetCommitResponse {
     const keepsOwnError = (refusal: ErrorCode) =>
       refusal === 'UNKNOWN_TOPIC_OR_PARTITION' || (refusal !== 'NONE' && outcome === 'NONE');

@@ -26,8 +26,8 @@ export const describeUserScramCredentialsHandler: Handler<'DescribeUserScramCred
         const message = `Cannot describe SCRAM credentials for the same user twice in a single request: ${user}`;
         return { user, ...failure('DUPLICATE_RESOURCE', message), credentialInfos: [] };
       }
-      const missing = `Attempt to describe a user credential that does not exist: ${user}`;
-      const status = credentialInfos.length > 0 ? noError : failure('RESOURCE_NOT_FOUND', missing);
+      const notFoundMessage = `Attempt to describe a user credential that does not exist: ${user}`;
+      const status = credentialInfos.length > 0 ? noError : failure('RESOURCE_NOT_FOUND', notFoundMessage);
       return { user, ...status, credentialInfos };
     });
     return { errorCode: 'NONE', errorMessage: null, results };
@@ -81,7 +81,7 @@ function alterationProblem(
   // The decoder converts known mechanisms to names. An unknown mechanism remains a number.
   if (changes.some(({ mechanism }) => typeof mechanism === 'number'))
     return failure('UNSUPPORTED_SASL_MECHANISM', 'Unknown SCRAM mechanism');
-  // KRaft allows one change for each user. ZooKeeper mode allows one for each mechanism of a user.
+  // KRaft (this branch) allows one change for each user. ZooKeeper mode allows one for each mechanism of a user.
   if (view.controller.users.rejectsDuplicateUsers) {
     const [first] = changes;
     if (!first) return undefined;

@@ -5,6 +5,7 @@ import type { Handler } from '../handler';
 export const unregisterBrokerHandler: Handler<'UnregisterBroker'> = {
   by: 'controller',
   changesMetadata: true,
-  errorResponse: (_view, _request, noControllerTimeout) => noControllerTimeout,
+  // The response if no controller answers in time.
+  errorResponse: (_view, _request, timeoutFailure) => timeoutFailure,
   answer: (turn, { brokerId }) => turn.controller.sessions.unregister(turn, brokerId) ?? noError,
 };

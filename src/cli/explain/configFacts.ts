@@ -17,18 +17,18 @@ interface ScopedConfig {
   readonly defaultValue: string | null;
   /** Only a broker's configuration has this field. */
   readonly change?: UpdateMode;
-  /** The brokers' configuration that a topic or group falls back to. */
+  /** The name of the broker configuration that applies if a topic or group does not set this one. */
   readonly fallsBackTo?: string;
 }
 
 /** All facts about a configuration. `kafka-lab explain --format json` prints these fields. */
 export interface ConfigFacts {
   readonly name: string;
-  /** Its definition for each entity type that has it. */
+  /** The configuration's definition for each entity type that has it. */
   readonly places: readonly ScopedConfig[];
-  /** Topic configurations that use its value as their default. */
+  /** The topic configurations whose default is the value of this configuration. */
   readonly standsInFor: readonly string[];
-  /** Its effect in this simulation; undefined if it has none. */
+  /** The configuration's effect in this simulation; undefined if it has none. */
   readonly decides: ConfigEffect | undefined;
 }
 

@@ -43,13 +43,13 @@ export function errorIn(errors: readonly ToolError[], line: string): ToolError |
   return findByText(line) ?? (code && findByText(`${code} ${exceptionFacts[code][0]}`));
 }
 
-/** The entry of logs.yaml for a line of a node's log. */
+/** The entry of logs.yaml for a line of a node's log. `installedAt` is the folder of the kafka-lab package. */
 function logSubjectIn(installedAt: string, line: string): LogSubject | undefined {
   const found = subjectOfLine(readLogTexts(installedAt), line);
   return found === undefined ? undefined : readTable(installedAt, 'logs').find(({ subject }) => subject === found);
 }
 
-/** A shorter message is too general to identify its error. */
+/** A message with fewer characters is too general to identify its error. */
 const minMessageLength = 15;
 
 /** The error of Kafka's protocol in a line. It is found by its name, its exception, or its message alone. */
@@ -107,7 +107,7 @@ export async function explainLine(
   const printer = await ExplainPrinter.open(context, lang);
   const entry = logSubjectIn(context.installedAt, line) ?? errorIn(readTable(context.installedAt, 'errors'), line);
   const code = entry ? undefined : protocolErrorIn(line);
-  const found = entry || code ? [] : fieldsIn(readTable(context.installedAt, 'fields'), line);
+  const foundFields = entry || code ? [] : fieldsIn(readTable(context.installedAt, 'fields'), line);
   if (code) {
     const [exception, message] = exceptionFacts[code];
     if (format === 'json') printEnvelope(context.print, 'explain', { error: { title: code, text: message, way: [] } });
@@ -118,7 +118,7 @@ export async function explainLine(
     }
     return undefined;
   }
-  if (!entry && found.length === 0)
+  if (!entry && foundFields.length === 0)
     return printer.translate([
       'kafka-lab does not know this line. Paste a line of --describe output, or an error message of a tool',
     ]);
@@ -136,7 +136,7 @@ export async function explainLine(
       }
       return undefined;
     }
-    const fields = found.map(({ name, value, field }) => ({
+    const fields = foundFields.map(({ name, value, field }) => ({
       name,
       value,
       text: translationOf(field, lang) ?? field.text,

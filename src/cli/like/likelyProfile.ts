@@ -16,16 +16,16 @@ const modeSettings = ['zookeeper.connect', 'process.roles'];
 
 /**
  * The profile that is most similar to the cluster. The criteria, in this order: the same mode (if known), the same
- * printed columns, the same settings. For a running cluster, the API versions decide.
+ * printed columns, the same settings. For a running cluster, only the API versions decide.
  */
 export function likelyProfile(cluster: SavedCluster): ProfileId {
   const { brokers, printedElr: elr, settingNames } = cluster;
   const staticNames = new Set([...brokers.values()].flatMap(({ staticConfigs }) => [...(staticConfigs?.keys() ?? [])]));
-  const foundSettings = modeSettings.filter((name) => staticNames.has(name));
+  const foundModeSettings = modeSettings.filter((name) => staticNames.has(name));
   const distance = (id: ProfileId) => {
     if (cluster.apiVersions) return apiVersionDistance(cluster.apiVersions, id);
     const isOtherMode =
-      foundSettings.length > 0 && !foundSettings.some((name) => name in profiles[id].serverProperties);
+      foundModeSettings.length > 0 && !foundModeSettings.some((name) => name in profiles[id].serverProperties);
     const columns = Math.abs(elrColumns.indexOf(printedElr[id]) - elrColumns.indexOf(elr));
     const { topic, broker } = configCatalog(id);
     const unknownSettings = [...settingNames].filter((name) => !topic.has(name) && !broker.has(name)).length;
@@ -33,7 +33,7 @@ export function likelyProfile(cluster: SavedCluster): ProfileId {
     const missingDefaults = profiles[id].initialDefaultBrokerConfigs.filter((name) =>
       isMissingInSomeTopic(cluster, name),
     ).length;
-    // With --all, a broker prints every setting of its release.
+    // Static settings are known only from `kafka-configs --describe --all`, which prints every setting of the release.
     const missingSettings =
       staticNames.size === 0
         ? 0
@@ -55,6 +55,7 @@ export function apiVersionDistance(offered: ReadonlyMap<number, number>, id: Pro
     apiVersions(id).flatMap(({ key, range }) => (range ? [[key, range.max] as const] : [])),
   );
   let distance = offered.has(apiKeys.DescribeQuorum) === profileVersions.has(apiKeys.DescribeQuorum) ? 0 : weights.mode;
+  // A request that is not offered counts as version -1.
   for (const key of new Set([...offered.keys(), ...profileVersions.keys()]))
     distance += Math.abs((offered.get(key) ?? -1) - (profileVersions.get(key) ?? -1));
   return distance;

@@ -12,8 +12,12 @@ export interface BrokerOverview extends PartitionRoles {
   /** The state of the process on its machine. */
   readonly process: ClusterNode['process'];
   /**
-   * The controller's view. `silent`: the broker sends no heartbeats, but its session has not expired yet. `joining`:
-   * its process runs, but it has no session yet. `fenced`: it is registered without a session. `gone`: not registered.
+   * The state of the broker's session:
+   * - `alive`: the broker has a session and sends heartbeats.
+   * - `silent`: it sends no heartbeats, but its session has not expired yet.
+   * - `joining`: its process runs, but it has no session yet.
+   * - `fenced`: it is registered, but has no session.
+   * - `gone`: it is not registered.
    */
   readonly state: 'alive' | 'fenced' | 'gone' | 'silent' | 'joining';
   /** Cluster time (ms) until the session of a silent broker expires. Null if no session is about to expire. */

@@ -18,7 +18,10 @@ const baseline = 19;
 /** A narrower bar has no room for the word "leader". */
 const minLabelledBarWidth = 70;
 
-/** The colours of the bars. Keep this text: the command finds it in its earlier pictures, in every language. */
+/**
+ * The colours of the bars. Do not change this text: kafka-lab overwrites an existing picture only if the file contains
+ * it. It serves as the marker because it is the same in every language.
+ */
 export const svgMarker = '.lead{fill:#2a74c9}.sync{fill:#a9c9ee}.out{fill:#e4e1d8}.off{fill:#f3b9c2}';
 
 /**
@@ -36,8 +39,8 @@ const style =
  * spaced, because a cluster's clock can jump by hours. A numbered list below the lanes gives their times and causes.
  */
 export function timelineSvg({ moments, partitions }: Timeline, translate: Translator): string {
-  const step = (width - 2 * margin - labelWidth) / Math.max(1, moments.length);
-  const x = (moment: number) => margin + labelWidth + moment * step;
+  const momentWidth = (width - 2 * margin - labelWidth) / Math.max(1, moments.length);
+  const x = (moment: number) => margin + labelWidth + moment * momentWidth;
   const parts: string[] = [];
   let y = headerHeight;
   for (const [name, periods] of partitions) {
@@ -54,9 +57,9 @@ export function timelineSvg({ moments, partitions }: Timeline, translate: Transl
     y += gap;
   }
   const bottom = y;
-  const numbers = moments.map((_, at) => {
-    const rule = `<path class="moment" d="M${round(x(at))} ${headerHeight - 12}V${bottom - gap + 6}"/>`;
-    return rule + text(x(at) + 3, headerHeight - 18, String(at + 1), 'small');
+  const momentMarks = moments.map((_, at) => {
+    const verticalLine = `<path class="moment" d="M${round(x(at))} ${headerHeight - 12}V${bottom - gap + 6}"/>`;
+    return verticalLine + text(x(at) + 3, headerHeight - 18, String(at + 1), 'small');
   });
   y += lineHeight;
   for (const [at, { timeMs, why }] of moments.entries()) {
@@ -71,7 +74,7 @@ export function timelineSvg({ moments, partitions }: Timeline, translate: Transl
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${y}" role="img">` +
     `<title>${translate(['Leaders and ISRs over time'])}</title><style>${style}</style>` +
     `<rect width="${width}" height="${y}" fill="#fff"/>` +
-    `${numbers.join('')}${parts.join('')}</svg>\n`
+    `${momentMarks.join('')}${parts.join('')}</svg>\n`
   );
 }
 

@@ -20,8 +20,9 @@ export class Fetcher {
   ) {}
 
   /**
-   * Fetches the partitions that have no buffered records. Waits at most `limitMs` for the first data. Fetches again
-   * at once if a leader redirects to a closer replica, or if a follower does not have the offset.
+   * Fetches the partitions that have no buffered records. Waits at most `limitMs` for the first data. A response may
+   * change a partition's preferred replica: a leader redirects to a closer replica, or the fetch from a follower fails.
+   * Then a second fetch follows at once, unless a leader has reported an offset as out of range.
    * @param nodeOf the id of the broker from which to read a partition, if that broker answers
    * @returns positions whose offset is not in the leader's log
    */
@@ -76,14 +77,14 @@ export class Fetcher {
 
   /**
    * Seeks back to the first fetched record that `next` has not returned. The leader epoch becomes unknown (-1).
-   * Control records after the last returned record, such as a transaction's end marker, still count as consumed.
+   * If only control records remain, such as a transaction's end marker, there is no seek: they count as consumed.
    */
   seekToUnconsumed(positions: readonly Position[]): void {
     for (const position of positions) {
       const { offset, records } = position;
       position.records = undefined;
-      // `hasNext` advances the position, so the offset from before the call is written back.
-      if (records && hasNext(records)) Object.assign(position, { offset, leaderEpoch: -1 });
+      // `skipRecord` advances the position, so the offset from before the call is written back.
+      if (records && skipRecord(records)) Object.assign(position, { offset, leaderEpoch: -1 });
     }
   }
 
@@ -175,8 +176,11 @@ export class Fetcher {
   }
 }
 
-/** Whether there is another readable record. If the data is damaged, the next poll reports the error. */
-function hasNext(records: Iterator<LogRecord>): boolean {
+/**
+ * Reads and discards the next record. Returns whether there was one. For damaged data it returns false, and the next
+ * poll reports the error.
+ */
+function skipRecord(records: Iterator<LogRecord>): boolean {
   try {
     return !records.next().done;
   } catch (error) {

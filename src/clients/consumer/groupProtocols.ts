@@ -21,11 +21,11 @@ export interface JoinState {
 /** The protocols of a JoinGroup request: one subscription for each assignor (ConsumerCoordinator.metadata). */
 export function offeredProtocols(
   assignors: readonly Assignor[],
-  { topics, ownedPartitions: owned, generation, last }: JoinState,
+  { topics, ownedPartitions: owned, generation, last: lastAssignments }: JoinState,
   subscriptionVersion: number,
 ): readonly JoinGroupRequestProtocol[] {
   return assignors.map((assignor) => {
-    const userData = assignor.userData(last.get(assignor.name));
+    const userData = assignor.userData(lastAssignments.get(assignor.name));
     const subscription = { topics, userData, ownedPartitions: owned, generation: generation < 0 ? null : generation };
     return { name: assignor.name, metadata: encodeSubscription(subscription, subscriptionVersion) };
   });

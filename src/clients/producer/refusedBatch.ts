@@ -38,7 +38,7 @@ export type BatchResult = Failure & Partial<Pick<PartitionProduceResponse, 'reco
 /** The error of each record in a batch that was not written. */
 export type RecordErrorLookup = (recordIndex: number) => JavaException;
 
-/** Sender.failBatch. Since 3.x each record gets its own error. */
+/** The errors of the records in a failed batch (Sender.failBatch). Since 3.x each record can get its own error. */
 export function recordErrorLookup(
   { recordErrors = [], ...failed }: BatchResult,
   version: Profile['toolVersion'],

@@ -45,11 +45,13 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
     const replica = { replicaId: node.id, directoryId };
     if (node.id === leaderId)
       return { ...replica, logEndOffset: endOffset, lastFetchMs: view.nowMs, lastCaughtUpMs: view.nowMs };
-    const cutMs = unlinkedSinceMs(view, node.id, leaderId);
-    if (node.process === 'running' && cutMs === undefined)
+    const linkCutMs = unlinkedSinceMs(view, node.id, leaderId);
+    if (node.process === 'running' && linkCutMs === undefined)
       return { ...replica, logEndOffset: endOffset, lastFetchMs: fetchedMs, lastCaughtUpMs: fetchedMs };
-    const silentSinceMs = node.process === 'running' && cutMs !== undefined ? cutMs : node.processSinceMs;
-    const endedMs = isSameVoter(node, view.node(node.id)!) ? silentSinceMs : voterEndedMs(view, node);
+    const silentSinceMs = node.process === 'running' && linkCutMs !== undefined ? linkCutMs : node.processSinceMs;
+    // If the node has restarted with another disk, `node` is the voter with the old disk, which no longer fetches.
+    const hasSameDisk = isSameVoter(node, view.node(node.id)!);
+    const endedMs = hasSameDisk ? silentSinceMs : voterEndedMs(view, node);
     // The replica stopped fetching before this leader was elected (`sinceMs`), so the leader knows nothing about it.
     if (endedMs <= sinceMs) return { ...replica, logEndOffset: -1, lastFetchMs: null, lastCaughtUpMs: null };
     const lastFetchMs = lastNoOpMs(view, endedMs);
@@ -82,7 +84,7 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
   };
 }
 
-/** The time (ms) at which a voter's process ended, if the same node id later started with another disk. */
+/** For a voter whose node later started with another disk: the time (ms) at which the voter's process ended. */
 function voterEndedMs(view: ClusterView, { id, directoryId }: ClusterNode): number {
   let lastProcessChangeMs = 0;
   // The last change of the process before the node got another directory id.

@@ -41,7 +41,7 @@ export function* snapshotBatches(frame: SnapshotFrame, records: Iterable<Metadat
     offset += recordCount;
     [lists, size, recordCount] = [[], 0, 0];
   };
-  let mustFlush = true;
+  let mustFlush = true; // True for the first list after the header, and for the first list after a full batch.
   for (const values of listsOf(records)) {
     let bytes = encodeList(values, timeMs, recordCount);
     if (recordCount > 0 && batchOverheadBytes + size + bytes.length > maxBatchBytes) {
@@ -56,6 +56,7 @@ export function* snapshotBatches(frame: SnapshotFrame, records: Iterable<Metadat
     mustFlush = false;
   }
   yield* flush();
+  // The footer is a message without fields.
   yield controlBatch({ offset, epoch, timeMs }, ['SNAPSHOT_FOOTER', encodeMessage({}, {})]);
 }
 

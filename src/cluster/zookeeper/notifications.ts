@@ -11,6 +11,7 @@ export class Notifications {
   /** @param path without the number, for example /config/changes/config_change_ */
   constructor(private readonly path: string) {}
 
+  /** Yields the znode writes for a new notification. `zxid` is the id of their ZooKeeper transaction. */
   *notify(zxid: number, timeMs: number): Iterable<ZnodeWrite> {
     const path = this.path + String(this.count++).padStart(10, '0');
     const isOld = (notification: { readonly timeMs: number }) => timeMs - notification.timeMs > maxAgeMs;

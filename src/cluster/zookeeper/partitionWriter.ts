@@ -17,7 +17,8 @@ export interface PartitionWriter {
   ): void;
   /**
    * OfflinePartitionLeaderElectionStrategy: elects the first replica in the assignment that is alive and in sync. If
-   * there is none, `unclean` allows the first live one.
+   * there is none and `unclean` is true, elects the first live replica.
+   * @param unclean default: the topic's unclean.leader.election.enable
    */
   electOnline(partition: Partition, unclean?: boolean): boolean;
   /** PreferredReplicaPartitionLeaderElectionStrategy: the first replica, if it is alive and in sync. */
@@ -31,7 +32,7 @@ export interface PartitionWriter {
   forEachOn(brokerId: number, role: ReplicaRole, visit: (partition: Partition) => void): void;
 }
 
-/** Creates a writer. It reads the live brokers and the topics in deletion now, and does not see later changes. */
+/** Creates a writer. It reads only once which brokers are alive and which topics wait for deletion. */
 export function partitionWriter(turn: Turn): PartitionWriter {
   const alive = aliveBrokerIds(turn);
   const { epoch } = turn.activeController();
@@ -104,8 +105,8 @@ export function partitionWriter(turn: Turn): PartitionWriter {
 }
 
 /**
- * A broker or some of its replicas are lost. Its partitions first get new leaders. Then its replicas go offline and
- * leave their ISRs (KafkaController.onReplicasBecomeOffline).
+ * Handles the loss of a broker, or of some of its replicas. First the partitions that these replicas lead get new
+ * leaders. Then the replicas go offline and leave their ISRs (KafkaController.onReplicasBecomeOffline).
  * @param isLost selects the lost replicas; default: all
  */
 export function loseReplicas(
@@ -132,7 +133,11 @@ export function removeReplicas(
   });
 }
 
-/** PartitionStateMachine.triggerOnlinePartitionStateChange: tries to elect a leader for every partition without one. */
+/**
+ * PartitionStateMachine.triggerOnlinePartitionStateChange: tries to elect a leader for every partition without one.
+ * Skips topics that wait for deletion.
+ * @param topic limits the elections to this topic
+ */
 export function electForOfflinePartitions(turn: Turn, topic?: string): void {
   const stateWriter = partitionWriter(turn);
   const deletingTopics = new Set(turn.deletingTopics().map(({ name }) => name));

@@ -53,6 +53,7 @@ export const zooKeeperTopics: TopicControl = {
         return failure('INVALID_REPLICA_ASSIGNMENT', turn.profile.messages.wrongAssignmentCount(added, manual.length));
       return addedAssignmentProblem(manual, existing.length, first.replicas.length, alive) ?? { ok: manual };
     }
+    // The new partitions continue the topic's pattern, which starts at the first replica of partition 0.
     const startIndex = Math.max(
       0,
       liveBrokers(turn).findIndex(({ id }) => id >= first.replicas[0]!),
@@ -86,6 +87,11 @@ function liveBrokers(view: ClusterView) {
   return view.nodes().filter((node) => isBroker(node) && isAlive(node));
 }
 
+/**
+ * Chooses the replicas of new partitions among the live brokers.
+ * @param start where the placement continues in an existing topic; undefined for a new topic, which starts at random
+ * @throws LimitReached if the topic's partitions do not fit into a znode (`placeNewTopic`, `requireCountFits`)
+ */
 function placeReplicas(
   turn: Turn,
   partitions: number,

@@ -34,7 +34,10 @@ const offsetFetchResponseGroup = {
 } as const;
 export type OffsetFetchResponseGroup = ValuesOf<typeof offsetFetchResponseGroup>;
 
-/** Committed offsets of groups. */
+/**
+ * The messages for the committed offsets of groups. `key` is the API key. `flexibleFrom` is the first version with the
+ * flexible encoding (KIP-482).
+ */
 export const offsetMessages = {
   /** Commits offsets of a group. A member sends its generation (0 or more), other clients send -1. */
   OffsetCommit: {
@@ -57,7 +60,7 @@ export const offsetMessages = {
       }),
     },
   },
-  /** Reads committed offsets. Null topics means all offsets of the group. */
+  /** Reads committed offsets. If `topics` is null, the request asks for all offsets of the group. */
   OffsetFetch: {
     key: 9,
     flexibleFrom: 6,

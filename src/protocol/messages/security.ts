@@ -44,7 +44,10 @@ const scramCredentialUpsertion = {
 } as const;
 export type ScramCredentialUpsertion = ValuesOf<typeof scramCredentialUpsertion>;
 
-/** Access control lists and SCRAM credentials. */
+/**
+ * The messages for access control lists and SCRAM credentials. `key` is the API key. `flexibleFrom` is the first
+ * version with the flexible encoding (KIP-482).
+ */
 export const securityMessages = {
   DescribeAcls: {
     key: 29,

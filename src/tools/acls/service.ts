@@ -30,6 +30,7 @@ export function openService(context: ToolContext, options: AclsOptions): AclServ
 
 function adminService(context: ToolContext, options: AclsOptions): AclService {
   const admin = openAdminFor(context, options);
+  // `futureGet` wraps the error of a call in an ExecutionException, as Java's Future.get does.
   return {
     describe: (filter) => futureGet(() => describeAcls(admin, filter)),
     create(acls) {

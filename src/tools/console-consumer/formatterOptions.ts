@@ -22,34 +22,35 @@ export const formatterInterface = 'org.apache.kafka.common.MessageFormatter';
 
 /**
  * Reads the formatter's class and its properties (ConsoleConsumerOptions.buildFormatter).
- * @param hasNewNames whether --property has the new name --formatter-property (since 4.3)
+ * @param hasNewOptionNames whether --property has the new name --formatter-property (since 4.3)
  */
 export function readFormatter(
   line: Line,
   readFile: ReadFile,
-  hasNewNames: boolean,
+  hasNewOptionNames: boolean,
 ): { readonly formatter: string; readonly formatterProperties: Properties } {
   const className = line.text('formatter')!;
   const { movedFormatters } = versions[line.version];
-  const newName = Object.hasOwn(movedFormatters, className) ? movedFormatters[className] : undefined;
-  if (newName !== undefined) {
+  const newClassName = Object.hasOwn(movedFormatters, className) ? movedFormatters[className] : undefined;
+  if (newClassName !== undefined) {
     line.print(
       `WARNING: ${className} is deprecated and will be removed in the next major release. Please use ` +
-        `org.apache.kafka.tools.consumer.${newName} instead`,
+        `org.apache.kafka.tools.consumer.${newClassName} instead`,
       'stderr',
     );
   }
-  // Only the old classes in kafka.tools no longer exist and are replaced. The other old classes only cause the warning.
+  // The old classes in kafka.tools no longer exist, so the tool uses the new class. Other old classes are still used.
   const formatter =
-    newName !== undefined && className.startsWith('kafka.tools.')
-      ? `org.apache.kafka.tools.consumer.${newName}`
+    newClassName !== undefined && className.startsWith('kafka.tools.')
+      ? `org.apache.kafka.tools.consumer.${newClassName}`
       : className;
   if (!versions[line.version].formatters.includes(formatter))
     line.usage(classLoadingException(formatter, formatterInterface).message);
-  if (hasNewNames && line.count('property', 'formatter-property') === 2) {
+  const hasBothOptions = line.count('property', 'formatter-property') === 2;
+  if (hasNewOptionNames && hasBothOptions) {
     line.usage('Options --property and --formatter-property cannot be specified together.');
   }
-  if (hasNewNames && line.has('property')) {
+  if (hasNewOptionNames && line.has('property')) {
     line.print(
       'Option --property is deprecated and will be removed in a future version. Use --formatter-property instead.',
     );

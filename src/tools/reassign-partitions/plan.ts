@@ -38,7 +38,7 @@ export interface Plan {
 /** In a plan, this name lets the broker choose the log directory. */
 export const anyLogDir = 'any';
 
-/** Reads a reassignment file (parsePartitionReassignmentData). */
+/** Reads a reassignment file (ReassignPartitionsCommand.parsePartitionReassignmentData). */
 export function readPlan({ profile }: ToolContext, text: string): Plan {
   const version = versions[profile.toolVersion];
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
@@ -96,11 +96,11 @@ export function readExecutablePlan(context: ToolContext, text: string): Plan {
   if (repeatedNames.length > 0)
     throw commandFailed(profile, `Partition reassignment contains duplicate topic partitions: ${repeatedNames.join()}`);
   const invalidTargets = targets
-    .map((target) => ({ target, brokers: duplicateBrokers(version, target.replicas) }))
-    .filter(({ brokers }) => brokers.length > 0);
+    .map((target) => ({ target, repeatedIds: duplicateBrokers(version, target.replicas) }))
+    .filter(({ repeatedIds }) => repeatedIds.length > 0);
   if (invalidTargets.length > 0) {
     const list = invalidTargets
-      .map(({ target, brokers }) => `${partitionText(target)} contains multiple entries for ${brokers.join()}`)
+      .map(({ target, repeatedIds }) => `${partitionText(target)} contains multiple entries for ${repeatedIds.join()}`)
       .join('. ');
     throw commandFailed(profile, `Partition replica lists may not contain duplicate entries: ${list}`);
   }

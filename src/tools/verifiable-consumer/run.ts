@@ -51,7 +51,8 @@ async function consume(context: ToolContext, options: VerifiableConsumerOptions)
     printLog(context, 'ERROR', message, logger, error.thrown);
   }
   revoke();
-  context.isLongRunning = false; // From now on, waiting moves the cluster's clock.
+  // While `isLongRunning` is true, the consumer waits in real time. From now on, waiting moves the cluster's clock.
+  context.isLongRunning = false;
   consumer.close();
   printEvent('shutdown_complete');
   if (versions[context.profile.toolVersion].printsShutdownRequested) printEvent('shutdown_requested');
@@ -100,6 +101,7 @@ async function readRecords(
   return 0;
 }
 
+/** Groups the records by partition, and keeps at most `maxCount` records in total. */
 function groupByPartition(
   records: readonly ConsumedRecord[],
   maxCount: number,

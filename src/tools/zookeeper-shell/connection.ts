@@ -11,37 +11,37 @@ export interface ConnectionLogEntry {
   readonly exception: string;
 }
 
-/** The client's log about an address that does not accept its connection. */
+/** The entries that the ZooKeeper client logs when it cannot connect to an address. */
 export function connectionLog(
   address: { readonly host: string; readonly port: number },
   release: ShellRelease,
 ): readonly ConnectionLogEntry[] {
-  const client = 'org.apache.zookeeper.ClientCnxn';
+  const clientLogger = 'org.apache.zookeeper.ClientCnxn';
   if (isLocal(address.host)) {
     if (!release.logsRefusedConnections) return [];
     return [
       {
         level: 'WARN',
         message: `Session 0x0 for server localhost/127.0.0.1:${address.port}, ${release.reconnectMessage}`,
-        logger: client,
+        logger: clientLogger,
         exception: 'java.net.ConnectException: Connection refused',
       },
     ];
   }
   // The simulation cannot resolve the name of any other host.
   const unresolved = `${address.host}/<unresolved>:${address.port}`;
-  const provider = 'org.apache.zookeeper.client.StaticHostProvider';
+  const hostProviderLogger = 'org.apache.zookeeper.client.StaticHostProvider';
   return [
     {
       level: 'ERROR',
       message: `Unable to resolve address: ${unresolved}`,
-      logger: provider,
+      logger: hostProviderLogger,
       exception: `java.net.UnknownHostException: ${address.host}: Temporary failure in name resolution`,
     },
     {
       level: 'WARN',
       message: `Session 0x0 for server ${unresolved}, ${release.reconnectMessage}`,
-      logger: client,
+      logger: clientLogger,
       exception:
         `java.lang.IllegalArgumentException: Unable to canonicalize address ${unresolved} because it's not ` +
         'resolvable',

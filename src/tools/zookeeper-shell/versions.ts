@@ -66,7 +66,10 @@ const addWatch: ShellCommand = {
   },
 };
 
-/** A single server refuses to reconfigure (reconfigEnabled). The shell checks the arguments first. */
+/**
+ * This command always fails, because the server has reconfiguration disabled (reconfigEnabled). Before that, the
+ * command checks its arguments itself. The shell does not parse them (`skipsParsing`).
+ */
 const reconfig: ShellCommand = {
   usage:
     '[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3[,...]*]] | [-add ' +

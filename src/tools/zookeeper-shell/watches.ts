@@ -2,7 +2,7 @@ import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import type { WatchKind } from './command';
 import { childPath } from './paths';
 
-/** `type` is from org.apache.zookeeper.Watcher.Event. */
+/** An event of a watch. `type` is a name from org.apache.zookeeper.Watcher.Event.EventType, such as NodeDeleted. */
 export interface WatchEvent {
   readonly type: string;
   readonly path: string;
@@ -39,7 +39,7 @@ export class Watches {
     this.watches.push({ path, kind, lastStates: readStates(client, path, kind) });
   }
 
-  /** Removes watches of these kinds from a path. Returns an event for each removed kind. */
+  /** Removes watches of these kinds from a path. Returns the removal events, each type only once. */
   remove(path: string, kinds: readonly WatchKind[]): readonly WatchEvent[] {
     const matches = (watch: Watch) => watch.path === path && kinds.includes(watch.kind);
     const types = new Set(this.watches.filter(matches).map(({ kind }) => removalEvents[kind]));
