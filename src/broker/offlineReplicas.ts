@@ -5,7 +5,10 @@ import type { BrokerIds } from '../protocol/fields';
 /** Takes a partition's replicas and returns those whose brokers are not alive. Both lists are texts such as "1,2,3". */
 export type OfflineReplicas = (replicas: BrokerIds) => BrokerIds;
 
-/** Finds offline replicas (MetadataCache.getOfflineReplicas). Results are cached, because replica lists repeat. */
+/**
+ * Returns a function that finds offline replicas (MetadataCache.getOfflineReplicas). The function caches its results,
+ * because many partitions have the same replicas.
+ */
 export function offlineReplicas(view: ClusterView): OfflineReplicas {
   const alive = new Set(view.nodes().flatMap((node) => (isAlive(node) ? [String(node.id)] : [])));
   const cache = new Map<BrokerIds, BrokerIds>();

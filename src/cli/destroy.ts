@@ -21,7 +21,7 @@ export function addDestroyCommand(program: Command, context: CliContext): void {
     .option('--yes', 'do not ask for confirmation')
     .addHelpText('after', example('kafka-lab destroy --yes'))
     .action(async (options: { yes?: boolean }) => {
-      const { path, home } = context;
+      const { path, home } = context; // The cluster's file, and the folder of the user's own cluster (.kafka-lab).
       if (activeLab(home) !== undefined)
         throw new CliRefusal(['A lab is active and needs its cluster. Leave the lab first: kafka-lab lab quit']);
       requireRemovable(path);
@@ -37,9 +37,10 @@ export function addDestroyCommand(program: Command, context: CliContext): void {
       }
       removeCluster(path);
       removeSnapshots(path);
+      // `withFileErrors` turns a system error into a one-line message that the file cannot be written.
       withFileErrors(path, 'written', () => new ShellHistory(home).remove());
       withFileErrors(path, 'written', () => removeLinks(join(dirname(path), linkFolderName), context));
-      removeEmptyHome(path);
+      removeEmptyHome(path); // Removes the folder .kafka-lab if it is empty now.
       context.out(localized(context, ['Removed {0}', description]));
     });
 }

@@ -36,7 +36,8 @@ const longHistoryRecords = 50_000;
 
 /**
  * By default V8 lets the heap grow to four times the live data before it collects garbage. The logs of 100,000
- * partitions would then need 400 MB. Short histories keep the default, because V8 refuses cached code after a change.
+ * partitions would then need 400 MB. Short histories keep the default, because V8 cannot use its cache of compiled code
+ * after a flag has changed.
  */
 function limitHeapGrowth(view: StoredCluster): void {
   if (view.past.lastOffset() > longHistoryRecords) setFlagsFromString('--heap-growing-percent=20');
@@ -46,7 +47,10 @@ function limitHeapGrowth(view: StoredCluster): void {
 export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
   const { path } = context;
   const isJson = options.format === 'json';
-  /** If this list is defined, lines are collected here instead of being printed. Only the `last` ones are needed. */
+  /**
+   * If this list is defined, lines are collected here instead of being printed. With `--last N`, old lines are dropped
+   * whenever the list has more than 2 * N lines.
+   */
   let pendingLines: (readonly [NodeLogLine, string])[] | undefined;
   const { last = Number.POSITIVE_INFINITY } = options;
   const onLine = (line: NodeLogLine, text: string): void => {
@@ -59,7 +63,7 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
     if (logs) context.err(localized(context, ["The cluster's history has changed. The log begins again."]));
     limitHeapGrowth(view);
     const nodes = chosenNodes(view, [id]);
-    // By default, print server.log. For a KRaft controller, also print controller.log.
+    // By default, print server.log, the first of `logFiles`. A KRaft controller adds controller.log, the second.
     const files = options.file ? [options.file] : logFiles.slice(0, isController(nodes[0]!) ? 2 : 1);
     pendingLines = isJson || options.last !== undefined ? [] : undefined;
     logs = new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, onLine));

@@ -32,29 +32,30 @@ export interface NodeReadings {
   readonly metrics: readonly MetricReading[];
 }
 
-/** Reads the metrics of these nodes. A node's most urgent metrics come first. */
+/** Reads the metrics of these nodes. The metrics have a fixed order: those for the most urgent problems come first. */
 export function nodeReadings(view: StoredCluster, nodes: readonly ClusterNode[]): readonly NodeReadings[] {
-  const cluster = new Measurements(view);
-  const active = view.nodes().filter((node) => node.process === 'running' && cluster.isActiveController(node));
+  const measurements = new Measurements(view);
+  const active = view.nodes().filter((node) => node.process === 'running' && measurements.isActiveController(node));
   return nodes.map((node) => ({
     id: node.id,
     role: node.role,
     process: node.process,
     jmxUrl: `service:jmx:rmi:///jndi/rmi://${node.host}:${jmxPort(node)}/jmxrmi`,
-    metrics: node.process === 'running' ? readingsOf(cluster, node, active) : [],
+    metrics: node.process === 'running' ? readingsOf(measurements, node, active) : [],
   }));
 }
 
 /** @param active the running nodes that act as the active controller */
 function readingsOf(
-  cluster: Measurements,
+  measurements: Measurements,
   node: ClusterNode,
   active: readonly ClusterNode[],
 ): readonly MetricReading[] {
   // Early in a migration, ZooKeeper and the quorum each have an active controller. So compare only nodes of one kind.
+  // `isController` is true for a node with the KRaft role `controller`, and false for a broker in ZooKeeper mode.
   const hasOtherActive = active.some((each) => each.id !== node.id && isController(each) === isController(node));
-  return metricsOf(cluster.view, node).map((metric) => {
-    const reading = metric.read(cluster, node);
+  return metricsOf(measurements.view, node).map((metric) => {
+    const reading = metric.read(measurements, node);
     const value = reading instanceof Meter ? reading.count : Number(reading);
     // Only the sum over all nodes shows that a controller is missing, or that there are two.
     const isControllerCountWrong =

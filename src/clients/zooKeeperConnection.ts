@@ -12,15 +12,15 @@ const connectionTimeoutMs = 30_000;
 const retryIntervalMs = 1101;
 const reconnectText = 'Closing socket connection. Attempting reconnect except it is a SessionExpiredException.';
 
-/** Everything that a client of ZooKeeper uses. */
+/** What a ZooKeeper client needs: its environment (such as the clock and the log), and the simulated server. */
 export interface ZooKeeperEnvironment {
   readonly environment: ClientEnvironment;
   readonly zooKeeper: ZooKeeper;
 }
 
 /**
- * Parses the connect string and connects. If no server answers, it waits until the connection timeout and returns the
- * exception.
+ * Parses the connect string, and returns the parsed form if a server answers. If no server answers, it waits until the
+ * connection timeout and returns the timeout exception. For an invalid string it returns the parser's exception.
  */
 export function connectToZooKeeper(
   { environment, zooKeeper }: ZooKeeperEnvironment,

@@ -12,9 +12,9 @@ type PartitionId = Pick<OwnedPartition, 'topicId' | 'partition'>;
  * Moves a member towards its target assignment
  * (org.apache.kafka.coordinator.group.modern.consumer.CurrentAssignmentBuilder). First the member releases the
  * partitions that it loses (state `unrevoked`). Then it enters the new epoch, and gets those new partitions that no
- * other member owns. While it waits for the others, its state is `unreleased`.
+ * other member owns. While other members still own some of its new partitions, its state is `unreleased`.
  * @param owned the partitions in the member's heartbeat; null if it omits the list, which releases nothing
- * @returns the same object if nothing changes
+ * @returns the member after this step. It may be a new object even if nothing has changed
  */
 export function reconcile(
   group: ConsumerGroup,

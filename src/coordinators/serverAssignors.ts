@@ -86,8 +86,8 @@ function assignHomogeneous(members: Members, allPartitions: readonly OwnedPartit
     const keptPartitions = previous.slice(0, maxCount);
     free.push(...previous.slice(maxCount));
     let missingCount = maxCount - keptPartitions.length;
-    // A later member may need an extra partition to keep all its old partitions, but this member does not. So this
-    // member takes one only if the later members are too few to take all extra partitions.
+    // This member can keep all its old partitions without an extra one. A later member may need the extra one for that.
+    // So this member leaves it to the later members, unless there are too few of them to take all extra partitions.
     if (missingCount > 0 && takesExtra && members.length - index > extras) {
       missingCount--;
       takesExtra = false;
@@ -105,7 +105,7 @@ function assignHeterogeneous(members: Members, allPartitions: readonly OwnedPart
   const assignment = new Map<string, OwnedPartition[]>(members.map(({ memberId }) => [memberId, []]));
   const countOf = ({ memberId }: SubscribedMember) => assignment.get(memberId)!.length;
   const subscribersOf = ({ topicId }: OwnedPartition) => members.filter(({ topicIds }) => topicIds.includes(topicId));
-  // Partitions with few subscribers are assigned first.
+  // Partitions of the topics with the fewest subscribers are assigned first.
   const inOrder = [...allPartitions].sort((a, b) => subscribersOf(a).length - subscribersOf(b).length);
   for (const partition of inOrder) {
     const subscribers = subscribersOf(partition);

@@ -44,7 +44,7 @@ function logicalLines(text: string): string[] {
   let isContinued = false;
   for (const rawLine of text.replace(/(?:\r\n|\n|\r)$/, '').split(/\r\n|\n|\r/)) {
     const line = rawLine.replace(/^[ \t\f]+/, '');
-    // Skip comments and blank lines, except those that continue an earlier line.
+    // Skip comments and blank lines. A line that continues an earlier line's text is never skipped.
     if (joined === '' && (/^[#!]/.test(line) || (line === '' && !isContinued))) {
       isContinued = false;
       continue;

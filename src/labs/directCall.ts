@@ -1,6 +1,9 @@
 import { type Token, tokensOf } from './commandSafety';
 
-/** A command that needs no shell: it calls one of the package's tools, or writes a text to a file. */
+/**
+ * A command that needs no shell. It calls one of the package's tools with `input` as standard input, or it writes a
+ * text to a file.
+ */
 export type DirectCall =
   | { readonly name: string; readonly argv: readonly string[]; readonly input: string }
   | { readonly file: string; readonly text: string };
@@ -15,7 +18,7 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '\\': '\\'
 export function parseDirectCall(command: string): DirectCall | undefined {
   if (command.includes('<<')) return undefined;
   const tokens = tokensOf(command);
-  if ('objection' in tokens) return undefined;
+  if ('objection' in tokens) return undefined; // An objection is the reason why only a shell can parse the command.
   const isWord = ({ kind }: Token) => kind === 'word';
   const words = tokens.map(({ text }) => text);
   const operatorIndex = tokens.findIndex((token) => !isWord(token));

@@ -52,8 +52,9 @@ interface SolvedStep {
 
 /**
  * Finds dead ends: typical mistakes that pass a step's checks, but make the solution of a later step fail. If a mistake
- * does not pass the checks, the step's solution runs after it, as a learner would try next.
- * @param sandbox with the cluster at the beginning of the first step
+ * does not pass the checks, the step's solution runs after it, because a learner would then repeat the step.
+ * @param sandbox has the cluster in its state at the beginning of the first step
+ * @param scenario the profile and the variant in which the lab runs
  */
 export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenario): Promise<readonly Finding[]> {
   const solvedSteps: SolvedStep[] = [];
@@ -88,6 +89,7 @@ export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenari
   return findings;
 }
 
+/** The report about one dead end. Its `lines` are empty, because there is no command output to show. */
 function findingOf(step: Step, description: Message, blockedStep: Step, check: string): Finding {
   const message: Message = [
     '{0}. {1}',

@@ -7,9 +7,9 @@ export const waitCommand = 'kafka-lab clock advance 20s';
 const server = '--bootstrap-server localhost:9092';
 
 /**
- * Commands that restart each stopped node, and that remove each fault, topic and setting of a cluster. The caller
- * compares this list with the list from the beginning of a lab's step. Each new command reverts something that the
- * learner did in the step, so it may correct a mistake.
+ * Commands that start or resume nodes, end faults, and delete dynamic settings and topics (except internal topics). The
+ * caller compares this list with the list from the beginning of a lab's step. A command that was not in the earlier
+ * list reverts something that the learner did in the step. So it may correct a mistake.
  */
 export function repairCommands(view: StoredCluster): readonly string[] {
   const nodeCommands = view.nodes().flatMap(({ id, role, process }) => {

@@ -38,13 +38,14 @@ export function nextCopyMs(view: ClusterView, broker: ClusterNode): number | und
   if (copies.length === 0 || !isHeartbeating(broker) || (partitions.tracksReplicaDirs && !isAvailable(view)))
     return undefined;
   const rate = copyRate(view, broker);
+  // The last fetch was at the time `copiedMs`. The quota then pauses fetching, depending on the size of that fetch.
   return Math.max(...copies.map(({ copiedMs, copiedBytes }) => copiedMs + pauseMs(copiedBytes, rate)));
 }
 
 /**
  * A broker copies replicas into other directories, one after the other, until its quota stops it
  * (kafka.server.ReplicaAlterLogDirsThread). A complete copy replaces the replica. In KRaft the broker informs the
- * controller first and replaces the replica with its next fetch, so a used-up quota delays the replacement.
+ * controller first. It replaces the replica only at its next fetch, which the quota may delay.
  */
 export function copyReplicas(turn: Turn, broker: ClusterNode): void {
   const copies = futureReplicasOn(turn, broker.id);
@@ -69,10 +70,10 @@ export function copyReplicas(turn: Turn, broker: ClusterNode): void {
 
 function replaceWithCopy(turn: Turn, copy: FutureReplica): void {
   const { partition, log } = sourceOf(turn, copy);
-  const before = turn.replicaLogs(partition).get(copy.brokerId);
+  const oldLog = turn.replicaLogs(partition).get(copy.brokerId);
   emitAssignment(turn, copy, { moved: true });
   // The copy lacks the records before the log start offset, so the base offset of its `firstSegment` may be higher.
-  if (before && before.firstSegment < log.firstSegment)
+  if (oldLog && oldLog.firstSegment < log.firstSegment)
     turn.emit({ type: 'ReplicaLogsRecord', topicId: copy.topicId, partitionId: copy.partition, logs: [log] });
 }
 
@@ -86,8 +87,8 @@ function emitAssignment(
 }
 
 /**
- * Fetches the rest of a log, or as many batches as fit into `maxBytes` bytes, but at least one. `isWhole` is true if
- * the copy has reached the end of the log. Otherwise the fetch counts as `maxBytes` for the quota.
+ * Fetches the next batches that fit into `maxBytes`. The first batch is fetched even if it is larger. `isWhole` is true
+ * if the copy has reached the end of the log. Otherwise the fetch counts as `maxBytes` for the quota.
  */
 function fetch(view: ClusterView, copy: FutureReplica, maxBytes: number) {
   const { partition, log } = sourceOf(view, copy);

@@ -39,13 +39,14 @@ export function producersAt(
   const log = { ...fullLog, endOffset, startOffset: 0 };
   const open = openTransactions(transactionalBatches(view, partition, log));
   const states = view.producerIds(partition).flatMap((producerId): ProducerState[] => {
-    // The batches come newest first. At the log's current end, the latest few (`firstReadLimit`) are enough.
-    // For an earlier offset, read all. `control` is 'none' in a data batch, and otherwise marks a transaction's end.
+    // The batches come newest first. At the log's current end, only the newest `firstReadLimit` batches are read.
+    // For an earlier offset, all batches are read.
     const batchesInLog = view
       .producerBatches(partition, producerId, endOffset < fullLog.endOffset ? Number.MAX_SAFE_INTEGER : firstReadLimit)
       .filter((batch) => containsRecord(log, batch.leaderEpoch, batch.baseOffset));
     const [last] = batchesInLog;
     if (!last || (!open.has(producerId) && isProducerExpired(view, partition, fullLog.broker, last))) return [];
+    // `control` is 'none' in a data batch. Any other batch is a marker that ends a transaction.
     const lastDataBatch = batchesInLog.find(({ control }) => control === 'none');
     const lastBatch = lastDataBatch?.producerEpoch === last.producerEpoch ? lastDataBatch : undefined;
     const marker = batchesInLog.find(({ control }) => control !== 'none');

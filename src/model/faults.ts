@@ -18,7 +18,7 @@ interface FaultFields {
   readonly 'failed-dir': BrokerDir;
   /** The disk of this log directory has no free space. */
   readonly 'full-disk': BrokerDir;
-  /** A write to this full directory has failed. The broker does not use it again until it restarts. */
+  /** A write to this log directory failed because its disk was full. The broker does not use it until it restarts. */
   readonly 'offline-dir': BrokerDir;
   /** Connections fail between this node and another node, a group of nodes, or every other node and client. */
   readonly cut: {
@@ -27,7 +27,7 @@ interface FaultFields {
     /** Only the connections that the node opens fail. */
     readonly isOutgoing: boolean;
   };
-  /** The network delay (ms) in each direction between this broker and another one, the clients, or all of them. */
+  /** The link between the broker `node` and `other` is slow. `delayMs` applies in each direction. */
   readonly delay: { readonly node: number; readonly other: number | 'clients' | 'all'; readonly delayMs: number };
 }
 
@@ -49,7 +49,7 @@ export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFie
 /** A cut link, with the cluster time (ms) at which it was cut. */
 export type Cut = FaultOf<'cut'> & {
   readonly sinceMs: number;
-  /** Set if this cut stands for a `wrong-address` fault of `node`. Then `other` is no peer: it only repeats `node`. */
+  /** Set if this cut is derived from a `wrong-address` fault of `node`. In that case `other` equals `node`. */
   readonly affectedPeer?: AffectedPeer;
 };
 

@@ -55,7 +55,7 @@ export class LoggedCluster {
   readonly transactions = new Map<string, TransactionMetadata>();
   /** The number of blocks of producer ids that brokers have taken so far. */
   producerIdBlockCount = 0;
-  /** The network links that are cut now. */
+  /** The network links that are cut now. The key is the `target` text of the fault. */
   readonly cuts = new Map<string, Cut>();
   /** At first there is no controller. `unlisted` counts records of the metadata log that the history does not store. */
   lastElection: ActiveController = { id: noLeader, epoch: 0, sinceMs: 0, lostSinceMs: 0, unlisted: 0 };
@@ -63,14 +63,15 @@ export class LoggedCluster {
   hasQuorum = false;
   /** The voters of a dynamic quorum. Undefined for a static quorum, in which every controller is a voter. */
   voterIds: readonly number[] | undefined;
+  /** The number of history records so far whose types belong to KRaft's metadata log. */
   metadataRecordCount = 0;
   /** The level of the feature metadata.version. Undefined until a record sets it. */
   metadataLevel: number | undefined;
   /** The caller wants the log of a KRaft controller. Otherwise `replayPassages` stays empty, to save memory. */
   isControllerWanted = false;
-  /** What each KRaft controller logs when it replays the metadata log. `write` explains passages. */
+  /** What each KRaft controller logs when it replays the metadata log. A passage is a named group of log lines. */
   readonly replayPassages: { readonly passage: string; readonly values: TemplateValues }[] = [];
-  /** KRaft: the replicas whose new directories a broker has reported, until the brokers see these changes. */
+  /** KRaft: the reports of brokers about their replicas' new directories. Applying a report removes it from here. */
   readonly reportedDirs: { readonly node: LoggedNode; readonly partitions: readonly LoggedPartition[] }[] = [];
   // The next five fields collect controller decisions that were read from the history but are not logged yet.
   failedElections: LoggedPartition[] = [];
@@ -128,7 +129,7 @@ export class LoggedCluster {
 
   /** Runs an action after a delay, unless the node's process has ended by then. */
   schedule(node: LoggedNode, delayMs: number, action: () => void): void {
-    const { memory } = node;
+    const { memory } = node; // Each process of a node has its own `memory` object.
     const atMs = this.nowMs + delayMs;
     const run = (): void => void (node.memory === memory && action());
     this.timers.splice(this.timers.findLastIndex((timer) => timer.atMs <= atMs) + 1, 0, { atMs, run });
@@ -203,6 +204,7 @@ export class LoggedCluster {
   get controller(): LoggedNode | undefined {
     return this.nodes.get(this.lastElection.id);
   }
+  /** The controller epoch. */
   get epoch(): number {
     return this.lastElection.epoch;
   }

@@ -27,15 +27,23 @@ import { logNewPartitions, logReassignment } from './zooKeeperTopics';
 
 // The events of kafka.controller.KafkaController that concern brokers and leaders. A name such as 'broker-added'
 // selects a group of log lines in fixtures/logs. In these lines, `peer` is the broker that the controller deals with.
+//
+// A node `isAlive` if it has a ZooKeeper session. It `isRunning` if its process runs and is not frozen. It `isDown` if
+// its process has ended. Its `memory` is the state that the process loses when it ends.
 
 /** The default of controlled.shutdown.max.retries. */
 const maxShutdownAttempts = 3;
+/** Scala's immutable sets keep the insertion order up to this size. Larger sets have the order of a hash trie. */
+const maxSmallSetSize = 4;
+/** The load factor of Scala's mutable hash sets. It determines the capacity of a set, and so its order. */
+const loadFactor = 0.75;
 
 /** Logs the pending decisions of the controller. `next` is the history record after the decisions. */
 export function logZooKeeperDecisions(cluster: LoggedCluster, next: ClusterRecord | undefined): void {
   logNewPartitions(cluster);
   if (next?.type === 'NodeProcessRecord' && next.process === 'stopped') logControlledShutdown(cluster, next.id);
   while (cluster.pendingChanges.size > 0) {
+    // First apply the ISR changes that leaders requested. Reassignments, elections and other changes follow.
     const withNewIsr = mutableMapOrder([...cluster.pendingChanges.keys()]).filter((partition) => {
       const before = partition.state;
       const wasApplied = applyChangeIf(cluster, partition, (change) => isLeaderRequest(cluster, before, change));
@@ -59,7 +67,7 @@ export function logRequestedElections(
 ): void {
   const partitions = [...successful, ...cluster.failedElections.splice(0)];
   // Kafka filters the set of all partitions, so even a few of them have the order of a large set.
-  const toElect = (cluster.partitionsOn().length > 4 ? trieOrder : immutableMapOrder)(partitions);
+  const toElect = (cluster.partitionsOn().length > maxSmallSetSize ? trieOrder : immutableMapOrder)(partitions);
   cluster.write(cluster.controller, 'election-asked', { toElect, isUnclean: type === 'unclean' });
   electLeaders(cluster, toElect, type);
 }
@@ -137,6 +145,7 @@ export function logNewSession(cluster: LoggedCluster, peer: LoggedNode): void {
 export function logLostSession(cluster: LoggedCluster, peer: LoggedNode): void {
   const { unansweredRequest } = peer.memory;
   const isCutOffController = peer.isRunning && peer === cluster.controller;
+  // A controller that loses its session but keeps running remembers the partitions that it led.
   const led = isCutOffController ? cluster.partitionsOn(peer).filter(({ state }) => state.leader === peer.id) : [];
   peer.memory.ledAtSessionEnd = currentStatesOf(led);
   peer.memory.waitingActions = [];
@@ -190,7 +199,7 @@ export function logFailover(cluster: LoggedCluster): void {
     );
     cluster.write(controller, 'becomes-controller', {
       all,
-      ineligible: scalaMutableOrder(ineligible, hashOf, Math.floor((ineligible.length + 1) / 0.75)),
+      ineligible: scalaMutableOrder(ineligible, hashOf, Math.floor((ineligible.length + 1) / loadFactor)),
       isFirst: cluster.epoch === 1,
       deleting: all.filter(({ isDeleting }) => isDeleting),
     });
@@ -211,7 +220,7 @@ export function logFailover(cluster: LoggedCluster): void {
   });
 }
 
-/** Runs `reaction` after the next decisions have been read, but only if a controller is active now. */
+/** Stores `reaction`, which runs after the next decisions have been read. Does nothing without an active controller. */
 function setReaction(cluster: LoggedCluster, reaction: () => void): void {
   if (cluster.controller?.isRunning && cluster.controller.isAlive) cluster.reaction = reaction;
 }

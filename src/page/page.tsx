@@ -50,8 +50,9 @@ function useCluster(): { scene: Scene | null | undefined; story: Story; isConnec
 
 function Page() {
   const { scene: present, story, isConnected } = useCluster();
+  // `pastIndex` is the frame that the user has chosen in the timeline. It is undefined if the page shows the present.
   const { pastIndex, seek, isPlaying, togglePlay } = usePlayback(story.frames.length);
-  const [answer, setAnswer] = useState<ActionAnswer>(); // The command of the last pressed button, and its output.
+  const [actionResult, setActionResult] = useState<ActionAnswer>(); // The last button's command and its output.
   const [hint, setHint] = useState('');
   const isBusy = useRef(false);
   const past = useMemo(() => (pastIndex === undefined ? undefined : sceneAt(story, pastIndex)), [story, pastIndex]);
@@ -64,7 +65,7 @@ function Page() {
     isBusy.current = true;
     try {
       const response = await fetch(requestUrl('/act'), { method: 'POST', body: JSON.stringify(action) });
-      if (response.ok) setAnswer((await response.json()) as ActionAnswer);
+      if (response.ok) setActionResult((await response.json()) as ActionAnswer);
     } finally {
       isBusy.current = false;
     }
@@ -114,7 +115,7 @@ function Page() {
         togglePlay={togglePlay}
         isLive={initialData.kind === 'live'}
         hint={hint}
-        answer={answer}
+        answer={actionResult}
       />
     </div>
   );

@@ -25,13 +25,13 @@ export function withNextPart(story: Story, part: FilmPart): Story {
   };
 }
 
-/** The state of the cluster in one frame. */
+/** The state of the cluster in one frame. A frame's `partitions` are indexes into the story's `partitions`. */
 export function sceneAt({ partitions, frames }: Story, frameIndex: number): Scene | undefined {
   const frame = frames[frameIndex];
   return frame && { ...frame.scene, partitions: frame.partitions.map((index) => partitions[index]!) };
 }
 
-/** The text of the latest matching event up to a frame, with its cause; '' if there is none. */
+/** The latest matching event up to a frame, as a text with the change (`what`) and its cause (`why`); '' if none. */
 export function lastEventText(
   { frames }: Story,
   frameIndex: number,

@@ -28,7 +28,7 @@ import { aclOperations, aclPermissionTypes, aclResourceTypes, patternTypes, scra
  *     #0              its tag (KIP-482)
  *     =-1             its default value; default: 0, false or empty
  *
- * In the TypeScript type, throttleTimeMs is optional. So is every field with `@` or `=`, unless the field has `!`.
+ * In the TypeScript type, a field with `@` or `=` is optional, unless it has `!`. throttleTimeMs is always optional.
  */
 
 /** Types that have names in memory and numbers on the wire. Errors are an int16, all others an int8. */
@@ -50,7 +50,7 @@ export const enumerations = {
   scramMechanism: scramMechanisms,
 };
 
-/** The value in memory for each type. On the wire, `acks` is an int16 and `[]broker` is an array of int32. */
+/** The TypeScript type of each field type. On the wire, `acks` is an int16 and `[]broker` is an array of int32. */
 type Scalars = { [Name in keyof typeof enumerations]: keyof (typeof enumerations)[Name] } & Record<
   'int8' | 'int16' | 'uint16' | 'int32' | 'int64' | 'float64',
   number
@@ -92,6 +92,7 @@ export class Nested<N extends Nesting = Nesting, F extends Fields = Fields, M ex
     readonly marks: M,
   ) {}
 
+  /** A copy of this field with the given marks, such as '@3+'. */
   with<Given extends Marks>(marks: Given): Nested<N, F, Given> {
     return new Nested(this.nesting, this.fields, marks);
   }
@@ -134,7 +135,7 @@ interface NestedValues<Values> {
   lazyList: Iterable<Values>;
 }
 
-/** Removes the marks from a type, and looks up its value. */
+/** Removes the marks from a field type, and looks up its TypeScript type. */
 type ScalarOf<Text> = Text extends keyof Scalars
   ? Scalars[Text]
   : Text extends `${infer Before}${Mark}${string}`

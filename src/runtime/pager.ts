@@ -4,8 +4,9 @@ import { spawnSync } from 'node:child_process';
 const pagedCommands: ReadonlySet<string> = new Set(['status', 'events', 'ledger', 'metadata']);
 
 /**
- * Shows a command's output: through the user's `$PAGER` if it is longer than the terminal, otherwise directly.
- * @param lines the final lines, with their line ends
+ * Shows a command's output through the user's `$PAGER`. Prints it directly if it fits into the terminal, or if the
+ * pager fails.
+ * @param lines the command's whole output, with line ends
  * @param write prints a text directly
  */
 function show(lines: readonly string[], pager: string, write: (text: string) => void): void {
@@ -20,8 +21,8 @@ function show(lines: readonly string[], pager: string, write: (text: string) => 
 }
 
 /**
- * Collects a command's standard output for the pager. Undefined if the output should be printed directly: without a
- * terminal or `$PAGER`, and for commands with short output.
+ * Returns a buffer for a command's standard output: `add` collects text, and `end` shows it. Returns undefined if the
+ * output should be printed directly: without a terminal or `$PAGER`, and for commands with short output.
  */
 export function pagerFor(
   argv: readonly string[],

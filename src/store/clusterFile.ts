@@ -88,7 +88,7 @@ export function journalsOf(path: string): readonly string[] {
   return found.map(([suffix]) => path + suffix);
 }
 
-/** Whether a file starts like a SQLite journal with its suffix. */
+/** Whether a file starts like the kind of SQLite journal that its suffix names, such as "-wal". */
 export function isJournal(path: string): boolean {
   const start = journalHeaders[path.slice(path.lastIndexOf('-'))];
   return start?.test(firstBytes(path, 4).toString('latin1')) === true;
@@ -101,16 +101,16 @@ export function pathExists(path: string): boolean {
 
 /** The first `length` bytes of a file, or all of them if it is shorter. */
 export function firstBytes(path: string, length: number): Buffer {
-  const file = openSync(path, 'r');
+  const descriptor = openSync(path, 'r');
   try {
-    return firstBytesOf(file, length);
+    return firstBytesOf(descriptor, length);
   } finally {
-    closeSync(file);
+    closeSync(descriptor);
   }
 }
 
 /** The first bytes of an open file, or all of them if it is shorter. */
-export function firstBytesOf(file: number, length: number): Buffer {
+export function firstBytesOf(descriptor: number, length: number): Buffer {
   const bytes = Buffer.alloc(length);
-  return bytes.subarray(0, readSync(file, bytes, 0, length, 0));
+  return bytes.subarray(0, readSync(descriptor, bytes, 0, length, 0));
 }

@@ -29,7 +29,7 @@ export class LogTables {
     if (record.acknowledged) this.acknowledge(topicKey, record);
   }
 
-  /** Records that a batch was acknowledged, so that `kafka-lab ledger` can report it if it is lost later. */
+  /** Marks a batch as acknowledged, so that `kafka-lab ledger` can report it if it is lost later. */
   acknowledge(
     topicKey: number,
     record: { readonly partitionId: number; readonly leaderEpoch: number; readonly baseOffset: number },
@@ -39,7 +39,10 @@ export class LogTables {
       .run(topicKey, record.partitionId, record.leaderEpoch, record.baseOffset);
   }
 
-  /** Writes the new state of a replica's log. The column `cleaned` describes the log's last compaction. */
+  /**
+   * Writes the new state of a replica's log. `fetched_offset` is a follower's end offset as its leader knows it.
+   * `first_segment` is the base offset of the oldest segment. `cleaned` describes the log's last compaction.
+   */
   setLog(topicKey: number, partition: number, log: ReplicaLog): void {
     this.view.markLogChanged(topicKey, partition);
     this.view

@@ -75,10 +75,14 @@ export class RemovalCauses {
       for (const entry of history(file, { firstOffset: first, lastOffset: last })) this.apply(entry, topic.topicId);
   }
 
-  /** The deletion that removed the record at `offset`. The history has the record's batch at `historyOffset`. */
+  /**
+   * The deletion that removed the record at `offset`.
+   * @param historyOffset the position in the cluster's history at which the record's batch was written
+   */
   deletion(partition: number, offset: number, historyOffset: number): LossEvent | undefined {
     const events = this.deletions.get(partition) ?? [];
-    // Binary search works, because later deletions end at higher offsets, unless a new leader has replaced the log.
+    // Find the first deletion that ends after `offset`. The binary search assumes that later deletions end at higher
+    // offsets. That is true unless a new leader has replaced the log.
     let [low, high] = [0, events.length];
     while (low < high) {
       const middle = (low + high) >> 1;

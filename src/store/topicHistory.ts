@@ -19,11 +19,11 @@ export function* singleEvents(
     (event, offset) => {
       if (!topics || topics.includes(event.topic)) pending.push([event, offset]);
     },
-    /* finishCause */ () => undefined,
+    () => undefined, // Called after the last event of each cause (a command or timer). Not needed here.
   );
-  let current: HistoryEntry | undefined;
+  let latestEntry: HistoryEntry | undefined;
   function* flush(): Iterable<ClusterEvent> {
-    const { timeMs, cause } = current!;
+    const { timeMs, cause } = latestEntry!;
     for (const [event, offset] of pending) {
       const { kind, node, isr } = event;
       yield {
@@ -40,11 +40,11 @@ export function* singleEvents(
     pending = [];
   }
   for (const entry of topics?.length === 1 ? topicHistory(file, topics[0]!) : history(file)) {
-    if (current && current.cause.id !== entry.cause.id) {
+    if (latestEntry && latestEntry.cause.id !== entry.cause.id) {
       rebuilder.finish();
       yield* flush();
     }
-    current = entry;
+    latestEntry = entry;
     rebuilder.addRecord(entry.record, entry.offset, entry.cause.id);
     if (pending.length > 0) yield* flush();
   }
@@ -52,7 +52,10 @@ export function* singleEvents(
   if (pending.length > 0) yield* flush();
 }
 
-/** The records that caused the events of a topic with this name, or of one of its partitions, oldest first. */
+/**
+ * The records that caused the events of a topic with this name, oldest first.
+ * @param partition if set, only the records of this partition, the topic's creation and removal, and ClearElrRecords
+ */
 export function* topicHistory(file: Statements, topic: string, partition?: number): Iterable<HistoryEntry> {
   const ids = new Set<string>();
   const concernsTopic = (record: ClusterRecord): boolean => {

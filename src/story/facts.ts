@@ -2,7 +2,7 @@ import type { ActiveController, ClusterNode } from '../model/cluster';
 import type { MigrationPhase } from '../model/records';
 import type { PartitionState } from './partitionStory';
 
-/** The cluster's state before a record. It is needed to describe the record as an event. */
+/** The parts of the cluster's state that the text of a record's event needs. They show the state before the record. */
 export interface StoryFacts {
   nodes(): readonly Pick<ClusterNode, 'id' | 'role' | 'process' | 'registered'>[];
   activeController(): Pick<ActiveController, 'id' | 'epoch'>;

@@ -3,8 +3,10 @@ import { english, joinPhrases, type Phrase } from '../text/phrase';
 import { basicEvent } from './basicEvents';
 import type { StoryEvent } from './event';
 
+/** One event that says `what` happened to `subject`. Events with the same `groupKey` may be shown as one group. */
 function userEvents(subject: Phrase, what: Phrase): readonly StoryEvent[] {
-  return [basicEvent('config', subject, what, /* groupKey */ english(what))];
+  const groupKey = english(what);
+  return [basicEvent('config', subject, what, groupKey)];
 }
 
 const quotaNouns = { user: 'user {0}', 'client-id': 'client {0}', ip: 'address {0}' } as const;
@@ -33,12 +35,12 @@ export const userEventBuilders: Pick<
   RemoveUserScramCredentialRecord: ({ name, mechanism }) =>
     userEvents(['user {0}', name], ['password for {0} removed', mechanism]),
   AccessControlEntryRecord({ principal, host, operation, permissionType, resourceType, resourceName, patternType }) {
-    const names = patternType === 'PREFIXED' ? `${resourceName}*` : resourceName;
+    const namePattern = patternType === 'PREFIXED' ? `${resourceName}*` : resourceName;
     const what: Phrase =
       host === '*'
         ? ['{0} {1} to {2}', permissionType, principal, operation]
         : ['{0} {1} to {2} from {3}', permissionType, principal, operation, host];
-    return userEvents(`${resourceType} ${names}`, what);
+    return userEvents(`${resourceType} ${namePattern}`, what);
   },
   RemoveAccessControlEntryRecord: ({ resourceType, resourceName }) =>
     userEvents(`${resourceType} ${resourceName}`, ['an access control entry removed']),

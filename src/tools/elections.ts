@@ -21,7 +21,10 @@ export interface ElectionTexts {
   readonly failed: string;
   /** The text after the number of failed elections. */
   readonly notElected: string;
-  /** The tool is written in Scala. It lists partitions in the order of a Scala set, and wraps no exceptions. */
+  /**
+   * The real tool is written in Scala. It lists partitions in the order of a Scala set. It throws the admin client's
+   * exceptions unchanged, while the Java tool wraps them in a RuntimeException.
+   */
   readonly isScalaTool: boolean;
 }
 
@@ -52,10 +55,10 @@ export function electLeaders(
       ? scalaMutableOrder(items, ({ topic, partition }) => topicPartitionHash(topic, partition))
       : javaTopicPartitionOrder(items);
   const isNotNeeded = ({ errorCode }: PartitionElection) => errorCode === 'ELECTION_NOT_NEEDED';
-  const isDone = ({ errorCode }: PartitionElection) => errorCode === 'NONE';
-  const succeeded = ordered(elections.filter(isDone));
+  const hasSucceeded = ({ errorCode }: PartitionElection) => errorCode === 'NONE';
+  const succeeded = ordered(elections.filter(hasSucceeded));
   const notNeeded = ordered(elections.filter(isNotNeeded));
-  const failed = ordered(elections.filter((election) => !isDone(election) && !isNotNeeded(election)));
+  const failed = ordered(elections.filter((election) => !hasSucceeded(election) && !isNotNeeded(election)));
 
   if (succeeded.length > 0) context.out(`${texts.succeeded} ${partitionList(succeeded)}`);
   // Reproduces a bug of the Scala tools: this message lists the partitions whose election succeeded.

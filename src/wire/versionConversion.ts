@@ -93,7 +93,7 @@ export function upgradeRequest(name: ApiName, version: number, request: MessageD
   return conversion?.request && version <= conversion.upTo ? conversion.request(request) : request;
 }
 
-/** Converts a response to the shape of an older version. */
+/** Sets the fields that an older version of a response needs. Newer fields remain, but they are not encoded. */
 export function downgradeResponse(name: ApiName, version: number, response: MessageData): MessageData {
   const conversion = conversions[name];
   return conversion?.response && version <= conversion.upTo ? conversion.response(response) : response;

@@ -40,7 +40,7 @@ interface WriteResult extends Failure {
  * waits until the ISR has the records, at most timeoutMs.
  */
 export const produceHandler: Handler<'Produce'> = {
-  by: 'receiving-node',
+  by: 'receiving-node', // The broker answers the request itself, and does not forward it to the controller.
   answer: (turn, { acks, timeoutMs, topicData, transactionalId = null }, { connection, header }) => {
     const { nodeId } = connection;
     const txnSupport = transactionSupport(header.apiVersion);
@@ -80,8 +80,8 @@ export const produceHandler: Handler<'Produce'> = {
     const partitions = txnBatches.map(({ partition }) => partition);
     return whenAddedToTransaction(turn, { transactionalId, producer, partitions, clientSupport: txnSupport }, writeAll);
   },
-  // A frozen broker does not read the request. With acks=0 the producer still assumes that the records are written, so
-  // the history must show that they were not.
+  // A broker whose process is paused does not read the request. With acks=0 the producer still assumes that the records
+  // are written, so the history must show that they were not.
   onUnreadRequest: (turn, { acks, topicData }) => {
     if (acks !== 0) return;
     for (const { name = '', partitionData } of topicData)
@@ -95,8 +95,10 @@ export const produceHandler: Handler<'Produce'> = {
 };
 
 /**
- * What the client's version of Produce supports (KIP-890). 'is-added': the leader adds the partition to the transaction
- * itself. 'knows-abortable': the client knows the error TRANSACTION_ABORTABLE. 'earlier': neither.
+ * What the client's version of Produce supports (KIP-890).
+ * - 'is-added': the leader adds the partition to the transaction, so the client sends no AddPartitionsToTxn.
+ * - 'knows-abortable': the client adds the partition. It knows the error TRANSACTION_ABORTABLE.
+ * - 'earlier': the client adds the partition. It does not know that error.
  */
 function transactionSupport(apiVersion: number): TransactionSupport {
   if (apiVersion >= 12) return 'is-added';
@@ -113,7 +115,7 @@ interface WriteContext {
   readonly timeoutMs: number;
 }
 
-/** Only this client id (AdminUtils.AdminClientId) may write to internal topics. Others would confuse coordinators. */
+/** Only this client id (AdminUtils.AdminClientId) may write to internal topics. They hold the coordinators' state. */
 const adminClientId = '__admin_client';
 
 /** Whether a fault drops the answer to this write (kafka-lab fault lose-ack). The fault happens only once. */
@@ -163,7 +165,8 @@ function write(
   const { status, position: written, ...appendTime } = outcome;
   const { baseOffset } = written;
   const answer = { ...topicPartition, ...noError, ...appendTime, baseOffset, logStartOffset };
-  if (cannotWait && baseOffset >= endOffset) return { ...answer, ...failure('REQUEST_TIMED_OUT') };
+  const isNewBatch = baseOffset >= endOffset; // `endOffset` is the end of the log before the append.
+  if (cannotWait && isNewBatch) return { ...answer, ...failure('REQUEST_TIMED_OUT') };
   // If `cannotWait` is true here, the batch is a retry of an earlier write. It succeeds if the replicas have it by now.
   if (cannotWait && status === 'written' && !losesAnswer) acknowledge(turn, written);
   return { ...answer, ...(status === 'waiting' && { waiting: written }) };

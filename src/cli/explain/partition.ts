@@ -21,7 +21,9 @@ import { withTrials } from './trials';
 /** In clusters with more partitions, `explain` does not try commands in a copy: copying takes too long. */
 const maxTrialPartitions = 5000;
 
-/** Whether the partition accepts writes, and why. `--format json` prints the fields of all types in this file. */
+// `--format json` prints the field names of the interfaces in this file.
+
+/** Whether the partition accepts writes, and why. */
 export interface WriteStatus {
   /** All writes are refused, even those with acks=1. */
   readonly areRefused: boolean;
@@ -42,8 +44,11 @@ export interface WriteStatus {
 }
 
 /**
- * The kafka-lab command that brings a broker back into the ISR. `start`: its process has ended. `resume`: its process
- * is frozen. `clear`: a fault keeps it out of the ISR. `settle`: no such command helps; usually it only needs time.
+ * The kafka-lab command that brings a broker back into the ISR.
+ * - `start`: its process has ended.
+ * - `resume`: its process is frozen.
+ * - `clear`: a fault keeps it out of the ISR.
+ * - `settle`: all other cases. Usually the broker only needs time.
  */
 type Remedy = 'start' | 'resume' | 'clear' | 'settle';
 
@@ -69,7 +74,7 @@ export interface OfflineStatus {
   readonly lastInIsr: readonly number[];
   /** Brokers that can become the leader without losing committed records. */
   readonly mayLead: readonly number[];
-  /** Running replicas that may lack records, so that only an unclean election can choose them. */
+  /** Live brokers whose replicas may lack records. Only an unclean election can choose them. */
   readonly outside: readonly number[];
   /** The value of unclean.leader.election.enable. `isTopics`: the topic sets it, and not the brokers. */
   readonly uncleanElection: { readonly value: string; readonly isTopics: boolean };

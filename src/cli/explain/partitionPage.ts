@@ -15,6 +15,8 @@ import type { Solution } from './solutions';
 const maxListedRecords = 3;
 /** Longer values are shortened to this number of characters. */
 const maxValueLength = 24;
+/** The number of spaces before the lines under a heading. */
+const indent = 2;
 
 /** Prints the whole answer about a partition. */
 export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer): void {
@@ -33,9 +35,9 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
     elr.join(),
   ]);
   for (const text of staleLeaderTexts(answer.staleLeaders ?? [])) printer.printHeading(['{0}.', text]);
-  for (const { about, chain } of mergeByEvent(explanations)) {
-    printer.printHeading(['{0}:', about]);
-    for (const event of chain) printer.printEvent(event);
+  for (const { about: fact, chain: causingEvents } of mergeByEvent(explanations)) {
+    printer.printHeading(['{0}:', fact]);
+    for (const event of causingEvents) printer.printEvent(event);
   }
   if (offline) {
     printer.printHeading(
@@ -43,21 +45,23 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
         ? ['Why it has no leader:']
         : ['Broker {0} is still listed as the leader, but does not answer:', leader],
     );
-    for (const line of offlineLines(answer, offline)) printer.printText(line, 2);
+    for (const line of offlineLines(answer, offline)) printer.printText(line, indent);
   }
   if (preferred) {
     printer.printHeading(['Broker {0} is the preferred leader, but broker {1} leads:', preferred.broker, leader]);
-    for (const line of preferredLines(preferred, next)) printer.printText(line, 2);
-    if (preferred.could) printer.printCommands([shellText(preferred.election)], 2);
+    for (const line of preferredLines(preferred, next)) printer.printText(line, indent);
+    const { could: canLead, election: electionCommand } = preferred;
+    if (canLead) printer.printCommands([shellText(electionCommand)], indent);
   }
   if (solutions.length > 0) printer.printHeading(['Solutions, tried in a copy of this cluster:']);
   for (const solution of solutions) {
-    printer.printCommands([solution.command, ...(solution.then ?? [])].map(shellText), 2);
-    printer.printText(outcomeText(solution), 4);
+    const { command, then: laterCommands } = solution;
+    printer.printCommands([command, ...(laterCommands ?? [])].map(shellText), indent);
+    printer.printText(outcomeText(solution), 2 * indent);
   }
   for (const line of [...answer.unreachable, ...answer.linkWarnings]) printer.printText(line);
   printer.printHeading([answer.unreachable.length > 0 && !offline ? 'Writes that arrive at the leader:' : 'Writes:']);
-  for (const line of writesLines(answer)) printer.printText(line, 2);
+  for (const line of writesLines(answer)) printer.printText(line, indent);
 }
 
 /** Joins the facts (`about`) that the same event (`chain[0]`) made true, so that the event is printed once. */
@@ -71,7 +75,7 @@ function mergeByEvent(explanations: readonly Explanation[]): Iterable<Explanatio
 }
 
 function* offlineLines({ partition, next }: PartitionAnswer, offline: OfflineStatus): Iterable<Phrase> {
-  const { lastInIsr, mayLead, outside, uncleanElection, hasController } = offline;
+  const { lastInIsr, mayLead, outside: aliveOutOfSync, uncleanElection, hasController } = offline;
   if (partition.leader !== noLeader) {
     yield offline.isUninformed
       ? ["It does not get the controller's decisions, so its metadata is old or empty."]
@@ -88,11 +92,11 @@ function* offlineLines({ partition, next }: PartitionAnswer, offline: OfflineSta
         brokersPhrase(mayLead),
       ]
     : ['Last in the ISR: {0}. No broker can lead without losing committed records.', brokersPhrase(lastInIsr)];
-  if (outside.length > 0) {
+  if (aliveOutOfSync.length > 0) {
     const { value, isTopics: isSetForTopic } = uncleanElection;
     yield [
       'Alive, but not in sync: {0}. {1}',
-      brokersPhrase(outside),
+      brokersPhrase(aliveOutOfSync),
       [
         value === 'true'
           ? 'It becomes the leader at the next check of the controller, because of {0} ({1}).'
@@ -176,6 +180,7 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
     yield ['Broker {0} could not write to its disk. Bring its replica back: {1}', broker, commands];
   }
   if (areRefusedWithAll) {
+    // `missing` lists the brokers outside the ISR. A broker's `remedy` names the kafka-lab command that brings it back.
     const brokersNeeding = (action: string) =>
       missing.flatMap(({ broker, remedy, repair }) => (remedy === action && !repair ? broker : []));
     const [stopped, frozen, blocked] = ['start', 'resume', 'clear'].map(brokersNeeding);

@@ -25,7 +25,7 @@ interface Report {
 
 /**
  * `kafka-lab lab lint`: checks that labs work as written.
- * @throws CliRefusal if one does not
+ * @throws CliRefusal if a lab has problems
  */
 export async function lint(
   context: CliContext,
@@ -72,7 +72,8 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
     if (!original)
       return [{ line: 1, message: ['its original, {0}, cannot be read as a lab', originalOf(file)], lines: [] }];
     for (const { line, message } of translationProblems(original, lab)) addFinding(line, message);
-    // Do not run console blocks that equal those of the original, because linting the original checks them.
+    // `withBlocksOf` copies the original's console blocks into the translation's text. If that changes nothing, the
+    // blocks are equal. They need not run then, because linting the original checks them.
     if (findings.length > 0 || trimLineEnds(withBlocksOf(originalText, text) ?? '') === trimLineEnds(text))
       return findings;
     // Without --yes, skip the commands. Then a user can lint the text of a translation without giving consent.
@@ -85,6 +86,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
       lines,
     }));
   }
+  // `front` is the YAML front matter of a lab's file. It names the labs that the lab requires and the terms it teaches.
   const otherLabs = [...labsIn(bundledLabsFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
     (each) => each.lab.front,
   );
@@ -102,7 +104,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
 function unknownLabels(lab: Lab): readonly Problem[] {
   const { profiles, variants } = lab.front;
   const isKnown = (label: string) => {
-    const variant = variantOf(label);
+    const variant = variantOf(label); // The label "variant-2" gives 2. Variants in labels count from 1.
     return variant === undefined ? (profiles as readonly string[]).includes(label) : variant <= variants.length;
   };
   const parts = [lab.intro, lab.after, ...lab.steps.flatMap((step) => [step.parts, step.solution ?? [], step.after])];

@@ -11,7 +11,8 @@ const logger = 'org.apache.kafka.clients.admin.internals.AlterConsumerGroupOffse
 
 /**
  * Admin.alterConsumerGroupOffsets: commits offsets without joining the group. Returns the error of the first failed
- * partition, in the order of a Java HashMap. @throws CallFailed
+ * partition (in the order of a Java HashMap), or `noError` if all commits succeed.
+ * @throws CallFailed
  */
 export function alterGroupOffsets(
   admin: AdminClient,
@@ -23,8 +24,9 @@ export function alterGroupOffsets(
     committedOffset: offset,
     committedMetadata: '',
   }));
+  // `alteredOffsetsNoun` is "consumer group offsets" or, since 4.1, "group offsets".
   const { alteredOffsetsNoun, logsCommitTimeouts } = clientVersions[admin.environment.profile.toolVersion];
-  return askCoordinator(admin, 'alterConsumerGroupOffsets', 'group', group, (options) => {
+  return askCoordinator(admin, 'alterConsumerGroupOffsets', /* keyType */ 'group', group, (options) => {
     const answer = admin.call('alterConsumerGroupOffsets', 'OffsetCommit', { groupId: group, topics }, options);
     const failed = answer.topics.flatMap(({ name: topic = '', partitions }) =>
       partitions.flatMap(({ partitionIndex: partition, errorCode }) =>

@@ -23,6 +23,7 @@ export function assignorClasses({ toolVersion }: Profile): ReadonlyMap<string, A
 /**
  * The assignors in partition.assignment.strategy, or the release's defaults. The consumer's constructor fails if the
  * release does not have one of the classes (ConsumerPartitionAssignor.getAssignorInstances).
+ * @param text the value of partition.assignment.strategy; undefined if it is not set
  */
 export function readAssignors(
   text: string | undefined,
@@ -33,7 +34,7 @@ export function readAssignors(
   if (text === undefined)
     return defaultAssignors.flatMap((name) => [...classes.values()].filter((each) => each.name === name));
   const classNames = text.trim() === '' ? [] : text.trim().split(/\s*,\s*/);
-  // An assignor may be listed twice. Depending on the release, the duplicate is 'used', 'refused' or 'left-out'.
+  // If an assignor is listed twice, a release keeps both ('used'), fails ('refused'), or keeps one ('left-out').
   const removesDuplicates = duplicateAssignors === 'left-out';
   if (removesDuplicates && classNames.includes('')) return { thrown: emptyNameError };
   const requested = (removesDuplicates ? [...new Set(classNames)] : classNames).map((name) => classes.get(name));

@@ -53,7 +53,7 @@ export class CopiedMetadata {
     }
   }
 
-  /** A null record removes the entry. The key '' is for a record that its resource has only once. */
+  /** A null record removes the entry. Records that need no key, such as a topic's TopicRecord, use the key ''. */
   private set(resource: string, key: string, record: ClusterRecord | null): void {
     const byKey = this.byResource.get(resource) ?? new Map<string, ClusterRecord>();
     this.byResource.set(resource, byKey);

@@ -7,7 +7,10 @@ import { zooKeeperSessions } from './sessions';
 import { zooKeeperTopics } from './topics';
 import { zooKeeperUsers } from './users';
 
-/** With ZooKeeper a broker is the controller. A KRaft quorum exists only in the first phases of a migration. */
+/**
+ * With ZooKeeper a broker is the controller. A KRaft quorum exists only in the first phases of a migration, and it does
+ * not hold the metadata yet. So its majority and its elections do not matter here, and most functions do nothing.
+ */
 const quorum: QuorumControl = {
   holdsMetadata: false,
   defaultControllers: 0,
@@ -20,7 +23,7 @@ const quorum: QuorumControl = {
 };
 
 /**
- * Brokers in ZooKeeper mode support no features. So /feature never changes, and every update is refused
+ * Brokers in ZooKeeper mode support no features. So the znode /feature never changes, and every update is refused
  * (KafkaController.validateFeatureUpdate).
  */
 const features: FeatureControl = {
@@ -38,9 +41,11 @@ const features: FeatureControl = {
 export const zooKeeperController: Controller = {
   isAvailable(view) {
     const node = view.node(view.activeController().id);
+    // `sessionCutSinceMs` is set while a cut network link separates the node from ZooKeeper.
     const reachesZooKeeper = node?.sessionCutSinceMs === undefined;
     return node?.process === 'running' && reachesZooKeeper;
   },
+  // Unlike in KRaft, a controller that cannot write does not answer read requests either.
   answersReads: (view) => zooKeeperController.isAvailable(view),
   // The controller sends LeaderAndIsr, UpdateMetadata and StopReplica requests to the brokers.
   sendsRequests: true,

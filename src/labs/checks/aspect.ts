@@ -6,6 +6,7 @@ import type { RealView } from './realView';
 
 /** A property that a check can read. In "orders-0 leader 2", the subject is orders-0 and the aspect is its leader. */
 export interface Aspect<S> {
+  /** The type of the aspect's value, such as a number, a list or a text. */
   readonly kind: ValueKind;
   /** Set if an argument follows the aspect's name, as "retention.ms" in "topic orders config retention.ms 1000". */
   readonly argument?: 'required' | 'optional';
@@ -21,7 +22,7 @@ export interface Aspect<S> {
   readReal?(cluster: RealView, subject: S, argument: string): Promise<Value>;
   /** Why the value does not match the pattern. */
   explainFailure?(view: StoredCluster, subject: S, pattern: Pattern, argument: string): readonly Phrase[];
-  /** The error if the subject should exist, but its value is "gone". `view` is undefined for a real cluster. */
+  /** The error for a check that fails because the subject does not exist. `view` is undefined for a real cluster. */
   notFoundError?(view: StoredCluster | undefined, subject: S): NotFoundError;
 }
 

@@ -11,7 +11,7 @@ const normalizedWarning = (line: string) => line.replace(/^\[[^\]]*\]/, '').repl
 /**
  * Shortens a command's standard output or standard error for a recording. It leaves out stack traces. A usage text
  * becomes `<usage>` with the names of its options, because its wording is specific to the release. If a warning is
- * repeated, only the first two are kept.
+ * repeated in consecutive lines, only the first two lines are kept.
  */
 export function condense(lines: readonly string[]): string[] {
   const result: string[] = [];

@@ -1,9 +1,9 @@
 import { isTable, tableCells } from './tables';
 
 /**
- * Replaces the offsets in the output of kafka-metadata-quorum, so that two runs can be compared. They are random: the
- * metadata log grows by itself, and with each election. The result still shows which nodes have the whole log, which
- * are behind, and for which nothing is known (-1).
+ * Replaces the offsets in the output of kafka-metadata-quorum, so that two runs can be compared. The offsets are
+ * random, because the metadata log grows over time and with each election. The result still shows which nodes have the
+ * whole log, which are behind, and for which nothing is known (-1).
  */
 export function maskMetadataOffsets(lines: readonly string[]): string[] {
   // Only the output of describe --status has this line.
@@ -12,7 +12,10 @@ export function maskMetadataOffsets(lines: readonly string[]): string[] {
   return isTable(lines) ? replicationTable(lines) : [...lines];
 }
 
-/** Replaces an offset or a lag by END, END+1 or N, where END is the end of the log. 0 and -1 stay as they are. */
+/**
+ * Replaces an offset or a lag by END, END+1 or N (any other number). END is the end of the log. END+1 is the lag of a
+ * node whose offset is unknown (-1). The values 0 and -1 stay as they are.
+ */
 function maskOffset(offset: number, end: number): string {
   if (offset <= 0) return String(offset);
   if (offset === end) return 'END';
@@ -46,7 +49,7 @@ function replicationTable(lines: readonly string[]): string[] {
   );
 }
 
-/** Sorts observers by id. Kafka prints them in the order of a Java map, which depends on their random directory ids. */
+/** Sorts observers as text. Kafka prints them in the order of a Java map, which depends on random directory ids. */
 export function sortObservers(lines: readonly string[]): string[] {
   const rows = lines.filter((line) => /\tObserver *\t$/.test(line)).sort();
   return lines.map((line) => {

@@ -59,25 +59,26 @@ export async function runOnRealCluster(host: RealHost, lab: Lab, profile: Profil
   const topics = topicsCreatedBy(commandsOf(lab));
   const addresses = await mapAddresses(cluster, lab, topics);
   const write: ClusterActions['write'] = (records) => writeRecords(home, cluster.bootstrapServers, records);
-  const commands = new KafkaLabReplacement(cluster, { injectFault: host.injectFault, write }, host.now);
+  // When the lab calls `kafka-lab`, the shell calls `kafkaLab.answer`, which acts on the real cluster.
+  const kafkaLab = new KafkaLabReplacement(cluster, { injectFault: host.injectFault, write }, host.now);
   try {
-    return await RealShell.use(home, addresses, commands.answer, (shell) =>
-      new RealLabRun(host, stopOnError(shell, commands), commands, lab, profile).run(),
+    return await RealShell.use(home, addresses, kafkaLab.answer, (shell) =>
+      new RealLabRun(host, stopOnError(shell, kafkaLab), kafkaLab, lab, profile).run(),
     );
   } finally {
-    await commands.restore();
+    await kafkaLab.restore();
     const remainingTopics = async () => (await cluster.topics()).filter((name) => topics.has(name));
     if ((await remainingTopics()).length > 0) await cluster.deleteTopics(await remainingTopics());
-    await commands.waitUntil(async () => (await remainingTopics()).length === 0);
+    await kafkaLab.waitUntil(async () => (await remainingTopics()).length === 0);
   }
 }
 
-/** Wraps a shell so that the lab run stops if a `kafka-lab` command fails. */
-function stopOnError(shell: CommandRunner, commands: KafkaLabReplacement): CommandRunner {
+/** Wraps a shell so that the lab run stops if the replacement of a `kafka-lab` command has caught an error. */
+function stopOnError(shell: CommandRunner, kafkaLab: KafkaLabReplacement): CommandRunner {
   return {
     run: async (command) => {
       const answer = await shell.run(command);
-      if (commands.error !== undefined) throw commands.error;
+      if (kafkaLab.error !== undefined) throw kafkaLab.error;
       return answer;
     },
   };
@@ -95,23 +96,26 @@ class RealLabRun {
   constructor(
     private readonly host: RealHost,
     private readonly shell: CommandRunner,
-    private readonly commands: KafkaLabReplacement,
+    private readonly kafkaLab: KafkaLabReplacement,
     private readonly lab: Lab,
     private readonly profile: ProfileId,
   ) {
+    // No command has run yet, so each output (`out`) is empty.
     this.randomlyPlacedTopics = topicsPlacedAtRandom(commandsOf(lab).map((text) => ({ text, out: [] })));
   }
 
   async run(): Promise<RealRunResult> {
+    // A lab may have several variants. Only the first one runs on a real cluster.
     for (const action of actionsOf(this.lab, { profile: this.profile, variant: 0 }))
       if (action.kind === 'command') await this.runSetup(action.command, action.line);
       else if (action.kind === 'block') this.compare(await runBlock(this.shell, action.block));
       else if (action.kind === 'begin') {
-        this.commands.stepChecks = action.step.checks;
+        // Commands that wait, such as `kafka-lab settle`, end as soon as these checks pass.
+        this.kafkaLab.stepChecks = action.step.checks;
         this.host.onStepBegin(action.step);
       } else await this.checkStep(action.step);
     const skipped = [
-      ...this.commands.skippedCommands.map((command): Message => ['{0}: only the simulation has it', command]),
+      ...this.kafkaLab.skippedCommands.map((command): Message => ['{0}: only the simulation has it', command]),
       ...this.skippedChecks,
     ].map(this.host.translate);
     return { answers: this.answers, checks: this.checks, differences: this.differences, skipped };
@@ -137,7 +141,7 @@ class RealLabRun {
     const context: MaskContext = {
       command,
       exitCode: 0,
-      isIsrOrderRandom: this.commands.isIsrOrderRandom,
+      isIsrOrderRandom: this.kafkaLab.isIsrOrderRandom,
       isControllerRandom: true,
       randomlyPlacedTopics: this.randomlyPlacedTopics,
       ids,
@@ -146,7 +150,7 @@ class RealLabRun {
   }
 
   private async checkStep({ checks, line }: Step): Promise<void> {
-    await this.commands.waitUntil(async () => checks.length === 0 || this.commands.checksPass(checks), checkTimeoutMs);
+    await this.kafkaLab.waitUntil(async () => checks.length === 0 || this.kafkaLab.checksPass(checks), checkTimeoutMs);
     for (const check of checks) await this.runCheck(check, line);
   }
 
@@ -177,10 +181,10 @@ function topicsCreatedBy(commands: readonly string[]): ReadonlySet<string> {
  */
 async function mapAddresses(
   cluster: ClusterClient,
-  { front }: Lab,
+  { front: frontMatter }: Lab,
   topics: ReadonlySet<string>,
 ): Promise<ReadonlyMap<string, string>> {
-  const ids = Array.from({ length: front.brokers }, (_, index) => index + 1);
+  const ids = Array.from({ length: frontMatter.brokers }, (_, index) => index + 1);
   const alive = await cluster.aliveBrokers();
   if (ids.some((id) => !alive.includes(id)))
     throw new RealClusterError([
@@ -194,7 +198,7 @@ async function mapAddresses(
       'The lab creates topic {0}, which the real cluster has already: delete it first',
       existingTopics.join(),
     ]);
-  for (const [name, value] of Object.entries(front.config))
+  for (const [name, value] of Object.entries(frontMatter.config))
     for (const id of ids) {
       // In a lab's settings, {id} stands for the broker's id.
       const expected = value.replaceAll('{id}', String(id));

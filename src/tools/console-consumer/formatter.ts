@@ -22,7 +22,7 @@ function offsetsText({ group, topic, partition, value }: OffsetRecord): string {
   return `[${group},${topic},${partition}]::${valueText ?? 'NULL'}\n`;
 }
 
-/** Later releases print JSON objects without a line end. */
+/** The simulated releases after 2.8 print each record as a JSON object, without a line end. */
 function recordJson(record: GroupRecord, keyField: 'version' | 'type'): string {
   const { version, data } = groupKey(record);
   return JSON.stringify({ key: { [keyField]: version, data }, value: groupValue(record, 'base64') });
@@ -30,6 +30,7 @@ function recordJson(record: GroupRecord, keyField: 'version' | 'type'): string {
 
 /** A formatter for one kind of records in __consumer_offsets. It prints nothing for other kinds. */
 function groupFormatter(kind: GroupRecord['kind'], version: ToolVersion): Formatter {
+  // The name of the JSON field that has the key's version. Undefined if the release prints text instead of JSON.
   const { offsetKeyField } = versions[version];
   const textOf = (record: GroupRecord) => {
     if (offsetKeyField !== undefined) return recordJson(record, offsetKeyField);
@@ -75,7 +76,7 @@ function defaultFormatter(
   version: ToolVersion,
   reportMissingClass: ReportMissingClass,
 ): Formatter {
-  const isSet = (name: string, fallback = false) =>
+  const isTrue = (name: string, fallback = false) =>
     properties.has(name) ? properties.get(name)!.trim().toLowerCase() === 'true' : fallback;
   const text = (name: string, fallback: string) => Buffer.from(properties.get(name) ?? fallback);
   const keySeparator = text('key.separator', '\t');
@@ -92,19 +93,19 @@ function defaultFormatter(
   const key = fieldPrinter('key.deserializer');
   const value = fieldPrinter('value.deserializer');
   const header = fieldPrinter('headers.deserializer');
-  if (isSet('print.value', true) && !optionalFieldProperties.some((name) => isSet(name)))
+  if (isTrue('print.value', true) && !optionalFieldProperties.some((name) => isTrue(name)))
     return (record) => Buffer.concat([value(record.value), lineSeparator]);
   const { canPrintEpochs } = versions[version];
   const allFields: readonly (readonly [isShown: boolean, field: (record: ConsumedRecord) => Uint8Array])[] = [
-    [isSet('print.timestamp'), (record) => Buffer.from(`${timestampType(record)}:${record.timestampMs}`)],
-    [isSet('print.partition'), ({ partition }) => Buffer.from(`Partition:${partition}`)],
-    [isSet('print.offset'), ({ offset }) => Buffer.from(`Offset:${offset}`)],
+    [isTrue('print.timestamp'), (record) => Buffer.from(`${timestampType(record)}:${record.timestampMs}`)],
+    [isTrue('print.partition'), ({ partition }) => Buffer.from(`Partition:${partition}`)],
+    [isTrue('print.offset'), ({ offset }) => Buffer.from(`Offset:${offset}`)],
     // The real tool gives its formatter neither the delivery count nor the leader epoch.
-    [canPrintEpochs && isSet('print.delivery'), () => Buffer.from('Delivery:NOT_PRESENT')],
-    [canPrintEpochs && isSet('print.epoch'), () => Buffer.from('Epoch:NOT_PRESENT')],
-    [isSet('print.headers'), (record) => headersText(record, headersSeparator, header)],
-    [isSet('print.key'), (record) => key(record.key)],
-    [isSet('print.value', true), (record) => value(record.value)],
+    [canPrintEpochs && isTrue('print.delivery'), () => Buffer.from('Delivery:NOT_PRESENT')],
+    [canPrintEpochs && isTrue('print.epoch'), () => Buffer.from('Epoch:NOT_PRESENT')],
+    [isTrue('print.headers'), (record) => headersText(record, headersSeparator, header)],
+    [isTrue('print.key'), (record) => key(record.key)],
+    [isTrue('print.value', true), (record) => value(record.value)],
   ];
   const fields = allFields.flatMap(([isShown, field]) => (isShown ? [field] : []));
   return (record) => {

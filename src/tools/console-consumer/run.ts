@@ -19,6 +19,8 @@ import { versions } from './versions';
 const pollIntervalMs = 1000;
 /** Without --timeout-ms, the tool checks after this many records whether the user has stopped it. */
 const recordsPerStopCheck = 1000;
+/** The value of --max-messages that means "no limit". */
+const unlimited = -1;
 
 const protocolHint =
   'The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See ' +
@@ -47,7 +49,8 @@ async function run(context: ToolContext, options: ConsoleConsumerOptions): Promi
       'org.apache.kafka.tools.consumer.DefaultMessageFormatter',
     ),
   );
-  // `topic`, `include` and `maxMessages` each hold a `value`, or an exception (`thrown`) that the tool throws later.
+  // `topic`, `include` (a pattern for topic names) and `maxMessages` each hold a `value`, or an exception (`thrown`)
+  // that the tool throws later.
   const pattern = compileJavaPattern(('value' in options.include ? options.include.value : '') ?? '');
   const matches = pattern.kind === 'pattern' ? pattern.matches : () => false;
   const consumer = orThrow(
@@ -67,7 +70,7 @@ async function run(context: ToolContext, options: ConsoleConsumerOptions): Promi
     result = await consume(context, consumer, options, options.maxMessages.value, format);
   // Go back to the first record that was fetched but not consumed, so that `close` does not commit its offset.
   consumer.seekToUnconsumed();
-  context.isLongRunning = false;
+  context.isLongRunning = false; // If `close` has to wait, it moves the cluster's clock and takes no real time.
   consumer.close();
   context.err(`Processed a total of ${result.count} messages`);
   const thrown = 'thrown' in options.maxMessages ? options.maxMessages.thrown : result.thrown;
@@ -93,7 +96,7 @@ async function consume(
   format: Formatter,
 ): Promise<ConsumeResult> {
   let count = 0;
-  while (maxMessages === -1 || count < maxMessages) {
+  while (maxMessages === unlimited || count < maxMessages) {
     let record: ConsumedRecord | undefined;
     try {
       // With a timeout of 0 the tool does not fetch anything.
@@ -103,7 +106,7 @@ async function consume(
       logError(context, 'Error processing message, terminating consumer process: ', error.thrown);
       return { count, exitCode: 0 };
     }
-    let exitCode: number | undefined;
+    let exitCode: number | undefined; // `context.pause` returns an exit code only after Ctrl-C.
     if (record) {
       count++;
       const thrown = print(context, record, format);
@@ -117,12 +120,14 @@ async function consume(
       });
       return { count, exitCode: 0 };
     } else {
-      // Wait in real time until another process changes the cluster. `pause` returns an exit code after Ctrl-C.
+      // Wait in real time until another process changes the cluster. With `isLongRunning`, the consumer's requests
+      // also wait in real time, and do not move the cluster's clock.
       context.isLongRunning = true;
       exitCode = await context.pause(pollIntervalMs, () => context.hasChanged());
     }
     if (exitCode !== undefined) return { count, exitCode };
-    if (context.checkError()) {
+    const hasOutputFailed = context.checkError();
+    if (hasOutputFailed) {
       context.err('Unable to write to standard out, closing consumer.');
       return { count, exitCode: 0 };
     }

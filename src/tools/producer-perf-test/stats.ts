@@ -22,7 +22,10 @@ export class PerfStats {
     this.windowBytes += bytes;
   }
 
-  /** Returns a line at the end of each reporting interval. */
+  /**
+   * Returns the report about the current interval (window), and starts the next interval. Returns undefined if the
+   * interval is not over yet, or if it has no records.
+   */
   intervalLine(nowMs: number): string | undefined {
     const elapsedMs = nowMs - this.windowStartMs;
     if (elapsedMs < this.intervalMs || this.windowRecords === 0) return undefined;

@@ -9,6 +9,8 @@ import { proposePlacement } from './placement';
 import { type PartitionAssignment, readMoveRequest } from './plan';
 import type { AdminSession, Session } from './session';
 
+// Method names in parentheses are those of Kafka's ReassignPartitionsCommand.
+
 /** Runs --generate (generateAssignment). Only prints a proposal. */
 export function generate(session: AdminSession, options: ReassignPartitionsOptions): void {
   const topicsJson = readTextFile(session.context, options.topicsToMoveJsonFile!);
@@ -27,7 +29,7 @@ export function printProposal(
 ): void {
   const proposed = propose(session, current, brokers);
   session.out(`Current partition replica assignment\n${assignmentJson(current, logDirs)}\n`);
-  session.out(`Proposed partition reassignment configuration\n${assignmentJson(proposed, new Map())}`);
+  session.out(`Proposed partition reassignment configuration\n${assignmentJson(proposed, /* logDirs */ new Map())}`);
 }
 
 /** The running brokers among `ids`, with their racks (getBrokerMetadata). */
@@ -52,8 +54,8 @@ export function brokersWithRacks(
 }
 
 /**
- * Places the replicas of each topic again (calculateAssignment). The replication factor comes from the first partition
- * in the real tool's hash map.
+ * Places the replicas of each topic again (calculateAssignment). The real tool takes a topic's replication factor from
+ * the partition that comes first in a hash map. That may not be partition 0.
  */
 function propose(
   session: Session,

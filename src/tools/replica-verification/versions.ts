@@ -26,6 +26,7 @@ export const replicaVerificationOptions = byRelease({
 /** Differences between the releases of kafka-replica-verification. */
 interface ReplicaVerificationVersion {
   readonly logger: string;
+  /** The tool logs a warning that it is deprecated. */
   readonly isDeprecated: boolean;
   /** The option that selects topics. 3.9 has the new name --topics-include, and still accepts the old one. */
   readonly topicsOption: 'topic-white-list' | 'topics-include';
@@ -33,7 +34,7 @@ interface ReplicaVerificationVersion {
   readonly startMessageEnd: '.' | '';
 }
 
-/** The differences by release. */
+/** The differences by release. A release without an entry inherits from the previous release. */
 export const versions = factsByRelease<ReplicaVerificationVersion>({
   '2.8': {
     logger: 'kafka.tools.ReplicaVerificationTool$',

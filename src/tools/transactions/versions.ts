@@ -102,7 +102,7 @@ function parserOf(commands: readonly ArgparseCommand[]): ArgparseParser {
 
 const listHelp = { name: 'list', help: 'list transactions' } as const;
 
-const parserUpTo39 = parserOf([
+const parserBefore41 = parserOf([
   { ...listHelp, arguments: [durationFilter] },
   describe,
   describeProducers,
@@ -112,8 +112,8 @@ const parserUpTo39 = parserOf([
 
 /** The parser of kafka-transactions by release. */
 export const parsers = byRelease<ArgparseParser>({
-  // The table must start with '2.8', although the tool exists only since 3.0. This entry applies up to 4.0.
-  '2.8': parserUpTo39,
+  // The table must start with '2.8', although the tool exists only since 3.0.
+  '2.8': parserBefore41,
   '4.1': parserOf([
     {
       ...listHelp,

@@ -9,7 +9,7 @@ export interface ShellCommandLine {
 
 /** A command that talks to the server. */
 export interface ShellCommand {
-  /** The options and arguments in the list of commands. */
+  /** The text after the command's name in usage messages, such as "[-s] path". */
   readonly usage: string;
   /** The options by letter. True means that the option has a value. */
   readonly options: CommonsOptions;
@@ -17,7 +17,10 @@ export interface ShellCommand {
   readonly minArgs: number;
   /** Options that exclude each other. */
   readonly optionGroup?: OptionGroup;
-  /** The command accepts one more word, with a deprecation warning. "ls path watch" then means "ls -w path". */
+  /**
+   * The command accepts one more word after the path, and prints a deprecation warning. With 'watch', the word means
+   * the option -w. With 'version', as in "delete path 3", the word is ignored.
+   */
   readonly deprecatedArgument?: 'watch' | 'version';
   /** The shell passes the arguments to the command without parsing or checking them. */
   readonly skipsParsing?: true;
@@ -63,6 +66,6 @@ export interface Shell {
   watch(path: string, kind: WatchKind): void;
   /** Removes watches. Returns whether there were any. */
   unwatch(path: string, kinds: readonly WatchKind[]): boolean;
-  /** Paths of this session's ephemeral znodes. */
+  /** The paths of this session's ephemeral znodes that start with `prefix`. */
   ephemerals(prefix: string): readonly string[];
 }

@@ -11,7 +11,9 @@ const permissions: Readonly<Partial<Record<ClusterPart, string>>> = {
 };
 
 /**
- * Whether a broker has answered without an error. If not, records a gap: what the copy of the cluster lacks, and why.
+ * Whether a real broker has answered without an error. After an error, this function records a gap in `cluster`. A gap
+ * says which data is missing, and why.
+ * @param cluster the copy of a real cluster that `kafka-lab init --like` is reading
  * @param part what the copy lacks after an error. 'whole topics' means that the topic itself is missing
  * @param name the topic, broker or group that the answer is about
  */

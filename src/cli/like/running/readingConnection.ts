@@ -13,7 +13,7 @@ import { savedOutputAdvice } from './security';
 /**
  * All requests that `init --like` sends to a real cluster, with their highest versions. They only read. FindCoordinator
  * is not allowed, because it creates __consumer_offsets. Metadata can create the topics that it names, so
- * `ReadOnlyRequest` allows no names.
+ * `ReadOnlyRequest` allows only a Metadata request without topic names.
  */
 const readOnlyApis = {
   ApiVersions: 3,
@@ -37,7 +37,10 @@ type ReadOnlyRequest<A extends ReadOnlyApi> = A extends 'Metadata'
 /** The defaults of Kafka's clients, ms: socket.connection.setup.timeout.ms and request.timeout.ms. */
 const connectTimeout = 10_000;
 const defaultRequestTimeoutMs = 30_000;
-/** The limit of `setTimeout`. The library gets it as its request timeout, because `sendRequest` has its own timer. */
+/**
+ * The longest delay that `setTimeout` accepts. As the library's request timeout, it turns that timeout off.
+ * `sendRequest` has its own timer.
+ */
 const longestTimerMs = 2 ** 31 - 1;
 
 /** A broker cannot be reached, refuses the client, or does not answer. The message is the reason. */
@@ -51,7 +54,7 @@ export class ReadOnlyConnection {
   /** The broker's API versions and features. */
   versions: Response<'ApiVersions'> = { errorCode: 'NONE', apiKeys: [] };
   private readonly connection: Library.Connection;
-  /** The socket's first error. The library tells a waiting request only that the connection is closed. */
+  /** The socket's first error. It is kept because the library gives a waiting request only "connection closed". */
   private failure: unknown;
 
   constructor(
@@ -59,6 +62,7 @@ export class ReadOnlyConnection {
     private readonly address: Address,
     private readonly options: Library.ConnectionOptions,
   ) {
+    // If `tlsServerName` is true, the library sends the host name in the TLS handshake (SNI). SNI allows no IP address.
     const overrides = { connectTimeout, requestTimeout: longestTimerMs, tlsServerName: isIP(address.host) === 0 };
     this.connection = new kafka.Connection('kafka-lab', { ...options, ...overrides });
     this.connection.on('error', (error) => (this.failure ??= error));
