@@ -8,7 +8,7 @@ import type { ClusterView } from '../model/turn';
 export function announcedTopics(view: ClusterView): readonly Topic[] {
   const unannounced = view.controller.topics.unannouncedPartitions(view);
   return view.topics().filter((topic) => {
-    const hiddenPartitions = unannounced.get(topic.topicId);
-    return !topic.deleting && (!hiddenPartitions || hiddenPartitions.size !== view.partitionCount(topic));
+    const unsentPartitions = unannounced.get(topic.topicId);
+    return !topic.deleting && (!unsentPartitions || unsentPartitions.size !== view.partitionCount(topic));
   });
 }

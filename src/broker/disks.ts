@@ -55,8 +55,9 @@ export class Disks {
     return this.host.read((view) => metaPropertiesOf(view, directory));
   }
 
-  /** Whether the directory is a new disk that is not formatted yet (null). False for an unknown path (undefined). */
+  /** Whether the directory is a new disk that is not formatted yet. False for an unknown path. */
   isEmpty(directory: string): boolean {
+    // `formattedDir` returns null for such a disk, and undefined for an unknown path.
     return this.host.read((view) => view.formattedDir(directory) === null);
   }
 

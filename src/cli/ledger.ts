@@ -152,9 +152,11 @@ function writtenEntry(
     offset: record.offset,
     leaderEpoch: batch.leaderEpoch,
     acks: acksText(batch.acks),
+    // `promised` says which replicas had the record when it was acknowledged.
     promised: batch.isAcknowledged ? (batch.acks === -1 ? 'isr' : 'leader') : null,
     heldBy,
     fate,
+    // `lostBy` is an election or a lost disk. `takenBy` is an intended removal: retention, deletion or compaction.
     lostBy: lostBy && translateLoss(lostBy, translate),
     takenBy: removedBy && translateLoss(removedBy, translate),
   };

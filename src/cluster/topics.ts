@@ -33,6 +33,7 @@ export function createTopic(
     name: () => invalidNameError(turn, topic.name) ?? nameCollisionError(turn, topic.name),
     existing: () => alreadyExistsError(turn, topic.name),
     configs: () => configProblem(topic.configs),
+    // This check also chooses the replicas of each partition.
     replicas: () => {
       const replicationFactor = topic.replicationFactor ?? Number(controllerConfig(turn, 'default.replication.factor'));
       const outcome = topics.newReplicas(turn, topic.assignments, partitions, replicationFactor);
@@ -40,6 +41,7 @@ export function createTopic(
       assignments = outcome.ok;
       return undefined;
     },
+    // This check tests the chosen replicas of all partitions together.
     assignment: () => topics.assignmentProblem(assignments, Object.keys(topic.configs).length),
   };
   for (const check of topics.creationChecks) {
@@ -48,6 +50,7 @@ export function createTopic(
   }
   let topicId: string;
   // A copied cluster with the same seed as its original generates ids that are already in use. Skip them.
+  // An id is in use if its partition 0 exists.
   do topicId = randomUuid(() => turn.random.bytes(16), turn.profile.idsMayStartWithDash);
   while (turn.partitionById(topicId, 0));
   turn.emit({ type: 'TopicRecord', topicId, name: topic.name });

@@ -16,7 +16,9 @@ import { nextTickMs } from './ticks';
  */
 type LogTask = 'retention' | 'size-limit' | 'compaction' | 'offset-retention';
 
-/** For one log: the time (ms) from which each task may have work to do. 0 means at once, Infinity means never. */
+const never = Number.POSITIVE_INFINITY;
+
+/** For one log: the time (ms) from which each task may have work to do, or `never`. 0 means at once. */
 interface TaskTimes extends Readonly<Record<LogTask, number>> {
   /** If true, the log cleaner deletes the old segments. Otherwise the log manager does. */
   readonly isCompacted: boolean;
@@ -38,19 +40,20 @@ const initialDelayMs = '30000';
  */
 export function* logTaskEvents(view: ClusterView): Iterable<DueEvent> {
   if (view.hasNoLogs()) return;
-  const next = new Map<string, Omit<NextTask, 'atMs'> & { atMs: number }>();
+  const nextTasks = new Map<string, Omit<NextTask, 'atMs'> & { atMs: number }>();
+  // `cachedPerLog` yields each partition that has records, with the cached result of the callback.
   for (const [partition, taskTimes] of view.cachedPerLog((each) => taskTimesOf(view, each))) {
     for (const task of Object.keys(taskRunners) as LogTask[]) {
       if (taskTimes[task] === never) continue;
       const { leader } = partition;
       const key = `${leader} ${task} ${taskTimes.isCompacted}`;
-      const known = next.get(key);
-      if (known) known.atMs = Math.min(known.atMs, taskTimes[task]);
+      const nextTask = nextTasks.get(key);
+      if (nextTask) nextTask.atMs = Math.min(nextTask.atMs, taskTimes[task]);
       else if (hasActiveLeader(view, partition))
-        next.set(key, { leader, task, byCleaner: taskTimes.isCompacted, atMs: taskTimes[task] });
+        nextTasks.set(key, { leader, task, byCleaner: taskTimes.isCompacted, atMs: taskTimes[task] });
     }
   }
-  for (const each of next.values()) yield logTaskEvent(view, each);
+  for (const each of nextTasks.values()) yield logTaskEvent(view, each);
 }
 
 interface NextTask {
@@ -83,7 +86,6 @@ function logTaskEvent(view: ClusterView, { leader, task, byCleaner, atMs }: Next
   };
 }
 
-const never = Number.POSITIVE_INFINITY;
 const noTasks: TaskTimes = {
   isCompacted: false,
   retention: never,

@@ -15,8 +15,8 @@ export function compileRe2(pattern: string): Re2Pattern {
     return { kind: 'pattern', matches: (text) => compiled.matches(text) };
   } catch (error) {
     if (!(error instanceof RE2JSSyntaxException)) throw error;
-    // For an unmatched closing parenthesis, Java's RE2/J reports an internal error. The JavaScript library has a better
-    // message, so we replace that message.
+    // For an unmatched closing parenthesis, Java's RE2/J reports an internal error. The JavaScript library reports
+    // "unexpected )". We replace this text with Java's.
     return {
       kind: 'error',
       description: error.getDescription().replace('unexpected )', 'regexp/syntax: internal error'),

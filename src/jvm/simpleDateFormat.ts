@@ -25,8 +25,8 @@ export type DateFormat =
   | { readonly thrown: { readonly exception: string; readonly message: string | null } };
 
 /**
- * `new java.text.SimpleDateFormat(pattern)` for English: "yyyy-MM-dd HH:mm:ss:SSS". The letters for time zones,
- * eras and weeks are refused as unknown.
+ * `new java.text.SimpleDateFormat(pattern)` with English names of months and days. An example of a pattern is
+ * "yyyy-MM-dd HH:mm:ss:SSS". The letters for time zones, eras and weeks are refused as unknown.
  */
 export function simpleDateFormat(pattern: string): DateFormat {
   const refuse = (message: string) => ({ thrown: { exception: 'java.lang.IllegalArgumentException', message } });

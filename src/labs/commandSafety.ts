@@ -3,7 +3,7 @@ import { tools } from '../tools/registry';
 
 /** Commands that can feed a tool's standard input, and that start no other program. */
 const inputCommands: ReadonlySet<string> = new Set(['echo', 'printf', 'cat', 'true', 'false']);
-/** Characters without a meaning for a shell. All others must be quoted. */
+/** Characters without a special meaning for a shell. In a word, all other characters must be in quotes. */
 const plainChar = /[\w@%+=:,./-]/;
 const plainName = /^\w[\w.-]*$/;
 /** The slashes in NAME://host:port are not part of a path. */
@@ -20,9 +20,9 @@ export type UnsafeReason = Message;
 export type Token = { readonly kind: 'word' | 'separator' | 'redirection'; readonly text: string };
 
 /**
- * Checks a command before anything runs. It may only call Kafka Lab's own tools (and echo, printf, cat to feed them),
- * and only write files of the working directory. It must contain nothing that the shell expands, so that exactly the
- * checked text runs.
+ * Checks a command before anything runs. The command may call only Kafka Lab's own tools and the `inputCommands`. It
+ * may redirect only to /dev/null and to files of the working directory. It must contain nothing that the shell expands,
+ * so that exactly the checked text runs.
  * @returns the reason if the command does not pass
  */
 export function whyUnsafe(command: string): UnsafeReason | undefined {
@@ -92,8 +92,8 @@ export function tokensOf(text: string): readonly Token[] | { readonly objection:
   // The text of a here-document begins on the next line.
   while (at < text.length && !(hereDocument && text[at] === '\n')) {
     const rest = text.slice(at);
-    const [skipped] = (word === undefined ? /^(?:[ \t]+|#[^\n]*)/ : /^[ \t]+/).exec(rest) ?? [];
-    const [quoted, single, double] = /^(?:'([^']*)'|"([^"$`\\]*)")/.exec(rest) ?? [];
+    const [blankOrComment] = (word === undefined ? /^(?:[ \t]+|#[^\n]*)/ : /^[ \t]+/).exec(rest) ?? [];
+    const [quoted, inSingleQuotes, inDoubleQuotes] = /^(?:'([^']*)'|"([^"$`\\]*)")/.exec(rest) ?? [];
     const [redirection] = /^(?:2>&1(?![^ \t\n|;&<>])|<<<|2?>>?|<)/.exec(rest) ?? [];
     const hereDocumentStart = /^<<[ \t]*(?:'(\w+)'|(\w+))(?![^ \t\n|;&<>])/.exec(rest);
     const separator = commandSeparators.find((each) => rest.startsWith(each));
@@ -103,11 +103,11 @@ export function tokensOf(text: string): readonly Token[] | { readonly objection:
       finishWord();
       hereDocument = hereDocumentStart;
       at += hereDocumentStart[0].length;
-    } else if (skipped !== undefined) {
+    } else if (blankOrComment !== undefined) {
       finishWord();
-      at += skipped.length;
+      at += blankOrComment.length;
     } else if (quoted !== undefined) {
-      word = (word ?? '') + (single ?? double ?? '');
+      word = (word ?? '') + (inSingleQuotes ?? inDoubleQuotes ?? '');
       at += quoted.length;
     } else if (redirection !== undefined && (word === undefined || !redirection.startsWith('2'))) {
       finishWord();

@@ -22,8 +22,8 @@ export function raiseLogStart(turn: Turn, partition: Partition, beforeOffset: nu
 }
 
 /**
- * The lowest log start offset of the live replicas (Partition.lowWatermarkIfLeader). Returns -1 if a follower has not
- * fetched from the leader yet. A broker counts as live until its session ends.
+ * The lowest log start offset of the live replicas (Partition.lowWatermarkIfLeader). Returns -1 if a live follower has
+ * not fetched from the leader yet. A broker counts as live until its session ends.
  */
 export function lowWatermark(view: ClusterView, partition: Partition): number {
   const logs = view.replicaLogs(partition);

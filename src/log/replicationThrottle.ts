@@ -6,7 +6,8 @@ import { commonEndOffset, epochRanges } from './lineage';
 
 /**
  * Kafka measures the fetch rate as an average over a time window (SimpleRate). The window grows from `minWindowMs` to
- * `maxWindowMs`. By default, replication.quota.window.size.seconds is 1 and replication.quota.window.num is 11.
+ * `maxWindowMs`. The two values come from Kafka's defaults: replication.quota.window.size.seconds is 1, and
+ * replication.quota.window.num is 11.
  */
 const minWindowMs = 1000;
 const maxWindowMs = 11_000;
@@ -88,14 +89,16 @@ function throttleRate(
 /** The bytes that a broker has to fetch until it has the whole log of the leader. */
 export function missingBytes(view: ClusterView, partition: Partition, follower: number): number {
   const logs = view.replicaLogs(partition);
-  const leader = logs.get(partition.leader);
-  if (!leader) return 0;
+  const leaderLog = logs.get(partition.leader);
+  if (!leaderLog) return 0;
   const followerLog = logs.get(follower) ?? emptyLog(follower);
-  const from = commonEndOffset(leader, followerLog);
+  const from = commonEndOffset(leaderLog, followerLog);
   // In a copy of a real cluster, the `original` part of a log has a size but no stored batches.
   let bytes =
-    from < (leader.original?.endOffset ?? 0) ? Math.max(0, originalBytes(leader) - originalBytes(followerLog)) : 0;
-  for (const range of epochRanges(leader, from))
+    from < (leaderLog.original?.endOffset ?? 0)
+      ? Math.max(0, originalBytes(leaderLog) - originalBytes(followerLog))
+      : 0;
+  for (const range of epochRanges(leaderLog, from))
     bytes += view.bytesOf({ topicKey: partition.topicKey, partition: partition.partition, ...range });
   return bytes;
 }

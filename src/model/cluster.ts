@@ -7,8 +7,8 @@ export const noLeader = -1;
 export type ProcessState = 'running' | 'stopped' | 'killed' | 'paused';
 
 /**
- * A broker, a controller, or both in one process. Some fields describe the process, the others what the cluster knows
- * about the node. An incarnation is one run of the process, from its start to its end.
+ * A broker, a controller, or both in one process. Some fields describe the process. The others describe what the
+ * cluster knows about the node. An incarnation is one run of the process, from its start to its end.
  */
 export interface ClusterNode {
   readonly id: number;
@@ -107,8 +107,8 @@ export interface ActiveController {
   /** KRaft: cluster time (ms) at which the leader lost its majority or stopped; null while the quorum works. */
   readonly lostSinceMs: number | null;
   /**
-   * KRaft: how many records a real metadata log has at `sinceMs` that the history lacks. These are the NoOpRecords and
-   * the control record of each election. They take up offsets of that log.
+   * KRaft: a real metadata log also has NoOpRecords, and a control record for each election. They use offsets of that
+   * log, but the history does not store them. This is the number of such records at the time `sinceMs`.
    */
   readonly unlisted: number;
 }

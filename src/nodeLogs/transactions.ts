@@ -14,6 +14,7 @@ export function logTransaction(after: RecordOf<'TransactionStateRecord'>, cluste
   const isInitialized = state === 'Empty' && producerEpoch >= 0 && isNewEpoch;
   const isOverdue = cluster.timerKind === 'transaction-overdue' && state === 'PrepareAbort' && before?.state !== state;
   const partition = (isInitialized || isOverdue) && coordinatorPartitionOf(cluster, transactionsTopic, transactionalId);
+  // 'transaction-changes' names a group of line templates in fixtures/logs. The arguments after it fill them in.
   if (partition)
     cluster.write(cluster.nodes.get(partition.state.leader), 'transaction-changes', after, partition, { isOverdue });
 }

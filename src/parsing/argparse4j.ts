@@ -43,7 +43,7 @@ class ParseRun {
   private index = 0;
   /** After the word "--", no word is an option. */
   private isAfterSeparator = false;
-  /** The first error that `checkRequired` found. It is reported at the end, because other errors come first. */
+  /** The first error that `checkRequired` found. It is reported only if parsing finds no other error. */
   private missingArgumentError: ArgparseError | undefined;
   private command: string | undefined;
   private readonly values = new Map<string, ArgparseValue>();
@@ -80,7 +80,7 @@ class ParseRun {
       }
     }
     const { positional } = parser;
-    // 'some' means at least one word.
+    // `takes` is the number of words that the positional argument needs. 'some' means at least one.
     const lacksWords = positional && !this.values.has(positional.name) && ['one', 'some'].includes(positional.takes);
     if (parser.commands !== undefined || lacksWords) this.stop(argparseError(path, 'too few arguments'));
     this.checkRequired(path, used);
@@ -168,7 +168,7 @@ class ParseRun {
     this.stop(argparseError(path, `unrecognized arguments: '${word}'`, hints));
   }
 
-  /** Reads and stores an option's values. `inlineValue` is in the option's own word, as in "--name=value". */
+  /** Reads and stores an option's value, or several if `many` is set. `inlineValue` is the value in "--name=value". */
   private readOption(
     path: ParserPath,
     used: Set<ArgparseArgument>,

@@ -22,6 +22,7 @@ import { isRunning, processIdentity } from './runningProcess';
 // The shell writes a request into the pipe `asked`. The companion writes the completions into the file `answer`, and
 // then the request's number into the pipe `answered`. A request has five fields: its number, the working directory, the
 // line, "home=KAFKA_LAB_HOME" and "trust=KAFKA_LAB_TRUST". Each field ends with NUL, and another NUL ends the request.
+// KAFKA_LAB_TRUST lists paths that kafka-lab may use although they belong to another user.
 
 /** A companion ends after this time without requests, ms. It is long, because the user may be reading a lab. */
 const idleTimeoutMs = 15 * 60_000;
@@ -91,6 +92,7 @@ export async function runCompanion(
   let buffer = '';
   let queue = Promise.resolve();
   const handle = async (request: string) => {
+    // Only the last five fields are used. Any text before them is the rest of an incomplete request.
     const [number, cwd = '', line = '', home = '', trust = ''] = request.split('\0').slice(-5);
     lastRequestMs = performance.now();
     process.env.KAFKA_LAB_TRUST = trust.replace('trust=', '');

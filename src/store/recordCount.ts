@@ -18,6 +18,7 @@ export class RecordCount {
   private cachedCount: CachedCount | undefined;
 
   constructor(
+    /** Prepares SQL statements for the cluster's SQLite file. */
     private readonly file: Statements,
     private readonly meta: {
       readonly read: (name: string) => string | undefined;
@@ -57,7 +58,7 @@ export class RecordCount {
     return low;
   }
 
-  /** Drops the count, because a rollback or another process may have changed the history. */
+  /** Forgets the cached count, because a rollback or another process may have changed the history. */
   clearCache(): void {
     this.cachedCount = undefined;
   }

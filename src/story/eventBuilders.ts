@@ -17,7 +17,8 @@ const processTexts: Readonly<Record<ProcessState, Phrase>> = {
 };
 
 /**
- * Creates the events for each record type. Story itself handles TopicRecord, PartitionRecord and PartitionChangeRecord.
+ * Creates the events for each record type. The class Story handles TopicRecord, PartitionRecord and
+ * PartitionChangeRecord itself.
  * The first argument of `nodeEvent` and `basicEvent` is the event's kind. The last is a key for grouping, not printed.
  */
 export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = {
@@ -78,12 +79,12 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
     yield nodeEvent('controller', facts, brokerId, what, 'resigns');
   },
   *TopicDeletionRecord({ topicId, mark }, facts) {
-    const what: Readonly<Record<string, Phrase>> = {
+    const textsByMark: Readonly<Record<string, Phrase>> = {
       made: ['marked for deletion'],
       removed: ['deletion mark removed by hand. This controller does not notice it'],
       missed: ['stays: the new controller finds no deletion mark'],
     };
-    yield topicEvent(facts.topicName(topicId), what[mark ?? 'made']!);
+    yield topicEvent(facts.topicName(topicId), textsByMark[mark ?? 'made']!);
   },
   *RemoveTopicRecord({ name }) {
     yield topicEvent(name, ['deleted']);
@@ -125,6 +126,7 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
   },
   ReplicaLogsRecord: replicaLogEvents,
   *AssignReplicasToDirsRecord({ brokerId, topicId, dir, partitions, moved, begins, kept }, facts) {
+    // The flags describe a move between log directories: it is complete (`moved`), cancelled (`kept`), or it `begins`.
     const names = partitions.map((partition) => `${facts.topicName(topicId)}-${partition}`).join(', ');
     const dirEvent = (what: Phrase, groupKey: string) => nodeEvent('config', facts, brokerId, what, groupKey);
     if (moved) yield dirEvent(['has its replica of {0} in {1} now', names, dir], 'replica moved to directory');

@@ -20,7 +20,8 @@ export interface PageEvent {
   readonly data: unknown;
 }
 
-const maxActionBytes = 4096;
+/** The maximum number of characters in the body of `POST /act`. */
+const maxActionLength = 4096;
 /** If a page reads too slowly and more bytes than this are buffered, the server closes its connection. */
 const maxBufferedBytes = 64 * 1024 * 1024;
 
@@ -141,7 +142,7 @@ async function readBody(request: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of request) {
     text += String(chunk);
-    if (text.length > maxActionBytes) return '';
+    if (text.length > maxActionLength) return '';
   }
   return text;
 }

@@ -18,7 +18,7 @@ const typeNumbers: Readonly<Record<ConfigType, number>> = {
   PASSWORD: 9,
 };
 
-/** Returns kafka-lab's description of a configuration, or undefined without one. */
+/** Returns kafka-lab's description of a configuration, or undefined if there is no description. */
 export type Documentation = (name: string) => string | undefined;
 
 /**
@@ -45,7 +45,7 @@ export function withConfigDetails(
         readOnly: result.resourceType === 'broker' && !catalog.dynamicBroker.names.includes(name),
         // 0 is ConfigType.UNKNOWN.
         configType: definition ? typeNumbers[definition.type] : 0,
-        documentation: includeDocumentation && definition ? textOf(definition, documentation(name)) : null,
+        documentation: includeDocumentation && definition ? documentationText(definition, documentation(name)) : null,
       };
     }),
   }));
@@ -60,7 +60,7 @@ function definitionOf(catalog: ConfigCatalog, type: ConfigResourceType, name: st
   return type === 'client-metrics' ? catalog.clientMetrics?.get(name) : undefined;
 }
 
-function textOf({ type, defaultValue }: ConfigDefinition, description: string | undefined): string {
+function documentationText({ type, defaultValue }: ConfigDefinition, description: string | undefined): string {
   const defaultText = defaultValue === null ? 'No default.' : `Default: ${defaultValue || 'empty'}.`;
   const typeAndDefault = `Type: ${type}. ${defaultText}`;
   return description === undefined ? typeAndDefault : `${description} ${typeAndDefault}`;

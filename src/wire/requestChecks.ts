@@ -8,10 +8,13 @@ import { type Condition, conditions } from './requestConditions';
  *
  *     request | field | condition for refusing it | releases | error | message
  *
- * The field is a path. If it contains a list with [], only the wrong element fails, and the others are answered.
- * Without [] the whole request fails. The third column names a condition in requestConditions.ts. The first matching
- * row is used. The releases are: all, ZooKeeper, KRaft, 2.x, or 3.x (which also means 4.x). In a message, {value}
- * is the refused value and {node} is the id of the node that received the request. An indented line continues the row.
+ * - field: a path in the request. If the path contains [], only the wrong element of that list fails, and the other
+ *   elements are answered. Without [] the whole request fails.
+ * - condition: the name of a condition in requestConditions.ts.
+ * - releases: all, ZooKeeper, KRaft, 2.x, or 3.x (which also means 4.x).
+ * - message: {value} is the refused value. {node} is the id of the node that received the request.
+ *
+ * The first matching row is used. An indented line continues the row above it.
  */
 const table = `
 ApiVersions | clientSoftwareName | has illegal characters | all | INVALID_REQUEST

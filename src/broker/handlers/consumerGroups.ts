@@ -20,6 +20,7 @@ import { answerWhenReplicated } from './replicatedAnswer';
 
 /** Whether the consumer protocol (KIP-848) is enabled: in 3.9 by a broker setting, in 4.x by group.version 1. */
 function supportsConsumerProtocol(view: ClusterView): boolean {
+  // The protocol needs Kafka's new group coordinator, which uses the class CoordinatorRuntime.
   return hasCoordinatorRuntime(view) && view.features().get('group.version') !== 0;
 }
 
@@ -88,6 +89,7 @@ function handleHeartbeat(
   if ('errorCode' in result)
     return errorResponse(failure(errorForFailedWrite(turn, result.errorCode), result.errorMessage));
   const { member, isAssignmentChanged } = result;
+  // A member normally sends only changed fields. If it sends all of them, it gets its assignment again.
   const isFullRequest =
     rebalanceTimeoutMs >= 0 && (subscribedTopicNames ?? subscribedTopicRegex) != null && topicPartitions !== null;
   return {
@@ -120,7 +122,7 @@ function describe(view: ClusterView, groupId: string, nodeId: number): ConsumerD
   if (!supportsConsumerProtocol(view)) return { ...emptyGroup, ...failure('UNSUPPORTED_VERSION') };
   const problem = coordinatorProblem(view, groupId, nodeId);
   if (problem !== 'NONE') return { ...emptyGroup, ...failure(problem) };
-  const found = readableGroup(view, groupId);
+  const found = readableGroup(view, groupId); // The group without changes that are not replicated yet.
   const group = found?.consumer;
   if (!group) {
     const message = found ? `Group ${groupId} is not a consumer group.` : `Group ${groupId} not found.`;

@@ -18,7 +18,7 @@ export const createPartitionsHandler: Handler<'CreatePartitions'> = {
     // KRaft limits the number of metadata records that one request may write. Each new partition needs one record.
     let remainingRecordLimit = topicControl.maxRecordsPerRequest;
     const results = topics.map((topic) => {
-      const addPartitions = () => create(turn, topic, remainingRecordLimit);
+      const addPartitions = () => addPartitionsToTopic(turn, topic, remainingRecordLimit);
       const countBefore = partitionCount(turn, topic.name);
       const result = { name: topic.name, ...(validateOnly ? turn.dryRun(addPartitions) : addPartitions()) };
       remainingRecordLimit -= partitionCount(turn, topic.name) - countBefore;
@@ -37,7 +37,7 @@ function partitionsToPlace(turn: Turn, { name, count, assignments }: CreateParti
   return turn.topic(name) && !assignments ? count - partitionCount(turn, name) : 0;
 }
 
-function create(
+function addPartitionsToTopic(
   turn: Turn,
   { name, count, assignments }: CreatePartitionsTopic,
   remainingRecordLimit: number,

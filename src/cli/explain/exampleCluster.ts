@@ -8,8 +8,9 @@ import { defaultProfileId, profiles } from '../../profiles/profiles';
 import type { CliContext } from '../context';
 
 /** The topic in the example commands of the texts. */
-const topic = 'orders';
-const firstAddress = 'localhost:9092';
+const exampleTopic = 'orders';
+/** The broker's address in the example commands of the texts. */
+const exampleAddress = 'localhost:9092';
 
 /** The cluster whose values appear in explanations. If this folder has no cluster, the defaults of `init` are used. */
 export class ExampleCluster {
@@ -51,17 +52,17 @@ export class ExampleCluster {
     const setup: string[] = [];
     if (!view) setup.push('kafka-lab init');
     const brokers = view?.nodes().filter(isBroker) ?? [];
-    const needsTopic = commands.some((command) => command.includes(topic)) && !view?.topic(topic);
+    const needsTopic = commands.some((command) => command.includes(exampleTopic)) && !view?.topic(exampleTopic);
     if (needsTopic) {
       const replicas = view ? brokers.slice(0, 3).map(({ id }) => id) : [1, 2, 3];
       setup.push(
-        `kafka-topics --bootstrap-server ${firstAddress} --create --topic ${topic} ` +
+        `kafka-topics --bootstrap-server ${exampleAddress} --create --topic ${exampleTopic} ` +
           `--replica-assignment ${replicas.join(':')}`,
       );
     }
     const runningBrokers = brokers.filter((node) => isAlive(node) && node.process === 'running');
     const addresses = runningBrokers.map(({ host, port }) => `${host}:${port}`);
-    const address = addresses.includes(firstAddress) ? firstAddress : (addresses[0] ?? firstAddress);
-    return [...setup, ...commands].map((command) => command.replaceAll(firstAddress, address));
+    const address = addresses.includes(exampleAddress) ? exampleAddress : (addresses[0] ?? exampleAddress);
+    return [...setup, ...commands].map((command) => command.replaceAll(exampleAddress, address));
   }
 }

@@ -11,7 +11,7 @@ import type { RunTrial } from './trials';
 type Words = readonly string[];
 
 /** A record that a solution may lose. */
-interface LostRecord {
+interface RecordAtRisk {
   readonly offset: number;
   readonly value: string | null;
   readonly isAcknowledged: boolean;
@@ -23,21 +23,21 @@ export interface Solution {
   /** Commands to run after the first one. */
   readonly then?: readonly Words[];
   readonly leader: number;
-  readonly lost: readonly LostRecord[];
+  readonly lost: readonly RecordAtRisk[];
 }
 
 /** Everything that can be tried for a partition without a leader. */
 export interface SolutionPlan {
   /** Commands that restore the quorum's majority. Nothing else works before them. */
   readonly quorumCommands: readonly Words[];
-  /** Replicas whose brokers do not answer. Those that can lead without a loss come first. */
+  /** Brokers that do not answer, or whose replica is offline. Those that can lead without a loss come first. */
   readonly missing: readonly ClusterNode[];
   /** Commands that repair the disks of a broker, by its id. */
   readonly repairs: ReadonlyMap<number, readonly Words[]>;
   /** The unclean election, if a running replica could win it. */
   readonly election: Words | undefined;
   /** The partition's records before any solution is tried, by "epoch:offset". */
-  readonly records: ReadonlyMap<string, LostRecord>;
+  readonly records: ReadonlyMap<string, RecordAtRisk>;
 }
 
 /** The maximum number of broker sets that are tried for one partition. */
@@ -50,9 +50,9 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
   const eligible = leaderCandidates(partition);
   const replicas = partition.replicas.flatMap((id) => view.node(id) ?? []);
   const runningReplica = replicas.find(({ id }) => servingIds.has(id));
-  const quorum = view.controller.isAvailable(view) ? [] : view.nodes().filter(isController);
+  const brokenQuorum = view.controller.isAvailable(view) ? [] : view.nodes().filter(isController);
   return {
-    quorumCommands: commandsThatStart(quorum.filter(({ process }) => process !== 'running')),
+    quorumCommands: commandsThatStart(brokenQuorum.filter(({ process }) => process !== 'running')),
     missing: replicas
       .filter(({ id }) => !servingIds.has(id))
       .sort((one, other) => Number(eligible.includes(other.id)) - Number(eligible.includes(one.id))),
@@ -73,13 +73,13 @@ export async function trySolutions(
   { quorumCommands, missing, repairs, election, records }: SolutionPlan,
 ): Promise<readonly Solution[]> {
   const found: (Solution & { readonly started: readonly ClusterNode[] })[] = [];
-  // Starts these brokers in a copy, and then runs the `last` commands. If the partition gets a leader, adds to `found`.
-  const attempt = async (started: readonly ClusterNode[], last: readonly Words[] = []) => {
+  // Starts these brokers in a copy, and then runs `finalCommands`. If the partition gets a leader, adds to `found`.
+  const attempt = async (started: readonly ClusterNode[], finalCommands: readonly Words[] = []) => {
     const commands = [
       ...quorumCommands,
       ...started.flatMap(({ id }) => repairs.get(id)!),
       ...commandsThatStart(started),
-      ...last,
+      ...finalCommands,
     ];
     const [command, ...then] = commands;
     if (!command) return;
@@ -88,8 +88,8 @@ export async function trySolutions(
   };
   if (quorumCommands.length > 0) await attempt([]);
   for (const started of subsetsOf(missing).slice(0, maxTrials)) {
-    const smaller = found.filter((solution) => solution.started.every((node) => started.includes(node)));
-    if (!smaller.some(({ lost }) => lost.length === 0)) await attempt(started);
+    const subsetSolutions = found.filter((solution) => solution.started.every((node) => started.includes(node)));
+    if (!subsetSolutions.some(({ lost }) => lost.length === 0)) await attempt(started);
   }
   const usefulSolutions = found.filter(
     (solution) =>
@@ -153,7 +153,7 @@ function outcomeOf(session: ClusterSession, partition: Partition, before: Soluti
  * lost. If the partition has no leader, the ledger looks for each record in the replicas that may become leader.
  */
 function recordsOf(view: StoredCluster, { topic, partition }: Partition): SolutionPlan['records'] {
-  const records = new Map<string, LostRecord>();
+  const records = new Map<string, RecordAtRisk>();
   // A record's fate is its present state. 'lost' and 'never acknowledged' records are not in the leader's log.
   for (const { partition: owner, batch, record, fate } of view.ledger.fates(view.topic(topic)!))
     if (owner.partition === partition && fate !== 'lost' && fate !== 'never acknowledged')

@@ -75,7 +75,7 @@ export function clusterValue({ name, places }: ConfigFacts, cluster: ExampleClus
   return isShown ? cluster.value(name) : undefined;
 }
 
-const scopes = {
+const scopeTexts = {
   topic: 'a topic',
   broker: 'brokers',
   group: 'a consumer group',
@@ -84,7 +84,7 @@ const scopes = {
   client: "a client's quota",
   ip: "an address's quota",
 } as const satisfies Readonly<Record<Scope, string>>;
-const changes = {
+const updateModeTexts = {
   dynamic: 'changeable without a restart, for all brokers or for one',
   'dynamic-per-broker': 'changeable without a restart, for one broker at a time',
   restart: 'in server.properties, read at the start',
@@ -93,7 +93,8 @@ const changes = {
 export const noEffectText = 'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.';
 
 /**
- * Prints the facts about a configuration. The row "Here" has its value in this cluster, and "Decides" its effect.
+ * Prints the facts about a configuration. The row "Here" shows its value in this cluster. The row "Decides" describes
+ * its effect.
  * @param reader the Kafka class that reads the configuration
  */
 export function printConfig(
@@ -113,9 +114,9 @@ export function printConfig(
   const rows: Row[] = [{ label: ['Default'], text: values.join(' / '), isValue: true }];
   const value = clusterValue(facts, cluster);
   if (value !== undefined) rows.push({ label: ['Here'], text: valueText(value), isValue: true });
-  for (const { scope, change, fallsBackTo } of places) {
-    const more: readonly Phrase[] = [
-      ...(change ? [[changes[change]] as const] : []),
+  for (const { scope, change: updateMode, fallsBackTo } of places) {
+    const details: readonly Phrase[] = [
+      ...(updateMode ? [[updateModeTexts[updateMode]] as const] : []),
       ...(fallsBackTo !== undefined && fallsBackTo !== name
         ? [["if it is not set, the brokers' {0} applies", fallsBackTo] as const]
         : []),
@@ -123,7 +124,7 @@ export function printConfig(
         ? [['for topics that have no {0} of their own', standsInFor.join(', ')] as const]
         : []),
     ];
-    rows.push({ label: ['Scope'], text: joinPhrases([[scopes[scope]], ...more])! });
+    rows.push({ label: ['Scope'], text: joinPhrases([[scopeTexts[scope]], ...details])! });
   }
   if (reader) rows.push(readerRow(reader));
   const effect = decides && (translationOf(decides, language) ?? decides.text);

@@ -39,7 +39,7 @@ export class LabPrinter {
     const { front, intro } = this.attempt.lab;
     const { minutes, variants } = front;
     const { kafkaVersion, id } = profiles[this.attempt.progress.profile];
-    const seed = this.attempt.progress.variant + 1;
+    const seed = this.attempt.progress.variant + 1; // `variant` counts from 0, but --seed counts from 1.
     this.print(
       this.paint.heading(front.title),
       variants.length > 1
@@ -66,7 +66,7 @@ export class LabPrinter {
     this.printNextAction();
   }
 
-  /** Repeats the learner's answer. A choice is marked as right or wrong immediately. A value is compared later. */
+  /** Repeats the learner's answer. A choice is graded now. Any other answer is graded when the step is done. */
   printAnswer(question: Question, answer: string): void {
     const { paint } = this;
     const isRight = isRightChoice(question, answer);
@@ -137,7 +137,7 @@ export class LabPrinter {
   /** Whether the learner has already seen the commands that solve the step. If so, advice may repeat them. */
   get hasSeenSolution(): boolean {
     const { step, openQuestion, stepProgress } = this.attempt;
-    return stepProgress.hasSolution || (!step.solution && !openQuestion);
+    return stepProgress.hasSolution || (!step.solution && !openQuestion); // `hasSolution`: it was shown.
   }
 
   /**
@@ -180,6 +180,7 @@ export class LabPrinter {
       'The next one: {0}    Your own cluster: kafka-lab lab quit',
       next === undefined ? 'kafka-lab lab list' : `kafka-lab lab start ${next.number}`,
     ]);
+    // `isJump`: the next lab's number is not this lab's number plus 1.
     if (next?.isJump) this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
   }
 
@@ -209,7 +210,7 @@ export class LabPrinter {
     const { paint, columns } = this;
     if (part.kind === 'prose') return markdownLines(part.markdown, columns, paint);
     if (part.kind === 'console') {
-      const block = blockFor(part, this.attempt.progress);
+      const block = blockFor(part, this.attempt.progress); // The commands for this attempt's profile and variant.
       return (block?.entries ?? []).flatMap(({ command, expectedOutput }) => [
         ...commandLines(command, this.columns, this.paint),
         ...expectedOutput

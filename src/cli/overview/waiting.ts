@@ -8,7 +8,7 @@ const maxAddresses = 3;
 
 /**
  * Whether clients wait for this broker. `silent` means that it does not answer, but the cluster still considers it
- * alive. `leaders` and `inSync` are the numbers of partitions that it leads, and of ISRs that it is in.
+ * alive. `leaders` counts the partitions that it leads. `inSync` counts the ISRs that it is in, also as the leader.
  */
 const blocksClients = ({ state, leaders, inSync }: BrokerOverview): boolean =>
   state === 'silent' && (leaders > 0 || inSync > 0);
@@ -22,7 +22,7 @@ export function areClientsBlocked(overview: ClusterOverview): boolean {
   );
 }
 
-/** Slow followers that their leaders have not removed from the ISR yet. */
+/** Brokers with the fault `slow-follower` that are still in the ISR of a partition that they do not lead. */
 function slowFollowersInIsr({ brokers, faults }: ClusterOverview): readonly BrokerOverview[] {
   const isSlow = (id: number) => faults.some(({ kind, target }) => kind === 'slow-follower' && target === String(id));
   return brokers.filter(({ id, state, inSync, leaders }) => state === 'alive' && inSync > leaders && isSlow(id));

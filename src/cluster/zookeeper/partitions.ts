@@ -19,9 +19,9 @@ import {
 
 /**
  * The time from a controller's election to its first leader imbalance check. KafkaController waits 5 s
- * (autoLeaderRebalanceTask). In a real cluster, a broker that a user restarts after the failover is back only after
- * this check. Our commands take no cluster time, so a restarted broker is back sooner. We wait only 2 s, so that the
- * check still runs before that broker is back.
+ * (autoLeaderRebalanceTask), but we wait only 2 s. The reason is a broker that a user restarts after the failover. In a
+ * real cluster, the check runs before that broker is back. Our commands take no cluster time, so the broker is back
+ * sooner. The shorter delay keeps the real order: first the check, then the broker.
  */
 const firstBalanceDelayMs = 2000;
 
@@ -32,6 +32,7 @@ export const zooKeeperPartitions: PartitionControl = {
   start(turn, topic, assignments) {
     const existingTopic = turn.topic(topic.name);
     const before = existingTopic ? turn.partitions(existingTopic) : [];
+    // Throws if the replicas of all partitions, old and new, do not fit into the topic's znode.
     requireBytesFit([...before.map(({ partition, replicas }) => [partition, replicas] as const), ...assignments]);
     // Without a live replica the partition has no state in ZooKeeper yet. Its epochs are -1, so that the first state
     // gets epochs of 0.
@@ -50,6 +51,7 @@ export const zooKeeperPartitions: PartitionControl = {
     }
     if (partition.leader !== noLeader && stateWriter.isReplicaOnline(partition, partition.leader))
       return failure('ELECTION_NOT_NEEDED');
+    // `electOnline` elects a live replica, from the ISR if possible. It returns whether it found one.
     if (stateWriter.electOnline(partition, /* unclean */ true)) return undefined;
     return failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', messages.eligibleLeadersUnavailable(topic, partitionId));
   },

@@ -31,7 +31,7 @@ const masks: readonly Mask[] = [
   { pattern: /(\[I@|@)[0-9a-f]{6,8}\b/g, replacement: '$1HASH' },
   // How many requests a client sent before.
   { pattern: /correlation id \d+/g, replacement: 'correlation id N' },
-  // The number of a consumer without a group.
+  // The random group id that the console consumer creates if it gets no --group.
   { pattern: /console-consumer-\d+/g, replacement: 'console-consumer-N' },
   // How long a batch had waited.
   { pattern: /:\d+ ms has passed/g, replacement: ':N ms has passed' },
@@ -70,8 +70,8 @@ const maskedColumns: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Java's UUIDs, and Kafka's ids of 22 characters. Kafka's ids are recognised by the field name before them. An id
- * without a field name must contain a digit, a dash or an underscore, so that long words do not match.
+ * Matches Java's UUIDs, and Kafka's ids of 22 characters. After a known field name, every Kafka id matches. Elsewhere
+ * it needs a capital letter and also a digit, a dash or an underscore, so that long words do not match.
  */
 const randomIdPattern = new RegExp(
   [
@@ -94,20 +94,20 @@ export function maskOutput(lines: readonly string[], context: MaskContext): stri
     .map((line) => maskedLine(line, context));
   if (/kafka-metadata-quorum/.test(context.command)) out = maskMetadataOffsets(sortObservers(out));
   if (/kafka-storage/.test(context.command)) out = sortFormattingLines(out);
-  if (/kafka-log-dirs/.test(context.command)) out = out.map(directoriesByName);
-  if (/kafka-acls/.test(context.command)) out = aclsByResource(out);
+  if (/kafka-log-dirs/.test(context.command)) out = out.map(sortLogDirs);
+  if (/kafka-acls/.test(context.command)) out = sortAcls(out);
   if (/kafka-transactions/.test(context.command) && isTable(out)) out = withMaskedColumns(out);
   return withoutRepetitions(out.map((line) => line.replace(randomIdPattern, (id) => context.ids.placeholderFor(id))));
 }
 
 /** The order of the lines about formatted directories depends on the paths. */
 function sortFormattingLines(lines: readonly string[]): string[] {
-  const isFormatted = (line: string) => line.startsWith('Formatting ');
-  return [...lines.filter((line) => !isFormatted(line)), ...lines.filter(isFormatted).sort()];
+  const isFormattingLine = (line: string) => line.startsWith('Formatting ');
+  return [...lines.filter((line) => !isFormattingLine(line)), ...lines.filter(isFormattingLine).sort()];
 }
 
 /** Sorts a broker's directories. Their order depends on the paths, and a recording was made in another folder. */
-function directoriesByName(line: string): string {
+function sortLogDirs(line: string): string {
   // Skip a line that is not complete JSON. A command in the same pipe may have shortened it.
   if (!line.startsWith('{"') || line.split('{').length !== line.split('}').length) return line;
   return JSON.stringify(JSON.parse(line), (name, value: unknown) =>
@@ -119,7 +119,7 @@ function directoriesByName(line: string): string {
  * Puts the resource before each ACL, and sorts the lines. Kafka's order depends on the hash codes of enums, which
  * differ in each JVM.
  */
-function aclsByResource(lines: readonly string[]): string[] {
+function sortAcls(lines: readonly string[]): string[] {
   let resource = '';
   const prefixedLines = lines.map((line) => {
     if (/ACLs for resource/.test(line)) resource = line;

@@ -23,7 +23,7 @@ const faults: Readonly<Record<string, Fault>> = {
   'fault clear': 'clear',
 };
 
-/** Functions that do on a real cluster what the simulation does by itself. */
+/** Functions that cause faults and write records on a real cluster. */
 export interface ClusterActions {
   readonly injectFault: (fault: Fault, id: number) => Promise<void>;
   readonly write: (records: {
@@ -38,7 +38,7 @@ const recoveries = { stopped: 'start', killed: 'start', paused: 'resume' } as co
 
 /** How long to wait until the cluster notices a stop or a start. */
 const noticeTimeoutMs = 60_000;
-/** How long `kafka-lab settle` waits at most: the default interval of the controller's periodic checks. */
+/** The default interval of the controller's periodic checks. `kafka-lab settle` waits at most this plus `marginMs`. */
 const settleTimeoutMs = 300_000;
 /** Extra time, ms: ZooKeeper ends sessions only at its next tick, and the machine may be busy. */
 const marginMs = 10_000;
@@ -52,11 +52,11 @@ const pollMs = 500;
  */
 function recordsOf(argv: readonly string[]): Parameters<ClusterActions['write']>[0] | undefined {
   const [name, ...rest] = argv;
-  const at = rest.indexOf('--acks');
-  const [, acks] = at < 0 ? [] : rest.splice(at, 2);
+  const acksIndex = rest.indexOf('--acks');
+  const [, acks] = acksIndex < 0 ? [] : rest.splice(acksIndex, 2);
   const [topic, ...values] = rest;
-  const isPlain = name === 'produce' && topic !== undefined && !rest.some((word) => word.startsWith('-'));
-  return isPlain ? { topic, values, ...(acks !== undefined && { acks }) } : undefined;
+  const isSupported = name === 'produce' && topic !== undefined && !rest.some((word) => word.startsWith('-'));
+  return isSupported ? { topic, values, ...(acks !== undefined && { acks }) } : undefined;
 }
 
 /** The faults that these commands would cause. */
@@ -81,6 +81,7 @@ export class KafkaLabReplacement {
   private readonly slowFollowers = new Set<number>();
 
   constructor(
+    /** `cluster.ended` has the state of each node that the lab has stopped, killed or paused. */
     private readonly cluster: RealView & Pick<ClusterClient, 'ended'>,
     private readonly actions: ClusterActions,
     private readonly now: () => number,

@@ -20,6 +20,7 @@ export function printMembers(
   description: GroupDescription,
 ): void {
   const { group, members } = description;
+  // The check prints a notice if the group is not stable. It returns false if the group is dead or has no members.
   const showsRows = checkStateForPrinting(session, description, members.length);
   if (!showsRows && !rules.printsEmptyMemberTable) return;
   const shown = showsRows ? members : [];
@@ -88,7 +89,7 @@ function assignmentText(assignment: readonly TopicPartition[], style: OutputRule
   if (assignment.length === 0) return missingValue;
   const byTopic = groupByTopic(assignment, ({ partition }) => partition);
   const texts = byTopic.map(([topic, partitions]) => {
-    // 3.9 sorts the numbers as text.
+    // Kafka 3.9 (the style 'no-topic') sorts the numbers as text.
     const sorted = style === 'no-topic' ? partitions.map(String).sort() : [...partitions].sort((a, b) => a - b);
     return style === 'colon' ? `${topic}:${sorted.join()}` : `${style === 'no-topic' ? '' : topic}(${sorted.join()})`;
   });
@@ -109,7 +110,7 @@ export function printState(
   const coordinator = `${broker?.host}:${broker?.port}${rules.coordinatorSeparator}(${description.coordinator})`;
   const coordinatorWidth = Math.max(25, coordinator.length);
   const verbose = options.verbose && rules.hasEpochColumns;
-  // Before 4.x, the real tool uses the coordinator's width for the column GROUP.
+  // In 4.x ('fitted'), the column GROUP fits the group's name. Earlier releases give it the coordinator's width.
   const widths =
     rules.stateGroupWidth === 'fitted' ? [columnWidth([group], 15), coordinatorWidth] : [coordinatorWidth, 25];
   const columns = [...widths, 20, rules.stateWidth, ...(verbose ? [15, 25] : []), 0];
@@ -122,7 +123,7 @@ export function printState(
     '#MEMBERS',
   ];
   const epochs = verbose ? [groupEpoch ?? missingValue, assignmentEpoch ?? missingValue] : [];
-  printTable(session.context, 'after-each-row', columns, header, [
+  printTable(session.context, /* lineEnds */ 'after-each-row', columns, header, [
     [group, coordinator, assignor || rules.noAssignorText, state, ...epochs, members.length],
   ]);
 }

@@ -62,6 +62,7 @@ function readAbortTarget(line: Line): CommandOf<'abort'>['transaction'] {
   const producerEpoch = line.number('producer-epoch') ?? line.refuse('Missing required argument --producer-epoch');
   const coordinatorEpoch =
     line.number('coordinator-epoch') ?? line.refuse('Missing required argument --coordinator-epoch');
+  // The real tool also replaces a negative coordinator epoch with 0.
   return { kind: 'producer', producerId, producerEpoch, coordinatorEpoch: Math.max(coordinatorEpoch, 0) };
 }
 
@@ -115,7 +116,8 @@ export function parseTransactionsOptions(
     versionLine: versionWithCommit(profile),
     helpStatus: 1, // The exit code after --help.
     read: (line) => {
-      line.endOptionChecks(); // Later exceptions count as errors of the tool's work, not of its options.
+      // From here on, an exception is printed as an error of the command, not as an error of the options.
+      line.endOptionChecks();
       return {
         bootstrapServer: line.text('bootstrap-server')!,
         commandConfig: line.text('command-config'),

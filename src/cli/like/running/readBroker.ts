@@ -7,6 +7,11 @@ import { recordGap, type SavedCluster, type SavedDir } from '../savedCluster';
 import { isOkElseRecordGap } from './gaps';
 import type { ReadOnlyConnection } from './readingConnection';
 
+/** In a request, null in place of a list asks for all configurations or all topics. */
+const all = null;
+/** The replica id of a client that is not a broker (ListOffsetsRequest.CONSUMER_REPLICA_ID). */
+const consumerReplicaId = -1;
+
 /**
  * Reads a real broker for `kafka-lab init --like`: its settings, log sizes and groups, and the offsets of the
  * partitions that it leads. A part that cannot be copied is recorded as a gap, which the user sees with its reason.
@@ -28,7 +33,7 @@ export async function readBroker(
 async function readConfigs(connection: ReadOnlyConnection, cluster: SavedCluster, id: number): Promise<void> {
   const entity = { type: 'broker', name: String(id) };
   const { results } = await connection.sendRequest('DescribeConfigs', {
-    resources: [{ resourceType: 'broker', resourceName: entity.name, configurationKeys: null }],
+    resources: [{ resourceType: 'broker', resourceName: entity.name, configurationKeys: all }],
     includeSynonyms: true,
   });
   for (const { errorCode, configs } of results) {
@@ -42,13 +47,14 @@ async function readConfigs(connection: ReadOnlyConnection, cluster: SavedCluster
 }
 
 async function readLogDirs(connection: ReadOnlyConnection, cluster: SavedCluster, id: number): Promise<void> {
-  const { errorCode = 'NONE', results } = await connection.sendRequest('DescribeLogDirs', { topics: null });
+  const { errorCode = 'NONE', results } = await connection.sendRequest('DescribeLogDirs', { topics: all });
   // Before version 3 the response has no error code. A broker that denies the request returns an empty list.
   const error = errorCode === 'NONE' && results.length === 0 ? 'CLUSTER_AUTHORIZATION_FAILED' : errorCode;
   if (!isOkElseRecordGap(cluster, error, 'log sizes of brokers', String(id))) return;
   const dirs = results.map(({ errorCode, logDir, topics }): SavedDir => {
     const sizes = new Map<string, number>();
     for (const { name, partitions } of topics) {
+      // `isFutureKey` marks the unfinished copy of a log that is being moved to this directory.
       for (const { partitionIndex, partitionSize, isFutureKey } of partitions)
         if (!isFutureKey) sizes.set(`${name}-${partitionIndex}`, partitionSize);
       // The broker has logs of a topic that Metadata did not list. So this whole topic is missing in the copy.
@@ -78,7 +84,7 @@ async function readGroups(connection: ReadOnlyConnection, cluster: SavedCluster)
       continue;
     }
     // Before version 8, the request and the response have the fields of one group instead of a list.
-    const query = { groupId, topics: null };
+    const query = { groupId, topics: all };
     const response = await connection.sendRequest('OffsetFetch', { ...query, groups: [query] });
     const { errorCode, topics } = response.groups[0] ?? (response as unknown as Response<'OffsetFetch'>['groups'][0]);
     if (!isOkElseRecordGap(cluster, errorCode, 'offsets of groups', groupId)) continue;
@@ -103,7 +109,7 @@ async function readOffsets(
     timestamp: offsetTimestamps[position],
   }));
   const { topics } = await connection.sendRequest('ListOffsets', {
-    replicaId: -1,
+    replicaId: consumerReplicaId,
     isolationLevel: 'read_uncommitted',
     topics: query.map(([name, partitions]) => ({ name, partitions })),
   });
