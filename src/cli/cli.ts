@@ -118,7 +118,7 @@ function linesOf(text: string): string[] {
   return text.trimEnd().split('\n');
 }
 
-/** Adds the command with this name, which is faster than adding all. Adds all commands if none has the name. */
+/** Adds only the command named `wanted`, so that kafka-lab starts faster. Adds all commands if none has that name. */
 function addCommands(program: Command, context: CliContext, wanted = ''): Command {
   const isKnown = Object.values(commandGroups).some((group) => Object.hasOwn(group, wanted));
   for (const [heading, group] of Object.entries(commandGroups)) {

@@ -5,6 +5,9 @@ import { type ConfigCatalog, configCatalog } from '../profiles/configs/configCat
 import { type BrokerConfigState, completedStaticConfigs, effectiveConfigs } from './configs/brokerConfigState';
 import type { ConfigTexts } from './configs/configValue';
 
+/** The resource name under which Kafka stores the dynamic defaults of all brokers. */
+const clusterDefaultName = '';
+
 /** The definitions of all configurations in the cluster's Kafka release (see profiles/configs). */
 export function catalogOf(view: ClusterView): ConfigCatalog {
   return configCatalog(view.profile.id);
@@ -13,8 +16,9 @@ export function catalogOf(view: ClusterView): ConfigCatalog {
 /** A broker's static and dynamic configurations, and the dynamic defaults. Without a broker, only defaults apply. */
 export function brokerConfigState(view: ClusterView, broker: ClusterNode | undefined): BrokerConfigState {
   return {
+    // Some releases complete the properties: they set both node.id and broker.id if only one is given.
     staticConfigs: completedStaticConfigs(catalogOf(view), broker?.properties ?? {}),
-    defaultConfigs: view.configs('broker', ''),
+    defaultConfigs: view.configs('broker', clusterDefaultName),
     brokerConfigs: broker ? view.configs('broker', String(broker.id)) : new Map(),
   };
 }

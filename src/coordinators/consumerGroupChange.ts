@@ -51,8 +51,9 @@ export function assignorNames(view: ClusterView, group: string): readonly string
 const regexRefreshIntervalMs = 10_000;
 
 /**
- * Collects the records that change one consumer protocol group (KIP-848). Each record is applied to `group`
- * immediately, so the next step sees it. `write` appends all records to the log as one batch.
+ * Collects the records that change one consumer protocol group (KIP-848). A record is applied to `group` immediately,
+ * so the next step sees it. Records of a classic group (kind 'group') and of committed offsets are only collected.
+ * `write` appends all records to the log as one batch.
  */
 export class ConsumerGroupChange {
   private readonly records: GroupRecord[] = [];
@@ -87,6 +88,7 @@ export class ConsumerGroupChange {
     const pattern = newMetadata.subscribedTopicRegex ?? '';
     const patternChanged = pattern !== (before.metadata.subscribedTopicRegex ?? '');
     this.dropUnusedPatterns();
+    // `group.patterns` has the matching topics of each known pattern. `matchPatterns` below handles an unknown pattern.
     this.updateTargetAssignment(topicsChanged || (patternChanged && (pattern === '' || group.patterns.has(pattern))));
     const member = group.members.get(memberId)!;
     const topicIds = new Set(topicIdsOf(this.turn, group.topicsOf(newMetadata)));
@@ -152,10 +154,13 @@ export class ConsumerGroupChange {
     this.add({ kind: 'epoch', group: groupId, member: null, value });
   }
 
-  /** Creates a new target assignment if the members or their topics have changed. */
-  private updateTargetAssignment(topicsChanged: boolean): void {
+  /**
+   * Raises the group's epoch if a subscription or the subscribed topics have changed. Then creates a new target
+   * assignment if the current one is from an earlier epoch.
+   */
+  private updateTargetAssignment(subscriptionChanged: boolean): void {
     const { turn, group, groupId } = this;
-    if (topicsChanged || hashOfTopics(this.topics()) !== group.metadataHash) this.bumpEpoch();
+    if (subscriptionChanged || hashOfTopics(this.topics()) !== group.metadataHash) this.bumpEpoch();
     if (group.assignmentEpoch >= group.epoch) return;
     const assignor = group.preferredAssignor ?? assignorNames(turn, groupId)[0]!;
     const assign = serverAssignors[Object.hasOwn(serverAssignors, assignor) ? assignor : 'uniform']!;

@@ -14,9 +14,11 @@ import { memberProblem } from './requestChecks';
  * @returns an error for each member
  */
 export function leaveGroup(turn: Turn, group: string, members: readonly MemberIdentity[]): readonly ErrorCode[] {
-  const { consumer } = findGroup(turn, group) ?? {};
+  const { consumer: consumerProtocolGroup } = findGroup(turn, group) ?? {};
   return members.map((member) =>
-    consumer ? leaveConsumerGroup(turn, group, consumer, member) : leaveClassicGroup(turn, group, member),
+    consumerProtocolGroup
+      ? leaveConsumerGroup(turn, group, consumerProtocolGroup, member)
+      : leaveClassicGroup(turn, group, member),
   );
 }
 
@@ -26,6 +28,7 @@ function leaveClassicGroup(turn: Turn, group: string, { memberId, groupInstanceI
   const staticMember = state.members.find(
     (each) => groupInstanceId != null && each.groupInstanceId === groupInstanceId,
   );
+  // A pending member has got its member id, but has not joined with that id yet (KIP-394).
   const isPending = state.pendingMembers?.some((each) => each.memberId === memberId) === true;
   const id = memberId === '' ? staticMember?.memberId : memberId;
   if (id === undefined) return 'UNKNOWN_MEMBER_ID';
@@ -34,7 +37,7 @@ function leaveClassicGroup(turn: Turn, group: string, { memberId, groupInstanceI
   return problem;
 }
 
-/** A classic member leaves a group of the consumer protocol (classicGroupLeaveToConsumerGroup). */
+/** Removes a member of either protocol from a group of the consumer protocol (classicGroupLeaveToConsumerGroup). */
 function leaveConsumerGroup(turn: Turn, group: string, consumer: ConsumerGroup, leaving: MemberIdentity): ErrorCode {
   const { memberId, groupInstanceId = null } = leaving;
   const staticMember = consumer.staticMember(groupInstanceId);

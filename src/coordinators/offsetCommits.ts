@@ -16,7 +16,7 @@ export interface Committer {
   /** '' if the client is not a member. */
   readonly memberId: string;
   readonly groupInstanceId: string | null;
-  /** -1 if the client is not a member. */
+  /** The group's generation, or the member's epoch with the consumer protocol. -1 if the client is not a member. */
   readonly generation: number;
   /** The offsets are part of a transaction (TxnOffsetCommit). */
   readonly isTransactional: boolean;
@@ -36,8 +36,8 @@ export function commitProblem(
   const found = findGroup(view, group);
   if (found?.consumer) return consumerCommitProblem(view, found.consumer, committer, partitions);
   const state = classicGroupState(view, group);
-  // A client claims to be a member of an unknown group. For a transactional commit, the old coordinator creates the
-  // group. `hasCoordinatorRuntime` is false for the old coordinator, and true for the new one of KIP-848.
+  // Refuse a client that claims to be a member of an unknown group. Exception: for a transactional commit, the old
+  // coordinator creates the group. `hasCoordinatorRuntime` is false for it, and true for the new one of KIP-848.
   if (!found && !state && generation >= 0 && !(isTransactional && !hasCoordinatorRuntime(view)))
     return hasCoordinatorRuntime(view) && !isTransactional && apiVersion >= firstVersionWithEpochs
       ? 'GROUP_ID_NOT_FOUND'
@@ -91,7 +91,10 @@ function consumerCommitProblem(
   return isClassic || isTransactional ? 'ILLEGAL_GENERATION' : 'STALE_MEMBER_EPOCH';
 }
 
-/** Whether the member already had a partition in an earlier epoch, so that a late commit is still valid. */
+/**
+ * Whether the member owns a partition and already owned it in `epoch`, so that a late commit is still valid.
+ * `owned.epoch` is the epoch in which the member got the partition.
+ */
 function wasOwnedInEpoch(
   view: ClusterView,
   { assigned, revoking }: ConsumerMember,

@@ -25,7 +25,7 @@ export const maxClientEpoch = 32766;
 /** The timeout that means "none" (Integer.MAX_VALUE). Transactions with two-phase commit (KIP-939) have it. */
 export const noTimeoutMs = 2147483647;
 
-/** The producer starts, or continues after an error. */
+/** An InitProducerId request. A producer sends it when it starts, or to continue after an error. */
 export interface InitProducerInput {
   readonly transactionalId: string;
   readonly timeoutMs: number;
@@ -44,6 +44,7 @@ export function initProducer(turn: Turn, nodeId: number, input: InitProducerInpu
   const { transactionalId, expected } = input;
   const timeoutMs = allowedTimeout(turn, nodeId, input);
   if (typeof timeoutMs !== 'number') return timeoutMs;
+  // In this file, `coordinator` is the partition of __transaction_state that stores the transactional id.
   const coordinator = localCoordinator(turn, nodeId, transactionalId);
   if ('errorCode' in coordinator) return coordinator;
   const transaction =
@@ -93,7 +94,6 @@ function newTransactionState(
  * its epochs are used up. Any id is valid if the transactional id has no epoch yet.
  */
 function isValidProducerId(transaction: TransactionMetadata, { producerId, producerEpoch }: ProducerIdentity): boolean {
-  // `extraStateOf` returns the coordinator's additional fields for a transaction. Most of them are also in its log.
   return (
     transaction.producerEpoch === -1 ||
     producerId === transaction.producerId ||
@@ -112,7 +112,7 @@ function nextIdentity(
   expected: ProducerIdentity | undefined,
 ): (ProducerIdentity & { readonly lastProducerEpoch: number }) | Failure {
   const { producerId, producerEpoch } = transaction;
-  const { lastProducerEpoch } = extraStateOf(transaction);
+  const { lastProducerEpoch } = extraStateOf(transaction); // Reads `transaction.memory`, or defaults if it is missing.
   const hasCurrentEpoch = expected !== undefined && (producerEpoch === -1 || expected.producerEpoch === producerEpoch);
   if (producerEpoch >= maxClientEpoch) {
     if (expected && !hasCurrentEpoch) return failure('UNKNOWN_SERVER_ERROR');
@@ -122,7 +122,7 @@ function nextIdentity(
   }
   if (!expected || hasCurrentEpoch)
     return { producerId, producerEpoch: producerEpoch + 1, lastProducerEpoch: hasCurrentEpoch ? producerEpoch : -1 };
-  // This is a retry, because the response was lost.
+  // The producer sends its own previous epoch. So it repeats a request whose response was lost.
   if (expected.producerEpoch === lastProducerEpoch) return { producerId, producerEpoch, lastProducerEpoch };
   return failure('PRODUCER_FENCED');
 }
@@ -155,8 +155,8 @@ export function addPartitions(
 }
 
 /**
- * The errors of partitions that do not belong to the producer's transaction, in the given order
- * (handleVerifyPartitionsInTransaction).
+ * Checks that partitions belong to the producer's transaction (handleVerifyPartitionsInTransaction).
+ * @returns for each partition, in the given order: its error, or undefined if it belongs to the transaction
  */
 export function verifyPartitions(
   view: ClusterView,

@@ -13,7 +13,8 @@ export function zoneName(time: Date): string {
  */
 function englishZoneName(time: Date): string {
   const name = /\((.*)\)/.exec(time.toString())?.[1] ?? '';
-  if (/^[ -~]*\bTime$/.test(name)) return name;
+  const isEnglish = /^[ -~]*\bTime$/.test(name);
+  if (isEnglish) return name;
   const parts = new Intl.DateTimeFormat('en-US', { timeZoneName: 'long' }).formatToParts(time);
   return parts.find(({ type }) => type === 'timeZoneName')?.value ?? 'Coordinated Universal Time';
 }
@@ -47,8 +48,8 @@ export type ParsedDateTime =
 
 /**
  * `Utils.getDateTime` of every Kafka release: "2026-11-21T12:09:09.005", followed by "Z", "+01", "+0100", "+01:00", or
- * nothing for UTC. The milliseconds are required. As in Kafka, "+0130" counts as "+01", and text after the zone is
- * ignored.
+ * nothing for UTC. The milliseconds are required. As in Kafka, minutes without a colon are ignored: "+0130" means
+ * "+01". Text after the zone is ignored too.
  */
 export function parseKafkaDateTime(text: string): ParsedDateTime {
   const parts = text.replace(/T+$/, '').split('T');
@@ -72,7 +73,7 @@ export function parseKafkaDateTime(text: string): ParsedDateTime {
   if (!isValidDate || hour > 23 || minute > 59 || second > 59 || millis > 999 || !isValidOffset(zoneHours * 60))
     return unparseable;
   utcDate.setUTCHours(hour, minute, second, millis);
-  // Kafka tries "+01:30" first, and "+01" if that fails. So it ignores invalid minutes.
+  // Kafka first parses the zone with its minutes. If that fails, it reads only the hours, so "+01:99" means "+01".
   const fullOffset = zoneHours * 60 + zoneSign * zoneMinutes;
   const offset = zoneMinutes <= 59 && isValidOffset(fullOffset) ? fullOffset : zoneHours * 60;
   return { kind: 'time', timeMs: utcDate.getTime() - offset * 60_000 };

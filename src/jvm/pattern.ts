@@ -55,6 +55,7 @@ function readSequence(reader: PatternReader, groups: Groups): PatternNode {
       reader.advanceAndPeek();
       throw reader.error(`Dangling meta character '${character}'`);
     }
+    // `nested` counts the depth, and throws a syntax error if the pattern is nested too deeply.
     const atom =
       character === '(' ? reader.nested(() => readGroup(reader, groups)) : readAtom(reader, groups, character);
     // A group that only sets flags cannot be repeated, so a quantifier after it is an error.
@@ -65,6 +66,7 @@ function readSequence(reader: PatternReader, groups: Groups): PatternNode {
 function readAtom(reader: PatternReader, groups: Groups, character: string): PatternNode {
   if (character === '[') return characterSet(reader.nested(() => readClass(reader)));
   if (character === '\\') {
+    // Unlike `peek`, `peekRaw` skips no spaces or comments under the flag (?x).
     const kind = reader.peekRaw(1);
     if (kind === 'p' || kind === 'P') return characterSet(readProperty(reader));
     return readEscaped(reader, groups);

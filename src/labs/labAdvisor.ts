@@ -33,7 +33,8 @@ export class LabAdvisor {
   ) {}
 
   /**
-   * Returns advice if the learner cannot finish the lab from here; undefined if the learner can.
+   * Returns advice if the learner cannot finish the lab from here. Undefined if the learner can, or if the solutions
+   * cannot be tried.
    * @param isPassed whether the checks of the step pass now. Then only the later steps are tried
    */
   async findDeadEnd(folder: LabFolder, step: Step, isPassed: boolean): Promise<Stuck | undefined> {
@@ -93,7 +94,7 @@ export class LabAdvisor {
   private blockedStep(cluster: string, step: Step, isPassed: boolean): Promise<Step | undefined> {
     const { lab, scenario } = this;
     const steps = lab.steps.slice(lab.steps.indexOf(step) + (isPassed ? 1 : 0));
-    // The set-up of `step` has run already. The later steps need their set-up too.
+    // The set-up of `step` has run already. For a later step, `stepCommands` returns its set-up and its solution.
     const commandsFor = (each: Step) => (each === step ? solutionOf : stepCommands)(each, scenario);
     return this.onCopy(cluster, steps, async (sandbox) => (await deadEndIn(sandbox, steps, commandsFor))?.step);
   }
@@ -122,7 +123,10 @@ export class LabAdvisor {
     }
   }
 
-  /** The latest step from whose beginning the lab can be finished; undefined if there is none. */
+  /**
+   * The latest step from whose saved beginning the lab can be finished; undefined if there is none. A step counts as
+   * solvable also if its solutions cannot be tried.
+   */
   private async lastSolvableStep(folder: LabFolder, step: Step): Promise<Step | undefined> {
     for (const each of this.lab.steps.slice(0, this.lab.steps.indexOf(step) + 1).reverse()) {
       const beginning = folder.stepStartPath(each.number);
@@ -151,7 +155,7 @@ export class LabAdvisor {
 
   /**
    * Whether the solutions may run without the user's consent. The lab may come from an unknown author, so they may only
-   * call Kafka Lab's tools.
+   * call Kafka Lab's tools. They must also end by themselves.
    */
   private mayRunWithoutConsent(steps: readonly Step[]): boolean {
     return steps

@@ -31,7 +31,8 @@ export function mayBePackedLab(path: string): boolean {
  * Writes a lab in progress to one file: its cluster, Markdown text and progress, and the saved cluster of each step.
  * @param forceHint the same command with --force, for the error message; undefined if the user gave --force
  * @param home the folder of the learner's own cluster
- * @throws ClusterFileError if there is a file already, or if it can't be written
+ * @throws ClusterFileError if the file can't be written, or if it exists already. With --force, an existing file is
+ * replaced if it is an exported lab
  */
 export function packLab(home: string, id: string, path: string, forceHint: string | undefined): void {
   if (pathExists(path)) {
@@ -53,7 +54,7 @@ export function packLab(home: string, id: string, path: string, forceHint: strin
   withFileErrors(path, 'written', () => {
     try {
       writeFileSync(tempFile, gzipSync(JSON.stringify(packed)), { mode: 0o644, flag: 'wx' });
-      // Unlike rename, link fails if the file has appeared in the meantime.
+      // Without --force we use link. Unlike rename, it fails if another process has created the file in the meantime.
       if (forceHint === undefined) renameSync(tempFile, path);
       else linkSync(tempFile, path);
     } finally {

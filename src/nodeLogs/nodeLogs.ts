@@ -108,6 +108,7 @@ export class NodeLogs {
     const { cluster } = this;
     const { action, timeMs } = (this.lastFailure = entry);
     cluster.advanceTo(timeMs);
+    // A failed action is logged like the work of a command, but without the command's words.
     cluster.cause = { kind: 'command', words: [] };
     if (action.kind === 'start') return logFailedStart(cluster, action);
     cluster.failedElections = action.partitions.flatMap((ids) => cluster.partitionOf(ids) ?? []);
@@ -137,6 +138,7 @@ export class NodeLogs {
     }
     this.logDecisions(undefined);
     for (const node of cluster.filterNodes(({ isLogWanted }) => isLogWanted)) {
+      // A node that does not get the controller's decisions may fetch with an old leader epoch, which leaders refuse.
       if (node.isRunning && !cluster.getsDecisions(node)) fenceOldFetches(cluster, node);
       checkConnections(cluster, node);
     }
@@ -162,6 +164,7 @@ export class NodeLogs {
     const { cluster } = this;
     for (const node of cluster.nodes.values()) {
       discoverController(cluster, node);
+      // `waitingActions` were delayed while the node could not receive the controller's messages.
       if (cluster.hasControllerLink(node)) for (const action of node.memory.waitingActions.splice(0)) action();
     }
     // `reaction` logs how the controller handled the last event.

@@ -140,8 +140,8 @@ export interface Command<N extends string, O> {
    */
   readonly onParserException?: 'usage' | { readonly exception: string };
   /**
-   * Whether the tool prints its usage text instead of an exception. This ends when `read` calls `endOptionChecks`,
-   * which marks the end of the option checks.
+   * Whether the tool prints its usage text instead of an exception from its option checks. These checks end when `read`
+   * calls `endOptionChecks`.
    */
   readonly exceptionsShowUsage?: boolean;
   /** Checks and reads the options, in the order of the real tool. */

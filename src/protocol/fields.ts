@@ -1,6 +1,6 @@
 /*
- * Types of fields. In memory an enumeration has the names that Kafka's tools use. The tables map them to the numbers on
- * the wire.
+ * Types of the fields of requests and responses. In memory, the value of an enumeration is the name that Kafka's tools
+ * use. Constants such as `resourceTypes` map these names to the numbers on the wire.
  */
 
 /** An id of a topic, directory or cluster: the base64 text of org.apache.kafka.common.Uuid. */

@@ -78,6 +78,7 @@ export class MetadataImage {
     PartitionRecord: (fields) =>
       this.topics.get(String(fields.topicId))?.partitions.set(Number(fields.partitionId), fields),
     PartitionChangeRecord: (fields) => this.changePartition(fields),
+    // An empty name means all topics.
     ClearElrRecord: ({ topicName }) => {
       for (const { name, partitions } of this.topics.values())
         if (topicName === '' || topicName === name)
@@ -97,7 +98,7 @@ export class MetadataImage {
       setNested(this.credentials, Number(mechanism), String(name), null),
   };
 
-  /** PartitionRegistration.merge */
+  /** Applies a PartitionChangeRecord. A missing or null field stays unchanged (PartitionRegistration.merge). */
   private changePartition({ topicId, partitionId, ...changes }: MessageFields): void {
     const partitions = this.topics.get(String(topicId))?.partitions;
     const partition = partitions?.get(Number(partitionId));

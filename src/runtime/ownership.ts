@@ -6,6 +6,8 @@ import { ClusterFileError } from '../store/fileErrors';
 import type { Message } from '../text/phrase';
 import { shellQuote } from '../text/shell';
 
+const stickyBit = 0o1000;
+
 /** The user of a process, and the folders of other users that this user trusts. */
 export interface ProcessUser {
   readonly uid: number;
@@ -13,7 +15,8 @@ export interface ProcessUser {
   readonly sudoUid?: number;
   /**
    * The owner and permissions of kafka-lab's own program file. If this field is set, users who can change that file are
-   * trusted, because they control kafka-lab anyway.
+   * trusted, because they control kafka-lab anyway. `currentUser` does not set it. A caller adds it to check a folder
+   * of kafka-lab's own package.
    */
   readonly programFile?: Pick<Stats, 'uid' | 'gid' | 'mode'>;
   /** Absolute paths that the user trusts, including everything below them. */
@@ -28,7 +31,7 @@ export interface ProcessUser {
  */
 export function whyUntrusted(path: string, user: ProcessUser | undefined = currentUser()): Message | undefined {
   // In a folder with the sticky bit, such as /tmp, other users can add files but not change ours.
-  return checkPath(path, user, (stats) => stats.isDirectory() && (stats.mode & 0o1000) !== 0);
+  return checkPath(path, user, (stats) => stats.isDirectory() && (stats.mode & stickyBit) !== 0);
 }
 
 /**
@@ -47,11 +50,11 @@ export function whyCommandsUntrusted(
   return reason;
 }
 
-/** @param mayBeWritable whether it is harmless if other users can write to this file or folder */
+/** @param isWriteAccessHarmless whether it is harmless if other users can write to this file or folder */
 function checkPath(
   path: string,
   user: ProcessUser | undefined,
-  mayBeWritable: (stats: Stats) => boolean,
+  isWriteAccessHarmless: (stats: Stats) => boolean,
 ): Message | undefined {
   if (user === undefined || isTrusted(path, user)) return undefined;
   let entry: Stats | undefined;
@@ -68,7 +71,7 @@ function checkPath(
   for (const { uid } of [entry, target])
     if (uid !== user.uid && uid !== 0 && uid !== user.sudoUid && uid !== user.programFile?.uid)
       return ['{0} belongs to another user (uid {1}) and is not used; {2}', path, uid, trustHint];
-  if (!mayBeWritable(target) && isWritableByOthers(target, user))
+  if (!isWriteAccessHarmless(target) && isWritableByOthers(target, user))
     return [
       '{0} may be written by other users and is not used; remove that permission: chmod go-w {1}, or {2}',
       path,
@@ -117,11 +120,12 @@ function isTrusted(path: string, { trustedPaths }: ProcessUser): boolean {
 function isWritableByOthers({ mode, gid }: Stats, { uid, sudoUid, programFile }: ProcessUser): boolean {
   // On systems with a umask of 002, each user has a private group whose id is the user's id.
   const isOwnGroup = gid === uid || gid === sudoUid;
-  const writeBits = isOwnGroup ? 0o002 : 0o022;
+  // 0o002 lets everyone write. 0o020 lets the file's group write.
+  const unsafeBits = isOwnGroup ? 0o002 : 0o022;
   // Write permissions that the program file also gives are accepted.
-  const codeWriteBits = programFile === undefined ? 0 : programFile.mode & (programFile.gid === gid ? 0o022 : 0o002);
+  const acceptedBits = programFile === undefined ? 0 : programFile.mode & (programFile.gid === gid ? 0o022 : 0o002);
   // WSL shows Windows drives with all permissions for everyone, but only one person uses them.
-  return (mode & writeBits & ~codeWriteBits) !== 0 && !/microsoft/i.test(release());
+  return (mode & unsafeBits & ~acceptedBits) !== 0 && !/microsoft/i.test(release());
 }
 
 /** The user of this process; undefined on systems without file owners. */

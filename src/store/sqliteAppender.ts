@@ -14,6 +14,7 @@ import { viewFacts } from './viewFacts';
 
 /** Writes each record of a transaction to the history, the events, the data for undo and the state tables. */
 export class SqliteAppender implements Appender {
+  /** The offset that the next record gets in the history. */
   nextOffset: number;
   private readonly events: EventWriter;
   /** Converts records to the events that `kafka-lab events` shows. */
@@ -45,6 +46,7 @@ export class SqliteAppender implements Appender {
   readonly storeFailure: Appender['storeFailure'] = (action, nextOffset = this.nextOffset) =>
     insertFailedAction(this.view, action, nextOffset);
 
+  /** @param before for a PartitionChangeRecord: the partition before the change */
   append(cause: Cause, record: ClusterRecord, before?: Partition): void {
     const { view } = this;
     this.causeId ??= Number(
@@ -85,6 +87,11 @@ export class SqliteAppender implements Appender {
     }
   }
 
+  /**
+   * Marks the point to which undo returns.
+   * @param words the command as typed; undefined if no command asked for the change
+   * @param meta values for the table `meta` that are valid at this point, but not written yet
+   */
   beginCommand(words: readonly string[] | undefined, meta: Readonly<Record<string, string>>): void {
     // The changes so far were made by timers. Undo reverts them with the previous command.
     this.commands.saveDueChanges(this.images);

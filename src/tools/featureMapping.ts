@@ -8,7 +8,8 @@ const metadataVersion = 'metadata.version';
 
 /** The default levels of all other features for this level of metadata.version (Feature.defaultLevel). */
 export function defaultLevels(profile: Profile, level: number): readonly (readonly [name: string, level: number])[] {
-  // For each level of a feature, `defaultSinceLevels` has the level of metadata.version that makes it the default.
+  // `defaultSinceLevels` has one entry for each level of the feature, starting with level 1. The entry is the level of
+  // metadata.version from which that feature level is the default.
   return toolsVersions[profile.toolVersion].featureDefaults.map(
     ([name, defaultSinceLevels]) => [name, defaultSinceLevels.filter((since) => since <= level).length] as const,
   );
@@ -19,6 +20,7 @@ export function versionMapping(profile: Profile, release: string | undefined): r
   const latest = metadataVersionText(profile, profile.features[metadataVersion]!.max);
   const name = release ?? latest;
   const version = metadataVersionNamed(profile, name);
+  // Only some releases of the tool have their own message for this error.
   const { unknownRelease: unknownReleaseMessage } = toolsVersions[profile.toolVersion];
   if (!version && unknownReleaseMessage) throw exitError(unknownReleaseMessage(name, latest));
   if (!version) throwUnknownVersion(profile, name);

@@ -12,6 +12,7 @@ import { partitionIfLeader } from '../localPartition';
 interface Deletion {
   readonly topic: string;
   readonly partition: number;
+  /** The records before this offset are deleted. -1 if the deletion was refused. */
   readonly beforeOffset: number;
   readonly errorCode: ErrorCode;
 }
@@ -28,6 +29,7 @@ export const deleteRecordsHandler: Handler<'DeleteRecords'> = {
     );
     const outcomeOf = (view: ClusterView, deletion: Deletion) => deletionOutcome(view, nodeId, deletion);
     return answerWhenAllDone(turn, deletions, outcomeOf, timeoutMs, (laterTurn, outcomes) => {
+      // A deletion that has timed out has no outcome.
       const results = deletions.map((deletion, index) => ({
         ...deletion,
         ...(outcomes[index] ?? {
@@ -55,6 +57,7 @@ function deleteRecords(
 ): Deletion {
   const deletion = { topic, partition: partitionIndex, beforeOffset: -1 };
   if (isInternalTopic(topic)) return { ...deletion, errorCode: 'INVALID_TOPIC_EXCEPTION' };
+  // `partitionIfLeader` returns an error code, which is a string, if this node does not lead the partition.
   const partition = partitionIfLeader(turn, nodeId, deletion);
   if (typeof partition === 'string') return { ...deletion, errorCode: partition };
   if (!new LogConfig(turn, topic, nodeId).hasDeletePolicy) return { ...deletion, errorCode: 'POLICY_VIOLATION' };

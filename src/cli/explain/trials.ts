@@ -14,7 +14,7 @@ export type RunTrial = <T>(
 
 /**
  * Calls `action` with a function that runs commands in a fresh copy of the present cluster. The copies are deleted
- * afterwards. Running a command closes the open sessions of this process.
+ * afterwards. Each command closes all `ClusterSession`s of this process, including those that the caller has opened.
  * @throws ClusterFileError if no copy can be made
  */
 export function withTrials<T>(context: CliContext, action: (runTrial: RunTrial) => Promise<T>): Promise<T> {
@@ -27,6 +27,7 @@ export function withTrials<T>(context: CliContext, action: (runTrial: RunTrial) 
       const home = join(folder, String(++count));
       mkdirSync(home, { mode: 0o755 });
       copyFileSync(baseCopy, clusterFileIn(home));
+      // `folder` is the working directory of the commands. `home` is their KAFKA_LAB_HOME.
       for (const [name, ...argv] of commands) {
         const { exitCode } = await context.runCall({ folder, home, name: name!, argv, input: new Uint8Array() });
         if (exitCode !== 0) return undefined;

@@ -1,6 +1,6 @@
 import type { Outage } from './outages';
 
-/** The number of partitions for each kind of outage. A partition counts only for its worst outage. */
+/** The totals of all outages. Every field but `lostRecords` counts partitions, each only for its worst outage. */
 export interface OutageCounts {
   /** No leader until a broker returns. */
   readonly offline: number;
@@ -14,7 +14,10 @@ export interface OutageCounts {
   readonly lostRecords: number;
 }
 
-/** How bad an outage is, from 0 (the worst) to 3. A duration of null means that the problem has not ended. */
+/**
+ * How bad an outage is, from 0 (the worst) to 3. A duration of null means that the problem has not ended.
+ * `waitsForDead` means that a dead broker stays in the ISR, so that writes with acks=all time out.
+ */
 export function rankOf({
   withoutLeaderMs,
   belowMinIsrMs,

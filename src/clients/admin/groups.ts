@@ -38,7 +38,10 @@ export interface MemberDescription {
   readonly target: readonly TopicPartition[];
   /** The member's epoch in a group of the consumer protocol, otherwise null. */
   readonly epoch: number | null;
-  /** A group of the consumer protocol can also have classic members. They have false here. Null if not known. */
+  /**
+   * Whether the member uses the consumer protocol. A group of that protocol can also have classic members. Null in a
+   * classic group, or if the broker does not tell.
+   */
   readonly upgraded: boolean | null;
 }
 
@@ -164,6 +167,7 @@ function descriptionOf(described: DescribedGroup, coordinator: number): GroupDes
     group: described.groupId,
     state: described.groupState,
     coordinator,
+    // In a group of consumers, Kafka's field `protocolData` is the name of the assignor.
     assignor: described.protocolData,
     members: described.members.map(({ memberId, groupInstanceId = null, clientId, clientHost, memberAssignment }) => ({
       memberId,
@@ -183,7 +187,8 @@ function descriptionOf(described: DescribedGroup, coordinator: number): GroupDes
 /** Admin.listConsumerGroupOffsets: all committed offsets of a group, or the error. @throws CallFailed */
 export function listGroupOffsets(admin: AdminClient, group: string): readonly CommittedOffset[] | Failure {
   return askCoordinator(admin, 'listConsumerGroupOffsets', 'group', group, (options) => {
-    const request = { groups: [{ groupId: group, topics: null }] };
+    const allTopics = null;
+    const request = { groups: [{ groupId: group, topics: allTopics }] };
     const [answer] = admin.call('listConsumerGroupOffsets', 'OffsetFetch', request, options).groups;
     if (!answer || (answer.errorCode ?? 'NONE') !== 'NONE') return failure(answer?.errorCode ?? 'UNKNOWN_SERVER_ERROR');
     return answer.topics.flatMap(({ name = '', partitions }) =>
@@ -197,7 +202,7 @@ export function listGroupOffsets(admin: AdminClient, group: string): readonly Co
   });
 }
 
-/** Admin.deleteConsumerGroups of one group. @throws CallFailed */
+/** Admin.deleteConsumerGroups of one group. On success the result has the error code NONE. @throws CallFailed */
 export function deleteGroup(admin: AdminClient, group: string): Failure {
   return askCoordinator(admin, 'deleteConsumerGroups', 'group', group, (options) => {
     const [answer] = admin.call('deleteConsumerGroups', 'DeleteGroups', { groupsNames: [group] }, options).results;

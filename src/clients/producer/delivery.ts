@@ -19,7 +19,7 @@ export interface Delivery {
   notBeforeMs: number;
   /** The batch is too large and cannot be split further. */
   readonly neverFits?: true;
-  /** The open request, and the cluster time (ms) until which the producer waits for its answer. */
+  /** The request that is in flight, and the cluster time (ms) until which the producer waits for its answer. */
   request?: { readonly answer: InFlight<BatchResult>; readonly leader: ConnectedNode; readonly untilMs: number };
 }
 
@@ -45,8 +45,9 @@ export function splitDelivery(
   }));
 }
 
-/** The error of a record. `lastRefusal` adds why an expired batch failed, which Kafka's exception does not say. */
+/** The error of a record that was not delivered. */
 export interface DeliveryException extends JavaException {
+  /** For an expired batch: the error of its last failed attempt. Kafka's own exception does not include it. */
   readonly lastRefusal?: JavaException;
 }
 

@@ -57,6 +57,7 @@ export function brokerSynonymsOf(
       if (text != null) all.push({ name: synonym, value: isSensitive ? null : text, source });
     }
   }
+  // Like Kafka, start at the first entry for `name` itself. Entries for other names before it are left out.
   const first = all.findIndex((synonym) => synonym.name === name);
   return first < 0 ? [] : all.slice(first);
 }

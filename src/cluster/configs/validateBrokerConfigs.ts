@@ -17,7 +17,10 @@ export interface BrokerConfigChange {
   readonly brokerId: number | undefined;
   /** New values; null removes one. */
   readonly changes: ReadonlyMap<string, string | null>;
-  /** The configurations of the broker that gets the request: `brokerId`, or any broker for the cluster-wide default. */
+  /**
+   * The current configurations of the broker that gets the request. This is the broker `brokerId`. Any broker can get a
+   * request for the cluster-wide default.
+   */
   readonly state: BrokerConfigState;
   /** Eligible leader replicas are enabled (KIP-966). */
   readonly hasElr: boolean;
@@ -78,12 +81,12 @@ function checkNamesAndTypes(
   const staticNames = names.filter((name) => catalog.broker.has(name) && !dynamic.has(name));
   if (staticNames.length > 0)
     return configException(`Cannot update these configs dynamically: ${formatSet(catalog, staticNames)}`);
-  const forListeners = names.filter((name) => dynamicSecurityNames.includes(name));
-  if (forListeners.length > 0) {
+  const namesNeedingPrefix = names.filter((name) => dynamicSecurityNames.includes(name));
+  if (namesNeedingPrefix.length > 0) {
     const text =
       catalog.rules.setFormat === 'scala'
-        ? `HashSet(${scalaMutableOrder(forListeners, javaStringHash).join(', ')})`
-        : formatSet(catalog, forListeners);
+        ? `HashSet(${scalaMutableOrder(namesNeedingPrefix, javaStringHash).join(', ')})`
+        : formatSet(catalog, namesNeedingPrefix);
     return configException(
       `These security configs can be dynamically updated only per-listener using the listener prefix: ${text}`,
     );
@@ -108,7 +111,7 @@ function formatSet({ rules }: ConfigCatalog, names: readonly string[]): string {
   return rules.setFormat === 'scala' ? scalaSetText(scalaSetOrder(names, javaStringHash)) : `[${names.join(', ')}]`;
 }
 
-/** `DynamicConfig.Broker.validate`. A listener's configuration is checked like the broker's. */
+/** `DynamicConfig.Broker.validate`. A name with a listener prefix is checked like the same name without it. */
 function checkTypes(catalog: ConfigCatalog, proposed: ConfigTexts): ConfigFailure | undefined {
   const { names, checkOrder } = catalog.dynamicBroker;
   const texts = new Map([...proposed].map(([name, text]) => [withoutListenerPrefix(name) ?? name, text]));

@@ -85,9 +85,11 @@ function updateFeature(turn: Turn, { name, level, type }: FeatureUpdate): Featur
     return invalid("Can't downgrade the version of this feature.");
   const exists = Object.hasOwn(turn.profile.features, name) || turn.profile.unreleasedFeatures.includes(name);
   if (!exists && turn.profile.refusesUnknownFeatures) return invalid(`Feature ${name} not found.`);
-  const minLevel = turn.profile.featureDependencies[`${name}=${level}`];
-  if (minLevel && (turn.features().get(metadataVersion) ?? 0) < minLevel)
-    return invalid(`${name} could not be set to ${level} because it depends on ${metadataVersion} level ${minLevel}`);
+  const requiredMetadataLevel = turn.profile.featureDependencies[`${name}=${level}`];
+  if (requiredMetadataLevel && (turn.features().get(metadataVersion) ?? 0) < requiredMetadataLevel)
+    return invalid(
+      `${name} could not be set to ${level} because it depends on ${metadataVersion} level ${requiredMetadataLevel}`,
+    );
   return { type: 'FeatureLevelRecord', name, featureLevel: level };
 }
 
@@ -105,7 +107,7 @@ function reasonNotSupported(turn: Turn, name: string, level: number): string | u
 
 function updateMetadataVersion(turn: Turn, current: number, level: number, type: UpgradeType): FeatureLevel | Failure {
   const { profile } = turn;
-  const isLossy = metadataVersions(profile).some(
+  const mayLoseMetadata = metadataVersions(profile).some(
     (version) => version.changesMetadata && version.level > level && version.level <= current,
   );
   const oldestLevel = profile.minSettableMetadataVersion;
@@ -116,7 +118,7 @@ function updateMetadataVersion(turn: Turn, current: number, level: number, type:
       `Invalid metadata.version ${level}. Unable to set a metadata.version less than ${name}`,
     );
   }
-  if (!isLossy) return { type: 'FeatureLevelRecord', name: metadataVersion, featureLevel: level };
+  if (!mayLoseMetadata) return { type: 'FeatureLevelRecord', name: metadataVersion, featureLevel: level };
   const reason =
     type === 'unsafe-downgrade'
       ? 'Unsafe metadata downgrade is not supported in this version.'

@@ -19,7 +19,7 @@ export interface MetadataBatch extends RecordBatch {
   readonly hasOmittedNoOpsBefore?: boolean;
 }
 
-/** Records that start an operation of the controller. Following records with the same time are part of it. */
+/** Records that always start a new operation of the controller, even if the previous record has the same time. */
 const operationStartTypes: ReadonlySet<string> = new Set([
   'LeaderChangeMessage',
   'RegisterControllerRecord',
@@ -54,6 +54,7 @@ export function* metadataBatches(view: ClusterView, untilMs = view.nowMs): Itera
     // Voters change one at a time, so each change is an operation.
     const isNextVoterChange = entry.type === 'VotersRecord' && operation.at(-1)?.type === entry.type;
     if (!continuesBatch || isNextVoterChange || operationStartTypes.has(entry.type)) yield* flush();
+    // The NoOpRecords before this entry still have the epoch of the previous entry.
     yield* noOps(view, { ...entry, epoch }, nextOffset);
     nextOffset = entry.offset + 1;
     epoch = entry.epoch;
@@ -87,8 +88,9 @@ function* noOps(
 function batchOf(view: ClusterView, entries: readonly MetadataEntry[]): RecordBatch {
   const first = entries[0]!;
   if (isControlEntry(view, first)) return controlBatch(first, ...entries.map((entry) => controlRecordOf(view, entry)));
-  const builder = new BatchBuilder(Number.MAX_SAFE_INTEGER);
-  for (const entry of entries) builder.add(entry.timeMs, null, encodeMetadataRecord(toMetadataRecord(view, entry)));
+  const builder = new BatchBuilder(/* batchSize */ Number.MAX_SAFE_INTEGER);
+  for (const entry of entries)
+    builder.add(entry.timeMs, /* key */ null, encodeMetadataRecord(toMetadataRecord(view, entry)));
   return quorumBatch({
     baseOffset: first.offset,
     leaderEpoch: first.epoch,

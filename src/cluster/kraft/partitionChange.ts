@@ -4,8 +4,9 @@ import type { PartitionChangeRecord } from '../../model/records';
 import type { Profile } from '../../profiles/profile';
 
 /**
- * `online` keeps the leader if possible, and otherwise elects a replica from the ISR or ELR. `preferred` tries the
- * first replica before that. `unclean` is like `online`, but elects any live replica if there is no other choice.
+ * `online` keeps the leader if possible, and otherwise elects a replica from the ISR or ELR. If ELR is enabled and both
+ * lists are empty, it elects the last known leader. `preferred` tries the first replica before all that. `unclean` is
+ * like `online`, but elects any live replica if there is no other choice.
  */
 export type Election = 'preferred' | 'online' | 'unclean';
 
@@ -29,7 +30,10 @@ export interface PartitionChangeRules {
   readonly minIsr: number;
   /** Eligible leader replicas are enabled (KIP-966). */
   readonly hasElr: boolean;
-  /** A reassignment needs all target replicas in sync, or only the added ones (unless it removes more than it adds). */
+  /**
+   * When a reassignment is complete. 'all-in-sync': all target replicas must be in sync. 'additions-in-sync': only the
+   * added replicas must be in sync, unless the reassignment removes more replicas than it adds.
+   */
   readonly reassignmentCompletion: Profile['reassignmentCompletion'];
   /** Whether an ISR shrink starts a new leader epoch. Brokers in ZooKeeper mode need this during a migration. */
   readonly shrinkStartsEpoch: boolean;
@@ -59,6 +63,7 @@ export function changePartition(
     : { elr: partition.elr, lastKnownElr: partition.lastKnownElr };
 
   const elected = elect(partition, { isr, elr, replicas: plan.replicas }, target.election ?? 'online', rules);
+  // `leader` stays undefined if the record does not set the leader.
   let leader: number | undefined;
   let recovering = target.recovering;
   let uncleanIsr: readonly number[] | undefined;
@@ -181,8 +186,9 @@ function elect(
   const safeLeader = replicas.find(isValid);
   if (safeLeader !== undefined) return { leader: safeLeader, unclean: false };
   const [lastLeader] = partition.lastKnownElr;
-  const onlyLastIsKnown = rules.hasElr && isr.length === 0 && elr.length === 0 && partition.lastKnownElr.length === 1;
-  if (onlyLastIsKnown && lastLeader !== undefined && rules.isAcceptableLeader(lastLeader))
+  const mayElectLastLeader =
+    rules.hasElr && isr.length === 0 && elr.length === 0 && partition.lastKnownElr.length === 1;
+  if (mayElectLastLeader && lastLeader !== undefined && rules.isAcceptableLeader(lastLeader))
     return { leader: lastLeader, unclean: true };
   const liveReplica = election === 'unclean' ? replicas.find(rules.isAcceptableLeader) : undefined;
   return liveReplica === undefined ? { leader: noLeader, unclean: false } : { leader: liveReplica, unclean: true };

@@ -12,7 +12,7 @@ export const kraftUsers: UserControl = {
   quotas: (state, matches) => quotasInImageOrder(state).filter(({ entity }) => matches(entity)),
 };
 
-/** A map of Kafka's ClientQuotasImage. Its entries have the iteration order of the Java HashMap. */
+/** One of the maps inside Kafka's ClientQuotasImage. Its entries are in the iteration order of a Java HashMap. */
 type Image<T> = ReadonlyMap<string, T>;
 
 /**
@@ -37,10 +37,10 @@ const entityHash = (text: string) => quotaEntityHash(JSON.parse(text) as Record<
 /** Replays all quota requests, so that the quotas get the order in which a real broker lists them. */
 function quotasInImageOrder(state: ClusterState): DescribedQuotas {
   let image: Image<Image<number>> = new Map();
-  let request: RecordOf<'ClientQuotaRecord'>[] = [];
-  const apply = (): void => {
+  let requestRecords: RecordOf<'ClientQuotaRecord'>[] = [];
+  const applyRequest = (): void => {
     const byEntity = new Map<string, Map<string, number | null>>();
-    for (const { entity, key, value } of request) {
+    for (const { entity, key, value } of requestRecords) {
       const text = JSON.stringify(entity);
       const changes = byEntity.get(text) ?? new Map<string, number | null>();
       byEntity.set(text, changes.set(key, value));
@@ -51,17 +51,17 @@ function quotasInImageOrder(state: ClusterState): DescribedQuotas {
       changed.set(entity, quotas.size > 0 ? quotas : null);
     }
     image = nextImage(image, changed, entityHash);
-    request = [];
+    requestRecords = [];
   };
   // `cause` is the id of the command that wrote a record. We treat the records of one command as one request.
   let lastCause: number | undefined;
   for (const { record, cause } of state.history(['ClientQuotaRecord'])) {
     if (record.type !== 'ClientQuotaRecord') continue;
-    if (cause !== lastCause) apply();
+    if (cause !== lastCause) applyRequest();
     lastCause = cause;
-    request.push(record);
+    requestRecords.push(record);
   }
-  apply();
+  applyRequest();
   return Array.from(image, ([entity, values]) => ({
     entity: JSON.parse(entity) as Record<string, string | null>,
     values: [...values],

@@ -22,7 +22,7 @@ export const zooKeeperUsers: UserControl = {
 };
 
 /** The combinations of entity types that a quota can have, in the order in which a broker reads them. */
-const kinds = ['user', 'client-id', 'client-id,user', 'ip'];
+const entityKinds = ['user', 'client-id', 'client-id,user', 'ip'];
 /** The initial capacity of ZooKeeper's set of a znode's children. */
 const childrenCapacity = 8;
 
@@ -33,8 +33,8 @@ const childrenCapacity = 8;
 function inReadOrder<T extends { readonly entity: QuotaEntity }>(quotas: readonly T[]): readonly T[] {
   const kindOf = ({ entity }: T) => Object.keys(entity).sort().join();
   const byKind = new Map(groupByKey(quotas, kindOf, (quota) => quota));
-  return kinds.flatMap((kind) => {
-    // Two sorts: by client id, then by user. So the clients of one user stay together.
+  return entityKinds.flatMap((kind) => {
+    // 'client-id,user' is sorted twice: by client id, then by user. So the clients of one user stay together.
     const sortBy = (found: T[], type: string) => inChildOrder(found, ({ entity }) => entity[type]!);
     return kind.split(',').reduce(sortBy, byKind.get(kind) ?? []);
   });
@@ -50,4 +50,5 @@ function inChildOrder<T>(items: T[], nameOf: (item: T) => string | null): T[] {
   return javaHashOrder(children, ([name]) => javaStringHash(name), childrenCapacity).flatMap(([, found]) => found);
 }
 
+/** A null name means the default entity. Other names are URL-encoded. */
 const znodeName = (name: string | null) => (name === null ? '<default>' : sanitize(name));

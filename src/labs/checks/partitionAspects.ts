@@ -55,7 +55,7 @@ type Title =
   | 'removing replicas';
 type LogTitle = 'high watermark' | 'log start offset' | 'log end offset';
 
-/** An aspect of the partition's state that cannot be read from a real cluster. */
+/** An aspect of the partition's state, without a reader for a real cluster. `metadataAspect` adds that reader. */
 function simulationOnlyAspect(kind: ValueKind, title: Title, read: (partition: Partition) => Value): PartitionAspect {
   return {
     kind,
@@ -81,7 +81,11 @@ function metadataAspect(
   };
 }
 
-/** An aspect of the leader's log, or of a broker's log: "orders-0 log-end of 2". `broker` is '' for the leader. */
+/**
+ * An aspect of the leader's log, or of a broker's log: "orders-0 log-end of 2". The broker id is the aspect's optional
+ * argument. Without it, `broker` is '' and the leader's log is read.
+ * @param position the offset to request from a real cluster
+ */
 function logAspect(
   title: LogTitle,
   position: Parameters<RealView['offset']>[1],
@@ -171,6 +175,7 @@ export const partitionChecks: SubjectKind<TopicPartition> = {
       },
     },
   },
+  // Short forms: "orders-0 offline" means "orders-0 service offline".
   states: {
     offline: { aspect: 'service', value: 'offline' },
     online: { aspect: 'service', value: 'online' },

@@ -5,6 +5,7 @@ const propertyHelp = 'A property of the formatter, such as print.key=true or key
 const consumerPropertyHelp = 'A configuration of the consumer, as key=value.';
 const consumerConfigHelp = 'Properties file for the consumer.';
 
+// The second argument of `text`, `integer` and `long` is the placeholder for the value in the help text ('' for none).
 const commonOptions = [
   ...defaultOptions,
   text('bootstrap-server', 'server to connect to', 'REQUIRED: brokers to connect to.'),
@@ -29,7 +30,7 @@ const keyDeserializerHelp = 'Class that reads keys.';
 const formatterClass = ['class', 'Class that prints records.'] as const;
 const timeout = ['timeout_ms', 'Stop if no record arrives for this many milliseconds.'] as const;
 
-const laterOptions = [
+const optionsSince39 = [
   ...commonOptions,
   text('formatter', ...formatterClass, { defaultValue: 'org.apache.kafka.tools.consumer.DefaultMessageFormatter' }),
   text('formatter-config', 'config file', 'Properties file for the formatter.'),
@@ -47,13 +48,13 @@ export const consoleConsumerOptions = byRelease({
     text('whitelist', 'whitelist', 'Regular expression of topics to read.'),
   ],
   '3.9': [
-    ...laterOptions,
+    ...optionsSince39,
     text('key-deserializer', 'deserializer for key', keyDeserializerHelp),
     text('whitelist', 'Java regex (String)', 'DEPRECATED: use --include.'),
   ],
-  '4.1': [...laterOptions, text('key-deserializer', 'deserializer for key', keyDeserializerHelp)],
+  '4.1': [...optionsSince39, text('key-deserializer', 'deserializer for key', keyDeserializerHelp)],
   '4.3': [
-    ...laterOptions,
+    ...optionsSince39,
     text('command-config', 'config file', consumerConfigHelp),
     text('command-property', 'consumer_prop', consumerPropertyHelp),
     text('formatter-property', 'prop', propertyHelp),
@@ -74,13 +75,13 @@ interface ConsoleConsumerVersion {
   readonly formatters: readonly string[];
   /** Old class names of formatters that still work with a warning, each with the simple name of its new class. */
   readonly movedFormatters: Readonly<Record<string, string>>;
-  /** The name of the version field in the JSON keys of OffsetsMessageFormatter. Undefined if it prints text. */
+  /** The name of the version field in the keys that OffsetsMessageFormatter prints. Undefined if it prints no JSON. */
   readonly offsetKeyField: 'version' | 'type' | undefined;
   /** DefaultMessageFormatter can print leader epochs and delivery counts. */
   readonly canPrintEpochs: boolean;
 }
 
-const laterFormatters = ['Default', 'Logging', 'NoOp', 'Offsets', 'GroupMetadata', 'TransactionLog'];
+const formattersSince39 = ['Default', 'Logging', 'NoOp', 'Offsets', 'GroupMetadata', 'TransactionLog'];
 
 /** Each release lists only the fields that it changes. */
 export const versions = factsByRelease<ConsoleConsumerVersion>({
@@ -103,7 +104,7 @@ export const versions = factsByRelease<ConsoleConsumerVersion>({
     logger: 'org.apache.kafka.tools.consumer.ConsoleConsumer',
     isScala: false,
     formatters: [
-      ...laterFormatters.map((name) => `org.apache.kafka.tools.consumer.${name}MessageFormatter`),
+      ...formattersSince39.map((name) => `org.apache.kafka.tools.consumer.${name}MessageFormatter`),
       'kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter',
       'kafka.coordinator.group.GroupMetadataManager$GroupMetadataMessageFormatter',
       'kafka.coordinator.transaction.TransactionLog$TransactionLogMessageFormatter',
@@ -121,7 +122,7 @@ export const versions = factsByRelease<ConsoleConsumerVersion>({
   },
   '4.1': {
     formatters: [
-      ...[...laterFormatters, 'ShareGroup'].map((name) => `org.apache.kafka.tools.consumer.${name}MessageFormatter`),
+      ...[...formattersSince39, 'ShareGroup'].map((name) => `org.apache.kafka.tools.consumer.${name}MessageFormatter`),
       'org.apache.kafka.tools.consumer.group.share.ShareGroupStateMessageFormatter',
     ],
     movedFormatters: {},

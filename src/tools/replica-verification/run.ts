@@ -32,17 +32,17 @@ export const replicaVerification: Tool = (context) => {
 };
 
 async function verify(context: ToolContext, options: ReplicaVerificationOptions): Promise<number> {
-  const { topicsOption, startMessageEnd } = versions[context.profile.toolVersion];
+  const { topicsOption: topicsOptionName, startMessageEnd: finalPunctuation } = versions[context.profile.toolVersion];
   const admin = openAdmin(context, options.bootstrapServer, /* propertiesFile */ undefined);
   const partitions = javaTopicPartitionOrder(partitionsOf(admin, options.topics));
   if (partitions.length === 0) {
     const reason = 'if specified, is either filtering out all topics or there is no topic.';
-    log(context, 'ERROR', `No topics found. [${topicsOption}] ${reason}`);
+    log(context, 'ERROR', `No topics found. [${topicsOptionName}] ${reason}`);
     return 1;
   }
   const { format } = orThrow(simpleDateFormat('yyyy-MM-dd HH:mm:ss,SSS'));
   const now = () => format(context.environment.clock.nowMs);
-  context.out(`${now()}: verification process is started${startMessageEnd}`);
+  context.out(`${now()}: verification process is started${finalPunctuation}`);
   // From now on the tool waits in real time. `pause` returns an exit code if the user has pressed Ctrl-C.
   context.isLongRunning = true;
   for (;;) {
@@ -72,7 +72,10 @@ function partitionsOf(admin: AdminClient, pattern: string): readonly PartitionRe
   );
 }
 
-/** The first partition with the largest lag. Undefined if a broker does not answer. The tool then skips this report. */
+/**
+ * The first partition with the largest lag. `offset` is the leader's latest offset minus that lag. Undefined if a
+ * broker does not answer DescribeLogDirs. The tool then skips this report.
+ */
 function findMaxLag(admin: AdminClient, partitions: readonly PartitionReplicas[]) {
   const lags = new Map<string, number>();
   try {

@@ -28,8 +28,10 @@ export const topicsThroughZooKeeper: Readonly<Record<TopicsOptions['action'], Ac
   create(context, admin, options) {
     checkConfigs(context, options);
     const name = options.topic ?? '';
+    // A name with '.' or '_' can collide with another topic's name in metrics.
     if (hasCollisionChars(name)) context.out(collisionWarning);
     const { partitions, replicationFactor, replicaAssignment: assignments } = options;
+    // The real tool reads the missing value from an empty Scala Option, which throws.
     if (!assignments && (partitions === undefined || replicationFactor === undefined))
       throw new Thrown({ exception: 'java.util.NoSuchElementException', message: 'None.get' });
     const configs = new Map(options.configs);
@@ -111,8 +113,8 @@ function describeTopic(
   const topic = admin.topic(name);
   if (!topic) return context.out(`Topic ${name} doesn't exist!`);
   const deletionMark = topic.markedForDeletion ? '\tMarkedForDeletion: true' : '';
-  const showsHeader = showsWholeTopics(options);
-  if (showsHeader && !(options.withOverrides && topic.configs.size === 0)) {
+  const hasNoPartitionFilter = showsWholeTopics(options);
+  if (hasNoPartitionFilter && !(options.withOverrides && topic.configs.size === 0)) {
     const configs = javaHashMapOrder([...topic.configs.keys()]).map((key) => ({
       name: key,
       value: topic.configs.get(key)!,
@@ -122,8 +124,12 @@ function describeTopic(
   }
   if (options.withOverrides) return;
   for (const partition of topic.partitions) {
-    // The tool does not know min.insync.replicas here, so only partitions without a leader count as below it.
-    if (showsHeader || isPartitionShown(options, partition, { minIsr: 0, liveBrokers, reassignment: undefined }))
+    // The tool does not know min.insync.replicas here, so --under-min-isr-partitions shows only partitions
+    // without a leader.
+    if (
+      hasNoPartitionFilter ||
+      isPartitionShown(options, partition, { minIsr: 0, liveBrokers, reassignment: undefined })
+    )
       context.out(partitionLine(context.profile, name, partition, /* reassignment */ undefined) + deletionMark);
   }
 }

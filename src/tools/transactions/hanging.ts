@@ -10,8 +10,9 @@ import { requestFailed } from './requestFailed';
 export const minuteMs = 60_000;
 
 /**
- * Finds producers with an open transaction that the coordinator does not know (KIP-664). Each result has the partition
- * and the producer's state there. @throws ToolExit if a request fails
+ * Finds producers with an open transaction that the coordinator does not know (KIP-664). A producer counts only if its
+ * last write to the partition is older than --max-transaction-timeout. Each result has the partition and the producer's
+ * state there. @throws ToolExit if a request fails
  */
 export function hangingTransactions(
   admin: AdminClient,

@@ -8,6 +8,9 @@ import { printStat } from './readCommands';
 /*
  * In each command, `options` says for each option letter whether it takes a value. `args[0]` is the command's name, and
  * `minArgs` counts it. `deprecatedArgument` names a word after the path that the shell accepts with a warning.
+ *
+ * `shell.zooKeeper(path)` returns the client, or throws if there is no session. `resultOf` throws if the server has
+ * refused a call. Both use `path` only for the error message.
  */
 
 /** Creates a znode. Ephemeral znodes end with the session. */
@@ -29,7 +32,8 @@ export const create: ShellCommand = {
     if (ttl !== undefined && isEphemeral) throw new ShellFailure('TTLs cannot be used with Ephemeral znodes');
     if (ttl !== undefined && isContainer) throw new ShellFailure('TTLs cannot be used with Container znodes');
     const path = args[1]!;
-    // The server appends a number to a sequential path, so such a path may end with a slash.
+    // The server appends a number to a sequential path, so such a path may end with a slash. The '1' stands for
+    // that number.
     validPath(isSequential ? `${path}1` : path);
     const acl = args[3] === undefined ? undefined : parseAcl(shell, args[3]);
     const client = shell.zooKeeper(path);

@@ -30,9 +30,9 @@ export function removeFrom<T>(list: T[], item: T): void {
 }
 
 /**
- * The partitions that are not assigned. Both lists have the same order. If an assigned partition is missing in `all`,
- * the assigned partitions after it are treated as unassigned. Kafka has the same bug, because it iterates over both
- * lists in parallel.
+ * The partitions that are not assigned. Both lists must be sorted in the same way. If an assigned partition is missing
+ * in `all`, the assigned partitions after it are treated as unassigned. Kafka has the same bug, because it iterates
+ * over both lists in parallel.
  */
 export function unassignedPartitions(
   all: readonly TopicPartition[],
