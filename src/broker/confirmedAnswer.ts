@@ -9,8 +9,8 @@ import type { Outcome } from './handler';
  * Answers a request once the in-sync replicas have its records (DelayedProduce).
  * @param positions the positions of the request's records, which leaders wrote with acks=all
  * @param timeoutMs how long the broker waits at most
- * @param finish creates the response from the results, in the order of `positions`: `noError` if confirmed,
- * REQUEST_TIMED_OUT after the timeout
+ * @param finish creates the response from the outcomes, in the order of `positions`. An outcome is `noError` if the
+ * write is confirmed, REQUEST_TIMED_OUT if it still waited at the timeout, or else the error of the write
  */
 export function answerWhenConfirmedByIsr<A extends ApiName>(
   turn: Turn,

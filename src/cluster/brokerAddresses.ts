@@ -29,9 +29,11 @@ export class NewConnections {
     const { started, leaders, hasNewController } = this;
     if (started.size + leaders.size === 0 && !hasNewController && !this.isReconfigured) return;
     const addresses = new Addresses(turn);
-    // A `wrong-address` fault is listed as a cut link with an `affectedPeer`. That field says who cannot reach the
-    // broker: the other 'brokers', the 'controller' after the broker's start, or a 'new-controller' after its election.
+    // `cuts()` lists the cut links and the `wrong-address` faults. Only these faults have an `affectedPeer`. It says
+    // who cannot reach the broker: the other 'brokers', the 'controller' after the broker's start, or a
+    // 'new-controller' after its election.
     const activeFaults = turn.cuts().filter(({ affectedPeer }) => affectedPeer);
+    // `areDefault`: all brokers run on this computer and advertise their only listener, so no address can be wrong.
     if (activeFaults.length === 0 && addresses.areDefault) return;
     const brokers = turn.nodes().filter(isBroker);
     // In KRaft mode (`holdsMetadata`), the controller opens no connections to brokers.
@@ -39,19 +41,21 @@ export class NewConnections {
     const expectedFaults = brokers.flatMap((broker) => {
       const { id } = broker;
       const affectedPeers = activeFaults.filter(({ node }) => node === id).map(({ affectedPeer }) => affectedPeer);
-      const getsConnections =
+      const getsNewConnections =
         affectedPeers.includes('brokers') || started.size > 0 || leaders.has(id) || hasNewController;
-      // Test from one broker inside a container and one outside. Brokers of the same kind resolve addresses alike.
+      // Two tests are enough: one from a broker in a container, and one from a broker outside the containers. All
+      // brokers in the same kind of place resolve an address in the same way.
       const testBrokers = [true, false].map((inside) =>
         brokers.find((each) => each.id !== id && !!each.container === inside),
       );
-      const isWrong = getsConnections && testBrokers.some((origin) => origin && !addresses.reachesPeer(origin, broker));
+      const isUnreachableForBrokers =
+        getsNewConnections && testBrokers.some((origin) => origin && !addresses.reachesPeer(origin, broker));
       // In ZooKeeper mode the controller connects to a broker when the broker starts, and after its own election.
       const activeControllerFault = affectedPeers.find((affectedPeer) => affectedPeer !== 'brokers');
       const controllerFaultKind = started.has(id)
         ? 'controller'
         : (activeControllerFault ?? (hasNewController && broker.registered ? 'new-controller' : undefined));
-      const faults = isWrong ? [wrongAddressFault(id, 'brokers')] : [];
+      const faults = isUnreachableForBrokers ? [wrongAddressFault(id, 'brokers')] : [];
       if (controllerFaultKind && controller && !addresses.reachesPeer(controller, broker))
         faults.push(wrongAddressFault(id, controllerFaultKind));
       return faults;
@@ -72,16 +76,20 @@ function wrongAddressFault(
   return { kind: 'wrong-address', broker, affectedPeer };
 }
 
-/** Why a broker cannot open its ports or register its addresses; undefined if it can. */
+/**
+ * Why a broker cannot open its ports or register its addresses; undefined if it can. `message` is the text for the
+ * user. `failure` is the reason as structured data.
+ */
 export function addressProblem(
   view: ClusterView,
   broker: ClusterNode,
 ): { readonly message: Message; readonly failure?: StartFailure } | undefined {
   const addresses = new Addresses(view);
   if (!isBroker(broker)) return undefined;
-  const { bound } = addresses.listenersOf(broker);
+  const { bound } = addresses.listenersOf(broker); // The listeners on which the broker accepts connections.
   const mayConflict = (node: ClusterNode) => isBroker(node) && (node.port === broker.port || !addresses.areDefault);
   const others = view.nodes().filter((node) => node.id !== broker.id && mayConflict(node));
+  // The ports that a node uses on this computer. A container uses only the port that it publishes.
   const portsOf = (node: ClusterNode) =>
     node.container ? [node.port] : addresses.listenersOf(node).bound.map(({ port }) => port);
   // Only in ZooKeeper mode, a broker checks that no other broker has registered its address.
@@ -91,7 +99,8 @@ export function addressProblem(
   for (const listener of bound) {
     const { host, port } = listener;
     if (port < 1 || port > 65_535) return { message: ['a listener needs a port from 1 to 65535, not {0}', port] };
-    // Any other kind of host, such as a container's name, must be a name or the IP address of this broker.
+    // A broker may listen on a loopback address, on all addresses ('any'), or on a public name or address. Any other
+    // host, such as a container's name, must be a name or the IP address of this broker.
     if (
       !['loopback', 'any', 'public'].includes(hostKind(host)) &&
       !containerNetworkHosts(broker).includes(host.toLowerCase())

@@ -18,11 +18,11 @@ export function brokersWithMultipleDirs(view: ClusterView): readonly ClusterNode
  * A broker creates its missing replicas. Each goes to the live directory with the fewest replicas
  * (kafka.log.LogManager.nextLogDirs). Future replicas count too: these are the copies of replicas that are moving to
  * the directory.
- * @param topics ids of the changed topics; without them all replicas of the broker are checked
+ * @param topicIds the topics that have changed. If it is undefined, all replicas of the broker are checked
  */
-export function createReplicas(turn: Turn, broker: ClusterNode, topics?: Iterable<string>): void {
-  const replicas = topics
-    ? [...topics].flatMap((topic) => turn.replicaLocations(broker.id, topic))
+export function createReplicas(turn: Turn, broker: ClusterNode, topicIds?: Iterable<string>): void {
+  const replicas = topicIds
+    ? [...topicIds].flatMap((topicId) => turn.replicaLocations(broker.id, topicId))
     : turn.replicaLocations(broker.id);
   const missing = replicas.filter(({ dir }) => dir === null);
   if (missing.length === 0) return;
@@ -77,6 +77,7 @@ export function moveReplica(
     topicId,
     dir,
     partitions: [partitionId],
+    // `future` is the progress of the copy. `begins` marks the first record of the move.
     ...(partition.replicas.includes(brokerId) && { future, begins: true }),
   });
 }
@@ -102,9 +103,9 @@ export function cancelMovesOfDir(turn: Turn, brokerId: number, lostDir: string):
 }
 
 /**
- * A log directory of a running broker fails (ReplicaManager.handleLogDirFailure). Its replicas go offline and other
- * brokers lead. The broker continues with its other directories. Its process ends if it has none left or, in KRaft, if
- * the directory has the metadata log.
+ * A log directory of a running broker fails (ReplicaManager.handleLogDirFailure). The directory's replicas go offline,
+ * and their partitions get other leaders if possible. The broker continues with its other directories. The broker's
+ * process ends if no directory is left. In KRaft mode, it also ends if the failed directory has the metadata log.
  * @param kind `failed-dir` for a broken disk. `offline-dir` for a full disk; a restart of the broker ends this fault.
  */
 export function failDir(

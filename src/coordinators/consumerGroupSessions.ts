@@ -22,7 +22,10 @@ function sessionTimeoutMs(view: ClusterView, group: string, { metadata }: Consum
 const mustReleasePartitions = ({ state, metadata }: ConsumerMember) =>
   state === memberStates.unrevoked && !metadata.classicMemberMetadata;
 
-/** A member's timeouts, stored in the type for classic members. `heardMs` is the time of the last heartbeat. */
+/**
+ * Creates the object that stores a member's timeouts. It reuses `JoiningMember`, the type for classic members.
+ * `heardMs` is the time of the last heartbeat.
+ */
 function memberSession(
   view: ClusterView,
   group: string,
@@ -45,8 +48,9 @@ function memberSession(
 }
 
 /**
- * Restarts a member's session timeout after a heartbeat. To keep the history small, it stores only
- * `maxStoredHeartbeats` per session timeout, and those that change that timeout or the deadline to release partitions.
+ * Restarts a member's session timeout after a heartbeat. To keep the history small, only `maxStoredHeartbeats`
+ * heartbeats are stored per session timeout. But a heartbeat is always stored if it changes the length of the session
+ * timeout or the deadline to release partitions.
  * @param isChanged whether the heartbeat changed the member's partitions (maybeReconcile)
  */
 export function renewMemberSession(turn: Turn, group: string, member: ConsumerMember, isChanged: boolean): void {
@@ -66,7 +70,10 @@ export function renewMemberSession(turn: Turn, group: string, member: ConsumerMe
   storeSessions(turn, group, [...others, session]);
 }
 
-/** A classic member of a consumer protocol group must join again. `releaseUntilMs` stores this deadline too. */
+/**
+ * Starts the time in which a classic member of a consumer protocol group must join again. This deadline is stored in
+ * `releaseUntilMs`, like the deadline to release partitions.
+ */
 export function startRejoinTimeout(turn: Turn, group: string, memberId: string): void {
   const members = turn.groupMetadata(group)?.members ?? [];
   const untilMs = (member: JoiningMember) => member.releaseUntilMs ?? turn.nowMs + member.rebalanceTimeoutMs;
@@ -106,7 +113,8 @@ export function nextReleaseTimeout(view: ClusterView, group: string, { members }
 
 /**
  * Removes a member that leaves a group of the consumer protocol or is fenced (consumerGroupFenceMember). If only
- * classic members remain, they become a classic group, which they must join again.
+ * classic members remain and group.consumer.migration.policy allows it, the group becomes a classic group. Its members
+ * must then join again.
  */
 export function removeConsumerMember(turn: Turn, groupId: string, memberId: string): Failure {
   const group = findGroup(turn, groupId)?.consumer;

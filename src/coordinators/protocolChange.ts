@@ -91,6 +91,8 @@ function convertMembers(turn: Turn, groupId: string, found: Group | undefined, c
       revoking: [],
     };
   });
+  // The records of __consumer_offsets: each member's metadata, the group epoch, each member's target assignment, the
+  // epoch of the target assignment, and each member's current assignment.
   const keyOf = ({ memberId }: ConsumerMember) => ({ group: groupId, member: memberId });
   for (const member of members) change.add({ kind: 'member', ...keyOf(member), value: member.metadata });
   change.add({ kind: 'epoch', group: groupId, member: null, value: { epoch } });
@@ -136,9 +138,10 @@ export function metadataOfClassic(member: Omit<JoiningMember, 'hasJoined' | 'hea
 
 /**
  * After its last consumer protocol member has left, a group becomes classic again, and the other members must join
- * again (convertToClassicGroup).
+ * again (convertToClassicGroup). This happens only if the migration policy allows a downgrade.
  * @param leavingId the member that leaves
- * @returns the classic group, whose rebalance the caller must prepare; undefined if the group stays as it is
+ * @returns the classic group, whose rebalance the caller must prepare; undefined if the group stays as it is; a Failure
+ * if its records cannot be written
  */
 export function convertToClassic(
   turn: Turn,
@@ -186,6 +189,7 @@ export function convertToClassic(
   const records = [...consumerTombstones(groupId, group), { kind: 'group', group: groupId, value } as const];
   const writeResult = writeRecords(turn, groupId, records);
   if (writeResult.errorCode !== 'NONE') return writeResult;
+  // No rebalance runs yet, so there is no initial rebalance delay (`isInitial`) and no deadline to join (`untilMs`).
   return { phase: 'Stable', isInitial: false, generation: group.epoch, leader: null, protocol, untilMs: 0, members };
 }
 
@@ -202,7 +206,9 @@ export function classicAssignment(
     const found = view.partitionById(topicId, partition);
     return found ? [{ topic: found.topic, partition }] : [];
   });
-  const defaultVersion = 3;
-  const version = subscription === undefined ? defaultVersion : Buffer.from(subscription, 'base64').readInt16BE(0);
+  const versionWithoutSubscription = 3;
+  // A subscription starts with its version.
+  const version =
+    subscription === undefined ? versionWithoutSubscription : Buffer.from(subscription, 'base64').readInt16BE(0);
   return encodeAssignment(topicPartitions, version);
 }

@@ -38,7 +38,10 @@ export function mapAnswer<T, U>(answer: Answer<T>, then: (value: T) => U | Failu
   });
 }
 
-/** The fields of the next state that differ from the current one. */
+/**
+ * The fields of the next state that differ from the current one. `memory` is the field that has the
+ * TransactionExtraState. `version` is the client's transaction version (KIP-890).
+ */
 export type StateChange = Partial<Omit<TransactionMetadata, 'memory' | 'transactionalId'>> &
   Partial<Pick<TransactionExtraState, 'lastProducerEpoch' | 'nextProducerId' | 'version'>>;
 
@@ -60,8 +63,9 @@ export function knownTransaction(
 }
 
 /**
- * Whether the current coordinator has written or loaded this state. A state with a pending write stays current while
- * the broker that wrote it (`place.leader`) leads. Its leader epoch may change: with ZooKeeper, when a follower dies.
+ * Whether the current coordinator has written or loaded this state. For a state with a pending write, it is enough that
+ * the broker that wrote it (`place.leader`) is still the leader. The leader epoch may differ, because with ZooKeeper it
+ * also changes when a follower dies.
  */
 export function isFromCurrentCoordinator({ memory }: TransactionMetadata, { leader, leaderEpoch }: Partition): boolean {
   return !memory || memory.coordinatorEpoch === leaderEpoch || memory.pending?.place.leader === leader;
@@ -78,6 +82,7 @@ export function isInTransition({ state, memory }: TransactionMetadata): boolean 
  * transactional id, or a state from a cluster file with format version 5.
  */
 export function extraStateOf({ memory, startMs }: TransactionMetadata): TransactionExtraState {
+  // -1 means that there is no such epoch or id.
   const defaults = { lastProducerEpoch: -1, previousProducerId: -1, nextProducerId: -1, version: 0 };
   return memory ?? { ...defaults, coordinatorEpoch: -1, updatedMs: startMs };
 }
@@ -192,6 +197,7 @@ export function fitsIntoLog(view: ClusterView, coordinator: Partition, transacti
 
 function stateRecord(view: ClusterView, transaction: TransactionMetadata) {
   const isDead = transaction.state === 'Dead';
+  // If the cluster's feature transaction.version is above 0, the value has the flexible encoding (KIP-482).
   const value = isDead ? null : transactionValue(transaction, /* isFlexible */ transactionVersion(view) > 0);
   return { key: transactionKey(transaction.transactionalId), value };
 }

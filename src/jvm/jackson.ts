@@ -30,6 +30,7 @@ export function parseJson(text: string, release: JacksonRelease): ParsedJson {
   try {
     if (text === '') {
       const message = "The input string shouldn't be empty";
+      // `quotesSource`: in this release of Jackson, error locations include the input and have another format.
       const location = release.quotesSource ? 'line: -1, column: -1' : 'byte offset: #UNKNOWN';
       throw new JacksonError(
         'com.fasterxml.jackson.core.JsonParseException',
@@ -37,6 +38,7 @@ export function parseJson(text: string, release: JacksonRelease): ParsedJson {
         `${message}\n at [Source: UNKNOWN; ${location}]`,
       );
     }
+    // `skipWhitespace` returns the next character, or '' at the end of the input.
     if (reader.skipWhitespace() === '') return { kind: 'value', value: { kind: 'missing' } };
     const value = readValue(reader, 0);
     if (value.kind === 'number' && !reader.isAtEnd && !' \t\r\n'.includes(reader.peek())) {
@@ -88,6 +90,7 @@ function readToken(reader: JacksonReader, token: string, value: JsonNode | undef
     reader.position++;
   }
   const next = reader.peek();
+  // As in Jackson, a character with a code below that of '0' always ends the word.
   if (next >= '0' && next !== ']' && next !== '}' && isInIdentifier(next)) throw unknownTokenError(reader, from);
   if (value === undefined)
     throw reader.parseError(`Non-standard token '${token}': enable ${reader.release.nonNumericFeature} to allow`);
@@ -98,6 +101,7 @@ function unknownTokenError(reader: JacksonReader, from: number): JacksonError {
   while (reader.position - from < maxTokenLength && (reader.position === from || isInIdentifier(reader.peek())))
     reader.position++;
   const token = reader.text.slice(from, reader.position) + (reader.position - from < maxTokenLength ? '' : '...');
+  // Newer releases report the position of the token's start. Older releases report its end.
   if (reader.release.pointsAtToken) reader.position = from;
   return reader.parseError(`Unrecognized token '${token}': was expecting ${validValuesText}`);
 }

@@ -23,7 +23,7 @@ export function parseAnswer(question: Question | undefined, text: string): strin
   // Accept a number with an extra word: "broker 2", "3 records", or the Korean "브로커 2" (broker 2), "2번"
   // (number 2) and "1개" (1 item).
   const number = /^(?:broker|\ube0c\ub85c\ucee4)?\s*(\d+)\s*(?:\ubc88|\uac1c|records?|\.)?$/i.exec(text.trim())?.[1];
-  // In a list of choices, "broker 2" does not mean the second choice.
+  // If the question has choices, only "2", "2." and "2번" select the second choice. "broker 2" does not.
   const input =
     number !== undefined && (choices.length === 0 || /^\d+(?:\ubc88|\.)$/.test(text.trim())) ? number : text.trim();
   const choice = choices[Number(input) - 1] ?? choices.find((each) => each.text === input);
@@ -33,7 +33,7 @@ export function parseAnswer(question: Question | undefined, text: string): strin
   return choice?.text ?? input;
 }
 
-/** Whether a choice is right. Undefined if only the cluster can answer the question. */
+/** Whether the chosen answer is right. Undefined if it is not a choice, as for a question that the cluster answers. */
 export function isRightChoice({ choices }: Question, answer: string): boolean | undefined {
   return choices.find(({ text }) => text === answer)?.isRight;
 }

@@ -22,6 +22,7 @@ export function createLabCluster(
   const plan = {
     profile,
     brokers,
+    // The number of separate controller nodes. In a combined cluster, the brokers are the controllers.
     controllers: isCombined || defaultControllers === 0 ? 0 : (controllers ?? defaultControllers),
     combined: isCombined,
     seed: BigInt(seed),
@@ -29,7 +30,7 @@ export function createLabCluster(
     timeZone: 'UTC',
     startMs: seededStartMs,
     brokerConfigs: config,
-    words: ['kafka-lab', 'lab', 'start', id],
+    words: ['kafka-lab', 'lab', 'start', id], // The history shows this command as the cause of the new cluster.
   } as const;
   createCluster(path, plan, wallClock, /* mayReplace */ true);
 }

@@ -22,13 +22,14 @@ export interface PartitionTexts {
   readonly leaderEpoch: number;
   readonly replicas: string;
   readonly isr: string;
+  /** The eligible leader replicas (KIP-966). */
   readonly elr: string;
   readonly lastKnownElr: string;
   /** The replicas that a reassignment is adding. */
   readonly adding: string;
 }
 
-/** A znode that a user made. Ephemeral ones have a session, which expires at `expiresMs` (cluster time). */
+/** A znode that a user made. Only an ephemeral znode has a `session`. It expires at `expiresMs` (cluster time). */
 export interface UserZnode {
   readonly path: string;
   readonly data: string | null;
@@ -36,10 +37,12 @@ export interface UserZnode {
   readonly expiresMs: number | null;
 }
 
-/** A znode's access control list; see ZnodeRecord. */
+/** A znode's access control list. */
 export interface StoredZnodeAcl {
   readonly acl: readonly ZnodeAcl[];
+  /** How often the list was set since the znode was created. */
   readonly version: number;
+  /** The id of the ZooKeeper transaction that created the znode. */
   readonly czxid: number;
 }
 
@@ -58,7 +61,7 @@ export interface ClusterState extends LogView {
   activeController(): ActiveController;
   /** Finalized feature levels (KRaft), by name. */
   features(): ReadonlyMap<string, number>;
-  /** Counts records of the history. */
+  /** Counts the history's records of these types, up to and including the cluster time `untilMs`. */
   countRecords(types: ReadonlySet<string>, untilMs: number): number;
   topic(name: string): Topic | undefined;
   /** Sorted by name, including topics that wait for deletion. `prefix` selects the names that start with it. */
@@ -81,7 +84,7 @@ export interface ClusterState extends LogView {
   partitionCount(topic: Topic): number;
   /** For commands that only print the partitions. */
   partitionTexts(topic: Topic): readonly PartitionTexts[];
-  /** Partitions with a replica on this broker, sorted by topic key and partition. */
+  /** Partitions with a replica on this broker, sorted by `topicKey` (the topic's number in the file) and partition. */
   partitionsOnBroker(brokerId: number, role?: ReplicaRole): PartitionPages;
   partitionsWithoutLeader(): PartitionPages;
   /**
@@ -132,6 +135,7 @@ export interface ClusterState extends LogView {
   /** Sorted by id. */
   acls(): readonly (AclBinding & { readonly id: string })[];
   clientQuotas(): readonly {
+    /** The name for each entity type, such as "user" or "client-id". Null selects the default of that type. */
     readonly entity: Readonly<Record<string, string | null>>;
     readonly values: Readonly<Record<string, number>>;
   }[];

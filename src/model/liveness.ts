@@ -34,7 +34,7 @@ export function isController(node: Pick<ClusterNode, 'role'>): boolean {
   return node.role !== 'broker';
 }
 
-/** Returns a new set, which the caller may change. */
+/** The brokers that the cluster considers alive. Returns a new set, which the caller may change. */
 export function aliveBrokerIds(view: ClusterView): Set<number> {
   return new Set(
     view
@@ -56,6 +56,7 @@ export function registeredBrokerIds(view: ClusterView): Set<number> {
 
 /** Live brokers whose process runs and whose links to the active controller work in both directions. */
 export function servingBrokerIds(view: ClusterView): Set<number> {
+  // A "controller cut" blocks a broker's requests to the controller. A "metadata cut" blocks the updates that it gets.
   const isConnected = (node: ClusterNode) =>
     node.controllerCutSinceMs === undefined && node.metadataCutSinceMs === undefined;
   return new Set(

@@ -1,6 +1,6 @@
 /**
- * A broker with several log directories has created a topic's replicas in one of them, or moved them there (KIP-113,
- * KIP-858). Brokers with one directory need no such record.
+ * A broker with several log directories has created a topic's replicas in `dir` (KIP-113, KIP-858). With the optional
+ * fields, the record describes a move between directories instead. Brokers with one directory need no such record.
  */
 export interface AssignReplicasToDirsRecord {
   readonly type: 'AssignReplicasToDirsRecord';
@@ -8,13 +8,13 @@ export interface AssignReplicasToDirsRecord {
   readonly topicId: string;
   readonly dir: string;
   readonly partitions: readonly number[];
-  /** The replicas were in another directory before. */
+  /** The replicas have moved to `dir` from another directory. */
   readonly moved?: true;
   /** Set while the broker copies the replicas to `dir`. They stay in the old directory until the copy is complete. */
   readonly future?: CopyProgress;
   /** The copying starts with this record. */
   readonly begins?: true;
-  /** The move to another directory was cancelled, so the replicas stay here. */
+  /** The move to another directory was cancelled, so the replicas stay in `dir`. */
   readonly kept?: true;
 }
 
@@ -53,7 +53,7 @@ export interface BrokerDir {
   readonly dir: string;
 }
 
-/** Writes and parses the text that says which directory has a fault (`StoredFault.target`). */
+/** Writes and parses a text like "1 /data/a". A fault of a directory stores it in `StoredFault.target`. */
 export const dirTargetFormat = {
   write: ({ broker, dir }: BrokerDir): string => `${broker} ${dir}`,
   read(target: string): BrokerDir {

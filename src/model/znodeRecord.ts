@@ -6,7 +6,10 @@ export interface ZnodeAcl {
   readonly permissions: string;
 }
 
-/** A change of a user's znode, or of any znode's access list. All other znodes are computed from the cluster state. */
+/**
+ * A change of a znode that a user created, or of any znode's access control list. Kafka's own znodes need no such
+ * records for their data, because it is computed from the cluster's state.
+ */
 export type ZnodeRecord =
   | {
       readonly type: 'ZnodeRecord';
@@ -26,7 +29,7 @@ export type ZnodeRecord =
       readonly acl: readonly ZnodeAcl[];
       /** How often the list was set since the znode was created. */
       readonly version: number;
-      /** The transaction that created the znode. A later znode at this path does not inherit the list. */
+      /** The id of the ZooKeeper transaction that created the znode. The list applies only to a znode with this id. */
       readonly czxid: number;
     }
   | { readonly type: 'ZnodeRecord'; readonly change: 'delete'; readonly path: string };

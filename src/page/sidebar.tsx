@@ -19,10 +19,14 @@ interface FrameProps {
 
 interface SidebarProps extends FrameProps {
   readonly scene: Scene;
+  /** Runs the action of a button. Undefined if the page is read-only: then there are no buttons. */
   readonly onAction: ActionHandler;
 }
 
-/** The column beside the brokers: controllers, consumer groups, metadata, and the latest events. */
+/**
+ * The column beside the brokers: controllers, consumer groups, metadata, and the latest events. The page shows an
+ * element's `data-hint` when the user points at the element. In the legend, CSS draws each `<i />` as a colour sample.
+ */
 export function Sidebar({ scene, story, frameIndex, onAction }: SidebarProps) {
   return (
     <aside>
@@ -90,6 +94,7 @@ function Quorum({ scene: { controllers, controller }, story, frameIndex, onActio
         {controllers.map(({ id, process, votes }) => {
           const action = process === 'running' ? 'kill' : 'start';
           const role = votes ? 'voter' : 'observer';
+          // `available`: the controller can change metadata now.
           const isActive = controller.id === id && controller.available;
           const summary: Phrase = isActive
             ? ['Controller {0} is active. It decides who leads each partition and writes it into the metadata log.', id]
@@ -206,7 +211,10 @@ function Metadata({ scene: { znodes }, story, frameIndex }: FrameProps & { reado
   );
 }
 
-/** The latest events, newest first. A frame's `weight` says how serious its events are, and `why` is their cause. */
+/**
+ * The latest events, newest first. A frame's `weight` says how serious its events are, and `why` is their cause. An
+ * event's `what` says what happened to its `subject`.
+ */
 function Events({ story, frameIndex }: FrameProps) {
   const frames = story.frames
     .slice(0, frameIndex + 1)

@@ -6,12 +6,14 @@ import type { ArgparseValue } from './argparseValues';
 import { OptionsReader, readOptions } from './optionsReader';
 import type { OutputLine, ParseOutcome } from './parseOutcome';
 
+/** Describes a tool that uses argparse4j. `O` is the type of the options that `read` returns. */
 export interface ArgparseTool<O> {
   /** The tool's name in messages. */
   readonly prog: string;
   readonly parser: ArgparseParser;
   /** Exit status after the help text. Most of Kafka's tools return 1, as after an error. */
   readonly helpStatus: 0 | 1;
+  /** The output of --version. */
   readonly versionLine?: string;
   /** Prints a parser error in the tool's own format instead of argparse4j's. The exit status is always 1. */
   readonly showError?: (error: ArgparseError) => readonly OutputLine[];
@@ -69,6 +71,7 @@ export class ArgparseCommandLine<O> extends OptionsReader {
 }
 
 function showError<O>(tool: ArgparseTool<O>, message: string): readonly OutputLine[] {
+  // `parents` is empty, because the error is about the whole tool and not about a subcommand.
   const error = argparseError({ prog: tool.prog, parents: [], parser: tool.parser }, message);
   return tool.showError?.(error) ?? toLines(error.lines, 'stderr');
 }

@@ -6,7 +6,10 @@ export type CommonsOutcome =
   | { readonly kind: 'ok'; readonly options: ReadonlyMap<string, string>; readonly args: readonly string[] }
   | { readonly kind: 'error'; readonly exception: string; readonly message: string };
 
-/** Reads short options like org.apache.commons.cli. DefaultParser and PosixParser read ZooKeeper's options alike. */
+/**
+ * Reads short options like org.apache.commons.cli. This function replaces both its DefaultParser and its PosixParser,
+ * because they give the same results for the options of ZooKeeper's commands.
+ */
 export function parseCommonsCli(knownOptions: CommonsOptions, argv: readonly string[]): CommonsOutcome {
   const options = new Map<string, string>();
   const args: string[] = [];

@@ -1,10 +1,10 @@
 import { entriesUpTo, type ProfileId, type ProfileValues } from './releases';
 
-/** A request type, with the versions that a broker offers. */
+/** A request type, with the versions that a broker or controller offers. */
 export interface ApiVersion {
   readonly name: string;
   readonly key: number;
-  /** Undefined if the broker does not offer it. */
+  /** Undefined if the node does not offer the request type. */
   readonly range: { readonly min: number; readonly max: number } | undefined;
 }
 
@@ -15,7 +15,7 @@ export interface ApiVersion {
  */
 function parseApis(text: string): readonly ApiVersion[] {
   const byKey: (ApiVersion | undefined)[] = [];
-  // Every tool runs this at its start. Reading the match like an object is much faster than reading it like a list.
+  // Every tool runs this at its start. Object destructuring of the match is much faster than array destructuring.
   for (const match of text.matchAll(/(\w+) (\d+)(?: (\d+)-(\d+)| (removed))?/g)) {
     const { 1: name, 2: key, 3: min, 4: max, 5: removed } = match;
     const range = min === undefined ? undefined : { min: Number(min), max: Number(max) };

@@ -5,8 +5,9 @@ interface LogFacts {
   /** After a failed request, a fetcher waits for this multiple of replica.fetch.backoff.ms. */
   readonly fetchBackoffFactor: number;
   /**
-   * ZooKeeper mode: when the controller sends one more UpdateMetadata after a broker or log directory has failed.
-   * True: if no partition went offline. False: only if the broker had no replicas.
+   * ZooKeeper mode: after a broker or a log directory has failed, the controller may send one more UpdateMetadata.
+   * If this field is true, the controller sends it whenever no partition is offline. If this field is false, the
+   * controller sends it only when the failure affected no replicas.
    */
   readonly sendsExtraUpdateMetadata: boolean;
   /** A broker ignores a StopReplica request with the leader epoch that it already knows. */

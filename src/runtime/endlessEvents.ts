@@ -2,10 +2,11 @@ import type { DueCause } from '../model/causes';
 import type { DueEvent } from '../model/turn';
 import { reasonOf } from '../story/causeText';
 
-/** How often one event may run at one cluster time. Each node raises the limit, because it may cause further events. */
+/** How often events with the same cause may run in the same millisecond of cluster time. */
 const maxRepeats = 100;
+/** The limit is higher in a larger cluster, because each node may cause further events. */
 const extraRepeatsPerNode = 4;
-/** How many events may run between two changes by commands, however much time passes. */
+/** How many events may run in total until a command changes the cluster again. */
 const maxEvents = 250_000;
 
 /**

@@ -35,7 +35,7 @@ export class SessionTime {
    * the caller must start the transaction again.
    */
   advanceToNow(writer: TransactionWriter, clock: ClockState): boolean {
-    // The endless events are due at the stored time itself, so the clock cannot stop before them. Skip them.
+    // If the clock has stopped at the time in the file, the endless events may be due already. So run no events.
     if (this.stoppedAtMs === clock.nowMs) return true;
     try {
       writer.advanceTo(this.currentMs(clock));
@@ -53,7 +53,7 @@ export class SessionTime {
     return this.stoppedAtMs ?? clusterTimeMs(clock, this.wallClock());
   }
 
-  /** The time `ms` from now, but at most 100 years from now. @throws LimitReached after the year 9999 */
+  /** The time `ms` from now, but at most 100 years from now. @throws TranslatedLimit if it is after the year 9999 */
   timeAfter(ms: number): number {
     const laterMs = this.store.view.nowMs + Math.min(ms, maxDurationMs);
     if (laterMs > lastInstantMs)

@@ -25,7 +25,10 @@ export function recentFolders(): readonly string[] {
   }
 }
 
-/** Puts a cluster first in `recentFolders`. @param findHome returns the cluster's folder `.kafka-lab`, if any */
+/**
+ * Puts the folder that contains a cluster's `.kafka-lab` first in `recentFolders`.
+ * @param findHome returns the path of `.kafka-lab`, or undefined if there is no cluster
+ */
 export function rememberCluster(findHome: () => string | undefined): void {
   if (process.env.KAFKA_LAB_HOME) return;
   try {

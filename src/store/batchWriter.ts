@@ -3,6 +3,7 @@ import { appendTimeFlag } from '../protocol/recordBatch';
 import type { Statements } from './connection';
 
 interface PartitionKey {
+  /** The number that identifies the topic in the tables of the cluster's file. */
   readonly topicKey: number;
   readonly partition: number;
 }
@@ -49,20 +50,21 @@ export function insertBatch(
 
 /**
  * Stores a batch as log compaction has left it.
- * @param cleaning the offset that the record about this run of compaction will get in the cluster's history
+ * @param recordOffset the offset that the record about this compaction will get in the cluster's history. It is stored
+ * in the column `cleaning`
  */
 export function insertCleanedBatch(
   file: Statements,
   { topicKey, partition }: PartitionKey,
   batch: CleanedBatch,
-  cleaning: number,
+  recordOffset: number,
 ): void {
   file
     .sql(`INSERT INTO cleaned_batch (cleaning, topic, partition, leader_epoch, base_offset, record_count,
          base_timestamp_ms, max_timestamp_ms, delete_horizon_ms, bytes, checksum, records)
        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`)
     .run(
-      cleaning,
+      recordOffset,
       topicKey,
       partition,
       batch.leaderEpoch,

@@ -19,7 +19,7 @@ export class NoClusterError extends ClusterFileError {
 /** The file is in use, or another process has just replaced it. A later attempt may work. */
 export class TransientFileError extends ClusterFileError {}
 
-/** The disk is full. The current change was rolled back. */
+/** The disk is full, or it reported an I/O error. The current change was rolled back. */
 export class DiskFullError extends ClusterFileError {}
 
 /** The file's content is invalid. */
@@ -55,7 +55,10 @@ export function withSqliteErrors<T>(path: string, action: () => T): T {
   }
 }
 
-/** Runs an action on files, and converts system errors to a ClusterFileError with a one-line message. */
+/**
+ * Runs an action on files, and converts system errors to a ClusterFileError with a one-line message.
+ * @param access completes the message "`path` cannot be ..."
+ */
 export function withFileErrors<T>(path: string, access: 'read' | 'written', action: () => T): T {
   try {
     return action();

@@ -12,9 +12,8 @@ import { applicationId, schema, schemaVersion } from './schema';
 const fileMode = 0o644;
 const chunkBytes = 1 << 20;
 /**
- * The offset and length of bytes in the header that SQLite does not use. `copyInto` writes a checksum of the file
- * there. This checksum is called the seal. It shows whether the file was changed later. `copyFile` checks the seal and
- * replaces it with zeros.
+ * The seal is a checksum of the file. It shows whether the file was changed after `copyInto` wrote it. The seal is in
+ * bytes of the header that SQLite does not use. `copyFile` checks the seal, and writes zeros in its place in the copy.
  */
 const sealOffset = 72;
 const sealBytes = 20;
@@ -60,7 +59,7 @@ export interface CopyResult {
  * does not use a write-ahead log, so that checking it creates no further files.
  * @param from a cluster's file that no process has open
  * @param to a path that does not exist
- * @throws ClusterFileError when the file is missing, unreadable, incomplete, from a newer release, or not a cluster's
+ * @throws ClusterFileError when the file is missing, unreadable, incomplete, from a newer release, or has no cluster
  */
 export function copyFile(from: string, to: string): CopyResult {
   return withFileErrors(from, 'read', () => {
@@ -82,7 +81,7 @@ export function copyFile(from: string, to: string): CopyResult {
             digest.update(piece);
             writeSync(target, piece);
           }
-          writeSync(target, journalMode.rollbackJournal, 0, 2, journalMode.offset);
+          writeSync(target, journalMode.rollbackJournal, 0, /* length */ 2, journalMode.offset);
         }),
       );
       const hash = digest.digest();
@@ -117,7 +116,7 @@ export function prepareCopy(path: string, from: string, action: (db: Connection)
   }
   withFileErrors(path, 'written', () =>
     withFile(path, 'r+', (file) => {
-      writeSync(file, journalMode.writeAheadLog, 0, 2, journalMode.offset);
+      writeSync(file, journalMode.writeAheadLog, 0, /* length */ 2, journalMode.offset);
       fsyncSync(file);
     }),
   );

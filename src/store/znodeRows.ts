@@ -1,7 +1,7 @@
 import type { ZnodeRecord } from '../model/znodeRecord';
 import type { Statements } from './connection';
 
-/** Applies a user's change of znodes to the tables. */
+/** Writes a change that a user made to a znode into the tables `znode` and `znode_acl`. */
 export function writeZnode(file: Pick<Statements, 'sql'>, record: ZnodeRecord): void {
   const { path } = record;
   switch (record.change) {
@@ -17,7 +17,7 @@ export function writeZnode(file: Pick<Statements, 'sql'>, record: ZnodeRecord): 
       file.sql('UPDATE znode SET expires_ms = ? WHERE path = ?').run(record.expiresMs, path);
       return;
     case 'setAcl': {
-      const { acl, version, czxid } = record;
+      const { acl, version, czxid } = record; // `czxid` is the id of the ZooKeeper transaction that created the znode.
       file
         .sql('INSERT OR REPLACE INTO znode_acl (path, data) VALUES (?, ?)')
         .run(path, JSON.stringify({ acl, version, czxid }));

@@ -1,6 +1,6 @@
 import type { ColourCodes } from './visible';
 
-/** Colours by meaning. Without colour, each function returns its text unchanged. */
+/** Functions that colour a text, one for each purpose. If colour is off, each function returns its text unchanged. */
 export interface Paint {
   readonly heading: (text: string) => string;
   readonly good: (text: string) => string;

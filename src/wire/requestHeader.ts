@@ -1,6 +1,7 @@
 import type { MessageReader } from './bytes';
 
 export interface ReceivedHeader {
+  /** The name of the request type, such as "Fetch". */
   readonly name: string;
   readonly version: number;
   readonly clientId: string;
@@ -10,7 +11,7 @@ export interface ReceivedHeader {
 /** Skips the tagged fields at the end of a flexible header (KIP-482). */
 export function skipTags(from: MessageReader): void {
   for (let remaining = from.unsignedVarint(); remaining > 0; remaining--) {
-    from.unsignedVarint();
-    from.readBytes(from.unsignedVarint());
+    from.unsignedVarint(); // the tag
+    from.readBytes(from.unsignedVarint()); // the size, then the value
   }
 }

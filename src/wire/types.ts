@@ -9,10 +9,17 @@ export interface Codec {
   readonly read: (from: MessageReader) => unknown;
 }
 
-/** The codec of a scalar type: one of Kafka's primitive types, or an enumeration. */
+/** The size of a length field, in bits. A flexible version uses a varint instead. */
+const stringLengthBits = 16;
+const bytesLengthBits = 32;
+
+/**
+ * The codec of a scalar type: one of Kafka's primitive types, or an enumeration.
+ * @param isFlexible whether the message version uses the compact encodings of KIP-482
+ */
 export function typeCodec(type: string, isFlexible: boolean, isNullable: boolean): Codec {
-  const names = numbersByType[type];
-  if (names) return enumeration(type, names);
+  const numberByName = numbersByType[type];
+  if (numberByName) return enumeration(type, numberByName);
   if (type === 'string') return text(isFlexible, isNullable);
   if (type === 'bytes' || type === 'records') return bytes(isFlexible, isNullable);
   const codec = plainTypes[type];
@@ -40,15 +47,15 @@ function text(isFlexible: boolean, isNullable: boolean): Codec {
   return {
     write: (to, value) => {
       if (value === null && isNullable) {
-        to.size(null, isFlexible, 16);
+        to.size(null, isFlexible, stringLengthBits);
         return;
       }
       const content = (value ?? '') as string;
-      to.size(Buffer.byteLength(content), isFlexible, 16);
+      to.size(Buffer.byteLength(content), isFlexible, stringLengthBits);
       to.rawText(content);
     },
     read: (from) => {
-      const length = from.size(isFlexible, 16);
+      const length = from.size(isFlexible, stringLengthBits);
       if (length >= 0) return from.rawText(length);
       if (isNullable) return null;
       throw new MalformedMessage('a non-nullable string is null');
@@ -60,11 +67,11 @@ function bytes(isFlexible: boolean, isNullable: boolean): Codec {
   return {
     write: (to, value) => {
       const content = value === null && !isNullable ? new Uint8Array() : (value as Uint8Array | null);
-      to.size(content?.length ?? null, isFlexible, 32);
+      to.size(content?.length ?? null, isFlexible, bytesLengthBits);
       if (content) to.raw(content);
     },
     read: (from) => {
-      const length = from.size(isFlexible, 32);
+      const length = from.size(isFlexible, bytesLengthBits);
       if (length >= 0) return from.readBytes(length);
       if (isNullable) return null;
       throw new MalformedMessage('a non-nullable bytes field is null');
@@ -74,8 +81,8 @@ function bytes(isFlexible: boolean, isNullable: boolean): Codec {
 
 /** The value of a scalar that a message omits. Undefined for an enumeration that has no name for its default number. */
 export function scalarDefault(type: string, defaultValue: string | undefined): unknown {
-  const names = numbersByType[type];
-  if (names) return Object.keys(names).find((name) => names[name] === Number(defaultValue ?? 0));
+  const numberByName = numbersByType[type];
+  if (numberByName) return Object.keys(numberByName).find((name) => numberByName[name] === Number(defaultValue ?? 0));
   if (type === 'bool') return defaultValue === 'true';
   if (type === 'string') return defaultValue ?? '';
   if (type === 'uuid') return zeroUuid;

@@ -28,7 +28,8 @@ export const describeAclsHandler: Handler<'DescribeAcls'> = {
 export const createAclsHandler: Handler<'CreateAcls'> = {
   by: 'controller',
   changesMetadata: true,
-  // The response if no controller answers. Undefined: the broker keeps waiting, so the client times out.
+  // Creates the response for the case that no controller answers. If it returns undefined, the broker keeps waiting for
+  // a controller, so the client times out.
   errorResponse: (view, { creations }, failed) =>
     view.controller.brokersWaitForController ? undefined : { results: creations.map(() => failed) },
   answer: (turn, { creations }) => ({ results: creations.map((creation) => create(turn, creation)) }),

@@ -19,6 +19,7 @@ export const describeLogDirsHandler: Handler<'DescribeLogDirs'> = {
   by: 'receiving-node-read-only',
   answer: (view, { topics }, { connection }) => {
     const broker = view.node(connection.nodeId)!;
+    // If `topics` is null, the request asks for all partitions.
     const requestedByTopic = topics && new Map(topics.map(({ topic, partitions }) => [topic, new Set(partitions)]));
     const isRequested = ({ topic, partition }: TopicPartition) =>
       !requestedByTopic || requestedByTopic.get(topic)?.has(partition) === true;
@@ -77,7 +78,7 @@ export const alterReplicaLogDirsHandler: Handler<'AlterReplicaLogDirs'> = {
       partitionIndex: move.partition,
       errorCode: alterDir(turn, broker, findPartition(turn, move), move.path),
     }));
-    // The broker copies at once, unless its quota makes it wait.
+    // The broker copies at once, unless replica.alter.log.dirs.io.max.bytes.per.second makes it wait.
     if ((nextCopyMs(turn, broker) ?? Number.POSITIVE_INFINITY) <= turn.nowMs) copyReplicas(turn, broker);
     return { results: results.map(([topicName, partitions]) => ({ topicName, partitions })) };
   },

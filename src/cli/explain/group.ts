@@ -19,25 +19,28 @@ export function findGroup(context: CliContext, id: string): GroupOverview | unde
 export async function explainGroup(context: CliContext, group: GroupOverview, options: ExplainOptions): Promise<void> {
   const isJson = options.format === 'json';
   const printer = await ExplainPrinter.open(context, options.lang);
-  // If the group has no coordinator, `answer` explains its partition of __consumer_offsets (`group.place`).
-  const answer =
+  // `group.place` names the group's partition of __consumer_offsets. Explain it too if the group has no coordinator.
+  const partitionExplanation =
     group.coordinator === null
       ? await explainPartition(context, partitionName(group.place), isJson ? english : printer.translate)
       : undefined;
   if (isJson) {
-    printEnvelope(context.print, 'explain', { group, ...(answer && { coordinator: partitionData(answer) }) });
+    printEnvelope(context.print, 'explain', {
+      group,
+      ...(partitionExplanation && { coordinator: partitionData(partitionExplanation) }),
+    });
     return;
   }
   printer.printHeading(['Group {0}', group.group]);
-  for (const line of linesOf(group, answer)) printer.printText(line, 2);
-  if (!answer) return;
+  for (const line of linesOf(group, partitionExplanation)) printer.printText(line, /* indent */ 2);
+  if (!partitionExplanation) return;
   printer.printBlankLine();
-  printPartition(printer, answer);
+  printPartition(printer, partitionExplanation);
 }
 
 function* linesOf(
   { state, members, coordinator, place, lag }: GroupOverview,
-  answer?: PartitionAnswer,
+  partitionExplanation?: PartitionAnswer,
 ): Iterable<Phrase> {
   if (coordinator !== null) yield ['Its coordinator is broker {0}, because that broker leads {1}.', coordinator, place];
   else {
@@ -50,5 +53,5 @@ function* linesOf(
       place,
     ];
   }
-  if (!answer) yield ['State {0}, {1}, lag {2}.', state, countPhrase(members, 'member'), lag];
+  if (!partitionExplanation) yield ['State {0}, {1}, lag {2}.', state, countPhrase(members, 'member'), lag];
 }

@@ -57,7 +57,7 @@ async function unlessCancelled<T>(context: CliContext, ask: () => Promise<T>): P
   try {
     return await runPrompt(context, ask);
   } catch (error) {
-    if (error instanceof CliRefusal) return undefined;
+    if (error instanceof CliRefusal) return undefined; // `runPrompt` reports Ctrl-C as a CliRefusal.
     throw error;
   }
 }
@@ -67,7 +67,7 @@ function withoutBackticks(text: string): string {
   return text.replaceAll('`', '');
 }
 
-/** The placeholder for the answer in `kafka-lab lab answer`. */
+/** The placeholder for the answer in `kafka-lab lab answer`. A phrase in an array is translated, a string is not. */
 export function answerPlaceholder(question: Question | undefined): Phrase {
   return question && question.choices.length > 0 ? ['NUMBER'] : '...';
 }

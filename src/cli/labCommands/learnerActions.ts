@@ -122,6 +122,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
   return withActiveLab(context, async ({ attempt, printer }) => {
     // `stuck` is set if the learner has changed the cluster so that the step's solution no longer works.
     const stuck = await attempt.findDeadEnd();
+    // `stuck.repair` is a command after which the solution works again. `isPassed`: all checks of the step pass.
     const isGoalReached = !stuck && !attempt.openQuestion && attempt.step.checks.length > 0 && attempt.isPassed;
     const nextHint = isGoalReached ? undefined : attempt.hint(/* isStuck */ stuck !== undefined);
     if (format === 'json')
@@ -139,6 +140,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
       ? await attempt.advisor.remainingCommands(attempt.folder, attempt.step)
       : undefined;
     if (remaining?.length) return printer.printCommands(['These commands finish the step from here:'], remaining);
+    // There is no new hint. Repeat the last shown hint that still applies.
     const earlier = attempt.read((view) => earlierHint(view, attempt.step, attempt.stepProgress.hints));
     if (earlier) printer.printHint(earlier);
     if (attempt.openQuestion) return printer.print(['There is a question to answer first: kafka-lab lab answer']);
@@ -153,6 +155,7 @@ export function solution(context: CliContext, { format }: FormatOption): Promise
   return withActiveLab(context, ({ attempt, printer }) => {
     const { step, progress } = attempt;
     attempt.markSolutionSeen();
+    // If the step has no solution section, the commands in its text (its console blocks) are the solution.
     const parts = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
     if (format !== 'json') return printer.printSection(['Solution'], parts);
     const commands = solutionOf(step, progress);

@@ -29,6 +29,7 @@ export function alertsOf(view: StoredCluster, cache = new TopicCache<PartitionCo
     );
   const sumOverBrokers = (count: 'underMinIsr' | 'underReplicated'): number =>
     sum(topics.flatMap((topic) => running.map(({ id }) => topic.ofBroker(id)[count])));
+  // Only controllers report the number of offline partitions. With ZooKeeper, only the active controller does.
   const isOfflineCountReported = running.some((node) => cluster.reportsClusterTotals(node));
   return [
     alert(

@@ -1,10 +1,10 @@
 /** What `kafka-lab watch` shows. The user changes it by pressing keys. */
 export interface ViewOptions {
-  /** Shows topics whose names contain this text. If it is empty: all except Kafka's own. */
+  /** Shows topics whose names contain this text. If it is empty, shows all topics except the internal ones. */
   readonly topic: string;
   /** The user is typing the topic's name. */
   readonly isTyping: boolean;
-  /** Sorts partitions by name, and not the worst first. */
+  /** Sorts partitions by name. If false, the partitions with the most serious problems come first. */
   readonly byName: boolean;
   /** Number of partitions that are scrolled out at the top. */
   readonly scrollOffset: number;

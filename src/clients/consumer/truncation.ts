@@ -19,7 +19,7 @@ export interface DivergentOffset {
   readonly leaderEpoch: number;
 }
 
-/** OffsetAndMetadata.toString, without metadata */
+/** Formats the offset like OffsetAndMetadata.toString. The metadata is always empty. */
 export function divergingText({ offset, leaderEpoch }: DivergentOffset): string {
   return `OffsetAndMetadata{offset=${offset}, leaderEpoch=${leaderEpoch}, metadata=''}`;
 }
@@ -42,7 +42,7 @@ export function truncationError(
   return { exception, message: `Truncated partitions detected with divergent offsets {${offsetTexts.join(', ')}}` };
 }
 
-/** LogTruncation.toString */
+/** LogTruncation.toString. `optionalText` formats an epoch as a Java Optional: "Optional[3]" or "Optional.empty". */
 function truncationText({ at, diverging }: Truncation): string {
   const end = diverging
     ? `divergentOffset=${diverging.offset}, divergentEpoch=${optionalText(diverging.leaderEpoch)}`

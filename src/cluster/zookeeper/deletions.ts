@@ -10,6 +10,7 @@ import { isBeingReassigned } from './reassignment';
  */
 export function resumeDeletions(turn: Turn): void {
   const stateWriter = partitionWriter(turn);
+  // `isReplicaOnline` is not enough: it is also true for a killed or unreachable broker until its session expires.
   const servingIds = servingBrokerIds(turn);
   for (const topic of turn.deletingTopics()) {
     const partitions = turn.partitions(topic);
@@ -26,7 +27,7 @@ export function resumeDeletions(turn: Turn): void {
   }
 }
 
-/** Deletes a topic's znodes and configurations. */
+/** Deletes a topic's znodes and configurations. A ConfigRecord with the value null deletes one configuration. */
 export function removeTopic(turn: Turn, { topicId, name: resourceName }: Topic): void {
   for (const name of turn.configs('topic', resourceName).keys())
     turn.emit({ type: 'ConfigRecord', resourceType: 'topic', resourceName, name, value: null });

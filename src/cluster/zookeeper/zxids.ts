@@ -3,9 +3,9 @@ export const firstSession = 0x100003ab49e0000n;
 /** The lowest session id of a zookeeper-shell. The gap keeps these ids apart from the brokers' session ids. */
 const firstShellSession = firstSession + 0x8000n;
 
-/** Chosen so that the first broker's registration gets zxid 0x19 and its election 0x1b, as in a real cluster. */
+/** As in a real cluster, the first broker then registers with zxid 0x19 and becomes the controller with zxid 0x1b. */
 const firstZxid = 0x15;
-/** The zxid between two records stays free for a record that needs more than one ZooKeeper transaction. */
+/** Each record of the history gets two zxids, because some records need a second ZooKeeper transaction. */
 const zxidsPerRecord = 2;
 
 /** The ZooKeeper transaction id (zxid) of the record at this offset of the history. */

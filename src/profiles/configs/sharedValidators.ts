@@ -5,7 +5,7 @@ export const compressions = oneOf('uncompressed', 'zstd', 'lz4', 'snappy', 'gzip
 /** `GzipCompression.LevelValidator`. The level `fallback` is valid too: it selects Java's default level. */
 export const gzipLevel: ConfigValidator = { kind: 'levelOrDefault', min: 1, max: 9, fallback: -1 };
 
-const versions28 = [
+const versionsKnownTo28 = [
   '0.8.0',
   '0.8.1',
   '0.8.2',
@@ -40,8 +40,8 @@ const versions28 = [
   '2.8-IV0',
   '2.8-IV1',
 ];
-const versions39 = [
-  ...versions28,
+const versionsKnownTo39 = [
+  ...versionsKnownTo28,
   '3.0-IV0',
   '3.0-IV1',
   '3.1-IV0',
@@ -68,7 +68,7 @@ const versions39 = [
   '4.0-IV1',
 ];
 
-/** `kafka.api.ApiVersionValidator`. Its error message puts `quote` around an invalid version. */
-export const kafkaVersion28: ConfigValidator = { kind: 'kafkaVersion', versions: versions28, quote: '`' };
-/** `org.apache.kafka.server.common.MetadataVersionValidator`. */
-export const kafkaVersion39: ConfigValidator = { kind: 'kafkaVersion', versions: versions39, quote: '' };
+/** `kafka.api.ApiVersionValidator` of Kafka 2.8. Its error message puts `quote` around an invalid version. */
+export const kafkaVersion28: ConfigValidator = { kind: 'kafkaVersion', versions: versionsKnownTo28, quote: '`' };
+/** `org.apache.kafka.server.common.MetadataVersionValidator` of Kafka 3.9. */
+export const kafkaVersion39: ConfigValidator = { kind: 'kafkaVersion', versions: versionsKnownTo39, quote: '' };

@@ -5,24 +5,28 @@ import { type CommandCache, readCacheFile, writeCacheFile } from './cacheFile';
 import type { Launcher } from './launcher';
 import { loadSqliteAddon } from './sqliteAddon';
 
-/** A module's `require`. The argument is an index in the table of modules, or the name of a package. */
+/**
+ * A module's `require`. The argument is the name of a package, or an index in the module table. The module table is the
+ * file dist/modules.js, which has the built code of all modules.
+ */
 type Load = (moduleId: number | string) => unknown;
 type ModuleFunction = (module: { exports: unknown }, load: Load, fileName: string, folder: string) => void;
 
-/** The index of main.ts in the table of modules. Index 0 is this loader. */
+/** The index of main.ts in the module table. Index 0 is this loader. */
 const mainIndex = 1;
 const usageExitCode = 2;
 
 /** Runs main.ts. The modules come from the command's cache if possible. The cache is updated when the command ends. */
 export function runProgram(launcher: Launcher): void {
-  const { tablePath, tableFile, trustProblem } = launcher;
+  const { tablePath, tableFile: tableDescriptor, trustProblem } = launcher;
   const dist = dirname(tablePath);
-  const { size, mtimeMs } = fstatSync(tableFile);
+  const { size, mtimeMs } = fstatSync(tableDescriptor);
   const buildId = `${process.version} ${size} ${mtimeMs}`;
   const sqliteAddon = loadSqliteAddon(launcher);
 
   const cachePath = join(dist, 'cache', commandName());
-  // The argument 0 means that no other user may have write permission.
+  // `cache.source` is the text of an object with a function for each module. `cache.code` is V8's compiled code for it.
+  // The argument 0 of `trustProblem` means that no other user may have write permission.
   const cache: CommandCache = unlessFailed(() =>
     trustProblem(dirname(cachePath), 0) || trustProblem(cachePath, 0) ? undefined : readCacheFile(cachePath, buildId),
   ) ?? { source: '({})', code: Buffer.of(), uses: [] };
@@ -42,7 +46,7 @@ export function runProgram(launcher: Launcher): void {
       return require(path);
     }
     if (!loaded.has(moduleId)) {
-      if (!functions[moduleId]) table ??= readFileSync(tableFile, 'latin1').split('\n// next module\n');
+      if (!functions[moduleId]) table ??= readFileSync(tableDescriptor, 'latin1').split('\n// next module\n');
       const compiled = (functions[moduleId] ??= runInThisContext(table![moduleId]!, tablePath) as ModuleFunction);
       const running = { exports: {} };
       compiled(running, load, tablePath, dist);
@@ -59,6 +63,7 @@ export function runProgram(launcher: Launcher): void {
       return { source: `({${entries.join()}})`, code: Buffer.of(), uses: [] };
     }
     // V8 does not report when it compiles more functions. We assume that it did if the run used a new module or option.
+    // `cache.uses` lists the modules and options of the earlier runs.
     const options = exitCode === 0 ? process.argv.filter((word) => /^--[a-z.-]+$/.test(word)) : [];
     const uses = [...new Set([...cache.uses, ...Array.from(loaded.keys(), String), ...options])];
     if (!script.cachedDataRejected && uses.length === cache.uses.length) return undefined;

@@ -9,7 +9,8 @@ const mechanisms: readonly ScramMechanism[] = ['SCRAM-SHA-256', 'SCRAM-SHA-512']
 
 /**
  * Reads a SCRAM password like "iterations=8192,password=secret". The iterations are optional.
- * @param target 'znode' if the tool writes to ZooKeeper. "iterations=-1" means the default, but only with 'broker'.
+ * @param target where the tool sends the password: to a 'broker', or to a 'znode' in ZooKeeper. For a broker,
+ * "iterations=-1" selects the default. For a znode, it is an error.
  * @throws Thrown if the text is malformed or has too few iterations
  */
 export function parsePassword(mechanism: ScramMechanism, text: string, target: 'broker' | 'znode'): NewPassword {

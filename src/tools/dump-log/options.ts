@@ -52,9 +52,10 @@ export function parseDumpLogOptions(argv: readonly string[], profile: ToolProfil
       // From here on, an exception is an error of the tool's work, not of its arguments.
       line.endOptionChecks();
       const decoder = decoders.find((name) => line.has(`${name}-decoder`)) ?? 'classes';
-      const decodes = decoder !== 'classes' || line.has('value-decoder-class') || line.has('key-decoder-class');
-      const printDataLog = line.has('print-data-log') || decodes;
-      // The option has no effect, but the tool refuses a value that is not a number.
+      const hasDecoderOption =
+        decoder !== 'classes' || line.has('value-decoder-class') || line.has('key-decoder-class');
+      const printDataLog = line.has('print-data-log') || hasDecoderOption;
+      // --max-message-size has no effect, but the tool refuses a value that is not a number.
       line.number('max-message-size');
       return {
         files: javaSplit(line.text('files')!, ','),

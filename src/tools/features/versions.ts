@@ -7,6 +7,7 @@ import { serverOrControllerGroup } from '../sharedOptions';
 export const joptOptions = [
   ...defaultOptions,
   text('bootstrap-server', 'server to connect to', 'REQUIRED: brokers to connect to.'),
+  // `required: false` means that the option may be given without its argument.
   text('command-config', 'command config property file', 'Properties file for the admin client.', { required: false }),
   flag('describe', 'Show supported and finalized features.'),
   flag('downgrade-all', 'Downgrade all features to the levels that this tool knows.'),
@@ -57,7 +58,7 @@ const unsafeDowngrade = unsafe('Perform this downgrade');
 
 function parserOf(commands: readonly ArgparseCommand[], { connectionRequired = true } = {}): ArgparseParser {
   return {
-    defaultHelp: true,
+    defaultHelp: true, // The help text of each argument ends in "(default: x)".
     description: 'This tool manages feature flags in Kafka.',
     arguments: [
       serverOrControllerGroup('KRaft quorum', { required: connectionRequired }),

@@ -23,7 +23,7 @@ export interface OffsetsRule {
    * (TopicFilter.IncludeList).
    */
   readonly topics: string;
-  /** Partition numbers (none means all), or a range that excludes `to`. */
+  /** Partition numbers (an empty list means all), or a range that excludes `to`. */
   readonly partitions:
     | { readonly kind: 'ids'; readonly ids: readonly number[] }
     | { readonly kind: 'range'; readonly from: number; readonly to: number };
@@ -98,7 +98,7 @@ function readScalaOptions(line: Line): GetOffsetsOptions {
   if (line.argv.length === 0) line.usage('An interactive shell for getting topic offsets.');
   line.require('broker-list', 'topic');
   const bootstrapServer = line.text('broker-list')!;
-  const errorMessageSuffix = ' ';
+  const errorMessageSuffix = ' '; // The real tool ends its message about a missing port with a space.
   requirePorts(line, bootstrapServer, errorMessageSuffix);
   const topic = line.text('topic')!;
   const partitions = readPartitions(line, (message) => {
@@ -147,10 +147,10 @@ export function parseGetOffsetsOptions(argv: readonly string[], profile: ToolPro
   // case the options are passed without their `conditions`, which say that an option is required.
   const options: readonly (typeof getOffsetsOptions)[ToolVersion][number][] = getOffsetsOptions[profile.toolVersion];
   const { isScala } = versions[profile.toolVersion];
-  const wrapsErrors = !isScala && argv.length > 0;
+  const convertsParserExceptions = !isScala && argv.length > 0;
   return parseCommandLine<OptionName, GetOffsetsOptions>(argv, profile, {
     options: argv.length > 0 ? options : options.map(({ conditions: _, ...option }) => option),
-    ...(wrapsErrors ? { onParserException: { exception: terseException } } : {}),
+    ...(convertsParserExceptions ? { onParserException: { exception: terseException } } : {}),
     read: isScala ? readScalaOptions : readJavaOptions,
   });
 }

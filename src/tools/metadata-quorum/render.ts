@@ -5,7 +5,7 @@ import type { Listener, ReplicaState } from '../../protocol/messages/quorum';
 import { prettyTable } from '../output';
 import { versions } from './versions';
 
-/** The value of an unknown time, ms. */
+/** Kafka uses this number of milliseconds for a time that is not known. */
 const unknownMs = -1;
 
 /**
@@ -18,7 +18,8 @@ export function statusLines(profile: Profile, clusterId: string, quorum: QuorumI
     voter.logEndOffset < lowest.logEndOffset ? voter : lowest,
   );
   const { lastCaughtUpTimestamp: lastMs = unknownMs } = slowest;
-  const lagMs = slowest === leader ? 0 : lastMs === unknownMs ? -1 : (leader.lastCaughtUpTimestamp ?? 0) - lastMs;
+  const lagMs =
+    slowest === leader ? 0 : lastMs === unknownMs ? unknownMs : (leader.lastCaughtUpTimestamp ?? 0) - lastMs;
   const replicas = (states: readonly ReplicaState[]) =>
     `[${states.map((state) => nodeText(profile, state, quorum.listeners.get(state.replicaId) ?? [])).join(', ')}]`;
   return [

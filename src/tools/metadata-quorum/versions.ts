@@ -9,7 +9,7 @@ const dryRun = {
 } as const;
 
 const parserOf = (commandConfigHelp: string): ArgparseParser => ({
-  defaultHelp: true,
+  defaultHelp: true, // The help text of each argument ends in "(default: x)".
   description: 'This tool describes kraft metadata quorum status.',
   arguments: [serverOrControllerGroup('Kafka controllers'), { flags: ['--command-config'], help: commandConfigHelp }],
   commands: {
@@ -74,7 +74,10 @@ interface MetadataQuorumVersion {
   readonly showsUnknownDirectory: boolean;
 }
 
-/** Differences by release. The table must start with '2.8', which has no such tool. That entry applies up to 4.0. */
+/**
+ * Differences between the releases of kafka-metadata-quorum. The entry '2.8' describes the releases before 4.1. Kafka
+ * 2.8 does not have this tool, but every table must start with '2.8'.
+ */
 export const versions = factsByRelease<MetadataQuorumVersion>({
   '2.8': { parser: parserOf(commandConfig), showsUnknownDirectory: true },
   '4.1': {

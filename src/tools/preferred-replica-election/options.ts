@@ -39,6 +39,7 @@ export function parsePreferredReplicaElectionOptions(
 ): ParseOutcome<PreferredReplicaElectionOptions> {
   return parseCommandLine(argv, profile, {
     options,
+    // The tool prints this line before it parses its arguments.
     banner: {
       stream: 'stdout',
       text: 'This tool is deprecated. Please use kafka-leader-election tool. Tracking issue: KAFKA-8405',

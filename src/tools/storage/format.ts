@@ -34,8 +34,8 @@ export function format(context: ToolContext, config: Config, options: FormatOpti
   const voters = initialVoters(config, options);
   if (release && requestedLevels.has(metadataVersion))
     throw exitError('Use --release-version instead of --feature metadata.version=X to avoid ambiguity.');
-  const metadataLevel =
-    requestedLevels.get(metadataVersion) ?? release?.level ?? profile.features[metadataVersion]!.initial;
+  const defaultMetadataLevel = profile.features[metadataVersion]!.initial;
+  const metadataLevel = requestedLevels.get(metadataVersion) ?? release?.level ?? defaultMetadataLevel;
   const levels = featureLevels(context, requestedLevels, metadataLevel, usesStaticQuorum(config));
   const scram = options.scram.map((text) => scramRecord(text, environment.random));
 
@@ -46,6 +46,7 @@ export function format(context: ToolContext, config: Config, options: FormatOpti
     (directory) => disks.metaProperties(directory) !== undefined,
   );
   for (const directory of formatted) {
+    // It is an error if the directory was formatted for another node or cluster.
     const message = disks.ownerProblem(directory, clusterId, nodeId);
     if (message !== undefined) throw new Thrown(runtimeException(message));
   }
@@ -75,7 +76,7 @@ export function format(context: ToolContext, config: Config, options: FormatOpti
   }
 }
 
-/** Refuses the configuration of a ZooKeeper broker, which has no directories to format. @throws ToolExit */
+/** Refuses the configuration of a ZooKeeper broker, because only KRaft nodes are formatted. @throws ToolExit */
 export function requireKraftConfig(config: Config): void {
   if (config.has('process.roles')) return;
   throw exitError(
@@ -113,6 +114,7 @@ function usesStaticQuorum(config: Config): boolean {
  * creates a random one. The result is undefined if the options specify no voters.
  */
 function initialVoters(config: Config, { quorum, initialControllers: votersText }: FormatOptions) {
+  // `quorum` says which was given: --standalone, --initial-controllers, or --no-initial-controllers ('none').
   const roles = config.get('process.roles')!.split(',');
   const isController = roles.some((role) => role.trim() === 'controller');
   if (usesStaticQuorum(config) && (quorum === 'standalone' || quorum === 'initial-controllers'))
@@ -144,6 +146,7 @@ function featureLevels(
   level: number,
   hasStaticQuorum: boolean,
 ): ReadonlyMap<string, number> {
+  // The tool accepts the `extraFeatures`, although the brokers of its release do not support them.
   const { extraFeatures } = versions[profile.toolVersion];
   const names = [...Object.keys(profile.features), ...extraFeatures].filter((name) => name !== metadataVersion);
   for (const name of requestedLevels.keys())
@@ -195,7 +198,10 @@ function bootstrapMetadataText(level: number, levels: ReadonlyMap<string, number
   return `BootstrapMetadata(records=[${records.join(', ')}], metadataVersionLevel=${level}, source=format command)`;
 }
 
-/** Runs `read` and converts its ToolExit to a RuntimeException, because the real tool does not catch that error. */
+/**
+ * Runs `read`. An error that is not a Java exception (`Thrown`), such as an `exitError`, becomes a RuntimeException.
+ * The real tool does not catch that error, so it prints a stack trace instead of one line.
+ */
 function asRuntimeException<T>(read: () => T): T {
   try {
     return read();

@@ -12,7 +12,7 @@ export function validPath(path: string): string {
 
 /** Reads a znode's data and children. @throws ShellFailure if it does not exist or the client may not read it */
 export function readZnode(shell: Shell, path: string): ZnodeContent {
-  const client = shell.zooKeeper(path);
+  const client = shell.zooKeeper(path); // The path is only for the error message if no server answers.
   const znode = client.read(path);
   if (!znode) throw znodeFailure(shell, 'NoNode', path);
   if (!client.mayRead(path)) throw znodeFailure(shell, 'NoAuth', path);
