@@ -13,7 +13,7 @@ import {
 import { reachableCluster } from './runtime/commandEnvironment';
 import type { ToolCall, ToolResult } from './runtime/commandShell';
 import { failureText } from './runtime/failureText';
-import { closeSessions, openSession, sessions, withSession } from './runtime/openSessions';
+import { closeSessions, openSession, sessions as openSessions, withSession } from './runtime/openSessions';
 import { BrokenPipeError, capturingStreams, processStreams, type Streams, terminalColumns } from './runtime/streams';
 import { readTextIfReadable } from './runtime/wholeText';
 import { pathExists } from './store/clusterFile';
@@ -44,6 +44,7 @@ async function runTool(
   if (hint !== undefined && isTerminal(1)) output.printMessage(hint);
   const context: ToolContext = {
     argv,
+    // The tool's access to the cluster: Kafka's clients, the nodes' disks, ZooKeeper and JMX.
     ...reachableCluster(session, [name, ...argv], (line) => output.write(2, `${line}\n`)),
     out: (line) => output.write(1, `${line}\n`),
     err: (line, end = '\n') => output.write(2, line + end),
@@ -84,8 +85,8 @@ async function runTool(
 }
 
 /**
- * Flushes the output and sleeps. Returns an exit code if a signal ends the sleep. The sleep starts before the flush,
- * because a program that reads the output may send a signal immediately.
+ * Flushes the output and sleeps for `ms`, or until `isWoken` returns true. Returns an exit code if a signal ends the
+ * sleep. The sleep starts before the flush, because a program that reads the output may send a signal immediately.
  */
 async function pause({ output, sleep }: Streams, ms: number, isWoken?: () => boolean): Promise<number | undefined> {
   const sleeping = sleep(ms, isWoken);
@@ -102,6 +103,7 @@ async function runCli(argv: readonly string[], paths: ClusterPaths, streams: Str
   const pager = (await import('./runtime/pager')).pagerFor(argv, isTerminal(1));
   const print = (lines: string) => {
     if (pager) return pager.add(`${lines}\n`);
+    // Throws BrokenPipeError if the program that reads standard output has closed the pipe.
     output.requireReader();
     output.write(1, `${lines}\n`);
   };
@@ -110,6 +112,7 @@ async function runCli(argv: readonly string[], paths: ClusterPaths, streams: Str
     get path() {
       return paths.path;
     },
+    // The cluster's file that `init` creates. In contrast, `path` may be a file that was found in a parent folder.
     get ownPath() {
       return paths.ownPath;
     },
@@ -120,6 +123,7 @@ async function runCli(argv: readonly string[], paths: ClusterPaths, streams: Str
       await setImmediate();
       return answerCall(call);
     },
+    // `runAttached` prints to this command's streams. `runCaptured` returns the output instead.
     runAttached: (name, words) => runCommand(name, words, paths, streams),
     runCaptured: (name, words) => runCaptured(name, words, new Uint8Array(), paths),
     nextKey: async () => {
@@ -205,7 +209,7 @@ export async function runCommand(
 /** Prints the error that ended a command, and returns the exit code. */
 function reportFailure(error: unknown, { output }: Streams, translate: Translator): number {
   if (error instanceof BrokenPipeError) return 0;
-  for (const line of failureText(error, sessions, process.env.KAFKA_LAB_DEBUG !== undefined))
+  for (const line of failureText(error, openSessions, process.env.KAFKA_LAB_DEBUG !== undefined))
     output.printMessage(translate(line));
   return 1;
 }

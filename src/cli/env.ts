@@ -46,7 +46,7 @@ function createBinFolder(folder: string, context: CliContext): void {
   );
 }
 
-/** Name of the folder of links in `userFolder` (~/.local/share/kafka-lab), or beside the cluster's file. */
+/** Name of the folder with the links. It is in `userFolder` (~/.local/share/kafka-lab) or beside the cluster's file. */
 export const linkFolderName = 'path';
 
 /**
@@ -57,7 +57,7 @@ export function linkFolder(context: CliContext): string {
   const launcher = launcherOf(context);
   const user = currentUser();
   // Users who can change the launcher could already run any code. So they may also own the links in the package.
-  // `whyCommandsUntrusted` trusts the users who can change the launcher.
+  // If `programFile` is set, `whyCommandsUntrusted` trusts the users who can change that file.
   const packageUser = () => user && { ...user, programFile: statSync(launcher) };
   const candidates = [
     { folder: join(context.installedAt, 'dist', 'path'), trustedUser: packageUser },

@@ -42,11 +42,12 @@ export function addBroker(turn: Turn, settings: Properties): number | Refusal {
   // The same path may already be formatted for another node. LogDirsLostRecord then gives the new broker an empty disk
   // that is formatted for it.
   if (storageProblem(turn, turn.node(id)!)) turn.emit({ type: 'LogDirsLostRecord', brokerId: id });
-  return startNode(turn, turn.node(id)!) ?? id;
+  const startRefusal = startNode(turn, turn.node(id)!);
+  return startRefusal ?? id;
 }
 
 /**
- * Starts a new broker from a user's server.properties. Missing settings come from the release's default file. With
+ * Starts a new broker from a user's server.properties. Most missing settings come from the release's default file. With
  * KRaft, kafka-storage must have formatted the broker's directories. Returns the broker's id or the error. After an
  * error the caller must roll the turn back.
  * @param file the name of the file, for the suggested commands
@@ -56,7 +57,8 @@ export function addBrokerFromProperties(
   file: string,
   fileProperties: ReadonlyMap<string, string>,
 ): number | Refusal {
-  // These three settings do not come from the default file, because kafka-storage reads only the user's file.
+  // The broker must use the same directories and listeners as kafka-storage, which reads only the user's file. So these
+  // three settings do not come from the default file.
   const {
     'log.dirs': _dirs,
     listeners: _listeners,
@@ -127,8 +129,8 @@ function joinRefusal(turn: Turn, fileProperties: ReadonlyMap<string, string>): R
     return refused(['{0}={1} points to another cluster', foreignConfig, fileProperties.get(foreignConfig)!]);
   const { port } = brokerLocation(Object.fromEntries(fileProperties), freePort(turn, firstBrokerPort));
   const listeners = `listeners=PLAINTEXT://localhost:${freePort(turn, firstBrokerPort)}`;
-  const listener = listenerAt(turn, port);
-  if (listener !== undefined) return refused(['port {0} is taken by {1}. Use {2}', port, listener, listeners]);
+  const portOwner = listenerAt(turn, port);
+  if (portOwner !== undefined) return refused(['port {0} is taken by {1}. Use {2}', port, portOwner, listeners]);
   const dirs = allDirsOf({ properties: Object.fromEntries(fileProperties) });
   for (const node of turn.nodes())
     for (const dir of allDirsOf(node))

@@ -36,7 +36,7 @@ export function brokerIdAfter(id: number): number {
   return id + 1 === firstControllerId ? firstControllerId + maxControllers : id + 1;
 }
 
-/** These brokers may be controllers too. */
+/** Ids and ports of the first `count` brokers. Combined nodes (broker and controller) get such ids too. */
 function brokerIdsAndPorts(firstPort: number, count: number): readonly IdAndPort[] {
   const result: IdAndPort[] = [];
   for (let id = 1; result.length < count; id = brokerIdAfter(id)) result.push({ id, port: firstPort + id - 1 });
@@ -47,8 +47,11 @@ function brokerIdsAndPorts(firstPort: number, count: number): readonly IdAndPort
  * Ids and ports of a new cluster's brokers. If the plan lists the ids, the ports have the same gaps as the ids. But if
  * such ports would reach the controllers' ports, they are consecutive.
  */
-export function plannedIdsAndPorts({ brokers, plannedBrokers }: ClusterPlan, firstPort: number): readonly IdAndPort[] {
-  if (!plannedBrokers) return brokerIdsAndPorts(firstPort, brokers);
+export function plannedIdsAndPorts(
+  { brokers: brokerCount, plannedBrokers }: ClusterPlan,
+  firstPort: number,
+): readonly IdAndPort[] {
+  if (!plannedBrokers) return brokerIdsAndPorts(firstPort, brokerCount);
   const ids = plannedBrokers.map(({ id }) => id);
   const firstId = Math.min(...ids);
   const isSparse = Math.max(...ids) - firstId >= firstControllerPort - firstBrokerPort;
@@ -140,6 +143,6 @@ export function votersText(controllers: readonly IdAndPort[]): string {
 }
 
 /** A random id for a storage directory that is being formatted. */
-export function newDirectoryId(chance: RandomGenerator, profile: Profile): string {
-  return randomUuid(() => chance.bytes(16), profile.idsMayStartWithDash);
+export function newDirectoryId(random: RandomGenerator, profile: Profile): string {
+  return randomUuid(() => random.bytes(16), profile.idsMayStartWithDash);
 }

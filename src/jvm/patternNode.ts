@@ -1,4 +1,4 @@
-/** A node in the syntax tree of a Java pattern. A `set` matches one character, and a `look` is a look-around. */
+/** A node in the syntax tree of a Java regular expression. A `set` matches one character. A `look` is a look-around. */
 export type PatternNode =
   | { readonly kind: 'set'; readonly source: string }
   | { readonly kind: 'assertion'; readonly at: Assertion }
@@ -15,7 +15,7 @@ export type PatternNode =
 /** A condition on a position: the start or end of the text, a word boundary, or no word boundary (`inside`). */
 export type Assertion = 'start' | 'end' | 'boundary' | 'inside';
 
-/** `max` is Infinity without a limit. */
+/** How often a part repeats. `max` is Infinity if there is no upper limit. */
 export interface RepeatCounts {
   readonly min: number;
   readonly max: number;

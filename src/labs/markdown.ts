@@ -22,15 +22,15 @@ export interface Fence {
  * @param from index in the text at which the Markdown begins
  */
 export function markdownBlocksOf(text: string, from: number): readonly MarkdownBlock[] {
-  const pieces: MarkdownBlock[] = [];
+  const blocks: MarkdownBlock[] = [];
   let start = from;
   let line = lineAt(text, from);
   for (const token of lexer(text.slice(from))) {
-    pieces.push({ token, start, line });
+    blocks.push({ token, start, line });
     start += token.raw.length;
     line += token.raw.split('\n').length - 1;
   }
-  return pieces;
+  return blocks;
 }
 
 /** The line of an index in the text, from 1. */
@@ -55,9 +55,9 @@ export function fenceOf({ token, start }: MarkdownBlock): Fence | undefined {
   };
 }
 
-/** The line numbers of console blocks inside lists or quotes. Labs do not support such blocks. */
-export function nestedConsoleBlocks(pieces: readonly MarkdownBlock[]): readonly number[] {
-  return pieces.flatMap(({ token, line }) =>
+/** The line numbers of code blocks of the language "console" inside lists or quotes. Labs do not support them there. */
+export function nestedConsoleBlocks(blocks: readonly MarkdownBlock[]): readonly number[] {
+  return blocks.flatMap(({ token, line }) =>
     token.type === 'list' || token.type === 'blockquote'
       ? token.raw.split('\n').flatMap((each, index) => (/^[\s>*+\d.-]*`{3,}console\b/.test(each) ? [line + index] : []))
       : [],

@@ -42,6 +42,7 @@ export class StepTrial {
   /**
    * @param sandbox has the cluster at the beginning of the step. This method runs the solution there
    * @param steps the step and all later ones
+   * @param scenario the profile and the variant in which the lab runs
    */
   static async prepare(sandbox: Sandbox, steps: readonly Step[], scenario: Scenario): Promise<StepTrial> {
     const beginning = { fingerprint: sandboxFingerprint(sandbox), repairs: sandbox.read(repairCommands) };
@@ -62,9 +63,10 @@ export class StepTrial {
     const { sandbox, solution, scenario } = this;
     const [step, ...later] = this.steps;
     if (sandboxFingerprint(sandbox) === this.beginning.fingerprint) return solutionOf(step!, scenario);
-    const restore = sandbox.checkpoint('now');
+    const restore = sandbox.checkpoint(/* fileName */ 'now');
     for (let from = solution.length; from >= 0; from--) {
       await runAll(sandbox, solution.slice(from));
+      // `deadEndIn` runs the solutions of the later steps, and returns the first one that fails.
       const failure =
         failedCheck(sandbox, step!) ?? (await deadEndIn(sandbox, later, (each) => stepCommands(each, scenario)));
       restore();
@@ -82,7 +84,8 @@ export class StepTrial {
     const all = solutionOf(this.steps[0]!, this.scenario);
     // The position of that command in `all`. A command may occur twice, so the earlier ones are matched in order.
     const from = this.solution.slice(0, firstIndex + 1).reduce((at, command) => all.indexOf(command, at + 1), -1);
-    // The sandbox has the files of the solution, but the learner may not have written them yet.
+    // The sandbox has the files of the solution, but the learner may not have written them yet. So the result also has
+    // the earlier commands that write a file which the remaining commands use.
     return all.filter((command, at) => at >= from || writesFileFor(command, all.slice(from)));
   }
 
@@ -93,12 +96,13 @@ export class StepTrial {
    */
   async findCorrection(): Promise<Correction | undefined> {
     const { sandbox } = this;
-    const restoreMistake = sandbox.checkpoint('mistake');
+    const restoreMistake = sandbox.checkpoint(/* fileName */ 'mistake');
     // A repair reverts one change, such as a stopped node. Only the learner's changes in this step count.
     const repairs = sandbox.read(repairCommands).filter((command) => !this.beginning.repairs.includes(command));
     const undoCorrection = await this.correctionByUndo();
     // After the undo, the sandbox has the state from before the mistake.
     const before = sandbox.read(partitionStates);
+    // `waitCommand` moves the clock forward, so that the cluster can notice a dead broker.
     for (const repair of [waitCommand, ...repairs.slice(0, maxTries)]) {
       restoreMistake();
       await runAll(sandbox, [repair]);
@@ -115,13 +119,17 @@ export class StepTrial {
     // The first line of a fingerprint is the time. The other lines are the records of the history.
     const recordsOf = (fingerprint: string) => fingerprint.slice(fingerprint.indexOf('\n'));
     for (let count = 1; count <= maxTries; count++) {
-      const words = sandbox.undo();
+      const undoneCommand = sandbox.undo();
       // Do not undo commands of earlier steps.
-      if (!words || !recordsOf(sandboxFingerprint(sandbox)).startsWith(recordsOf(this.beginning.fingerprint)))
+      if (!undoneCommand || !recordsOf(sandboxFingerprint(sandbox)).startsWith(recordsOf(this.beginning.fingerprint)))
         return undefined;
       const remaining = await this.remainingCommands();
       if (remaining)
-        return { mistake: shellText(words), repair: `kafka-lab undo${count > 1 ? ` ${count}` : ''}`, remaining };
+        return {
+          mistake: shellText(undoneCommand),
+          repair: `kafka-lab undo${count > 1 ? ` ${count}` : ''}`,
+          remaining,
+        };
     }
     return undefined;
   }

@@ -40,10 +40,11 @@ export class Measurements {
     // A controller that cannot reach ZooKeeper does not learn that its session has expired. So it still reports itself
     // as active. `incarnationRegistered` means that the broker's process has not ended since it registered.
     const isCutOff = node.sessionCutSinceMs !== undefined && node.incarnationRegistered && !isController(node);
+    // `lastControllerEpoch` is defined only if the broker was the controller at its last heartbeat.
     return id === node.id || (isCutOff && lastControllerEpoch(view, node) !== undefined);
   }
 
-  /** Whether the node reports counts of the whole cluster. With ZooKeeper only the active controller does. */
+  /** Every KRaft controller reports counts of the whole cluster. With ZooKeeper, only the active controller does. */
   reportsClusterTotals(node: ClusterNode): boolean {
     return isController(node) || this.isActiveController(node);
   }
@@ -59,7 +60,11 @@ export class Measurements {
     return brokers.filter((node) => isAlive(node) === (state === 'active')).length;
   }
 
-  /** A meter of a node. It counts from the start of the process. `marksOf` selects the events that it counts. */
+  /**
+   * A meter that counts events since the start of the node's process.
+   * @param eventType the value of the JMX attribute EventType
+   * @param marksOf selects the events to count. A mark is a number of events at one moment
+   */
   meter({ id }: ClusterNode, eventType: string, marksOf: (marks: NodeMarks) => readonly Mark[]): Meter {
     const marks = (this.nodeHistory ??= new NodeHistory(this.view)).marksOfNode(id);
     return new Meter(eventType, marks.sinceMs, this.view.nowMs, marksOf(marks));

@@ -33,7 +33,10 @@ export interface PastMoment {
   readonly cause: RecordCause;
 }
 
-/** A part of the history. It begins with a command or with a timer that caused an event, and ends at the next step. */
+/**
+ * A part of the history. It begins with a command, or with a timer that added an entry to `kafka-lab events`. It ends
+ * where the next step begins.
+ */
 export interface PastStep {
   /** The offset of its last record in the history. */
   readonly lastOffset: number;
@@ -52,10 +55,11 @@ export interface History {
   records(filter?: HistoryFilter): Iterable<HistoryEntry>;
   /** The records that caused the events of the topics with this name, or of one partition. */
   recordsOfTopic(topic: string, partition?: number): Iterable<HistoryEntry>;
-  /** The failed starts and elections whose id is at least `firstId`. They are stored apart from the records. */
+  /** The failed node starts and leader elections with an id of at least `firstId`. They are not history records. */
   failedActions(firstId: number): readonly FailedActionEntry[];
   /** The offset of the last record; -1 if there is none. */
   lastOffset(): number;
+  /** The offset that the next record will get. */
   nextOffset(): number;
   /** The ids of the causes that are timers of these kinds, such as 'session-expired'. */
   causeIdsOfTimers(timerKinds: readonly DueCause['rule'][]): ReadonlySet<number>;

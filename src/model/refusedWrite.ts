@@ -1,6 +1,6 @@
 import type { Acks } from '../protocol/fields';
 
-/** A leader refused a batch. Retries of the same batch add no further record. */
+/** A leader refused a batch. The history has only one such record for a batch, even if the producer retries it. */
 export interface RefusedWriteRecord {
   readonly type: 'RefusedWriteRecord';
   readonly topicId: string;
@@ -8,8 +8,9 @@ export interface RefusedWriteRecord {
   readonly acks: Acks;
   /** Name of the error that the producer received. */
   readonly error: string;
-  /** The number of in-sync replicas at that time, and the number that acks=all needs. */
+  /** The number of in-sync replicas when the leader refused the batch. */
   readonly inSync: number;
+  /** The number of in-sync replicas that acks=all needs. */
   readonly needed: number;
   readonly recordCount: number;
   readonly baseTimestampMs: number;

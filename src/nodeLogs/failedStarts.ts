@@ -22,42 +22,42 @@ export function logFailedStart(cluster: LoggedCluster, failure: FailedStart): vo
   Object.assign(node, { process, memory, zooKeeperSessionId });
 }
 
-/** Logs a start up to the point at which the broker loads its logs. */
-function begin(cluster: LoggedCluster, node: LoggedNode): void {
+/** Logs the first part of a start. A KRaft node creates its listeners. Any other broker connects to ZooKeeper. */
+function logStartUntilLogLoading(cluster: LoggedCluster, node: LoggedNode): void {
   logProcessStart(cluster, node);
   if (node.isKraft) logListeners(cluster, node, 'listener-created');
   else openSession(cluster, node);
 }
 
 /** The process shuts down. @param values a field such as `isIdTaken` or `conflict` selects the logged exception */
-function abort(cluster: LoggedCluster, node: LoggedNode, values: object): void {
+function logAbortedStart(cluster: LoggedCluster, node: LoggedNode, values: object): void {
   cluster.write(node, 'start-aborted', values, { hasSockets: true });
-  exit(cluster, node, values);
+  logExit(cluster, node, values);
 }
 
-function exit(cluster: LoggedCluster, node: LoggedNode, values: object = {}): void {
-  // The shutdown closes the logs that the process has loaded.
+function logExit(cluster: LoggedCluster, node: LoggedNode, values: object = {}): void {
+  // The shutdown closes the logs that the process has loaded. `unclosedDirs` are the directories with unclosed logs.
   if (node.memory.isReady) node.unclosedDirs = new Set();
   cluster.write(node, 'process-exits', values);
 }
 
 function logFailedDirs(cluster: LoggedCluster, node: LoggedNode): void {
   // A KRaft node reads its directories before it does anything else.
-  if (!node.isKraft) begin(cluster, node);
+  if (!node.isKraft) logStartUntilLogLoading(cluster, node);
   for (const dir of node.failedDirs) cluster.write(node, 'dir-unreadable', { dir });
   // `isLast`: no usable directory is left.
   const isLast = [...node.dirs, node.metadataDir].every((dir) => dir === undefined || node.failedDirs.has(dir));
   cluster.write(node, 'no-usable-dir', { isLast });
 }
 
-/** The recovery of a log writes its index, which is mapped into memory. On a full disk the JVM reports a fault. */
+/** The recovery of a log writes its index, which is mapped into memory. On a full disk, that memory access fails. */
 function logFullDisk(cluster: LoggedCluster, node: LoggedNode): void {
   const { metadataDir: dir } = node;
   const hasFullMetadataDir = dir !== undefined && node.fullDirs.has(dir);
   if (hasFullMetadataDir)
     cluster.write(node, 'metadata-log-full', { name: '__cluster_metadata-0', dir, baseOffset: 0 });
   else {
-    begin(cluster, node);
+    logStartUntilLogLoading(cluster, node);
     if (node.isKraft) cluster.write(node, 'metadata-loading');
     loadLogs(cluster, node, node.fullDirs);
     cluster.write(node, 'logs-not-loaded');
@@ -68,28 +68,31 @@ function logFullDisk(cluster: LoggedCluster, node: LoggedNode): void {
   cluster.write(node, 'start-aborted');
   for (const each of hasFullMetadataDir ? [] : node.fullDirs)
     cluster.write(node, 'checkpoint-not-written', { dir: each, isFull: true });
-  exit(cluster, node);
+  logExit(cluster, node);
 }
 
-/** The broker cannot open `listener`, or another broker has registered its address (`conflict` is Kafka's message). */
+/**
+ * The broker cannot open `listener`; `isTaken` is true if another process has the port. Or another broker has
+ * registered the same address; `conflict` is then Kafka's message.
+ */
 function logWrongAddress(
   cluster: LoggedCluster,
   node: LoggedNode,
   { listener, isTaken, conflict }: FailedStart & { readonly reason: 'wrong-address' },
 ): void {
-  begin(cluster, node);
+  logStartUntilLogLoading(cluster, node);
   loadLogs(cluster, node);
   const cannotListen =
     listener !== undefined && (!conflict || logFacts[cluster.view.profile.toolVersion].opensPortEarly);
-  if (!cannotListen) return abort(cluster, node, { conflict });
+  if (!cannotListen) return logAbortedStart(cluster, node, { conflict });
   const values = { ...listener, host: listener.host || '0.0.0.0', isTaken, cannotListen };
   cluster.write(node, 'cannot-listen', values);
-  abort(cluster, node, values);
+  logAbortedStart(cluster, node, values);
 }
 
 /** A KRaft broker gives up if it cannot register. The simulated start takes no time, so it logs only one attempt. */
 function logNoRegistration(cluster: LoggedCluster, node: LoggedNode, { reason }: FailedStart): void {
-  begin(cluster, node);
+  logStartUntilLogLoading(cluster, node);
   if (reason === 'other-cluster')
     cluster.write(node, 'other-cluster', { peer: cluster.controller ?? cluster.voters[0] });
   else {
@@ -98,16 +101,16 @@ function logNoRegistration(cluster: LoggedCluster, node: LoggedNode, { reason }:
   }
   if (!node.isBroker) return;
   cluster.write(node, 'never-registered');
-  abort(cluster, node, { isUnregistered: true });
+  logAbortedStart(cluster, node, { isUnregistered: true });
 }
 
 function logExistingZnode(cluster: LoggedCluster, node: LoggedNode): void {
   const owner = node.zooKeeperSessionId;
-  begin(cluster, node);
+  logStartUntilLogLoading(cluster, node);
   loadLogs(cluster, node);
   const { printsSessionsInDecimal, opensPortEarly } = logFacts[cluster.view.profile.toolVersion];
   logListeners(cluster, node, opensPortEarly ? 'listener-opens' : 'listener-created');
   const textOf = (session: string) => (printsSessionsInDecimal ? BigInt(session) : session);
   cluster.write(node, 'znode-exists', { owner: textOf(owner), session: textOf(node.zooKeeperSessionId) });
-  abort(cluster, node, { isIdTaken: true });
+  logAbortedStart(cluster, node, { isIdTaken: true });
 }

@@ -10,7 +10,10 @@ import { mutableMapOrder } from './collections';
 import type { LoggedCluster } from './loggedCluster';
 import type { LoggedNode, LoggedPartition, LoggedTopic, Replica } from './state';
 
-/** Writes a passage (a named group of lines in fixtures/logs) to the log of a coordinator. */
+// A name such as 'group-deleted' selects a passage: a group of log lines in fixtures/logs. `wouldLog` tells whether a
+// node would log any line of a passage. If it would not, the code skips the expensive calculation of the values.
+
+/** Writes a passage to the log of a coordinator. */
 type PassageWriter = (passage: string, ...values: readonly object[]) => void;
 
 /** A broker has applied new states of these replicas. It loads or unloads their groups and transactions. */
@@ -26,6 +29,7 @@ export function logCoordinatorChanges(cluster: LoggedCluster, replicas: readonly
   }
 }
 
+/** Logs the start ('coordinator-moves'), each group ('group-moves') and the end ('coordinator-moved') of the change. */
 function loadOrUnloadGroups(cluster: LoggedCluster, replica: Replica, wasCoordinator: boolean): void {
   cluster.writeForReplica(replica, 'coordinator-moves', { wasCoordinator });
   const records = wasCoordinator || replica.isCoordinator ? groupRecords(cluster, replica) : [];
@@ -96,7 +100,7 @@ export function logGroupRecords(append: AppendRecord, cluster: LoggedCluster): v
     if ((record.kind === 'group' || record.kind === 'epoch') && !record.value) {
       const offsetCount = records.filter(({ kind }) => kind === 'offset').length;
       // A tombstone does not always mean that a user deleted the group. A group also gets one if it changes its
-      // protocol or loses its last topic.
+      // protocol, or if the last topic for which it has offsets is deleted.
       if (!isCausedByTimer && !cluster.isRemovingTopic && records.every(({ value }) => !value))
         write('group-deleted', { offsetCount });
       else if (record.kind === 'group' && (isCausedByTimer || cluster.isRemovingTopic))
@@ -139,13 +143,13 @@ export function logGroup({ group, metadata: after }: RecordOf<'GroupMetadataReco
   const before = cluster.groups.get(group);
   if (after) cluster.groups.set(group, after);
   else cluster.groups.delete(group);
-  // The phase 'Heard' marks a group of the new consumer protocol. `logGroupRecords` logs those groups.
+  // 'Heard' is not a state of Kafka. It marks a group of the new consumer protocol, which `logGroupRecords` logs.
   // The timer 'group-loaded' means that a new coordinator has loaded the group. `logCoordinatorChanges` logs that.
   if (!after || after.phase === 'Heard' || before?.phase === 'Heard' || cluster.timerKind === 'group-loaded') return;
   // `written` is set when the coordinator has written the assignment to __consumer_offsets.
   const phase = before?.written && before.phase === 'CompletingRebalance' ? 'Stable' : (before?.phase ?? 'Empty');
   const write = coordinatorWriter(cluster, group, { group, phase, generation: after.generation });
-  for (const pending of missingIn(before?.pendingMembers, after.pendingMembers)) write('member-gets-id', pending);
+  for (const pending of membersExcept(after.pendingMembers, before?.pendingMembers)) write('member-gets-id', pending);
   const startsRebalance = after.phase === 'PreparingRebalance' && phase !== 'PreparingRebalance';
   logMembers(cluster, before?.members ?? [], after, startsRebalance, write);
   if (before && after.generation > before.generation) write('generation-begins', { count: after.members.length });
@@ -160,8 +164,8 @@ function logMembers(
 ): void {
   // The timer 'members-missing' ends the wait for JoinGroup requests. Without a timer, a removed member left on
   // purpose.
-  const [newMember] = missingIn(before, after.members);
-  const removed = missingIn(after.members, before);
+  const [newMember] = membersExcept(after.members, before);
+  const removed = membersExcept(before, after.members);
   if (newMember && removed[0])
     write('member-replaced', newMember, { oldMemberId: removed[0].memberId, startsRebalance });
   else if (newMember) write('member-joins', newMember, { startsRebalance });
@@ -178,6 +182,9 @@ function logMembers(
 }
 
 /** The members of `all` that are not in `others`. */
-function missingIn<T extends { readonly memberId: string }>(others: readonly T[] = [], all: readonly T[] = []): T[] {
+function membersExcept<T extends { readonly memberId: string }>(
+  all: readonly T[] = [],
+  others: readonly T[] = [],
+): T[] {
   return all.filter(({ memberId }) => !others.some((each) => each.memberId === memberId));
 }

@@ -7,6 +7,8 @@ import type { TemplateValues } from './templates';
  * @param passage the name of the lines in fixtures/logs
  */
 export function logReplay(cluster: LoggedCluster, passage: string, ...values: TemplateValues): void {
+  // `hasQuorum`: the controller is a KRaft quorum, with or without a majority.
+  // `isControllerWanted` and `isLogWanted`: the caller has asked for the log of a controller, or of that node.
   if (!cluster.hasQuorum || !cluster.isControllerWanted) return;
   cluster.replayPassages.push({ passage, values });
   for (const node of cluster.nodes.values()) logMissingReplays(cluster, node);
@@ -34,6 +36,7 @@ export function discoverController(cluster: LoggedCluster, node: LoggedNode): vo
     if (node.isKraft && wasLeader) cluster.write(node, 'leadership-lost', { knownController });
     if (node.isKraft && node === controller) logElectionWon(cluster, node, knownController);
     else if (node.isKraft) becomeFollower(cluster, node, controller, knownController);
+    // `uncommittedFrom` is a leader without a majority from which this node has uncommitted metadata records.
     const { uncommittedFrom } = node.memory;
     if (uncommittedFrom && uncommittedFrom !== controller) logMetadataTruncation(cluster, node);
     // `peer` is the previous controller, but only if its process has ended.
@@ -58,6 +61,7 @@ export function enterRaftState(cluster: LoggedCluster, node: LoggedNode, state: 
   cluster.write(node, 'raft-transition', {
     to: newState,
     from: node.memory.lastRaftState,
+    // Kafka stores a durable state on disk, and logs one more line for it.
     isDurable: !('isProspective' in newState || 'isResigned' in newState),
   });
   node.memory.lastRaftState = newState;
@@ -83,6 +87,7 @@ function becomeFollower(
     hasWatermark,
     votedFor,
     isFollower: true,
+    // The process has had no Raft state yet. The template then prints the leader's static endpoints.
     isRestored: node.memory.lastRaftState === null,
   });
   node.memory.lastRaftState = { ...node.memory.lastRaftState, hasWatermark: true };

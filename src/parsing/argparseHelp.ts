@@ -57,11 +57,13 @@ function usageParts({ parents, parser }: ParserPath): readonly string[] {
       .filter((group) => group.required)
       .flatMap(groupSyntax),
   ]);
-  const ownArguments = argumentsOf(parser).filter((argument) => exclusiveGroupOf(parser, argument) === undefined);
+  const nonExclusiveArguments = argumentsOf(parser).filter(
+    (argument) => exclusiveGroupOf(parser, argument) === undefined,
+  );
   return [
     ...parentParts,
     ...nameOf(parser),
-    ...ownArguments.map(usageSyntax),
+    ...nonExclusiveArguments.map(usageSyntax),
     ...exclusiveGroups(parser).flatMap(groupSyntax),
     ...(parser.commands === undefined ? [] : [commandSyntax(parser), '...']),
     ...(parser.positional === undefined ? [] : [positionalSyntax(parser.positional)]),
@@ -92,8 +94,8 @@ export function argparseUsage(path: ParserPath): readonly string[] {
 
 function argumentRow(parser: ArgparseParser, argument: ArgparseArgument): readonly string[] {
   const title = argument.flags.map((flag) => flag + valuePlaceholder(argument)).join(', ');
-  const fallback = argument.action === 'store-true' ? false : argument.defaultValue;
-  const defaultText = parser.defaultHelp && fallback !== undefined ? `(default: ${fallback})` : '';
+  const defaultValue = argument.action === 'store-true' ? false : argument.defaultValue;
+  const defaultText = parser.defaultHelp && defaultValue !== undefined ? `(default: ${defaultValue})` : '';
   return helpRow(title, [argument.help, defaultText].filter((text) => text !== '').join(' '));
 }
 
@@ -121,8 +123,8 @@ export function argparseHelp(path: ParserPath): readonly string[] {
     (argument) => !sections.some((group) => group.arguments.includes(argument)),
   );
   const { positional } = parser;
-  // A parser has either a positional argument or commands. The help shows both in the same section.
-  const commands = positional
+  // A parser has a positional argument or commands, but never both.
+  const positionalOrCommandRows = positional
     ? helpRow(positional.name, positional.help)
     : parser.commands === undefined
       ? []
@@ -131,10 +133,14 @@ export function argparseHelp(path: ParserPath): readonly string[] {
   return [
     ...argparseUsage(path),
     ...(parser.description === undefined ? [] : ['', ...wrapAndJustify(parser.description)]),
-    ...(commands.length > 0 && commandsTitle === undefined ? ['', 'positional arguments:', ...commands] : []),
+    ...(positionalOrCommandRows.length > 0 && commandsTitle === undefined
+      ? ['', 'positional arguments:', ...positionalOrCommandRows]
+      : []),
     ...(others.length === 0 ? [] : ['', 'optional arguments:']),
     ...others.flatMap((argument) => argumentRow(parser, argument)),
-    ...(commands.length > 0 && commandsTitle !== undefined ? ['', `${commandsTitle}:`, ...commands] : []),
+    ...(positionalOrCommandRows.length > 0 && commandsTitle !== undefined
+      ? ['', `${commandsTitle}:`, ...positionalOrCommandRows]
+      : []),
     ...sections.flatMap((group) => groupSection(parser, group)),
   ].flatMap((line) => line.split('\n'));
 }

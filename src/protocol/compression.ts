@@ -118,25 +118,29 @@ const lz4MatchLimit = 12;
  * A compressed block is a list of sequences: a token with two lengths, the literals, and the match's offset.
  */
 function withValidEnd(compressed: Uint8Array, block: Uint8Array): Uint8Array {
-  let at = 0;
+  let compressedAt = 0;
   // A length of 15 continues in the next bytes, until a byte is less than 255.
   const readLength = (length: number) => {
-    for (let hasMore = length === 15; hasMore; hasMore = compressed[at++] === 255) length += compressed[at]!;
+    for (let hasMore = length === 15; hasMore; hasMore = compressed[compressedAt++] === 255)
+      length += compressed[compressedAt]!;
     return length;
   };
-  for (let position = 0; ; ) {
-    const start = at;
-    const token = compressed[at++]!;
-    const literals = readLength(token >> 4);
-    if (position + literals > block.length - lz4MatchLimit) {
-      const rest = block.subarray(position);
-      const extra = rest.length - 15;
-      const head = extra < 0 ? [rest.length << 4] : [0xf0, ...Array(Math.floor(extra / 255)).fill(255), extra % 255];
-      return Buffer.concat([compressed.subarray(0, start), Buffer.from(head), rest]);
+  for (let uncompressedAt = 0; ; ) {
+    const sequenceStart = compressedAt;
+    const token = compressed[compressedAt++]!;
+    const literalCount = readLength(token >> 4);
+    if (uncompressedAt + literalCount > block.length - lz4MatchLimit) {
+      const rest = block.subarray(uncompressedAt);
+      const extraLength = rest.length - 15;
+      const tokenAndLength =
+        extraLength < 0
+          ? [rest.length << 4]
+          : [0xf0, ...Array(Math.floor(extraLength / 255)).fill(255), extraLength % 255];
+      return Buffer.concat([compressed.subarray(0, sequenceStart), Buffer.from(tokenAndLength), rest]);
     }
     // The offset has 2 bytes. A match is 4 bytes longer than its stored length.
-    at += literals + 2;
-    position += literals + readLength(token & 15) + 4;
+    compressedAt += literalCount + 2;
+    uncompressedAt += literalCount + readLength(token & 15) + 4;
   }
 }
 
@@ -179,13 +183,13 @@ function zstd(): Codec {
     decompress(bytes: Uint8Array, options: { readonly defaultHeapSize: number }): Uint8Array;
   };
   return {
-    compress: (bytes) => asStream(zstdCompress(bytes, zstdLevel)),
-    decompress: (bytes) => zstdDecompress(bytes, { defaultHeapSize: unknownSizeBytes }),
+    compress: (bytes) => toZstdStreamFormat(zstdCompress(bytes, zstdLevel)),
+    decompress: (bytes) => zstdDecompress(bytes, { defaultHeapSize: zstdDefaultBufferBytes }),
   };
 }
 
 /** Buffer size for decompressing a frame that does not contain its size. Unused parts take no memory. */
-const unknownSizeBytes = 256 * 2 ** 20;
+const zstdDefaultBufferBytes = 256 * 2 ** 20;
 
 /** The magic number, no flags, and a window of 2 MB. */
 const zstdStreamHeader = Buffer.from([0x28, 0xb5, 0x2f, 0xfd, 0, 0x58]);
@@ -195,12 +199,12 @@ const zstdLastBlock = Buffer.from([1, 0, 0]);
  * Converts a frame to the format of com.github.luben.zstd.ZstdOutputStream. That class does not know the size in
  * advance, so its header has a window instead of the size, and an empty block ends the frame.
  */
-function asStream(frame: Uint8Array): Uint8Array {
+function toZstdStreamFormat(frame: Uint8Array): Uint8Array {
   // Byte 4 is the frame header descriptor. Its top two bits select the length of the field with the content size.
-  const sizeBytes = [1, 2, 4, 8][frame[4]! >> 6]!;
+  const sizeFieldLength = [1, 2, 4, 8][frame[4]! >> 6]!;
   // If the content is bigger than the window, the bit "single segment" is not set, and a byte for the window follows.
-  const windowBytes = frame[4]! & 0x20 ? 0 : 1;
-  const blocks = Buffer.from(frame.subarray(5 + windowBytes + sizeBytes));
+  const windowFieldLength = frame[4]! & 0x20 ? 0 : 1;
+  const blocks = Buffer.from(frame.subarray(5 + windowFieldLength + sizeFieldLength));
   for (let at = 0; at < blocks.length; ) {
     // A block header has 3 bytes: the "last block" bit, 2 bits for the type, and the size.
     const head = blocks.readUIntLE(at, 3);

@@ -9,14 +9,14 @@ import { storageReaders } from './storageRows';
 import { writeTransaction } from './transactionRows';
 import { writeZnode } from './znodeRows';
 
-/** Applies records to the tables, and so defines what each record means. Undo reverts this (see RowRestorer). */
+/** Applies the history's records to the state tables. `kafka-lab undo` reverts these changes (see RowRestorer). */
 export class Replay {
   private readonly logs: LogTables;
   private readonly partitions: PartitionTables;
 
   /**
-   * Set `isCopy` for a temporary database, to make a long replay faster. The table `replica` then stays empty, and you
-   * must call `flush` before you read.
+   * `isCopy` makes a long replay faster, but is only for a temporary database. The table `replica` then stays empty,
+   * and partition changes are buffered, so you must call `flush` before you read.
    */
   constructor(
     private readonly view: StateView,
@@ -40,7 +40,7 @@ export class Replay {
     this.partitions.flush();
   }
 
-  /** The function that applies each record type. 'nothing' means that the record changes no state table. */
+  /** A "reader" is the function that applies one record type. 'nothing' means that the type changes no state table. */
   private readonly readers: RecordReaders<[], void> = {
     RegisterNodeRecord: (record) => {
       this.view.invalidateNode(record.id);
@@ -201,6 +201,7 @@ export class Replay {
         .run(JSON.stringify(record.properties), record.directoryId ?? null, record.port ?? null, record.id);
     },
     MigrationRecord: (record) => {
+      // The table has at most one row. Its key is the column `one`, which is always 1.
       this.view
         .sql('INSERT OR REPLACE INTO migration (one, phase, metadata_offset) VALUES (1, ?, ?)')
         .run(record.phase, record.metadataOffset);

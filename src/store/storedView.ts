@@ -21,8 +21,9 @@ import { singleEvents, topicHistory } from './topicHistory';
 
 /** Offers the queries of this folder through the interfaces of `model`. */
 export class StoredView extends StateView implements StoredCluster {
+  /** The history: the records that led to the current state. */
   readonly past: History = {
-    records: (part) => history(this, part),
+    records: (filter) => history(this, filter),
     recordsOfTopic: (topic, partition) => topicHistory(this, topic, partition),
     failedActions: (firstId) => failedActions(this, firstId),
     lastOffset: () => lastOffset(this),

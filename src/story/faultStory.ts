@@ -10,7 +10,7 @@ export function faultEvent(record: FaultRecord, facts: StoryFacts): StoryEvent {
   return readFault(faultEventBuilders, record, record, facts)!;
 }
 
-const linkGroups = {
+const peerGroupPhrases = {
   controllers: ['the controllers'],
   zookeeper: 'ZooKeeper',
   clients: ['the clients'],
@@ -18,12 +18,15 @@ const linkGroups = {
 } as const satisfies Readonly<Record<string, Phrase>>;
 
 function peerPhrase(other: FaultOf<'cut'>['other'], facts: StoryFacts): Phrase {
-  return typeof other === 'number' ? nodePhrase(nodeOf(facts, other)?.role ?? 'broker', other) : linkGroups[other];
+  return typeof other === 'number'
+    ? nodePhrase(nodeOf(facts, other)?.role ?? 'broker', other)
+    : peerGroupPhrases[other];
 }
 
 /**
  * In the record, `sinceMs` is null if the fault ends. The first argument of `nodeEvent` and `basicEvent` is the kind of
- * the event. Their last argument is not printed. It is the key by which similar events are grouped.
+ * the event; the kind 'loss' includes failed disks. Their last argument is the key by which similar events are grouped,
+ * and is not printed. An array is a phrase that can be translated: its text, then the values for {0}, {1} and so on.
  */
 const faultEventBuilders: {
   readonly [Kind in FaultKind]: (fault: FaultOf<Kind>, record: FaultRecord, facts: StoryFacts) => StoryEvent;
@@ -47,8 +50,10 @@ const faultEventBuilders: {
     sinceMs === null
       ? nodeEvent('fault', facts, broker, ['{0} has free space again', dir], 'disk has space')
       : nodeEvent('fault', facts, broker, ['{0} is full', dir], 'disk full'),
+  // A directory goes offline if a write fails because its disk is full.
   'offline-dir': (fault, record, facts) =>
     faultEventBuilders['failed-dir']({ ...fault, kind: 'failed-dir' }, record, facts),
+  // With this fault, a learner can watch the replication step by step.
   stepwise: (_, { sinceMs }) => {
     const what = sinceMs === null ? 'fetch at once again' : 'now fetch one at a time';
     return basicEvent('fault', ['followers'], [what], what);

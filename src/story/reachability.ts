@@ -42,6 +42,7 @@ export class Reachability {
     const address = addresses.advertisedListener(broker, name);
     if (!address) return ['it advertises no address for the listener {0}', name];
     if (addresses.reaches(origin, broker, name)) return undefined;
+    // The route ends at a node, or with a string that says why it reaches no node.
     const { end } = addresses.route(origin, address);
     const reasons = {
       'unknown-host': ['this name does not resolve there'],
@@ -64,10 +65,10 @@ export class Reachability {
     const listeners = addresses.listenersOf(broker);
     const { interBroker, advertised } = listeners;
     const intendedName = origin === 'inside' ? interBroker : (externalListener(listeners)?.name ?? interBroker);
-    const works = (name: string) => this.brokers.some((each) => addresses.reaches(origin, each, name));
+    const reachesAnyBroker = (name: string) => this.brokers.some((each) => addresses.reaches(origin, each, name));
     const worksNowhere = !clientPlaces.some((place) => addresses.reaches(place, broker, intendedName));
     if (worksNowhere && addresses.advertisedListener(broker, intendedName)) return intendedName;
-    return [intendedName, ...advertised.map(({ name }) => name)].find(works) ?? intendedName;
+    return [intendedName, ...advertised.map(({ name }) => name)].find(reachesAnyBroker) ?? intendedName;
   }
 }
 
@@ -78,7 +79,10 @@ export interface WrongAddress {
   readonly text: Phrase;
 }
 
-/** The advertised addresses that fail for the clients in `place`, or for brokers. One other broker stands for all. */
+/**
+ * The advertised addresses that fail for the clients in `place`, or for brokers. For brokers, each address is checked
+ * from only one other broker.
+ */
 export function wrongAddresses(view: ClusterView, place: ClientPlace): readonly WrongAddress[] {
   const reachability = new Reachability(view);
   const { addresses, brokers } = reachability;

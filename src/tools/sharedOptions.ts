@@ -44,7 +44,8 @@ export const groupToolOptions = [
   withConditions({ availableIf: ['describe'] }, flag('offsets', 'Describe offsets and lag (the default).')),
   withConditions(
     { availableIf: ['describe', 'list'] },
-    text('state', '', 'Describe the state, or list groups in these states.', { required: false }),
+    // `required: false` means that the option may be given without a value.
+    text('state', /* placeholder */ '', 'Describe the state, or list groups in these states.', { required: false }),
   ),
   withConditions({ availableIf: ['describe'] }, flag('verbose', 'Show more details.')),
 ] as const;

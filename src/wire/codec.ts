@@ -28,9 +28,9 @@ export function codecOf(fields: readonly Field[], version: number, isFlexible: b
       continue;
     }
     const codec = fieldCodec(field, version, isFlexible, includesVersion(field.nullable));
-    const member = { ...codec, name: field.name, defaultValue, tag: field.tag };
-    if (field.tag === undefined || !isFlexible) untagged.push(member);
-    else tagged.set(field.tag, member);
+    const namedCodec = { ...codec, name: field.name, defaultValue, tag: field.tag };
+    if (field.tag === undefined || !isFlexible) untagged.push(namedCodec);
+    else tagged.set(field.tag, namedCodec);
   }
   return {
     write: (to, value) => {
@@ -42,16 +42,19 @@ export function codecOf(fields: readonly Field[], version: number, isFlexible: b
       if (isFlexible) writeTagged(to, tagged, values);
     },
     read: (from) => {
-      const read: Record<string, unknown> = {};
-      for (const [name, defaultValue] of absent) read[name] = defaultValue();
-      for (const member of untagged) read[member.name] = member.read(from);
-      if (isFlexible) readTagged(from, tagged, read);
-      return read;
+      const values: Record<string, unknown> = {};
+      for (const [name, defaultValue] of absent) values[name] = defaultValue();
+      for (const namedCodec of untagged) values[namedCodec.name] = namedCodec.read(from);
+      if (isFlexible) readTagged(from, tagged, values);
+      return values;
     },
   };
 }
 
-/** Writes the tagged fields that end a structure, each with its size (KIP-482). Omits fields with the default value. */
+/**
+ * Writes the tagged fields that end a structure, each with its size (KIP-482). Omits a field that is undefined or is
+ * identical (===) to its default. So an empty array is written, although it is the default.
+ */
 function writeTagged(to: MessageWriter, tagged: ReadonlyMap<number, FieldCodec>, value: Structure): void {
   const present = [...tagged].filter(
     ([, { name, defaultValue }]) => value[name] !== undefined && value[name] !== defaultValue(),
@@ -66,13 +69,17 @@ function writeTagged(to: MessageWriter, tagged: ReadonlyMap<number, FieldCodec>,
   }
 }
 
-function readTagged(from: MessageReader, tagged: ReadonlyMap<number, FieldCodec>, read: Record<string, unknown>): void {
-  for (const { name, defaultValue } of tagged.values()) read[name] = defaultValue();
+function readTagged(
+  from: MessageReader,
+  tagged: ReadonlyMap<number, FieldCodec>,
+  values: Record<string, unknown>,
+): void {
+  for (const { name, defaultValue } of tagged.values()) values[name] = defaultValue();
   for (let remaining = from.unsignedVarint(); remaining > 0; remaining--) {
-    const member = tagged.get(from.unsignedVarint());
+    const namedCodec = tagged.get(from.unsignedVarint());
     const part = new MessageReader(from.readBytes(from.unsignedVarint()));
     // Ignore tags that this version does not define.
-    if (member) read[member.name] = member.read(part);
+    if (namedCodec) values[namedCodec.name] = namedCodec.read(part);
   }
 }
 
@@ -130,7 +137,7 @@ function brokerList(isFlexible: boolean, isNullable: boolean): Codec {
   const encode = (list: string | null): Buffer => {
     const part = new MessageWriter();
     const ids = list === null ? null : list === '' ? [] : list.split(',');
-    part.size(ids?.length ?? null, isFlexible, 32);
+    part.size(ids?.length ?? null, isFlexible, /* bits */ 32);
     for (const id of ids ?? []) part.int32(Number(id));
     return part.toBuffer();
   };
@@ -152,6 +159,7 @@ function brokerList(isFlexible: boolean, isNullable: boolean): Codec {
 }
 
 function defaultValueOf({ type, fields, isArray, defaultValue }: Field, isNullable: boolean): DefaultValue {
+  // `defaultValue` is text from the field's definition, so null is the string 'null'.
   if (defaultValue === 'null') return () => null;
   if (isArray) return type === 'broker' ? () => '' : () => [];
   if (type === undefined) {

@@ -9,10 +9,11 @@ import { failure } from '../../protocol/errors';
 import { zeroUuid } from '../../protocol/fields';
 import type { Handler } from '../handler';
 
-// In both handlers, `changesMetadata: false` means that a quorum leader without a majority does not refuse the request
-// as a change of metadata. `failure('NONE')` means success.
+// `by` says which node answers the request. `failure('NONE')` means success.
+// A quorum leader without a majority refuses requests with `changesMetadata: true`. That rule does not apply here.
+// `messages.voter` formats a voter's id and directory id as the simulated release does.
 
-/** AddRaftVoter (AddVoterHandler): an observer becomes a voter if it is a running controller with that directory id. */
+/** AddRaftVoter (AddVoterHandler). The new voter must be a running controller with the request's directory id. */
 export const addRaftVoterHandler: Handler<'AddRaftVoter'> = {
   by: 'controller',
   changesMetadata: false,

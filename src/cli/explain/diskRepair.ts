@@ -3,8 +3,8 @@ import type { ClusterNode, Partition } from '../../model/cluster';
 import type { ClusterView } from '../../model/turn';
 
 /**
- * The commands that must run before a broker can start with its replica. Each command is a list of words. The result is
- * empty if the broker's disks need no repair.
+ * The commands that the user must run before starting the broker, so that its replica of `partition` comes online. Each
+ * command is a list of words. The result is empty if the broker is frozen ('paused'), or if no repair is needed.
  */
 export function diskRepair(
   view: ClusterView,

@@ -10,7 +10,7 @@ export function diffAdvice(file: string): Phrase {
   ];
 }
 
-/** A line of a diff, coloured by its first character. */
+/** Indents and colours a line of a diff. The line's first two characters are its marker, such as "+ " or "- ". */
 export function differenceLine(line: string, paint: Paint): string {
   const text = `    ${line.slice(0, 2)}${withoutTabs(line.slice(2))}`;
   if (line.startsWith('+')) return paint.good(text);

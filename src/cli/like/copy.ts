@@ -31,12 +31,12 @@ export interface CopyPlan {
  */
 export function planCopy(cluster: SavedCluster, profile: Profile, cause: CommandCause, keepsVoters: boolean): CopyPlan {
   const omissions: Omissions = { configs: new Set(), groups: new Set() };
-  const control = plannedControllers(profile, cluster, keepsVoters);
-  const deadIds = deadNodes(cluster, control.voters ?? []);
-  let server = '';
+  const controllerPlan = plannedControllers(profile, cluster, keepsVoters);
+  const deadIds = deadNodes(cluster, controllerPlan.voters ?? []);
+  let bootstrapAddress = '';
   return {
     brokers: plannedBrokers(profile, cluster),
-    controllerPlan: control,
+    controllerPlan,
     populate(session) {
       // A clock that follows real time stands still during a transaction, so no timer changes a half-made copy.
       session.inOneTransaction(() => {
@@ -55,7 +55,7 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
           setLogs(turn, cluster, (topic) => topic !== offsetsTopic);
           setBrokerStates(turn, cluster);
           markDeletions(turn, cluster);
-          server = bootstrapServer(turn);
+          bootstrapAddress = bootstrapServer(turn);
         });
       });
       // `kafka-lab reset` restores the snapshot from `saveCopy` only if it has the same `origin` as the cluster.
@@ -63,8 +63,8 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
     },
     *report() {
       yield* reportOf(cluster, profile, deadIds, omissions);
-      if (!server.endsWith(`:${firstBrokerPort}`))
-        yield ['The first broker is dead, so use --bootstrap-server {0}', server];
+      if (!bootstrapAddress.endsWith(`:${firstBrokerPort}`))
+        yield ['The first broker is dead, so use --bootstrap-server {0}', bootstrapAddress];
     },
   };
 }

@@ -5,7 +5,7 @@ import type { Canvas } from '../overview/canvas';
 import type { FilmPart, Frame } from './film';
 import type { ScenePartition } from './scene';
 
-/** A partition's leader and ISR between two moments. `offline` means that it has no leader, or its leader is gone. */
+/** A partition's leader and ISR between two moments. `offline` means that it has no working leader. */
 export interface Period extends Pick<ScenePartition, 'leader' | 'isr' | 'replicas' | 'offline'> {
   /** Indices into `Timeline.moments`. `from` is inclusive, and `to` is exclusive. */
   readonly from: number;
@@ -19,7 +19,10 @@ export interface Timeline {
   readonly partitions: ReadonlyMap<string, readonly Period[]>;
 }
 
-/** Makes the timeline of a complete history. */
+/**
+ * Makes the timeline of a complete history. A frame is the cluster's state after one command or timer. Its field `why`
+ * describes that cause, for example "by kafka-lab broker kill 1".
+ */
 export function timelineOf({ frames, partitions }: FilmPart): Timeline {
   const moments: Frame[] = [];
   const byPartition = new Map<string, Period[]>();

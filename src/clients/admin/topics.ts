@@ -23,7 +23,7 @@ export interface TopicDescription extends TopicListing, Failure {
  */
 export interface PartitionDescription {
   readonly partition: number;
-  /** Broker id, or -1. */
+  /** The leader's broker id, or -1 if there is no leader. */
   readonly leader: number;
   readonly replicas: BrokerIds;
   readonly isr: BrokerIds;
@@ -54,7 +54,8 @@ const requestTimeoutMs = 30_000;
 
 /** Admin.listTopics: all topics, including internal ones, sorted by name. @throws CallFailed */
 export function listTopics(admin: AdminClient): readonly TopicListing[] {
-  return admin.call('listTopics', 'Metadata', { topics: null }, {}, ({ topics }) =>
+  // In a Metadata request, `topics: null` asks for all topics.
+  return admin.call('listTopics', 'Metadata', { topics: null }, /* options */ {}, ({ topics }) =>
     Array.from(topics, ({ name, topicId = zeroUuid, isInternal = false }) => ({
       name: name ?? '',
       topicId,
@@ -82,7 +83,7 @@ export function describeTopics<T>(
   visit: (topics: Iterable<TopicDescription>) => T,
 ): T {
   const request = { topics: names.map((name) => ({ name })) };
-  return admin.call('describeTopics', 'DescribeTopicPartitions', request, {}, ({ topics }) =>
+  return admin.call('describeTopics', 'DescribeTopicPartitions', request, /* options */ {}, ({ topics }) =>
     visit(toDescriptions(topics)),
   );
 }
@@ -108,6 +109,7 @@ function* toDescriptions(topics: Iterable<DescribeTopicPartitionsResponseTopic>)
 
 /** Admin.createTopics of one topic. @throws CallFailed */
 export function createTopic(admin: AdminClient, topic: NewTopic): Failure {
+  // In the request, -1 means "not specified".
   const { name, partitions = -1, replicationFactor = -1, assignments = [], configs } = topic;
   // The client itself refuses an empty name, because it cannot be sent.
   if (name === '')

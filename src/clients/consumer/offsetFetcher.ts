@@ -11,6 +11,9 @@ import { type Position, positionText, seek } from './position';
 import type { TopicMetadata } from './topicMetadata';
 import { divergingText, type Truncation, truncationError } from './truncation';
 
+/** The replica id in a request that comes from a consumer and not from a follower. */
+const consumerReplicaId = -1;
+
 /**
  * org.apache.kafka.clients.consumer.internals.OffsetFetcher: finds a consumer's start offsets, and checks whether a new
  * leader still has the records that were read.
@@ -27,7 +30,7 @@ export class OffsetFetcher {
   }
 
   /**
-   * Sets the offset of positions that have none: the requested one, the committed one, or that of the reset policy.
+   * Sets the offset of positions that have none. A position's `startAt` is an offset, 'committed', or a reset policy.
    * @param committed asks the group's coordinator for the committed offsets. It returns undefined if it gets none yet
    * @throws ConsumerFailure when there is neither an offset nor a reset policy
    */
@@ -77,7 +80,7 @@ export class OffsetFetcher {
 
   private listOffset(leader: ConnectedNode, { topic, partition }: Position, timestamp: number) {
     const topics = [{ name: topic, partitions: [{ partitionIndex: partition, timestamp }] }];
-    const request = { replicaId: -1, isolationLevel: this.settings.isolation, topics };
+    const request = { replicaId: consumerReplicaId, isolationLevel: this.settings.isolation, topics };
     const { value } = this.cluster.sendAndWait(
       leader.connection,
       'ListOffsets',
@@ -128,7 +131,7 @@ export class OffsetFetcher {
       leaderEpoch,
       currentLeaderEpoch: currentLeader!.epoch,
     })).map(([topic, partitions]) => ({ topic, partitions }));
-    const request = { replicaId: -1, topics };
+    const request = { replicaId: consumerReplicaId, topics };
     const inFlight = this.cluster.sendAndWait(
       node.connection,
       'OffsetForLeaderEpoch',
@@ -155,18 +158,18 @@ export class OffsetFetcher {
     endOffset: number,
     leaderEpoch: number,
   ): readonly Truncation[] {
-    const isKnown = endOffset >= 0 && leaderEpoch >= 0;
-    if (isKnown && endOffset >= position.offset!) {
+    const knowsEpochEnd = endOffset >= 0 && leaderEpoch >= 0;
+    if (knowsEpochEnd && endOffset >= position.offset!) {
       position.needsValidation = false;
       return [];
     }
     if (this.settings.offsetReset === 'none') {
-      const diverging = isKnown ? { offset: endOffset, leaderEpoch } : undefined;
+      const diverging = knowsEpochEnd ? { offset: endOffset, leaderEpoch } : undefined;
       this.warnOfTruncation(position, diverging);
       return [{ at: position, diverging }];
     }
     position.needsValidation = false;
-    if (isKnown) Object.assign(position, { offset: endOffset, leaderEpoch });
+    if (knowsEpochEnd) Object.assign(position, { offset: endOffset, leaderEpoch });
     else this.reset(connection, position, this.settings.offsetReset);
     return [];
   }

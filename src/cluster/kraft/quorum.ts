@@ -21,6 +21,7 @@ export const failedElectionMs = 2000;
 
 /** The quorum of a KRaft cluster (org.apache.kafka.raft.KafkaRaftClient). */
 export const kraftQuorum: Omit<QuorumControl, 'onLinkRestored'> = {
+  // Brokers get the metadata from this quorum's log, not from ZooKeeper.
   holdsMetadata: true,
   defaultControllers: 3,
   leader: (view) => view.activeController(),
@@ -47,6 +48,7 @@ export const kraftQuorum: Omit<QuorumControl, 'onLinkRestored'> = {
 export function voters(view: ClusterView): readonly ClusterNode[] {
   const controllers = view.nodes().filter(isController);
   const voterSet = view.quorumVoters();
+  // Null means that all controllers vote, as in a static quorum.
   if (voterSet === null) return controllers;
   return controllers.flatMap((node): readonly ClusterNode[] => {
     const voter = voterSet.find(({ id }) => id === node.id);
@@ -78,7 +80,10 @@ export function hasMajority(view: ClusterView): boolean {
   return hasPossibleLeader(view, voters(view));
 }
 
-/** The quorum has a live leader and a majority, so metadata can change. */
+/**
+ * The quorum has a live leader and a majority, so metadata can change. `activeController()` has a value even if the
+ * quorum is lost. Its `lostSinceMs` is then the time at which the quorum lost its leader or its majority.
+ */
 export function hasQuorum(view: ClusterView): boolean {
   const { id, lostSinceMs } = view.activeController();
   return lostSinceMs === null && isLastLeaderRunning(view) && isFollowedByMajority(view, voters(view), id);
@@ -94,8 +99,9 @@ export function isLastLeaderRunning(view: ClusterView): boolean {
 }
 
 /**
- * The leader that controllers report to clients. If there is none, voters with pre-vote (KIP-996) keep the epoch of the
- * last leader, so clients try to connect to it and fail. Without pre-vote, voters report no leader.
+ * The leader that controllers report to clients. If the quorum is lost, the result depends on pre-vote (KIP-996). With
+ * pre-vote, voters stay in the last leader's epoch and still report that leader, so clients try to connect to it and
+ * fail. Without pre-vote, voters report no leader.
  */
 export function reportedLeader(view: ClusterView): number {
   if (hasQuorum(view)) return view.activeController().id;
@@ -113,15 +119,15 @@ function nextElectionMs(view: ClusterView): number | null {
   const lostMs = active.lostSinceMs ?? 0;
   const startedMs = lastStartMs(view);
   // If the old leader is reachable, the election waits until that leader resigns. Otherwise the followers time out.
-  const isReachable = isLastLeaderRunning(view) && isFollowedByMajority(view, voters(view), active.id);
-  const timeoutMs = isReachable ? checkQuorumTimeoutMs(view) : fetchTimeoutMs(view);
+  const isLastLeaderReachable = isLastLeaderRunning(view) && isFollowedByMajority(view, voters(view), active.id);
+  const timeoutMs = isLastLeaderReachable ? checkQuorumTimeoutMs(view) : fetchTimeoutMs(view);
   return Math.max(lostMs + timeoutMs, startedMs > lostMs ? startedMs + startUpMs : 0);
 }
 
 /**
  * The voters elect a leader if a majority runs (KafkaRaftClient). Only a voter with all committed records can win. If
- * several followers lose their leader, they time out together and the first election fails. The epoch then grows by
- * two.
+ * several followers lose their leader, they time out together and the first election fails. That failed election uses
+ * up one more epoch.
  */
 function electLeader(turn: Turn): void {
   if (!hasMajority(turn)) return;
@@ -202,12 +208,12 @@ export function becomeLeader(turn: Turn, controllerId: number, epoch: number): v
  * has the whole log. If there is no such voter, those that stopped last have the longest log.
  */
 export function upToDateVoters(view: ClusterView, active: ActiveController): readonly ClusterNode[] {
-  const logEndMs = (voter: ClusterNode) =>
+  const hasRecordsUntilMs = (voter: ClusterNode) =>
     keptRunning(voter, active) ? Number.POSITIVE_INFINITY : voter.lastContactMs;
   const all = voters(view);
   const canWin = ({ id }: ClusterNode) => view.cuts().length === 0 || isFollowedByMajority(view, all, id);
   const running = all.filter((voter) => isRunning(voter) && canWin(voter));
-  return bestCandidates(view, all, running, logEndMs);
+  return bestCandidates(view, all, running, hasRecordsUntilMs);
 }
 
 /** Whether the voter has run without a break since the quorum lost its leader or its majority (`lostSinceMs`). */

@@ -9,7 +9,7 @@ export type ConfigValidator =
   | { readonly kind: 'listOf'; readonly values: readonly string[] }
   /**
    * ValidList since KIP-1161: no item may be an empty text, and duplicates are removed before the check. If `values`
-   * is empty, any other item is valid.
+   * is empty, every non-empty item is valid.
    */
   | {
       readonly kind: 'distinctList';
@@ -37,19 +37,19 @@ export interface ConfigDefinition {
   /** `defineInternal`: hidden in descriptions unless it is set. */
   readonly isInternal: boolean;
   /**
-   * The broker configuration with the default for this topic or group configuration. If there are several, the one with
-   * the highest precedence.
+   * For a topic or group configuration: the name of the broker configuration that supplies its default. If several do,
+   * this is the one with the highest precedence.
    */
   readonly brokerName: string | undefined;
 }
 
-/** The short form of a ConfigDefinition. `more.broker` becomes `brokerName`. */
+/** The short form of a ConfigDefinition. `options.broker` becomes `brokerName`. */
 export type ConfigRow = readonly [
   name: string,
   type: ConfigType,
   defaultValue: string | null,
   validator?: ConfigValidator | undefined,
-  more?: { readonly broker?: string; readonly isInternal?: true },
+  options?: { readonly broker?: string; readonly isInternal?: true },
 ];
 
 /** Definitions by name, in the order in which their values are checked. */

@@ -14,17 +14,18 @@ export interface ConsoleProducerOptions {
   readonly bootstrapServer: string;
   /** Wait for the answer to each record before the next one. */
   readonly sync: boolean;
+  /** The user has set linger.ms, as a property or with --timeout. */
   readonly isLingerGiven: boolean;
   /** Properties of the reader, merged from the file and the command line. */
   readonly readerProperties: Properties;
-  /** Properties of the producer, merged from the file, the properties and the options (`acks`, `linger.ms`...). */
+  /** Properties of the producer, merged from the file, the command line's key=value pairs, and `mergedOptions`. */
   readonly producerProperties: Properties;
 }
 
 type OptionName = (typeof consoleProducerOptions)[ToolVersion][number]['name'];
 type Line = CommandLine<OptionName>;
 
-/** Producer properties and the options that set them. If a property is listed twice, the later option wins. */
+/** Producer properties and the options that set them. If the user gives two options for one, the later row wins. */
 const mergedOptions = [
   ['linger.ms', 'timeout'],
   ['acks', 'request-required-acks'],
@@ -55,8 +56,8 @@ function checkBrokerList(line: Line): void {
 
 function checkRenamedOptions(line: Line): void {
   for (const [newName, oldName] of renamedOptions) {
-    if (line.count(newName, oldName) === 2)
-      line.usage(`Options --${newName} and --${oldName} cannot be specified together.`);
+    const hasBothNames = line.count(newName, oldName) === 2;
+    if (hasBothNames) line.usage(`Options --${newName} and --${oldName} cannot be specified together.`);
   }
   // The warnings have another order than the checks.
   for (const [newName, oldName] of [renamedOptions[1], renamedOptions[0], renamedOptions[2]]) {
@@ -99,6 +100,7 @@ export function parseConsoleProducerOptions(
 ): ParseOutcome<ConsoleProducerOptions> {
   return parseCommandLine<OptionName, ConsoleProducerOptions>(argv, profile, {
     options: consoleProducerOptions[profile.toolVersion],
+    // If joptsimple cannot parse the arguments, the tool prints the message and the usage text.
     onParserException: 'usage',
     read: (line) => {
       line.helpOrVersion('This tool helps to read data from standard input and publish it to Kafka.');

@@ -31,6 +31,8 @@ export function resetOffsets(
     rules.resetOrder === 'scala'
       ? javaHashMapOrder(hashedGroups, javaMapCopyCapacity(hashedGroups.length))
       : hashedGroups;
+  // `wrapFailures` puts a failure into the outer exception that the release uses (ExecutionException or
+  // RuntimeException). `rules` has all such differences between releases.
   const described = wrapFailures(rules.groupExceptionWrapping, () =>
     fetchDescriptions(session, { ...rules, refusesUnknownGroups: false }, ids),
   );
@@ -45,8 +47,9 @@ export function resetOffsets(
     }
     const targets = partitionsToReset(session, options, group);
     // In all releases, the admin client returns the committed offsets in a Java map. The real tool copies them into a
-    // Scala or Java map (`inMapOrder`). So the partitions are sorted twice.
+    // Scala or Java map (`inMapOrder`). Both maps affect the order of the partitions.
     const partitions = options.allTopics ? inMapOrder(rules, javaTopicPartitionOrder(targets)) : targets;
+    // Some releases check for unknown partitions and missing leaders before they ask for offsets.
     if (rules.unavailablePartitions === 'check-first') requireLeaders(session, partitions);
     const newOffsets = inMapOrder(
       rules,
@@ -75,7 +78,9 @@ export function resetOffsets(
     offsets.map(({ topic, partition, offset }) => [group, topic, partition, offset] as const),
   );
   // These are the real tool's column widths (0: no padding). Groups without new offsets count for the width of GROUP.
-  const nameWidths = [[...results.keys()], rows.map(([, topic]) => topic)].map((each) => columnWidth(each, 15));
+  const nameWidths = [[...results.keys()], rows.map(([, topic]) => topic)].map((each) =>
+    columnWidth(each, /* minWidth */ 15),
+  );
   const widths = rules.resetWidths === 'fixed' ? [30, 30, 10, 15] : [...nameWidths, 10, 0];
   if (results.size > 0)
     printTable(context, rules.resetLineEnds, widths, ['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], rows);
@@ -93,8 +98,8 @@ function initialCapacity(
 ): number | undefined {
   if (scenario?.kind !== 'to-current') return undefined;
   const committed = new Set(committedOffsets(session, group).map(({ topic, partition }) => `${topic}-${partition}`));
-  const isEmpty = !partitions.some(({ topic, partition }) => committed.has(`${topic}-${partition}`));
-  return isEmpty ? javaMapCopyCapacity(partitions.length) : undefined;
+  const hasNoCommittedOffset = !partitions.some(({ topic, partition }) => committed.has(`${topic}-${partition}`));
+  return hasNoCommittedOffset ? javaMapCopyCapacity(partitions.length) : undefined;
 }
 
 function partitionsToReset(session: Session, options: ConsumerGroupsOptions, group: string): readonly TopicPartition[] {

@@ -8,7 +8,7 @@ import type { TopicPartition } from '../../protocol/topicPartition';
 import { partitionText } from '../../protocol/topicPartition';
 import type { Session } from '../adminSession';
 import { openAdmin } from '../adminSession';
-import { failInJvm } from '../failures';
+import { failInJvm as printAsUncaughtInJvm } from '../failures';
 import { futureGet } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import { Thrown } from '../thrown';
@@ -17,6 +17,8 @@ import { toolsVersions } from '../versions';
 import { type GetOffsetsOptions, type OffsetsRule, parseGetOffsetsOptions, terseException } from './options';
 
 const clientId = 'GetOffsetShell';
+/** The offset that ListOffsets returns if it finds no matching record. */
+const noOffset = -1;
 /** How long the consumer of 2.8 waits for leaders. A special offset is one like "latest". */
 const consumerTimeoutsMs = { byTimestamp: 60_000, specialOffset: 30_000 };
 
@@ -37,12 +39,13 @@ export const getOffsets: Tool = (context) =>
         ? printTopic(session, options, options.filter)
         : printMatching(session, options, options.filter.rules);
     },
-    toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm' ? failInJvm : failInTool,
+    toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm' ? printAsUncaughtInJvm : printAsCaughtInMain,
   );
 
 /** Prints an exception as the tool's own main method does since 3.x. Returns the exit code. */
-function failInTool(context: ToolContext, thrown: JavaException): number {
+function printAsCaughtInMain(context: ToolContext, thrown: JavaException): number {
   context.err(`Error occurred: ${thrown.message}`);
+  // For Kafka's TerseException, the tool prints only the message.
   if (thrown.exception === terseException) return 1;
   context.err(throwableText(thrown));
   context.err('');
@@ -86,7 +89,7 @@ function printTopic(
     consumerTimeoutsMs[typeof time === 'number' ? 'byTimestamp' : 'specialOffset'],
   );
   const listed = fetchOffsets(session, withLeader, time);
-  for (const { partition, offset } of listed) context.out(`${topic}:${partition}:${offset === -1 ? '' : offset}`);
+  for (const { partition, offset } of listed) context.out(`${topic}:${partition}:${offset === noOffset ? '' : offset}`);
   return 0;
 }
 
@@ -107,6 +110,7 @@ function printMatching(
 ): number {
   const { context } = session;
   const matchers = rules.map(matcher);
+  // `futureGet` wraps an error in an ExecutionException, as Java's Future.get does.
   const names = futureGet(() => listTopics(session.admin))
     .filter(({ isInternal }) => !(excludeInternalTopics && isInternal))
     .map(({ name }) => name);
@@ -125,7 +129,7 @@ function printMatching(
     context.err(`Skip getting offsets for topic-partition ${name} due to error: ${throwableText(reason)}`);
   }
   for (const { topic, partition, offset, errorCode } of [...listed].sort(order))
-    if (errorCode === 'NONE' && offset !== -1) context.out(`${topic}:${partition}:${offset}`);
+    if (errorCode === 'NONE' && offset !== noOffset) context.out(`${topic}:${partition}:${offset}`);
   return 0;
 }
 

@@ -17,7 +17,7 @@ const streamsOptions = [
 /** Kinds of groups that have their own tool since 4.1. */
 export type GroupKind = 'share' | 'streams';
 
-const kinds = {
+const latestTools = {
   share: {
     options: [
       ...common,
@@ -56,19 +56,20 @@ const kinds = {
 } as const;
 
 /**
- * The options and messages of each tool. The table must start with '2.8', although that release does not have the
- * tools. That entry describes 4.1, in which kafka-streams-groups cannot reset offsets.
+ * The options and messages of kafka-share-groups and kafka-streams-groups in each release. The tools exist only since
+ * 4.1, but `byRelease` needs '2.8' as the first key. So the entry '2.8' is used for 4.1 and 4.2. In that entry,
+ * kafka-streams-groups cannot reset offsets.
  */
 export const groupKinds = byRelease({
   '2.8': {
-    ...kinds,
+    ...latestTools,
     streams: {
-      ...kinds.streams,
+      ...latestTools.streams,
       options: [...streamsOptions, withConditions({ availableIf: ['describe'] }, timeout(5000))],
       oneActionMessage: 'Command must include exactly one action: --list, --describe, --delete, or --delete-offsets.',
       failureExitCode: 0,
       asksForUnknownGroup: false,
     },
   },
-  '4.3': kinds,
+  '4.3': latestTools,
 });

@@ -23,6 +23,7 @@ export interface ReassignPartitionsOptions extends BootstrapOptions {
   /** Bytes per second between the directories of a broker. -1 means no throttle. */
   readonly replicaAlterLogDirsThrottle: number;
   readonly timeoutMs: number;
+  /** --additional: execute the plan even if other reassignments are in progress. */
   readonly additional: boolean;
   readonly preserveThrottles: boolean;
   readonly disallowReplicationFactorChange: boolean;
@@ -38,7 +39,7 @@ const requiredOptions: Readonly<Record<ReassignAction, readonly OptionName[]>> =
   list: [],
 };
 
-const permittedOptions: Readonly<Record<ReassignAction, readonly OptionName[]>> = {
+const optionalOptions: Readonly<Record<ReassignAction, readonly OptionName[]>> = {
   verify: ['preserve-throttles', 'zookeeper'],
   generate: ['disable-rack-aware', 'zookeeper'],
   execute: [
@@ -53,6 +54,7 @@ const permittedOptions: Readonly<Record<ReassignAction, readonly OptionName[]>> 
   list: ['bootstrap-controller'],
 };
 
+/** `line.usage` prints the message and the usage text, and ends the tool. */
 function checkConnection(line: Line, version: ToolVersion): void {
   const { connectionOptions, noConnectionMessage } = versions[version];
   const connectionCount = line.count(...connectionOptions);
@@ -86,7 +88,7 @@ function validate(line: Line, version: ToolVersion): ReassignAction {
     'command-config',
     action,
     ...requiredOptions[action],
-    ...permittedOptions[action],
+    ...optionalOptions[action],
   ];
   const notAllowed = line.detectedNames().find((name) => !allowed.includes(name));
   if (notAllowed !== undefined) line.usage(`Option "[${notAllowed}]" can't be used with action "[${action}]"`);

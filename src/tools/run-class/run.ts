@@ -1,20 +1,20 @@
 import type { Tool, ToolContext } from '../tool';
 import { mainClasses } from './versions';
 
-/** Options of kafka-run-class.sh, which come before the class name. 2 means that a value follows the option. */
-const scriptOptions: ReadonlyMap<string, number> = new Map([
+/** Options of kafka-run-class.sh, which come before the class name. An option with a value takes two words. */
+const wordCountOfScriptOption: ReadonlyMap<string, number> = new Map([
   ['-name', 2],
   ['-loggc', 1],
 ]);
 
 /**
- * kafka-run-class: runs a tool by its main class. Kafka 2.8 has no other script for GetOffsetShell.
+ * kafka-run-class: runs a tool by its main class. In Kafka 2.8, this is the only way to run GetOffsetShell.
  * @param findTool returns the tool for a command name such as 'kafka-topics', or an error message if there is none
  */
 export function runClass(findTool: (name: string, context: ToolContext) => Promise<Tool> | string): Tool {
   return async (context) => {
     let at = 0;
-    while (scriptOptions.has(context.argv[at] ?? '')) at += scriptOptions.get(context.argv[at]!)!;
+    while (wordCountOfScriptOption.has(context.argv[at] ?? '')) at += wordCountOfScriptOption.get(context.argv[at]!)!;
     const [mainClass, ...argv] = context.argv.slice(at);
     if (mainClass === undefined) {
       context.out('USAGE: kafka-run-class.sh [-daemon] [-name servicename] [-loggc] classname [opts]');

@@ -52,12 +52,12 @@ function saslOptions(settings: Settings): SASLOptions {
       mechanisms.join(', '),
       savedOutputAdvice,
     ]);
-  // A JAAS option: name=value. The value has one of three spellings: in double quotes, in single quotes, or bare.
+  // A JAAS option: name=value. The value is in double quotes, in single quotes, or bare. Each form has its own group.
   const option = /(\w+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;]+))/g;
   const { username, password, tokenauth } = Object.fromEntries(
-    [...(settings.get('sasl.jaas.config') ?? '').matchAll(option)].map(([, name, ...spellings]) => [
+    [...(settings.get('sasl.jaas.config') ?? '').matchAll(option)].map(([, name, ...valueGroups]) => [
       name!,
-      spellings.join('').replaceAll(/\\(.)/g, '$1'),
+      valueGroups.join('').replaceAll(/\\(.)/g, '$1'),
     ]),
   );
   if (tokenauth === 'true') throw new CliRefusal(['Delegation tokens do not work here. {0}', savedOutputAdvice]);
@@ -85,7 +85,7 @@ async function tlsOptions(settings: Settings): Promise<TlsOptions> {
   }
 }
 
-/** The client's key and certificates. TLS needs the client's certificate first, even if a store starts with a CA. */
+/** The client's key and certificates. TLS needs the key's own certificate first, but a key store may have any order. */
 function clientIdentity({ keys: [key], certificates }: KeyStore, passphrase = ''): TlsOptions {
   if (key === undefined) return {};
   const privateKey = createPrivateKey({ key, passphrase });
