@@ -9,7 +9,10 @@ export interface CliContext {
   readonly argv: readonly string[];
   /** Path of the cluster's file. The file may not exist. */
   readonly path: string;
-  /** The file that `kafka-lab init` creates. `path` may differ, for example if a parent folder has a cluster. */
+  /**
+   * The path for a cluster of the working directory itself, which `kafka-lab init` creates. `path` may differ, for
+   * example if a parent folder has a cluster.
+   */
   readonly ownPath: string;
   /** The folder of the user's own cluster file. While a lab is active, `path` points to the lab's cluster instead. */
   readonly home: string;
@@ -17,7 +20,7 @@ export interface CliContext {
   readonly open: () => ClusterSession;
   /** Runs `action` on the cluster's file at a path, and closes the file afterwards. */
   readonly withCluster: <T>(path: string, action: (session: ClusterSession) => T) => T;
-  /** Like `runCaptured`, but in the folder and with the input that `call` names. */
+  /** Like `runCaptured` below, but in the folder and with the input that `call` names. */
   readonly runCall: (call: ToolCall) => Promise<ToolResult>;
   /** Like `runCaptured`, but the command prints to this command's streams. Returns its exit code. */
   readonly runAttached: (name: string, argv: readonly string[]) => Promise<number>;
@@ -25,7 +28,7 @@ export interface CliContext {
   readonly runCaptured: (name: string, argv: readonly string[]) => Promise<ToolResult>;
   /** Reads the whole standard input. */
   readonly readInput: () => Uint8Array;
-  /** The user's own folder for kafka-lab, which remains when clusters are deleted. Undefined if there is none. */
+  /** Usually ~/.local/share/kafka-lab. This folder remains when clusters are deleted. Undefined if there is none. */
   readonly userFolder: string | undefined;
   /** Folders of other clusters that the user worked with, newest first. */
   readonly recentFolders: () => readonly string[];

@@ -26,7 +26,7 @@ export function addShellCommand(program: Command, context: CliContext): void {
       const bash = await import('../runtime/hostShell');
       if (!context.isInteractive) {
         const { runScript } = await import('./shellScript');
-        return runScript(context, bash, linkFolder(context));
+        return runScript(context, bash, /* toolsFolder */ linkFolder(context));
       }
       return bash.ignoringCtrlC(() => promptLoop(program, context, bash));
     });
@@ -41,8 +41,8 @@ async function promptLoop(
   // This folder has a link to each tool, and is added to bash's PATH.
   const toolsFolder = linkFolder(context);
   const prompt = new ShellPrompt(new ShellHistory(context.home), completer(program, context));
-  const first = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
-  context.out(localized(context, ['Tab completes commands. Leave with exit or Ctrl-D. Start here: {0}', first]));
+  const firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
+  context.out(localized(context, ['Tab completes commands. Leave with exit or Ctrl-D. Start here: {0}', firstCommand]));
   for (;;) {
     context.flush();
     const answer = await prompt.ask(promptText(context));
@@ -53,6 +53,7 @@ async function promptLoop(
     const line = await readFullCommand(typed, prompt, bash.isOpenInBash);
     if (/^(?:exit|quit|logout)\b/.test(line)) return;
     if (line === '') continue;
+    // `call` is undefined if the line runs another program or needs bash, for example for a pipe.
     const call = toolCall(line);
     await (call ? context.runAttached(call.name, call.argv) : bash.runInBash(line, toolsFolder));
     if (isStepJustDone(context)) await context.runAttached('kafka-lab', ['lab', 'check']);

@@ -11,6 +11,8 @@ import { example } from './help';
 import { terminalCanvas } from './overview/canvas';
 
 const maxColumns = 100;
+/** The indentation of a long command's further lines. */
+const continuationColumns = 4;
 
 interface Step {
   /** What the learner should notice. */
@@ -118,12 +120,12 @@ export function addTourCommand(program: Command, context: CliContext): void {
       const { paint, translate } = await terminalCanvas(context);
       const isStepwise = wait && context.isInteractive;
       const steps = stepsOf(profiles[profile]);
-      await inScratchFolder('tour', async (home) => {
+      await inScratchFolder('tour', async (folder) => {
         for (const [index, step] of steps.entries()) {
           if (index > 0) context.out('');
           for (const [line, phrase] of step.notes.entries())
             context.out(paint.heading(line === 0 ? `${index + 1}. ${translate(phrase)}` : translate(phrase)));
-          for (const command of step.commands) await runCommand(context, home, command, paint.good);
+          for (const command of step.commands) await runCommand(context, folder, command, /* paintPrompt */ paint.good);
           if (!isStepwise || index === steps.length - 1) continue;
           context.out('');
           context.out(
@@ -142,17 +144,19 @@ export function addTourCommand(program: Command, context: CliContext): void {
     });
 }
 
+/** Prints a command, runs it on the cluster in `folder`, and prints its output. */
 async function runCommand(
   context: CliContext,
-  home: string,
+  folder: string,
   command: string,
   paintPrompt: (text: string) => string,
 ): Promise<void> {
   context.out('');
-  for (const [index, line] of wrapCommand(command, maxColumns - 4).entries())
+  for (const [index, line] of wrapCommand(command, maxColumns - continuationColumns).entries())
     context.out(`${index === 0 ? paintPrompt('$') : '   '} ${line}`);
   const [name, ...argv] = command.split(' ');
-  const { texts, exitCode } = await context.runCall({ folder: home, home, name: name!, argv, input: Buffer.alloc(0) });
+  const call = { folder, home: folder, name: name!, argv, input: Buffer.alloc(0) };
+  const { texts, exitCode } = await context.runCall(call);
   const printed = texts.map(({ text }) => text).join('');
   if (printed !== '')
     for (const line of printed.replace(/\n$/, '').split('\n'))

@@ -8,7 +8,7 @@ import { printWrapped } from './format';
 import { example } from './help';
 import { wholeNumber } from './wholeNumber';
 
-/** `kafka-lab undo`: reverts the latest changes, which Kafka itself cannot do. */
+/** `kafka-lab undo`: reverts the latest commands that changed the cluster. Kafka itself has no undo. */
 export function addUndoCommand(program: Command, context: CliContext): void {
   program
     .command('undo')
@@ -37,7 +37,10 @@ export function addRedoCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** The commands that were undone or redone ('taken'). @throws CliRefusal if fewer than requested are available */
+/**
+ * Returns the commands that were undone or redone. The kind 'taken' means that the undo or redo succeeded.
+ * @throws CliRefusal if fewer commands are available than the user requested
+ */
 function requireCommands(result: UndoRedoResult, verb: 'take back' | 'bring back', subcommand: string) {
   if (result.kind === 'taken') return result.commands;
   const { available } = result;

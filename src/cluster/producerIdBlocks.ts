@@ -9,6 +9,8 @@ export const producerIdBlockSize = 1000;
  */
 export function claimedBlocks(view: ClusterView): readonly number[] {
   const claims: number[] = [];
+  // A RegisterBrokerRecord stands for the claim at a broker's start, and a ProducerIdsRecord for a later claim.
+  // In files of older kafka-lab versions, a ProducerIdsRecord has no `brokerId` and claims no block.
   for (const { record } of view.history(['RegisterBrokerRecord', 'ProducerIdsRecord']))
     if ('brokerId' in record && record.brokerId !== undefined) claims.push(record.brokerId);
   return claims;

@@ -34,14 +34,14 @@ export interface HeartbeatResult {
   readonly isAssignmentChanged: boolean;
 }
 
-/** Handles the heartbeat of a new or known consumer protocol member (GroupMetadataManager.consumerGroupHeartbeat). */
+/** GroupMetadataManager.consumerGroupHeartbeat. Only a group of the consumer protocol (KIP-848) has `consumer` set. */
 export function consumerGroupHeartbeat(
   turn: Turn,
   groupId: string,
   request: MemberHeartbeat,
 ): HeartbeatResult | Failure {
   const { memberId, memberEpoch, metadata, ownedPartitions } = request;
-  if (memberEpoch === 0) return joinConsumerGroup(turn, groupId, request);
+  if (memberEpoch === /* the member is joining */ 0) return joinConsumerGroup(turn, groupId, request);
   const found = findGroup(turn, groupId);
   if (!found?.consumer) return failure('GROUP_ID_NOT_FOUND', missingGroupMessage(groupId, found));
   const member = knownMember(groupId, found.consumer, memberId, metadata.instanceId ?? null);
@@ -160,7 +160,7 @@ export function leaveConsumerGroup(turn: Turn, groupId: string, request: Consume
   if ('errorCode' in member) return member;
   if (memberEpoch !== leavingEpochs.temporary) return removeConsumerMember(turn, groupId, memberId);
   const change = new ConsumerGroupChange(turn, groupId, found.consumer);
-  const assigned = member.assigned.map((each) => ({ ...each, epoch: 0 }));
+  const assigned = member.assigned.map((each) => ({ ...each, epoch: /* the epoch of a rejoining member */ 0 }));
   const value = currentAssignmentValue({ ...member, epoch: leavingEpochs.temporary, assigned, revoking: [] });
   change.add({ kind: 'current', group: groupId, member: memberId, value });
   return change.write();
@@ -197,7 +197,7 @@ export function joinAsClassic(turn: Turn, groupId: string, joiner: JoinRequestMe
     return topicId === undefined ? [] : [{ topicId, partition }];
   });
   const change = new ConsumerGroupChange(turn, groupId, group);
-  const request = { memberId: joiner.memberId, memberEpoch: 0, metadata, ownedPartitions };
+  const request = { memberId: joiner.memberId, memberEpoch: /* joining */ 0, metadata, ownedPartitions };
   const result =
     capacityProblem(turn, groupId, group, joiner.memberId) ?? replaceStaticMember(change, groupId, request);
   return result.errorCode === 'NONE' ? processHeartbeat(turn, groupId, change, request) : result;

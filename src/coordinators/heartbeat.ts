@@ -21,7 +21,7 @@ export function heartbeatAnswer(view: ClusterView, request: HeartbeatRequest): E
  */
 export const maxStoredHeartbeats = 15;
 
-/** Whether a heartbeat should be stored, because the last stored one (`heardMs`) is old enough. */
+/** Whether the member's last stored heartbeat is old enough to store a new one. `heardMs` is a heartbeat's time. */
 export function shouldStoreHeartbeat(view: ClusterView, group: string, memberId: string): boolean {
   const member = view.groupMetadata(group)?.members.find((each) => each.memberId === memberId);
   return member !== undefined && view.nowMs - member.heardMs >= member.sessionTimeoutMs / maxStoredHeartbeats;

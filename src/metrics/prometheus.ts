@@ -18,7 +18,7 @@ export class PrometheusText {
 
   /** Adds the numbers of a JMX object. The JMX exporter's rules skip rates, and all strings except `current-state`. */
   addBean(bean: MetricBean, labels: Labels): void {
-    // The first key is `type`. It and `name` are part of the sample's name. The other keys become labels.
+    // The keys `type` (always the first) and `name` become part of the sample's name. The other keys become labels.
     const [, ...tags] = bean.keys.filter(([key]) => key !== 'name');
     const allLabels = { ...labels, ...Object.fromEntries(tags) };
     for (const [attribute, value] of bean.attributes()) {
@@ -47,6 +47,7 @@ export class PrometheusText {
   }
 }
 
+/** Undefined for a string. A value of the form `{ double }` is a Java Double. */
 function numberOf(value: MetricValue): number | undefined {
   if (typeof value === 'string') return undefined;
   return typeof value === 'number' ? value : value.double;

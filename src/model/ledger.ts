@@ -28,6 +28,7 @@ export interface LossEvent {
   /** The offset of the event in the history. */
   readonly record: number;
   readonly timeMs: number;
+  /** The text that says what happened. */
   readonly what: Phrase;
   /** The command or due event that caused it. */
   readonly cause: RecordCause;
@@ -60,9 +61,11 @@ export class DamagedRecords extends Error {
 
 /** A record that its leader refused, and that no later attempt wrote. */
 export interface RefusedWrite {
+  /** Such as "orders-0". */
   readonly partition: string;
   readonly record: LogRecord;
   readonly refusal: RefusedWriteRecord;
+  /** The entry of the history that contains `refusal`. */
   readonly entry: HistoryEntry;
 }
 
@@ -85,7 +88,10 @@ export interface Ledger {
   /** Every record that was ever written, by partition and in the order of writing. @throws DamagedRecords */
   fates(topic: Topic): Iterable<RecordWithFate>;
   refusedWrites(topic: Topic): Iterable<RefusedWrite>;
-  /** The number of acknowledged records that are lost, by "<topic key>-<partition>". */
+  /**
+   * The number of acknowledged records that are lost, by "<topic key>-<partition>". A topic's key is its number in the
+   * cluster's file.
+   */
   lostCounts(): ReadonlyMap<string, number>;
   /** The acknowledged batches with acks=all, from this offset of the history on. */
   acknowledgementsSince(firstOffset: number): Iterable<Acknowledgement>;

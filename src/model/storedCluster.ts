@@ -24,7 +24,7 @@ export interface StoredCluster extends ClusterView {
  * cluster whose history is replayed. It is passed with each call, because its file may be reopened between calls.
  */
 export interface PastCluster {
-  /** The cluster at the current moment of the replay. It does not support partitionsOnBroker. */
+  /** The cluster at the current moment of the replay. Do not call its method `partitionsOnBroker`. */
   readonly view: StoredCluster;
   /** Whether the source still has the records that were replayed so far. After an undo it does not. */
   isPastOf(source: StoredCluster): boolean;
@@ -49,7 +49,10 @@ export interface Audit {
   /** The problems that the integrity check of the storage finds. */
   fileProblems(): readonly string[];
   batchDamage(): Iterable<BatchDamage>;
-  /** Replays all records, passes each one to `onRecord`, and returns the names of the tables that differ afterwards. */
+  /**
+   * Replays all records and passes each one to `onRecord`. Returns the names of the stored tables that differ from the
+   * result of the replay.
+   */
   tablesThatDifferFromReplay(onRecord?: (entry: HistoryEntry) => void): readonly string[];
   /** Whether the storage has a problem, or a replay fails or gives another state. */
   isDamaged(): boolean;

@@ -40,6 +40,7 @@ interface FailedConnection {
 
 /** Schedules repeated log lines for each new connection failure of a node. Cancels them when the failure has ended. */
 export function checkConnections(cluster: LoggedCluster, node: LoggedNode): void {
+  // `memory` is the state of the node's current process.
   const { failedConnections } = node.memory;
   const failures = node.isRunning ? [...failuresOf(cluster, node)] : [];
   const currentFailures = new Map(failures.map((failure) => [`${failure.passage} ${failure.peer.id}`, failure]));
@@ -87,7 +88,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
       ...fetchSessionValues(cluster, node, leaderId),
       ...routeTo(cluster, node, peer),
       // With a wrong address the fetcher never connected, so it does not log a lost connection. `repeats: 1` selects
-      // the lines of a later attempt.
+      // the lines of a later attempt. Kafka prints 'INVALID' as the id if there is no fetch session.
       ...(hasWrongAddress && { repeats: 1, sessionId: 'INVALID' }),
       fetched: mutableMapOrder([...replicas]),
       timeoutMs,
@@ -108,6 +109,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
     // The ZooKeeper client closes a silent connection after two thirds of the session timeout.
     const silentMs = Math.floor((cluster.numberSetting(node, 'zookeeper.session.timeout.ms') * 2) / 3);
     const values = (): object => ({ ...zooKeeperValues(cluster, node), silentMs });
+    // The lines repeat once per session timeout, which is 1.5 * silentMs.
     if (cluster.isCut(node, 'zookeeper'))
       yield { passage: 'zookeeper-silent', peer: node, firstDelayMs: silentMs, intervalMs: 1.5 * silentMs, values };
     // The controller retries only while it has requests (`waitingActions`) that the broker has not received.
@@ -122,6 +124,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
         };
     return;
   }
+  // The remaining failures need a KRaft controller quorum.
   if (!cluster.hasQuorum) return;
   // `lostSinceMs` is null while the elected leader runs and has a majority.
   const hasLeader = controller !== undefined && lastElection.lostSinceMs === null;

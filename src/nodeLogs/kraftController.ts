@@ -19,7 +19,8 @@ import {
 const noLeaderChange = -2;
 
 /**
- * Logs the pending decisions of the KRaft controller.
+ * Logs the KRaft controller's decisions that were read from the history but are not logged yet: new topics, new
+ * partitions and changed partitions. A name such as 'broker-registers' selects a group of lines in fixtures/logs.
  * @param next the history record after the decisions. It may show why the controller made them.
  */
 export function logQuorumDecisions(cluster: LoggedCluster, next: ClusterRecord | undefined): void {
@@ -34,7 +35,8 @@ export function logQuorumDecisions(cluster: LoggedCluster, next: ClusterRecord |
     };
     cluster.write(cluster.controller, 'broker-registers', values, { oldIncarnation: peer.incarnation });
   } else if (peer && next?.type === 'BrokerRegistrationChangeRecord' && next.fenced) {
-    // Only a broker that led partitions enters a controlled shutdown before its fencing. Its leaderships have moved.
+    // Only a broker that led partitions enters a controlled shutdown before its fencing.
+    // The leaderships moved when that shutdown began, so the fencing's line counts no changed partitions.
     const hadLeaders = peer.memory.isShuttingDown;
     if (cluster.timerKind !== 'session-expired') beginShutdown(cluster, peer);
     cluster.write(cluster.controller, peer.memory.isShuttingDown ? 'shutdown-granted' : 'broker-fenced', {
@@ -46,13 +48,14 @@ export function logQuorumDecisions(cluster: LoggedCluster, next: ClusterRecord |
   for (const topicId of cluster.newTopicIds) logNewTopic(cluster, cluster.topics.get(topicId)!);
   for (const partition of cluster.newPartitions) {
     const directories = directoriesOf(cluster, partition, partition.state);
+    // `logReplay` makes each controller log that it has replayed a metadata record.
     logReplay(cluster, 'partition-replayed', partition, partition.state, { directories });
     markUnapplied(cluster, partition);
   }
   const reassignedCount = [...cluster.pendingChanges.values()].filter((all) =>
     all.some(({ replicas }) => replicas),
   ).length;
-  // Without a timer as the cause, a request has changed the replicas. A timer completes a reassignment.
+  // If a timer changed the replicas, it completed a reassignment. Otherwise a request changed them.
   if (reassignedCount > 0 && cluster.timerKind === undefined)
     cluster.write(cluster.controller, 'reassignments-altered', { count: reassignedCount });
   const changed = [...cluster.pendingChanges.keys()];
@@ -87,7 +90,10 @@ function logNewTopic(cluster: LoggedCluster, topic: LoggedTopic): void {
     logReplay(cluster, 'elr-cleared', { topicName: topic.topic, count: 0 });
 }
 
-/** Marks the partition as changed on each broker that has a replica. `applyMetadata` applies the new state later. */
+/**
+ * Marks the partition as changed on each ready broker that has a replica, if the caller wants that broker's log lines.
+ * `applyMetadata` applies the new state later.
+ */
 export function markUnapplied(cluster: LoggedCluster, partition: LoggedPartition): void {
   for (const id of partition.state.replicas) {
     const node = cluster.nodes.get(id);

@@ -4,13 +4,14 @@ import type { LoggedCluster } from './loggedCluster';
 import { replicaLogOf } from './state';
 
 /**
- * ZooKeeper mode: a controller that was replaced reaches ZooKeeper again. It fails to write the ISR changes that its
- * own broker (`peer`) has asked for meanwhile. Then it sends UpdateMetadata for them, which the brokers refuse. A name
- * such as 'old-controller' selects a group of log lines in fixtures/logs.
+ * Logs what happens when a replaced controller reaches ZooKeeper again. Meanwhile its own broker (`peer`) has asked for
+ * ISR changes. The old controller fails to write them. Then it sends UpdateMetadata for them, which the brokers refuse.
+ * A name such as 'old-controller' selects a group of log lines in fixtures/logs.
  */
 export function logOldController(record: RecordOf<'ControllerFencedRecord'>, cluster: LoggedCluster): void {
   const peer = cluster.nodes.get(record.brokerId);
   if (!peer) return;
+  // `ledAtSessionEnd` has the partitions that the broker led when it lost its ZooKeeper session.
   // The broker has asked for a smaller ISR if it has records that its followers did not fetch.
   const shrinking = [...peer.memory.ledAtSessionEnd].filter(([partition]) => {
     const { endOffset, highWatermark } = replicaLogOf(partition, peer.id);

@@ -4,11 +4,12 @@ import { type LogTexts, placeholderPattern } from './texts';
 const minMatchLength = 16;
 
 /**
- * Finds the entry in fixtures/explain/logs.yaml that explains a log line of any release. The beginning of the line is
- * enough. Returns undefined if no template matches.
+ * Finds the subject of a log line of any release. A subject is the key of an explanation in fixtures/explain/logs.yaml.
+ * The beginning of the line is enough. Returns undefined if no template matches.
  */
 export function subjectOfLine({ passages, definitions }: LogTexts, line: string): string | undefined {
   let best: { readonly subject?: string; readonly score: number } = { score: minMatchLength - 1 };
+  // A passage is a named group of rows in fixtures/logs. A row's `text` is the template of one log line.
   for (const { subject, rows } of passages.values())
     for (const { kind, name, text } of rows) {
       // An 'include' row only inserts another passage. In the other rows, `name` selects the logger.

@@ -41,7 +41,7 @@ export interface ArgparseParser {
   readonly description?: string;
   /** Help texts end in "(default: x)". */
   readonly defaultHelp?: true;
-  /** In the order in which the real tool adds them. The usage line keeps this order, with help first. */
+  /** In the order in which the real tool adds them. The usage line shows -h first, and then this order. */
   readonly arguments: readonly (ArgparseArgument | ArgparseGroup)[];
   readonly commands?: ArgparseCommands;
   readonly positional?: ArgparsePositional;
@@ -62,9 +62,11 @@ export interface ArgparseCommand extends ArgparseParser {
   readonly help: string;
 }
 
-/** The parser that reads the next words of the command line. `prog` is the tool's name. Only commands have parents. */
+/** The parser that reads the next words of the command line, with the parsers that lead to it. */
 export interface ParserPath {
+  /** The tool's name. */
   readonly prog: string;
+  /** Empty if `parser` is the tool's own parser, and not the parser of a command. */
   readonly parents: readonly (ArgparseParser | ArgparseCommand)[];
   readonly parser: ArgparseParser | ArgparseCommand;
 }

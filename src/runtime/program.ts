@@ -4,7 +4,7 @@ import { interruptedExitCode, notFoundExitCode } from './signals';
 /**
  * Runs a program. Its output goes to this process's standard error, so it does not mix with our standard output.
  * @param input its standard input; default: empty
- * @returns its exit code; 127 if it cannot be started
+ * @returns its exit code; 127 if it cannot be started, and 130 if a signal ends it
  */
 export function runProgram(path: string, argv: readonly string[], input = ''): Promise<number> {
   const child = spawn(path, argv, { stdio: ['pipe', 2, 2] });

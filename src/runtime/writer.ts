@@ -98,9 +98,11 @@ export class TransactionWriter {
     brokerWork.settle(turn);
     for (const id of laggingIds) {
       const node = view.node(id);
+      // `catchUpSinceMs` is null if the broker is not catching up yet.
       if (node && isAlive(node) && isHeartbeating(node) && node.catchUpSinceMs === null)
         emit({ type: 'BrokerCatchUpRecord', brokerId: id, sinceMs: view.nowMs });
     }
+    // Record the start or end of a leader imbalance (some partition is not led by its preferred replica).
     if (this.emittedCount > 0) recordImbalance(turn);
     appender.finishCause();
     if (isCommand && this.emittedCount > countBeforeTurn) this.requests++;
@@ -116,7 +118,10 @@ export class TransactionWriter {
     this.advanceUntil(() => false, targetMs);
   }
 
-  /** Runs due events up to limitMs, until `done` is true. If it never is, moves to limitMs and returns false. */
+  /**
+   * Runs due events until `done` is true, and then returns true. If `done` stays false up to `limitMs`, it moves the
+   * clock to `limitMs` and returns false.
+   */
   advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean {
     const isNothingDue = this.nextDueMs !== undefined && limitMs < this.nextDueMs;
     if (isNothingDue ? done(this.view) : this.runDueEvents(() => done(this.view), limitMs)) return true;
@@ -128,6 +133,7 @@ export class TransactionWriter {
   settle(): void {
     for (;;) {
       this.runDueEvents((remaining) => remaining.every((event) => event.periodic), lastInstantMs);
+      // 'elects' marks a periodic leader election. `lastInstantMs` is the latest time that the clock can show.
       const next = dueEvents(this.view).find(
         (event) => event.periodic === 'elects' && event.atMs <= lastInstantMs && this.wouldChange(event),
       );
@@ -156,7 +162,8 @@ export class TransactionWriter {
   }
 
   /**
-   * Runs due events up to limitMs, until `isDone` is true for the remaining ones. Returns whether it was.
+   * Runs due events until `isDone` is true for the remaining ones, and then returns true. Returns false if no more
+   * event is due up to `limitMs`.
    * @throws EndlessEventsError when the events do not end
    */
   private runDueEvents(isDone: (remaining: readonly DueEvent[]) => boolean, limitMs: number): boolean {

@@ -56,6 +56,7 @@ export class DisksView extends TopicsView {
     return this.failedDirsByBroker().get(brokerId) ?? noDirs;
   }
 
+  /** Whether the broker's replica of the partition is in a failed directory. */
   isOffline(partition: Pick<Partition, 'topicKey' | 'partition'>, brokerId: number): boolean {
     return (
       this.failedDirsByBroker()
@@ -94,7 +95,7 @@ export class DisksView extends TopicsView {
       `SELECT d.broker AS brokerId, t.topic_id AS topicId, t.name AS topic, d.partition, d.future FROM replica_dir d
          JOIN topic t ON t.key = d.topic WHERE d.future IS NOT NULL ORDER BY d.broker, t.name, d.partition`,
     ).all() as (Omit<FutureReplica, keyof FutureColumn> & { readonly future: string })[];
-    return rows.map(({ future, ...place }) => ({ ...place, ...(JSON.parse(future) as FutureColumn) }));
+    return rows.map(({ future, ...replica }) => ({ ...replica, ...(JSON.parse(future) as FutureColumn) }));
   }
 
   /** Null for an empty disk that is not formatted yet. Undefined if nothing is stored about the path. */
@@ -113,8 +114,9 @@ export class DisksView extends TopicsView {
   private failedDirsByBroker(): ReadonlyMap<number, ReadonlySet<string>> {
     if (this.diskCache.failed) return this.diskCache.failed;
     const failed = new Map<number, Set<string>>();
-    const offline = "SELECT target FROM fault WHERE kind IN ('failed-dir', 'offline-dir')";
-    const targets = this.sql(offline).pluck().all() as string[];
+    // 'failed-dir': the directory gives I/O errors. 'offline-dir': a write has failed because the disk was full.
+    const query = "SELECT target FROM fault WHERE kind IN ('failed-dir', 'offline-dir')";
+    const targets = this.sql(query).pluck().all() as string[];
     for (const { broker: brokerId, dir } of targets.map(dirTargetFormat.read))
       failed.set(brokerId, (failed.get(brokerId) ?? new Set()).add(dir));
     return (this.diskCache.failed = failed);

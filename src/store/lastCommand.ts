@@ -8,12 +8,14 @@ const maxSearchedGroups = 300;
 
 /** The last command that changed something, with the events since then; undefined if none is known. */
 export function lastCommand(view: StateView, translate = english): LastCommand | undefined {
+  // `changes` is 1 if the command changed something. `start` is the state before the command, as JSON.
   const row = view.sql('SELECT words, start FROM command WHERE changes = 1 ORDER BY id DESC LIMIT 1').get() as
     | { words: string; start: string }
     | undefined;
   // Each group stands for similar events of one cause. `first` is the earliest of them.
   const groups = lastEventGroups(view, maxSearchedGroups, /* topics */ undefined, /* until */ undefined, translate);
   if (row) {
+    // For each table of the history, `next` has the id at which the command's own rows begin.
     const { next: firstRowIds } = JSON.parse(row.start) as CommandStart;
     const events = groups.filter(({ first }) => first.cause.id >= firstRowIds.cause);
     return { words: JSON.parse(row.words) as readonly string[], events, canBeUndone: true };

@@ -7,7 +7,7 @@ import type { Phrase } from '../text/phrase';
  */
 export interface StoryEvent {
   readonly kind: EventKind;
-  /** The topic of the event, even if it concerns only a partition; '' for none. */
+  /** The topic that the event is about, or the topic of its partition; '' for none. */
   readonly topic: string;
   /** The id of the broker or controller that the event is about. */
   readonly node?: number;

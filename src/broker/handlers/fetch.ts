@@ -30,8 +30,8 @@ interface ReadSource {
 }
 
 /**
- * A consumer's Fetch (KafkaApis.handleFetchRequest, DelayedFetch): the batches that its isolation level may read. The
- * broker waits for minBytes, at most maxWaitMs. It reports errors of partitions immediately.
+ * Answers a consumer's Fetch with the batches that its isolation level allows (KafkaApis.handleFetchRequest,
+ * DelayedFetch). The broker waits up to maxWaitMs for minBytes of data. It reports errors of partitions immediately.
  */
 export const fetchHandler: Handler<'Fetch'> = {
   by: 'receiving-node-read-only',
@@ -170,10 +170,10 @@ function findReadSource(
   view: ClusterView,
   { nodeId, request, mayReadFromFollower }: FetchContext,
   topic: string,
-  { partition: number, fetchOffset, currentLeaderEpoch, lastFetchedEpoch = -1 }: FetchPartition,
+  { partition: partitionIndex, fetchOffset, currentLeaderEpoch, lastFetchedEpoch = -1 }: FetchPartition,
 ): ReadSource | ErrorCode {
   const findLocalPartition = mayReadFromFollower ? partitionIfReplica : partitionIfLeader;
-  const partition = findLocalPartition(view, nodeId, { topic, partition: number }, currentLeaderEpoch);
+  const partition = findLocalPartition(view, nodeId, { topic, partition: partitionIndex }, currentLeaderEpoch);
   if (typeof partition === 'string') return partition;
   const log = view.replicaLogs(partition).get(nodeId) ?? emptyLog(nodeId);
   const isLeader = partition.leader === nodeId;
@@ -181,7 +181,8 @@ function findReadSource(
     isLeader && mayReadFromFollower ? closestReplica(view, partition, request.rackId ?? '', fetchOffset) : undefined;
   if (preferredReplica !== undefined) return { partition, log, preferredReplica };
   if (fetchOffset < log.startOffset) return 'OFFSET_OUT_OF_RANGE';
-  // If the fetcher sends its last epoch, an offset after the log's end is not an error. It gets a diverging epoch.
+  // If the fetcher sends its last epoch, an offset after the log's end is not an error. The response then has a
+  // diverging epoch.
   const isInLog =
     lastFetchedEpoch < 0
       ? fetchOffset <= log.endOffset

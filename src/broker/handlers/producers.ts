@@ -46,14 +46,14 @@ export const writeTxnMarkersHandler: Handler<'WriteTxnMarkers'> = {
     const attempts = markers.flatMap((marker) => writeMarkers(turn, nodeId, marker));
     const positions = attempts.flatMap(({ outcome }) => ('errorCode' in outcome ? [] : [outcome]));
     const timeoutMs = brokerConfigMs(turn, turn.node(nodeId), 'request.timeout.ms');
-    return answerWhenConfirmedByIsr(turn, positions, timeoutMs, (_, outcomes) => ({
+    return answerWhenConfirmedByIsr(turn, positions, timeoutMs, (_, confirmations) => ({
       markers: markers.map((marker) => ({
         producerId: marker.producerId,
         topics: topicEntries(
           attempts.filter((each) => each.marker === marker),
           ({ partition, outcome }) => ({
             partitionIndex: partition,
-            errorCode: ('errorCode' in outcome ? outcome : outcomes[positions.indexOf(outcome)]!).errorCode,
+            errorCode: ('errorCode' in outcome ? outcome : confirmations[positions.indexOf(outcome)]!).errorCode,
           }),
         ),
       })),
@@ -61,9 +61,12 @@ export const writeTxnMarkersHandler: Handler<'WriteTxnMarkers'> = {
   },
 };
 
-/** Writes one marker to those of its partitions that the node leads. */
+/**
+ * Writes one marker to those of its partitions that the node leads. Returns an `outcome` for each of the marker's
+ * partitions: the position of the written marker, or an error.
+ */
 function writeMarkers(turn: Turn, nodeId: number, marker: WritableTxnMarker) {
-  const control = marker.transactionResult ? 'commit' : 'abort';
+  const markerType = marker.transactionResult ? 'commit' : 'abort';
   return marker.topics.flatMap(({ name: topic, partitionIndexes }) =>
     partitionIndexes.map((partition) => {
       const hasReplica = findPartition(turn, { topic, partition })?.replicas.includes(nodeId);
@@ -77,7 +80,7 @@ function writeMarkers(turn: Turn, nodeId: number, marker: WritableTxnMarker) {
               turn,
               partitionOrError,
               /* producer */ marker,
-              control,
+              markerType,
               marker.coordinatorEpoch,
               marker.transactionVersion ?? 0,
             );

@@ -14,6 +14,7 @@ interface HandInOptions {
 /**
  * `kafka-lab lab hand-in`: writes a file with the learner's progress, the results of the checks, and the learner's
  * commands.
+ * @param id the lab's id; undefined for the active lab
  * @throws CliRefusal if no lab was started, or if the file cannot be written
  */
 export function handIn(

@@ -62,7 +62,7 @@ export function addLearnerCommands(lab: Command, context: CliContext): void {
     (await import('./learnerActions')).returnToStep(context, options, (attempt) => attempt.back()),
   );
   add('goto', 'go to the beginning of a step that you have reached', 'kafka-lab lab goto 1')
-    .argument('<step>', 'number of the step', wholeNumber(0))
+    .argument('<step>', 'number of the step', wholeNumber(/* min */ 0))
     .action(async (number: number, options) =>
       (await import('./learnerActions')).returnToStep(context, options, (attempt) => attempt.goTo(number)),
     );

@@ -11,7 +11,8 @@ export interface HistoryPosition {
 }
 
 /**
- * Goes `stepCount` steps through the history; a negative number goes back. Returns undefined if it reaches the present.
+ * Goes `stepCount` steps through the history; a negative number goes back. Returns undefined, which means the present,
+ * if a move forward reaches the last step or if the history has no steps.
  * @param from offset in the history; undefined for the present
  */
 export function moveInHistory(
@@ -36,7 +37,7 @@ export class HistoryReplay {
   private cluster: PastCluster | undefined;
   private replayedOffset = -1;
 
-  /** The cluster after the record at an offset. */
+  /** The cluster after the record at `offset` and the remaining records of the same cause (command or timer). */
   at(source: StoredCluster, offset: number): StoredCluster {
     // A replay only moves forward. It must also start again if `source` has lost replayed records, as after an undo.
     if (!this.cluster?.isPastOf(source) || this.replayedOffset > offset) {

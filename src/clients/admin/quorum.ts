@@ -13,9 +13,13 @@ export interface QuorumInfo extends DescribeQuorumPartitionData {
 
 const metadataPartition = { topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] };
 
+/** The cluster id is optional in the requests that add or remove a voter. */
+const noClusterId = null;
+
 /** Admin.describeMetadataQuorum. @throws CallFailed */
 export function describeMetadataQuorum(admin: AdminClient): QuorumInfo {
-  const answer = admin.call('describeMetadataQuorum', 'DescribeQuorum', { topics: [metadataPartition] });
+  const request = { topics: [metadataPartition] };
+  const answer = admin.call(/* Admin method */ 'describeMetadataQuorum', /* API */ 'DescribeQuorum', request);
   throwIfFailed(answer);
   const partition = answer.topics[0]!.partitions[0]!;
   throwIfFailed(partition);
@@ -29,11 +33,12 @@ export function addRaftVoter(
   voterDirectoryId: Uuid,
   listeners: readonly Listener[],
 ): void {
-  const request = { clusterId: null, timeoutMs: admin.timeoutMs, voterId, voterDirectoryId, listeners };
+  const request = { clusterId: noClusterId, timeoutMs: admin.timeoutMs, voterId, voterDirectoryId, listeners };
   throwIfFailed(admin.call('addRaftVoter', 'AddRaftVoter', request));
 }
 
 /** Admin.removeRaftVoter. @throws CallFailed */
 export function removeRaftVoter(admin: AdminClient, voterId: number, voterDirectoryId: Uuid): void {
-  throwIfFailed(admin.call('removeRaftVoter', 'RemoveRaftVoter', { clusterId: null, voterId, voterDirectoryId }));
+  const request = { clusterId: noClusterId, voterId, voterDirectoryId };
+  throwIfFailed(admin.call('removeRaftVoter', 'RemoveRaftVoter', request));
 }

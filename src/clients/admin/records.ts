@@ -50,6 +50,9 @@ function logFailedDeletion({ environment, identity }: AdminClient, partitionName
 /** The time limit that a client since 3.x gives the broker for a deletion, ms. */
 const brokerTimeoutMs = 30_000;
 
+/** The replica id in a request that does not come from a broker (ListOffsetsRequest.CONSUMER_REPLICA_ID). */
+const consumerReplicaId = -1;
+
 type OffsetQuery = TopicPartition & { readonly at: OffsetSpec };
 
 /**
@@ -68,8 +71,10 @@ export function listOffsets(
   const isLeaderCatchingUp = ({ errorCode }: Failure) => errorCode === 'OFFSET_NOT_AVAILABLE';
   let listed = listOnce(admin, partitions, isolationLevel);
   while (retriesLeaderLookup && listed.some(isLeaderCatchingUp)) {
-    if (!deadline.pauseUntilChange()) {
-      const failed = failure('REQUEST_TIMED_OUT', noNodeTimeout(callName('listOffsets', 'ListOffsets'), clock.nowMs));
+    const hasTimeLeft = deadline.pauseUntilChange();
+    if (!hasTimeLeft) {
+      const timeoutMessage = noNodeTimeout(callName('listOffsets', 'ListOffsets'), clock.nowMs);
+      const failed = failure('REQUEST_TIMED_OUT', timeoutMessage);
       return listed.map((each) => (isLeaderCatchingUp(each) ? { ...each, ...failed } : each));
     }
     const lagging = partitions.filter((_, index) => isLeaderCatchingUp(listed[index]!));
@@ -89,7 +94,8 @@ function listOnce(
       partitionIndex: partition,
       timestamp: typeof at === 'number' ? at : offsetTimestamps[at],
     }));
-    const response = admin.call('listOffsets', 'ListOffsets', { replicaId: -1, isolationLevel, topics }, options);
+    const request = { replicaId: consumerReplicaId, isolationLevel, topics };
+    const response = admin.call(/* Admin method */ 'listOffsets', /* API */ 'ListOffsets', request, options);
     const found = new Map(
       response.topics.flatMap(({ name, partitions: listed }) =>
         listed.map((each) => [`${name}-${each.partitionIndex}`, each] as const),
@@ -118,8 +124,8 @@ export function deleteRecords(admin: AdminClient, deletions: readonly RecordsToD
       partitionIndex: partition,
       offset: beforeOffset,
     }));
-    // A 2.8 client does not retry. It gives the broker request.timeout.ms as the limit. So the user sees the broker's
-    // REQUEST_TIMED_OUT, not the client's own timeout.
+    // A 2.8 client does not retry (`retriesLeaderLookup` is false). It gives the broker request.timeout.ms as the
+    // limit. So the user sees the broker's REQUEST_TIMED_OUT, not the client's own timeout.
     const { retriesLeaderLookup } = clientVersions[admin.environment.profile.toolVersion];
     const timeoutMs = retriesLeaderLookup ? brokerTimeoutMs : admin.settings.requestTimeoutMs;
     const request = { topics, timeoutMs };

@@ -71,7 +71,10 @@ export function effectiveConfigs({ staticConfigs, defaultConfigs, brokerConfigs 
   return overriddenConfigs(staticConfigs, defaultConfigs, brokerConfigs);
 }
 
-/** Parses the value of one broker configuration. Returns the default if the text is missing or invalid. */
+/**
+ * Parses the value of one broker configuration. Returns the default if the text is missing or invalid. Returns null if
+ * the release has no configuration with this name.
+ */
 export function brokerValue(catalog: ConfigCatalog, texts: ConfigTexts, name: string): ConfigValue {
   const definition = catalog.broker.get(name);
   if (definition === undefined) return null;

@@ -7,8 +7,8 @@ import { type ConfigTexts, parseConfigs } from './configValue';
 import { topicDefaults } from './topicDefaults';
 
 /**
- * `LogConfig.validate` as kafka-topics runs it for a new topic: first all names, then the values in the order of their
- * definitions, then contradictions between them.
+ * `LogConfig.validate` without the broker's values, as tools and controllers before 3.6 run it. It checks first all
+ * names, then the values in the order of their definitions, then contradictions between them.
  */
 export function checkTopicConfigs(catalog: ConfigCatalog, overrides: ConfigTexts): ConfigFailure | undefined {
   const checked = checkNamesAndValues(catalog, overrides, overrides);

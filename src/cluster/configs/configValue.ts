@@ -84,7 +84,7 @@ export function parseConfigs(table: ConfigTable, texts: ConfigTexts): ParsedConf
   return { kind: 'values', values };
 }
 
-/** `ConfigDef.convertToString`. */
+/** Formats a parsed value as text (`ConfigDef.convertToString`). */
 export function configText(definition: ConfigDefinition, parsed: ConfigValue): string | null {
   if (parsed === null) return null;
   if (typeof parsed === 'object') return parsed.join(',');

@@ -23,6 +23,7 @@ function synonymsWithListener(name: string): readonly string[] {
 
 /** `KafkaConfig.configType`: the definition of this name or of a synonym. */
 function definitionOf(catalog: ConfigCatalog, name: string): ConfigDefinition | undefined {
+  // `catalog.throttles` has the broker configurations that can only be set dynamically.
   const exact = catalog.broker.get(name) ?? catalog.throttles.get(name);
   if (exact !== undefined) return exact;
   return synonymsWithListener(name)
@@ -60,8 +61,8 @@ export function describeDefaultBrokerConfigs(
   return scalaMutableOrder([...state.defaultConfigs.keys()], javaStringHash).map((name) => {
     const text = state.defaultConfigs.get(name)!;
     const { isSensitive, synonyms } = describe(catalog, state, name, text);
-    const own = synonyms.filter(({ source }) => source === 'DYNAMIC_DEFAULT_BROKER_CONFIG');
-    return describedConfig(name, isSensitive ? null : text, own, isSensitive);
+    const clusterWideSynonyms = synonyms.filter(({ source }) => source === 'DYNAMIC_DEFAULT_BROKER_CONFIG');
+    return describedConfig(name, isSensitive ? null : text, clusterWideSynonyms, isSensitive);
   });
 }
 
@@ -78,7 +79,7 @@ function describe(
   return describedConfig(name, isSensitive ? null : valueText(catalog, definition, name, text), synonyms, isSensitive);
 }
 
-/** The parsed value if the broker knows the name itself. If it only knows a synonym, the text is returned unchanged. */
+/** Parses and formats the value. The text stays unchanged if it is invalid, or if `catalog.broker` lacks this name. */
 function valueText(
   catalog: ConfigCatalog,
   definition: ConfigDefinition,

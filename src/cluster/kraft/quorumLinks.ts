@@ -2,7 +2,7 @@ import type { ClusterNode } from '../../model/cluster';
 import { isLinked } from '../../model/linkedNodes';
 import type { ClusterView } from '../../model/turn';
 
-/** More than half of the voters run and can fetch from `leaderId`. The leader counts too. */
+/** Whether more than half of the voters run and can fetch from `leaderId`. The leader counts too. */
 export function isFollowedByMajority(view: ClusterView, voters: readonly ClusterNode[], leaderId: number): boolean {
   const followers = voters.filter(({ id, process }) => process === 'running' && isLinked(view, id, leaderId));
   return followers.length > voters.length / 2;
@@ -14,8 +14,8 @@ export function hasPossibleLeader(view: ClusterView, voters: readonly ClusterNod
 }
 
 /**
- * The candidates with the longest log, and among them those with the fewest cut network links. A voter with a cut link
- * may have missed records of the last leader.
+ * The candidates with the longest log, and among them those with the fewest cut network links to voters. A voter with a
+ * cut link may have missed records of the last leader.
  */
 export function bestCandidates(
   view: ClusterView,

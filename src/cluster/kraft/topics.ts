@@ -40,6 +40,7 @@ export const kraftTopics: TopicControl = {
     return isOverloaded;
   },
 
+  // `manual` is the assignment that the client has sent. Without one, the controller places the replicas.
   newReplicas(turn, manual, partitions, replicationFactor) {
     if (manual) return checkManualReplicas(turn, manual) ?? { ok: manual };
     const outcome = placeReplicas(turn, partitions, replicationFactor);
@@ -51,8 +52,10 @@ export const kraftTopics: TopicControl = {
       : outcome;
   },
 
+  // With KRaft, no state of a topic prevents new partitions.
   addPartitionsProblem: () => undefined,
 
+  // `existing` is the list of the topic's partitions, and `added` is the number of new ones.
   addedReplicas(turn, manual, existing, added) {
     const replicationFactor = existing[0]!.replicas.length;
     if (!manual) return placeReplicas(turn, added, replicationFactor);
@@ -68,7 +71,7 @@ export const kraftTopics: TopicControl = {
     turn.emit({ type: 'RemoveTopicRecord', topicId: topic.topicId, name: topic.name });
   },
 
-  // Brokers learn of every partition through the metadata log.
+  // The partitions that the controller has not sent to the brokers yet: none, because brokers read the metadata log.
   unannouncedPartitions: () => new Map(),
 
   // If a topic is created automatically, the client gets the controller's error only for an invalid name.

@@ -6,7 +6,7 @@ import { NotFoundError } from './notFoundError';
 
 function znodeOf(view: StoredCluster, path: string): Znode | undefined {
   if (!view.controller.znodes.isUp(view))
-    throw new NotFoundError(['there is no ZooKeeper'], [['this cluster uses KRaft']]);
+    throw new NotFoundError(['there is no ZooKeeper'], /* reasons */ [['this cluster uses KRaft']]);
   return znodeAt(view, path);
 }
 
@@ -38,5 +38,6 @@ export const znodeChecks: SubjectKind<string> = {
       read: (view, path) => [...requireZnode(view, path).children()].sort().join(),
     },
   },
+  // The short checks "znode /a exists" and "znode /a gone", which test the aspect `existence`.
   states: existenceStates,
 };

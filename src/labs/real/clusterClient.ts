@@ -25,7 +25,10 @@ const includeDocumentation = false;
 const includeAuthorizedOperations = false;
 const requireStable = false;
 
-/** Reads a real cluster through @platformatic/kafka. A request uses the first listed API version that is supported. */
+/**
+ * Reads a real cluster through @platformatic/kafka. `sendTo` and `sendToAny` get a list of versions of an API. They use
+ * the first one that the cluster supports.
+ */
 export class ClusterClient implements RealView {
   /** The nodes that the lab has stopped, killed or paused, by id. The cluster itself cannot report this. */
   readonly ended = new Map<number, 'stopped' | 'killed' | 'paused'>();
@@ -85,7 +88,8 @@ export class ClusterClient implements RealView {
   }
 
   async aliveBrokers(): Promise<readonly number[]> {
-    return (await this.requests.metadata([])).brokers.map(({ nodeId }) => nodeId).sort((one, other) => one - other);
+    const { brokers } = await this.requests.metadata(/* no topics */ []);
+    return brokers.map(({ nodeId }) => nodeId).sort((one, other) => one - other);
   }
 
   async controller(): Promise<number | null> {
@@ -154,6 +158,7 @@ export class ClusterClient implements RealView {
     const found = await this.findGroup(id);
     if (!found) return new Map();
     const { offsetFetchV9, offsetFetchV8 } = this.requests.kafka;
+    // The caller is not a member, so it has no member id and no epoch. `topics: null` asks for all topics.
     const query = [{ groupId: id, memberId: null, memberEpoch: -1, topics: null }];
     const { groups } = await this.requests.sendTo(
       found.coordinator,

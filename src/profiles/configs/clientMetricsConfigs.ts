@@ -7,7 +7,7 @@ export const clientMetricsConfigs39 = (): readonly ConfigRow[] => [
   ['match', 'LIST', ''],
 ];
 
-/** Client metrics subscriptions of 4.3. Duplicates in a list are removed, and empty values are refused. */
+/** Client metrics subscriptions of 4.3. Duplicates in a list are removed, and an empty list item is refused. */
 export const clientMetricsConfigs43 = (): readonly ConfigRow[] =>
   changeRows(clientMetricsConfigs39(), {
     changed: [

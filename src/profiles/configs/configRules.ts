@@ -24,8 +24,9 @@ export type ReconfigurationCheck =
 /** How releases and modes differ in the way they validate and describe configurations. */
 export interface ConfigRules {
   /**
-   * The error of the node that stores a change. It is used for an invalid topic configuration, and with ZooKeeper also
-   * for a broker's password that cannot be stored. For a new topic the error is always INVALID_CONFIG.
+   * The error for an invalid change of a topic's configuration. With ZooKeeper, it is also the error for a broker's
+   * password that cannot be stored. The node that stores the change reports these errors. For a new topic the error is
+   * always INVALID_CONFIG.
    */
   readonly storingNodeError: ConfigErrorFormat;
   /** The error for an invalid dynamic configuration of one broker, or an invalid default for all brokers. */
@@ -82,7 +83,10 @@ export interface ConfigRules {
    * instead.
    */
   readonly fallsBackToTimestampDifference: boolean;
-  /** 'whole' (ZooKeeper): a quota of an integer type needs an integer. 'positive' (KRaft): it must also be above 0. */
+  /**
+   * 'whole' (ZooKeeper): a quota of type INT or LONG must be an integer. 'positive' (KRaft): in addition, every quota
+   * must be above 0.
+   */
   readonly quotaValues: 'whole' | 'positive';
   /** Entities of quotas are checked as names of znodes, so IPv6 addresses are invalid. */
   readonly validatesQuotaNamesAsZnodes: boolean;

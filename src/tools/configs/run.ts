@@ -8,7 +8,7 @@ import { type ConfigsOptions, parseConfigsOptions } from './options';
 import { configsThroughZooKeeper } from './throughZooKeeper';
 import { versions } from './versions';
 
-/** Exceptions about wrong input, printed in one line. For others, the tool prints its arguments and the stack trace. */
+/** The tool prints only the message of these exceptions. For most others, it prints its command line and the stack. */
 const inputExceptions = new Set([
   'java.lang.IllegalArgumentException',
   'org.apache.kafka.common.errors.InvalidConfigurationException',

@@ -65,7 +65,7 @@ export function fetchDescriptions(
 }
 
 /**
- * Waits for a group's coordinator until the client's timeout.
+ * Looks up a group's coordinator. If the lookup fails, it waits for the client's timeout and then throws.
  * @param method the name of the Admin method, for the error message
  * @throws CallFailed
  */
@@ -98,7 +98,10 @@ function inRowOrder<T extends TopicPartition>(rules: OutputRules, rows: readonly
   return byPartition.sort((a, b) => (a.topic < b.topic ? -1 : a.topic > b.topic ? 1 : 0));
 }
 
-/** The rows of assigned partitions, followed by unassigned ones (ConsumerGroupCommand.collectGroupsOffsets). */
+/**
+ * The rows of assigned partitions, followed by unassigned ones (ConsumerGroupCommand.collectGroupsOffsets). A row's
+ * `end` is the log end offset.
+ */
 function offsetRows(
   session: Session,
   rules: OutputRules,
@@ -132,12 +135,14 @@ function printOffsets(
   rows: ReturnType<typeof offsetRows>,
 ): void {
   const { group } = description;
-  if (!checkStateForPrinting(session, description, rows.length)) return;
+  // This call also prints a notice if the group is not stable.
+  const hasRowsToPrint = checkStateForPrinting(session, description, rows.length);
+  if (!hasRowsToPrint) return;
   const showsEpoch = options.verbose && rules.hasEpochColumns;
-  const fittedWidth = (textOf: (row: OffsetRow) => string) => columnWidth(rows.map(textOf), 15);
+  const fittedWidth = (textOf: (row: OffsetRow) => string) => columnWidth(rows.map(textOf), /* minWidth */ 15);
   // The numbers are the column widths of the real tool. 0 means no padding.
   const columns: readonly (readonly [title: string, width: number])[] = [
-    ['GROUP', columnWidth([group], 15)],
+    ['GROUP', columnWidth([group], /* minWidth */ 15)],
     ['TOPIC', fittedWidth(({ topic }) => topic)],
     ['PARTITION', 10],
     ...(showsEpoch ? [['LEADER-EPOCH', 15] as const] : []),

@@ -1,6 +1,7 @@
 import { defaultOptions, flag, integer, long, text, withConditions } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
 
+// `text`, `integer` and `long` take the option's name, the placeholder for its value, and its description.
 const commonOptions = [
   ...defaultOptions,
   text('topic', 'topic', 'REQUIRED: the topic to read.'),
@@ -15,6 +16,7 @@ const commonOptions = [
   flag('print-metrics', "Print the consumer's metrics at the end."),
   flag('show-detailed-stats', 'Report each interval instead of the total.'),
   long('timeout', 'milliseconds', 'Maximum time to wait for the next records.', {
+    // The option may be given without a value.
     required: false,
     defaultValue: 10000,
   }),
@@ -43,7 +45,7 @@ const earlyOptions = [
   integer('num-fetch-threads', 'count', 'DEPRECATED: does nothing.', { defaultValue: 1 }),
 ] as const;
 
-const laterOptions = (randomGroup: string) => [
+const optionsSince41 = (randomGroup: string) => [
   ...commonOptions,
   text(...connection),
   long(...interval),
@@ -57,9 +59,9 @@ const laterOptions = (randomGroup: string) => [
 export const consumerPerfTestOptions = byRelease({
   '2.8': (randomGroup: string) => [...earlyOptions, integer(...interval), groupOption(randomGroup)],
   '3.9': (randomGroup: string) => [...earlyOptions, long(...interval), groupOption(randomGroup)],
-  '4.1': laterOptions,
+  '4.1': optionsSince41,
   '4.3': (randomGroup: string) => [
-    ...laterOptions(randomGroup),
+    ...optionsSince41(randomGroup),
     text('include', 'Java regex (String)', 'Topics to read, as a regular expression.'),
     text('command-property', 'prop1=val1', 'A configuration of the consumer, as key=value.'),
     text('command-config', 'config file', 'Properties file for the consumer.'),

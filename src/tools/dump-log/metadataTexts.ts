@@ -43,6 +43,7 @@ export function metadataText(value: Uint8Array | null, offset: number): string {
   const record = value && decodeMetadataRecord(value);
   // The real tool ends this line with the message of an exception, which is null.
   if (!record) return `Error at ${offset}, skipping. null`;
+  // For example, TopicRecord becomes TOPIC_RECORD.
   const type = record.type.replace(/\B[A-Z]/g, '_$&').toUpperCase();
   return `{"type":"${type}","version":${record.version},"data":${jsonText(record.definition, record.fields)}}`;
 }

@@ -30,7 +30,7 @@ function list(context: ToolContext, options: GroupsOptions): number {
   const width = columnWidth(rows.flat(), minWidth);
   const padded = (cells: readonly string[]) => cells.map((cell) => cell.padEnd(width)).join(' ');
   context.out(padded(['GROUP', 'TYPE', 'PROTOCOL']));
-  // Every cell ends with a space, even the last one in a row.
+  // Unlike the header, each row has a space after its last cell.
   for (const row of rows) context.out(`${padded(row)} `);
   return 0;
 }

@@ -15,7 +15,10 @@ const feature = {
   help: 'A feature and its level, such as kraft.version=1.',
 } as const;
 
-function format(
+const noHelpText = '';
+
+/** @param ignoreFormattedHelp the help text of --ignore-formatted */
+function formatCommand(
   ignoreFormattedHelp: string,
   otherArguments: ArgparseCommand['arguments'],
   scram: readonly ArgparseArgument[],
@@ -33,13 +36,13 @@ function format(
   };
 }
 
-const laterFormat = (ignoreFormattedHelp: string): ArgparseCommand => {
+const formatCommandSince39 = (ignoreFormattedHelp: string): ArgparseCommand => {
   const scram: ArgparseArgument = {
     flags: ['--add-scram', '-S'],
     action: 'append',
     help: 'An initial SCRAM credential.',
   };
-  return format(
+  return formatCommand(
     ignoreFormattedHelp,
     [
       releaseVersion,
@@ -79,7 +82,10 @@ interface StorageVersion {
   readonly isKraftStable: boolean;
   /** `format` prints the first records of the metadata log. */
   readonly printsBootstrapMetadata: boolean;
-  /** The end of the error about an unknown --release-version. Undefined if the error lists all known versions. */
+  /**
+   * The text after "Version X is not a valid version", the error for an unknown --release-version. Undefined if the
+   * release has another error, which lists all known versions.
+   */
   readonly versionRangeText: string | undefined;
   /** `feature-dependencies` prints an error for a feature without a level. If false, it throws scala.MatchError. */
   readonly checksFeatureFormat: boolean;
@@ -94,7 +100,9 @@ interface StorageVersion {
 /** Each release lists only the fields that differ from the previous release. */
 export const versions = factsByRelease<StorageVersion>({
   '2.8': {
-    parser: parserOf([info, format('', [], []), randomUuid], { defaultHelp: true }),
+    parser: parserOf([info, formatCommand(noHelpText, /* otherArguments */ [], /* scram */ []), randomUuid], {
+      defaultHelp: true,
+    }),
     helpStatus: 1,
     isKraftStable: false,
     printsBootstrapMetadata: false,
@@ -106,14 +114,14 @@ export const versions = factsByRelease<StorageVersion>({
   },
   '3.3': { isKraftStable: true },
   '3.9': {
-    parser: parserOf([info, laterFormat(''), randomUuid]),
+    parser: parserOf([info, formatCommandSince39(noHelpText), randomUuid]),
     helpStatus: 0,
     extraFeatures: ['transaction.version'],
   },
   '4.1': {
     parser: parserOf([
       info,
-      laterFormat('Skip directories that are formatted.'),
+      formatCommandSince39('Skip directories that are formatted.'),
       { name: 'version-mapping', help: 'Show the default feature levels of a release.', arguments: [releaseVersion] },
       {
         name: 'feature-dependencies',
