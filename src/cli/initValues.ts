@@ -9,7 +9,7 @@ export function timeZone(text: string): string {
   }
 }
 
-/** Parses a seed. */
+/** Parses the seed of a cluster's random generator. */
 export function seedNumber(text: string): bigint {
   if (!/^\d{1,18}$/.test(text)) throw invalidValue(['Write a whole number.']);
   return BigInt(text);

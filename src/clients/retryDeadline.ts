@@ -6,7 +6,7 @@ import type { ClientClock } from '../protocol/network';
  * it to need fewer attempts, so that the simulation of a long timeout is fast.
  */
 const maxNormalAttempts = 2000;
-/** After this many calls, `pauseUntilChange` waits at least 2 ms, then 4, 8, and so on. */
+/** After this many attempts, `pauseUntilChange` waits at least 2 ms, then 4, 8, and so on. */
 const maxImmediateChecks = 200;
 
 /** A client's time limit for an operation with retries. Each retry moves the clock. */
@@ -37,7 +37,7 @@ export class RetryDeadline {
     return pauseMs < leftMs;
   }
 
-  /** Like `pause`, but it always waits at least `backoffMs`, even if that ends after the deadline. */
+  /** Waits before the next attempt. Unlike `pause`, it waits at least `backoffMs`, even if the deadline passes. */
   pauseFullBackoff(backoffMs: number): void {
     this.clock.sleep(boundedPauseMs(backoffMs, ++this.attempts, this.leftMs));
   }
@@ -57,6 +57,7 @@ export class RetryDeadline {
   }
 }
 
+/** The backoff, but at least 1 ms. It doubles with each attempt after `maxNormalAttempts`. */
 function retryPauseMs(backoffMs: number, attempts: number): number {
   return Math.max(1, backoffMs) * 2 ** Math.max(0, attempts - maxNormalAttempts);
 }

@@ -17,25 +17,26 @@ export function cutLink(turn: Turn, cut: FaultOf<'cut'>): void {
  */
 export function repairLink(turn: Turn, cut: FaultOf<'cut'>): void {
   const { quorum, sessions } = turn.controller;
-  const before = turn.nodes();
-  const voters = before.filter(isController).map((node) => ({ node, sinceMs: isolatedSinceMs(turn, node.id) }));
+  const nodesBefore = turn.nodes();
+  const voters = nodesBefore.filter(isController).map((node) => ({ node, sinceMs: isolatedSinceMs(turn, node.id) }));
   turn.emit(faultRecord(cut, /* sinceMs: null ends the fault */ null));
   const repaired = turn.node(cut.node);
   if (repaired) quorum.onNodeChange(turn, repaired);
   for (const { node, sinceMs } of voters)
     if (sinceMs !== undefined && isolatedSinceMs(turn, node.id) === undefined)
       quorum.onLinkRestored(turn, node, sinceMs);
-  for (const broker of before)
+  // `sessionCutSinceMs` is set while cut links separate a broker from its controller or from ZooKeeper.
+  for (const broker of nodesBefore)
     if (broker.sessionCutSinceMs !== undefined && turn.node(broker.id)?.sessionCutSinceMs === undefined)
       sessions.resume(turn, broker);
 }
 
-/** Sets the delay of a link. It replaces an earlier delay. */
+/** Sets the delay of a link. It replaces an earlier delay. A delay of 0 only removes the earlier one. */
 export function delayLink(turn: Turn, delay: FaultOf<'delay'>): void {
   const linkKey = ({ node, other }: FaultOf<'delay'>): string => [node, other].sort().join();
   const earlier = turn.delays().find((each) => linkKey(each) === linkKey(delay));
   if (earlier?.delayMs === delay.delayMs) return;
-  if (earlier) turn.emit(faultRecord<'delay'>(earlier, null));
+  if (earlier) turn.emit(faultRecord<'delay'>(earlier, /* sinceMs: null ends the fault */ null));
   if (delay.delayMs > 0) turn.emit(faultRecord(delay, turn.nowMs));
 }
 

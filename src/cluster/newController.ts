@@ -9,7 +9,7 @@ import { type Refusal, refused, startNode } from './nodes';
 
 /**
  * Starts a new controller as an observer of the quorum. It becomes a voter only through `kafka-metadata-quorum
- * add-controller`. Returns its id or the error.
+ * add-controller`. Returns the new controller's id, or the reason why it cannot be added or started.
  */
 export function addController(turn: Turn): number | Refusal {
   if (!isDynamicQuorum(turn)) return refused(staticQuorumMessage(turn));
@@ -18,6 +18,7 @@ export function addController(turn: Turn): number | Refusal {
     id: Math.max(firstControllerId - 1, ...controllers.map(({ id }) => id)) + 1,
     port: freePort(turn, Math.max(firstControllerPort - 1, ...controllers.map(controllerPort)) + 1),
   };
+  // In a dynamic quorum, bootstrap servers (the ports of the existing controllers) replace controller.quorum.voters.
   const properties = withoutVoters(
     fillPlaceholders(turn.profile.controllerProperties, idAndPort, /* voters */ ''),
     controllers.map(controllerPort),
@@ -42,6 +43,7 @@ function staticQuorumMessage(turn: Turn): Message {
       ["the quorum's voters are fixed while kraft.version is 0"],
       ['Raise it: kafka-features --bootstrap-server {0} upgrade --feature kraft.version=1', bootstrapServer(turn)],
     ];
+  // `defaultControllers` is the number of separate controllers in a new cluster. It is 0 while ZooKeeper is used.
   const usesKRaft = turn.controller.quorum.defaultControllers > 0;
   const problem: Message = [
     'Kafka {0} with {1} cannot add controllers to an existing cluster',

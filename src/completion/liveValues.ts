@@ -37,7 +37,10 @@ const partitionsOf = (view: ClusterView, topic: Topic) =>
 /** The maximum number of partitions that are offered one by one. */
 const maxPartitions = 1000;
 
-/** The partitions of topics. Above `maxPartitions`, it offers only "topic-". `isPartial`: no space follows the word. */
+/**
+ * Offers each partition of the topics. If they have more than `maxPartitions` in total, it offers only "topic-" for
+ * each topic. `isPartial` tells the shell to add no space after that word.
+ */
 function partitionsOrPrefixes(view: ClusterView, topics: readonly Topic[]): readonly Candidate[] {
   let budget = maxPartitions;
   for (const topic of topics) if ((budget -= view.partitionCount(topic)) < 0) break;
@@ -81,8 +84,9 @@ export function entities(view: ClusterView, type: string, prefix: string): reado
 }
 
 /**
- * Offers the names of an entity type's configurations. If `current` ends with "name=...", offers that configuration's
- * values.
+ * Offers the names of an entity type's configurations.
+ * @param current the word that the user is typing, a list with commas. If it ends with "name=...", the values of that
+ * configuration are offered instead
  */
 export function configurations(view: ClusterView, type: string, current: string): readonly Candidate[] {
   const table = tableOf(view, type);

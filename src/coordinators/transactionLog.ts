@@ -29,7 +29,7 @@ export function transactionVersion(view: ClusterView): number {
   return view.features().get('transaction.version') ?? 0;
 }
 
-/** The key of a transactional id's records (TransactionLogKey). */
+/** The key of a transactional id's records (TransactionLogKey). It begins with its version, 0. */
 export function transactionKey(transactionalId: string): Uint8Array {
   return new BinaryWriter().int16(0).text(transactionalId).toBuffer();
 }
@@ -39,7 +39,7 @@ export function transactionKey(transactionalId: string): Uint8Array {
  * @param isFlexible true for version 1, which has compact lengths and tagged fields; false for version 0
  */
 export function transactionValue(transaction: TransactionMetadata, isFlexible: boolean): Uint8Array {
-  // `memory` has the rest of the coordinator's state. Some of its fields are written to the log too.
+  // `memory` is the part of the state that the coordinator keeps in memory. Some of its fields are in the log too.
   const { producerId, producerEpoch, timeoutMs, state, startMs, partitions, memory } = transaction;
   const topics = state === 'Empty' ? null : groupByTopic(partitions, ({ partition }) => partition);
   const writer = new BinaryWriter()
@@ -80,18 +80,20 @@ function writeTags(writer: BinaryWriter, { memory }: TransactionMetadata): Binar
 /**
  * The transactions that a new coordinator loads from its log, by transactional id
  * (TransactionStateManager.loadTransactionMetadata). The log does not store `lastProducerEpoch`, so it is -1.
+ * @param statePartition the coordinator's partition of __transaction_state
+ * @param onlyId if given, only this transactional id is loaded
  */
 export function loadTransactions(
   view: ClusterView,
-  coordinator: Partition,
+  statePartition: Partition,
   onlyId?: string,
 ): ReadonlyMap<string, TransactionMetadata> {
   const loaded = new Map<string, TransactionMetadata>();
-  for (const batch of batchesOf(view, coordinator, leaderLog(view, coordinator)))
+  for (const batch of batchesOf(view, statePartition, leaderLog(view, statePartition)))
     for (const { key, value } of intactRecords(batch)) {
       const transactionalId = key && readKey(key);
       if (!transactionalId || (onlyId !== undefined && transactionalId !== onlyId)) continue;
-      const transaction = value && readValue(transactionalId, value, coordinator.leaderEpoch);
+      const transaction = value && readValue(transactionalId, value, statePartition.leaderEpoch);
       if (transaction) loaded.set(transactionalId, transaction);
       else loaded.delete(transactionalId);
     }

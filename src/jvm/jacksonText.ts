@@ -35,12 +35,13 @@ export function jsonNodeText(node: JsonNode): string {
     case 'string':
       return quoted(node.value);
     case 'number':
+      // JSON has no infinite numbers, so Jackson writes them as strings.
       return /Infinity/.test(node.text) ? `"${node.text}"` : node.text;
     case 'boolean':
       return String(node.value);
     case 'null':
       return 'null';
-    case 'missing':
+    case 'missing': // Jackson's MissingNode
       return '';
   }
 }

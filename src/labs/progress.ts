@@ -48,7 +48,7 @@ export interface Progress {
   readonly hasFinished?: boolean;
   /** Number of the current step. */
   readonly step: number;
-  /** By the number of the step. */
+  /** The progress in each step. The key is the step's number. */
   readonly steps: Readonly<Record<string, StepProgress>>;
 }
 
@@ -96,7 +96,7 @@ export function parseProgress(value: unknown): Progress | undefined {
     Object.entries(fields).every(([name, isValid]) => isValid((each as Record<string, unknown>)[name]));
   const isNumber = (each: unknown) => typeof each === 'number' && Number.isFinite(each);
   const isText = (each: unknown) => typeof each === 'string';
-  const isTime = (each: unknown) => each === null || isNumber(each);
+  const isNumberOrNull = (each: unknown) => each === null || isNumber(each);
   const isList = (isValid: (element: unknown) => boolean) => (each: unknown) =>
     Array.isArray(each) && each.every(isValid);
   const isAnswer = (each: unknown) =>
@@ -106,7 +106,7 @@ export function parseProgress(value: unknown): Progress | undefined {
   const isStep = (each: unknown) =>
     hasFields(each, {
       startedMs: isNumber,
-      doneMs: isTime,
+      doneMs: isNumberOrNull,
       hints: isList(isNumber),
       hasSolution: (has) => typeof has === 'boolean',
       resets: isNumber,
@@ -123,7 +123,7 @@ export function parseProgress(value: unknown): Progress | undefined {
     variant: isNumber,
     language: isText,
     startedMs: isNumber,
-    finishedMs: isTime,
+    finishedMs: isNumberOrNull,
     hasFinished: (has) => has === undefined || typeof has === 'boolean',
     step: isNumber,
     steps: (steps) => typeof steps === 'object' && steps !== null && Object.values(steps).every(isStep),

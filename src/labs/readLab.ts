@@ -16,24 +16,25 @@ import {
 } from './lab';
 import { type Fence, fenceOf, type MarkdownBlock, markdownBlocksOf, nestedConsoleBlocks } from './markdown';
 
-/** The readable part of a lab's file, and its errors. */
+/** The result of parsing a lab's file: the parts that could be parsed, and the errors. */
 export interface ParsedLab {
   /** Undefined if the front matter cannot be read. */
   readonly lab: Lab | undefined;
   readonly problems: readonly Problem[];
 }
 
-/** The blocks below a heading, up to the next heading of the same or a higher level. */
+/** A heading and the text below it, up to the next heading of the same level. */
 interface Section {
   readonly heading: string;
   readonly line: number;
+  /** In this file, a "piece" is any Markdown block, such as a paragraph, a list or a fenced block. */
   readonly pieces: readonly MarkdownBlock[];
 }
 
 /**
  * Reads a lab. `## 1. Title` begins a step, and `## After` begins the text after the last step. In a step, `### Hint`
  * (or `### Hint if` and a check), `### Solution`, `### Question` and `### After` begin its sections. A fenced block
- * `check` contains its checks, and `setup` the commands that run when it begins.
+ * `check` contains the step's checks. A fenced block `setup` contains the commands that run when the step begins.
  */
 export function readLab(text: string): ParsedLab {
   const { yaml, bodyStart } = splitFrontMatter(text);

@@ -22,11 +22,13 @@ export function updatedText(text: string, groups: readonly ConsoleGroup[], resul
   return updated;
 }
 
+/** The text with the actual output in the blocks of one group. */
 function withGroup(text: string, group: ConsoleGroup, results: readonly ScenarioOutput[]): string {
-  const contents = new Map<ConsoleBlock, { readonly content: string; readonly profiles: string[] }[]>();
+  const outputsByBlock = new Map<ConsoleBlock, { readonly content: string; readonly profiles: string[] }[]>();
   for (const { profile, variant, blocks } of results) {
     const block = blockFor(group, { profile, variant });
     const found = block && blocks.find((each) => each.block.start === block.start);
+    // A block without a variant label shows the first variant's output, so other variants must not change it.
     if (!found || !isComparedIn({ profile, variant }, block)) continue;
     const content = consoleText(
       block.entries.map(
@@ -36,15 +38,15 @@ function withGroup(text: string, group: ConsoleGroup, results: readonly Scenario
         }),
       ),
     );
-    const outputs = contents.get(block) ?? [];
-    contents.set(block, outputs);
+    const outputs = outputsByBlock.get(block) ?? [];
+    outputsByBlock.set(block, outputs);
     const same = outputs.find((each) => each.content === content);
     if (same) same.profiles.push(profile);
     else outputs.push({ content, profiles: [profile] });
   }
   let updated = text;
-  for (const [block, versions] of [...contents].sort(([one], [other]) => other.start - one.start)) {
-    const [first, ...others] = versions;
+  for (const [block, outputs] of [...outputsByBlock].sort(([one], [other]) => other.start - one.start)) {
+    const [first, ...others] = outputs;
     const fence = /^[^\n]*/.exec(updated.slice(block.end))?.[0] ?? '```';
     const extraBlocks = others.map(
       ({ content, profiles }) => `\n\n${fence}console ${profiles.join(' ')}\n${content}${fence}`,
@@ -62,7 +64,7 @@ function updatedOutput(expected: string, printed: string): string {
 
 /**
  * Replaces the console blocks in a translation's text by those of the original, in their order.
- * @returns undefined if the translation has more or fewer blocks
+ * @returns undefined if the translation has more or fewer groups of blocks than the original
  */
 export function withBlocksOf(original: string, translation: string): string | undefined {
   const [from, to] = [readConsoleGroups(original), readConsoleGroups(translation)];
@@ -78,6 +80,7 @@ export function withBlocksOf(original: string, translation: string): string | un
 
 /** The position of a group in its text, including the ``` lines. A block's own `start` and `end` exclude them. */
 function spanOf(text: string, { blocks }: ConsoleGroup): { readonly start: number; readonly end: number } {
+  // The character before a block's `start` is the line break that ends the ``` line. `- 2` starts the search before it.
   const start = text.lastIndexOf('\n', blocks[0]!.start - 2) + 1;
   const end = text.indexOf('\n', blocks.at(-1)!.end);
   return { start, end: end < 0 ? text.length : end };

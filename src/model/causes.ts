@@ -1,4 +1,4 @@
-/** The node that an event happened to. */
+/** The node whose timer expired. */
 interface WithNode {
   readonly node: { readonly role: 'broker' | 'controller'; readonly id: number };
 }
@@ -38,10 +38,12 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'controller-lost' } & WithConfig)
   | ({ readonly rule: 'leader-imbalance-check' } & WithConfig)
   | ({ readonly rule: 'unclean-election-check' } & WithConfig)
-  /** A broker's periodic cleanups: by retention.ms, by retention.bytes, by compaction, and of old group offsets. */
+  /** A broker's periodic check deletes segments because of retention.ms. */
   | ({ readonly rule: 'retention' } & WithNode & WithConfig)
+  /** A broker's periodic check deletes segments because of retention.bytes. */
   | ({ readonly rule: 'size-limit' } & WithNode & WithConfig)
   | ({ readonly rule: 'compaction' } & WithNode & WithConfig)
+  /** A broker's periodic check deletes old offsets of groups. */
   | ({ readonly rule: 'offset-retention' } & WithNode & WithConfig)
   /** The ZooKeeper session of a zookeeper-shell has expired. */
   | { readonly rule: 'shell-session-expired' }
@@ -51,8 +53,9 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'transaction-markers' } & WithTransaction)
   /** The coordinator can now store the final state of a transaction. */
   | ({ readonly rule: 'transaction-ended' } & WithTransaction)
-  /** The followers of the coordinator's log have fetched the new state, or did not fetch it in time. */
+  /** The followers of the coordinator's log have fetched the transaction's new state. */
   | ({ readonly rule: 'transaction-replicated' } & WithTransaction)
+  /** The followers of the coordinator's log did not fetch the transaction's new state in time. */
   | ({ readonly rule: 'transaction-not-replicated' } & WithTransaction)
   /** A new coordinator reads its log. */
   | ({ readonly rule: 'transaction-loaded' } & WithTransaction)
@@ -63,13 +66,13 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'assignments-missing' } & WithGroup)
   /** The record with a group's assignments was not replicated in time. */
   | ({ readonly rule: 'assignments-unreplicated' } & WithGroup)
-  /** Another broker coordinates a group, or the same one after a restart. */
+  /** A broker loads a group, because it has become the group's coordinator or has restarted. */
   | ({ readonly rule: 'group-loaded' } & WithGroup)
   /** A member did not release its revoked partitions in time. */
   | ({ readonly rule: 'partitions-unreleased' } & WithGroup)
   /** A member sent no heartbeat within its session timeout. */
   | ({ readonly rule: 'members-silent'; readonly sessionTimeoutMs: number } & WithGroup)
-  /** Not a timer: a read found overdue events, so it opened a write transaction to run them. */
+  /** Not a timer: a command that only reads found expired timers. It opened an SQLite transaction to run them. */
   | { readonly rule: 'time-passed' }
 );
 

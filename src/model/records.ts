@@ -50,8 +50,9 @@ export type ClusterRecord =
       readonly fenced: boolean;
       readonly inControlledShutdown?: true;
     }
-  // The next two: a broker's catch-up with its leaders, and a throttle that slows it. A `sinceMs` of null is the end.
+  /** Since `sinceMs`, a broker has been catching up with its leaders. Null means that the catch-up has ended. */
   | { readonly type: 'BrokerCatchUpRecord'; readonly brokerId: number; readonly sinceMs: number | null }
+  /** Since `sinceMs`, a replication throttle has slowed a broker's fetches. Null means that this has ended. */
   | { readonly type: 'ThrottledFetchRecord'; readonly brokerId: number; readonly sinceMs: number | null }
   | {
       readonly type: 'ControllerChangeRecord';
@@ -60,18 +61,19 @@ export type ClusterRecord =
       readonly sinceMs: number;
       /** KRaft: when the leader lost its majority or stopped. */
       readonly lostSinceMs?: number;
-      /** KRaft: how many records a real metadata log has by now that the history lacks, such as NoOpRecords. */
+      /** KRaft: the number of records in the metadata log that the history does not store, such as NoOpRecords. */
       readonly unlisted?: number;
     }
   | { readonly type: 'RegisterControllerRecord'; readonly controllerId: number }
   | { readonly type: 'ClearElrRecord'; readonly topicName: string } // The name '' means all topics.
   | { readonly type: 'FeatureLevelRecord'; readonly name: string; readonly featureLevel: number }
-  /** Since `sinceMs`, some partition is not led by its preferred replica. Null: all are again. */
+  /** Since `sinceMs`, some partition is not led by its preferred replica. Null means that the imbalance has ended. */
   | { readonly type: 'LeaderImbalanceRecord'; readonly sinceMs: number | null }
   | { readonly type: 'TopicRecord'; readonly topicId: string; readonly name: string }
   /**
-   * Without `mark`: a topic is marked for deletion. `removed`: a user removed the znode of that mark, which the active
-   * controller does not notice. `missed`: the next controller found no mark, so the topic stays.
+   * Without `mark`, the record marks a topic for deletion with a znode under /admin/delete_topics.
+   * 'removed': a user removed that znode. The active controller does not notice this.
+   * 'missed': the next controller did not find the znode, so the topic is not deleted.
    */
   | { readonly type: 'TopicDeletionRecord'; readonly topicId: string; readonly mark?: 'removed' | 'missed' }
   | { readonly type: 'RemoveTopicRecord'; readonly topicId: string; readonly name: string }
@@ -82,7 +84,7 @@ export type ClusterRecord =
       readonly resourceType: ConfigResourceType;
       readonly resourceName: string;
       readonly name: string;
-      readonly value: string | null;
+      readonly value: string | null; // Null deletes the configuration.
     }
   | AppendRecord
   | {
@@ -130,9 +132,9 @@ export type ClusterRecord =
     }
   | {
       readonly type: 'ClientQuotaRecord';
-      readonly entity: Readonly<Record<string, string | null>>;
+      readonly entity: Readonly<Record<string, string | null>>; // Names by entity type. Null is the default entity.
       readonly key: string;
-      readonly value: number | null;
+      readonly value: number | null; // Null deletes the quota.
     }
   | ({ readonly type: 'UserScramCredentialRecord' } & ScramCredential)
   | { readonly type: 'RemoveUserScramCredentialRecord'; readonly name: string; readonly mechanism: ScramMechanism }

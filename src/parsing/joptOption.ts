@@ -25,26 +25,26 @@ export interface JoptOption<N extends string = string> {
   readonly conditions?: JoptConditions;
 }
 
-/** Conditions that the parser itself checks, except if help or the version is requested. */
+/** Conditions that the parser itself checks. It skips them if the user gives --help or --version. */
 export interface JoptConditions {
-  /** The parser refuses the option if none of these is given. */
+  /** Names of other options. The parser accepts this option only if at least one of them is given. */
   readonly availableIf?: readonly string[];
   /** The parser requires the option, and the usage text marks it. */
   readonly isRequired?: boolean;
-  /** The parser requires the option if this other one is not given. */
+  /** The name of another option. If that option is not given, the parser requires this one. */
   readonly requiredUnless?: string;
 }
 
-type Extras = Partial<Omit<JoptArgument, 'type' | 'describedAs'>>;
+type ArgumentSettings = Partial<Omit<JoptArgument, 'type' | 'describedAs'>>;
 
 function withArgument<N extends string>(
   name: N,
   type: JoptType,
   describedAs: string,
   description: string,
-  extras: Extras,
+  settings: ArgumentSettings,
 ): JoptOption<N> {
-  return { name, description, argument: { required: true, type, describedAs, ...extras } };
+  return { name, description, argument: { required: true, type, describedAs, ...settings } };
 }
 
 /** An option without an argument. */
@@ -65,9 +65,9 @@ export function text<const N extends string>(
   name: N,
   describedAs: string,
   description: string,
-  extras: Extras = {},
+  settings: ArgumentSettings = {},
 ): JoptOption<N> {
-  return withArgument(name, 'String', describedAs, description, extras);
+  return withArgument(name, 'String', describedAs, description, settings);
 }
 
 /** An option with the argument true or false. Its default is false. */
@@ -75,9 +75,9 @@ export function boolean<const N extends string>(
   name: N,
   describedAs: string,
   description: string,
-  extras: Extras = {},
+  settings: ArgumentSettings = {},
 ): JoptOption<N> {
-  return withArgument(name, 'Boolean', describedAs, description, { defaultValue: 'false', ...extras });
+  return withArgument(name, 'Boolean', describedAs, description, { defaultValue: 'false', ...settings });
 }
 
 /** An option with a 32-bit integer argument. */
@@ -85,9 +85,9 @@ export function integer<const N extends string>(
   name: N,
   describedAs: string,
   description: string,
-  extras: Extras = {},
+  settings: ArgumentSettings = {},
 ): JoptOption<N> {
-  return withArgument(name, 'Integer', describedAs, description, extras);
+  return withArgument(name, 'Integer', describedAs, description, settings);
 }
 
 /** An option with a 64-bit integer argument. */
@@ -95,9 +95,9 @@ export function long<const N extends string>(
   name: N,
   describedAs: string,
   description: string,
-  extras: Extras = {},
+  settings: ArgumentSettings = {},
 ): JoptOption<N> {
-  return withArgument(name, 'Long', describedAs, description, extras);
+  return withArgument(name, 'Long', describedAs, description, settings);
 }
 
 /** The two options of every tool built on CommandDefaultOptions. */

@@ -2,14 +2,15 @@ import { javaHashOrder, javaStringHash } from '../jvm/hashOrder';
 import { scalaTrieOrder } from '../jvm/scalaOrder';
 
 /**
- * The `hashCode` of a joptsimple option: Java's hash of the list of its names, which has one name here. This is not
- * valid for an option whose argument is optional.
+ * The `hashCode` of a joptsimple option. It is Java's hash of the list of the option's names, and Kafka's options have
+ * only one name. Do not use this function for an option whose argument is optional: the result would be wrong.
  */
 const optionHash = (name: string): number => (31 + javaStringHash(name)) | 0;
 
 /**
- * The iteration order of an immutable Scala set that once contained five or more options. If several options are
- * invalid, Kafka's tools report the first one in this order.
+ * The iteration order of an immutable Scala HashSet of options. A Scala set becomes a HashSet at five elements, and
+ * stays one when elements are removed.
+ * If several options are invalid, Kafka's tools report the first one in this order.
  */
 export function scalaOptionOrder<N extends string>(names: readonly N[]): readonly N[] {
   return scalaTrieOrder(names, optionHash);

@@ -27,43 +27,45 @@ export const kafka28zk: Profile = {
   commit: '3146c6ff4a24cc24',
   toolVersion: '2.8',
   mode: 'zookeeper',
-  emptyGroupDeletion: 'with-last-offsets',
-  hasAssignmentTimestamps: false,
-  acceptsCommitsWithOldEpoch: false,
-  groupRecordFormat: 'classic',
+  emptyGroupDeletion: 'with-last-offsets', // An empty group is deleted together with its last offsets.
+  hasAssignmentTimestamps: false, // KIP-1263: timestamps in the assignments of consumer groups.
+  acceptsCommitsWithOldEpoch: false, // An offset commit needs the group member's current epoch.
+  groupRecordFormat: 'classic', // The format of the group coordinator's records before KIP-848.
   requestRules: 'zk-2', // Brokers validate requests as Kafka 2.x with ZooKeeper does.
-  readReplicaMustBeInSync: false,
+  readReplicaMustBeInSync: false, // A leader may redirect a consumer to a follower outside the ISR.
+  // The values in a Fetch response for a partition that does not exist.
   fetchOfUnknownPartition: { abortedTransactions: null, records: new Uint8Array() },
   offersConsumerProtocol: 'never',
-  validatesMemberInOneCheck: false,
-  rejoiningUpdatesTimeouts: false,
+  validatesMemberInOneCheck: false, // A group member's id, generation and group.instance.id are checked one by one.
+  rejoiningUpdatesTimeouts: false, // A group member that rejoins keeps its old timeouts.
   brokerLoggers: brokerLoggers28zk,
+  // Loggers that a broker has only after the first change of a configuration, or after the first quota was set.
   extraBrokerLoggers: { configChange: loggersOfConfigChanges, quota: loggersOfQuotas28zk },
   brokerLoggerOrder: 'scala-map',
-  hasElr: false,
-  strictMinIsr: false,
-  raisesHighWatermarkOnShrink: false,
-  skipsMarkersOfLeaderlessPartitions: false,
-  hasDeleteHorizon: false,
-  isrOrder: 'scala-set',
+  hasElr: false, // KIP-966: eligible leader replicas.
+  strictMinIsr: false, // The high watermark moves even while the ISR is below min.insync.replicas.
+  raisesHighWatermarkOnShrink: false, // After the ISR shrinks, the high watermark moves only with the next write.
+  skipsMarkersOfLeaderlessPartitions: false, // The markers are those that end a transaction.
+  hasDeleteHorizon: false, // KIP-534: a batch stores how long its tombstones are kept.
+  isrOrder: 'scala-set', // An ISR that a leader changes has the iteration order of a Scala Set.
   metaPropertiesVersion: 0,
   metadataRecordVersions: {},
-  reassignmentCompletion: 'all-in-sync',
-  uncleanElection: 'on-config-change',
-  keepsSessionAfterCleanStop: false,
+  reassignmentCompletion: 'all-in-sync', // A reassignment is complete when all target replicas are in sync.
+  uncleanElection: 'on-config-change', // An offline partition gets a leader as soon as unclean elections are enabled.
+  keepsSessionAfterCleanStop: false, // KRaft ends a broker's session when it fences the broker.
   hasPreVote: false,
   electionWinner: 'highest-id', // The KRaft controller with the highest id becomes the quorum's leader.
   features: {},
   featureDependencies: {},
-  zooKeeperFeatureEpoch: 0,
+  zooKeeperFeatureEpoch: 0, // The epoch of the finalized features.
   canMakeQuorumDynamic: false,
   updatesFeaturesAtomically: false,
   refusesUnknownFeatures: false,
   unreleasedFeatures: [],
   minSettableMetadataVersion: 4, // 3.3-IV0
   leaderRebalanceTimerStart: 'since-controller', // The timer starts when a node becomes the controller.
-  reassignmentStopsRebalance: true,
-  idsMayStartWithDash: true,
+  reassignmentStopsRebalance: true, // During a reassignment, no leader moves back to its preferred replica.
+  idsMayStartWithDash: true, // This applies to random ids, such as topic ids.
   clusterId: null, // The first broker creates a random id.
   initialDefaultBrokerConfigs: [],
   defaults: {
@@ -133,8 +135,8 @@ export const kafka28zk: Profile = {
   migration: null, // This release cannot migrate to KRaft.
   znodes: {
     producerIdBlocks: 'at-start', // A broker claims its block when it starts.
-    controllerVersion: 1,
-    featureVersion: 1,
+    controllerVersion: 1, // The "version" in the JSON of /controller.
+    featureVersion: 1, // The "version" in the JSON of /feature.
     hasLeaderRecoveryState: false,
     aclTypes: ['TOPIC', 'GROUP', 'CLUSTER', 'TRANSACTIONAL_ID', 'DELEGATION_TOKEN'],
     aclFieldOrder: 'as-put', // The JSON fields keep the order in which Kafka adds them.

@@ -27,7 +27,7 @@ export interface RequestHeader<A extends ApiName = ApiName> {
 }
 
 /**
- * A request that was sent.
+ * A request that was sent. Two of its states are failures:
  *
  * - unsupported: the listener does not support this type of request.
  * - disconnected: the node stopped or closed the connection before it answered.
@@ -74,7 +74,7 @@ export interface Network {
 
 /** The clock of a simulated client. When the client sleeps, the cluster's clock moves forward. */
 export interface ClientClock {
-  /** Unix time. */
+  /** The cluster time, ms since the Unix epoch. */
   readonly nowMs: number;
   sleep(ms: number): void;
   /** Waits until the cluster changes, for at most `limitMs`. Afterwards a retry may succeed. */

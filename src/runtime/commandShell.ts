@@ -22,7 +22,7 @@ export interface ToolCall {
   readonly language?: string;
 }
 
-/** A tool's output on both streams, in order, and its exit code. */
+/** A tool's output in order, and its exit code. Stream 1 is standard output, and stream 2 is standard error. */
 export interface ToolResult {
   readonly texts: readonly { readonly stream: 1 | 2; readonly text: string }[];
   readonly exitCode: number;
@@ -48,6 +48,7 @@ export class CommandShell {
   private readonly bash: ChildProcess;
   private readonly callsFolder: string;
   private partialLine = '';
+  /** Called when the running command ends; undefined if no command runs. */
   private onEnd: ((exitCode: number | undefined) => void) | undefined;
   private hasExited = false;
   /** Calls in a pipeline run one after the other, because they change the process's working directory. */
@@ -71,7 +72,8 @@ export class CommandShell {
     this.callsFolder = join(folder, '.calls');
     const work = join(folder, 'work');
     for (const each of [this.callsFolder, work]) mkdirSync(each, { recursive: true, mode: 0o700 });
-    const { KAFKA_LAB_HOME: _, KAFKA_LAB_FROM: _from, BASH_ENV: __, ...inherited } = process.env;
+    // The shell inherits all environment variables except these three.
+    const { KAFKA_LAB_HOME: _home, KAFKA_LAB_FROM: _from, BASH_ENV: _bashEnv, ...inherited } = process.env;
     this.bash = spawn('bash', ['--norc', '--noprofile', '-c', script(tools)], {
       cwd: work,
       env: {
@@ -122,7 +124,7 @@ export class CommandShell {
     }
   }
 
-  /** Ends the current command. Undefined means that the shell itself has ended. */
+  /** Reports the end of the current command. An undefined `exitCode` means that the shell itself has ended. */
   private end(exitCode: number | undefined): void {
     if (exitCode === undefined) {
       this.hasExited = true;

@@ -5,7 +5,10 @@ const chunkBytes = 1 << 16;
 /** New data on standard input: bytes, nothing yet, or the end. */
 export type InputChunk = Uint8Array | 'nothing' | 'end';
 
-/** Reads standard input without waiting, so that a typed line is available at once. `readAll` reads a regular file. */
+/**
+ * Returns a function that reads standard input without waiting, so that a typed line is available at once.
+ * @param readAll reads all of standard input. It is used only if standard input is a regular file
+ */
 export function nonBlockingInputReader(readAll: () => Uint8Array): () => InputChunk {
   const status = fstatSync(0);
   if (status.isFIFO() || status.isCharacterDevice()) return pollingReader() ?? eventReader();
@@ -27,16 +30,16 @@ export function wholeInputReader(readAll: () => Uint8Array): () => InputChunk {
  * terminal. Returns undefined if that fails: it works only on Linux.
  */
 function pollingReader(): (() => InputChunk) | undefined {
-  let stream: number;
+  let descriptor: number;
   try {
-    stream = openSync('/proc/self/fd/0', constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY);
+    descriptor = openSync('/proc/self/fd/0', constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY);
   } catch {
     return undefined;
   }
   const chunk = Buffer.allocUnsafe(chunkBytes);
   return () => {
     try {
-      const length = readSync(stream, chunk);
+      const length = readSync(descriptor, chunk);
       return length === 0 ? 'end' : Buffer.from(chunk.subarray(0, length));
     } catch (error) {
       // An error other than EAGAIN means that the terminal was closed.

@@ -30,7 +30,7 @@ export function openSession(path: string, output: Output, words?: readonly strin
     if (zone !== undefined) process.env.TZ = zone;
     return session;
   } catch (error) {
-    // Any other error means that the file lacks data that every cluster has.
+    // An error that is not a ClusterFileError means that the file lacks data that every cluster has.
     throw error instanceof ClusterFileError ? error : damagedFileError(path);
   }
 }
@@ -46,7 +46,10 @@ export function withSession<T>(path: string, output: Output, action: (session: C
   }
 }
 
-/** Closes all sessions. The last process that closes the file moves SQLite's write-ahead log into it. */
+/**
+ * Closes all sessions and restores the user's time zone. When the last process closes a cluster's file, SQLite moves
+ * the content of its write-ahead log into that file.
+ */
 export function closeSessions(): void {
   for (const session of sessions.splice(0)) session.close();
   if (process.env.TZ === userTimeZone) return;

@@ -9,7 +9,7 @@ import { requireTrusted } from './ownership';
  * meanwhile.
  * @param path a file that is known to be a cluster's (see requireCluster)
  * @param copy the path of the copy, which is a normal cluster file; other users must not control its folder
- * @param wallClock returns the real time, ms since the epoch; a live clock is first advanced to the current time
+ * @param wallClock returns the real time, ms since the epoch
  * @param forceCommand the command to suggest for replacing an existing `copy`; undefined allows replacing it
  * @throws ClusterFileError
  */
@@ -18,9 +18,10 @@ export function saveCluster(path: string, copy: string, wallClock = Date.now, fo
   const store = openStore(path);
   try {
     const session = new ClusterSession(store, wallClock);
+    // A live clock follows the real time. Advancing it by 0 ms brings the stored cluster time up to date.
     if (session.clock().mode === 'live') session.advance(0);
     const mayReplace = forceCommand === undefined;
-    installClusterFile(copy, (draft) => copyInto(store.db, draft), mayReplace, forceCommand);
+    installClusterFile(copy, (temporaryPath) => copyInto(store.db, temporaryPath), mayReplace, forceCommand);
   } finally {
     store.close();
   }
@@ -33,7 +34,7 @@ export function saveCluster(path: string, copy: string, wallClock = Date.now, fo
  * @param path the path of the restored cluster
  * @param wallClock returns the real time, ms since the epoch
  * @param forceCommand the command to suggest for replacing an existing cluster; undefined allows replacing it
- * @param isImported whether `kafka-lab reset` later returns to this copy
+ * @param isImported the copy becomes the cluster's first state, to which `kafka-lab reset` later returns
  * @throws ClusterFileError when the copy is missing, damaged, from a newer release or not a cluster's, or the target
  * folder belongs to another user
  */
@@ -46,14 +47,15 @@ export function restoreCluster(
 ): void {
   installClusterFile(
     path,
-    (draft) => {
-      const { digest, isSealed } = copyFile(copy, draft);
-      prepareCopy(draft, copy, (db) => {
+    (temporaryPath) => {
+      const { digest, isSealed } = copyFile(copy, temporaryPath);
+      prepareCopy(temporaryPath, copy, (db) => {
         const { view, store } = new ClusterSession(new SqliteStore(db, copy), wallClock);
-        // A sealed file is unchanged since kafka-lab wrote it. For other files, also check that replaying the
-        // history gives the stored state.
+        // `isSealed` means that the file is unchanged since kafka-lab wrote it, so a check of the file is enough. For
+        // other files, `isDamaged()` also checks that replaying the history gives the stored state.
         const isDamaged = isSealed ? view.audit.fileProblems().length > 0 : view.audit.isDamaged();
         if (isDamaged) throw damagedCopyError(copy);
+        // 'wallMs' is the real time that belongs to the stored cluster time. A live clock counts on from there.
         store.setMeta('wallMs', String(wallClock()));
         // `reset` uses this hash of the imported file to recognize the snapshot with the first state.
         if (isImported) store.setMeta('origin', digest);

@@ -12,7 +12,7 @@ const imagesPerText = 1000;
 /** Collects before-images: copies of table rows before records change them. Undo restores them (see RowRestorer). */
 export class BeforeImages {
   private images: string[] = [];
-  /** Joined texts. A hundred thousand separate strings would slow down the garbage collector. */
+  /** Each text has up to `imagesPerText` images. 100,000 separate strings would slow down the garbage collector. */
   private joinedImages: string[] = [];
   private readonly topicKeys = new Map<string, number>();
 
@@ -52,7 +52,8 @@ export class BeforeImages {
 
   /**
    * Saves the rows for each record type. 'nothing' means that the record changes no table. A table with only one row
-   * has the key 1. Undo deletes the partition of an "added" image, and rebuilds the replicas of a "placed" topic.
+   * has the key 1. An "added" image makes undo delete a partition. A "placed" image makes undo rebuild the topic's
+   * rows in the table `replica`.
    */
   private readonly readers: RecordReaders<[before: Partition | undefined], void> = {
     RegisterNodeRecord: ({ id }) => this.saveRow('node', id),
@@ -190,7 +191,7 @@ export class BeforeImages {
     );
   }
 
-  /** Covers the partition's old and new brokers, and their log directories. */
+  /** Saves the rows of the partition's old and new replicas, and the rows with their log directories. */
   private saveReplicaRows(topic: number, partition: number, replicas: readonly number[]): void {
     const before = this.view
       .sql('SELECT replicas FROM partition WHERE topic = ? AND partition = ?')
@@ -239,7 +240,7 @@ export class BeforeImages {
   }
 }
 
-/** The texts of lists of broker ids. The cache stays small, because even a big cluster has few different lists. */
+/** The text for each array of broker ids. The cache stays small, because equal lists usually share one array. */
 const textCache = new WeakMap<readonly number[], string>();
 
 function textOf(ids: readonly number[]): string {

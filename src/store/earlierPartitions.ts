@@ -17,13 +17,16 @@ export class EarlierPartitions {
     this.topics.clear();
   }
 
-  /** A partition as it was at this cluster time (ms); undefined if it did not exist yet. */
+  /**
+   * A partition with the leader, ISR, replicas and epochs that it had at this cluster time (ms). The other fields come
+   * from `current`. Undefined if the partition did not exist yet.
+   */
   partition(current: Partition, timeMs: number): Partition | undefined {
-    const earlier = this.topic(current.topicId, timeMs).get(current.partition);
+    const earlier = this.earlierFieldsByPartition(current.topicId, timeMs).get(current.partition);
     return earlier && { ...current, ...earlier };
   }
 
-  private topic(topicId: string, timeMs: number): ReadonlyMap<number, Partial<Partition>> {
+  private earlierFieldsByPartition(topicId: string, timeMs: number): ReadonlyMap<number, Partial<Partition>> {
     const key = `${topicId} ${timeMs}`;
     const cached = this.topics.get(key);
     if (cached) return cached;

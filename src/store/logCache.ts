@@ -1,7 +1,7 @@
 import type { Partition, Topic } from '../model/cluster';
 import type { ClusterState } from '../model/clusterState';
 
-interface Partitions extends Pick<ClusterState, 'partition'> {
+interface PartitionSource extends Pick<ClusterState, 'partition'> {
   topicByKey(key: number): Topic;
   partitionsWithBatches(): readonly Partition[];
   hasBatches(topic: number, partition: number): boolean;
@@ -34,15 +34,19 @@ export class LogCache {
     this.changed.clear();
   }
 
-  /** Each partition with records, and its value. Only values that are not cached are computed with `derive`. */
-  *cachedPerLog<T>(view: Partitions, derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
+  /**
+   * Each partition with records, and its value. `derive` computes only the values that are not cached, so all calls
+   * must pass an equivalent function.
+   */
+  *cachedPerLog<T>(view: PartitionSource, derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
     if (!this.isComplete) {
       this.isComplete = true;
       for (const partition of view.partitionsWithBatches()) this.put(partition, derive(partition));
     }
-    for (const [name, [topic, number]] of this.changed) {
-      this.cache.delete(name);
-      const partition = view.hasBatches(topic, number) && view.partition(view.topicByKey(topic), number);
+    for (const [cacheKey, [topicKey, partitionId]] of this.changed) {
+      this.cache.delete(cacheKey);
+      const partition =
+        view.hasBatches(topicKey, partitionId) && view.partition(view.topicByKey(topicKey), partitionId);
       if (partition) this.put(partition, derive(partition));
     }
     this.changed.clear();

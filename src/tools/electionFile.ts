@@ -30,7 +30,7 @@ export interface ElectionFileTexts {
 
 /**
  * Reads a file like {"partitions":[{"topic":"t","partition":0}]} (parseReplicaElectionData of the election tools).
- * @throws Thrown
+ * @throws Thrown with the real tool's Java exception, if the file is unreadable or invalid
  */
 export function readElectionFile(
   context: ToolContext,

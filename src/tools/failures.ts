@@ -10,8 +10,8 @@ export function failInJvm(context: ToolContext, thrown: JavaException): number {
 }
 
 /**
- * Prints an exception that leaves a tool's main method. In 2.8 the JVM prints it. Later tools print the message and the
- * stack trace themselves.
+ * Prints an exception that a tool has no special handling for. In 2.8 the JVM prints it. In later releases, the tool's
+ * main method prints the message and the stack trace.
  */
 export function failUncaught(context: ToolContext, thrown: JavaException): number {
   if (toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm') return failInJvm(context, thrown);

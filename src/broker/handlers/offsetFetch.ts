@@ -14,7 +14,7 @@ import { answerWhenAllReplicated } from './replicatedAnswer';
  * group coordinator (CoordinatorRuntime) answers only when its earlier writes are replicated.
  */
 export const offsetFetchHandler: Handler<'OffsetFetch'> = {
-  by: 'receiving-node-read-only',
+  by: 'receiving-node-read-only', // The node that receives the request answers it, and changes nothing.
   answer: (view, { groups, requireStable = false }, { connection }) => {
     const isCoordinatedHere = (id: string) =>
       coordinatorProblem(view, id, connection.nodeId, /* allowsEmptyId */ true) === 'NONE';
@@ -37,6 +37,7 @@ function fetch(
   requireStable: boolean,
   nodeId: number,
 ): OffsetFetchResponseGroup {
+  // The group without its unreplicated records. Only a group of the consumer protocol (KIP-848) has `consumer`.
   const group = readableGroup(view, groupId);
   const problem = coordinatorProblem(view, groupId, nodeId, /* allowsEmptyId */ true);
   const errorCode = problem === 'NONE' ? fetchProblem(group?.consumer, memberId, memberEpoch) : problem;

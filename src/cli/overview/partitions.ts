@@ -41,9 +41,9 @@ export interface PartitionOverview {
   readonly offline: boolean;
   readonly underMinIsr: boolean;
   readonly underReplicated: boolean;
-  /** The leader is not the first replica. */
+  /** The leader is not the first replica, or there is no leader. */
   readonly notPreferred: boolean;
-  /** Acknowledged records that are lost: the present or future leader does not have them. */
+  /** The number of acknowledged records that are lost, because the present or the next leader does not have them. */
   readonly lostRecords: number;
   /** The log of each replica, in the order of `replicas`. Empty if nothing was written. */
   readonly logs: readonly LogOverview[];
@@ -57,7 +57,7 @@ export interface PartitionScope {
   readonly onlyProblems?: boolean;
   /** The maximum number of listed partitions. Those with the worst problems are kept. The default is no limit. */
   readonly maxPartitions?: number;
-  /** Sort only by name, and not the worst first. */
+  /** Sort only by name. By default, the partitions with the worst problems come first. */
   readonly byName?: boolean;
   /** Cached results of an earlier overview with the same scope. Topics that may have changed are not in it. */
   readonly overviewCache?: TopicCache<TopicPartitions>;
@@ -72,7 +72,7 @@ export interface TopicPartitions {
   readonly listedByRank: readonly (readonly PartitionOverview[])[];
 }
 
-/** The inherited counts are for the selected topics. `internal` counts the internal topics that are not selected. */
+/** The fields of PartitionCounts count the selected topics. `internal` counts internal topics that are not selected. */
 interface Partitions extends PartitionCounts {
   readonly partitions: readonly PartitionOverview[];
   readonly internal: PartitionCounts;
@@ -138,6 +138,7 @@ function scanTopic(
   const listedByRank = emptyRankLists();
   const minIsr = minInsyncReplicas(view, topic.name);
   counts.topicCount++;
+  // `texts` is a partition whose lists of broker ids are still text, such as "1,2,3".
   for (const texts of view.partitionTexts(topic)) {
     const health = healthOf(topic, texts, minIsr, facts);
     roles.add(health.leader, health.isr, health.replicas);

@@ -12,7 +12,7 @@ export interface ActionAnswer {
   /** The command line, as a user would type it. */
   readonly command: string;
   readonly text: string;
-  /** The command's exit code was 0. */
+  /** The command succeeded: its exit code was 0. */
   readonly isDone: boolean;
 }
 

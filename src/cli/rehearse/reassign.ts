@@ -25,7 +25,7 @@ interface Traffic {
   receivedBytes: number;
 }
 
-/** What a plan does to one partition. */
+/** What a plan does to one partition. The inherited fields are the partition and its target replicas. */
 export interface Move extends ZnodeReassignment {
   readonly replicasBefore: readonly number[];
   readonly leaderBefore: number;
@@ -130,7 +130,10 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
   });
 }
 
-/** The address of a broker that the tool can reach from this computer ('here'), or else of any broker. */
+/**
+ * The address of a broker that has current metadata, and that the tool can reach from this computer ('here'). If there
+ * is none, it returns the cluster's usual bootstrap server.
+ */
 function reachableServer(view: ClusterView): string {
   const reachability = new Reachability(view);
   const broker = reachability.brokers.find(

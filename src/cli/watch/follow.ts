@@ -21,26 +21,28 @@ const secondMs = 1000;
 /**
  * Shows the cluster on a screen until the user ends it. The cluster's file is open only while it is read, so that other
  * commands can replace it. If the user starts or leaves a lab, the screen changes to that cluster.
+ * @param wakeUp ends the sleep between two updates, for example after a key press or a change of the file
  */
 export async function follow(context: CliContext, screen: Screen, wakeUp: WakeUp, style: TextStyle): Promise<void> {
   const past = new HistoryReplay();
-  const view = new WatchedCluster(context, past, style.translate, new LogTail(context.installedAt));
+  // `installedAt` is the folder of the kafka-lab package, which has the templates of the nodes' log lines.
+  const watched = new WatchedCluster(context, past, style.translate, new LogTail(context.installedAt));
   const printable = (line: string) => context.colour?.forTerminal(line) ?? escapeControls(line);
   const fitToScreen = (lines: readonly string[]) => lines.map((line) => cutLine(printable(line), screen.columns));
   let drawnState = '';
   let lines: readonly string[] = [];
   try {
     do {
-      for (const key of screen.takeKeys()) view.press(key, screen.rows);
-      if (view.options.hasQuit) return;
-      const hasChanged = view.refresh(screen.rows);
+      for (const key of screen.takeKeys()) watched.press(key, screen.rows);
+      if (watched.options.hasQuit) return;
+      const hasChanged = watched.refresh(screen.rows);
       const size = `${screen.columns} ${screen.rows}`;
-      const state = `${size} ${view.elapsedSeconds}`;
+      const state = `${size} ${watched.elapsedSeconds}`;
       if (!hasChanged && state === drawnState) continue;
-      const { data, options } = view;
+      const { data, options } = watched;
       if (typeof data === 'string') lines = fitToScreen([data, '', style.translate(['q quit'])]);
       else {
-        const content = { ...data, overview: advancedBy(data.overview, view.elapsedSeconds * secondMs) };
+        const content = { ...data, overview: advancedBy(data.overview, watched.elapsedSeconds * secondMs) };
         const onlyClockMoved = !hasChanged && drawnState.startsWith(`${size} `) && !hasExpiringSession(data.overview);
         // If only the clock has moved, format only the header again. That is cheaper than the whole screen.
         const head = onlyClockMoved ? fitToScreen(headerLines(content, style, screen)) : [];
@@ -50,7 +52,7 @@ export async function follow(context: CliContext, screen: Screen, wakeUp: WakeUp
       }
       drawnState = state;
       screen.draw(lines);
-    } while (await sleepUntilChange(context, wakeUp, typeof view.data === 'string' ? undefined : view.path));
+    } while (await sleepUntilChange(context, wakeUp, typeof watched.data === 'string' ? undefined : watched.path));
   } finally {
     past.close();
   }
@@ -89,8 +91,8 @@ class WatchedCluster {
   }
 
   /**
-   * Reads the cluster again if its file has changed, a timer of the cluster is due, or the user wants another view.
-   * Returns true if it has read the cluster.
+   * Reads the cluster again if its file has changed, a timer of the cluster is due, the view options have changed, or
+   * the screen has more rows than before. Returns true if it has tried to read the cluster.
    */
   refresh(rows: number): boolean {
     const { context, data, options } = this;

@@ -75,7 +75,10 @@ export function listConfigResources(admin: AdminClient, resourceType: ConfigReso
   return listed.configResources.map(({ resourceName }) => resourceName);
 }
 
-/** The broker that must get a request about this resource, if there is one. The name '' is the cluster-wide default. */
+/**
+ * Call options that send a request about a broker or its loggers to that broker. They are empty for other resources,
+ * and for the name '', which means the cluster-wide default.
+ */
 function targetNodeOptions(resource: ConfigResource | undefined): CallOptions {
   if (resource === undefined || resource.resourceName === '') return {};
   const { resourceType, resourceName } = resource;

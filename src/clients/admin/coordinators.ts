@@ -39,7 +39,7 @@ export function findCoordinator(
  * Sends a request to the coordinator of a group or a transactional id. If the coordinator is loading or has changed, it
  * is looked up again until the client's timeout.
  * @param ask sends the request to one broker; its timeout is the remaining time
- * @returns the answer, or why there is no coordinator
+ * @returns the result of `ask`, or the error of FindCoordinator if no coordinator was found
  * @throws CallFailed
  */
 export function askCoordinator<T>(
@@ -76,7 +76,7 @@ function errorOf(answer: unknown): ErrorCode {
     : 'NONE';
 }
 
-/** The exception after the last retry. `noNodeTimeout` builds the release's message for it. */
+/** The TimeoutException after the last retry. It has the release's message for a call that found no node in time. */
 function timedOut({ environment: { clock, profile } }: AdminClient, method: string): CallFailed {
   const { callName, noNodeTimeout } = clientVersions[profile.toolVersion];
   return new CallFailed(timeoutException(noNodeTimeout(callName(method, 'FindCoordinator'), clock.nowMs)));

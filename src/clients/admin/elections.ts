@@ -5,7 +5,7 @@ import type { TopicPartition } from '../../protocol/topicPartition';
 import type { AdminClient } from '../adminClient';
 import { throwIfFailed } from '../callFailures';
 
-/** The result of one partition's election. */
+/** The result of one partition's election. `errorCode` is 'NONE' if the election succeeded. */
 export interface PartitionElection extends TopicPartition, Failure {}
 
 /**

@@ -38,8 +38,8 @@ const controlRecords: Readonly<Record<string, (view: ClusterView, entry: Metadat
  */
 export function isControlEntry(view: ClusterView, { type, fields, offset }: MetadataEntry): boolean {
   if (type === 'FeatureLevelRecord')
-    // Kafka 3.9 cannot make a static quorum dynamic. So it writes this control record only at offset 1, after the first
-    // LeaderChangeMessage. `quorumVoters` is null for a static quorum.
+    // `quorumVoters` is null for a static quorum. In Kafka 3.9 a quorum can only be dynamic from its start. So that
+    // release has this control record only at offset 1, directly after the first LeaderChangeMessage.
     return (
       fields.name === 'kraft.version' &&
       view.quorumVoters() !== null &&

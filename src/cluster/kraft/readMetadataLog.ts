@@ -29,8 +29,9 @@ export function* readMetadataLog(view: ClusterView): Iterable<MetadataEntry> {
   const firstOffset = quorumStartOffset(view);
   const reader = new MetadataLogReader();
   for (const entry of view.history(['ControllerChangeRecord', ...metadataRecordTypes])) {
-    const found = reader.read(entry);
-    if (entry.offset >= firstOffset) yield* found;
+    // The reader must also get the records before `firstOffset`, because it counts them.
+    const metadataEntries = reader.read(entry);
+    if (entry.offset >= firstOffset) yield* metadataEntries;
   }
 }
 
@@ -60,7 +61,8 @@ export class MetadataLogReader {
   private copied: CopiedMetadata | undefined = new CopiedMetadata();
   /**
    * The current leader was elected at `sinceMs`. It stopped or lost its majority at `lostSinceMs` (null: it still
-   * leads). `unlisted` counts the log's records up to `sinceMs` that the history does not store.
+   * leads). `unlisted` counts the log's records up to `sinceMs` that the history does not store. The initial value
+   * means that there is no leader yet.
    */
   private term: { unlisted: number; sinceMs: number; lostSinceMs: number | null } = {
     unlisted: 0,
@@ -93,22 +95,22 @@ export class MetadataLogReader {
     this.epoch = epoch;
     if (unlisted === undefined || !isElected) return [];
     const timeMs = Math.min(historyMs, sinceMs);
-    const leader = { epoch, timeMs, type: 'LeaderChangeMessage', fields: { leaderId: controllerId } };
+    const leaderChange = { epoch, timeMs, type: 'LeaderChangeMessage', fields: { leaderId: controllerId } };
     const endOffset = this.recordCount + unlisted;
-    if (!wasInZooKeeper) return [{ ...leader, offset: endOffset - 1 }];
+    if (!wasInZooKeeper) return [{ ...leaderChange, offset: endOffset - 1 }];
     // This is the first KRaft leader in the history. In a migration it copies the metadata from ZooKeeper.
     const copied = [...(this.copied?.records() ?? [])];
     const offset = endOffset - copied.length - 1;
     // No record comes before this election, so the cluster began with KRaft and there is no migration.
     if (offset === 0) {
       this.copied = undefined;
-      return [{ ...leader, offset }];
+      return [{ ...leaderChange, offset }];
     }
     this.isBootstrapped = true;
     return [
       // The election in epoch 1 is not in the history. That leader only waited for the brokers to enter migration mode.
-      { ...leader, offset: 0, epoch: 1, timeMs: timeMs - (offset - 1) * noOpIntervalMs },
-      { ...leader, offset },
+      { ...leaderChange, offset: 0, epoch: 1, timeMs: timeMs - (offset - 1) * noOpIntervalMs },
+      { ...leaderChange, offset },
       ...copied.map((each, position) => {
         const fields = readRecord(metadataFields, each)!;
         return { offset: offset + 1 + position, epoch, timeMs, type: each.type, fields };

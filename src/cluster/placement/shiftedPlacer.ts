@@ -6,7 +6,10 @@ export interface BrokerWithRack {
   readonly rack: string | null;
 }
 
-/** Replaces the random start when partitions are added to a topic, so that the existing pattern continues. */
+/**
+ * Where the placement starts when partitions are added to a topic. With it, the new partitions continue the pattern of
+ * the existing ones. Without it, the placement starts at a random broker.
+ */
 export interface ShiftStart {
   /** The index of partition 0's first replica among the brokers. */
   readonly startIndex: number;
@@ -23,7 +26,7 @@ export interface ShiftStart {
  */
 export function placeShifted(
   brokers: readonly BrokerWithRack[],
-  partitions: number,
+  partitionCount: number,
   replicationFactor: number,
   random: RandomGenerator,
   start?: ShiftStart,
@@ -36,10 +39,10 @@ export function placeShifted(
   const brokerCount = brokerOrder.length;
   const startIndex = start?.startIndex ?? random.nextInt(brokerCount);
   let shift = start ? start.startIndex : random.nextInt(brokerCount);
-  const first = Math.max(0, start?.startPartition ?? 0);
+  const firstPartition = Math.max(0, start?.startPartition ?? 0);
 
   const result: number[][] = [];
-  for (let partition = first; partition < first + partitions; partition++) {
+  for (let partition = firstPartition; partition < firstPartition + partitionCount; partition++) {
     if (partition > 0 && partition % brokerCount === 0) shift++;
     const leaderIndex = (partition + startIndex) % brokerCount;
     const leader = brokerOrder[leaderIndex]!;
@@ -64,7 +67,7 @@ export function placeShifted(
   return result;
 }
 
-/** AdminUtils.replicaIndex. */
+/** The index of a follower's broker among all brokers (AdminUtils.replicaIndex). `follower` counts from 0. */
 function followerIndex(leaderIndex: number, shift: number, follower: number, brokerCount: number): number {
   return (leaderIndex + 1 + ((shift + follower) % (brokerCount - 1))) % brokerCount;
 }

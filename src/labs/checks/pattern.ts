@@ -11,8 +11,15 @@ export type Value = number | string | null | readonly number[];
 
 /** What a check expects of a value, such as "at least 2". */
 export interface Pattern {
+  /**
+   * `none` matches null, 0, '' and an empty list, and `some` matches all other values. `with` means "contains". For a
+   * list, `at least` and `at most` compare its length.
+   */
   readonly operator: 'is' | 'not' | 'at least' | 'at most' | 'some' | 'none' | 'with' | 'without';
-  /** The values after the operator. With `not` and `without` none may match, otherwise one must. */
+  /**
+   * The alternatives after the operator, as in "2 or 3". For `is` and `with`, at least one of them must match. For
+   * `not` and `without`, no alternative may match.
+   */
   readonly values: readonly string[];
 }
 

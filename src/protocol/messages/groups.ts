@@ -1,6 +1,8 @@
 import { type Definitions, list, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// Marks after a field's type (see ../definition.ts): `@3+` gives the versions that have the field, `?` or `?7+` those
+// in which it may be null, and `=-1` its default. `!` makes the field required in the TypeScript type.
+// In a message, `key` is the API key, and `flexibleFrom` is the first version with tagged fields (KIP-482).
 const coordinator = {
   key: 'string',
   nodeId: 'int32',
@@ -44,7 +46,7 @@ export type DescribedGroup = ValuesOf<typeof describedGroup>;
 
 /** Coordinators, and groups of the classic protocol. */
 export const groupMessages = {
-  /** The keys are group ids or transactional ids. */
+  /** The request's `key` and `coordinatorKeys` are group ids or transactional ids. */
   FindCoordinator: {
     key: 10,
     flexibleFrom: 3,

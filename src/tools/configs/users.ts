@@ -20,10 +20,10 @@ import { parsePassword } from './passwords';
 import { addedNames, isScram, quotaProblem, quotaTypes } from './quotaNames';
 import { describeTimeoutMs } from './resources';
 
-/** How long the tool waits in Future.get for the result of a change. */
+/** How long the tool waits for the result of a change in Java's Future.get, which `futureGet` simulates. */
 const alterTimeoutMs = 60_000;
 
-/** Changes quotas of users, clients or addresses, or a user's passwords. @throws Thrown */
+/** Changes quotas of users, clients or IP addresses, or a user's passwords. @throws Thrown */
 export function alterUsers(admin: AdminClient, options: ConfigsOptions, added: ReadonlyMap<string, string>): void {
   const names = addedNames(added);
   const { entityTypes, entityNames, deleteConfig } = options;
@@ -39,7 +39,8 @@ function alterPasswords(
   mechanisms: readonly ScramMechanism[],
   added: ReadonlyMap<string, string>,
 ): void {
-  const passwords = mechanisms.map((name) => parsePassword(name, added.get(name)!, /* target */ 'broker'));
+  // 'broker': the tool sends the passwords to a broker, and does not write them to ZooKeeper.
+  const passwords = mechanisms.map((name) => parsePassword(name, added.get(name)!, 'broker'));
   const deleted = deleteConfig.filter(isScram);
   futureGet(() =>
     alterUserScramCredentials(admin, entityNames[0]!, deleted, passwords, { getTimeoutMs: alterTimeoutMs }),
@@ -69,7 +70,11 @@ function alterQuotas(
   futureGet(() => alterClientQuotas(admin, entity, changes, { getTimeoutMs: alterTimeoutMs }));
 }
 
-/** Prints quotas, and for users the mechanisms of their passwords. @throws Thrown */
+/**
+ * Prints quotas. If the only entity type is `users`, it also prints the mechanisms of their passwords, except for the
+ * default user.
+ * @throws Thrown
+ */
 export function describeUsers(context: ToolContext, admin: AdminClient, options: ConfigsOptions): void {
   const { entityTypes, entityNames } = options;
   if (entityNames.length > entityTypes.length)

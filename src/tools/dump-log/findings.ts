@@ -27,7 +27,10 @@ export class Findings {
     addPair(this.outOfOrder, file, [timestampMs, previousMs]);
   }
 
-  /** No batch ends at the offset of a time index entry. `logOffset` is the end of the batch found there, or -1. */
+  /**
+   * No batch ends at the offset of a time index entry.
+   * @param logOffset the last offset of the first batch that ends after `indexOffset`; -1 if there is no such batch
+   */
   offsetNotFound(file: string, indexOffset: number, logOffset: number): void {
     addPair(this.notFound, file, [indexOffset, logOffset]);
   }

@@ -60,7 +60,10 @@ function update(context: ToolContext, admin: AdminClient, options: UpdateOptions
   if (errors.size > 0) throw exitError(`${errors.size} out of ${updates.length} operation(s) failed.`);
 }
 
-/** Returns the error messages by feature. If the whole call fails, each update gets its message. */
+/**
+ * Returns the error message of each failed update, by feature; null if the exception has no message. If the whole call
+ * fails, all updates get the message of that exception.
+ */
 function sendUpdates(
   admin: AdminClient,
   updates: readonly FeatureUpdate[],

@@ -32,6 +32,7 @@ export const leaderElectionOptions = byRelease({
 
 interface LeaderElectionVersion {
   readonly fileTexts: ElectionFileTexts;
+  /** The real tool is written in Scala. Later releases have it in Java. */
   readonly isScala: boolean;
   /** The required options, in the order in which the tool lists missing ones. */
   readonly requiredOptions: readonly ('bootstrap-server' | 'election-type')[];
@@ -49,7 +50,7 @@ const javaFileTexts: ElectionFileTexts = {
   jsonMessageStyle: 'java',
 };
 
-/** The differences by release. */
+/** The behaviour of kafka-leader-election by release. A release lists only what differs from the one before it. */
 export const versions = factsByRelease<LeaderElectionVersion>({
   '2.8': {
     fileTexts: {

@@ -24,10 +24,10 @@ function describe(context: ToolContext, options: LogDirsOptions): number {
   const brokerIds = isScala
     ? (brokers ?? liveIds)
     : javaIntHashSetOrder(brokers && brokers.length > 0 ? brokers : liveIds);
-  const unknown = brokerIds.filter((id) => !liveIds.includes(id));
-  if (!isScala && unknown.length > 0) {
+  const unknownIds = brokerIds.filter((id) => !liveIds.includes(id));
+  if (!isScala && unknownIds.length > 0) {
     context.err(
-      `ERROR: The given brokers do not exist from --broker-list: ${unknown.join()}. Current existent brokers: ` +
+      `ERROR: The given brokers do not exist from --broker-list: ${unknownIds.join()}. Current existent brokers: ` +
         `${liveIds.join()}`,
     );
     return 1;

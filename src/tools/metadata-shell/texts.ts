@@ -74,7 +74,10 @@ export function credentialText({ salt, storedKey, serverKey, iterations }: Messa
   );
 }
 
-/** Formats the position of an image in the metadata log, like ProvenanceNode. The time has no trailing zeros. */
+/**
+ * Formats the position in the metadata log up to which a MetadataImage was built, like ProvenanceNode. The fraction of
+ * a second has no trailing zeros.
+ */
 export function provenanceText({ offset, epoch, timeMs }: MetadataImage['provenance']): string {
   const time = new Date(timeMs).toISOString().replace(/\.?0*Z$/, 'Z[UTC]');
   return `offset ${offset}, epoch ${epoch}, time ${time}`;

@@ -21,7 +21,7 @@ const texts: ElectionTexts = {
   notNeeded: 'Preferred replica already elected for partitions',
   failed: 'Error completing preferred leader election for partition',
   notElected: 'preferred replica(s) could not be elected',
-  isScalaTool: true,
+  isScalaTool: true, // The real tool lists partitions in the order of a Scala set, and does not wrap exceptions.
 };
 
 /** kafka-preferred-replica-election, which exists only in 2.8 (kafka.admin.PreferredReplicaLeaderElectionCommand). */
@@ -32,6 +32,7 @@ export const preferredReplicaElection: Tool = (context) =>
     const partitions = jsonFile === undefined ? null : readElectionFile(context, jsonFile, fileTexts);
     if (zookeeper !== undefined) electThroughZooKeeper(context, zookeeper, partitions);
     else {
+      // The parser requires either --zookeeper or --bootstrap-server, so `bootstrapServer` is defined here.
       const client = openAdmin(context, bootstrapServer ?? '', adminConfig);
       electLeaders(context, client, { type: 'preferred', partitions }, texts, timeoutMs);
     }

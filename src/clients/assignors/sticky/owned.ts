@@ -22,7 +22,10 @@ export interface Ownership {
   readonly maxGeneration: number;
 }
 
-/** A member. The assignor reads `claim` from `subscription` or from its user data, so their generations may differ. */
+/**
+ * A member with its claim. The assignor reads the claim either from the subscription's own fields or from its user
+ * data. So `claim.generation` may differ from `subscription.generation`.
+ */
 export interface Claimant {
   readonly memberId: string;
   readonly subscription: MemberSubscription;
@@ -36,6 +39,8 @@ function haveSameTopics(a: readonly string[], b: readonly string[]): boolean {
 /**
  * Decides who owns each partition (AbstractStickyAssignor.allSubscriptionsEqual since 3.2). If two members claim a
  * partition, the later generation wins.
+ * @param counts the number of partitions by topic. Claims for other topics are ignored
+ * @param pool `pool.intern` returns one shared object for each partition, so that partitions can be keys of a map
  */
 export function resolveOwnership(
   claimants: readonly Claimant[],
