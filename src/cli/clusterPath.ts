@@ -4,9 +4,11 @@ import { type CliContext, CliRefusal } from './context';
 
 /**
  * Returns the path for a new cluster. Commands can use a cluster of a parent folder, but they must not replace it.
- * If the cluster of the parent folder belongs to another user, it is ignored. `path` is the cluster that commands use
- * here. `ownPath` is the path for a cluster of the working directory itself.
- * @throws CliRefusal if a parent folder has a cluster
+ * If the cluster of the parent folder belongs to another user, it is ignored.
+ * - `path` is the file of the cluster that commands use here.
+ * - `ownPath` is the path for a cluster of the working directory itself.
+ * - `home` is the folder that contains `path`, such as .kafka-lab.
+ * @throws CliRefusal if commands here use a trusted cluster of a parent folder
  */
 export function newClusterPath({ path, ownPath, home }: CliContext): string {
   if (path === ownPath || whyClusterUntrusted(path, home) !== undefined) return ownPath;

@@ -115,17 +115,18 @@ export function addInitCommand(program: Command, context: CliContext): void {
       // Reading a big cluster takes a while, so check first that the copy can be saved.
       if (options.like) requireUsablePath(newClusterPath(context), options.force === true);
       const original = options.like && (await readOriginal(context, options.like, options.commandConfig));
-      const saved = original && options.anonymous ? anonymize(original) : original;
-      if (saved && command.getOptionValueSource('profile') === 'default') options.profile = likelyProfile(saved);
+      const toCopy = original && options.anonymous ? anonymize(original) : original;
+      if (toCopy && command.getOptionValueSource('profile') === 'default') options.profile = likelyProfile(toCopy);
       checkQuorumOptions(options);
       const problem = configProblem(options);
       if (problem !== undefined) throw new CliUsageError(["option '{0}': {1}", '--broker-config', problem]);
-      const { broker } = configCatalog(options.profile);
+      const { broker: knownConfigs } = configCatalog(options.profile);
       // A broker accepts unknown names silently, so the user would not notice a typing error. This warning has the text
       // that Kafka's clients print.
       for (const name of Object.keys(options.brokerConfig ?? {})) {
-        if (broker.has(name)) continue;
-        const [suggestion] = (await import('./explain/entries')).similarNames(/* terms */ [], broker.keys(), name);
+        if (knownConfigs.has(name)) continue;
+        // The empty list means that only configurations are suggested, and no other terms of Kafka.
+        const [suggestion] = (await import('./explain/entries')).similarNames([], knownConfigs.keys(), name);
         const warning: Phrase = ["The configuration '{0}' was supplied but isn't a known config.", name];
         context.err(localized(context, suggestion ? ['{0} Did you mean {1}?', warning, suggestion] : warning));
       }
@@ -133,7 +134,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
       const hasFlags = context.argv.length > 1;
       requireUsablePath(path, options.force === true);
       const answers = hasFlags || !context.isInteractive ? {} : await askForCluster(context);
-      init(context, path, { ...options, ...answers }, saved);
+      init(context, path, { ...options, ...answers }, toCopy);
       return undefined;
     });
 }
@@ -170,18 +171,18 @@ const newClusterOptions = [
 
 const randomSeedBytes = 6;
 
-/** @param saved the real cluster that `--like` has read */
-function init(context: CliContext, path: string, options: InitOptions, saved?: SavedCluster): void {
+/** @param toCopy the real cluster that `--like` has read */
+function init(context: CliContext, path: string, options: InitOptions, toCopy?: SavedCluster): void {
   const profile = profiles[options.profile];
   // The history stores the command line. With --anonymous, it must not contain host names and file names.
   const cause = causeOf(options.anonymous ? { ...context, argv: ['init', '--like', '...', '--anonymous'] } : context);
-  const keepsVoters = options.controllers === undefined && !options.combined;
-  const copy = saved && planCopy(saved, profile, cause, keepsVoters);
+  const keepsOriginalVoters = options.controllers === undefined && !options.combined;
+  const copy = toCopy && planCopy(toCopy, profile, cause, keepsOriginalVoters);
   const brokerCount = copy?.brokers.length ?? options.brokers;
   const isSeeded = options.seed !== undefined;
   const clock = options.clock ?? (isSeeded ? 'manual' : 'live');
   const combined = options.combined === true;
-  const { defaultControllers } = controllerOf(profile).quorum;
+  const { defaultControllers } = controllerOf(profile).quorum; // 0 with ZooKeeper.
   const controllers = combined ? 0 : (options.controllers ?? copy?.controllerPlan.voters?.length ?? defaultControllers);
   createCluster(
     path,
@@ -238,7 +239,7 @@ function configProblem({ profile, brokerConfig = {} }: InitOptions): Phrase | un
   const properties = fillPlaceholders(
     { ...profiles[profile].serverProperties, ...brokerConfig },
     { id: 1, port: 9092 },
-    /* voters */ '',
+    /* text for {voters} */ '',
   );
   return checkServerProperties(configCatalog(profile), new Map(Object.entries(properties)))?.message;
 }

@@ -17,8 +17,8 @@ export interface LedgerEntry {
   /** Brokers that store the record now. */
   readonly heldBy: readonly number[];
   /**
-   * The record's status, such as "committed". A removed record is "lost" if it was acknowledged, else "never
-   * acknowledged".
+   * The record's status, such as "committed" or "deleted". A record that an election or a lost disk removed is "lost"
+   * if it was acknowledged, else "never acknowledged".
    */
   readonly fate: RecordWithFate['fate'] | 'refused';
   /** The election or lost disk that removed the record. */
@@ -46,7 +46,7 @@ const ackColumns = 25;
  */
 export function* ledgerLines(entry: LedgerEntry, { paint, translate, columns }: Canvas): Iterable<string> {
   const { value, partition, offset, leaderEpoch, heldBy, fate, error } = entry;
-  const lostBy = entry.lostBy ?? entry.takenBy;
+  const removedBy = entry.lostBy ?? entry.takenBy;
   const colour = { committed: paint.good, lost: paint.bad, refused: paint.bad }[fate as string] ?? paint.warning;
   const recordText = [
     padEnd(shortened(value ?? 'null', maxValueLength), maxValueLength),
@@ -67,7 +67,7 @@ export function* ledgerLines(entry: LedgerEntry, { paint, translate, columns }: 
   const line = `${recordText}  ${statusText}`;
   if (columns === undefined || displayWidth(line) <= columns) yield line;
   else yield* [recordText.trimEnd(), `  ${statusText}`];
-  const why: Phrase | undefined = lostBy ? ['cause: {0}', lostBy.what] : error;
+  const why: Phrase | undefined = removedBy ? ['cause: {0}', removedBy.what] : error;
   if (why !== undefined) yield paint.faint(`    ${translate(why)}`);
 }
 

@@ -107,13 +107,13 @@ const enterPhaseActions: Readonly<Record<MigrationPhase, (context: CliContext) =
 
   'dual-write': (context) => {
     openForMigration(context).change(causeOf(context), (turn) => {
-      const leader = turn.nodes().find((node) => isController(node) && node.process === 'running');
-      if (!leader)
+      const firstRunning = turn.nodes().find((node) => isController(node) && node.process === 'running');
+      if (!firstRunning)
         throw new CliRefusal([
           'No KRaft controller runs. Start one: kafka-lab controller start {0}',
           firstControllerId,
         ]);
-      takeOver(turn, leader.id);
+      takeOver(turn, firstRunning.id); // It becomes the active controller, and copies the metadata from ZooKeeper.
     });
   },
 
@@ -151,6 +151,7 @@ function rollback(context: CliContext): void {
     requireAllRunning(session);
     const features = session.read((view) => Object.keys(view.profile.features));
     session.switchProfile(from, causeOf(context), (turn) => {
+      // Level 0 removes a feature of KRaft.
       for (const name of features) turn.emit({ type: 'FeatureLevelRecord', name, featureLevel: 0 });
       enterPhase(turn, 'dual-write');
     });
@@ -220,7 +221,7 @@ function restart(
  * every broker has registered, and a rolling restart waits for full ISRs.
  */
 function requireNoCutLinks(session: ClusterSession): void {
-  // A cut with `affectedPeer` stands for a wrong advertised address. It does not count here.
+  // Cuts from the clients are allowed. So is a cut with `affectedPeer`, which simulates a wrong advertised address.
   if (session.read((view) => view.cuts().some(({ other, affectedPeer }) => other !== 'clients' && !affectedPeer)))
     throw new CliRefusal([
       'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear',

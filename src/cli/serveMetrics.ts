@@ -8,7 +8,7 @@ import type { ClusterSession } from '../runtime/clusterSession';
 import { CliRefusal } from './context';
 import { groupOverviews } from './overview/groups';
 
-/** In bigger clusters the metrics of single partitions are left out: Prometheus would get millions of lines. */
+/** In bigger clusters the JMX beans of single partitions are left out: Prometheus would get millions of lines. */
 const maxPartitions = 10_000;
 
 /** The Host headers that a local server accepts. This stops web pages from reading the metrics by DNS rebinding. */
@@ -24,7 +24,7 @@ export class MetricsServer {
   }
 
   /** Opens the port and returns the address of the metrics. @throws CliRefusal if the port can't be opened */
-  async start(port: number, listen: string): Promise<string> {
+  async start(port: number, listenAddress: string): Promise<string> {
     await new Promise<void>((resolve, reject) => {
       this.server.once('error', (error: NodeJS.ErrnoException) =>
         reject(
@@ -35,7 +35,7 @@ export class MetricsServer {
           ]),
         ),
       );
-      this.server.listen(port, listen, resolve);
+      this.server.listen(port, listenAddress, resolve);
     });
     const { address, port: boundPort } = this.server.address() as AddressInfo;
     const host = address.includes(':') ? `[${address}]` : address;
@@ -66,7 +66,7 @@ export class MetricsServer {
 function metricsText(view: StoredCluster): string {
   const measurements = new Measurements(view);
   const text = new PrometheusText();
-  const { partitions: partitionCount } = measurements.partitions;
+  const { partitions: partitionCount } = measurements.partitions; // The total of the whole cluster.
   const listsPartitions = partitionCount <= maxPartitions;
   for (const node of view.nodes()) {
     const labels = { instance: `${node.host}:${node.port}` };

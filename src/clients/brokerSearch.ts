@@ -21,26 +21,27 @@ export function whyNotSent({ environment }: ClientContext, brokers: readonly Met
 /**
  * Connects to one broker of the metadata, with retries until the client's timeout
  * (KafkaAdminClient.ConstantNodeIdProvider).
- * @param brokers reads the metadata; undefined if the connection closed
+ * @param readBrokers reads the brokers from the metadata. It returns undefined if the connection closed
  * @param requestTimeoutMs how long a client waits for a broker that accepts the connection but does not answer
  * @param waitsForReturn whether to wait for a broker that is missing from the metadata
- * @returns the connection, the error, `left` if the broker is not in the metadata, or undefined if the metadata could
- * not be read
+ * @returns the connection; a `NotSentReason` after the timeout; 'left' if the broker is not in the metadata and
+ * `waitsForReturn` is false; undefined if the metadata could not be read
  */
 export function findBroker(
   client: ClientContext,
   nodeId: number,
-  brokers: () => readonly MetadataResponseBroker[] | undefined,
+  readBrokers: () => readonly MetadataResponseBroker[] | undefined,
   deadline: RetryDeadline,
   requestTimeoutMs: number,
   waitsForReturn: boolean,
 ): NodeConnection | NotSentReason | 'left' | undefined {
   for (let failures = 0; ; failures++) {
-    const knownBrokers = brokers();
+    const knownBrokers = readBrokers();
     if (!knownBrokers) return undefined;
     const broker = knownBrokers.find((each) => each.nodeId === nodeId);
     if (!broker) {
       if (!waitsForReturn) return 'left';
+      // Waits until the cluster changes. Like `pause` below, it returns false if no time is left.
       if (!deadline.pauseUntilChange()) return 'noNodeTimeout';
       continue;
     }

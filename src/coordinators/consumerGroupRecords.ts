@@ -29,7 +29,7 @@ export interface TopicPartitions {
   readonly assignmentEpochs?: readonly number[] | null;
 }
 
-/** The fields of a classic member's JoinGroup request. */
+/** Fields of the JoinGroup request of a member that uses the classic protocol in a group of the consumer protocol. */
 export interface ClassicMemberMetadata {
   readonly sessionTimeoutMs: number;
   readonly supportedProtocols: readonly { readonly name: string; readonly metadata: Uint8Array }[];
@@ -42,6 +42,7 @@ export interface ConsumerRecordValues {
       readonly topicId: string;
       readonly topicName: string;
       readonly numPartitions: number;
+      /** The racks of each partition. kafka-lab always writes an empty list. */
       readonly partitionMetadata?: readonly never[];
     }[];
   };
@@ -63,7 +64,7 @@ export interface ConsumerRecordValues {
   readonly current: {
     readonly memberEpoch: number;
     readonly previousMemberEpoch: number;
-    /** The number of the MemberState. */
+    /** The numeric value of Kafka's enum MemberState. */
     readonly state: number;
     readonly assignedPartitions: readonly TopicPartitions[];
     readonly partitionsPendingRevocation: readonly TopicPartitions[];

@@ -20,15 +20,15 @@ export function murmur2(bytes: Uint8Array): number {
 }
 
 /** The partition of a record with this serialized key: BuiltInPartitioner.partitionForKey (2.8: DefaultPartitioner). */
-export function partitionOfKey(key: Uint8Array, partitions: number): number {
-  return (murmur2(key) & 0x7fffffff) % partitions;
+export function partitionOfKey(key: Uint8Array, partitionCount: number): number {
+  return (murmur2(key) & 0x7fffffff) % partitionCount;
 }
 
 /**
  * The partition of `__consumer_offsets` for a group, or of `__transaction_state` for a transactional id. Its leader is
  * the coordinator. Utils.abs returns 0 for the smallest integer, which has no positive counterpart.
  */
-export function coordinatorPartition(id: string, partitions: number): number {
+export function coordinatorPartition(id: string, partitionCount: number): number {
   const hash = javaStringHash(id);
-  return (hash === -(2 ** 31) ? 0 : Math.abs(hash)) % partitions;
+  return (hash === -(2 ** 31) ? 0 : Math.abs(hash)) % partitionCount;
 }

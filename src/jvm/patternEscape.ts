@@ -8,6 +8,7 @@ import type { PatternReader } from './patternReader';
 export type Escape =
   | { readonly kind: 'character'; readonly code: number }
   | { readonly kind: 'set'; readonly source: string }
+  /** An escape that becomes a node of the pattern's syntax tree, such as \b. */
   | { readonly kind: 'node'; readonly node: PatternNode }
   /** The back references \1 and \k<name>. */
   | { readonly kind: 'group'; readonly number: number }
@@ -37,7 +38,7 @@ const nodeEscapes: Readonly<Record<string, PatternNode>> = {
   X: characterSet('[^]'),
 };
 const controlEscapes: Readonly<Record<string, number>> = { a: 7, e: 27, f: 12, n: 10, r: 13, t: 9 };
-/** The names for \p{Name} that Java has and JavaScript lacks, with the members of their character classes. */
+/** Java's own names for \p{Name}, with the members of their character classes in JavaScript's syntax. */
 const properties: Readonly<Record<string, string>> = {
   Lower: 'a-z',
   Upper: 'A-Z',
@@ -77,6 +78,7 @@ export function literal(code: number, ignoresCase = false): string {
 
 /** Reads an escape. The reader is at its backslash. */
 export function readEscape(reader: PatternReader, position: 'in-class' | 'outside-class'): Escape {
+  // Unlike `peek`, `peekRaw` does not skip white space and comments if the flag (?x) is set.
   const character = reader.peekRaw(1);
   reader.position += 2;
   if (character === 'x') return { kind: 'character', code: readHex(reader) };
@@ -95,7 +97,7 @@ export function readEscape(reader: PatternReader, position: 'in-class' | 'outsid
   return { kind: 'character', code: character.codePointAt(0) ?? 0 };
 }
 
-/** Reads a group's name from its second character up to and including '>'. */
+/** Reads a group's name and the closing '>'. The caller has already read the name's `first` character. */
 export function readGroupName(reader: PatternReader, first: string): string {
   if (!/^[a-zA-Z]$/.test(first)) throw reader.error('capturing group name does not start with a Latin letter');
   let name = first;

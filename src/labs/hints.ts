@@ -9,8 +9,8 @@ function applies(view: StoredCluster, { condition }: Hint): boolean {
 /**
  * Index of the first hint of a step that applies and was not shown yet; -1 if there is none.
  * @param shown the indices of the hints that were shown
- * @param isStuck the step's solution no longer works, so only hints about a mistake apply. Such a hint has
- * `triggerCommands`: the commands that make the mistake
+ * @param isStuck true if the step's solution no longer works. Then only hints about a learner's mistake apply. These
+ * are the hints that have `triggerCommands`, the commands that cause the mistake
  */
 export function nextHint(view: StoredCluster, { hints }: Step, shown: readonly number[], isStuck: boolean): number {
   return hints.findIndex(

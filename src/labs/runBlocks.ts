@@ -14,14 +14,18 @@ export function withLineEnd(output: string): string {
 
 /**
  * One action in a run of a lab. A `command` is a set-up command, whose output is not in the lab's file. A `block` has
- * commands together with their expected output. `line` is a line number in the file, for messages.
+ * commands together with their expected output. `begin` and `end` mark the start and the end of a step. `line` is a
+ * line number in the file, for messages.
  */
 export type LabAction =
   | { readonly kind: 'command'; readonly command: string; readonly line: number }
   | { readonly kind: 'block'; readonly block: ConsoleBlock }
   | { readonly kind: 'begin' | 'end'; readonly step: Step };
 
-/** All actions of a lab, in order. The first are the set-up commands of its variant, from the front matter. */
+/**
+ * All actions of a lab, in order. The list begins with the set-up commands that the front matter has for the variant.
+ * @param scenario the profile and the variant in which the lab runs
+ */
 export function actionsOf({ front, intro, steps, after }: Lab, scenario: Scenario): readonly LabAction[] {
   const commands = (texts: readonly string[], line: number) =>
     texts.map((command): LabAction => ({ kind: 'command', command, line }));
@@ -51,7 +55,7 @@ export interface BlockOutput {
 export interface Difference {
   readonly line: number;
   readonly command: string;
-  /** "-" marks lines of the file, "+" marks printed lines, and a blank marks lines that are equal. */
+  /** "-" marks lines of the file, "+" marks printed lines, and a space marks lines that are equal. */
   readonly lines: readonly string[];
 }
 
@@ -85,6 +89,7 @@ export function differencesOf(
   { block, outputs }: BlockOutput,
   normalize: (command: string, expected: string, actual: string) => readonly [string, string] = (_, ...both) => both,
 ): readonly Difference[] {
+  // The line number of the next command. The first command follows the line that opens the code block.
   let line = block.line + 1;
   return block.entries.flatMap(({ command, expectedOutput }, index) => {
     const commandLine = line;

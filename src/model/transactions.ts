@@ -28,7 +28,7 @@ export interface TransactionMetadata {
   readonly startMs: number;
   /** Partitions that wait for an end marker. */
   readonly partitions: readonly TopicPartition[];
-  /** Missing if an older kafka-lab wrote this state (version 5 of the cluster file's format). */
+  /** The rest of the state. Missing if an older kafka-lab wrote the state (version 5 of the cluster file's format). */
   readonly memory?: TransactionExtraState;
 }
 
@@ -41,7 +41,10 @@ export interface TransactionExtraState {
   readonly coordinatorEpoch: number;
   /** Time of the last change of the state, ms. */
   readonly updatedMs: number;
-  /** The same producer's previous epoch; -1 if another producer had it (KIP-360). */
+  /**
+   * The epoch before the producer raised its own epoch. It identifies a retry of that request (KIP-360). -1 if a new
+   * producer or the coordinator raised the epoch, or if the state was loaded from the log.
+   */
   readonly lastProducerEpoch: number;
   /** The producer id before the last change of the state; -1 if there was none. */
   readonly previousProducerId: number;
@@ -53,7 +56,7 @@ export interface TransactionExtraState {
   readonly version: number;
   /** The epoch was raised to fence a producer, but could not be written. The next attempt does not raise it again. */
   readonly hasFailedFence?: boolean;
-  /** The next state. The coordinator has written it, but its followers have not fetched it yet. */
+  /** The next state. The coordinator has written it to its log, but the log's followers have not fetched it yet. */
   readonly pending?: PendingTransaction;
   /** End markers that leaders have written but their followers have not fetched yet. */
   readonly markers?: readonly SentMarker[];

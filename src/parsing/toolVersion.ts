@@ -9,6 +9,7 @@ export interface ToolProfile {
   readonly toolVersion: ToolVersion;
   /** Such as "4.3.1". */
   readonly kafkaVersion: string;
+  /** The id of the release's Git commit. */
   readonly commit: string;
 }
 
@@ -50,6 +51,7 @@ export const jacksonReleases = byRelease<JacksonRelease>({
   '4.3': jackson221,
 });
 
+/** Such as "[[list], [describe]]". */
 const javaList = (names: readonly string[]): string => `[${names.map((name) => `[${name}]`).join(', ')}]`;
 
 /** How messages list options that exclude each other. */

@@ -41,7 +41,10 @@ export interface NewCluster extends Omit<ClusterPlan, 'directoryIdRandom'> {
 
 type StoredPlan = Omit<NewCluster, 'profile' | 'seed'> & { readonly profile: ProfileId; readonly seed: string };
 
-/** Parses the settings with which a cluster was created, to create it again. Its file has them in the `meta` table. */
+/**
+ * Parses the settings with which a cluster was created, so that it can be created again.
+ * @param json the value of `made` in the `meta` table of the cluster's file
+ */
 export function parseStoredPlan(json: string): NewCluster {
   const plan = JSON.parse(json) as StoredPlan;
   return { ...plan, profile: profiles[plan.profile], seed: BigInt(plan.seed) };
@@ -49,8 +52,9 @@ export function parseStoredPlan(json: string): NewCluster {
 
 /**
  * Creates a new cluster's file, with all nodes running and registered. The file is built in memory, written under
- * another name, and then moved into place. So if two commands do this at the same time, one gets an error. A killed
- * command may leave a temporary file (draft). The next command that creates or removes a cluster there deletes it.
+ * a temporary name (the draft), and then moved into place. So if two commands without `mayReplace` do this at the same
+ * time, one gets an error. A killed command may leave its draft. The next command that creates or removes a cluster in
+ * that folder deletes the draft.
  * @param mayReplace whether an existing cluster may be replaced
  * @param populate changes the new cluster before other processes can see it
  * @throws ClusterFileError when an existing cluster may not be replaced, or the folder belongs to another user or is
@@ -72,7 +76,7 @@ export function createCluster(
 
 /**
  * Moves a cluster's file into place. At each moment the path has either the old file or the new one.
- * @param write creates the file at a new path in the same folder, after the checks
+ * @param write creates the file at a temporary path in the same folder. It is called only if `path` is usable
  * @param mayReplace whether an existing cluster may be replaced
  * @param forceCommand the command to suggest for replacing it
  * @throws ClusterFileError when an existing cluster may not be replaced, or the folder belongs to another user or is
@@ -82,14 +86,14 @@ export function installClusterFile(
   path: string,
   write: (draft: string) => void,
   mayReplace: boolean,
-  forceCommand = initForce,
+  forceCommand = defaultForceCommand,
 ): void {
-  const home = dirname(path);
+  const clusterFolder = dirname(path);
   requireUsablePath(path, mayReplace, forceCommand);
-  withFileErrors(path, 'written', () => {
-    const newFolders = makeFolder(home);
-    removeDrafts(home);
-    const draft = join(home, draftName());
+  withFileErrors(path, /* access, for messages */ 'written', () => {
+    const newFolders = makeFolder(clusterFolder);
+    removeDrafts(clusterFolder);
+    const draft = join(clusterFolder, draftName());
     if (pathExists(draft)) throw new ClusterFileError(['{0} is in the way. Move it away, then try again', draft]);
     try {
       write(draft);
@@ -102,18 +106,19 @@ export function installClusterFile(
 }
 
 /**
- * Checks that a cluster can be created at a path.
+ * Checks that a cluster can be created at a path. The owners of the folder and of the files must be trusted. An
+ * existing file must be a cluster's file, and not a symbolic link.
  * @param mayReplace whether an existing cluster may be replaced
  * @throws ClusterFileError
  */
-export function requireUsablePath(path: string, mayReplace: boolean, forceCommand = initForce): void {
+export function requireUsablePath(path: string, mayReplace: boolean, forceCommand = defaultForceCommand): void {
   requireTrusted(path);
   if (!withFileErrors(path, 'written', () => pathExists(path))) return;
   requireOwnFile(path);
   if (!mayReplace) throw alreadyExistsError(path, forceCommand);
 }
 
-const initForce = 'kafka-lab init --force';
+const defaultForceCommand = 'kafka-lab init --force';
 
 function alreadyExistsError(path: string, forceCommand: string): ClusterFileError {
   return new ClusterFileError(['There is a cluster already: {0}. Replace it with: {1}', path, forceCommand]);
@@ -163,7 +168,8 @@ function writeAndSync(path: string, bytes: Uint8Array): void {
 function moveIntoPlace(draft: string, path: string, mayReplace: boolean, forceCommand: string): void {
   if (mayReplace && pathExists(path)) {
     withExclusiveLock(path, (db) => {
-      // If the command is killed before the last step, the existing cluster must keep all of its changes.
+      // If the command is killed before the rename, the existing cluster must keep all of its changes.
+      // `db` is undefined if the existing file is damaged.
       if (db) mergeJournal(db);
       for (const journal of journalsOf(path)) unlinkSync(journal);
       renameSync(draft, path);
@@ -191,10 +197,10 @@ function clusterBytes(
 ): Uint8Array {
   const { profile } = cluster;
   const random = SeededRandom.fromSeed(cluster.seed);
-  // `control` has the controller data of a copied cluster, including its id.
+  // A copy of a real cluster (`kafka-lab init --like`) keeps the cluster id of the original.
   const clusterId = cluster.control?.clusterId ?? profile.clusterId ?? uuidText(random.bytes(16));
-  // Every command reads the stored plan, so it leaves out the large `plannedBrokers`. Only a copy of another cluster
-  // has them, and `reset` restores such a copy from its snapshot.
+  // The large `plannedBrokers` are not stored, because every command reads the stored plan. Only a copy of a real
+  // cluster has them, and `kafka-lab reset` restores such a copy from its snapshot.
   const { plannedBrokers: _, ...plan } = cluster;
   const meta = {
     profile: profile.id,

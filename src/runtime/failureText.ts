@@ -15,6 +15,7 @@ export function failureText(
 ): readonly Phrase[] {
   const keptChanges = committedText(sessions.map(({ committed }) => committed));
   const reason = reasonOf(error, sessions);
+  // If nothing was committed, the message says so only for a full disk and for a bug.
   if (reason !== undefined)
     return [
       keptChanges === undefined && !(error instanceof DiskFullError)
@@ -41,7 +42,10 @@ function reasonOf(error: unknown, sessions: readonly ClusterSession[]): Phrase |
   return undefined;
 }
 
-/** Says what was committed before the error; undefined if nothing was. `records` counts records in users' topics. */
+/**
+ * Says what was committed before the error; undefined if nothing was.
+ * @param committed for each session, the `requests` that changed something and the `records` written to users' topics
+ */
 function committedText(committed: readonly ChangeCounts[]): Message | undefined {
   const sum = (count: (changes: ChangeCounts) => number) =>
     committed.reduce((total, changes) => total + count(changes), 0);

@@ -43,6 +43,7 @@ export class PartitionTables {
     const topic = this.topicKey(record.topicId);
     const partition = record.partitionId;
     if (record.replicas) this.replaceReplicas(topic, partition, record.replicas);
+    // The cached data about the partition's logs depends on the leader.
     if (record.leader !== undefined) this.view.logCache.markChanged(topic, partition);
     // A new leader does not know yet where its followers' logs end.
     if (record.leader !== undefined && !this.view.hasNoLogs())
@@ -76,6 +77,7 @@ export class PartitionTables {
     }[];
     const brokers = new Set(rows.flatMap(({ replicas }) => brokerIdList(replicas)));
     for (const broker of brokers) this.view.sql('DELETE FROM replica WHERE broker = ? AND topic = ?').run(broker, key);
+    // `acknowledged` and `refused` list the batches that leaders have acknowledged or refused.
     for (const table of ['replica_dir', 'log', 'acknowledged', 'refused', 'partition'])
       this.view.sql(`DELETE FROM ${table} WHERE topic = ?`).run(key);
     this.view.sql('DELETE FROM topic WHERE key = ?').run(key);
@@ -85,7 +87,8 @@ export class PartitionTables {
     this.flush();
     const select = this.view.sql('SELECT replicas FROM partition WHERE topic = ? AND partition = ?');
     const before = select.get(topic, partition) as { replicas: string };
-    // A broker deletes the log of a replica that it no longer has.
+    // All old rows of `replica` are deleted, and `addReplicas` inserts the new ones. Only a broker that no longer has
+    // the replica also deletes its log.
     for (const broker of brokerIdList(before.replicas))
       for (const table of replicas.includes(broker) ? ['replica'] : ['replica', 'log', 'replica_dir'])
         this.view
@@ -117,7 +120,7 @@ function columnsOf(record: Omit<PartitionChangeRecord, 'type'>): ColumnValues {
     removing: record.removingReplicas?.join(),
     recovering: record.recovering === undefined ? undefined : Number(record.recovering),
     replicas: record.replicas?.join(),
-    // The list can be empty, because ZooKeeper mode accepts a partition without replicas.
+    // The preferred leader is the first replica. ZooKeeper mode accepts a partition without replicas, which has none.
     preferred: record.replicas && (record.replicas[0] ?? noLeader),
   };
 }

@@ -28,7 +28,8 @@ export class ReplayedCluster implements PastCluster {
   }
 
   /**
-   * Whether the replayed records are still the beginning of the history of `source`. An undo may have replaced them.
+   * Whether the replayed records are still the beginning of the history of `source`. After `kafka-lab undo`, that
+   * history may have fewer or other records.
    */
   isPastOf(source: Source): boolean {
     const { profile, clusterId } = this.view;
@@ -36,7 +37,7 @@ export class ReplayedCluster implements PastCluster {
     return this.lastRecord === undefined || recordText(source, this.lastRecord.offset) === this.lastRecord.text;
   }
 
-  /** Replays the new records of `source`. Yields a moment after each cause (a command or a timer). */
+  /** Replays the new records of `source`. Pauses (yields) after the last record of each command or timer. */
   *moments(source: Source, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment> {
     this.copyBatches(source);
     let current: PastMoment | undefined;
@@ -62,7 +63,10 @@ export class ReplayedCluster implements PastCluster {
     return moment;
   }
 
-  /** Copies all batches in advance. Batches of later records do no harm, because no log contains them yet. */
+  /**
+   * Copies all new batches before the replay. A batch stays invisible until the replay reaches the record that appends
+   * it to a log.
+   */
   private copyBatches(source: Source): void {
     for (const table of ['batch', 'cleaned_batch']) {
       const lastCopiedId = this.db.prepare(`SELECT coalesce(max(id), 0) FROM ${table}`).pluck().get() as number;

@@ -3,16 +3,19 @@ import { classNotFound } from './javaExceptions';
 
 // Errors of options whose value is the name of a Java class, such as --formatter.
 
-/** Common JDK classes with a constructor without arguments. The real tool can create one, but its cast then fails. */
+/**
+ * Common JDK classes with a constructor without arguments. The real tool can create an object of such a class, but the
+ * cast to the expected type then fails.
+ */
 const jvmClasses =
   /^java\.(?:lang\.(?:Object|String|Thread|Exception|StringBuilder)|util\.(?:ArrayList|HashMap|Properties))$/;
-/** Serializer classes of Kafka's clients. Users often confuse them with the expected class. */
 const serializedTypes = 'ByteArray|ByteBuffer|Bytes|Double|Float|Integer|Long|Short|String|UUID|Void';
+/** The serializers and deserializers of Kafka's clients. Users often confuse them with the expected class. */
 const kafkaClasses = new RegExp(
   `^org\\.apache\\.kafka\\.common\\.serialization\\.(?:${serializedTypes})(?:S|Des)erializer$`,
 );
 
-/** Whether the class exists, but is not a formatter, a reader or a decoder. */
+/** Whether the class is one of those above. They exist, but they are not formatters, readers or decoders. */
 export function isWrongTypeClass(className: string): boolean {
   return jvmClasses.test(className) || kafkaClasses.test(className);
 }

@@ -38,6 +38,7 @@ export const tools: Readonly<Record<string, () => Promise<Tool>>> = {
   'zookeeper-shell': async () => (await import('./zookeeper-shell/run')).zooKeeperShell,
   'kafka-run-class': async () =>
     (await import('./run-class/run')).runClass(
+      // Loads the tool with this command name. If there is no such tool, returns the error message.
       (name, { profile }) => tools[name]?.() ?? missingToolMessage(name, profile)!,
     ),
 };

@@ -10,7 +10,10 @@ import type { Handler } from '../handler';
 
 type ElectionResult = Failure & TopicPartition;
 
-/** ElectLeaders. A request for all partitions gets no results for those that need no election. */
+/**
+ * The controller answers ElectLeaders. `topicPartitions: null` means all partitions. The response then leaves out the
+ * partitions that need no election.
+ */
 export const electLeadersHandler: Handler<'ElectLeaders'> = {
   by: 'controller',
   changesMetadata: true,
@@ -38,14 +41,19 @@ export const electLeadersHandler: Handler<'ElectLeaders'> = {
   }),
 };
 
-/** The controller in ZooKeeper mode logs each request, even if it elects nobody. The KRaft controller does not. */
+/**
+ * Runs the elections. In ZooKeeper mode, the controller's log file also shows failed elections and requests that elect
+ * nobody. The history has no records for these, so they are stored as a failure. The KRaft controller logs neither.
+ */
 function runAndStoreFailures(turn: Turn, request: ElectLeadersRequest): readonly ElectionResult[] {
   const firstOffset = turn.nextOffset();
   const results = runElections(turn, request);
   const partitions = results
     .filter(({ errorCode }) => ['PREFERRED_LEADER_NOT_AVAILABLE', 'ELIGIBLE_LEADERS_NOT_AVAILABLE'].includes(errorCode))
     .map(({ topic, partition }) => ({ topicId: turn.topic(topic)!.topicId, partitionId: partition }));
+  // True if at least one election succeeded, and so has added a record to the history.
   const isPartial = turn.nextOffset() > firstOffset;
+  // `holdsMetadata` is true with KRaft, and false with ZooKeeper.
   if (!turn.controller.quorum.holdsMetadata && (partitions.length > 0 || !isPartial))
     turn.storeFailure({ kind: 'election', electionType: request.electionType, partitions, isPartial }, firstOffset);
   return results;

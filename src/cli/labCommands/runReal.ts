@@ -59,10 +59,10 @@ export async function runReal(
       [...new Set(faults)].join(', '),
     ]);
   await requireConsent(context, file, commands, options);
-  const isQuiet = options.format === 'json';
-  const translate = isQuiet ? english : userTranslator(context);
+  const isJson = options.format === 'json';
+  const translate = isJson ? english : userTranslator(context);
   const printLine = (line: Phrase) => {
-    if (isQuiet) return;
+    if (isJson) return;
     context.out(translate(line));
     context.flush();
   };
@@ -70,9 +70,10 @@ export async function runReal(
     const home = kafkaHomeAt(options.kafkaHome);
     const cluster = await ClusterClient.connect(options.real);
     const mode = cluster.hasQuorum ? 'kraft' : 'zookeeper';
+    // The lab's front matter lists the profiles for which the lab has expected output ("answers").
     const profile = nearestProfile(lab.front.profiles, home.version, mode)!;
-    const name: Message = ['Kafka {0} with {1}', home.version, modeNames[mode]];
-    printLine(['{0} on {1}, against the answers for {2}', file, name, profile]);
+    const releaseAndMode: Message = ['Kafka {0} with {1}', home.version, modeNames[mode]];
+    printLine(['{0} on {1}, against the answers for {2}', file, releaseAndMode, profile]);
     const result = await runOnRealCluster(
       {
         cluster,
@@ -85,7 +86,7 @@ export async function runReal(
       lab,
       profile,
     );
-    if (isQuiet) printEnvelope(context.print, 'lab-run-real', { file, kafka: home.version, profile, ...result });
+    if (isJson) printEnvelope(context.print, 'lab-run-real', { file, kafka: home.version, profile, ...result });
     else await printResult(context, file, result);
     if (result.differences.length > 0)
       throw new CliRefusal(['{0} results differ from {1}', result.differences.length, file]);
@@ -104,6 +105,7 @@ async function injectFault(context: CliContext, command: string | undefined, fau
     return;
   }
   context.out(`   ${localized(context, ['Now {0}. Then press a key; q ends the lab.', userInstructions[fault](id)])}`);
+  // 'end' means q, Escape, Ctrl-C or Ctrl-D.
   if ((await context.nextKey()) === 'end')
     throw new RealClusterError(['The lab ended before this was done: {0} {1}', fault, id]);
 }
@@ -111,6 +113,7 @@ async function injectFault(context: CliContext, command: string | undefined, fau
 async function printResult(context: CliContext, file: string, result: RealRunResult): Promise<void> {
   const paint = await loadPaint(context.colour);
   for (const line of result.skipped) context.out(localized(context, ['skipped  {0}', line]));
+  // With an empty `profile`, no profile is printed.
   for (const difference of result.differences) showDifference(context, file, { profile: '', ...difference }, paint);
   const count: Message = ['{0} answers, {1} checks', result.answers, result.checks];
   if (result.differences.length === 0)

@@ -3,7 +3,7 @@ import type { AddEntry, EntryParser } from './entryParser';
 const lastColumn = 'CLIENT-ID';
 const usedColumns = ['GROUP', 'TOPIC', 'PARTITION', 'CURRENT-OFFSET', 'LOG-END-OFFSET', 'LAG'];
 
-/** The parsers for the tables of kafka-consumer-groups. They remember the columns of the current table. */
+/** The parsers for the tables of kafka-consumer-groups. Their `isFirstLine` also tracks the current table and row. */
 export interface GroupTable {
   /** Whether a line belongs to a table without offsets, such as the one of --members. */
   isInOtherTable(line: string): boolean;
@@ -16,7 +16,7 @@ export interface GroupTable {
 export function groupTable(): GroupTable {
   let columns: readonly string[] = [];
   let kind: 'none' | 'offsets' | 'other' = 'none';
-  /** The number of words in the current row so far. A wrapped row has fewer words than columns. */
+  /** The number of words in the current row so far. While words are missing, the next line may continue the row. */
   let wordCount = 0;
   const isHeading = (line: string) => /^\s*GROUP\s+[A-Z#-]+/.test(line);
   const heading: EntryParser = {
@@ -47,8 +47,9 @@ export function groupTable(): GroupTable {
       // The pattern matches the end of a wrapped heading.
       if (kind !== 'offsets' || /^\s*(?:[A-Z-]+\s+)*CLIENT-ID\s*$/.test(line)) return false;
       const count = wordsOf(line).length;
-      const isComplete = count >= columns.length - 1;
-      const isContinuation = !isComplete && wordCount < columns.length - 1;
+      // A whole row may lack the last column, because the client's id can be empty.
+      const isWholeRow = count >= columns.length - 1;
+      const isContinuation = !isWholeRow && wordCount < columns.length - 1;
       if (isContinuation) wordCount += count;
       else if (/^\s*\S+\s+\S+\s+\d/.test(line)) wordCount = count;
       else return false;

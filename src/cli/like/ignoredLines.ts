@@ -37,7 +37,7 @@ export function isIgnoredLine(line: string): boolean {
   return patterns.some((pattern) => pattern.test(line));
 }
 
-/** A terminal or an email may have wrapped a line of this length. */
+/** A line with at least this length may be the first part of a line that a terminal or an email has wrapped. */
 const minWrappedLength = 60;
 
 /** Whether an ignored line may continue on the next line. \, ` and ^ continue a line in sh, PowerShell and cmd. */

@@ -11,7 +11,7 @@ import { topicParser } from './topicParser';
 
 /** A text that the user saved. */
 export interface SavedText {
-  /** Its file, for messages. */
+  /** The name of the text's file, for messages. */
   readonly name: string;
   /** Lines end with `\n`. */
   readonly text: string;
@@ -19,7 +19,7 @@ export interface SavedText {
 
 const maxExcerptLength = 80;
 
-const escapeSequence = /\u001b\[[\d;?]*[A-Za-z]/g;
+const ansiEscapeSequence = /\u001b\[[\d;?]*[A-Za-z]/g;
 
 /**
  * Reads saved output of Kafka's tools, such as `kafka-topics --describe`.
@@ -45,7 +45,8 @@ interface PendingEntry {
 }
 
 function readText({ name, text }: SavedText, cluster: SavedCluster): void {
-  // Parses the tables of kafka-consumer-groups. An "other table" has no offsets (--members).
+  // `table` parses the tables of kafka-consumer-groups. Rows of tables without offsets, such as that of --members, are
+  // skipped (`isInOtherTable`).
   const table = groupTable();
   const parsers = [
     topicParser,
@@ -57,7 +58,8 @@ function readText({ name, text }: SavedText, cluster: SavedCluster): void {
   ];
   const locationOf = (line: number): Message => ['{0}, line {1}', name, line];
   let entry: PendingEntry | undefined;
-  const finish = () => {
+  // `parser.read` returns undefined if the lines are not a complete, valid entry.
+  const finishEntry = () => {
     if (!entry) return;
     const { parser, line, lines } = entry;
     entry = undefined;
@@ -69,20 +71,21 @@ function readText({ name, text }: SavedText, cluster: SavedCluster): void {
   let continuesIgnored = false;
   for (const [index, raw] of text.split('\n').entries()) {
     // An email quotes lines with ">".
-    const line = raw.replaceAll(escapeSequence, '').replace(/^> ?/, '');
-    // A line that begins no entry continues the current one. If that entry is complete, ignored lines end it instead.
+    const line = raw.replaceAll(ansiEscapeSequence, '').replace(/^> ?/, '');
+    // A line that does not begin an entry is appended to the current entry. There are two exceptions: an empty line
+    // always ends the entry, and an ignored line ends it if the entry is complete.
     const parser = parsers.find((each) => each.isFirstLine(line));
     if (parser) {
-      finish();
+      finishEntry();
       entry = { parser, line: index + 1, lines: [line] };
       continuesIgnored = false;
     } else if (line.trim() === '') {
-      finish();
+      finishEntry();
       table.end();
       continuesIgnored = false;
     } else if (entry && !entry.parser.read(entry.lines)) entry.lines.push(line);
     else if (isIgnoredLine(line)) {
-      finish();
+      finishEntry();
       continuesIgnored = mayContinue(line);
     } else if (entry) entry.lines.push(line);
     else if (!continuesIgnored && !table.isInOtherTable(line))
@@ -92,7 +95,7 @@ function readText({ name, text }: SavedText, cluster: SavedCluster): void {
         ['If the line is not output of a tool, delete it or begin it with #'],
       ]);
   }
-  finish();
+  finishEntry();
 }
 
 /** The error for an invalid entry. It shows the first line, or the extra line that follows a complete entry. */

@@ -34,9 +34,9 @@ type Fields = ReadonlyMap<string, string>;
 function readTopic(name: string, fields: Fields): AddEntry | undefined {
   const count = fields.get('PartitionCount') ?? '';
   const topicId = fields.get('TopicId');
-  const shownConfigs = parseConfigs(fields.get('Configs') ?? '');
+  const nonDefaultConfigs = parseConfigs(fields.get('Configs') ?? '');
   const isIdValid = topicId === undefined || /^[\w-]{22}$/.test(topicId);
-  if (!/^\d{1,9}$/.test(count) || !isIdValid || !shownConfigs) return undefined;
+  if (!/^\d{1,9}$/.test(count) || !isIdValid || !nonDefaultConfigs) return undefined;
   return ({ topics }, location) => {
     const isMarkedForDeletion = fields.get('MarkedForDeletion') === 'true';
     const partitions = new Map();
@@ -44,7 +44,7 @@ function readTopic(name: string, fields: Fields): AddEntry | undefined {
       location,
       topicId,
       partitionCount: Number(count),
-      nonDefaultConfigs: shownConfigs,
+      nonDefaultConfigs,
       isMarkedForDeletion,
       partitions,
     });
@@ -52,13 +52,14 @@ function readTopic(name: string, fields: Fields): AddEntry | undefined {
 }
 
 function readPartition(name: string, fields: Fields): AddEntry | undefined {
-  const number = fields.get('Partition')!;
+  const partitionText = fields.get('Partition')!;
   const leader = fields.get('Leader') ?? '';
+  // `idList` returns [] for a missing field, and undefined for a text that is not a list of broker ids.
   const lists = ['Replicas', 'Isr', 'Elr', 'LastKnownElr', 'AddingReplicas', 'RemovingReplicas'].map((each) =>
     idList(fields.get(each)),
   );
   const isComplete = fields.has('Replicas') && fields.has('Isr') && lists.every((list) => list !== undefined);
-  if (!/^\d{1,9}$/.test(number) || !/^(?:none|-1|\d{1,9})$/.test(leader) || !isComplete) return undefined;
+  if (!/^\d{1,9}$/.test(partitionText) || !/^(?:none|-1|\d{1,9})$/.test(leader) || !isComplete) return undefined;
   const [replicas, isr, elr, lastKnownElr, addingReplicas, removingReplicas] = lists as (readonly number[])[];
   const partition: SavedPartition = {
     replicas: replicas!,
@@ -70,8 +71,9 @@ function readPartition(name: string, fields: Fields): AddEntry | undefined {
     removingReplicas: removingReplicas!,
   };
   const isLeaderInIsr = partition.leader === noLeader || partition.isr.includes(partition.leader);
-  const areReplicas = [...partition.isr, ...partition.elr].every((id) => partition.replicas.includes(id));
-  if (!isLeaderInIsr || !areReplicas || new Set(partition.replicas).size < partition.replicas.length) return undefined;
+  const areIsrAndElrInReplicas = [...partition.isr, ...partition.elr].every((id) => partition.replicas.includes(id));
+  if (!isLeaderInIsr || !areIsrAndElrInReplicas || new Set(partition.replicas).size < partition.replicas.length)
+    return undefined;
   return (cluster, location) => {
     const savedTopic = cluster.topics.get(name);
     const topic = savedTopic ?? {
@@ -80,7 +82,7 @@ function readPartition(name: string, fields: Fields): AddEntry | undefined {
       partitions: new Map<number, SavedPartition>(),
     };
     if (!savedTopic) cluster.topics.set(name, topic);
-    topic.partitions.set(Number(number), partition);
+    topic.partitions.set(Number(partitionText), partition);
     const elrText = fields.get('Elr');
     // Releases print the Elr field differently. This helps to identify the release later.
     if (elrText !== undefined) cluster.printedElr = elrText === 'N/A' ? 'not-available' : 'shown';

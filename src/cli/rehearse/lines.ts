@@ -12,14 +12,18 @@ const maxRows = 60;
 /** The maximum number of partition ranges in one line. */
 const maxRanges = 8;
 
-/** Partitions of a topic with the same outage. In an `Outage`, a duration of null means that it has not ended. */
+/**
+ * Partitions of a topic with the same outage. In an `Outage`:
+ * - A duration of null means that the problem lasts until a broker returns.
+ * - `waitsForDead` means that a dead broker stays in the ISR, because no controller can remove it.
+ */
 type OutageGroup = readonly [Outage, ...Outage[]];
 
 /** What happens if brokers die: a summary, then a table that starts with the worst outage. */
 export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { brokers, hasController, outages } = loss;
   const { paint, translate } = canvas;
-  const { offline, belowMinIsr, waiting, interrupted, lostRecords } = countsOf(outages);
+  const { offline, belowMinIsr, waiting: withDeadBrokerInIsr, interrupted, lostRecords } = countsOf(outages);
   const ids = brokers.join(', ');
   const texts = [
     paint.heading(translate([brokers.length === 1 ? 'If broker {0} dies:' : 'If brokers {0} die:', ids])),
@@ -28,7 +32,7 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
       ? [paint.bad(translate(['{0} offline until a broker returns', countPhrase(offline, 'partition')]))]
       : []),
     ...(lostRecords > 0 ? [paint.bad(translate(['acknowledged records lost: {0}', lostRecords]))] : []),
-    ...uncleanTexts(outages, canvas),
+    ...uncleanElectionWarnings(outages, canvas),
     ...(belowMinIsr > 0
       ? [
           paint.bad(
@@ -39,12 +43,12 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
           ),
         ]
       : []),
-    ...(waiting > 0
+    ...(withDeadBrokerInIsr > 0
       ? [
           paint.bad(
             translate([
               '{0} with a dead broker in the ISR: writes with acks=all time out',
-              countPhrase(waiting, 'partition'),
+              countPhrase(withDeadBrokerInIsr, 'partition'),
             ]),
           ),
         ]
@@ -72,7 +76,7 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
 /** What is interrupted while the brokers restart one after another. */
 export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint, translate } = canvas;
-  const { restarts, waitedMs, startFirst, hasBetterOrder } = result;
+  const { restarts, waitedMs, startFirst: deadBrokerIds, hasBetterOrder } = result;
   if (waitedMs > 0)
     yield* wrapText(
       translate([
@@ -95,24 +99,24 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
         ),
         canvas,
       );
-  const behind = restarts.filter(({ staysBehind }) => staysBehind).map(({ broker }) => broker);
+  const outOfIsrIds = restarts.filter(({ staysBehind }) => staysBehind).map(({ broker }) => broker);
   const advice = [
-    ...(behind.length > 0
+    ...(outOfIsrIds.length > 0
       ? [
           paint.bad(
             translate([
               'These brokers do not return to all their ISRs after the restart: {0}. See: kafka-lab status',
-              behind.join(', '),
+              outOfIsrIds.join(', '),
             ]),
           ),
         ]
       : []),
-    ...uncleanTexts(
+    ...uncleanElectionWarnings(
       restarts.flatMap(({ outages }) => outages),
       canvas,
     ),
-    ...(startFirst.length > 0
-      ? [translate(['Partitions lack replicas on dead brokers. Start these first: {0}', startFirst.join(', ')])]
+    ...(deadBrokerIds.length > 0
+      ? [translate(['Partitions lack replicas on dead brokers. Start these first: {0}', deadBrokerIds.join(', ')])]
       : []),
     ...(hasBetterOrder
       ? [translate(['Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order'])]
@@ -148,7 +152,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   yield* limitedTable(head, rows, canvas, showAll);
 }
 
-/** Breaks a sentence into lines that fit the terminal. */
+/** Breaks a sentence into lines that fit the terminal's width (`columns`). Without a width, it stays one line. */
 export function wrapText(text: string, { columns }: Canvas): Iterable<string> {
   return columns === undefined ? [text] : wrapWords(text, columns);
 }
@@ -219,7 +223,7 @@ function problemText(group: OutageGroup, { paint, translate }: Canvas): string {
   return texts.length === 0 ? '-' : paint.bad(texts.map(translate).join(', '));
 }
 
-function uncleanTexts(outages: readonly Outage[], { paint, translate }: Canvas): readonly string[] {
+function uncleanElectionWarnings(outages: readonly Outage[], { paint, translate }: Canvas): readonly string[] {
   const { length } = outages.filter(({ hasUncleanElection, lostRecords }) => hasUncleanElection && lostRecords === 0);
   return length === 0
     ? []

@@ -38,7 +38,7 @@ export interface Transaction extends ProducerIdentity {
 
 /**
  * org.apache.kafka.clients.producer.KafkaProducer with its accumulator. Records wait in one batch for each partition. A
- * batch is sent when it is full or flushed.
+ * batch is sent when it is full, by `flush`, or by `poll`.
  */
 export class ProducerClient {
   private readonly openBatches = new Map<string, OpenBatch>();
@@ -61,12 +61,12 @@ export class ProducerClient {
       metadata,
       settings,
       () => this.ensureIdentity(),
-      () => (this.identity = this.identity && nextEpoch(this.identity)),
+      /* bumpEpoch */ () => (this.identity = this.identity && nextEpoch(this.identity)),
     );
     this.partitioner = new PartitionChooser(environment, settings);
   }
 
-  /** Creates a producer. Returns its construction error for invalid settings or a list without a usable address. */
+  /** Creates a producer. Returns the exception if the settings are invalid or no bootstrap address is usable. */
   static create(
     environment: ClientEnvironment,
     properties: Properties,
@@ -158,7 +158,7 @@ export class ProducerClient {
     };
   }
 
-  /** The next records belong to this transaction. */
+  /** The next records belong to this transaction. With a new producer epoch, sequence numbers start at 0 again. */
   useTransaction(transaction: Transaction, isNewEpoch: boolean): void {
     this.transaction = transaction;
     this.identity = transaction;
@@ -202,6 +202,7 @@ export class ProducerClient {
     const partition = this.partitioner.choose(record, partitions, isOpen);
     const partitionName = `${topic}-${partition}`;
     const open = this.openBatches.get(partitionName);
+    // `builder.add` returns false if the record does not fit into the batch.
     if (open?.builder.add(record.timestampMs ?? nowMs, key, value, headers)) {
       open.callbacks.push(callback);
       return;
@@ -209,7 +210,7 @@ export class ProducerClient {
     if (open) {
       this.sendBatch(partitionName, open);
       if (this.partitioner.isSticky(record)) {
-        this.partitioner.switchPartition(topic);
+        this.partitioner.switchPartition(topic); // The sticky partition changes when its batch is full.
         return this.add(record, partitions, callback);
       }
     }
@@ -223,6 +224,7 @@ export class ProducerClient {
     const addError = this.transaction?.addPartition(batch.topic, batch.partition);
     if (addError) return finishBatch(batch, () => addError);
     this.sender.add(batch);
+    // `count` is the number of unfinished batches. `finish` waits for all of them, and `run` does not wait.
     if (this.isBlocking || this.sender.count * this.settings.batchSize > this.settings.bufferMemory)
       this.sender.finish();
     else this.sender.run();

@@ -11,8 +11,8 @@ const msInHour = 3_600_000n;
 /**
  * `KafkaConfig.extractLogConfigMap`: the broker's defaults for its topics.
  * @param texts the broker's effective configurations
- * @returns the defaults by the name of the topic configuration. Topic configurations without a matching broker
- * configuration are left out.
+ * @returns the defaults by the name of the topic configuration. A topic configuration is left out if it has no matching
+ * broker configuration, or if its default is null.
  */
 export function topicDefaults(catalog: ConfigCatalog, texts: ConfigTexts): ConfigTexts {
   const valueOf = (name: string): ConfigValue => brokerValue(catalog, texts, name);
@@ -44,10 +44,12 @@ function topicDefault(
       return retentionMs(valueOf);
     case 'log.message.timestamp.before.max.ms':
     case 'log.message.timestamp.after.max.ms':
+      // Some releases use the older configuration while these two have their default, Long.MAX_VALUE.
       return rules.fallsBackToTimestampDifference && value === javaLongMax
         ? valueOf('log.message.timestamp.difference.max.ms')
         : value;
     case 'log.message.format.version':
+      // Releases with a `fixedMessageFormat` ignore the broker's value.
       if (rules.fixedMessageFormat !== undefined) return rules.fixedMessageFormat;
       if (validator?.kind !== 'kafkaVersion') return value;
       return findKafkaVersion(String(value), validator.versions) ?? String(value);

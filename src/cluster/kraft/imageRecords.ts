@@ -13,7 +13,7 @@ import type { MetadataRecord } from '../../protocol/metadataRecords';
 
 /**
  * The iteration order of a Java HashMap depends on its capacity. Kafka creates most maps of an image with the size that
- * they need, instead of the default capacity. An initial capacity of 1 gives the same order.
+ * they need, instead of the default capacity. A map that grows from a capacity of 1 has the same order.
  */
 const minCapacity = 1;
 /** From this version on, RegisterBrokerRecord lists the directories that accept no new replicas. */
@@ -21,8 +21,8 @@ const firstVersionWithCordonedDirs = 4;
 
 /**
  * Converts a MetadataImage to the records of a snapshot (MetadataImage.write), in the order of Kafka's hash maps. For
- * configuration types and SCRAM mechanisms, Kafka's order is random. We sort configurations by type and name, and
- * mechanisms by their first use.
+ * configuration types and SCRAM mechanisms, Kafka's order is random. We sort the resources of configurations by type
+ * and name. Mechanisms are in the order of their first use.
  */
 export function* imageRecords(image: MetadataImage, profile: Profile): Iterable<MetadataRecord> {
   const record = (type: string, fields: MessageFields): MetadataRecord => {
@@ -52,6 +52,7 @@ export function* imageRecords(image: MetadataImage, profile: Profile): Iterable<
   for (const { entity, values } of quotasOf(image))
     for (const key of javaHashMapOrder([...values.keys()], minCapacity))
       yield record('ClientQuotaRecord', { entity, key, value: values.get(key)!, remove: false });
+  // `nextProducerId` is -1 until the first block of ids is allocated. The record of a snapshot names no broker (-1).
   const { nextProducerId } = image;
   if (nextProducerId >= 0) yield record('ProducerIdsRecord', { brokerId: -1, brokerEpoch: -1, nextProducerId });
   for (const id of javaHashOrder([...image.acls.keys()], uuidHash))

@@ -26,5 +26,6 @@ export function orderedChildren(view: ClusterView, path: string): readonly strin
   let capacity = firstCapacity;
   while (maxChildren > capacity * loadFactor) capacity *= 2;
   const currentNames = new Set(children);
+  // The names in the order of creation come first. `javaHashMapOrder` ignores a name that is repeated in `children`.
   return javaHashMapOrder([...[...createdNames].filter((name) => currentNames.has(name)), ...children], capacity);
 }

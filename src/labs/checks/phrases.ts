@@ -27,7 +27,10 @@ function valuePhrase(value: Value, kind: ValueKind): Phrase {
   return state === undefined ? text : [state];
 }
 
-/** What a pattern expects, as the words after "should". */
+/**
+ * What a pattern expects, as the words after "should". The operator 'some' accepts any value that is not empty or 0.
+ * The kinds 'ids' and 'list' are both lists of broker ids. The order matters only in a 'list'.
+ */
 function expectation({ operator, values }: Pattern, kind: ValueKind): Phrase {
   if (operator === 'some') return kind === 'number' ? ['be at least {0}', 1] : ['not be none'];
   if (operator === 'none') return kind === 'number' ? ['be {0}', 0] : ['be none'];
@@ -50,6 +53,7 @@ const expectations = {
 /**
  * The message of a check: the actual value and, if the check fails, the expected value. `holds` is true if the check
  * passes.
+ * @param title names what was checked. It is the subject of the sentence
  */
 export function comparisonMessage(
   title: Phrase,

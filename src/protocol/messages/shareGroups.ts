@@ -1,6 +1,11 @@
 import { type Definitions, list, struct } from '../definition';
 
-// In a field type, '@1+' means since version 1, '?' means nullable, and '=-1' is the default (see ../definition.ts).
+// Marks after a field's type (see ../definition.ts):
+// - '@1+': the field exists since version 1. '@0': it exists only in version 0.
+// - '?': the field may be null. '?0': it may be null only in version 0.
+// - '=-1': the default value is -1.
+// `key` is the API key. `flexibleFrom` is the first version with the flexible encoding (KIP-482).
+
 /** Share groups (KIP-932). */
 export const shareGroupMessages = {
   ShareGroupHeartbeat: {

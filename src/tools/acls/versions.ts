@@ -5,6 +5,7 @@ import { defaultOptions, flag, text } from '../../parsing/joptOption';
 import { factsByRelease } from '../../profiles/releases';
 import { type AclOperation, type AclResourceType, aclOperations } from '../../protocol/security';
 
+// The arguments of `text` are the option's name, the placeholder in the usage text (or ''), and the description.
 // `required: false` means that the option may be given without its argument.
 const commonOptions = [
   ...defaultOptions,
@@ -62,10 +63,12 @@ export type OptionName = Option['name'];
 
 type Operations = Readonly<Partial<Record<AclResourceType, readonly AclOperation[]>>>;
 
-/**
- * Where the hash codes of one enum are in the sequence of jvm/identityHash: the position of the constant that is used
- * first, and the distance to the next one.
+/*
+ * The order of the tool's output depends on the hash codes of enum constants. The JVM takes each hash code from a fixed
+ * sequence (jvm/identityHash). The position in that sequence depends on how many objects got a hash code before.
  */
+
+/** The positions of one enum: the position of the constant that is used first, and the distance to the next one. */
 export type Positions = readonly [first: number, step: number];
 
 /** Properties of the command line that influence when the tool's JVM assigns hash codes. */
@@ -74,17 +77,13 @@ export interface HashingOptions {
   readonly resourceCount: number;
 }
 
-/**
- * The JVM takes the hash code of each enum constant from a fixed sequence (jvm/identityHash). The position in that
- * sequence depends on how many objects got a hash code before. The numbers in this file were measured with the real
- * tool (JDK 17, -XX:+UseSerialGC).
- */
+/** The positions of all enums. The numbers in this file were measured with the real tool (JDK 17, -XX:+UseSerialGC). */
 export interface HashPositions {
   /** The position of the resource type with the code 0. Add a type's code to get its position. */
   readonly resources: number;
   /** The position of the operation with the code 0. */
   readonly operations: number;
-  /** Positions of the permission types, which are first used when entries are merged. */
+  /** Positions of the permission types, which are first used when the tool merges the ACL entries of a resource. */
   readonly permissions: (options: HashingOptions) => Positions;
   /** Positions of the pattern types, which are first used when resources are listed. */
   readonly patterns: (options: HashingOptions) => Positions;
@@ -148,7 +147,7 @@ export interface AclsVersion {
   readonly skipsExistingAcls: boolean;
   /** Undefined if the positions were not measured. The entries then keep their order of creation. */
   readonly hashPositions: HashPositions | undefined;
-  /** The user must confirm a removal on a terminal. Earlier releases read the answer from standard input. */
+  /** The user must confirm a removal on a terminal. If false, the tool reads the answer from standard input. */
   readonly requiresTerminal: boolean;
 }
 

@@ -32,7 +32,7 @@ export function configResource(entityType: string, name: string): ConfigResource
   return { resourceType: knownTypes[entityType]!.resourceType, resourceName: name };
 }
 
-/** Checks a topic's name (Topic.validate). @throws Thrown */
+/** Checks a topic's name (Topic.validate). Does nothing for other entity types. @throws Thrown */
 export function requireTopicName(profile: Profile, entityType: string, name: string): void {
   const problem = entityType === 'topics' ? topicNameProblem(name, profile.messages.topicNameInvalid) : undefined;
   if (problem !== undefined)
@@ -55,6 +55,7 @@ export function resourceConfigs(
   const { resourceType } = resource;
   if (name !== '') requireTopicName(profile, entityType, name);
   const configs = futureGet(() => {
+    // The callback takes the result of the only resource. `getTimeoutMs` is the timeout of Java's Future.get.
     const described = describeConfigs(admin, [resource], ([first]) => first, { getTimeoutMs: describeTimeoutMs });
     throwIfFailed(described);
     return described?.configs ?? [];

@@ -31,7 +31,10 @@ export const consoleProducer: Tool = (context) =>
     fail,
   );
 
-/** Prints an exception; for joptsimple's, only the message. A java.lang.Error is not caught, so the JVM prints it. */
+/**
+ * Prints an exception. For an exception of joptsimple, it prints only the message. The real tool does not catch a
+ * java.lang.Error, so the JVM prints that.
+ */
 function fail(context: ToolContext, thrown: JavaException): number {
   if (thrown.exception.endsWith('Error')) return failInJvm(context, thrown);
   context.err(thrown.exception.startsWith('joptsimple.') ? String(thrown.message) : throwableText(thrown));
@@ -49,7 +52,8 @@ async function produce(context: ToolContext, options: ConsoleProducerOptions): P
   try {
     const exitCode = await sendLines(context, options, producer, input).finally(() => (context.isLongRunning = false));
     if (input.readError) throw new Thrown(readerException(context, input.readError));
-    // Closing the producer sends the remaining records. If the user stopped the tool, only a shutdown hook closes it.
+    // The real tool closes the producer, which sends the remaining records. After Ctrl-C (`exitCode` is defined), this
+    // happens only in releases that close the producer in a shutdown hook.
     if (exitCode === undefined || closesInShutdownHook) producer.flush();
     return exitCode ?? 0;
   } catch (error) {
@@ -102,7 +106,7 @@ async function sendLines(
 }
 
 /**
- * Sends the unsent records until more input arrives. Returns an exit code if the user stopped the tool.
+ * Waits for more input, and meanwhile sends the unsent records. Returns an exit code if the user stopped the tool.
  * @param usesLinger true if the user has set linger.ms. Otherwise batches are sent without that delay
  */
 async function waitForInput(
@@ -112,6 +116,7 @@ async function waitForInput(
   usesLinger: boolean,
 ): Promise<number | undefined> {
   const hasInput = () => input.peek() !== 'nothing';
+  // `pause` sleeps for the given real time, or until its callback returns true. After Ctrl-C it returns an exit code.
   let exitCode = await context.pause(context.isClockManual && !context.isTerminal ? quietPipeMs : 0, hasInput);
   while (exitCode === undefined && !hasInput()) {
     const isDone = pollOnce(context, producer, { usesLinger });

@@ -8,10 +8,9 @@ import type { LineEnds } from './table';
 
 const earlyActions = ['list', 'describe', 'delete', 'reset-offsets', 'delete-offsets'] as const;
 const laterActions = [...earlyActions, 'validate-regex'] as const;
-/** The actions of the tool. */
 export type ConsumerGroupsAction = (typeof laterActions)[number];
 
-/** Options of kafka-consumer-groups by release. */
+/** Options of kafka-consumer-groups by release. `timeout` has the name and the help texts of --timeout. */
 export const consumerGroupsOptions = byRelease({
   '2.8': [...commonOptions, long(...timeout, { defaultValue: 5000 })],
   '3.9': [...commonOptions, long(...timeout, { defaultValue: 5000 }), typeOption],
@@ -34,7 +33,7 @@ export const groupLevelActions = ['list', 'describe', 'delete', 'reset-offsets']
 /** Differences between releases in checking arguments. */
 export interface ConsumerGroupsRules {
   readonly actions: readonly ConsumerGroupsAction[];
-  /** The tool prints its usage text if it cannot parse an option's value before it creates the admin client. */
+  /** An invalid value of an option prints the usage text, if the tool reads it before it creates the admin client. */
   readonly exceptionsShowUsage: boolean;
   /** When the tool handles --help. 2.8 first checks the other options. */
   readonly helpOrder: 'before-checks' | 'after-checks';
@@ -42,6 +41,7 @@ export interface ConsumerGroupsRules {
   readonly optionOrder: <N extends OptionName>(names: readonly N[]) => readonly N[];
   /** Like `optionOrder`, for the options that set the target of a reset, such as --to-earliest. */
   readonly scenarioOrder: <N extends OptionName>(names: readonly N[]) => readonly N[];
+  /** Formats those options for the error about --reset-offsets without a target. */
   readonly scenarioSetText: (names: readonly string[]) => string;
   /** The options that the error about a missing --group lists. Some lists are wrong, as in the real tool. */
   readonly suggestedOptions: {
@@ -49,7 +49,7 @@ export interface ConsumerGroupsRules {
     readonly deleteOffsets: readonly OptionName[];
   };
   readonly dryRunWarning: string;
-  /** The valid values of --list --state. `types` has those of --list --type. */
+  /** `states` has the valid values of --list --state, and `types` (below) has the valid values of --list --type. */
   readonly states: readonly string[];
   readonly statesIgnoreCase: boolean;
   /** The tool has its own messages for a malformed "topic:partitions". 2.8 shows Java's exceptions. */
@@ -71,7 +71,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     scenarioOrder: scalaOptionOrder,
     scenarioSetText: (names) => `HashSet(${names.join(', ')})`,
     suggestedOptions: { describe: groupSelectionOptions, deleteOffsets: ['group', 'topic'] },
-    dryRunWarning: oldDryRunWarning(''),
+    dryRunWarning: oldDryRunWarning(/* after the first sentence */ ''),
     states: classicStates,
     statesIgnoreCase: false,
     validatesTopicArgument: false,
@@ -93,7 +93,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     actions: laterActions,
     suggestedOptions: { describe: groupSelectionOptions, deleteOffsets: ['group', 'topic'] },
     types: ['Classic', 'Consumer'],
-    dryRunWarning: oldDryRunWarning(' '),
+    dryRunWarning: oldDryRunWarning(/* after the first sentence */ ' '),
   },
   '4.3': {
     optionOrder: keepOrder,
@@ -104,6 +104,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
 
 /** Differences between releases in the tables and messages. */
 export interface OutputRules {
+  /** Where the tables of --describe have line ends. In all `LineEnds`, 'none' puts the rows on one line (a 3.9 bug). */
   readonly describeLineEnds: LineEnds;
   /** The order of partitions in --describe: by a Java hash map, or by topic and partition. */
   readonly describeOrder: 'by-hash' | 'by-name';
@@ -116,7 +117,7 @@ export interface OutputRules {
     readonly own: 'bare' | 'runtime';
     readonly future: 'execution' | 'runtime' | 'bare';
   };
-  /** What happens if a partition does not exist or has no leader. See `fetchOffsets` in ./describe.ts. */
+  /** For a missing or leaderless partition. 'check-first': --describe shows no offset, and --reset-offsets refuses. */
   readonly unavailablePartitions: 'fail-at-once' | 'time-out' | 'check-first';
   /** The tool warns if a partition has no record after the given date. */
   readonly warnsOfEmptyPartitions: boolean;
@@ -133,9 +134,8 @@ export interface OutputRules {
   readonly logger: string;
   /** The text between host:port and (id) of a coordinator. */
   readonly coordinatorSeparator: string;
-  /** The width of the column GROUP in the table of --describe --state. */
+  /** These two are the widths of the columns GROUP and STATE in the table of --describe --state. */
   readonly stateGroupWidth: 'same-as-coordinator' | 'fitted';
-  /** The width of the column STATE in that table. */
   readonly stateWidth: number;
   /** The text in that table for a group without an assignor. */
   readonly noAssignorText: string;

@@ -25,6 +25,7 @@ const commonOptions = [
   flag('verify-index-only', 'Check an index without printing it.'),
 ] as const;
 
+/** `required: false` means that the option may be given without its argument. */
 function decoderOptions(defaultValue: string) {
   return [
     text('key-decoder-class', '', 'Class that decodes keys.', { required: false, defaultValue }),
@@ -58,13 +59,13 @@ export interface DumpRules {
   readonly optionalOffsetText: (offset: number | undefined) => string;
   /** Producer snapshots show when each producer last wrote. */
   readonly printsLastTimestamp: boolean;
-  /** If the first record of a file does not have offset 0, the tool reports a gap before that record. */
+  /** If the first record of a file does not have offset 0, the tool reports a gap ("Non-consecutive offsets"). */
   readonly firstOffsetIsGap: boolean;
-  /** A file name without a suffix is reported as unknown. In the Scala tool it causes an exception. */
+  /** A file name without a suffix is reported as unknown. If false, such a name causes an exception. */
   readonly ignoresNamesWithoutSuffix: boolean;
   /** The package of the exceptions about indexes. */
   readonly storagePackage: 'kafka.log' | 'org.apache.kafka.storage.internals.log';
-  /** Gaps are listed in reverse order. */
+  /** The gaps between offsets are listed in reverse order. */
   readonly listsGapsInReverse: boolean;
   /** The heading for index entries whose offsets are not in the log. */
   readonly offsetsNotFoundText: (file: string) => string;
@@ -76,7 +77,7 @@ export interface DumpRules {
   readonly corruptionMessage: (error: CorruptBatchError) => string;
   /** The exception for a record without a key, which __consumer_offsets cannot have. */
   readonly missingKey: (offset: number) => JavaException;
-  /** Formats a record of __consumer_offsets. */
+  /** These two format the key and the value of a record of __consumer_offsets. */
   readonly groupKey: (record: GroupRecord) => string;
   readonly groupValue: (record: GroupRecord) => string;
   /** The format of a record of __transaction_state. 'strict-text' accepts only version 0 of keys and values. */
@@ -90,12 +91,14 @@ export interface DumpRules {
 /** The payload that is printed for a record without a value. */
 export const tombstoneText = '<DELETE>';
 
-/** Formats a key or a value as JSON. `field` is the JSON key for the version. A null value is a tombstone. */
+/** Formats a key or a value as JSON. `versioned` is null for a tombstone. */
 export function versionedJson(
   versioned: { readonly version: number; readonly data: object } | null,
-  field = 'version',
+  versionFieldName = 'version',
 ): string {
-  return versioned ? JSON.stringify({ [field]: String(versioned.version), data: versioned.data }) : tombstoneText;
+  return versioned
+    ? JSON.stringify({ [versionFieldName]: String(versioned.version), data: versioned.data })
+    : tombstoneText;
 }
 
 const offsetText = ({ offset, metadata }: CommittedOffset) =>
@@ -155,7 +158,7 @@ export const dumpRules = factsByRelease<DumpRules>({
     corruptionMessage: ({ message }) => message,
     missingKey: missingKey('offset topic'),
     groupKey: (record) => versionedJson(groupKey(record), 'type'),
-    groupValue: (record) => versionedJson(groupValue(record, /* format of members' bytes */ 'decoded')),
+    groupValue: (record) => versionedJson(groupValue(record, /* subscriptions and assignments */ 'decoded')),
   },
   '4.1': { printsLeaderChanges: true, missingKey: missingKey('the specified'), transactionFormat: 'json' },
   '4.3': {
@@ -176,6 +179,7 @@ interface DecoderClasses {
   readonly invalidClassException: (className: string) => JavaException;
 }
 
+/** The exception for a missing class, or for a class without the constructor that the decoders of 2.8 have. */
 function oldDecoderError(className: string): JavaException {
   return isWrongTypeClass(className)
     ? {

@@ -13,6 +13,7 @@ export type UpdateOptions = FeaturesOptions & { command: 'upgrade' | 'downgrade'
 /** The updates for upgrade, downgrade and disable (FeatureCommand.handleUpgradeOrDowngrade, handleDisable). */
 export function requestedUpdates(context: ToolContext, options: UpdateOptions): readonly FeatureUpdate[] {
   const { profile } = context;
+  // --metadata sets only metadata.version. --release-version also sets the other features to that release's defaults.
   const { command, metadata, releaseVersion } = options;
   const type: UpgradeType = command === 'upgrade' ? 'upgrade' : options.unsafe ? 'unsafe-downgrade' : 'safe-downgrade';
   if (releaseVersion !== undefined && (metadata !== undefined || options.features.length > 0))

@@ -13,8 +13,10 @@ const rolesKey = 'process.roles';
 const hint = 'Is this a valid controller configuration file?';
 
 /**
- * Reads the controller that add-controller adds. Its id and listeners come from its properties file, and its directory
- * id from meta.properties on its disk (MetadataQuorumCommand.getControllerId and similar methods). @throws ToolExit
+ * Reads the data of the new controller for `kafka-metadata-quorum add-controller`. The id and the listeners come from
+ * the controller's properties file. The directory id comes from meta.properties on its disk
+ * (MetadataQuorumCommand.getControllerId and similar methods).
+ * @throws ToolExit
  */
 export function readNewController(properties: ReadonlyMap<string, string>, disks: Disks): NewController {
   const id = properties.get('node.id');

@@ -44,17 +44,17 @@ async function run(context: ToolContext, { snapshot, command }: MetadataShellOpt
   if (!context.isTerminal) warnOfMissingTerminal(context);
   context.out('[ Kafka Metadata Shell ]');
   const shell = new MetadataShell(context, root, commands, context.columns);
-  const lines = context.isTerminal ? undefined : readInputLines(context);
+  const pipedLines = context.isTerminal ? undefined : readInputLines(context);
   while (!shell.hasExited) {
-    if (lines) context.write('>> ');
-    const line = lines ? lines.shift() : await context.readLine('>> ');
+    if (pipedLines) context.write('>> ');
+    const line = pipedLines ? pipedLines.shift() : await context.readLine('>> ');
     if (line === undefined) break;
     shell.runLine(line);
   }
   return 0;
 }
 
-/** Logs an error for each control record except LEADER_CHANGE (SnapshotFileReader). */
+/** Reads the file's batches. Logs an error for each control record except LEADER_CHANGE (SnapshotFileReader). */
 function readBatches(context: ToolContext, snapshot: string | undefined): readonly FileBatch[] {
   if (snapshot === undefined)
     throw new Thrown(runtimeException('You must specify either a raft manager or a snapshot file reader.'));
@@ -94,7 +94,7 @@ function warnOfMissingTerminal(context: ToolContext): void {
   );
 }
 
-/** Text after the last line end is ignored. */
+/** Reads all lines of standard input. Text after the last line end is ignored. */
 function readInputLines(context: ToolContext): string[] {
   const { bytes, readError } = readInput(context);
   if (readError)
