@@ -6,7 +6,11 @@ import { CorruptBatchError, decodeBatches, type RecordBatch } from '../protocol/
 /** From this version of Produce on, clients may use zstd (KIP-110). */
 const firstVersionWithZstd = 7;
 
-/** The batch for one partition. A request must have exactly one (ProduceRequest.validateRecords). */
+/**
+ * Decodes the batch for one partition, or returns the error code. A request must have exactly one batch for each
+ * partition (ProduceRequest.validateRecords).
+ * @param apiVersion the version of the Produce request. The default allows all codecs
+ */
 export function decodeSingleBatch(
   records: Uint8Array | null,
   apiVersion = firstVersionWithZstd,
@@ -42,6 +46,7 @@ export function producedBatch(batch: RecordBatch): ProducedBatch {
     producerEpoch,
     baseSequence,
     isTransactional,
+    // The batch has data. It is not a transaction's commit or abort marker.
     control: 'none',
     compression,
     records,

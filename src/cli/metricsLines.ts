@@ -6,7 +6,7 @@ import type { Canvas } from './overview/canvas';
 import { groupTable } from './overview/draw';
 import type { GroupOverview } from './overview/groups';
 
-/** The metrics as lines for a terminal: the unhealthy metrics, then a table of all metrics by node, then the groups. */
+/** The metrics as lines for a terminal: the unhealthy metrics, then all metrics by node, then the consumer groups. */
 export function* metricsLines(
   nodes: readonly NodeReadings[],
   groups: readonly GroupOverview[],
@@ -14,6 +14,7 @@ export function* metricsLines(
 ): Iterable<string> {
   const { paint, translate } = canvas;
   // Only running nodes have metrics. `process` is the state of a node's process, such as "killed".
+  // `translate` takes an array: an English text, then the values for {0} and {1}. A nested array is translated too.
   const downNodes = nodes.filter(({ metrics }) => metrics.length === 0);
   for (const { id, process } of downNodes)
     yield paint.bad(translate(['Node {0} does not answer. State of its process: {1}', id, [process]]));
@@ -38,7 +39,7 @@ export function* metricsLines(
   yield translate(['The JMX name of each metric: kafka-lab metrics --format json']);
 }
 
-/** A row for each metric that is not healthy on some node, the most urgent first. */
+/** A row for each metric that is not healthy on some node. The table `metrics` lists the most urgent metric first. */
 function problemRows(nodes: readonly NodeReadings[], { paint, translate }: Canvas): readonly (readonly string[])[] {
   return metrics.flatMap(({ name, description }) => {
     const values = nodes.flatMap(({ id, metrics: readings }) =>
@@ -50,13 +51,13 @@ function problemRows(nodes: readonly NodeReadings[], { paint, translate }: Canva
 
 /** Groups nodes that have the same metrics, such as all brokers or all KRaft controllers. */
 function nodesWithSameMetrics(nodes: readonly NodeReadings[]): Iterable<readonly NodeReadings[]> {
-  const groups = new Map<string, NodeReadings[]>();
+  const nodesByMetricNames = new Map<string, NodeReadings[]>();
   for (const node of nodes) {
     if (node.metrics.length === 0) continue;
     const names = node.metrics.map(({ name }) => name).join();
-    groups.set(names, [...(groups.get(names) ?? []), node]);
+    nodesByMetricNames.set(names, [...(nodesByMetricNames.get(names) ?? []), node]);
   }
-  return groups.values();
+  return nodesByMetricNames.values();
 }
 
 function valueTable(nodes: readonly NodeReadings[], { paint, translate, columns }: Canvas): Iterable<string> {

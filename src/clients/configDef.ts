@@ -91,7 +91,8 @@ export function checkPartitioner(properties: Properties): void {
 
 /**
  * The exception of `new KafkaProducer` or `new KafkaConsumer` if a setting such as interceptor.classes names a custom
- * Java class (AbstractConfig.getConfiguredInstances). The simulator cannot load such classes.
+ * Java class (AbstractConfig.getConfiguredInstances). The simulator cannot load such classes. Only the first class in
+ * each setting's list is checked.
  */
 export function missingClassError(properties: Properties, client: 'producer' | 'consumer'): JavaException | undefined {
   for (const setting of ['metric.reporters', 'interceptor.classes']) {

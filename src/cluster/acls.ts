@@ -15,7 +15,7 @@ export function entryOf({ principal, host, operation, permissionType }: AclEntry
   return { principal, host, operation, permissionType };
 }
 
-/** Adds an entry, unless it exists already (AclControlManager.createAcls, AclAuthorizer.createAcls). */
+/** Adds an ACL, unless it exists already (AclControlManager.createAcls, AclAuthorizer.createAcls). */
 export function addAcl(turn: Turn, { resourceType, resourceName, patternType, ...entry }: AclBinding): Failure {
   if (resourceName === '') return failure('INVALID_REQUEST', 'Invalid empty resource name');
   if (resourceType === 'CLUSTER' && resourceName !== 'kafka-cluster')
@@ -24,7 +24,7 @@ export function addAcl(turn: Turn, { resourceType, resourceName, patternType, ..
   const names = Object.keys(acl) as (keyof AclBinding)[];
   const exists = turn.acls().some((each) => names.every((name) => each[name] === acl[name]));
   // In KRaft mode (`holdsMetadata`), an ACL has a random id. In ZooKeeper it has none. There we use the offset in the
-  // history as the id, only to keep the order of the entries.
+  // history as the id, only to keep the order of the ACLs.
   const id = turn.controller.quorum.holdsMetadata
     ? randomUuid(() => turn.random.bytes(16), turn.profile.idsMayStartWithDash)
     : String(turn.nextOffset()).padStart(12, '0');
@@ -32,7 +32,7 @@ export function addAcl(turn: Turn, { resourceType, resourceName, patternType, ..
   return noError;
 }
 
-/** Removes all entries that match a filter, and returns them. */
+/** Removes all ACLs that match a filter, and returns them. */
 export function removeAcls(turn: Turn, filter: AclFilter): readonly AclBinding[] {
   const found = turn.acls().filter((acl) => matchesAcl(filter, acl));
   for (const { id, resourceType, resourceName, patternType } of found)
@@ -40,12 +40,15 @@ export function removeAcls(turn: Turn, filter: AclFilter): readonly AclBinding[]
   return found.map(({ id: _, ...acl }) => acl);
 }
 
-/** org.apache.kafka.common.acl.AclBindingFilter.matches */
+/** Whether a filter selects an ACL (AclBindingFilter.matches). Null and 'ANY' in the filter match every value. */
 export function matchesAcl(filter: AclFilter, acl: AclBinding): boolean {
   return matchesResource(filter, acl) && matchesEntry(filter, acl);
 }
 
-/** ResourcePatternFilter.matches: MATCH finds every pattern that covers a resource with this name. */
+/**
+ * Whether a filter selects an ACL's resource (ResourcePatternFilter.matches). The pattern type MATCH selects every ACL
+ * that applies to the filter's name: an ACL for the same name, for "*", or for a prefix of the name.
+ */
 function matchesResource(filter: AclFilter, { resourceType, resourceName, patternType }: AclResource): boolean {
   const { resourceTypeFilter, patternTypeFilter, resourceNameFilter: name } = filter;
   if (resourceTypeFilter !== 'ANY' && resourceTypeFilter !== resourceType) return false;

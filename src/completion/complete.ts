@@ -7,41 +7,41 @@ import type { HelpOption, ToolHelp } from './toolHelp';
 
 /** A partly typed command line. */
 export interface TypedLine {
-  /** The command and its words before the cursor's word. */
+  /** The words before the word at the cursor. The first one is the command's name. */
   readonly before: readonly string[];
-  /** The typed part of the cursor's word, or ''. */
+  /** The typed part of the word at the cursor, or ''. */
   readonly current: string;
 }
 
 /** Returns the possible words at the cursor, or 'files' if a file name belongs there. */
-export async function complete(line: TypedLine, context: CompletionSources): Promise<Completions> {
-  const completions = await allCompletions(line, context);
+export async function complete(line: TypedLine, sources: CompletionSources): Promise<Completions> {
+  const completions = await allCompletions(line, sources);
   return completions === 'files'
     ? completions
     : completions.filter(({ text }) => text.startsWith(line.current) && text !== line.current);
 }
 
-async function allCompletions({ before, current }: TypedLine, context: CompletionSources): Promise<Completions> {
+async function allCompletions({ before, current }: TypedLine, sources: CompletionSources): Promise<Completions> {
   const [first, ...rest] = before;
-  if (first === undefined) return candidatesOf(context.commands);
+  if (first === undefined) return candidatesOf(sources.commands);
   const command = [first.replace(/^.*\//, '').replace(/\.sh$/, '')];
-  let help = await context.help(command);
+  let help = await sources.help(command);
   const positionals: string[] = [];
   for (let index = 0; index < rest.length; index++) {
     const word = rest[index]!;
     const option = help.options.find(({ name }) => name === word);
     if (option?.takesValue && index === rest.length - 1)
-      return completeOptionValue(option, { before, current }, context);
+      return completeOptionValue(option, { before, current }, sources);
     if (option?.takesValue) index++;
     if (word.startsWith('-')) continue;
     if (help.commands.some(({ name }) => name === word)) {
       command.push(word);
-      help = await context.help(command);
+      help = await sources.help(command);
     } else positionals.push(word);
   }
   if (current.startsWith('-')) return helpCandidates(help.options);
   if (help.commands.length > 0) return helpCandidates(help.commands);
-  return completeCliArgument(command, { given: positionals, current }, context) ?? helpCandidates(help.options);
+  return completeCliArgument(command, { given: positionals, current }, sources) ?? helpCandidates(help.options);
 }
 
 const helpCandidates = (entries: ToolHelp['commands']): readonly Candidate[] =>
@@ -50,12 +50,12 @@ const helpCandidates = (entries: ToolHelp['commands']): readonly Candidate[] =>
 /** Options whose value is a file name. */
 const fileOption = /file$|^--properties$|^--(?:command|consumer|producer|admin|reader)[.-]config$|^--config$/;
 
-function completeOptionValue(option: HelpOption, line: TypedLine, context: CompletionSources): Completions {
+function completeOptionValue(option: HelpOption, line: TypedLine, sources: CompletionSources): Completions {
   const { name, choices } = option;
   if (choices.length > 0) return candidatesOf(choices);
   const [tool = ''] = line.before;
   const readValues = optionValues[name];
-  const values = readValues && context.read((view) => readValues(view, line));
+  const values = readValues && sources.read((view) => readValues(view, line));
   if (values !== undefined && values.length > 0) return values;
   // In kafka-topics, --config takes "name=value". In the other tools it takes a file.
   return fileOption.test(name) && !(name === '--config' && tool.includes('topics')) ? 'files' : [];
@@ -63,7 +63,7 @@ function completeOptionValue(option: HelpOption, line: TypedLine, context: Compl
 
 const optionValue = ({ before }: TypedLine, option: string): string => before[before.lastIndexOf(option) + 1] ?? '';
 
-/** The entity type of the command: the value of --entity-type, or the type of an option such as --topic. */
+/** The value of --entity-type, or the type that an option implies, such as 'topics' for --topic. Otherwise ''. */
 function entityType(line: TypedLine): string {
   const shortcutType = ['topic', 'broker', 'user', 'client', 'ip', 'group', 'client-metrics'].find((type) =>
     line.before.some((word) => word === `--${type}` || word === `--${type}-defaults`),
@@ -75,16 +75,16 @@ function entityType(line: TypedLine): string {
       : '';
 }
 
-type Source = (view: ClusterView, line: TypedLine) => readonly Candidate[];
+type ValueSource = (view: ClusterView, line: TypedLine) => readonly Candidate[];
 
-const topics: Source = (view, { current }) => liveValues.topics(view, current);
+const topics: ValueSource = (view, { current }) => liveValues.topics(view, current);
 const expectsAddresses = ({ before }: TypedLine) => !/log-dirs|reassign/.test(before[0] ?? '');
 
 /** Sources of option values, by option name. All tools share this table. */
-const optionValues: Readonly<Record<string, Source>> = {
+const optionValues: Readonly<Record<string, ValueSource>> = {
   '--bootstrap-server': (view) => liveValues.bootstrapServers(view),
   '--bootstrap-controller': (view) => liveValues.bootstrapControllers(view),
-  // In some tools --broker-list has addresses, in others ids.
+  // In kafka-log-dirs and kafka-reassign-partitions, --broker-list takes ids. In the other tools it takes addresses.
   '--broker-list': (view, line) =>
     expectsAddresses(line) ? liveValues.bootstrapServers(view) : completeList(line.current, liveValues.brokers(view)),
   '--topic': topics,

@@ -14,7 +14,10 @@ import { causeBroker, causeConfig } from './eventCauses';
 import { fullDiskEvents } from './fullDiskEvents';
 import { nextFetchMs } from './ticks';
 
-/** The timers (due events) that the cluster's current faults cause. */
+/**
+ * The timers (due events) that the cluster's current faults cause. In a timer's `cause`, `causeBroker` adds the broker
+ * that the timer is about, and `causeConfig` adds the setting that decides when it expires.
+ */
 export function faultEvents(view: ClusterView): readonly DueEvent[] {
   return view.faults().flatMap((fault) => [...(readFault(eventsByFault, fault, view) ?? [])]);
 }
@@ -28,6 +31,7 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
       ? view.nodes().flatMap(({ id }) => lagEvent(view, id))
       : [],
   'slow-follower': ({ broker }, view) => lagEvent(view, broker),
+  // The fault 'lose-ack' drops the response to the next write to a partition.
   'lose-ack': 'nothing',
   stepwise: (_, view) => stepEvent(view),
   'failed-dir': 'nothing',
@@ -66,6 +70,7 @@ function slowFetchEvent(view: ClusterView, id: number): readonly DueEvent[] {
   const run = (turn: Turn): void => {
     for (const { partition } of fetches.filter((each) => each.atMs === atMs)) {
       replicate(turn, partition);
+      // The brokers in `laggingFollowers` start to catch up when the turn ends, so that they can rejoin the ISR.
       for (const replica of partition.replicas)
         if (!partition.isr.includes(replica)) turn.laggingFollowers.add(replica);
     }

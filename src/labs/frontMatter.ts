@@ -20,7 +20,7 @@ export function splitFrontMatter(text: string): SplitFile {
 }
 
 interface Field<T> {
-  /** The valid values, as text for the error message. */
+  /** The valid values, as text for the error message: an English text, then the values for {0} and so on. */
   readonly expected: Message;
   /** Returns undefined if the value is not valid. */
   readonly read: (value: unknown) => T | undefined;
@@ -48,6 +48,7 @@ const textList = (value: unknown) =>
 const labId = (value: unknown) => (typeof value === 'string' && isLabId(value) ? value : undefined);
 const labIds = (value: unknown) => (Array.isArray(value) && value.every(labId) ? (value as string[]) : undefined);
 
+/** The last argument of `field` is the default value, or 'required'. */
 const fields: { readonly [Name in keyof FrontMatter]: Field<FrontMatter[Name]> } = {
   id: field(['lower-case letters, digits and -'], labId, 'required'),
   title: field(['a line of text'], nonEmptyText, 'required'),
@@ -64,10 +65,12 @@ const fields: { readonly [Name in keyof FrontMatter]: Field<FrontMatter[Name]> }
   ),
   brokers: field(['a whole number from 1 to {0}', 20], wholeNumber(1, 20), 3),
   controllers: field<number | undefined>(['a whole number from 1 to {0}', 9], wholeNumber(1, 9), undefined),
+  // True if every broker is also a KRaft controller.
   combined: field(['true or false'], (value) => (typeof value === 'boolean' ? value : undefined), false),
   seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
   config: field(['a map of configurations and values'], configMap, {}),
   variants: field(['a list of commands, or a list of such lists'], variantList, [[]]),
+  // The lab that comes before this one in the list of labs.
   follows: field<string | undefined>(['the id of a lab'], labId, undefined),
   requires: field(['a list of ids of labs'], labIds, []),
   teaches: field(
@@ -107,6 +110,7 @@ export function readFrontMatter(yaml: string): {
       problems: [{ line: 1, message: ['the front matter must be a map of names and values'] }],
     };
   const values: Record<string, unknown> = {};
+  // The index 0 in the front matter is line 2 of the file.
   const lineOfName = (name: string) =>
     Math.max(
       0,

@@ -10,12 +10,15 @@ export interface DeadEnd {
   readonly failedCheckResult: CheckResult;
 }
 
-/** The commands of a step's solution, in their order. `scenario` is the lab's profile and variant. */
+/**
+ * The commands that solve a step: those in the step's text (`parts`), then those in its section "Solution".
+ * `scenario` is the lab's profile and variant.
+ */
 export function solutionOf(step: Step, scenario: Scenario): readonly string[] {
   return commandsIn([...step.parts, ...(step.solution ?? [])], scenario);
 }
 
-/** All commands of a step, for a learner who follows the solution. */
+/** All commands of a step: those that run when the step begins (`setup`), then the solution. */
 export function stepCommands(step: Step, scenario: Scenario): readonly string[] {
   return [...step.setup, ...solutionOf(step, scenario)];
 }
@@ -42,7 +45,7 @@ export function failedCheck(sandbox: Sandbox, { checks }: Step): CheckResult | u
 }
 
 /**
- * Runs the solutions of steps on the sandbox's cluster, and returns the first one that fails.
+ * Runs the solutions of steps on the sandbox's cluster, and returns the first step with a failing check.
  * @param commandsFor returns the commands from the end of the previous step to the end of this one
  */
 export async function deadEndIn(
@@ -65,8 +68,8 @@ export async function runAndListChanges(sandbox: Sandbox, solution: readonly str
   for (const command of solution) {
     await sandbox.runSilently(command);
     const after = sandboxFingerprint(sandbox);
-    const writesFile = / > ?[\w.]/.test(command);
-    if (after !== before || writesFile) changes.push(command);
+    const redirectsToFile = / > ?[\w.]/.test(command);
+    if (after !== before || redirectsToFile) changes.push(command);
     before = after;
   }
   return changes;

@@ -15,7 +15,10 @@ export interface FetchStep {
   readonly after: ReplicaLog;
 }
 
-/** Finds the next fetch that changes a follower's state. The follower with the shortest log comes first. */
+/**
+ * Finds the next fetch that changes a follower's state. It takes the first partition that has such a fetch, and skips
+ * internal topics. In that partition, the follower with the shortest log fetches first.
+ */
 export function nextFetchStep(view: ClusterView): FetchStep | undefined {
   for (const partition of view.partitionsHoldingRecords()) {
     if (isInternalTopic(partition.topic) || !hasActiveLeader(view, partition)) continue;
@@ -26,6 +29,7 @@ export function nextFetchStep(view: ClusterView): FetchStep | undefined {
       .map((id) => logs.get(id) ?? emptyLog(id))
       .map((before) => ({ partition, before, after: fetchOnce(leader, before) }))
       .filter(({ before, after }) => !sameLog(before, after))
+      // `fetchedOffset` is the follower's end offset as the leader knows it from the last fetch.
       .sort(
         (a, b) =>
           a.before.endOffset - b.before.endOffset ||
@@ -37,7 +41,7 @@ export function nextFetchStep(view: ClusterView): FetchStep | undefined {
   return undefined;
 }
 
-/** Runs the next fetch. Returns undefined if all followers have all records and know the high watermark. */
+/** Runs the next fetch. Returns undefined if no follower can get new records or a new high watermark. */
 export function runFetchStep(turn: Turn): FetchStep | undefined {
   const step = nextFetchStep(turn);
   if (step) recordFetch(turn, step.partition, step.after);

@@ -2,8 +2,8 @@ import type { ClusterNode } from './cluster';
 import type { ClusterView } from './turn';
 
 /**
- * A broker's value of a configuration. The order is: dynamic for this broker, dynamic default, server.properties, the
- * release's default.
+ * A broker's value of a configuration. The first of these that exists is used: the dynamic value for this broker, the
+ * dynamic default for all brokers, the value in server.properties, the release's default. If none exists, it is ''.
  */
 export function brokerConfig(view: ClusterView, broker: ClusterNode | undefined, name: string): string {
   return (
@@ -26,6 +26,7 @@ export function brokerConfigMs(view: ClusterView, broker: ClusterNode | undefine
  */
 export function controllerConfig(view: ClusterView, name: string): string {
   const active = view.activeController();
+  // If no controller is active, use the value of the first node.
   return brokerConfig(view, view.node(active.id) ?? view.nodes()[0], name);
 }
 
@@ -45,8 +46,8 @@ export function minInsyncReplicas(view: ClusterView, topic: string, leader?: num
 }
 
 /**
- * The number of in-sync replicas that a leader requires for acks=all (Partition.effectiveMinIsr). Since KIP-966 it is
- * at most the number of replicas.
+ * The number of in-sync replicas that a leader requires for acks=all (Partition.effectiveMinIsr). Since KIP-966
+ * (`strictMinIsr`), it is at most the number of replicas.
  */
 export function requiredIsrSize(view: ClusterView, topic: string, leader: number, replicaCount: number): number {
   const configured = minInsyncReplicas(view, topic, leader);

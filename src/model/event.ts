@@ -61,14 +61,14 @@ export interface Events {
     translate?: Translator,
   ): readonly EventGroup[];
   /**
-   * Reads the groups in portions: returns those after a row of the table of events, as a map from cause id to groups.
-   * Pass 0 in the first call, and the returned `lastRow` in the next one.
+   * Reads only the groups that are new since the previous call, as a map from cause id to groups. `row` is the id of a
+   * row in the SQL table `event`. Pass 0 in the first call, and the returned `lastRow` in the next one.
    */
   groupedAfterRow(
     row: number,
     translate?: Translator,
   ): { readonly lastRow: number; readonly byCause: ReadonlyMap<number, readonly EventGroup[]> };
-  /** The last event of a node's process, or the node's creation. */
+  /** A node's last event of the kind 'node': the node was created, or its process changed, for example by a stop. */
   lastOfNode(node: number, beforeOffset?: number, translate?: Translator): ClusterEvent | undefined;
   /** The event of the topic itself, not of a partition, at an offset of the history. */
   ofTopicAt(topic: string, offset: number, translate?: Translator): ClusterEvent | undefined;

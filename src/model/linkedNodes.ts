@@ -20,6 +20,7 @@ export function unlinkedSinceMs(view: ClusterView, from: number, to: number): nu
 export function roundTripMs(view: Pick<ClusterView, 'delays'>, from: number | 'clients', to: number): number {
   let sumMs = 0;
   for (const { node, other, delayMs } of view.delays()) {
+    // A fault delays the link between `node` and `other`. `peer` is undefined if `node` is neither `from` nor `to`.
     const peer = node === from ? to : node === to ? from : undefined;
     if (peer !== undefined && (other === 'all' || other === peer)) sumMs += 2 * delayMs;
   }
@@ -35,10 +36,10 @@ export function isOpenToClients(view: ClusterView, nodeId: number): boolean {
 
 /**
  * Whether a broker and the partition's leader know the same leader epoch. They do not if one of them has missed the
- * last election.
+ * last election. `partition` must be the state that the leader knows.
  */
 export function knowsEpoch(view: ClusterView, partition: Partition, brokerId: number): boolean {
-  // Only a cut link can make a broker miss an election. `partition` is the state that the leader knows.
+  // Only a cut link can make a broker miss an election.
   if (view.cuts().length === 0) return true;
   const current = view.partitionById(partition.topicId, partition.partition);
   return current !== undefined && view.partitionKnownTo(brokerId, current)?.leaderEpoch === partition.leaderEpoch;
@@ -49,7 +50,10 @@ export function hasStaleMetadata(view: ClusterView, nodeId: number): boolean {
   return view.cuts().length > 0 && view.node(nodeId)?.metadataCutSinceMs !== undefined;
 }
 
-/** The partitions of a topic as a node knows them. It may have missed the latest elections. */
+/**
+ * The partitions of a topic as a node knows them. The node may have missed the latest elections. In the result, lists
+ * of brokers are texts such as "1,2,3".
+ */
 export function partitionsKnownTo(view: ClusterView, nodeId: number, topic: Topic): readonly PartitionTexts[] {
   const texts = view.partitionTexts(topic);
   if (!hasStaleMetadata(view, nodeId)) return texts;

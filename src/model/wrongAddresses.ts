@@ -4,16 +4,20 @@ import type { Cut, FaultOf } from './faults';
 import { isLinked } from './linkedNodes';
 import type { ClusterView } from './turn';
 
-/** The `metadataCutSinceMs` of a broker that has received no metadata from the controller since it started. */
+/**
+ * A broker's `metadataCutSinceMs` is the time since which it gets no metadata updates. This value means that the broker
+ * has received no metadata from the controller since it started.
+ */
 export const neverInformedMs = 0;
 
 /**
  * Converts a wrong advertised address into a Cut (a broken link). Both leave a broker with stale metadata, so the same
- * code handles them. The Cut goes from the broker to itself, so it blocks no connection directly.
+ * code handles them. The Cut goes from the broker to itself, so it blocks no connection directly. `isOutgoing`
+ * normally limits a Cut to the connections that `node` opens.
  *
  * `affectedPeer` says who cannot reach the broker:
  * - 'brokers': the other brokers.
- * - 'controller': the controller, since the broker started. So the broker has received no metadata.
+ * - 'controller': the controller. It has not reached the broker since the broker's start. The broker has no metadata.
  * - 'new-controller': a controller that was elected later. The broker keeps the metadata from the previous controller.
  */
 export function wrongAddressAsCut({
@@ -47,7 +51,11 @@ export function reachesBroker(view: ClusterView, from: number, to: number): bool
   return isLinked(view, from, to) && wrongAddressSinceMs(view, from, to) === undefined;
 }
 
-/** Adds the effects of wrong addresses to a broker in ZooKeeper mode. */
+/**
+ * Adds the effects of wrong addresses to a broker in ZooKeeper mode:
+ * - `controllerCutSinceMs`: the controller's address is wrong, so the broker's requests do not reach it.
+ * - `metadataCutSinceMs`: the broker's own address is wrong, so it gets no metadata updates.
+ */
 export function withWrongAddresses(node: ClusterNode, cuts: readonly Cut[], controllerId: number): ClusterNode {
   const cutFromController = cuts.find(
     ({ node: id, affectedPeer }) => id === node.id && affectedPeer && affectedPeer !== 'brokers',

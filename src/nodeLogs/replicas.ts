@@ -6,7 +6,9 @@ import type { LoggedCluster } from './loggedCluster';
 import { type LoggedNode, type LoggedPartition, type PartitionState, Replica, replicaLogOf } from './state';
 
 // What a broker logs about its replicas in both modes: kafka.cluster.Partition and the fetcher threads. A name such as
-// 'log-created' selects a passage, which is a group of log lines in fixtures/logs.
+// 'log-created' selects a passage, which is a group of log lines in fixtures/logs. The object after the name has
+// values for the passage's placeholders and conditions. `wouldLog` says whether a passage would write any line.
+// `getsDecisions` says whether a node receives the controller's metadata updates.
 
 /** Uuid.ZERO_UUID as text. It replaces the id of a directory that is not known. */
 const zeroUuid = 'A'.repeat(22);
@@ -79,8 +81,9 @@ export function isLeaderRequest(
   change: PartitionChangeRecord,
 ): boolean {
   if (change.isr === undefined || change.leader !== undefined) return false;
-  // With ZooKeeper, the controller raises the leader epoch when it changes the ISR. A leader does not.
+  // In ZooKeeper mode (no quorum), the controller raises the leader epoch when it changes the ISR. A leader does not.
   if (!cluster.hasQuorum) return change.leaderEpoch === before.leaderEpoch;
+  // `timerKind` is the kind of the timer that caused this change, if a timer did.
   const isCausedByLag = cluster.timerKind === 'stopped-fetching' || cluster.timerKind === 'fell-behind';
   return isCausedByLag || change.isr.some((id) => !before.isr.includes(id));
 }
@@ -99,6 +102,7 @@ export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition,
   const { state } = partition;
   const replica = cluster.nodes.get(before.leader)?.localReplicas.get(partition);
   if (!replica) return;
+  // The leader sends the change to the controller. `useChannel` logs it if the controller that it tries first is down.
   useChannel(cluster, replica.node, 'alter-partition');
   const dropped = before.isr.filter((id) => !state.isr.includes(id) && state.replicas.includes(id));
   const outOfSync = dropped.map((id) => ({
@@ -113,7 +117,8 @@ export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition,
 
 /**
  * A broker that is no longer the leader has written a record, and no follower fetches it. The broker asks the
- * controller to shrink the ISR, but gets no answer.
+ * controller to shrink the ISR, but gets no answer. `failedShrinkState` makes sure that this is logged only once for
+ * each state of the partition.
  */
 export function logFailedShrink(cluster: LoggedCluster, partition: LoggedPartition, leaderId: number): void {
   const replica = cluster.nodes.get(leaderId)?.localReplicas.get(partition);
@@ -175,6 +180,7 @@ function checkLastEpoch(cluster: LoggedCluster, replica: Replica, peer: LoggedNo
   if (replica.lastEpoch < 0 || (startOffset === endOffset && replica.lastEpochAsLeader < 0))
     cluster.writeForReplica(replica, 'truncates-to-watermark', values);
   else if (replica.lastEpochAsLeader > commonEpoch) cluster.writeForReplica(replica, 'truncates-nothing', values);
+  // The truncation removes an epoch without records from Kafka's epoch cache. -1 means that there is no such epoch.
   if (lineage.length > 0) replica.lastEpochAsLeader = -1;
 }
 
@@ -187,6 +193,7 @@ export function shutDownFetchers(cluster: LoggedCluster, node: LoggedNode, which
     const peer = cluster.nodes.get(leaderId);
     const isWaiting = peer && !peer.isDown && (!cluster.getsDecisions(peer) || cluster.isCut(node, peer));
     const isInterrupted = peer?.isRunning && node.memory.isShuttingDown;
+    // `isWaiting` and `isInterrupted` add lines about a cancelled fetch. `isEnding` gives the shutdown as its reason.
     const values = { peer: { id: leaderId }, isWaiting, isInterrupted, isEnding: true };
     cluster.write(node, 'fetcher-ends', values, fetchSessionValues(cluster, node, leaderId));
   }

@@ -6,7 +6,10 @@ import { byProfile } from './releases';
  */
 export type PrintedElr = 'absent' | 'not-available' | 'shown';
 
-/** Helps to identify the release that printed a saved output. Later profiles inherit the last listed value. */
+/**
+ * `kafka-lab init --like` uses this table to find out which release printed the output of a real cluster. A profile
+ * that is not listed inherits the value of an earlier profile.
+ */
 export const printedElr = byProfile<PrintedElr>({
   '2.8-zk': 'absent',
   '3.9-zk': 'not-available',

@@ -23,11 +23,11 @@ export interface RecordBatch {
   readonly producerEpoch: number;
   readonly baseSequence: number;
   readonly recordCount: number;
-  /** If set, compaction keeps the tombstones until then (KIP-534). The header stores it as the base timestamp. */
+  /** Compaction keeps the batch's tombstones until this time (KIP-534). The header stores it as the base timestamp. */
   readonly deleteHorizonMs?: number | null;
   /** The encoded records, after compression. */
   readonly records: Uint8Array;
-  /** CRC-32C from the attributes to the end, as the header has it. */
+  /** The CRC-32C that is stored in the header. It covers the bytes from the attributes to the end of the batch. */
   readonly checksum: number;
 }
 
@@ -47,6 +47,7 @@ export class CorruptBatchError extends Error {
   }
 }
 
+/** The version of the message format. Kafka calls it the magic byte. */
 const magic = 2;
 const compressionMask = 0x07;
 /** The bit in a batch's attributes for timestamps that the leader set. */
@@ -57,7 +58,7 @@ const deleteHorizonFlag = 0x40;
 
 /**
  * The byte positions of a batch's fields. The checksum covers the bytes from `attributes` to the end of the batch. The
- * field `length` counts the bytes from `leaderEpoch` to the end.
+ * field `length` counts the bytes from `leaderEpoch` to the end. The base offset is at position 0.
  */
 const fieldAt = {
   length: 8,
@@ -157,6 +158,7 @@ export function* decodeBatches(data: Uint8Array, checksCrcs = true): Iterable<Re
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.length);
   for (let start = 0; start + batchOverheadBytes <= bytes.length; ) {
     const size = fieldAt.leaderEpoch + bytes.readInt32BE(start + fieldAt.length);
+    // The 14 in Kafka's message is the smallest size of a record in the oldest message format, v0.
     if (size < batchOverheadBytes)
       throw new CorruptBatchError(
         `Record size ${size - fieldAt.leaderEpoch} is less than the minimum record overhead (14)`,

@@ -1,13 +1,15 @@
 // An image is the state of a table row before a record changed it. BeforeImages stores images as JSON arrays, and undo
-// restores them with RowRestorer. The first item of each array is its kind.
+// restores them with RowRestorer. The first item of each array is its kind. `topic` is a topic's integer key in the
+// tables.
 
 /** A column's value in JSON. */
 export type ColumnValue = string | number | null;
 /** 'row': the values of an old row. 'none': the primary key of a row that did not exist. */
 export type RowImage = readonly ['row' | 'none', table: string, ...values: ColumnValue[]];
 /**
- * The old values of a changed partition: its leader, partition and controller epochs, then one value for each letter.
- * A letter names a column, such as "i" for `isr`. The format is short, as one command may change 100,000 partitions.
+ * The old values of a changed partition. `letters` has one letter for each changed column, such as "i" for `isr`.
+ * `values` has the leader epoch, the partition epoch and the controller epoch, then one value for each letter. The
+ * format is short, because one command may change 100,000 partitions.
  */
 export type PartitionImage = readonly [
   'p',

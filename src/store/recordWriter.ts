@@ -1,7 +1,7 @@
 import type { ClusterRecord } from '../model/records';
 import type { Statements } from './connection';
 
-/** How many rows one statement adds. A call of SQLite takes as long as adding a row, so fewer calls are faster. */
+/** How many rows one statement adds. The overhead of one call to SQLite is as large as the work for one row. */
 const rowsPerInsert = 20;
 const columnCount = 5;
 const insertOne = 'INSERT INTO record (offset, time_ms, type, data, cause) VALUES (?, ?, ?, ?, ?)';

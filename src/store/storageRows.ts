@@ -1,8 +1,11 @@
 import type { RecordReaders } from '../model/records';
-import { inDir, lostDirs } from './disksView';
+import { inDir as brokerAndDirCondition, lostDirs } from './disksView';
 import type { StateView } from './stateView';
 
-/** The functions that apply records about log directories and voters to the tables. */
+/**
+ * The functions that apply records about log directories and voters to the tables.
+ * @param topicKey returns the integer by which the tables refer to a topic
+ */
 export function storageReaders(
   getView: () => StateView,
   topicKey: (topicId: string) => number,
@@ -39,14 +42,14 @@ export function storageReaders(
       view.logCache.clear();
       // Without `dir`, the broker has lost all its directories.
       if (dir === undefined) view.sql('DELETE FROM log WHERE broker = ?').run(brokerId);
-      else view.sql(`DELETE FROM log WHERE ${inDir}`).run(brokerId, dir);
+      else view.sql(`DELETE FROM log WHERE ${brokerAndDirCondition}`).run(brokerId, dir);
       view.sql('DELETE FROM replica_dir WHERE broker = ? AND dir = coalesce(?, dir)').run(brokerId, dir ?? null);
-      // The JSON value null marks a directory that needs `kafka-storage format`.
+      // With `unformatted`, the new disks need `kafka-storage format`. The JSON value null marks such a directory.
       const formatSql = unformatted
         ? "INSERT OR REPLACE INTO formatted_dir (path, data) VALUES (?, 'null')"
         : 'DELETE FROM formatted_dir WHERE path = ?';
       for (const path of lostDirs(view.node(brokerId)!, dir)) view.sql(formatSql).run(path);
-      // The mark of a clean shutdown was on the lost disk.
+      // The file that proves a clean shutdown was on the lost disks. So the last shutdown now counts as unclean.
       if (dir === undefined) view.sql('UPDATE node SET unclean_shutdown = 1 WHERE id = ?').run(brokerId);
       view.invalidateNode(brokerId);
     },

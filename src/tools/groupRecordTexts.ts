@@ -37,11 +37,11 @@ export function groupKey(record: GroupRecord): { readonly version: number; reado
 /** The value of a record in __consumer_offsets, with the version of its schema. Null for a tombstone. */
 export function groupValue(
   record: GroupRecord,
-  bytes: BytesFormat,
+  bytesFormat: BytesFormat,
 ): { readonly version: number; readonly data: object } | null {
   if (record.value === null) return null;
   // The schema's version is not in `record`. Use the version that Kafka's coordinator writes for these fields.
-  if (record.kind === 'group') return { version: 3, data: groupData(record.value, bytes) };
+  if (record.kind === 'group') return { version: 3, data: groupData(record.value, bytesFormat) };
   if (record.kind !== 'offset') return { version: 0, data: withBase64(record.value) };
   const { offset, metadata, commitTimestampMs: commitTimestamp, expireTimestampMs: expireTimestamp } = record.value;
   if (expireTimestamp !== undefined)
@@ -69,7 +69,7 @@ function offsetData({ offset, leaderEpoch, metadata, commitTimestampMs, topicId 
   };
 }
 
-function groupData(group: GroupMetadataValue, bytes: BytesFormat): object {
+function groupData(group: GroupMetadataValue, bytesFormat: BytesFormat): object {
   const { protocolType, generation, protocol, leader, stateTimestampMs, members } = group;
   return {
     protocolType,
@@ -84,16 +84,20 @@ function groupData(group: GroupMetadataValue, bytes: BytesFormat): object {
       clientHost: member.clientHost,
       rebalanceTimeout: member.rebalanceTimeoutMs,
       sessionTimeout: member.sessionTimeoutMs,
-      subscription: formatBytes(member.subscription, bytes, subscriptionData),
-      assignment: formatBytes(member.assignment, bytes, assignmentData),
+      subscription: formatBytes(member.subscription, bytesFormat, subscriptionData),
+      assignment: formatBytes(member.assignment, bytesFormat, assignmentData),
     })),
   };
 }
 
 /** Bytes that cannot be decoded stay base64. */
-function formatBytes(value: Uint8Array, bytes: BytesFormat, read: (value: Uint8Array) => object): object | string {
+function formatBytes(
+  value: Uint8Array,
+  bytesFormat: BytesFormat,
+  read: (value: Uint8Array) => object,
+): object | string {
   const base64 = () => Buffer.from(value).toString('base64');
-  if (bytes === 'base64') return base64();
+  if (bytesFormat === 'base64') return base64();
   try {
     return read(value);
   } catch (error) {
@@ -125,7 +129,7 @@ function byTopic(partitions: readonly TopicPartition[]): readonly object[] {
 }
 
 /**
- * A group's record in kafka-dump-log of 2.8, with each member's partitions
+ * The text that kafka-dump-log of 2.8 prints for a group's record, with each member's partitions
  * (GroupMetadataManager.formatRecordKeyAndValue).
  */
 export function scalaDumpLogGroupText({ protocolType, protocol, generation, members }: GroupMetadataValue): string {
@@ -141,7 +145,7 @@ export function scalaDumpLogGroupText({ protocolType, protocol, generation, memb
   });
 }
 
-/** A group in GroupMetadataMessageFormatter of 2.8, which prints the coordinator's Scala objects. */
+/** The text that GroupMetadataMessageFormatter of 2.8 prints for a group: the coordinator's Scala objects. */
 export function scalaFormatterGroupText(group: string, value: GroupMetadataValue | null): string {
   if (!value) return `${group}::NULL`;
   const option = (text: string | null) => (text === null ? 'None' : `Some(${text})`);

@@ -62,16 +62,16 @@ export class LineSplitter {
   *add(chunk: Uint8Array): Iterable<Uint8Array> {
     let at = this.skipsLineFeed && chunk[0] === lineFeed ? 1 : 0;
     if (chunk.length > 0) this.skipsLineFeed = false;
-    const hasReturns = chunk.includes(carriageReturn);
+    const hasCarriageReturn = chunk.includes(carriageReturn);
     while (at < chunk.length) {
       let end = chunk.indexOf(lineFeed, at);
-      const carriage = hasReturns ? chunk.indexOf(carriageReturn, at) : -1;
-      const isReturn = carriage !== -1 && (end === -1 || carriage < end);
-      if (isReturn) end = carriage;
+      const carriageReturnAt = hasCarriageReturn ? chunk.indexOf(carriageReturn, at) : -1;
+      const endsAtCarriageReturn = carriageReturnAt !== -1 && (end === -1 || carriageReturnAt < end);
+      if (endsAtCarriageReturn) end = carriageReturnAt;
       this.append(chunk.subarray(at, end === -1 ? undefined : end));
       if (end === -1) return;
-      at = end + (isReturn && chunk[end + 1] === lineFeed ? 2 : 1);
-      this.skipsLineFeed = isReturn && end + 1 === chunk.length;
+      at = end + (endsAtCarriageReturn && chunk[end + 1] === lineFeed ? 2 : 1);
+      this.skipsLineFeed = endsAtCarriageReturn && end + 1 === chunk.length;
       yield this.finishLine();
     }
   }

@@ -5,8 +5,8 @@ import { adminExceptions, type ToolProfile } from '../parsing/toolVersion';
 import type { Failure } from '../protocol/errors';
 
 /**
- * The phase in which a tool throws an exception: while it reads its options, or while it runs its command. Most of
- * Kafka's tools catch only the exceptions of the command.
+ * The phase in which a tool throws an exception. 'options' is everything before the command, such as reading the
+ * options or creating the client. Most of Kafka's tools catch only the exceptions of the command.
  */
 export type ThrownIn = 'options' | 'command';
 

@@ -38,12 +38,14 @@ export function checkRequest(message: Message, context: RequestContext): PartlyR
   const isForwarded = /^(Create|Delete|Elect|Alter|Incremental)/.test(message.name);
   const { requestRules } = isForwarded ? controllerProfile(context.view) : context.view.profile;
   for (const { field, refuses, releases, error, message: template } of checks) {
+    // `releases` lists the rule sets that have this check: 'zk-2', 'zk-3' (2.x and 3.x with ZooKeeper) or 'kraft'.
     if (!releases.includes(requestRules)) continue;
     const path = field.split('.');
     for (const current of elementContexts(path, { ...context, element: request, siblings: [], parent: request })) {
       if (failures.has(current.element)) continue;
       for (const value of valuesOf(path, current)) {
-        // Everything except false means refused (see `Condition`).
+        // `refuses` returns false for a valid value. Otherwise it returns true, a text for {value} in the message, or
+        // an object with more fields for the response.
         const outcome = refuses(value, current);
         if (outcome === false) continue;
         const valueText = typeof outcome === 'string' ? outcome : String(value);
@@ -103,19 +105,19 @@ function withoutRefused(
 
 /**
  * Merges the refused elements into the response, in the order of the request.
- * @param response the fields of the response's schema at this level
- * @param request the fields of the request's schema at this level
+ * @param responseFields the fields of the response's schema at this level
+ * @param requestFields the fields of the request's schema at this level
  * @param answered the handler's response for the accepted elements
  * @param refused the response for the refused elements
  */
 function mergeRefused(
-  response: readonly Field[],
-  request: readonly Field[],
+  responseFields: readonly Field[],
+  requestFields: readonly Field[],
   requestPart: MessageData,
   answered: MessageData,
   refused: MessageData,
 ): MessageData {
-  const lists = matchingLists(response, request);
+  const lists = matchingLists(responseFields, requestFields);
   if (!lists || refused[lists.responseList.name] === undefined) return { ...answered, ...refused };
   const { responseList, requestList } = lists;
   const parts = [...((answered[responseList.name] ?? []) as Iterable<MessageData>)];
@@ -146,6 +148,7 @@ const identityFields = [
   'partition',
 ];
 
+/** Whether two elements are about the same topic, partition or resource. Only fields that both have are compared. */
 function isSame(a: MessageData, b: MessageData): boolean {
   return identityFields.every((name) => a[name] === undefined || b[name] === undefined || a[name] === b[name]);
 }

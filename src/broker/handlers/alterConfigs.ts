@@ -18,11 +18,14 @@ type Changes = ReadonlyMap<string, string | null>;
 
 interface ConfigResource {
   readonly type: ConfigResourceType;
-  /** A broker id, '' for the default of all brokers, or a topic's or group's name. */
+  /** A broker id, '' for the default of all brokers, or the name of a topic, group or client metrics subscription. */
   readonly name: string;
 }
 
-/** IncrementalAlterConfigs: the active controller sets, removes, appends to or subtracts from single configurations. */
+/**
+ * IncrementalAlterConfigs: the active controller sets, removes, appends to or subtracts from single configurations.
+ * Because of `changesMetadata`, a quorum leader without a majority refuses the request.
+ */
 export const incrementalAlterConfigsHandler: Handler<'IncrementalAlterConfigs'> = {
   by: 'controller',
   changesMetadata: true,
@@ -116,6 +119,7 @@ function alter(turn: Turn, resource: ConfigResource, changes: Changes, validateO
 }
 
 function validateChanges(turn: Turn, { type, name }: ConfigResource, changes: Changes): Failure | undefined {
+  // The catalog has the release's definitions of all configurations. "Texts" are unparsed values by configuration name.
   const catalog = catalogOf(turn);
   if (type === 'topic') {
     const topic = turn.topic(name);

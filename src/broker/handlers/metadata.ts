@@ -11,7 +11,10 @@ import { announcedTopics } from '../announcedTopics';
 import type { Handler } from '../handler';
 import { type OfflineReplicas, offlineReplicas } from '../offlineReplicas';
 
-/** Metadata: live brokers, the controller's id, and the topics that brokers know. */
+/**
+ * Metadata: live brokers, the controller's id, and the topics that brokers know. `metadataForListener` sets the
+ * addresses that the brokers advertise for the connection's listener.
+ */
 export const metadataHandler: Handler<'Metadata'> = {
   by: 'receiving-node-read-only',
   answer: (view, request, { connection }) =>
@@ -35,7 +38,7 @@ function respond(
   { topics }: MetadataRequest,
   missingTopicError: (name: string) => ErrorCode,
 ): MetadataResponse {
-  const offline = offlineReplicas(view);
+  const offlineAmong = offlineReplicas(view);
   return {
     clusterId: view.clusterId,
     controllerId: view.activeController().id,
@@ -44,13 +47,14 @@ function respond(
       .nodes()
       .filter((node) => isBroker(node) && (isAlive(node) || (node.id === nodeId && hasStaleMetadata(view, nodeId))))
       .map(({ id, host, port, rack }) => ({ nodeId: id, host, port, rack })),
+    // In the request, null means all topics.
     topics:
       topics === null
-        ? describeAllTopics(view, nodeId, offline)
+        ? describeAllTopics(view, nodeId, offlineAmong)
         : [...new Set(topics.map(({ name }) => name))].map((name) => {
             const topic = view.topic(name ?? '');
             if (topic && !topic.deleting && knowsTopic(view, nodeId, topic))
-              return describe(view, nodeId, topic, offline);
+              return describe(view, nodeId, topic, offlineAmong);
             return { errorCode: missingTopicError(name ?? ''), name, partitions: [] };
           }),
   };
@@ -59,14 +63,20 @@ function respond(
 function* describeAllTopics(
   view: ClusterView,
   nodeId: number,
-  offline: OfflineReplicas,
+  offlineAmong: OfflineReplicas,
 ): Iterable<MetadataResponseTopic> {
+  // A topic is announced when the controller has sent at least one of its partitions to the brokers.
   for (const topic of announcedTopics(view))
-    if (knowsTopic(view, nodeId, topic)) yield describe(view, nodeId, topic, offline);
+    if (knowsTopic(view, nodeId, topic)) yield describe(view, nodeId, topic, offlineAmong);
 }
 
 /** `partitions` is a lazy getter, because most clients only need the names. */
-function describe(view: ClusterView, nodeId: number, topic: Topic, offline: OfflineReplicas): MetadataResponseTopic {
+function describe(
+  view: ClusterView,
+  nodeId: number,
+  topic: Topic,
+  offlineAmong: OfflineReplicas,
+): MetadataResponseTopic {
   return {
     errorCode: 'NONE',
     name: topic.name,
@@ -80,7 +90,7 @@ function describe(view: ClusterView, nodeId: number, topic: Topic, offline: Offl
         leaderEpoch,
         replicaNodes: replicas,
         isrNodes: isr,
-        offlineReplicas: offline(replicas),
+        offlineReplicas: offlineAmong(replicas),
       }));
     },
   };

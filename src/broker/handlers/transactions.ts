@@ -16,19 +16,20 @@ import type { TopicPartition } from '../../protocol/topicPartition';
 import type { Handler } from '../handler';
 import { errorForVersion, errorOf, respondTo, respondToAll } from '../transactionAnswers';
 
-// In these handlers, `respondTo` and `respondToAll` delay the response until the change is replicated.
+// In these handlers, `respondTo` and `respondToAll` delay the response until the change is replicated. They take
+// an `Answer<T>`, which is a T, a failure, or a result that is still pending.
 
 /** From these versions on, clients support transaction version 2 (KIP-890). */
 const firstVersionWithTxnV2 = { AddPartitionsToTxn: 4, EndTxn: 5 } as const;
-/** From this version on, clients know the error PRODUCER_FENCED. */
+/** From this version on, clients know the error PRODUCER_FENCED. Older clients get INVALID_PRODUCER_EPOCH instead. */
 const firstVersionWithFenced = 2;
 
 /** AddPartitionsToTxn: the coordinator adds either all partitions to a transaction or none. */
 export const addPartitionsToTxnHandler: Handler<'AddPartitionsToTxn'> = {
   by: 'receiving-node',
   answer: (turn, { transactions }, { connection, header }) => {
-    const version = header.apiVersion >= firstVersionWithTxnV2.AddPartitionsToTxn ? transactionVersion(turn) : 0;
-    const answers = transactions.map((transaction) => add(turn, connection.nodeId, transaction, version));
+    const txnVersion = header.apiVersion >= firstVersionWithTxnV2.AddPartitionsToTxn ? transactionVersion(turn) : 0;
+    const answers = transactions.map((transaction) => add(turn, connection.nodeId, transaction, txnVersion));
     return respondToAll<'AddPartitionsToTxn', readonly ErrorCode[]>(answers, (outcomes) => ({
       errorCode: 'NONE',
       resultsByTransaction: transactions.map((transaction, index) => {
@@ -96,15 +97,15 @@ export const addOffsetsToTxnHandler: Handler<'AddOffsetsToTxn'> = {
 export const endTxnHandler: Handler<'EndTxn'> = {
   by: 'receiving-node',
   answer: (turn, { transactionalId, producerId, producerEpoch, committed }, { connection, header }) => {
-    const version = header.apiVersion >= firstVersionWithTxnV2.EndTxn ? transactionVersion(turn) : 0;
+    const txnVersion = header.apiVersion >= firstVersionWithTxnV2.EndTxn ? transactionVersion(turn) : 0;
     const producer = { producerId, producerEpoch };
     const outcome = committed ? 'commit' : 'abort';
-    const ended = endTransaction(turn, connection.nodeId, transactionalId, producer, outcome, version);
+    const ended = endTransaction(turn, connection.nodeId, transactionalId, producer, outcome, txnVersion);
     return respondTo(ended, (answer) => {
       if ('errorCode' in answer)
         return { errorCode: errorForVersion(answer.errorCode, header.apiVersion, firstVersionWithFenced) };
       // From transaction version 2 on, the response has the producer id and epoch for the next transaction.
-      return { errorCode: 'NONE', ...(version >= 2 && answer) };
+      return { errorCode: 'NONE', ...(txnVersion >= 2 && answer) };
     });
   },
 };
@@ -153,6 +154,7 @@ export const listTransactionsHandler: Handler<'ListTransactions'> = {
   },
 };
 
+/** The state of a transactional id. Undefined if this node is not its coordinator, or does not know the id. */
 function coordinatedTransaction(
   view: ClusterView,
   nodeId: number,
@@ -181,6 +183,7 @@ function describe(view: ClusterView, nodeId: number, transactionalId: string): T
     topics: [],
   };
   if (transactionalId === '') return { ...emptyState, errorCode: 'INVALID_REQUEST' };
+  // `coordinator` is the id's partition of __transaction_state, or NOT_COORDINATOR if this node does not lead it.
   const coordinator = localCoordinator(view, nodeId, transactionalId);
   if ('errorCode' in coordinator) return { ...emptyState, errorCode: coordinator.errorCode };
   const found = knownTransaction(view, coordinator, transactionalId);

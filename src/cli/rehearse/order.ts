@@ -9,7 +9,10 @@ interface ShrunkIsr {
   readonly minIsr: number;
 }
 
-/** Under-replicated partitions whose ISR is at or below its minimum size. A restart can interrupt them. */
+/**
+ * Under-replicated partitions that have a leader, and whose ISR is at or below its minimum size. A restart can
+ * interrupt them.
+ */
 export function shrunkPartitions(view: ClusterView): readonly ShrunkIsr[] {
   return view.topics().flatMap((topic) =>
     view.partitions(topic).flatMap((partition) => {

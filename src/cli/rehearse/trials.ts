@@ -9,7 +9,7 @@ import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
 import { worstFirst } from './ranking';
 
-/** What happens when brokers die. */
+/** The result of a rehearsal in which brokers are killed at the same time. */
 export interface BrokerLoss {
   readonly brokers: readonly number[];
   /** Whether a controller can still elect leaders. */
@@ -17,20 +17,20 @@ export interface BrokerLoss {
   readonly outages: readonly Outage[];
 }
 
-/** What happens while one broker restarts. */
+/** The result of one broker's restart in a rehearsal. */
 export interface Restart {
   readonly broker: number;
-  /** Cluster time (ms) from the stop until the broker is back in the ISRs. */
+  /** Cluster time (ms) from the stop until the broker has caught up, or until the wait for that has ended. */
   readonly durationMs: number;
-  /** The broker does not return to all its ISRs, for example because a link is cut. */
+  /** Whether the broker is still missing from an ISR after the restart, for example because a link is cut. */
   readonly staysBehind: boolean;
   readonly outages: readonly Outage[];
 }
 
-/** What happens while brokers restart one after another. */
+/** The result of a rehearsal in which brokers restart one after another. */
 export interface RollingRestart {
   readonly restarts: readonly Restart[];
-  /** Cluster time (ms) before the first restart, in which throttled replicas caught up. */
+  /** How long (cluster time, ms) the first restart had to wait until throttled replicas had caught up. */
   readonly waitedMs: number;
   /** Dead brokers that the user should start first, because their partitions cannot lose another replica. */
   readonly startFirst: readonly number[];
@@ -51,7 +51,7 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
 }
 
 /**
- * Restarts brokers. Each one has caught up before the next one stops.
+ * Restarts brokers one after another. After each restart, it waits for a limited time until the broker has caught up.
  * @param order their ids, or 'safe' for the result of `safeOrder`; default: all running brokers by id
  */
 export function restartBrokers(
@@ -81,7 +81,7 @@ export function restartBrokers(
         )
       : (order ?? ids);
   const restarts = restartOrder.map((broker) => {
-    // `leaders` contains the broker only if it leads partitions, because its controlled shutdown may then take longer.
+    // The controlled shutdown of a broker that leads partitions may take longer. `leaders` tells `waitForShutdown` so.
     const { leaders, startMs } = session.read((view) => ({
       leaders: leadsPartitions(view, broker) ? [broker] : [],
       startMs: view.nowMs,
@@ -93,6 +93,7 @@ export function restartBrokers(
     return session.read((view) => ({
       broker,
       durationMs: view.nowMs - startMs,
+      // `collectNew` returns the outages since its previous call.
       outages: worstFirst(tracker.collectNew(view)),
       staysBehind: tracker.isBehind(broker),
     }));

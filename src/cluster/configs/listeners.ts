@@ -7,6 +7,9 @@ import type { ConfigValue } from './checkConfigValue';
 import { type ConfigFailure, configException, illegalArgument, requirementFailed } from './configFailure';
 import type { ConfigTexts } from './configValue';
 
+// In this file, `texts` are a broker's unparsed configuration values by name. `catalog` has the release's definitions
+// of all configurations.
+
 /** The security protocols, in the order of their ids. */
 export const securityProtocols: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 
@@ -28,6 +31,7 @@ export function parsePairs(configName: string, text: string): Parsed<ReadonlyMap
   const pairs = new Map<string, string>();
   for (const pair of text === '' ? [] : text.split(/\s*,\s*/)) {
     const colon = pair.lastIndexOf(':');
+    // Without a colon, Kafka calls String.substring(0, -1). The text "begin 0, end -1" is Java's message for that.
     if (colon < 0)
       return failed(
         illegalArgument(`Error parsing configuration property '${configName}': begin 0, end -1, length ${pair.length}`),
@@ -100,12 +104,14 @@ export function checkListeners(catalog: ConfigCatalog, texts: ConfigTexts): Conf
   const advertisedValue = brokerValue(catalog, texts, 'advertised.listeners') ?? value;
   const advertised = parseEndpoints(advertisedValue, protocols.value, { needsUniquePorts: false });
   if (advertised.kind === 'failure') return advertised.failure;
-  const controllerNames = namesOf(brokerValue(catalog, texts, 'controller.listener.names'));
+  const controllerNames = parseUpperCaseNames(brokerValue(catalog, texts, 'controller.listener.names'));
   // Only KRaft nodes have process.roles.
-  const unmapped = texts.has('process.roles') ? controllerNames.find((name) => !protocols.value.has(name)) : undefined;
-  if (unmapped !== undefined) {
+  const nameWithoutProtocol = texts.has('process.roles')
+    ? controllerNames.find((name) => !protocols.value.has(name))
+    : undefined;
+  if (nameWithoutProtocol !== undefined) {
     return configException(
-      `Controller listener with name ${unmapped} defined in controller.listener.names ` +
+      `Controller listener with name ${nameWithoutProtocol} defined in controller.listener.names ` +
         'not found in listener.security.protocol.map  (an explicit security mapping for each controller listener ' +
         'is required if listener.security.protocol.map is non-empty, ' +
         'or if there are security protocols other than PLAINTEXT in use)',
@@ -119,8 +125,8 @@ function checkAdvertised(
   listeners: readonly Endpoint[],
   interBroker: string,
 ): ConfigFailure | undefined {
-  const advertisedNames = listenerSet(advertised);
-  const names = listenerSet(listeners);
+  const advertisedNames = namesInScalaOrder(advertised);
+  const names = namesInScalaOrder(listeners);
   if (!advertisedNames.includes(interBroker)) {
     return requirementFailed(
       'inter.broker.listener.name must be a listener name defined in advertised.listeners. ' +
@@ -185,12 +191,12 @@ function interBrokerListener(catalog: ConfigCatalog, texts: ConfigTexts): string
   return String(name).toUpperCase();
 }
 
-function namesOf(value: ConfigValue): readonly string[] {
+function parseUpperCaseNames(value: ConfigValue): readonly string[] {
   const items = typeof value === 'string' ? value.split(',') : ((value ?? []) as readonly string[]);
   return items.map((item) => item.trim().toUpperCase()).filter((item) => item !== '');
 }
 
 /** The names of the listeners in the order of a Scala Set, because Kafka's messages list them in this order. */
-function listenerSet(endpoints: readonly Endpoint[]): readonly string[] {
+function namesInScalaOrder(endpoints: readonly Endpoint[]): readonly string[] {
   return scalaSetOrder([...new Set(endpoints.map(({ listener }) => listener))], javaStringHash);
 }

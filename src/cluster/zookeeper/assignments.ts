@@ -17,7 +17,7 @@ export function unknownBrokersProblem(assignments: Assignments, alive: ReadonlyS
 }
 
 /**
- * AdminZkClient.validateReplicaAssignment for the manual replicas of added partitions.
+ * Checks the replicas that a user chose for added partitions (AdminZkClient.validateReplicaAssignment).
  * @param firstPartition the number of the first added partition
  * @param alive the brokers that are registered in ZooKeeper
  */
@@ -59,7 +59,7 @@ export function addedAssignmentProblem(
   );
 }
 
-/** AdminZkClient.validateTopicCreate for a new topic's replicas. */
+/** Checks a new topic's replicas (AdminZkClient.validateTopicCreate). */
 export function newAssignmentProblem(assignments: Assignments): Failure | undefined {
   const sizes = new Set(assignments.map(({ length }) => length));
   // `placeNewTopic` may return an array that has a length but no elements. Such an array passes this check, and
@@ -70,8 +70,8 @@ export function newAssignmentProblem(assignments: Assignments): Failure | undefi
 }
 
 /**
- * To find gaps, Kafka adds up the partition numbers in an int, which overflows. So it reports a gap for 46,342
- * partitions and more, unless both of its sums overflow to the same value.
+ * To find gaps, Kafka compares the sum of the partition numbers with the formula n * (n - 1) / 2. It calculates both in
+ * an int, which overflows. So it reports a gap for 46,342 partitions and more, unless both results happen to be equal.
  */
 function gapProblem(count: number): Failure | undefined {
   const expected = Math.imul(count, count - 1) / 2;
@@ -84,7 +84,7 @@ function gapProblem(count: number): Failure | undefined {
 /**
  * Calls `place` to get the replicas of a new topic. If `gapProblem` will refuse this number of partitions anyway, we
  * save that work and return an array that has only the right length.
- * @throws LimitReached if Kafka would accept them, but they do not fit into a znode
+ * @throws LimitReached if the number of partitions passes Kafka's check, but they do not fit into a znode
  */
 export function placeNewTopic(partitions: number, place: () => Assignments): Assignments {
   if (gapProblem(partitions)) return new Array(partitions);

@@ -14,7 +14,7 @@ export const migrationPhases: readonly MigrationPhase[] = [
   'finalised',
 ];
 
-/** A KRaft controller has taken /controller and writes every change to both the metadata log and ZooKeeper. */
+/** Whether a KRaft controller has taken /controller and writes every change to both the metadata log and ZooKeeper. */
 export function kraftHasTakenOver(view: ClusterView): boolean {
   const { phase } = view.migration();
   return phase === 'dual-write' || phase === 'brokers-in-kraft';
@@ -39,5 +39,6 @@ export function leaderWhileMigrating(view: ClusterView): ActiveController {
   // Other code computes the metadata log's length as the number of metadata records in the history plus `unlisted`.
   // Here the result must be 1: the log has one LeaderChangeMessage, and no records from ZooKeeper yet.
   const unlisted = 1 - view.countRecords(metadataRecordTypes, view.nowMs);
+  // `lostSinceMs: null` means that the leader has not lost its majority.
   return { id: running[0]?.id ?? noLeader, epoch: 1, sinceMs, lostSinceMs: null, unlisted };
 }

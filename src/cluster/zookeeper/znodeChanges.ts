@@ -19,14 +19,20 @@ export interface NewZnode {
   readonly isSequential: boolean;
   /** Its access control list. Null allows everything to everyone. */
   readonly acl: readonly ZnodeAcl[] | null;
-  /** Null for a persistent znode. A new session has no `id` yet. Without heartbeats it expires at `expiresMs`. */
+  /**
+   * The session that owns an ephemeral znode; null for a persistent znode. `id` is undefined until the session has
+   * created its first ephemeral znode. Without heartbeats, the session expires at `expiresMs`.
+   */
   readonly session: { readonly id: string | undefined; readonly expiresMs: number } | null;
 }
 
-// 'NotSimulated' is not an error of ZooKeeper: a real server would accept the change, but kafka-lab cannot make it.
+// The error 'NotSimulated' is not from ZooKeeper: a real server would accept the change, but kafka-lab cannot make it.
 const failed = (error: ZnodeError): { failed: ZnodeError } => ({ failed: error });
 
-/** Creates a znode. Returns its path and session. Kafka's controller treats znodes under /admin as requests. */
+/**
+ * Creates a znode. Returns its path and its session's id. A new znode under /admin can start a topic deletion, an
+ * election or a reassignment, if a broker is the controller (`areWatchedByController`).
+ */
 export function createZnode(
   turn: Turn,
   { path: requestedPath, data, isSequential, acl, session }: NewZnode,
@@ -41,6 +47,7 @@ export function createZnode(
   const path = isSequential ? requestedPath + String(createdChildCount(turn, parent)).padStart(10, '0') : requestedPath;
   if (znodeAt(turn, path)) return failed('NodeExists');
   if (isEphemeral(turn, parent)) return failed('NoChildrenForEphemerals');
+  // A new session's id is calculated from the offset of the next record in the history.
   const id = session && (session.id ?? shellSession(turn.nextOffset()));
   const isWatched = turn.controller.znodes.areWatchedByController;
   // If the path starts a topic deletion, the record of that deletion already represents the znode.
@@ -91,10 +98,12 @@ export function deleteZnode(
   const [, brokerId] = /^\/brokers\/ids\/(\d+)$/.exec(path) ?? [];
   const [, topicName] = /^\/admin\/delete_topics\/(.+)$/.exec(path) ?? [];
   const topicToDelete = topicName === undefined ? undefined : turn.topic(topicName);
-  // In the dual-write phase of a migration, the KRaft leader owns /controller. It resigns if the znode is deleted.
+  // `areWatchedByController`: a broker is the controller. If only `hasEphemeralBrokerZnodes` is true, a migration is in
+  // its dual-write phase. Then the KRaft leader owns /controller, and it resigns if the znode is deleted.
   if (path === '/controller' && areWatchedByController) electController(turn, turn.activeController().id);
   else if (path === '/controller' && hasEphemeralBrokerZnodes) resign(turn);
   else if (brokerId !== undefined && areWatchedByController) deleteRegistration(turn, Number(brokerId));
+  // `mark: 'removed'` records only that the znode is gone. The active controller does not notice this.
   else if (topicToDelete?.markedForDeletion)
     turn.emit({ type: 'TopicDeletionRecord', topicId: topicToDelete.topicId, mark: 'removed' });
   else if (isKafkaZnode(turn, path)) return failed('NotSimulated');

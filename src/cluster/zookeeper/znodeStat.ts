@@ -4,7 +4,7 @@ import type { Znode } from './znodeContent';
 import { znodeWrites } from './znodeHistory';
 import { childName } from './znodePaths';
 
-/** The initial `cversion` (number of changes to the children) of ZooKeeper's built-in znodes. */
+/** The initial `cversion` of ZooKeeper's built-in znodes. Each creation or deletion of a child adds 1 to it. */
 const builtInCversion: Readonly<Record<string, number>> = {
   '/': -1,
   '/zookeeper': -2,
@@ -16,11 +16,13 @@ const builtInCversion: Readonly<Record<string, number>> = {
 export function znodeStat(view: ClusterView, path: string, znode: Znode): ZnodeStat {
   let created = { zxid: 0, timeMs: 0, session: '0' };
   let modified = { zxid: 0, timeMs: 0 };
+  // The zxid of the last creation or deletion of a child.
   let pzxid = 0;
   let version = 0;
   // ZooKeeper itself sets the first ACL of /zookeeper/config, and stores it with the version -1.
   let aclVersion = path === '/zookeeper/config' ? -1 : 0;
   let cversion = builtInCversion[path] ?? 0;
+  // Partitions cause many writes, so read them only for the paths that they can affect.
   const withPartitions = path === '/brokers/topics' || path.startsWith('/brokers/topics/');
   for (const write of znodeWrites(view, withPartitions)) {
     if (write.path === path) {

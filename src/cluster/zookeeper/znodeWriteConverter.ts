@@ -50,12 +50,13 @@ interface TopicState {
   hasPartitions: boolean;
   /** The cause of the last change of its assignment. One request writes all its partitions together. */
   assignmentCause: number;
+  /** Whether the controller is deleting the topic. It continues if a user deletes the znode of the request. */
   isDeleting: boolean;
 }
 
 /**
- * Converts the history's records to the writes that Kafka would make in ZooKeeper. Pass all records, in order. If a
- * record needs several ZooKeeper transactions, the others use the free zxids before and after the record's own.
+ * Converts the history's records to the writes that Kafka would make in ZooKeeper. Pass all records, in order. Each
+ * record has one zxid. If a record needs more ZooKeeper transactions, they use the free zxids before and after it.
  */
 export class ZnodeWriteConverter {
   private started = false;
@@ -90,6 +91,7 @@ export class ZnodeWriteConverter {
     yield* readRecord(this.readers, record, write, { cause, timeMs, zxid }) ?? [];
   }
 
+  /** One entry for each type of record. 'nothing' and `ignoredRecords` mark the types that cause no write. */
   readonly readers: RecordReaders<[Write, RecordInfo], Writes> = {
     ...ignoredRecords('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord'),
     RegisterBrokerRecord: (record, write, info) => this.register(record, write, info),
@@ -212,7 +214,7 @@ export class ZnodeWriteConverter {
       yield write(record.change, record.path);
   }
 
-  /** A partition's znodes are created with its first leader. */
+  /** Kafka creates a partition's znodes when the partition gets its first leader. */
   private *startPartition(topic: TopicState, partition: number, write: Write, zxid: number): Writes {
     const partitions = `/brokers/topics/${topic.name}/partitions`;
     if (!topic.hasPartitions) yield write('create', partitions, zxid - 1);
@@ -221,7 +223,7 @@ export class ZnodeWriteConverter {
     yield write('create', `${partitions}/${partition}/state`);
   }
 
-  /** A topic's configurations are created and deleted together with the topic. */
+  /** Whether a record belongs to a topic's creation or deletion. Those already write the topic's configurations. */
   private isPartOfTopic(record: ConfigChange, cause: number): boolean {
     if (record.type !== 'ConfigRecord' || record.resourceType !== 'topic') return false;
     const topic = this.topics.get(this.topicIds.get(record.resourceName) ?? '');

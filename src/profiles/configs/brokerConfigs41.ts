@@ -3,7 +3,8 @@ import { atLeast, between, type ConfigRow, changeRows, listOf } from './configDe
 
 /**
  * Broker configurations of 4.1. The new settings are listed at the end, so the order differs from Kafka's. A row has
- * the name, type, default (null for none), validator and options. `isInternal`: described only if it is set.
+ * the name, type, default (null for none), validator and options. DescribeConfigs lists a configuration with the option
+ * `isInternal` only if a value is set for it.
  */
 export const brokerConfigs41 = (): readonly ConfigRow[] =>
   changeRows(brokerConfigs39(), {

@@ -1,6 +1,7 @@
 import { type Definitions, list, struct, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts. `key` is the request's number in
+// ApiKeys. From the version `flexibleFrom` on, lengths are varints and fields may have tags (KIP-482).
 const partitionProduceResponse = {
   index: 'int32',
   errorCode: 'error',
@@ -44,8 +45,8 @@ export type OffsetForLeaderPartition = ValuesOf<typeof offsetForLeaderPartition>
 /** Writing and deleting records, and finding offsets. */
 export const recordMessages = {
   /**
-   * Batches for partitions that the receiving broker leads. acks: -1 waits for all in-sync replicas, 1 for the leader.
-   * With 0 the broker sends no answer.
+   * Writes batches to partitions that the receiving broker leads. With acks=-1, the broker answers when all in-sync
+   * replicas have the batch. With acks=1, it answers when the leader has it. With acks=0, it sends no answer.
    */
   Produce: {
     key: 0,
@@ -81,7 +82,7 @@ export const recordMessages = {
       topics: list({ name: 'string', partitions: list(listOffsetsPartitionResponse) }),
     },
   },
-  /** Deletes records below an offset. -1 means the high watermark. */
+  /** Deletes records below an offset. The offset -1 means the high watermark. */
   DeleteRecords: {
     key: 21,
     flexibleFrom: 2,

@@ -40,6 +40,7 @@ export function parseClusterOptions(
       const bootstrapController = line.text('bootstrap-controller');
       const bootstrapServer =
         line.text('bootstrap-server') ?? line.loadProperties(commandConfig, readFile).get('bootstrap.servers');
+      // `refuse` ends the tool and prints only the message. `fail` and `illegalArgument` end it with a Java exception.
       if (bootstrapServer === undefined && bootstrapController === undefined)
         line.refuse('Please specify --bootstrap-server.');
       const includeFencedBrokers = line.has('include-fenced-brokers');

@@ -3,8 +3,9 @@ import type { DescribeClusterBroker } from '../../protocol/messages/metadata';
 import { columnWidth, formatRow } from '../output';
 
 /**
- * The table of list-endpoints (ClusterTool.listEndpoints). The columns for hosts and racks fit their longest text. The
- * others have a fixed width. The numbers below are the widths that the real tool uses.
+ * The table of list-endpoints (ClusterTool.listEndpoints). The columns for hosts and racks are as wide as their longest
+ * value. If such a column has no value, it has a fixed width like the other columns. The numbers below are the widths
+ * that the real tool uses.
  */
 export function endpointTable(nodes: readonly DescribeClusterBroker[], endpointType: EndpointType): readonly string[] {
   const hosts = nodes.map(({ host }) => host);

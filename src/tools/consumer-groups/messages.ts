@@ -6,7 +6,10 @@ import { printError } from '../failures';
 import { runtimeException } from '../javaExceptions';
 import { Thrown } from '../thrown';
 
-/** An exception that the tool itself throws. It is printed unchanged. Other exceptions come from a future. */
+/**
+ * An exception that is printed unchanged, because the tool's own code threw it or `wrapFailures` has already wrapped
+ * it. In the real tool, all other exceptions come from a KafkaFuture of the admin client.
+ */
 export class ToolError extends Thrown {}
 
 /**
@@ -50,7 +53,7 @@ const shouldAddDryRun =
   'You should add the --dry-run option explicitly if you are scripting this command and want to keep the current ' +
   'default behavior without prompting.';
 
-/** The warning about --reset-offsets without --execute, up to 4.1. `gap` is the text after its first sentence. */
+/** The warning about --reset-offsets without --execute, up to 4.1. `gap` is ' ' or '' after the first sentence. */
 export const oldDryRunWarning = (gap: string) =>
   `${noExecuteWarning}${gap}In a future major release, the default behavior of this command will be to ` +
   `prompt the user before executing the reset rather than doing a dry run. ${shouldAddDryRun}`;

@@ -13,6 +13,7 @@ export interface JmxOptions {
   readonly url: string;
   /** Object names as they were typed; undefined for all objects. */
   readonly objectNames: readonly string[] | undefined;
+  /** The names of the attributes to report; undefined for all attributes. */
   readonly attributes: readonly string[] | undefined;
   /** Formats a time for the report. */
   readonly timeText: (timeMs: number) => string;
@@ -50,8 +51,8 @@ function read(line: CommandLine<OptionName>): JmxOptions {
   const intervalMs = line.number('reporting-interval')!;
   const pattern = line.text('date-format');
   // Without --date-format, the time is printed as a number of milliseconds.
-  const date = pattern === undefined ? { format: String } : simpleDateFormat(pattern);
-  if ('thrown' in date) return line.fail(date.thrown.exception, date.thrown.message ?? '');
+  const dateFormat = pattern === undefined ? { format: String } : simpleDateFormat(pattern);
+  if ('thrown' in dateFormat) return line.fail(dateFormat.thrown.exception, dateFormat.thrown.message ?? '');
   const formatName = line.text('report-format')!.toLowerCase();
   return {
     url,
@@ -59,7 +60,7 @@ function read(line: CommandLine<OptionName>): JmxOptions {
     attributes: line.has('attributes')
       ? javaSplit(line.text('attributes')!, ',').filter((name) => name !== '')
       : undefined,
-    timeText: date.format,
+    timeText: dateFormat.format,
     format: formats.find((name) => name === formatName) ?? 'original',
     intervalMs: intervalMs < 0 || line.has('one-time') ? undefined : intervalMs,
     waits: line.has('wait'),

@@ -22,6 +22,7 @@ function validate(line: CommandLine<OptionName>, version: ToolVersion): void {
   const refuse = (message: string): never => line.fail(adminExceptions[version].commandFailed, message);
   const missing = versions[version].requiredOptions.filter((name) => !line.has(name));
   if (missing.length > 0) refuse(`Missing required option(s): ${missing.join(', ')}`);
+  // `reject` ends the tool if both options are given.
   line.reject('admin.config', ['command-config']);
   if (line.count(...targets) !== 1)
     refuse(`One and only one of the following options is required: ${targets.join(', ')}`);

@@ -1,6 +1,7 @@
 import { defaultOptions, flag, text } from '../../parsing/joptOption';
 import { byRelease, factsByRelease } from '../../profiles/releases';
 
+// The arguments of `text` are the option's name, the placeholder for its value in the help, and its description.
 const options = [
   ...defaultOptions,
   text('bootstrap-server', 'The server(s) to use for bootstrapping', 'REQUIRED: brokers to connect to.'),
@@ -9,12 +10,12 @@ const options = [
   text('topic-list', 'Topic list', 'Topics to show, as topic1,topic2.', { defaultValue: '' }),
 ] as const;
 
-const brokers = ['broker-list', 'Broker list', 'Brokers to ask, as 0,1,2.'] as const;
+const brokerListOption = ['broker-list', 'Broker list', 'Brokers to ask, as 0,1,2.'] as const;
 
 /** Options of kafka-log-dirs by release. 2.8 distinguishes a missing broker list from an empty one. */
 export const logDirsOptions = byRelease({
-  '2.8': [...options, text(...brokers)],
-  '3.9': [...options, text(...brokers, { defaultValue: '' })],
+  '2.8': [...options, text(...brokerListOption)],
+  '3.9': [...options, text(...brokerListOption, { defaultValue: '' })],
 });
 
 interface LogDirsVersion {
@@ -25,7 +26,7 @@ interface LogDirsVersion {
   readonly isScala: boolean;
 }
 
-/** The differences by release. */
+/** The differences by release. A release that is not listed behaves like the previous one. */
 export const versions = factsByRelease<LogDirsVersion>({
   '2.8': { isScala: true },
   '3.9': { isScala: false },

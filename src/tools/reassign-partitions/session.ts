@@ -22,7 +22,7 @@ export abstract class Session {
     this.context.out(line);
   }
 
-  /** The running brokers. If the tool is connected to controllers, the controllers instead. @throws CallFailed */
+  /** Returns the running brokers, or the controllers if the tool is connected to controllers. @throws CallFailed */
   abstract brokers(): readonly { readonly id: number; readonly rack: string | null }[];
 
   /** Replicas by topic and partition number. Undefined for a topic that does not exist. @throws CallFailed, Thrown */
@@ -53,7 +53,7 @@ export class AdminSession extends Session {
     return describeNodes(this.admin).map(({ nodeId, rack = null }) => ({ id: nodeId, rack }));
   }
 
-  /** @throws CallFailed */
+  /** The reassignments that are in progress. @throws CallFailed */
   reassignments(): readonly OngoingReassignment[] {
     return listReassignments(this.admin);
   }

@@ -25,7 +25,7 @@ export function describedNames(session: Session, options: TopicsOptions): readon
   return existingTopics(session, options);
 }
 
-/** Names of the topics that match --topic. @throws Thrown if there are none, except with --if-exists */
+/** Like `matchingTopics`. @throws Thrown if --topic is given and matches no topic, except with --if-exists */
 export function existingTopics(session: Session, options: TopicsOptions): readonly string[] {
   const names = matchingTopics(session, options);
   if (names.length === 0 && options.topic && !options.ifExists) {
@@ -35,7 +35,10 @@ export function existingTopics(session: Session, options: TopicsOptions): readon
   return names;
 }
 
-/** Names of the topics that match --topic and --exclude-internal, sorted. @throws Thrown */
+/**
+ * Names of the topics that match --topic, or of all topics if it is not given. --exclude-internal leaves out internal
+ * topics. `listTopics` has sorted the names. @throws Thrown
+ */
 export function matchingTopics(session: Session, options: TopicsOptions): readonly string[] {
   const visible = listTopics(session.admin).filter(({ isInternal }) => !(options.excludeInternal && isInternal));
   const names = visible.map(({ name }) => name);

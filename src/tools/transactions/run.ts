@@ -47,6 +47,7 @@ const failureMessages: Readonly<Record<TransactionsOptions['command'], string>> 
   describe: 'Failed to describe transaction state',
   'describe-producers': 'Failed to describe producers',
   abort: 'Failed to abort transaction',
+  // find-hanging starts by listing the topics. For an error code in a later response, it prints its own message.
   'find-hanging': 'Failed to list topics',
   forceTerminateTransaction: 'Failed to force terminate transaction',
 };
@@ -83,6 +84,7 @@ function list(session: Session, { durationFilterMs, transactionalIdPattern }: Co
   if (pattern?.kind === 'error')
     throw exitError(`Failed to list transactions: ${pattern.message}. Enable debug logging for additional detail.`);
   const shown = listed.filter(({ transactionalId }) => !pattern || pattern.matches(transactionalId));
+  // The real tool prints the rows in the order of Java's hash maps: by coordinator, then by transactional id.
   const rows = javaIntHashSetOrder(shown.map(({ coordinator }) => coordinator)).flatMap((broker) => {
     const brokerRows = shown.filter(({ coordinator }) => coordinator === broker);
     return inHashMapOrder(brokerRows, ({ transactionalId }) => transactionalId);
@@ -167,6 +169,7 @@ function abort({ admin }: Session, { topic, partition, transaction }: CommandOf<
     producer = open;
   } else producer = transaction;
   const { producerId, producerEpoch } = producer;
+  // The epoch is -1 if no coordinator has written a marker for this producer yet. The real tool then sends 0.
   const coordinatorEpoch = Math.max(0, producer.coordinatorEpoch);
   const answer = abortTransaction(admin, { topic, partition, producerId, producerEpoch, coordinatorEpoch });
   if (answer.errorCode !== 'NONE')

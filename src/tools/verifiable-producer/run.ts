@@ -20,8 +20,12 @@ interface VerifiableProducerOptions {
   readonly maxMessages: number;
   /** Records per second. A negative number means no limit. */
   readonly throughput: number;
+  /** With the prefix 7, the values are "7.0", "7.1" and so on. */
   readonly valuePrefix: number | undefined;
-  /** The number of different keys. The keys count from 0 and then start again. Undefined means no keys. */
+  /**
+   * The number of different keys. The keys count from 0 and then start again. With 0 or less, they never start again.
+   * Undefined means no keys.
+   */
   readonly repeatingKeys: number | undefined;
   /** The timestamp of the first record, ms; -1 for the current time. */
   readonly createTimeMs: number;
@@ -37,6 +41,7 @@ export const verifiableProducer: Tool = (context) => {
   const tool: ArgparseTool<VerifiableProducerOptions> = {
     prog: 'verifiable-producer',
     parser,
+    // The exit code after the help text.
     helpStatus: 0,
     read: (line) => {
       const oldOptionName = 'producer.config';
@@ -59,6 +64,7 @@ export const verifiableProducer: Tool = (context) => {
     },
   };
   const parsed = parseOrShowHelp(context.argv, tool);
+  // `failInJvm` prints an exception as the JVM prints an uncaught one.
   return runCommand(context, parsed, (options) => produce(context, options), failInJvm);
 };
 

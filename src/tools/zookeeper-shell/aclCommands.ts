@@ -6,7 +6,8 @@ import { printStat } from './readCommands';
 
 /*
  * In each command, `options` says for each option letter whether it takes a value. `args[0]` is the command's name, and
- * `minArgs` counts it.
+ * `minArgs` counts it. `shell.zooKeeper(path)` returns the client, or throws if there is no session. It uses `path`
+ * only in that error message. `shell.out` prints a line, and `shell.write` prints without a line end.
  */
 
 /** Prints a znode's access control list. */
@@ -69,7 +70,13 @@ export const whoAmI: ShellCommand = {
   },
 };
 
-/** Reads "scheme:id:cdrwa,...". Invalid entries are reported and skipped (org.apache.zookeeper.cli.AclParser). */
+/** The letters for the permissions create, delete, read, write and administer. */
+const permissionLetters = 'cdrwa';
+
+/**
+ * Parses "scheme:id:letters,..." (org.apache.zookeeper.cli.AclParser). It reports and skips an entry with another form.
+ * It reports and skips an unknown letter, but keeps the rest of that entry.
+ */
 export function parseAcl(shell: Shell, text: string): readonly ZnodeAcl[] {
   const entries = text.replace(/,+$/, '').split(',');
   return entries.flatMap((entry) => {
@@ -78,8 +85,8 @@ export function parseAcl(shell: Shell, text: string): readonly ZnodeAcl[] {
       shell.err(`${entry} does not have the form scheme:id:perm`);
       return [];
     }
-    for (const letter of letters!) if (!'cdrwa'.includes(letter)) shell.err(`Unknown perm type: ${letter}`);
-    const permissions = [...'cdrwa'].filter((letter) => letters!.includes(letter)).join('');
+    for (const letter of letters!) if (!permissionLetters.includes(letter)) shell.err(`Unknown perm type: ${letter}`);
+    const permissions = [...permissionLetters].filter((letter) => letters!.includes(letter)).join('');
     return [{ scheme, id: id!, permissions }];
   });
 }
