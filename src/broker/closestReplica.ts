@@ -9,7 +9,7 @@ const rackAwareSelector = 'org.apache.kafka.common.replica.RackAwareReplicaSelec
 /**
  * The follower to which a partition's leader redirects a consumer; undefined if the consumer should read from the
  * leader (ReplicaManager.findPreferredReadReplica, RackAwareReplicaSelector). If several followers are in the
- * consumer's rack, the leader chooses the one with the longest log, and then the one with the highest id.
+ * consumer's rack, the leader chooses the one with the highest log end offset, and then the one with the highest id.
  * @param rack client.rack of the consumer, '' for none
  */
 export function closestReplica(
@@ -36,6 +36,6 @@ export function closestReplica(
       fetchOffset <= fetchedOffset
     );
   };
-  const lengthOf = (id: number) => logs.get(id)?.fetchedOffset ?? 0;
-  return replicas.filter(isUsable).sort((a, b) => lengthOf(b) - lengthOf(a) || b - a)[0];
+  const endOffsetOf = (id: number) => logs.get(id)?.fetchedOffset ?? 0;
+  return replicas.filter(isUsable).sort((a, b) => endOffsetOf(b) - endOffsetOf(a) || b - a)[0];
 }

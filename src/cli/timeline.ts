@@ -40,6 +40,7 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
         canvas.translate,
         html === undefined ? undefined : new LogTail(context.installedAt),
       );
+      // `next` returns the frames since its last call, so this first call returns all of them.
       const wholeFilm = context.open().read((view) => {
         const names = view.topics().map(({ name }) => name);
         if (topic) requireTopic(topic, names);
@@ -61,7 +62,12 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
     });
 }
 
-/** @throws CliRefusal if the file can't be written */
+/**
+ * Writes a file and prints its path.
+ * @param marker text that identifies the files of this command. An existing file is replaced only if it has this text
+ * or is empty
+ * @throws CliRefusal if the file can't be written, or may not be replaced
+ */
 function write(translate: Translator, context: CliContext, path: string, text: string, marker: string): void {
   writeOutput(path, text, marker);
   context.out(translate(['Wrote {0}', resolve(path)]));

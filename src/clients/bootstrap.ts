@@ -82,7 +82,7 @@ export interface ClientContext {
   readonly clientId: string;
   /** The prefix of its log lines: "[AdminClient clientId=adminclient-1] ". */
   readonly logPrefix: string;
-  /** Producers and consumers log a warning if a bootstrap address does not answer for this time, ms. */
+  /** The client warns if a bootstrap address does not answer for this time, ms. Only producers and consumers set it. */
   readonly setupTimeoutMs?: number;
 }
 
@@ -136,7 +136,8 @@ export function connectToAny(
  * connection but does not answer.
  */
 export function isAnswering({ clientId }: ClientContext, connection: NodeConnection): boolean {
-  const request = connection.send('ApiVersions', {}, { clientId, correlationId: 0, timeoutMs: 0 }, () => true);
+  const ignoreResponse = () => true;
+  const request = connection.send('ApiVersions', {}, { clientId, correlationId: 0, timeoutMs: 0 }, ignoreResponse);
   return request.state === 'answered';
 }
 

@@ -9,6 +9,8 @@ export interface CompletionSources {
   readonly read: <T>(action: (view: ClusterView) => T) => T | undefined;
   /** All commands that can start a line. */
   readonly commands: readonly string[];
+  /** The names of the cluster's saved states (`kafka-lab snapshot`). */
   readonly snapshots: () => readonly string[];
+  /** The labs that come with the package: the number of each lab, with its title as the description. */
   readonly labs: () => readonly Candidate[];
 }

@@ -136,8 +136,9 @@ function encodeGroup(group: GroupMetadataValue): Uint8Array {
 }
 
 /**
- * Decodes a record of __consumer_offsets. Undefined if no coordinator wrote it: the key has another version, or the
- * bytes end too early. Coordinators ignore such records (GroupMetadataManager, "Unknown message key with version").
+ * Decodes a record of __consumer_offsets. Undefined if the key or the value has an unknown version, or if the bytes end
+ * too early. No coordinator writes such records, and coordinators ignore them (GroupMetadataManager, "Unknown message
+ * key with version").
  */
 export function decodeGroupRecord(key: Uint8Array, value: Uint8Array | null): GroupRecord | undefined {
   try {

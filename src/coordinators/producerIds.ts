@@ -8,7 +8,8 @@ import type { Turn } from '../model/turn';
 export function allocateProducerId(turn: Turn, brokerId: number): number | undefined {
   // -1: the broker has not allocated an id since its start.
   const lastId = turn.lastProducerId(brokerId) ?? -1;
-  const producerId = (lastId + 1) % producerIdBlockSize === 0 ? claimBlock(turn, brokerId, lastId < 0) : lastId + 1;
+  const needsBlock = (lastId + 1) % producerIdBlockSize === 0;
+  const producerId = needsBlock ? claimBlock(turn, brokerId, /* isFirstIdSinceStart */ lastId < 0) : lastId + 1;
   if (producerId !== undefined) turn.emit({ type: 'ProducerIdRecord', brokerId, producerId });
   return producerId;
 }
@@ -17,9 +18,9 @@ export function allocateProducerId(turn: Turn, brokerId: number): number | undef
  * Returns the first id of the broker's new block. In some releases the broker has already claimed one at its start.
  * `claimedBlocks` lists the id of the claiming broker for each block.
  */
-function claimBlock(turn: Turn, brokerId: number, hasJustStarted: boolean): number | undefined {
+function claimBlock(turn: Turn, brokerId: number, isFirstIdSinceStart: boolean): number | undefined {
   const claimsAtStart = turn.profile.znodes.producerIdBlocks === 'at-start';
-  if (claimsAtStart && hasJustStarted) return claimedBlocks(turn).lastIndexOf(brokerId) * producerIdBlockSize;
+  if (claimsAtStart && isFirstIdSinceStart) return claimedBlocks(turn).lastIndexOf(brokerId) * producerIdBlockSize;
   if (!turn.controller.isAvailable(turn)) return undefined;
   const firstId = claimsAtStart ? claimedBlocks(turn).length * producerIdBlockSize : nextBlockStart(turn);
   const brokerEpoch = turn.node(brokerId)?.brokerEpoch ?? -1;
@@ -27,7 +28,10 @@ function claimBlock(turn: Turn, brokerId: number, hasJustStarted: boolean): numb
   return firstId;
 }
 
-/** Older cluster files stored single ids instead of blocks. The block that contains the last id counts as used. */
+/**
+ * The first id of the next unused block. Older cluster files stored single ids instead of blocks, so their next id may
+ * be in the middle of a block. Such a block counts as used.
+ */
 function nextBlockStart(turn: Turn): number {
   return Math.ceil(turn.nextProducerId() / producerIdBlockSize) * producerIdBlockSize;
 }

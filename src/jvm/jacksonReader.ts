@@ -6,7 +6,7 @@ export type JacksonException =
   | 'com.fasterxml.jackson.core.io.JsonEOFException'
   | 'com.fasterxml.jackson.core.exc.StreamConstraintsException';
 
-/** Jackson's exception. It is thrown only within this folder. */
+/** A simulated exception of Jackson. Only the code in src/jvm throws it. */
 export class JacksonError extends Error {
   /** @param text getMessage(): the message, and the position on a second line */
   constructor(
@@ -63,7 +63,10 @@ export class JacksonReader {
     return '';
   }
 
-  /** Formats an index as "[Source: ...; line: 1, column: 5]". A `columnOffset` of 2 gives the column after it. */
+  /**
+   * Formats the index `at` as "[Source: ...; line: 1, column: 5]".
+   * @param columnOffset 1 for the column of the character at this index, 2 for the next column
+   */
   location(at: number, columnOffset = 1): string {
     const lines = this.text.slice(0, at).split(/\r\n|\r|\n/);
     return `[Source: ${this.source()}; line: ${lines.length}, column: ${lines.at(-1)!.length + columnOffset}]`;
@@ -87,7 +90,8 @@ export class JacksonReader {
   }
 
   /**
-   * Creates an error about the last character that was read. Even if it is a line end, the error stays in its line.
+   * Creates an error about the last character that was read. The message names the line of that character, even if the
+   * character is a line end.
    * @param column whether the message has the column of that character, or the column after it
    */
   characterError(

@@ -52,10 +52,11 @@ export class LabAttempt {
     folder.begin(path);
     const number = steps[0]!.number;
     const startedMs = host.wallClock();
-    const hasFinished = wasFinished(folder.progress);
+    const hasFinished = wasFinished(folder.progress); // True if the learner finished the lab in an earlier attempt.
     const initialState = { startedMs, finishedMs: null, step: number, steps: {}, hasFinished };
     const progress: Progress = { version: 1, id: front.id, title: front.title, ...options, ...initialState };
     const attempt = new LabAttempt(host, folder, folder.lab(options.language)!, progress);
+    // Each variant of a lab is a list of set-up commands. `options.variant` is an index.
     await runSetup(host, folder.path, front.variants[options.variant] ?? [], allowShell);
     await attempt.beginStep(number, allowShell);
     return attempt;
@@ -94,7 +95,7 @@ export class LabAttempt {
 
   /**
    * Checks the step. It is done if all checks pass, all questions are answered, and the solutions of the later steps
-   * work from here.
+   * work from here. If the learner can no longer finish the lab, the result has the reason and advice in `stuck`.
    */
   async check(): Promise<StepResult> {
     if (this.openQuestion) throw new LabError(['There is a question to answer first: kafka-lab lab answer']);
@@ -102,6 +103,7 @@ export class LabAttempt {
     const isPassed = checkResults.every(({ passed }) => passed);
     const stuck = await this.advisor.findDeadEnd(this.folder, this.step, isPassed);
     const isDone = isPassed && !stuck;
+    // In the progress file, `holds` is whether a check passed, and `says` is its message.
     this.updateStep({
       checks: checkResults.map((result) => ({
         check: result.check,
@@ -132,15 +134,15 @@ export class LabAttempt {
   async next(allowShell: boolean): Promise<StepResult> {
     const { step, nextStep } = this;
     const wasDone = this.stepProgress.doneMs !== null;
-    const hasGoneBack =
+    const restoresNextStep =
       wasDone && !this.isPassed && nextStep !== undefined && this.folder.hasStepStart(nextStep.number);
     const stuck =
-      wasDone && !hasGoneBack ? await this.advisor.findDeadEnd(this.folder, step, /* isPassed */ true) : undefined;
+      wasDone && !restoresNextStep ? await this.advisor.findDeadEnd(this.folder, step, /* isPassed */ true) : undefined;
     const result: StepResult = wasDone
       ? { checkResults: [], isDone: !stuck, stuck, answerResults: [], isLastStep: !nextStep }
       : await this.check();
     if (!result.isDone || !nextStep) return result;
-    if (hasGoneBack) this.goTo(nextStep.number);
+    if (restoresNextStep) this.goTo(nextStep.number);
     else await this.beginStep(nextStep.number, allowShell);
     return result;
   }
@@ -200,6 +202,7 @@ export class LabAttempt {
     return this.read((view) => this.step.checks.every((check) => evaluateCheck(view, check).passed));
   }
 
+  /** The stored field `hasSolution` means that the learner has seen the step's solution. */
   markSolutionSeen(): void {
     this.updateStep({ hasSolution: true });
   }

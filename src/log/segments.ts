@@ -15,8 +15,9 @@ export interface Segment {
   /** The start of the next segment, or the log's end. */
   readonly endOffset: number;
   readonly bytes: number;
-  /** The greatest timestamp of the first batch, and of all batches, ms; -1 if the segment has no batch. */
+  /** The greatest timestamp in the first batch, ms; -1 if the segment has no batch. */
   readonly firstTimestampMs: number;
+  /** The greatest timestamp in all batches, ms; -1 if the segment has no batch. */
   readonly maxTimestampMs: number;
   /** The log appends to this segment, which is the last one. */
   readonly isActive: boolean;
@@ -33,7 +34,10 @@ function segmentOf(log: ReplicaLog, { baseOffset, segment }: BatchPosition): num
   return Math.max(base, log.firstSegment);
 }
 
-/** The positions of the batches in a log's files, in order. */
+/**
+ * The positions of the batches in a log's files, in order. `cleaning` identifies the log's last compaction, so the
+ * batches are read as they were after that compaction.
+ */
 export function* batchPositions(
   view: ClusterView,
   key: PartitionKey,
@@ -149,7 +153,7 @@ function jitterMs(
     : (murmur2(Buffer.from(`${topicId}-${partition}-${baseOffset}`)) & 0x7fffffff) % maxJitterMs;
 }
 
-/** LogConfig.maxSegmentMs: a compacted log starts a new segment in time for max.compaction.lag.ms. */
+/** The age (ms) at which a segment is rolled (LogConfig.maxSegmentMs). */
 function maxSegmentMs(config: LogConfig): number {
   const segmentMs = config.number('segment.ms');
   return config.isCompacted ? Math.min(config.number('max.compaction.lag.ms'), segmentMs) : segmentMs;

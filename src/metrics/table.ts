@@ -9,8 +9,13 @@ const controller = { domain: 'kafka.controller', type: 'KafkaController', owner:
 /**
  * The metrics with one value per node, the most urgent first. Their names and values follow Kafka's
  * ReplicaManager, AbstractFetcherManager, LogManager, KafkaController, ControllerMetadataMetrics and
- * QuorumControllerMetrics. `totalsOf` is undefined at a ZooKeeper-mode broker that is not the controller. The second
- * argument of `meter` is the value of the JMX attribute EventType.
+ * QuorumControllerMetrics.
+ *
+ * - `owner` says which nodes have the metric. With ZooKeeper, every broker also has the metrics of a 'controller'.
+ * - A value above `healthyUpTo` is a problem. Without this field, every value is healthy.
+ * - `totalsOf` returns the counts for the whole cluster. It returns undefined for a ZooKeeper-mode broker that is not
+ *   the controller.
+ * - The second argument of `meter` is the value of the JMX attribute EventType.
  */
 export const metrics: readonly Metric[] = [
   {

@@ -11,8 +11,9 @@ export type StartFailure =
   | { readonly reason: 'wrong-storage'; readonly message: string }
   | {
       readonly reason: 'wrong-address';
-      /** The listener that the broker cannot open. `isTaken`: the reason is that another process has the port. */
+      /** The listener that the broker cannot open. */
       readonly listener?: Listener | undefined;
+      /** Another process already uses the listener's port. */
       readonly isTaken?: boolean;
       /** Kafka's message, if another broker has registered the same address in ZooKeeper. */
       readonly conflict: string | undefined;
@@ -32,8 +33,8 @@ export interface FailedElection {
 }
 
 /**
- * An action that changes nothing, but that Kafka logs. It is not a record of the history, so it causes no event and is
- * no step for undo.
+ * An action, or a part of one, that failed. The failure changes nothing, but Kafka logs it. It is not a record of the
+ * history, so it causes no event, and `undo` does not count it.
  */
 export type FailedAction = FailedStart | FailedElection;
 

@@ -34,6 +34,7 @@ export function sendRequest(
   receive: () => void,
 ): void {
   // Log lines are computed only for the nodes whose log the user asked for (`isLogWanted`).
+  // Remember the oldest request that the broker has not answered. The controller logs it if the broker's session ends.
   if (cluster.controller?.isLogWanted && !cluster.hasControllerLink(node))
     node.memory.unansweredRequest ??= requestValues(cluster, request);
   cluster.runWhenReachable(node, () => {

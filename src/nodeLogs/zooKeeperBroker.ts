@@ -30,13 +30,14 @@ export function receiveLeaderAndIsr(cluster: LoggedCluster, node: LoggedNode, st
   const leaders = replicasInRole(true);
   fenceSlowFetches(cluster, node, states);
   stopFetching(cluster, leaders);
-  // Without leaders, this logs nothing.
+  // If `leaders` is empty, the first argument is undefined, and `write` logs nothing.
   cluster.write(leaders[0]?.node, 'leaders-stop-fetching', { count: leaders.length });
   for (const replica of leaders) {
     const wasLeader = replica.appliedState?.leader === node.id;
     applyRole(cluster, replica, states.get(replica.topicPartition)!);
     if (wasLeader) cluster.writeForReplica(replica, 'stays-leader');
   }
+  // `applyRole` returns whether the leader epoch is new. Only followers with a new epoch change their fetchers.
   const followers = replicasInRole(false).filter((replica) => {
     const state = states.get(replica.topicPartition)!;
     if (cluster.nodes.get(state.leader)?.isAlive) return applyRole(cluster, replica, state);

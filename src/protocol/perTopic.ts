@@ -4,14 +4,14 @@ export function groupByKey<T, K, P>(
   keyOf: (item: T) => K,
   toValue: (item: T) => P,
 ): readonly (readonly [key: K, values: P[]])[] {
-  const keys = new Map<K, P[]>();
+  const valuesByKey = new Map<K, P[]>();
   for (const item of items) {
     const key = keyOf(item);
-    const values = keys.get(key);
+    const values = valuesByKey.get(key);
     if (values) values.push(toValue(item));
-    else keys.set(key, [toValue(item)]);
+    else valuesByKey.set(key, [toValue(item)]);
   }
-  return [...keys];
+  return [...valuesByKey];
 }
 
 /** Groups items by topic, as Kafka's requests and responses do. The topics have the order of their first items. */

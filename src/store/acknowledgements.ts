@@ -6,16 +6,17 @@ import type { StateView } from './stateView';
 interface WaitingBatch {
   readonly record: AppendRecord;
   readonly timeMs: number;
-  /** Brokers that the leader knew to have the batch (`fetchedOffset`) in the millisecond of the write. */
+  /** The leader, and the followers whose fetch position (`fetchedOffset`) passed the batch at the time of the write. */
   readonly fetchedAtOnce: Set<number>;
   /** Brokers that fetched the batch later. */
   readonly fetchedLater: Set<number>;
-  /** Brokers that left the ISR while the batch waited. */
+  /** Brokers that a timer removed from the ISR while the batch waited. */
   readonly leftIsr: Set<number>;
 }
 
 /**
- * For each acknowledged batch with acks=all (-1): how long it waited, and for which brokers.
+ * Reports how long acknowledged batches with acks=all (-1) waited, and for which brokers. If several batches of a
+ * partition wait at the same time, only the newest is reported. `isr` is the current ISR, not the ISR at the write.
  * @param firstOffset the offset in the cluster's history at which the search starts
  */
 export function* acknowledgementsSince(view: StateView, firstOffset: number): Iterable<Acknowledgement> {

@@ -18,8 +18,9 @@ export function failedActions(view: StateView, firstId: number): FailedActionEnt
 }
 
 /**
- * Deletes the actions that failed after the last undo or redo. A redo is still possible after a failed action, but the
- * action does not belong between the restored commands. `$.next.failed_action` is the first row id of a command.
+ * Deletes the actions that failed after the last undo or redo. A failed action does not prevent a later redo, but it
+ * must not appear between the commands that the redo restores. In the JSON column `start`, `$.next.failed_action` is
+ * the next free id of the table `failed_action` at the time when the undone command began.
  */
 export function dropFailuresSinceUndo(view: StateView): void {
   view
@@ -27,7 +28,7 @@ export function dropFailuresSinceUndo(view: StateView): void {
     .run();
 }
 
-/** Whether a stored action is neither a start nor an election with a list of partitions. */
+/** Whether a stored action is damaged: it is not JSON, or it is neither a start nor an election with partitions. */
 export function hasUnreadableFailure(view: StateView): boolean {
   const isUnknown = "data ->> 'kind' IS NOT 'start' AND json_type(data, '$.partitions') IS NOT 'array'";
   return view.sql(`SELECT 1 FROM failed_action WHERE iif(json_valid(data), ${isUnknown}, 1)`).get() !== undefined;

@@ -5,7 +5,11 @@ import { failUncaught } from './failures';
 import { Thrown, type ThrownIn, ToolExit } from './thrown';
 import type { ToolContext } from './tool';
 
-/** Prints a tool's exception and returns the exit code. `options` is undefined if reading the options failed. */
+/**
+ * Prints a tool's exception and returns the exit code.
+ * @param thrownIn the phase that threw: 'command', or 'options' for everything before the command
+ * @param options undefined if reading the options failed
+ */
 export type ExceptionHandler<O> = (
   context: ToolContext,
   thrown: JavaException,

@@ -56,7 +56,7 @@ export function withAuthorizedOperations(
   let changed = response;
   for (const { requestFlag, list, field, resourceType } of fieldsByApi[name] ?? []) {
     if (requestFlag !== undefined && request[requestFlag] !== true) continue;
-    // If the release's catalog of configurations has a table for groups, a group also allows `configOperations`.
+    // In releases in which groups have configurations, a group also allows `configOperations`.
     const hasConfigs = resourceType === 'group' && catalogOf(view).group !== undefined;
     const allowed = { [field]: bitsOf(operations[resourceType]) | (hasConfigs ? bitsOf(configOperations) : 0) };
     changed = list

@@ -36,7 +36,7 @@ const layouts: Readonly<Partial<Record<ApiName, HintLayout>>> = {
   },
 };
 
-/** Adds the current leader and its address to the answer of a broker that does not lead the partition (KIP-951). */
+/** Adds a partition's current leader and its address if the client used a wrong leader or an old epoch (KIP-951). */
 export function withLeaderHints(
   name: ApiName,
   version: number,

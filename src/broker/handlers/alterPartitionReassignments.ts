@@ -8,7 +8,8 @@ import type { Handler } from '../handler';
 export const alterPartitionReassignmentsHandler: Handler<'AlterPartitionReassignments'> = {
   by: 'controller',
   changesMetadata: true,
-  errorResponse: (_view, _request, failed) => ({ ...failed, responses: [] }), // If no controller answers.
+  // The client gets this response if no controller answers in time.
+  errorResponse: (_view, _request, failed) => ({ ...failed, responses: [] }),
   answer: (turn, { topics, allowReplicationFactorChange = true }) => ({
     errorCode: 'NONE',
     errorMessage: null,

@@ -31,7 +31,7 @@ const firstVersionWithSkippedAssignment = 9;
 /** From this version of SyncGroup on, a request must contain `protocolType` and `protocolName`. */
 const firstVersionWithProtocols = 5;
 
-/** JoinGroup: the answer waits until all members have joined or the rebalance times out. */
+/** JoinGroup: the answer waits for other 'clients', until all members have joined or the rebalance times out. */
 export const joinGroupHandler: Handler<'JoinGroup'> = {
   by: 'receiving-node',
   answer: (turn, request, call) => {
@@ -96,19 +96,19 @@ function answerJoin(
     // The coordinator has reloaded the group from its log, so it has forgotten this rebalance.
     if (state.generation < generation) return refuseJoin('NOT_COORDINATOR', memberId);
     const isLeader = state.leader === memberId;
-    // If a static member rejoined without a rebalance, `replacedLeader` is the previous id of the group's leader.
-    const isReplaced = joined.replacedLeader !== undefined;
-    const skipAssignment = isReplaced && isLeader && header.apiVersion >= firstVersionWithSkippedAssignment;
+    // `replacedLeader` (the leader's previous id) is set only if a static member rejoined without a rebalance.
+    const isRejoin = joined.replacedLeader !== undefined;
+    const skipAssignment = isRejoin && isLeader && header.apiVersion >= firstVersionWithSkippedAssignment;
     return {
       errorCode: 'NONE',
       generationId: state.generation,
       protocolType: state.protocolType ?? 'consumer',
       protocolName: state.protocol,
-      leader: (isReplaced && !skipAssignment ? joined.replacedLeader : state.leader) ?? '',
+      leader: (isRejoin && !skipAssignment ? joined.replacedLeader : state.leader) ?? '',
       skipAssignment,
       memberId,
       members:
-        isLeader && (!isReplaced || skipAssignment) ? state.members.map((each) => memberForLeader(each, state)) : [],
+        isLeader && (!isRejoin || skipAssignment) ? state.members.map((each) => memberForLeader(each, state)) : [],
     };
   };
   if (joined.replacedLeader !== undefined)
@@ -134,7 +134,7 @@ const memberForLeader = (member: JoiningMember, { protocol }: GroupMetadata) => 
   metadata: subscriptionOf(member, protocol),
 });
 
-/** A member of the classic protocol joins a group of the consumer protocol. The answer waits for no other member. */
+/** A classic member joins a KIP-848 group (one with the field `consumer`). The answer waits for no other member. */
 function joinConsumerGroup(turn: Turn, groupId: string, join: JoinInput): Outcome<'JoinGroup'> {
   const { joiner, requiresMemberId, protocolType } = join;
   const newMemberId = joiner.memberId || randomUuid(() => turn.random.bytes(16), /* mayStartWithDash */ true);
@@ -204,8 +204,8 @@ function refuseSync(errorCode: ErrorCode): SyncGroupResponse {
 }
 
 /**
- * Heartbeat. The handler only reads, because most heartbeats need not be stored to detect an expired session. To store
- * one, it returns a delayed answer that is ready at once and runs in a write transaction.
+ * Heartbeat. The handler is read-only, because an expired session can be detected without storing every heartbeat. To
+ * store a heartbeat, the handler returns a delayed answer that is ready at once and runs in a write transaction.
  */
 export const heartbeatHandler: Handler<'Heartbeat'> = {
   by: 'receiving-node-read-only',

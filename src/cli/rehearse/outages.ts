@@ -63,8 +63,9 @@ interface TrackedPartition {
   isr: readonly number[];
   /**
    * Replicas that stay outside the ISR although their brokers run. This happens in a copy of a real cluster (`kafka-lab
-   * like`). The simulation does not know why they lag, and adds them to the ISR at the next election. The real cluster
-   * might not, so OutageTracker counts them as in sync only after their broker's restart or an unclean election.
+   * like`). The simulation does not know why they lag, and adds them to the ISR at the next election. In the real
+   * cluster they might stay outside. So OutageTracker counts them as in sync only after their broker's restart or after
+   * an unclean election.
    */
   lagging: readonly number[];
   nextLeader: number | null;
@@ -86,7 +87,7 @@ export class OutageTracker {
   private readonly deadIds = new Set<number>();
   /** Partitions that changed since the last call of `collectNew`. Only these are checked. */
   private readonly changedPartitions = new Set<TrackedPartition>();
-  /** The ledger's counts of lost records, at the last call of `collectNew`. */
+  /** The numbers of lost records at the last call of `collectNew`, by "<topic's key in the file>-<partition>". */
   private lostBefore: ReadonlyMap<string, number>;
   /** The offset of the first record of the history that has not been read yet. */
   private firstOffset: number;
@@ -96,8 +97,8 @@ export class OutageTracker {
     this.lostBefore = view.ledger.lostCounts();
     const brokers = view.nodes().filter((node) => isBroker(node) && isAlive(node) && node.process === 'running');
     this.runningIds = new Set(brokers.map(({ id }) => id));
-    // Brokers that are not catching up and are not throttled.
-    const idle = new Set(
+    // A broker that is catching up or is throttled has a known reason to be outside an ISR.
+    const idsWithoutReasonToLag = new Set(
       brokers.filter((node) => (node.catchUpSinceMs ?? node.throttledSinceMs) === null).map(({ id }) => id),
     );
     for (const { id } of view.nodes()) this.byBroker.set(id, []);
@@ -105,10 +106,11 @@ export class OutageTracker {
       const states: TrackedPartition[] = [];
       this.partitions.set(topic.topicId, states);
       for (const { partition, leader, replicas, isr } of view.partitionTexts(topic)) {
+        // `isr` and `replicas` are texts such as "1,2,3".
         const inSync = brokerIdList(isr);
         const replicaIds = brokerIdList(replicas);
         const lagging = this.runningIds.has(leader)
-          ? replicaIds.filter((id) => idle.has(id) && !inSync.includes(id))
+          ? replicaIds.filter((id) => idsWithoutReasonToLag.has(id) && !inSync.includes(id))
           : [];
         const minIsr = requiredIsrSize(view, topic.name, leader, replicaIds.length);
         const state: TrackedPartition = {
@@ -118,7 +120,8 @@ export class OutageTracker {
           leader,
           replicas: replicaIds,
           isr: inSync,
-          // `brokerIdList` shares equal lists. Separate lists would need more memory than all other fields.
+          // `brokerIdList` reuses one array for equal texts. Separate arrays would need more memory than all other
+          // fields together.
           lagging: brokerIdList(lagging.join()),
           nextLeader: null,
           withoutLeader: new ProblemTimer(!this.runningIds.has(leader)),

@@ -11,7 +11,7 @@ import type { ConsumerSettings } from './consumerSettings';
 import type { OffsetToCommit } from './position';
 import type { TopicMetadata } from './topicMetadata';
 
-/** Errors after which a consumer looks for its coordinator again. */
+/** Errors of a coordinator after which the same request may succeed later. */
 export const retriableErrors: ReadonlySet<ErrorCode> = new Set([
   'COORDINATOR_NOT_AVAILABLE',
   'COORDINATOR_LOAD_IN_PROGRESS',
@@ -31,6 +31,7 @@ export abstract class GroupCoordinatorClient {
   protected memberId = '';
   /** The member's generation or epoch; -1 outside the group. */
   generation = -1;
+  /** The partitions that are currently assigned to this member. */
   protected owned: readonly TopicPartition[] = [];
 
   constructor(
@@ -139,7 +140,7 @@ export abstract class GroupCoordinatorClient {
     this.owned = [];
   }
 
-  /** For JoinGroup and SyncGroup, which may wait for a whole rebalance. */
+  /** Sends a request without waiting. Its timeout is the rebalance timeout, as JoinGroup and SyncGroup need. */
   protected send<A extends ApiName>(apiKey: A, request: Request<A>): InFlight<Response<A>> | undefined {
     return (
       this.coordinator &&

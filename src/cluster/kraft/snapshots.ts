@@ -35,6 +35,7 @@ const maxSnapshots = 1000;
 export function snapshotsOf(view: ClusterView, node: ClusterNode): readonly MetadataSnapshot[] {
   const config = (name: string) => Number(node.properties[name] ?? view.profile.defaults[name]);
   const intervalMs = Math.ceil(config('metadata.log.max.snapshot.interval.ms') / noOpIntervalMs) * noOpIntervalMs;
+  // `holdsMetadata` is false while the brokers use ZooKeeper, even during a migration.
   if (!view.controller.quorum.holdsMetadata || intervalMs === 0) return [];
   const retentionMs = config('metadata.max.retention.ms');
   const maxAgeMs = Math.min(retentionMs < 0 ? Number.POSITIVE_INFINITY : retentionMs, maxSnapshots * intervalMs);
@@ -130,20 +131,21 @@ export function snapshotFileName({ offset, epoch }: MetadataSnapshot): string {
   return `${String(offset).padStart(20, '0')}-${String(epoch).padStart(10, '0')}.checkpoint`;
 }
 
-/** The file of a snapshot: the state of the records before it, written as new records (SnapshotEmitter). */
+/** The batches of a snapshot's file. They describe the metadata before the snapshot's offset (SnapshotEmitter). */
 export function snapshotFile(view: ClusterView, { offset, epoch, timeMs }: MetadataSnapshot): Iterable<RecordBatch> {
   const image = new MetadataImage();
-  const quorum = new Map<string, ControlRecord>();
+  const controlRecordsByType = new Map<string, ControlRecord>();
   for (const entry of readMetadataLog(view)) {
     const isControl = isControlEntry(view, entry);
     // The snapshot at offset 0 has only the initial control records of a dynamic quorum. We read them from the start of
     // the log, because the first leader writes them there again.
     if (entry.offset >= offset && !(offset === 0 && isControl)) break;
     if (!isControl) image.replay(toMetadataRecord(view, entry));
-    else if (entry.type !== 'LeaderChangeMessage') quorum.set(entry.type, controlRecordOf(view, entry));
+    else if (entry.type !== 'LeaderChangeMessage') controlRecordsByType.set(entry.type, controlRecordOf(view, entry));
   }
-  const frame = { epoch, timeMs, lastContainedMs: timeMs, quorum: [...quorum.values()] };
-  return snapshotBatches(frame, offset === 0 ? [] : imageRecords(image, view.profile));
+  // `lastContainedMs` is the header's field LastContainedLogTimestamp.
+  const headerData = { epoch, timeMs, lastContainedMs: timeMs, quorum: [...controlRecordsByType.values()] };
+  return snapshotBatches(headerData, offset === 0 ? [] : imageRecords(image, view.profile));
 }
 
 /** bootstrap.checkpoint, which kafka-storage format writes: the first records of a new quorum's log. */

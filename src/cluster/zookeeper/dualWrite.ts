@@ -18,7 +18,8 @@ const sessions: SessionControl = {
     broker.registered && broker.uncleanShutdown && znodeExpiryMs(view, broker) > view.nowMs
       ? znodeProblem(view, broker)
       : undefined,
-  open: (turn, broker) => registerAndUnfence(turn, broker, () => zxidOf(turn.nextOffset())),
+  // As in ZooKeeper mode, the epoch of a newly registered broker is a zxid (a transaction id of ZooKeeper).
+  open: (turn, broker) => registerAndUnfence(turn, broker, /* brokerEpoch */ () => zxidOf(turn.nextOffset())),
 };
 
 /**
@@ -35,8 +36,15 @@ export const dualWriteController: Controller = {
     replicaCreationOrder: zooKeeperController.partitions.replicaCreationOrder,
   },
   sessions,
-  // These brokers do not read metadata from the quorum's log (`holdsMetadata`). A new cluster has no KRaft controllers.
-  quorum: { ...kraftQuorum, holdsMetadata: false, defaultControllers: 0, onLinkRestored: () => undefined },
+  quorum: {
+    ...kraftQuorum,
+    // The brokers do not read their metadata from the quorum's log.
+    holdsMetadata: false,
+    // As in ZooKeeper mode, a new cluster has no separate controllers by default.
+    defaultControllers: 0,
+    // The quorum does not react when a node that was cut off reaches the controllers again.
+    onLinkRestored: () => undefined,
+  },
   features: zooKeeperController.features,
   znodes: { isUp: () => true, hasEphemeralBrokerZnodes: true, areWatchedByController: false },
   users: zooKeeperController.users,

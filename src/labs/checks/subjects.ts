@@ -34,7 +34,7 @@ export interface ParsedSubject {
 
 type ParseResult = ParsedSubject | { readonly problem: Message };
 
-/** For the error message. */
+/** The valid beginnings of a check, as the error message lists them. */
 const subjectForms =
   'TOPIC-N, topic NAME, broker N, brokers, node N, controller, group NAME, records TOPIC, znode PATH, happened, ' +
   'no record';
@@ -44,7 +44,7 @@ const subjectParsers: Readonly<Record<string, (words: readonly string[]) => Pars
   topic: (words) => parseNamedSubject(words, ['a topic'], topicChecks, (name) => name),
   broker: (words) => parseNamedSubject(words, ['the id of a broker'], brokerChecks, wholeNumber),
   node: (words) => parseNamedSubject(words, ['the id of a node'], nodeChecks, wholeNumber),
-  brokers: (words) => parseAspect(brokersChecks, undefined, words),
+  brokers: (words) => parseAspect(brokersChecks, /* subject */ undefined, words),
   controller: parseController,
   group: (words) => parseNamedSubject(words, ['a group'], groupChecks, (name) => name),
   records: (words) => parseNamedSubject(words, ['a topic or a partition'], recordChecks, parseRecordScope),
@@ -63,6 +63,11 @@ export function parseSubject(words: readonly string[]): ParseResult {
   return parse?.(rest) ?? { problem: ['"{0}": a check begins with {1}', words.join(' '), subjectForms] };
 }
 
+/**
+ * Parses a subject's name and the aspect after it.
+ * @param expected what the name must be, for the error message. A Message is an array: a template and its values
+ * @param subjectOf returns undefined if the name is invalid
+ */
 function parseNamedSubject<S>(
   [name, ...rest]: readonly string[],
   expected: Message,
@@ -129,7 +134,7 @@ function parsePartitions(topic: string, number: string, words: readonly string[]
 function parseController(words: readonly string[]): ParseResult {
   const word = words[0] === 'not' ? words[1] : words[0];
   const isNamed = [controllerChecks.aspects, controllerChecks.states].some((each) => Object.hasOwn(each, word ?? ''));
-  return parseAspect(controllerChecks, undefined, isNamed ? words : ['id', ...words]);
+  return parseAspect(controllerChecks, /* subject */ undefined, isNamed ? words : ['id', ...words]);
 }
 
 /** Parses "happened unclean election [of orders-0] [none]". By default, at least one event is expected (`some`). */

@@ -1,6 +1,7 @@
 import { type Definitions, lazyList, list, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// Marks after a field's type (see ../definition.ts): `!` required in TypeScript, `@3+` the versions that have the
+// field, `?` may be null, `=-1` the default value. The items of a `lazyList` are computed during the iteration.
 const describeConfigsResource = {
   resourceType: 'resourceType',
   resourceName: 'string',

@@ -20,6 +20,7 @@ import { type DumpRules, dumpRules } from './versions';
 export const dumpLog: Tool = (context) => {
   const parsed = parseDumpLogOptions(context.argv, context.profile);
   const dumpAll = (options: DumpLogOptions) => {
+    // Collects inconsistencies, such as gaps between offsets. They are printed after all files.
     const findings = new Findings(dumpRules[context.profile.toolVersion]);
     for (const file of options.files) dumpFile(context, options, file, findings);
     for (const line of findings.lines()) context.err(line);
@@ -101,6 +102,7 @@ function printBatches(
   findings: Findings,
 ): void {
   let position = 0;
+  // With -1, a gap is reported if the file's first record does not have offset 0.
   let previousOffset = rules.firstOffsetIsGap ? -1 : undefined;
   for (const batch of batches) {
     const size = batchSize(batch);

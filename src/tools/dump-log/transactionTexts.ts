@@ -75,6 +75,7 @@ function scalaContent({ key, value }: LogRecord, rules: DumpRules): Content {
     });
   const keyReader = new BinaryReader(key);
   const keyVersion = keyReader.int16();
+  // With 'strict-text', the tool throws for any key or value whose version is not 0.
   const knowsOnlyVersion0 = rules.transactionFormat === 'strict-text';
   if (keyVersion !== 0) {
     if (knowsOnlyVersion0) throw unknownVersion(keyVersion, 'message');

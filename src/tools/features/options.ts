@@ -80,12 +80,14 @@ function readArgparse(line: ArgparseCommandLine<FeaturesOptions>): FeaturesOptio
 
 const programName = 'kafka-features';
 
+/** An error as one line, without the usage text and without a line end (`unterminated`). */
 function shortError({ message }: ArgparseError): readonly OutputLine[] {
   return [{ stream: 'stderr', text: `Command line error: ${message}. Type --help for help.`, unterminated: true }];
 }
 
 /** Reads the arguments of kafka-features (FeatureCommand), which changed its parser after 2.8. */
 export function parseFeaturesOptions(argv: readonly string[], profile: ToolProfile): ParseOutcome<FeaturesOptions> {
+  // `parser` is the release's argparse4j parser; 2.8 has none. `helpStatus` is the exit code after the help text.
   const { parser, helpStatus, shortensErrors } = versions[profile.toolVersion];
   if (!parser) return parseWithJopt(argv, profile);
   const errorFormat = shortensErrors ? { showError: shortError } : {};

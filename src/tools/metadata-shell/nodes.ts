@@ -16,7 +16,7 @@ import {
 } from './texts';
 import { versions } from './versions';
 
-/** A folder is a function that returns its content by name. A file is a string with the file's text. */
+/** Creates a folder. A ShellNode is a folder (a function that returns its content by name) or a file (its text). */
 const folder =
   (nodes: Iterable<readonly [name: string, node: ShellNode]>): ShellNode =>
   () =>

@@ -22,7 +22,7 @@ import { statusLines } from './verify';
 const sessionTimeoutMs = 30_000;
 const noLogDirs: ReadonlyMap<string, string> = new Map();
 
-/** One run of the tool. This is not a session of ZooKeeper's protocol. */
+/** One run of the tool with `--zookeeper`. Despite its name, it is not a session of ZooKeeper's protocol. */
 class ZooKeeperSession extends Session {
   constructor(
     context: ToolContext,
@@ -85,8 +85,8 @@ export function runOnZooKeeper(context: ToolContext, connectString: string, opti
 }
 
 function verify(session: Session, zooKeeper: ZooKeeperClient, text: string, preservesThrottles: boolean): void {
-  const { targets, moves } = readPlan(session.context, text);
-  refuseLogDirMoves(session, moves);
+  const { targets, moves: logDirMoves } = readPlan(session.context, text);
+  refuseLogDirMoves(session, logDirMoves);
   session.out(
     'Warning: because you are using the deprecated --zookeeper option, the results may be incomplete.  Use ' +
       '--bootstrap-server instead for more accurate results.',
@@ -120,8 +120,8 @@ function generate(session: Session, options: ReassignPartitionsOptions): void {
 
 function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, throttle: number): void {
   const { version } = session;
-  const { targets, moves } = readExecutablePlan(session.context, text);
-  refuseLogDirMoves(session, moves);
+  const { targets, moves: logDirMoves } = readExecutablePlan(session.context, text);
+  refuseLogDirMoves(session, logDirMoves);
   const found = existingPartitions(session, targets);
   const names = new Set(found.map(partitionText));
   const missing = partitionSetOrder(version, targets).filter((target) => !names.has(partitionText(target)));

@@ -83,7 +83,10 @@ export interface ReassignVersion {
   readonly showsLogDirs: boolean;
   /** The tool refuses a missing partition, and its error message names the missing topic or partition. */
   readonly checksPartitionsExist: boolean;
-  /** Whether --cancel cancels a reassignment. Kafka 3.9 has a bug: it ignores one that only adds replicas. */
+  /**
+   * Whether --cancel cancels a reassignment that adds and removes these replicas. Kafka 3.9 has a bug: its test of
+   * `adding` is inverted, so it ignores a reassignment that only adds replicas.
+   */
   readonly canCancel: (adding: readonly number[], removing: readonly number[]) => boolean;
   /** Directory moves are reported in one line, or each in its own. */
   readonly reportsMoves: 'together' | 'each';

@@ -44,6 +44,7 @@ export function scramRecord(text: string, random: ClientRandom): string {
   const limit = iterations < minIterations ? `>= ${minIterations}` : `<= ${maxIterations}`;
   if (iterations < minIterations || iterations > maxIterations)
     throw exitError(`The 'iterations' value must be ${limit} for add-scram using ${mechanism.replaceAll('-', '_')}`);
+  // Without a password, '' is only a placeholder: the given `saltedPassword` replaces the computed one below.
   const credential = saltedCredential(name, { mechanism, iterations, password: password ?? '' }, random, salt);
   const { storedKey, serverKey } = credentialOf({
     ...credential,
