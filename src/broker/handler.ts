@@ -29,7 +29,7 @@ export class DelayedAnswer<A extends ApiName> {
     /** When the wait times out (cluster time, ms). */
     readonly untilMs: number,
     readonly finish: (turn: Turn) => Outcome<A>,
-    /** Whether the request waits for the cluster or for an action of other clients. */
+    /** 'clients' if another client must act first, as when a member's SyncGroup waits for the group's leader. */
     readonly waitsFor: 'cluster' | 'clients' = 'cluster',
   ) {}
 }
@@ -55,7 +55,7 @@ export type Handler<A extends ApiName> =
   | {
       readonly by: 'receiving-node';
       readonly answer: (turn: Turn, request: Request<A>, call: RequestContext<A>) => Outcome<A>;
-      /** Called if the broker is frozen and therefore does not read the request. */
+      /** Called if the broker's process is paused and therefore does not read the request. */
       readonly onUnreadRequest?: (turn: Turn, request: Request<A>) => void;
     }
   | (ControllerHandling<A> & {

@@ -33,7 +33,8 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
     .option('--shell <pid>', 'start a background process that answers later completion requests of this shell')
     .action(async ({ line, shell }: { readonly line: string; readonly shell?: string }) => {
       const completions = await completeLine(line, program, context);
-      // The "companion" is the background process of --shell. It runs `accompany`, and ends if dist/modules.js changes.
+      // The "companion" is the background process of --shell. It runs `accompany`. `ensureCompanion` adds the argument
+      // <folder>, through which the shell talks to the companion.
       if (shell !== undefined) ensureCompanion(shell, [launcherOf(context), 'accompany', shell], line);
       // "*" tells the shell's script to complete file names.
       if (completions === 'files') return context.print('*');
@@ -44,6 +45,7 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
     .command('accompany <shell> <folder>', { hidden: true })
     .description('stay in the background and answer the completion requests of a shell')
     .action((shell: string, folder: string) =>
+      // The companion ends if an update of kafka-lab changes the file `program`.
       runCompanion(
         { shell: Number(shell), folder, program: join(context.installedAt, 'dist', 'modules.js') },
         context.pause,

@@ -78,6 +78,7 @@ function produce(context: CliContext, topic: string, values: readonly string[], 
   ]);
   if (options.acks !== undefined) properties.set('acks', options.acks);
   if (options.transactionalId !== undefined) properties.set('transactional.id', options.transactionalId);
+  // The history stores the command line (`words`) as the cause of the producer's writes.
   const producer = ProducerClient.create(commandEnvironment(session, causeOf(context).words, log.add), properties);
   if ('thrown' in producer) throw refusalFor(producer.thrown);
   const transactions =
@@ -104,7 +105,8 @@ function produce(context: CliContext, topic: string, values: readonly string[], 
   const written: Phrase = ['Wrote {0} to {1}', countPhrase(values.length, 'record'), topic];
   if (!transactions || !identity) {
     printWrapped(context, written);
-    // Explain how long each acknowledgement took. Without --acks, do so only if the leader waited for followers.
+    // With `--acks all`, explain how long each acknowledgement took. Without --acks, explain only the acknowledgements
+    // for which the leader waited for followers.
     if (options.acks === 'all' || options.acks === undefined)
       for (const ack of session.read((view) => view.ledger.acknowledgementsSince(firstHistoryOffset)))
         if (options.acks || ack.waitedMs > 0) printWrapped(context, waitPhrase(ack, startMs));
@@ -140,10 +142,10 @@ function waitPhrase({ writtenMs, waitedMs, isr, fetchedBy, leftIsr }: Acknowledg
   const totalMs = waitedMs + leaderlessMs;
   const isLongWait = leaderlessMs >= minReportedWaitMs;
   if (waitedMs === 0 && !isLongWait) return ['Acknowledged at once: every replica in the ISR ({0}) has it', isr.join()];
-  const after: Phrase = ['Acknowledged after {0} s of cluster time', (isLongWait ? totalMs : waitedMs) / 1000];
-  const withLeader: Phrase = isLongWait
-    ? ['{0}. The producer waited {1} s for a leader', after, leaderlessMs / 1000]
-    : after;
+  const duration: Phrase = ['Acknowledged after {0} s of cluster time', (isLongWait ? totalMs : waitedMs) / 1000];
+  const durationAndLeaderWait: Phrase = isLongWait
+    ? ['{0}. The producer waited {1} s for a leader', duration, leaderlessMs / 1000]
+    : duration;
   const waits = joinPhrases(
     [
       ...fetchedBy.map((id): Phrase => ['broker {0} fetched it', id]),
@@ -151,7 +153,9 @@ function waitPhrase({ writtenMs, waitedMs, isr, fetchedBy, leftIsr }: Acknowledg
     ],
     '{0}, {1}',
   );
-  return waits === undefined ? withLeader : ['{0}. The leader waited until {1}', withLeader, waits];
+  return waits === undefined
+    ? durationAndLeaderWait
+    : ['{0}. The leader waited until {1}', durationAndLeaderWait, waits];
 }
 
 /** Prints lines. If lines differ only in their numbers, it prints the first one and counts the others. */

@@ -34,7 +34,8 @@ export function addVerifyCommand(program: Command, context: CliContext): void {
       const session = context.open();
       const checks = session.read(verify);
       const failedCount = checks.filter(({ broken }) => broken.length > 0).length;
-      // Lost records do not break a rule: with acks=1, Kafka may lose acknowledged records.
+      // Lost records do not break a rule: with acks=1, Kafka may lose acknowledged records. They are counted only if
+      // all rules hold.
       const lostRecords =
         failedCount > 0
           ? 0

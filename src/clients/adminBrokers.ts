@@ -15,8 +15,10 @@ const controllerApis: ReadonlySet<ApiName> = new Set([
 
 /**
  * After its first Metadata response, an admin client uses the brokers' advertised addresses. Returns the brokers that
- * it may send this request to. Returns undefined if the client can keep using the bootstrap list, because there is no
- * metadata yet, or one broker advertises a port of the list and the host that all entries of the list have.
+ * it may send this request to. Returns undefined if the client can keep using the bootstrap list. There are two cases:
+ *
+ * - The client has no metadata yet.
+ * - All entries of the list have the same host, and a broker advertises one of these entries.
  */
 export function candidateBrokers(
   { addresses, environment: { network, profile } }: ClientContext,
@@ -26,12 +28,15 @@ export function candidateBrokers(
   if (!metadata) return undefined;
   const { brokers, controllerId } = metadata;
   const controller = controllerApis.has(apiKey) && brokers.find(({ nodeId }) => nodeId === controllerId);
-  // KRaft brokers forward such requests to the controller. Only KRaft clusters support DescribeQuorum.
-  const isForwarded = () => apiVersions(profile.id).some(({ name, range }) => name === 'DescribeQuorum' && range);
+  // KRaft brokers forward such requests to the controller. Only KRaft clusters support DescribeQuorum. An
+  // unsupported request type has no `range` of versions.
+  const brokersForward = () => apiVersions(profile.id).some(({ name, range }) => name === 'DescribeQuorum' && range);
   // If the controller advertises an address that no node has (`hasNoNode`), the request must fail at that address.
-  if (controller && network.lookUp(controller).hasNoNode && !isForwarded()) return [controller];
+  if (controller && network.lookUp(controller).hasNoNode && !brokersForward()) return [controller];
   // Brokers on a port of the bootstrap list are tried first.
   const onBootstrapPorts = brokers.filter((broker) => addresses.some(({ port }) => port === broker.port));
-  const isListed = onBootstrapPorts.some((broker) => addresses.every(({ host }) => host === broker.host));
-  return isListed ? undefined : [...new Set([...onBootstrapPorts, ...brokers])];
+  const isBootstrapListAdvertised = onBootstrapPorts.some((broker) =>
+    addresses.every(({ host }) => host === broker.host),
+  );
+  return isBootstrapListAdvertised ? undefined : [...new Set([...onBootstrapPorts, ...brokers])];
 }

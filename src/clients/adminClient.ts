@@ -31,7 +31,7 @@ import { type ClientVersion, clientVersions } from './versions';
 
 const metadataManagerLogger = 'org.apache.kafka.clients.admin.internals.AdminMetadataManager';
 
-/** How many times Kafka's client asks a node that is not a broker. Each attempt logs a warning. */
+/** How many times Kafka's client asks a node that is not a broker. We ask once, but log the warnings this often. */
 const maxBrokerChecks = 4;
 
 /** The time that a client needs for its first connection, ms. A call with a shorter limit fails. */
@@ -126,20 +126,21 @@ export class AdminClient {
       if (!bootstrapNode) throw timeoutError('noNodeTimeout');
       this.isConnected = true;
       if (!this.firstMetadata && !this.usesControllers) this.checkBroker(bootstrapNode, leftMs);
-      const advertised = options.nodeId === undefined && candidateBrokers(this.identity, this.firstMetadata, apiKey);
-      const chosenNode = advertised ? connectToAny(this.identity, deadline.leftMs, advertised) : bootstrapNode;
-      if (!chosenNode) throw timeoutError(whyNotSent(this.identity, advertised || []));
+      const candidates = options.nodeId === undefined && candidateBrokers(this.identity, this.firstMetadata, apiKey);
+      const chosenNode = candidates ? connectToAny(this.identity, deadline.leftMs, candidates) : bootstrapNode;
+      if (!chosenNode) throw timeoutError(whyNotSent(this.identity, candidates || []));
       const found = this.connectForCall(chosenNode, options, deadline);
       if (found && 'failed' in found) throw timeoutError(found.failed);
       const sent = found && this.send(found.connection, apiKey, request, deadline.leftMs, extract);
       if (sent?.state === 'answered') return sent.value as T;
       if (sent?.state === 'unsupported') throw new CallFailed(unsupportedApiError(apiKey));
+      // 'waiting' means that the time limit passed without an answer.
       if (sent?.state === 'waiting' || !deadline.pause(this.backoffMs(retries)))
         throw timeoutError('unansweredTimeout');
     }
   }
 
-  /** The pause before the next attempt of a call, ms. */
+  /** The pause before the next attempt of a call, ms. `settings.backoffMs` has the first and the longest pause. */
   backoffMs(retries: number): number {
     return exponentialBackoffMs(...this.settings.backoffMs, retries);
   }
@@ -157,7 +158,7 @@ export class AdminClient {
     return connection !== undefined && isAnswering(this.identity, connection);
   }
 
-  /** Connects to any node, the broker `nodeId`, or the active controller. Returns undefined after a disconnect. */
+  /** Connects to the active controller or to broker `nodeId`, if the call needs one. Undefined after a disconnect. */
   private connectForCall(
     bootstrapNode: NodeConnection,
     { nodeId, canUseOtherBroker = false }: CallOptions,

@@ -8,17 +8,17 @@ import type { ClusterView, Turn } from '../model/turn';
 
 /**
  * A broker has fetched everything from its leaders, so each leader adds it to the ISR
- * (kafka.cluster.Partition.maybeExpandIsr). A leader that is down or cannot reach the controller does not.
+ * (kafka.cluster.Partition.maybeExpandIsr). Leaders that are down or cannot reach the controller change nothing.
  */
 export function joinIsrs(turn: Turn, brokerId: number): void {
-  const write = turn.controller.partitions.isrWriter(turn);
+  const writeIsr = turn.controller.partitions.isrWriter(turn);
   const serving = servingBrokerIds(turn);
-  for (const partitions of turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
-    for (const partition of partitions) {
+  for (const pageOfPartitions of turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
+    for (const partition of pageOfPartitions) {
       if (partition.leader === noLeader || partition.leader === brokerId || !serving.has(partition.leader)) continue;
       if (turn.isOffline(partition, brokerId)) continue;
       if (!isCaughtUp(turn, partition, brokerId)) continue;
-      write(partition, orderedIsr(turn, [...partition.isr, brokerId]));
+      writeIsr(partition, orderedIsr(turn, [...partition.isr, brokerId]));
     }
   }
 }
@@ -28,14 +28,14 @@ export function joinIsrs(turn: Turn, brokerId: number): void {
  * has the leader's whole log stays in the ISR until new records arrive (Partition.maybeShrinkIsr, isFollowerOutOfSync).
  */
 export function leaveIsrs(turn: Turn, brokerId: number): void {
-  const write = turn.controller.partitions.isrWriter(turn);
+  const writeIsr = turn.controller.partitions.isrWriter(turn);
   const serving = servingBrokerIds(turn);
   for (const partition of turn.partitionsWithLogsOn(brokerId)) {
     if (partition.leader === brokerId || !partition.isr.includes(brokerId) || !serving.has(partition.leader)) continue;
     const logs = turn.replicaLogs(partition);
     if ((logs.get(partition.leader)?.endOffset ?? 0) === (logs.get(brokerId)?.fetchedOffset ?? 0)) continue;
     const isr = partition.isr.filter((id) => id !== brokerId);
-    write(partition, orderedIsr(turn, isr));
+    writeIsr(partition, orderedIsr(turn, isr));
   }
 }
 

@@ -14,7 +14,7 @@ export interface Group {
   /** The last stored generation of a classic group, with its members. */
   readonly metadata: GroupMetadataValue | undefined;
   readonly offsets: ReadonlyMap<string, TopicPartition & CommittedOffset>;
-  /** Partitions whose new offsets wait for the end of a transaction or for replication. */
+  /** Partitions (such as "orders-0") whose new offsets wait for the end of a transaction or for replication. */
   readonly pendingPartitions: ReadonlySet<string>;
   /** The state of a consumer protocol group (KIP-848). Such a group has no `metadata`. */
   readonly consumer: ConsumerGroup | undefined;
@@ -131,7 +131,8 @@ function getOrCreateGroup(groups: Map<string, LoadedGroup>, id: string): LoadedG
 
 function applyRecord(view: ClusterView, groups: Map<string, LoadedGroup>, record: GroupRecord): void {
   const group = getOrCreateGroup(groups, record.group);
-  // A null value is a tombstone. Kinds other than 'group' and 'offset' belong to a consumer protocol group.
+  // A null value is a tombstone. Kinds other than 'group' and 'offset' belong to a consumer protocol group. The
+  // tombstone of its 'epoch' record removes such a group.
   if (record.kind === 'group') group.metadata = record.value ?? undefined;
   else if (record.kind === 'offset') {
     const { topic, partition, value } = record;
@@ -139,7 +140,8 @@ function applyRecord(view: ClusterView, groups: Map<string, LoadedGroup>, record
     else group.offsets.delete(partitionText(record));
   } else if (record.kind === 'epoch' && !record.value) group.consumer = undefined;
   else if (group.consumer || record.value) (group.consumer ??= new ConsumerGroup()).apply(record);
-  // Some releases remove an empty group together with its last offset. Later releases wait for its tombstone.
+  // Some releases remove an empty group together with its last offset. Later releases keep the group until a periodic
+  // check writes the group's own tombstone.
   const removesIfEmpty = view.profile.emptyGroupDeletion === 'with-last-offsets' || record.kind !== 'offset';
   if (removesIfEmpty && !group.metadata && !group.consumer && group.offsets.size === 0) groups.delete(record.group);
 }

@@ -12,24 +12,26 @@ export function* firstFetches(view: ClusterView): Iterable<DueEvent> {
   if (view.hasNoLogs()) return;
   const brokers = new Set<number>();
   for (const [partition, broker] of view.followersBeforeFirstFetch())
-    if (!brokers.has(broker) && canFetch(view, partition, broker)) brokers.add(broker);
+    if (!brokers.has(broker) && canDoFirstFetch(view, partition, broker)) brokers.add(broker);
   for (const id of brokers) {
     yield {
       atMs: nextFetchMs(view, id),
+      // The history stores this cause. 'caught-up' means that broker `id` has fetched the records that it lacked.
       cause: { kind: 'due', rule: 'caught-up', throttled: false, ...causeBroker(id) },
       run: (turn) => {
         for (const [partition, broker] of turn.followersBeforeFirstFetch())
-          if (broker === id && canFetch(turn, partition, id)) replicate(turn, partition, id);
+          if (broker === id && canDoFirstFetch(turn, partition, id)) replicate(turn, partition, id);
       },
     };
   }
 }
 
 /**
- * `firstFetches` skips followers outside the ISR, because they fetch immediately or at their throttle's rate. Stepwise
- * fetches (`kafka-lab replication stepwise`) have their own event.
+ * Whether the event of `firstFetches` lets this follower fetch. Followers outside the ISR need no such event, because
+ * they fetch immediately or at their throttle's rate. Stepwise fetches (`kafka-lab replication stepwise`) have their
+ * own event.
  */
-function canFetch(view: ClusterView, partition: Partition, broker: number): boolean {
+function canDoFirstFetch(view: ClusterView, partition: Partition, broker: number): boolean {
   return (
     partition.isr.includes(broker) &&
     hasActiveLeader(view, partition) &&

@@ -48,8 +48,8 @@ function improve(hash: number): number {
  * The iteration order of `scala.collection.mutable.HashSet` and `HashMap` (2.13), which `mutable.Set()` and
  * `mutable.Map()` create. Items are sorted by bucket, then by hash, then by insertion. Pass distinct items.
  *
- * Scala may also enlarge the table when a key is added again, for example with 11 keys in a table of 16. If that
- * happens in the real code, pass the larger capacity.
+ * Scala may also enlarge the table when code adds a key that is already there. For example, a table with 16 buckets and
+ * 11 keys then grows to 32 buckets. If that happens in Kafka's code, pass the larger capacity.
  * @param capacity the constructor's argument, 16 for an empty collection; use (n + 1) / 0.75 after `from` or `addAll`
  * of n items
  */

@@ -21,7 +21,10 @@ export function decodedText(bytes: Uint8Array): string {
   return text.includes('\n') ? text.replaceAll('\r\n', '\n') : text.replaceAll('\r', '\n');
 }
 
-/** Encodes a text as UTF-8, with the original file's line ends. It keeps the original's UTF-8 byte order mark. */
+/**
+ * Encodes a text as UTF-8. Its lines end with `\r\n` if the original file contains these two bytes. The result has a
+ * UTF-8 byte order mark if the original has one.
+ */
 export function encodeLike(original: Buffer, text: string): Buffer {
   const hasUtf8Mark = original.subarray(0, 3).toString() === '\ufeff';
   const lines = original.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;

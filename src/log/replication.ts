@@ -21,7 +21,7 @@ import { slowFetch } from './slowLinks';
 export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedUpTo = leader.firstSegment): ReplicaLog {
   // Records before the leader's log start cannot be fetched. The follower starts a new log there.
   const fetchOffset = Math.max(commonEndOffset(leader, follower), leader.startOffset);
-  // The follower also starts a new log if it must truncate more than it has (UnifiedLog.truncateFullyAndStartAt).
+  // It also starts a new log if it must truncate to before its first segment (UnifiedLog.truncateFullyAndStartAt).
   const startsNewLog = fetchOffset > follower.endOffset || fetchOffset < follower.firstSegment;
   const { endOffset } = leader;
   // `kafka-lab init --like` copies a real cluster. `original` has the real log's end offset and size. A follower keeps
@@ -63,7 +63,10 @@ export function effectiveMinIsr(view: ClusterView, partition: Partition): number
   return requiredIsrSize(view, partition.topic, partition.leader, partition.replicas.length);
 }
 
-/** Whether the leader can answer: the cluster considers it alive, its process runs, and it knows that it leads. */
+/**
+ * Whether the leader can answer. Its broker must run (the same condition as `isFetching`), its replica must be online,
+ * and it must know that it leads. `knowsEpoch` checks that a broker knows the leader epoch of `partition`.
+ */
 export function hasActiveLeader(view: ClusterView, partition: Partition): boolean {
   const { leader } = partition;
   if (leader === noLeader || !isFetching(view, leader) || view.isOffline(partition, leader)) return false;
@@ -141,7 +144,7 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
 /**
  * Whether a follower may join the ISR (Partition.isFollowerInSync). Its log must reach both the high watermark and the
  * start of the leader's epoch. A follower that does not fetch now (the slow-follower fault) needs the leader's whole
- * log instead. Otherwise it could join at a blocked high watermark, and would soon leave the ISR again.
+ * log instead. Otherwise it could join while the high watermark cannot move, and would soon leave the ISR again.
  */
 export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: number): boolean {
   if (!reachesBroker(view, brokerId, partition.leader) || !knowsEpoch(view, partition, brokerId)) return false;
@@ -195,7 +198,8 @@ export function replicateFrom(
   const firstSegmentsDiffer = followers.some(
     (id) => (logs.get(id)?.firstSegment ?? oldFirstSegment) !== oldFirstSegment,
   );
-  // A leader that was added after a deletion starts in the middle of a segment. Followers delete only whole segments.
+  // If the leader's replica was created after records were deleted, its log starts in the middle of a segment of the
+  // followers. They delete only whole segments, so they keep that one.
   const deletedUpTo = firstSegmentsDiffer ? firstSegmentBase(turn, partition, newLeaderLog) : newLeaderLog.firstSegment;
   let leader = newLeaderLog;
   for (let hasChanged = true; hasChanged; ) {

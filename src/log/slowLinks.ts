@@ -19,7 +19,8 @@ export interface SlowFetch {
  * Computes a follower's next fetch while a network delay fault is active. A follower has one fetch in flight at a time.
  * The response brings records, and the next fetch confirms them one round trip later. We compute these times from the
  * times of the writes, so an idle follower causes no events.
- * @returns undefined if the link is not slow, or if the follower has confirmed all records
+ * @returns undefined if the link is not slow, or if the follower has confirmed all records. Also undefined before the
+ * follower's first fetch from this leader, and for a follower outside the ISR that is fast enough to join it
  */
 export function slowFetch(
   view: ClusterView,

@@ -31,14 +31,16 @@ export class NodeHistory {
   /** The latest state of each node's process, such as 'paused', by node id. */
   private readonly processes = new Map<number, string>();
   /** The leader's node id and the size of the ISR, by "topicId-partition". */
-  private readonly partitions = new Map<string, { leader: number; isr: number }>();
+  private readonly partitions = new Map<string, { leader: number; isrSize: number }>();
   /**
    * The ids of the causes (timers) that made a leader remove a slow follower from an ISR. Shrinks by the controller
    * have other causes, and are not counted.
    */
   private readonly shrinksByLeaders: ReadonlySet<number>;
 
+  /** True in KRaft mode. False while the brokers use ZooKeeper, even during a migration. */
   private readonly hasMetadataLog: boolean;
+  /** A node id, or -1 (`noLeader`) if there is no active controller. */
   private activeController = noLeader;
 
   constructor(view: StoredCluster) {
@@ -48,10 +50,10 @@ export class NodeHistory {
   }
 
   marksOfNode(nodeId: number): NodeMarks {
-    return this.marksOf(nodeId);
+    return this.getOrCreateMarks(nodeId);
   }
 
-  private applyRecord(record: ClusterRecord, timeMs: number, cause: number): void {
+  private applyRecord(record: ClusterRecord, timeMs: number, causeId: number): void {
     switch (record.type) {
       case 'RegisterNodeRecord':
         this.resetCounters(record.id, timeMs);
@@ -65,19 +67,20 @@ export class NodeHistory {
       case 'PartitionRecord':
         this.partitions.set(`${record.topicId}-${record.partitionId}`, {
           leader: record.leader,
-          isr: record.isr.length,
+          isrSize: record.isr.length,
         });
         break;
       case 'PartitionChangeRecord': {
         const partition = this.partitions.get(`${record.topicId}-${record.partitionId}`);
         if (!partition) break;
         if (record.unclean) this.countUnclean(timeMs);
-        const isr = record.isr?.length ?? partition.isr;
+        const isrSize = record.isr?.length ?? partition.isrSize;
         // Count an expansion only if a leader adds a follower. A new ISR after an election does not count.
-        if (record.leader === undefined && isr > partition.isr) this.count(partition.leader, 'isrExpands', timeMs, 1);
-        if (isr < partition.isr && this.shrinksByLeaders.has(cause))
+        if (record.leader === undefined && isrSize > partition.isrSize)
+          this.count(partition.leader, 'isrExpands', timeMs, 1);
+        if (isrSize < partition.isrSize && this.shrinksByLeaders.has(causeId))
           this.count(partition.leader, 'isrShrinks', timeMs, 1);
-        partition.isr = isr;
+        partition.isrSize = isrSize;
         partition.leader = record.leader ?? partition.leader;
         break;
       }
@@ -103,13 +106,13 @@ export class NodeHistory {
     this.marks.set(nodeId, { sinceMs, isrShrinks: [], isrExpands: [], uncleanElections: [], messages: [] });
   }
 
-  private marksOf(nodeId: number) {
+  private getOrCreateMarks(nodeId: number) {
     if (!this.marks.has(nodeId)) this.resetCounters(nodeId, 0);
     return this.marks.get(nodeId)!;
   }
 
   private count(nodeId: number, counter: CounterName, timeMs: number, count: number): void {
-    addMark(this.marksOf(nodeId)[counter], timeMs, count);
+    addMark(this.getOrCreateMarks(nodeId)[counter], timeMs, count);
   }
 }
 

@@ -96,8 +96,8 @@ export class Addresses {
   /** Whether the address that a broker advertises for a listener connects to this broker. */
   reaches(origin: Origin, broker: ClusterNode, name: string): boolean {
     const address = this.advertisedListener(broker, name);
-    const end = address && this.route(origin, address).end;
-    return typeof end === 'object' && end.node.id === broker.id && end.name !== undefined;
+    const destination = address && this.route(origin, address).end;
+    return typeof destination === 'object' && destination.node.id === broker.id && destination.name !== undefined;
   }
 
   /** Whether one broker reaches another one through the inter-broker listener. */
@@ -134,7 +134,8 @@ export class Addresses {
         ip: ipLiteral ?? containerIp(nodesOfHost[0]),
         end: this.listenerAt(nodesOfHost, port, 'network') ?? 'closed-port',
       };
-    // 'gateway' is host.docker.internal, the containers' name for this computer. A 'public' host exists outside them.
+    // 'gateway' is host.docker.internal, the containers' name for this computer. A 'public' host, such as
+    // kafka.example.com, also exists outside the containers' network.
     if (kind === 'gateway' ? isInside : kind === 'public' && this.isThisComputer(host))
       return { ip: ipLiteral ?? computerIp, end: this.listenerOnThisComputer(port, 'network') ?? 'closed-port' };
     return { ip: ipLiteral, end: ipLiteral ? 'other-network' : 'unknown-host' };
@@ -170,8 +171,9 @@ export class Addresses {
   }
 
   /**
-   * The container's listener behind a port of this computer. A container publishes each port that no other container
-   * uses. It also publishes its external listener at `ClusterNode.port`.
+   * The container's listener to which a port of this computer is forwarded (Docker's "published" port). A container
+   * publishes each port at which it listens, unless another container listens at the same port. It also publishes its
+   * external listener at `ClusterNode.port`.
    */
   private publishedListener(port: number, owner: ClusterNode | undefined): Destination | undefined {
     const candidates = this.nodes.flatMap((node) => (node.container && this.listenerAt([node], port, 'network')) || []);

@@ -37,13 +37,17 @@ export function isCutBy(fault: FaultOf<'cut'>, from: LinkEnd, to: LinkEnd): bool
 }
 
 /**
- * Adds the effects of cut links to a broker: since when it cannot send heartbeats (`sessionCutSinceMs`), cannot send
- * requests to the controller (`controllerCutSinceMs`), and gets no metadata (`metadataCutSinceMs`).
+ * Adds the effects of cut links to a broker. Each field has the cluster time (ms) at which an effect began:
+ *
+ * - `sessionCutSinceMs`: the broker cannot send heartbeats.
+ * - `controllerCutSinceMs`: the broker cannot send requests to the controller.
+ * - `metadataCutSinceMs`: the broker gets no metadata.
  */
 export function withCutLinks(node: ClusterNode, linkState: LinkState): ClusterNode {
   if (!isBroker(node)) return node;
   const { controller, controllerSinceMs, isKRaft } = linkState;
-  // A cut link to a single node counts only since the last election: before that, the controller was another node.
+  // A cut between two nodes matters here only if one of them is the controller. So its effect begins no earlier than
+  // the election of that controller.
   const cuts = linkState.cuts.map((cut) =>
     typeof cut.other === 'number' ? { ...cut, sinceMs: Math.max(cut.sinceMs, controllerSinceMs) } : cut,
   );

@@ -29,7 +29,10 @@ export interface ReplicaLog {
   readonly firstSegment: number;
   /** The result of the log's last cleaning; null before the first one. */
   readonly cleaned: CleanedLog | null;
-  /** Only in a copy of a real cluster: the end offset and size of the real log. Its records were not copied. */
+  /**
+   * The end offset and size of the real log, if `kafka-lab init --like` copied this log from a real cluster. The
+   * records were not copied.
+   */
   readonly original?: { readonly endOffset: number; readonly bytes: number };
 }
 
@@ -95,6 +98,7 @@ export interface BatchHeader {
   readonly isTransactional: boolean;
   /** 'none' for a batch with data. Otherwise the batch is a transaction's end marker. */
   readonly control: 'none' | 'commit' | 'abort';
+  /** The `acks` of the request that wrote the batch. Kafka's header does not have this field. */
   readonly acks: Acks;
 }
 
@@ -145,7 +149,10 @@ export function emptyLog(broker: number): ReplicaLog {
   };
 }
 
-/** The size (bytes) that a copied log had in the real cluster. It becomes 0 when the first segment is deleted. */
+/**
+ * The size (bytes) that a copied log had in the real cluster (see `ReplicaLog.original`). It is 0 after all copied
+ * offsets were deleted, and while the log ends before the end of the real log.
+ */
 export function originalBytes({ original, firstSegment, endOffset }: ReplicaLog): number {
   return original && firstSegment < original.endOffset && original.endOffset <= endOffset ? original.bytes : 0;
 }

@@ -6,6 +6,7 @@ import type { TransactionMetadata } from './transactions';
 
 /** A range of a partition's records from one leader epoch. `endOffset` is exclusive. */
 export interface EntryRange {
+  /** The topic's number in the cluster's SQLite file. */
   readonly topicKey: number;
   readonly partition: number;
   readonly epoch: number;
@@ -38,7 +39,7 @@ export interface OldestSegment {
   readonly nextSegment: number | undefined;
 }
 
-/** Stores the batches of a turn. The history has only their offsets, not the records themselves. */
+/** Stores the batches that a request or a timer writes. The history has only their offsets, not their content. */
 export interface BatchStorage {
   /**
    * Stores a batch's records. The caller must emit the batch's AppendRecord next, because the batch is stored under
@@ -55,7 +56,7 @@ export interface LogView {
   replicaLogs(partition: PartitionKey): ReadonlyMap<number, ReplicaLog>;
   /** No log of the cluster has ever had a record. */
   hasNoLogs(): boolean;
-  /** Partitions with records, as "<topic id>-<partition>". */
+  /** Partitions for which some replica has a stored log, as "<topic id>-<partition>". */
   partitionIdsWithLogs(): ReadonlySet<string>;
   /** Partitions that have records and a replica on this broker. */
   partitionsWithLogsOn(brokerId: number): readonly Partition[];
@@ -103,7 +104,7 @@ export interface LogView {
   unfinishedTransactions(): readonly TransactionMetadata[];
   /** Transactions whose state last changed at or before this time (ms), oldest first. */
   transactionsUntouchedSince(timeMs: number): readonly TransactionMetadata[];
-  /** The earliest time (ms) after this one at which some transaction's state last changed. */
+  /** Each transaction has the time (ms) of its last change. Returns the earliest of these times after `timeMs`. */
   transactionUpdateAfter(timeMs: number): number | undefined;
   /**
    * The cluster time (ms) since which a fault has been active; undefined if it is not. `target` names what the fault

@@ -20,7 +20,7 @@ export interface TextRow {
 
 /** Lines that a node writes together. */
 interface Passage {
-  /** The entry in fixtures/explain/logs.yaml that explains these lines. */
+  /** The name of the entry in fixtures/explain/logs.yaml that explains these lines. */
   readonly subject: string;
   readonly rows: TextRow[];
 }
@@ -64,6 +64,7 @@ export function readLogTexts(installedAt: string): LogTexts {
         kind: kind as TextRow['kind'],
         isImportant: star !== '',
         name,
+        // In the files, \n stands for a line break and \s for a space.
         text: text.replaceAll('\\n', '\n').replaceAll('\\s', ' '),
       };
       if (kind === 'logger' || kind === 'text') definitions.set(name, [...(definitions.get(name) ?? []), row]);

@@ -24,8 +24,7 @@ export class BatchBuilder {
   maxTimestampMs = 0;
 
   /**
-   * @param batchSize maximum size with the header (batch.size), or the estimated size of the first record if that is
-   * larger
+   * @param batchSize maximum size with the header (batch.size). `add` raises this limit if the first record is larger
    * @param fixedBaseMs base of the timestamps. Default: the first record's timestamp
    * @param compressionRatio expected size of a byte after compression, to estimate whether the batch is full
    */
@@ -173,7 +172,10 @@ export function* decodeRecords(
 export const recordsRemainMessage = 'Incorrect declared batch size, records still remaining in file';
 
 const maxVarintBytes = 5;
-/** The weight of a varlong's eighth byte. Kafka allows ten bytes, but eight are enough for our numbers below 2^53. */
+/**
+ * The factor of a varlong's eighth byte, the last one that we read. Kafka allows ten bytes. Eight are enough here,
+ * because our numbers are below 2^53.
+ */
 const maxFactor = 128 ** 7;
 
 /** Checks that bytes remain at `start`, and that the varint with the record's size is not too long. */

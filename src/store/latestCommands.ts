@@ -21,9 +21,11 @@ export interface CommandStart {
   readonly topicKey: number;
 }
 
-/** A command as typed, and its CommandStart as JSON. */
+/** A command that has no row in table `command` yet. */
 export interface NewCommand {
+  /** The command line as the user typed it. */
   readonly words: readonly string[];
+  /** The command's CommandStart, as JSON. */
   readonly start: string;
 }
 
@@ -66,18 +68,23 @@ export class LatestCommands {
     this.addImages(this.lastCommandRow()?.id, images.drain());
   }
 
-  /** Stores what undo needs for an SQLite transaction. @param start the result of `captureStart` */
+  /**
+   * Stores what undo needs for an SQLite transaction. `hasEffect`: the transaction changed something, possibly only the
+   * clock. `hasRecords`: it added records to the history.
+   * @param newCommand the result of `captureStart`
+   */
   saveEffect(
-    start: NewCommand | undefined,
+    newCommand: NewCommand | undefined,
     { hasEffect, isChange, hasRecords }: CommandEffect,
     images: BeforeImages,
   ): void {
     if (!hasEffect) return;
-    if (hasRecords || start !== undefined) this.clearUndone();
+    if (hasRecords || newCommand !== undefined) this.clearUndone();
     if (this.isOverLimit) return this.deleteAll();
-    if (start !== undefined) this.insertCommand(start);
-    const id = start === undefined ? this.lastCommandRow()?.id : this.ownCommand?.id;
-    // `isChange` is false if only the clock moved while the command was reading. Undo does not count such a command.
+    if (newCommand !== undefined) this.insertCommand(newCommand);
+    const id = newCommand === undefined ? this.lastCommandRow()?.id : this.ownCommand?.id;
+    // `isChange` is false if the command only read the cluster, even if time passed. Its column `changes` then stays 0,
+    // and undo does not count the command.
     if (isChange && id !== undefined)
       this.view.sql('UPDATE command SET changes = 1 WHERE id = ? AND changes = 0').run(id);
     if (!images.isEmpty) this.addImages(id, images.drain());

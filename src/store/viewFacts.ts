@@ -11,6 +11,8 @@ export function viewFacts(view: StateView): StoryFacts {
       const topic = view.topicById(topicId);
       return topic ? view.partitions(topic) : [];
     },
+    // Control requests are LeaderAndIsr, UpdateMetadata and StopReplica. The controller of ZooKeeper mode sends them to
+    // the brokers (`sendsRequests`). KRaft brokers read the metadata log instead.
     hasControlRequests() {
       const { phase } = view.migration();
       const beganWithZooKeeper = view.controller.sendsRequests || phase !== 'not-started';

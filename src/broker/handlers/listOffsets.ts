@@ -49,6 +49,7 @@ function listOffset(
 ): ListOffsetsPartitionResponse {
   const findLocalPartition = replicaId === debuggingReplicaId ? partitionIfReplica : partitionIfLeader;
   const partition = findLocalPartition(view, nodeId, { topic: name, partition: partitionIndex }, currentLeaderEpoch);
+  // A string is an error code.
   if (typeof partition === 'string') return { partitionIndex, errorCode: partition };
   try {
     const log = view.replicaLogs(partition).get(nodeId) ?? emptyLog(nodeId);
@@ -78,7 +79,7 @@ function findOffset(
   isolation?: IsolationLevel,
 ) {
   const end = isolation ? readableEndOffset(view, partition, isolation, log) : log.endOffset;
-  const isLagging = isolation && startOfLeaderEpoch(log, partition.leaderEpoch) > log.highWatermark;
+  const isHighWatermarkBehind = isolation && startOfLeaderEpoch(log, partition.leaderEpoch) > log.highWatermark;
   const isUnsupportedSpecialOffset =
     targetTimestamp < offsetTimestamps.earliest && !hasApiVersion(view, 'ListOffsets', firstVersionWithMaxTimestamp);
   const searchedTimestamp = isUnsupportedSpecialOffset ? 0 : targetTimestamp;
@@ -87,14 +88,14 @@ function findOffset(
     case offsetTimestamps['earliest-local']:
       return { offset: log.startOffset, timestamp: -1, leaderEpoch: knownEpochs(log, partition.leaderEpoch)[0].epoch };
     case offsetTimestamps.latest:
-      return isLagging ? undefined : { offset: end, timestamp: -1, leaderEpoch: partition.leaderEpoch };
+      return isHighWatermarkBehind ? undefined : { offset: end, timestamp: -1, leaderEpoch: partition.leaderEpoch };
     // Without tiered storage there is no remote log.
     case offsetTimestamps['latest-tiered']:
     case offsetTimestamps['earliest-pending-upload']:
       return noOffset;
   }
   const found = recordAt(view, partition, log, searchedTimestamp);
-  if (!found || found.offset >= end) return isLagging ? undefined : noOffset;
+  if (!found || found.offset >= end) return isHighWatermarkBehind ? undefined : noOffset;
   return { offset: found.offset, timestamp: found.timestampMs, leaderEpoch: epochAt(log, found.offset) ?? -1 };
 }
 

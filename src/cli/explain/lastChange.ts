@@ -19,11 +19,11 @@ export async function explainLastChange(context: CliContext, { format, lang }: E
         verbatim(printer.translate(['No command has changed anything yet. Explain a word: kafka-lab explain isr'])),
       );
     // Each entry of `events` stands for `count` similar events, and holds the `first` of them.
-    const { words, events, canBeUndone } = last;
-    const command = shellText(words);
+    const { words: commandWords, events, canBeUndone } = last;
+    const command = shellText(commandWords);
     if (format === 'json') {
       printEnvelope(context.print, 'explain', {
-        command: words,
+        command: commandWords,
         events: events.map(({ first, count }) => ({ ...first, count })),
       });
       return;
@@ -42,6 +42,7 @@ export async function explainLastChange(context: CliContext, { format, lang }: E
       );
     if (events.length > maxShownEvents)
       printer.printText(['... and {0} more: kafka-lab events', events.length - maxShownEvents], /* indent */ 2);
+    // For these kinds of events, the `subject` is the name of a partition.
     const partitions = events
       .filter(({ first }) => ['election', 'unclean-election', 'offline', 'isr', 'reassignment'].includes(first.kind))
       .map(({ first }) => first.subject);

@@ -36,9 +36,11 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
   const code = pageCode(context.installedAt);
   const language = userLanguage(context);
   const logs = new LogTail(context.installedAt);
+  /** Replays the history into frames for the page's timeline. A frame is the scene after one command or timer. */
   const film = new Film(options.hasTopic, translatorFor(language), logs);
   /** The history that was sent so far, for pages that open later. */
   let sentParts: FilmPart[] = [];
+  /** The data with which the page draws the present state; undefined while there is no cluster. */
   let scene: Scene | undefined;
   /** Real time at which the cluster's next timer is due, such as the end of a session. */
   let dueMs = Number.POSITIVE_INFINITY;
@@ -82,6 +84,7 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
     act: options.readOnly
       ? undefined
       : async (action) => {
+          // An action is a click on a button of the page. It is ignored while another action runs.
           if (isActionRunning) return undefined;
           isActionRunning = true;
           try {
@@ -105,6 +108,7 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
     /** Returns false if the user ends the command. */
     const sleep = async (): Promise<boolean> => {
       if (!isHistorySent) return (await context.pause(pauseMs)) === 'slept';
+      // Without a cluster no file is watched, so the loop only checks at intervals.
       const fileToWatch = scene && context.path;
       return sleepUntilChange(context, wakeUp, fileToWatch, dueMs - context.wallClock());
     };

@@ -56,7 +56,7 @@ export function sortedMembers(subscriptions: Subscriptions): readonly string[] {
   ];
 }
 
-/** All topics that members subscribed to, in the order of a Java HashSet. */
+/** All topics that members subscribed to, each once, in the order of a Java HashSet. */
 export function subscribedTopics(subscriptions: Subscriptions): readonly string[] {
   return javaHashMapOrder([...subscriptions.values()].flatMap(({ topics }) => topics));
 }

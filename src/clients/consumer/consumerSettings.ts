@@ -81,8 +81,8 @@ function read(properties: Properties, profile: Profile): ConsumerSettings | { re
       properties.get('group.protocol') ?? '',
       'String must be one of (case insensitive): CONSUMER, CLASSIC',
     );
-  // `groupProtocols` is 'classic', 'preview' or 'both'. In releases where the consumer protocol is a preview, Kafka
-  // checks only the settings of classic consumers.
+  // `groupProtocols` says which protocols the release has: only 'classic', or 'both'. 'preview' is like 'both', but
+  // Kafka then refuses unsupported settings only for the classic protocol.
   const isChecked = version.groupProtocols === 'both' || protocol === 'classic';
   const unusable = unsupportedSettings[protocol].filter((name) => Boolean(properties.get(name)?.trim()));
   if (version.groupProtocols !== 'classic' && isChecked && unusable.length > 0)
@@ -156,6 +156,7 @@ export function heartbeatProblem({
 export function emptyGroupProblem(properties: Properties, environment: ClientEnvironment): JavaException | undefined {
   if (properties.get('group.id') !== '') return undefined;
   const logger = clientVersions[environment.profile.toolVersion].emptyGroupLogger;
+  // A release that refuses an empty group.id has no logger for the warning.
   if (logger === undefined)
     return {
       exception: 'org.apache.kafka.common.KafkaException',

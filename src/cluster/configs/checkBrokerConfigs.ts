@@ -66,11 +66,10 @@ function checkLog(valueOf: ConfigLookup): ConfigFailure | undefined {
   return undefined;
 }
 
-/**
- * Checks compression.type in releases where its definition has no validator. `compressions` is the validator of the
- * other releases and has the valid names. The test of its `kind` only narrows its type.
- */
+/** Checks compression.type in releases where its definition has no validator. */
 function checkCompression(catalog: ConfigCatalog, valueOf: ConfigLookup): ConfigFailure | undefined {
+  // `compressions` is the validator of the other releases. It has the valid names. Its `kind` is always 'oneOf', but
+  // TypeScript needs the check.
   if (catalog.broker.get('compression.type')?.validator !== undefined || compressions.kind !== 'oneOf')
     return undefined;
   const type = String(valueOf('compression.type'));

@@ -23,8 +23,9 @@ function allFields({ type: _, ...fields }: ClusterRecord): MetadataFields {
 }
 
 /**
- * Converts a record of the cluster's history to the fields of Kafka's record in __cluster_metadata. Types in
- * `ignoredRecords` or with 'nothing' have no such record. But `MetadataLogReader` converts ControllerChangeRecord.
+ * Converts a record of the cluster's history to the fields of Kafka's record in __cluster_metadata. The entry 'nothing'
+ * means that Kafka has no such record. `ignoredRecords` creates this entry for several types. ControllerChangeRecord is
+ * an exception: it is ignored here because `MetadataLogReader` converts it.
  */
 export const metadataFields: RecordReaders<[], MetadataFields> = {
   ...ignoredRecords('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord'),

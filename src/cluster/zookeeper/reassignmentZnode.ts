@@ -23,7 +23,10 @@ export function znodeReassignments(view: ClusterView): readonly ZnodeReassignmen
   return znode && parseReassignments(znode.data ?? '');
 }
 
-/** Removes requests from the znode that are complete, refused or replaced. Deletes the znode after the last one. */
+/**
+ * Removes the selected requests from the znode, for example because they are complete, refused or replaced. Deletes the
+ * znode if no valid request remains.
+ */
 export function dropReassignments(turn: Turn, shouldDrop: (request: ZnodeReassignment) => boolean): void {
   const requests = znodeReassignments(turn);
   const remaining = requests?.filter((request) => !shouldDrop(request));

@@ -58,6 +58,7 @@ export function isEphemeral(view: ClusterView, path: string): boolean {
 
 function kafkaZnode(view: ClusterView, path: string): Znode | undefined {
   const [first, ...rest] = path === '/' ? [] : path.slice(1).split('/');
+  // `folder(children, data)` builds a znode with children, and `leaf(data)` builds one without children.
   if (first === undefined) return folder(() => Object.keys(topLevel).filter((name) => topLevel[name]!(view, [])), '');
   return Object.hasOwn(topLevel, first) ? topLevel[first]!(view, rest) : undefined;
 }
@@ -95,7 +96,8 @@ const deleteTopics: Finder = (view, [name, ...rest]) => {
   return rest.length === 0 && view.topic(name)?.markedForDeletion ? leaf(null) : undefined;
 };
 
-const hasZnode = (view: ClusterView, broker: ClusterNode) =>
+/** Whether /brokers/ids/N exists. Brokers have no such znode after a migration has changed them to KRaft mode. */
+const hasBrokerZnode = (view: ClusterView, broker: ClusterNode) =>
   isAlive(broker) && view.controller.znodes.hasEphemeralBrokerZnodes;
 
 const brokerIds: Finder = (view, [id, ...rest]) => {
@@ -103,12 +105,12 @@ const brokerIds: Finder = (view, [id, ...rest]) => {
     return folder(() =>
       view
         .nodes()
-        .filter((node) => isBroker(node) && hasZnode(view, node))
+        .filter((node) => isBroker(node) && hasBrokerZnode(view, node))
         .map((node) => String(node.id)),
     );
   const node = /^\d{1,9}$/.test(id) ? view.node(Number(id)) : undefined;
-  if (rest.length > 0 || !node || String(node.id) !== id || !hasZnode(view, node)) return undefined;
-  // The broker epoch is the zxid of the registration. It leads to the record that has the time of the registration.
+  if (rest.length > 0 || !node || String(node.id) !== id || !hasBrokerZnode(view, node)) return undefined;
+  // The broker epoch is the zxid of the registration. `offsetOf` converts it to the registration's history offset.
   return leaf(brokerJson(view, node, view.recordTimeMs(offsetOf(node.brokerEpoch)) ?? view.nowMs));
 };
 
@@ -144,7 +146,7 @@ function topicZnode(
 /**
  * Znodes of configurations below /config/TYPE. The znode of a Kafka user can have children: /config/users/U/clients/C.
  */
-function entities(type: 'brokers' | 'clients' | 'ips' | 'topics' | 'users'): Finder {
+function configEntityFinder(type: 'brokers' | 'clients' | 'ips' | 'topics' | 'users'): Finder {
   return (view, segments) => {
     if (type === 'topics') {
       const [name, ...rest] = segments;
@@ -156,9 +158,9 @@ function entities(type: 'brokers' | 'clients' | 'ips' | 'topics' | 'users'): Fin
     const childNames = [...knownPaths]
       .filter((other) => other.startsWith(`${path}/`))
       .map((other) => other.slice(path.length + 1).split('/')[0]!);
-    const isTypesFolder = segments.length === 0;
-    if (!isTypesFolder && !knownPaths.has(path)) return undefined;
-    const hasData = !isTypesFolder && !path.endsWith('/clients');
+    const isSubtreeRoot = segments.length === 0;
+    if (!isSubtreeRoot && !knownPaths.has(path)) return undefined;
+    const hasData = !isSubtreeRoot && !path.endsWith('/clients');
     const data = hasData ? configJson(entitySettings(view, path.slice('/config/'.length))) : null;
     return folder(() => [...new Set(childNames)], data);
   };
@@ -178,7 +180,7 @@ function entitySettings(view: ClusterView, entity: string): ReadonlyMap<string, 
   return new Map([...quotas, ...credentials]);
 }
 
-const changes: Finder = (view, [name, ...rest]) => {
+const configChanges: Finder = (view, [name, ...rest]) => {
   const { notifications } = configZnodes(view);
   if (name === undefined)
     return folder(() => [...notifications.keys()].map((path) => path.slice(path.lastIndexOf('/') + 1)));
@@ -189,7 +191,7 @@ const changes: Finder = (view, [name, ...rest]) => {
 /** The JSON of the last block of producer ids. A broker claims a block at its start or when it needs one. */
 function lastBlockJson(view: ClusterView): string | null {
   if (view.profile.znodes.producerIdBlocks === 'at-start') {
-    const ownerIds = claimedBlocks(view);
+    const ownerIds = claimedBlocks(view); // One broker id for each block.
     return ownerIds.length === 0 ? null : producerIdBlockJson(ownerIds.length - 1, ownerIds.at(-1)!);
   }
   const blocks = Math.ceil(view.nextProducerId() / producerIdBlockSize);
@@ -203,12 +205,12 @@ const topLevel: Readonly<Record<string, Finder>> = {
   brokers: fixedFolder({ ids: brokerIds, seqid: leafFinder(() => null), topics }),
   cluster: fixedFolder({ id: leafFinder((view) => clusterIdJson(view.clusterId)) }),
   config: fixedFolder({
-    brokers: entities('brokers'),
-    changes,
-    clients: entities('clients'),
-    ips: entities('ips'),
-    topics: entities('topics'),
-    users: entities('users'),
+    brokers: configEntityFinder('brokers'),
+    changes: configChanges,
+    clients: configEntityFinder('clients'),
+    ips: configEntityFinder('ips'),
+    topics: configEntityFinder('topics'),
+    users: configEntityFinder('users'),
   }),
   consumers: leafFinder(() => null),
   controller: (view, segments) => {
@@ -224,6 +226,7 @@ const topLevel: Readonly<Record<string, Finder>> = {
   migration: (view, segments) => {
     const { phase, metadataOffset } = view.migration();
     if (phase === 'not-started' || segments.length > 0) return undefined;
+    // `metadataOffset` is the end of the metadata log when the phase began. `epoch` is -1 until KRaft takes over.
     const epoch = kraftControllerEpoch(view);
     return leaf(migrationJson(epoch < 0 ? -1 : view.activeController().id, epoch, metadataOffset));
   },

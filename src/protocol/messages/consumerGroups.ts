@@ -58,7 +58,10 @@ export const consumerGroupMessages = {
       /** The partitions that the member owns. */
       topicPartitions: list(heartbeatTopicPartitions).with('?=null'),
     },
-    /** `assignment` is null unless it has changed, the member joins, or the request has all main fields. */
+    /**
+     * `assignment` is null, except if it has changed, if the member joins, or if the member sent a full request. A full
+     * request has `rebalanceTimeoutMs`, a subscription and `topicPartitions`.
+     */
     response: {
       throttleTimeMs: 'int32',
       errorCode: 'error',
@@ -69,7 +72,7 @@ export const consumerGroupMessages = {
       assignment: struct({ topicPartitions: list(heartbeatTopicPartitions) }).with('!?=null'),
     },
   },
-  /** The group's coordinator answers. */
+  /** Describes groups and their members. A client must send it to the coordinator of the groups. */
   ConsumerGroupDescribe: {
     key: 69,
     flexibleFrom: 0,

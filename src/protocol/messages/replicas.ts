@@ -40,7 +40,7 @@ export const replicaMessages = {
       }),
     },
   },
-  /** If `topicPartitions` is null, all partitions are meant. The response then omits those that need no election. */
+  /** Elects leaders, for all partitions if `topicPartitions` is null. The response then omits unneeded elections. */
   ElectLeaders: {
     key: 43,
     flexibleFrom: 2,
@@ -78,7 +78,10 @@ export const replicaMessages = {
       }),
     },
   },
-  /** Lists running reassignments, of all topics if `topics` is null. A '[]broker' is a text such as "1,2,3". */
+  /**
+   * Lists running reassignments, of all topics if `topics` is null. The type '[]broker' is a list of broker ids: an
+   * array of int32 on the wire, and a string such as "1,2,3" in our code.
+   */
   ListPartitionReassignments: {
     key: 46,
     flexibleFrom: 0,

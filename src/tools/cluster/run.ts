@@ -16,6 +16,7 @@ export const cluster: Tool = (context) => {
 };
 
 function run(context: ToolContext, options: ClusterOptions): void {
+  // `futureGet` runs a call of this client like Java's Future.get: it wraps an error in an ExecutionException.
   const admin = openAdminFor(context, options);
   switch (options.command) {
     case 'cluster-id':

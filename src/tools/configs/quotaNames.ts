@@ -36,7 +36,7 @@ export function quotaProblem(
       : `Only connection quota configs can be added for 'ips' using --bootstrap-server. Unexpected config names: ` +
           `${unknown.join()}`;
   }
-  // Two entity types are 'users' and 'clients'. Together they select a client of a user.
+  // If there are two entity types, they are 'users' and 'clients'. Together they select a client of a user.
   const isClient = entityTypes[0] === 'clients' || entityTypes.length === 2;
   const problem = isClient ? namesProblem('clients', added, deleted) : namesProblem('users', added, deleted);
   if (problem !== undefined || isClient || ![...added, ...deleted].some(isScram)) return problem;

@@ -4,6 +4,8 @@ import { byRelease, factsByRelease } from '../../profiles/releases';
 import { illegalArgument } from '../javaExceptions';
 import { classLoadingException } from '../namedClass';
 
+// `text`, `integer` and `long` take the option's name, the placeholder for its value in the usage text ('' for none),
+// and its description. `required: false` means that the option may be given without a value.
 const commonOptions = [
   ...defaultOptions,
   text('compression-codec', 'compression-codec', 'none, gzip, snappy, lz4 or zstd; gzip without a value.', {

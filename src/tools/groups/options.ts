@@ -20,9 +20,10 @@ const kinds = ['consumer', 'share', 'streams'] as const;
 export function parseGroupsOptions(argv: readonly string[], profile: ToolProfile): ParseOutcome<GroupsOptions> {
   return parseCommandLine(argv, profile, {
     options: groupsOptions,
-    onParserException: 'usage',
+    onParserException: 'usage', // Print the usage text if the parser (joptsimple) refuses the arguments.
     read: (line): GroupsOptions => {
       line.helpOrVersion(about);
+      // `usage` and `fail` end the tool with an error.
       if (!line.has('list')) line.usage('Command must include exactly one action: --list.');
       const groupType = line.text('group-type')?.toLowerCase();
       if (groupType !== undefined && !groupTypes.includes(groupType))

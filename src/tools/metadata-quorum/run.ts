@@ -23,6 +23,7 @@ function run(context: ToolContext, options: MetadataQuorumOptions): void {
   const { commandConfig } = options;
   if (commandConfig !== undefined && context.readFile(commandConfig) === undefined)
     throw exitError(`Properties file ${commandConfig} does not exists!`);
+  // `futureGet` runs a call of this client like Java's Future.get: it wraps an error in an ExecutionException.
   const admin = openAdminFor(context, options);
   switch (options.command) {
     case 'describe':

@@ -8,8 +8,9 @@ interface Movement {
 }
 
 /**
- * The movements of partitions during balancing (AbstractStickyAssignor.PartitionMovements). If a partition should move
- * in the opposite direction of an earlier movement of the same topic, the earlier partition moves back instead.
+ * The movements of partitions during balancing (AbstractStickyAssignor.PartitionMovements). Two members must not swap
+ * partitions of one topic. So if a partition should move from member A to B, and another partition of its topic has
+ * moved from B to A, that other partition moves back instead.
  */
 export class Movements {
   private readonly moved = new Map<TopicPartition, Movement>();
