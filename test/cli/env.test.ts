@@ -53,7 +53,7 @@ describe('the folder with links to the commands', () => {
     expect(readdirSync(join(home, 'path'))).toContain('kafka-topics.sh');
   });
 
-  test('keeps other files, and gets no link in the place of an existing file', async () => {
+  test('keeps other files, and a link never replaces a regular file', async () => {
     mkdirSync(join(home, 'path'));
     writeFileSync(join(home, 'path', 'thesis.txt'), 'hi');
     expect((await env()).exitCode).toBe(0);
@@ -64,7 +64,7 @@ describe('the folder with links to the commands', () => {
     expect(readFileSync(join(home, 'path', 'kafka-topics'), 'utf8')).toBe('hi');
   });
 
-  test('gets new links in the place of links to another installation, but keeps all other links', async () => {
+  test('is updated if its links point to another kafka-lab installation, but keeps all other links', async () => {
     mkdirSync(join(home, 'path'));
     symlinkSync('/elsewhere/bin/kafka-lab.cjs', join(home, 'path', 'kafka-topics'));
     expect((await env()).exitCode).toBe(0);

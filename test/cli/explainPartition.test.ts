@@ -3,12 +3,18 @@ import type { ProfileId } from '../../src/profiles/profile';
 import { shellText } from '../../src/text/shell';
 import { ReplayShell } from '../conformance/replayShell';
 
+/** The fields of `kafka-lab explain --format json` that these tests read. */
 interface Answer {
   readonly partition: { readonly leader: number };
+  /** `could`: the preferred leader is in sync, so a preferred election would choose it. */
   readonly preferred?: { readonly broker: number; readonly could: boolean; readonly election: readonly string[] };
+  /** `outside`: the live brokers that only an unclean election can choose. */
   readonly offline?: { readonly lastInIsr: readonly number[]; readonly outside: readonly number[] };
+  /** `areRefusedWithAll`: writes with acks=all are refused. */
   readonly writes: { readonly areRefused: boolean; readonly areRefusedWithAll: boolean };
+  /** The next leader if the user does nothing. Null if none will be elected. */
   readonly next?: { readonly leader: number; readonly atMs: number } | null;
+  /** The solutions: commands that give an offline partition a leader again. */
   readonly waysOut?: readonly {
     readonly command: readonly string[];
     readonly leader: number;

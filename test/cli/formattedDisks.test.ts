@@ -21,7 +21,7 @@ async function outputOf(line: string, exitCode = 0): Promise<string> {
   return answer.out + answer.err;
 }
 
-/** Writes a changed copy of a broker's properties file for another broker. */
+/** Writes the properties of broker `id` to `file`. Each change is a pair of an old text and its replacement. */
 async function writeFileOf(id: number, ...changes: readonly (readonly [string, string])[]): Promise<void> {
   const text = await outputOf(`kafka-lab broker config ${id}`);
   writeFileSync(
@@ -42,8 +42,8 @@ const format = () => `kafka-storage format -t ${clusterId} -c ${file}`;
 
 test.each(['2.8-zk', '3.9-zk'])(
   '%s: a broker can join with its own properties file, without kafka-storage',
-  async (id) => {
-    await outputOf(`kafka-lab init --seed 7 --profile ${id}`);
+  async (profile) => {
+    await outputOf(`kafka-lab init --seed 7 --profile ${profile}`);
     await writeFileOf(3, ...asBroker4, ['num.io.threads=8', 'broker.rack=b']);
     expect(await outputOf(`kafka-lab broker add --properties ${file}`)).toContain('Added broker 4 on localhost:9095.');
     expect(console.look((session) => session.view.node(4))).toMatchObject({ rack: 'b', registered: true });
@@ -57,25 +57,25 @@ test.each(['2.8-zk', '3.9-zk'])(
 test.each([
   ['4.1-kraft', false],
   ['4.3-kraft', true],
-])('%s: formatting warns of num.partitions in the file of a broker: %s', async (id, warns) => {
-  await outputOf(`kafka-lab init --seed 7 --profile ${id}`);
+])('%s: formatting warns of num.partitions in the file of a broker: %s', async (profile, warns) => {
+  await outputOf(`kafka-lab init --seed 7 --profile ${profile}`);
   await writeFileOf(3, ...asBroker4);
   expect((await outputOf(format())).includes('WARN num.partitions is defined in the broker role')).toBe(warns);
 });
 
-test.each(['3.9-kraft', '4.3-kraft'])('%s: a new broker starts after its directory is formatted', async (id) => {
-  await outputOf(`kafka-lab init --seed 7 --profile ${id}`);
+test.each(['3.9-kraft', '4.3-kraft'])('%s: a new broker starts after its directory is formatted', async (profile) => {
+  await outputOf(`kafka-lab init --seed 7 --profile ${profile}`);
   await writeFileOf(3, ...asBroker4);
   const add = `kafka-lab broker add --properties ${file}`;
   expect(await outputOf(add, 1)).toBe(
     `broker 4 cannot start: No readable meta.properties files found. Format it: ${format()}\n`,
   );
   await outputOf(format());
-  const drawn = /directory\.id=([\w-]{22})/.exec(await outputOf(`kafka-storage info -c ${file}`))![1];
+  const directoryId = /directory\.id=([\w-]{22})/.exec(await outputOf(`kafka-storage info -c ${file}`))![1];
   expect(await outputOf(add)).toContain('Added broker 4 on localhost:9095.');
-  expect(console.look((session) => session.view.node(4)!.directoryId)).toBe(drawn);
+  expect(console.look((session) => session.view.node(4)!.directoryId)).toBe(directoryId);
   await outputOf(`kafka-topics ${server} --create --topic t --replica-assignment 4`);
-  expect(await outputOf(`kafka-storage info -c ${file}`)).toContain(`directory.id=${drawn}, node.id=4`);
+  expect(await outputOf(`kafka-storage info -c ${file}`)).toContain(`directory.id=${directoryId}, node.id=4`);
   await verified();
   // The next broker without a properties file gets its own id and port.
   expect(await outputOf('kafka-lab broker add')).toContain('Added broker 5 on localhost:9096.');
@@ -83,8 +83,8 @@ test.each(['3.9-kraft', '4.3-kraft'])('%s: a new broker starts after its directo
 
 test.each(['3.9-kraft', '4.3-kraft'])(
   '%s: a broker with an unformatted disk does not start until the disk is formatted',
-  async (id) => {
-    await outputOf(`kafka-lab init --seed 7 --profile ${id}`);
+  async (profile) => {
+    await outputOf(`kafka-lab init --seed 7 --profile ${profile}`);
     await outputOf(`kafka-topics ${server} --create --topic t --replica-assignment 2:1`);
     await outputOf('kafka-lab produce t a b');
     await writeFileOf(2);
@@ -104,9 +104,11 @@ test.each(['3.9-kraft', '4.3-kraft'])(
     await verified();
     await outputOf(format());
     await outputOf('kafka-lab broker start 2');
+    // `Console` splits a line at spaces, and treats ␠ as a space inside an argument.
     await outputOf('kafka-lab assert t-0␠isr␠1,2');
     await verified();
-    // After undo of the start and the format, the disk is empty again. After undo of the fault it is formatted.
+    // `undo 2` takes back the start and the formatting, so the disk is unformatted again.
+    // The next `undo` takes back the loss of the disk, so the broker has its old, formatted disk.
     await outputOf('kafka-lab undo 2');
     await verified();
     await outputOf('kafka-lab broker start 2', 1);
@@ -128,7 +130,7 @@ test('one of several directories can be formatted alone', async () => {
   await writeFileOf(2);
   await outputOf(`${format()} --ignore-formatted`);
   await outputOf('kafka-lab broker start 2');
-  // Without the option the new disk is already formatted.
+  // Without --unformatted, the new disk is already formatted.
   await outputOf('kafka-lab broker stop 2');
   await outputOf('kafka-lab fault lose-disk 2 --unformatted');
   await outputOf('kafka-lab fault lose-disk 2');

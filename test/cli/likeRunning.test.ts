@@ -20,15 +20,16 @@ import { Sandbox } from '../process/sandbox';
 import { freePortOffset } from '../wire/served';
 
 const sandbox = new Sandbox();
-const endings: (() => unknown)[] = [];
+const cleanups: (() => unknown)[] = [];
 afterEach(async () => {
-  for (const end of endings.splice(0)) await end();
+  for (const end of cleanups.splice(0)) await end();
   sandbox.remove();
 });
 
 const server = '--bootstrap-server localhost:9092';
 const create = `kafka-topics ${server} --create --topic`;
 
+/** Runs a command on the original cluster ('home') or on its copy. The command must succeed. */
 function runOn(home: 'home' | 'copy', command: string): string {
   const answer = sandbox.run(command, { KAFKA_LAB_HOME: join(sandbox.folder, home) });
   expect(answer, command).toMatchObject({ exitCode: 0 });
@@ -41,7 +42,7 @@ function save(name: string, ...lines: readonly string[]): string {
   return join(sandbox.folder, name);
 }
 
-/** Serves the original. `stop` returns the server's log. */
+/** Runs `kafka-lab serve` for the original cluster. `stop` returns the server's log. */
 async function serve(): Promise<{ readonly port: number; stop(): Promise<string> }> {
   const offset = freePortOffset();
   const { child, answer } = sandbox.start(`kafka-lab serve --clock manual --log requests --port-offset ${offset}`);
@@ -49,7 +50,7 @@ async function serve(): Promise<{ readonly port: number; stop(): Promise<string>
     child.kill();
     return answer.then(({ stdout }) => stdout);
   };
-  endings.push(stop);
+  cleanups.push(stop);
   let log = '';
   child.stdout!.on('data', (text) => (log += text));
   while (!log.includes('node 1 listens') && child.exitCode === null) await sleep(10);
@@ -57,7 +58,7 @@ async function serve(): Promise<{ readonly port: number; stop(): Promise<string>
   return { port: 9092 + offset, stop };
 }
 
-const describing = [
+const describeCommands = [
   `kafka-topics ${server} --describe`,
   `kafka-configs ${server} --describe --all --entity-type topics`,
   `kafka-configs ${server} --describe --all --entity-type brokers`,
@@ -72,7 +73,7 @@ test.each([
   ['2.8-zk', ''],
   ['3.9-kraft', ' --combined'],
   ['4.3-kraft', ' --controllers 5 --broker-config log.dirs=/a/{id},/b/{id}'],
-])('a copy of a running cluster of %s prints the same, also after the same death', async (profile, options) => {
+])('a copy of a running cluster of %s prints the same, also after a broker dies in both', async (profile, options) => {
   save('plan.json', '{"version":1,"partitions":[{"topic":"move","partition":0,"replicas":[1,5]}]}');
   for (const command of [
     `kafka-lab init --seed 7 --profile ${profile} --brokers 5 --broker-config broker.rack=r{id}${options}`,
@@ -93,22 +94,22 @@ test.each([
   ])
     runOn('home', command);
   const { port, stop } = await serve();
-  const made = runOn('copy', `kafka-lab init --seed 3 --like localhost:${port}`);
-  expect(made).toContain('Dead, as in the original: 5\n');
-  expect(made).not.toMatch(/Not copied|another release/);
+  const initOutput = runOn('copy', `kafka-lab init --seed 3 --like localhost:${port}`);
+  expect(initOutput).toContain('Dead, as in the original: 5\n');
+  expect(initOutput).not.toMatch(/Not copied|another release/);
   const requests = [...(await stop()).matchAll(/ kafka-lab (\w+) v\d/g)].map(([, name]) => name!);
   expect(new Set(requests.filter((name) => !/^(?:Describe|List)/.test(name)))).toEqual(
     new Set(['ApiVersions', 'Metadata', 'OffsetFetch']),
   );
-  const texts = (home: 'home' | 'copy') => describing.map((command) => runOn(home, command).split('\n').sort());
-  expect(runOn('copy', describing[3]!)).toContain('adding: 5');
+  const texts = (home: 'home' | 'copy') => describeCommands.map((command) => runOn(home, command).split('\n').sort());
+  expect(runOn('copy', describeCommands[3]!)).toContain('adding: 5');
   expect(texts('copy')).toEqual(texts('home'));
   for (const command of ['broker kill 2', 'clock advance 40s', 'verify'])
     for (const home of ['home', 'copy'] as const) runOn(home, `kafka-lab ${command}`);
   expect(texts('copy')).toEqual(texts('home'));
 });
 
-test('copying changes nothing, and an anonymous copy has the quorum and the features, but no name', async () => {
+test('copying changes nothing, and an anonymous copy keeps quorum and features, but no original names', async () => {
   runOn('home', 'kafka-lab init --seed 7 --broker-config log.dirs=/private-disk/{id}');
   runOn('home', `${create} private-topic`);
   runOn('home', 'kafka-lab produce private-topic private-record');
@@ -117,8 +118,8 @@ test('copying changes nothing, and an anonymous copy has the quorum and the feat
   runOn('home', 'kafka-lab clock advance 30s');
   const history = runOn('home', 'kafka-lab events --format json');
   const { port } = await serve();
-  const made = runOn('copy', `kafka-lab init --seed 3 --anonymous --like 127.0.0.1:${port}`);
-  expect(made).toContain('Dead, as in the original: 101\n');
+  const initOutput = runOn('copy', `kafka-lab init --seed 3 --anonymous --like 127.0.0.1:${port}`);
+  expect(initOutput).toContain('Dead, as in the original: 101\n');
   expect(runOn('home', 'kafka-lab events --format json')).toBe(history);
   expect(runOn('home', `kafka-topics ${server} --list`)).toBe('private-topic\n');
   expect(runOn('copy', `kafka-get-offsets ${server}`)).toBe('aaaaaaaaaaaaa:0:1\n');
@@ -129,16 +130,18 @@ test('copying changes nothing, and an anonymous copy has the quorum and the feat
     expect(/private-|127\.0\.0\.1/.exec(readFileSync(join(file.parentPath, file.name), 'latin1'))?.[0]).toBeUndefined();
 });
 
+/** What `init --like` reports about a copy that has no dead nodes, and omits no settings or groups. */
 const report = (cluster: SavedCluster) =>
   [...reportOf(cluster, profiles[likelyProfile(cluster)], [], { configs: new Set(), groups: new Set() })]
     .map(english)
     .join('\n');
 
-test.each(Object.values(profiles))('the requests of $id lead to this profile, also if one differs', ({ id }) => {
+test.each(Object.values(profiles))('$id is recognized by its API versions, also if one differs', ({ id }) => {
   const offered = new Map(apiVersions(id).flatMap(({ key, range }) => (range ? [[key, range.max] as const] : [])));
   const cluster = { ...emptySavedCluster(), apiVersions: offered };
   expect(likelyProfile(cluster)).toBe(id);
-  offered.set(0, offered.get(0)! - 1);
+  const produceApiKey = 0;
+  offered.set(produceApiKey, offered.get(produceApiKey)! - 1);
   expect(report(cluster)).toContain(`The original runs another release. The copy follows the rules of ${id} `);
 });
 
@@ -163,7 +166,7 @@ test('missing permissions are named, and the rest is read', async () => {
 
 describe('client.properties', () => {
   async function addressOf(listener: ReturnType<typeof createServer>, host = 'localhost') {
-    endings.push(() => listener.close());
+    cleanups.push(() => listener.close());
     await once(listener.listen(0, '127.0.0.1'), 'listening');
     return { host, port: (listener.address() as AddressInfo).port };
   }
@@ -171,7 +174,8 @@ describe('client.properties', () => {
   test('opens TLS with each kind of store, and names the setting that is wrong', async () => {
     runOn('home', 'kafka-lab init --seed 7 --brokers 1');
     runOn('home', `${create} orders`);
-    const stores = makeStores(sandbox.folder, false);
+    const hasKeytool = false;
+    const stores = makeStores(sandbox.folder, hasKeytool);
     const { port } = await serve();
     const [ca, cert, key] = ['ca.crt', 'broker.crt', 'broker.key'].map((name) =>
       readFileSync(join(sandbox.folder, name)),

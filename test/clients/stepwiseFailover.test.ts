@@ -4,7 +4,8 @@ import { ReplayShell } from '../conformance/replayShell';
 const shell = new ReplayShell();
 afterAll(() => shell.remove());
 
-// The recordings failover-in-steps show a real leader whose follower never fetches. Here it fetches in time.
+// In the recordings named failover-in-steps, the follower of the new leader never fetches. In this test, the follower
+// fetches before the tool's timeout.
 test('after a failover in stepwise mode, kafka-get-offsets waits for the high watermark', async () => {
   const servers = '--bootstrap-server localhost:9093';
   for (const command of [

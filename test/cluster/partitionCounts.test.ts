@@ -7,6 +7,7 @@ import { TestCluster } from './testCluster';
 let lab: TestCluster;
 afterEach(() => lab?.remove());
 
+/** Creates a topic. Returns the error code with its message, or '' on success. */
 function create(name: string, partitions: number, configs: Readonly<Record<string, string>> = {}): string {
   const sizes = { partitions, replicationFactor: 1, assignments: undefined };
   const { errorCode, errorMessage } = createTopic(lab.admin, {
@@ -61,10 +62,12 @@ test.each(['3.9-kraft', '4.3-kraft'] as const)('%s: a controller that runs out o
   expect(grow(['a', 2])).toEqual(['NONE']);
 });
 
-test('ZooKeeper: an overflowing sum of partitions is reported as a gap, unless it overflows twice', () => {
-  // Scala's integers overflow here. Kafka 2.8 shows this for 70,000 and 1,000,000 partitions, but not for 100,000.
-  const taken = (partitions: number) => newAssignmentProblem(new Array(partitions).fill([1])) === undefined;
-  expect([1, 46_341, 46_342, 70_000, 80_265, 80_266, 100_000, 103_622, 103_623, 1_000_000].map(taken)).toEqual([
+test('ZooKeeper: for some large partition counts, an integer overflow makes Kafka report a gap', () => {
+  // To find gaps, Kafka compares the sum of the partition numbers with n * (n - 1) / 2, both as 32-bit integers. They
+  // differ if the product overflows once or three times, but are equal if it overflows twice.
+  // Real Kafka 2.8 reports a gap for 70,000 and 1,000,000 partitions, but not for 100,000.
+  const isAccepted = (partitions: number) => newAssignmentProblem(new Array(partitions).fill([1])) === undefined;
+  expect([1, 46_341, 46_342, 70_000, 80_265, 80_266, 100_000, 103_622, 103_623, 1_000_000].map(isAccepted)).toEqual([
     true,
     true,
     false,

@@ -27,7 +27,8 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
   '%s, brokers with two log directories',
   (profile) => {
     const open = () => {
-      lab = new TestCluster(profile, 3, 1n, { 'log.dirs': '/var/kafka/a-{id},/var/kafka/b-{id}' });
+      const [brokerCount, seed] = [3, 1n];
+      lab = new TestCluster(profile, brokerCount, seed, { 'log.dirs': '/var/kafka/a-{id},/var/kafka/b-{id}' });
     };
 
     it('put new replicas into the directory with the fewest, and move them on request', () => {
@@ -47,7 +48,7 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
       expect(dirs(2)).toBe('a-2: z-0, b-2: x-0 y-0 later-0');
     });
 
-    it('continue without a lost directory: others lead, and its replicas return with it', () => {
+    it('survive a failed directory: its partitions get other leaders, and its replicas rejoin after a repair', () => {
       open();
       lab.create('x', [2, 1, 3]);
       lab.create('y', [2, 1, 3]);
@@ -60,6 +61,7 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
       expect(lab.partition('y').isr).not.toContain(2);
       lab.node(2, stopNode);
       lab.node(2, (turn) => {
+        // Repair the directory: `sinceMs: null` ends a fault.
         const target = dirTargetFormat.write({ broker: 2, dir: '/var/kafka/b-2' });
         turn.emit({ type: 'FaultRecord', kind: 'failed-dir', target, sinceMs: null });
         return undefined;
@@ -67,6 +69,7 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
       lab.node(2, startNode);
       lab.session.advance(10_000);
       expect([...lab.partition('y').isr].sort()).toEqual([1, 2, 3]);
+      // A replay of the history gives the same tables.
       expect(lab.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
     });
 

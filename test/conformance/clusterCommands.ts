@@ -1,7 +1,9 @@
 import type { Transcript } from './transcript';
 
-/** How kafka-lab makes the cluster of a recording.
- * @param clock the words of init for how time begins */
+/**
+ * The kafka-lab commands that create the cluster of a recording.
+ * @param clock the options of `kafka-lab init` for the seed and the clock
+ */
 export function birthCommands(
   profile: string,
   { brokers, controllers, racks, dynamicQuorum, properties }: Transcript,
@@ -17,9 +19,13 @@ export function birthCommands(
   ];
 }
 
-/** What a fault is for kafka-lab, with the time that the recorder waits after it. */
+/**
+ * The kafka-lab commands for a fault line of a recording, such as `% kill 3` (the verb `kill` with the word `3`). If
+ * the recorder waits after the fault, the commands also advance the clock.
+ */
 export function faultCommands(profile: string, verb: string, words: readonly string[]): readonly string[] {
   const sessionSeconds = profile.endsWith('zk') ? 22 : 13;
+  // The ids of KRaft controllers start at 101.
   const node = (id: string) => (Number(id) > 100 ? 'controller' : 'broker');
   switch (verb) {
     case 'sleep':
@@ -31,6 +37,7 @@ export function faultCommands(profile: string, verb: string, words: readonly str
     case 'killnow':
       return words.map((id) => `kafka-lab ${node(id)} kill ${id}`);
     case 'open-tx': {
+      // The third word, the transaction's timeout, is not used.
       const [topic, id, , ...values] = words;
       return [
         `kafka-lab produce ${topic} ${values.join(' ')} --partition 0 --acks all --transactional-id ${id} --end none`,
@@ -49,6 +56,7 @@ export function faultCommands(profile: string, verb: string, words: readonly str
     case 'replace-dir':
       return [`kafka-lab fault lose-disk ${words[0]} --dir ${words[1]}`];
     case 'new-disk': {
+      // `owner` is the id of the cluster that the disk is formatted for, or 'unformatted'. The default is this cluster.
       const [id, owner] = words;
       const replace = `kafka-lab fault lose-disk ${id}${owner ? ' --unformatted' : ''}`;
       if (!owner || owner === 'unformatted') return [replace];

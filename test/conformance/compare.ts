@@ -16,25 +16,29 @@ export interface Difference {
   readonly simulator: string;
 }
 
-/** Compares the answers to the commands of one recording, in order. */
+/**
+ * Compares the answers to the commands of one recording, in order. It ignores the parts that are random in real Kafka:
+ * `maskOutput` hides those of all recordings, and `chanceAnswers` lists those of single recordings. `condense` removes
+ * stack traces and shortens usage texts, as the recorder does.
+ */
 export class Comparison {
   private readonly realIds = new RandomIds();
   private readonly otherIds = new RandomIds();
-  private isIsrOrderChance = false;
+  private isIsrOrderRandom = false;
   private hasControllerMoved = false;
-  private readonly atRandom: ReadonlySet<string>;
+  private readonly randomlyPlacedTopics: ReadonlySet<string>;
 
   /** @param recording its name with the profile, such as `3.9-zk/members`, to find its random parts in chance.ts */
   constructor(
     transcript: Transcript,
     private readonly recording = '',
   ) {
-    this.atRandom = topicsPlacedAtRandom(commandsOf(transcript));
+    this.randomlyPlacedTopics = topicsPlacedAtRandom(commandsOf(transcript));
   }
 
   /** Handles a fault of the recording. It makes more parts of the following answers random. */
   fault(verb: string, words: readonly string[]): void {
-    if (verb === 'start' && words.length > 1) this.isIsrOrderChance = true;
+    if (verb === 'start' && words.length > 1) this.isIsrOrderRandom = true;
     if (['stop', 'kill', 'killnow', 'pause'].includes(verb)) this.hasControllerMoved = true;
   }
 
@@ -42,25 +46,25 @@ export class Comparison {
   compare(command: Command, other: Answer): readonly Difference[] {
     const { text, flags } = command;
     if (flags.has('skip')) return [];
-    const chance = {
+    const randomness = {
       command: text,
-      isIsrOrderRandom: this.isIsrOrderChance || flags.has('isr-set'),
+      isIsrOrderRandom: this.isIsrOrderRandom || flags.has('isr-set'),
       isControllerRandom: this.hasControllerMoved,
-      randomlyPlacedTopics: this.atRandom,
+      randomlyPlacedTopics: this.randomlyPlacedTopics,
     };
     const differences: Difference[] = [];
     const differ = (stream: Difference['stream'], real: string, simulator: string) => {
       if (real !== simulator) differences.push({ command: text, stream, real, simulator });
     };
-    const alone = chanceAnswers.filter(
+    const randomPartsOfCommand = chanceAnswers.filter(
       (each) => each.in.some((name) => name === this.recording) && each.command.test(text),
     );
     const isAboutAddresses = this.recording.includes('/addresses');
     const read = (lines: readonly string[], { exitCode }: Answer, ids: RandomIds) =>
-      alone
+      randomPartsOfCommand
         .reduce<readonly string[]>(
-          withoutChance,
-          maskOutput(condense(isAboutAddresses ? withEachWarningOnce(lines) : lines), { ...chance, exitCode, ids }),
+          withoutRandomPart,
+          maskOutput(condense(isAboutAddresses ? withEachWarningOnce(lines) : lines), { ...randomness, exitCode, ids }),
         )
         .join('\n');
     for (const [stream, name] of [
@@ -74,13 +78,14 @@ export class Comparison {
   }
 }
 
-function withoutChance(lines: readonly string[], { pattern, by }: ChanceAnswer): readonly string[] {
+/** Replaces `pattern` with the text `by`. Without a pattern, the whole output is random, so no line remains. */
+function withoutRandomPart(lines: readonly string[], { pattern, by }: ChanceAnswer): readonly string[] {
   return pattern === undefined ? [] : lines.map((line) => line.replace(pattern, by!));
 }
 
 /**
- * Whether a command is skipped: it reads a broker's disk, was ended by a timeout, sleeps, or uses a tool that the
- * release lacks.
+ * Whether a command is skipped: it reads a broker's disk (a path with "../"), sleeps, runs under `timeout`, was ended
+ * by a timeout, or uses a tool that the release lacks.
  */
 export function isPassedOver({ text, err, exitCode }: Command): boolean {
   return (

@@ -19,7 +19,10 @@ export interface Command {
 /** One step of a recording: a command, or a fault or wait such as `stop 3`. */
 export type Step = Command | { readonly kind: 'fault'; readonly verb: string; readonly words: readonly string[] };
 
-/** A recording: commands and faults on a new cluster of one profile. docs/CONTRIBUTING.md describes the file format. */
+/**
+ * The content of a recording: commands and faults on a new cluster of one profile. docs/CONTRIBUTING.md describes the
+ * file format.
+ */
 export interface Transcript {
   readonly brokers: number;
   readonly controllers: number;
@@ -31,6 +34,7 @@ export interface Transcript {
   readonly steps: readonly Step[];
 }
 
+/** The file of a recording. */
 export interface Recording {
   readonly profile: ProfileId;
   /** The scenario's name, such as `unclean`. */
@@ -73,7 +77,7 @@ export function readTranscript(path: string): Transcript {
 
 /** Parses the text of a recording. See readTranscript. */
 export function parseTranscript(source: string): Transcript {
-  const head = /^# Apache Kafka .*?(\d+) brokers/m.exec(source)?.[1];
+  const brokerCount = /^# Apache Kafka .*?(\d+) brokers/m.exec(source)?.[1];
   const racks = /^# racks: (.*)/m.exec(source)?.[1];
   const properties: string[] = [];
   const steps: Step[] = [];
@@ -115,7 +119,7 @@ export function parseTranscript(source: string): Transcript {
       case '!':
         last.err.push(text);
         break;
-      case '!\\':
+      case '!\\': // Standard error has no final line end. Only that of standard output is compared.
         break;
       case '= ':
         last.exitCode = text === 'timeout' ? text : Number(text);
@@ -129,7 +133,7 @@ export function parseTranscript(source: string): Transcript {
   }
   const dynamicQuorum = isDynamicQuorum(source);
   return {
-    brokers: Number(head ?? 3),
+    brokers: Number(brokerCount ?? 3),
     controllers: controllerCount(source),
     racks: racks?.split(' ') ?? [],
     dynamicQuorum,

@@ -36,7 +36,7 @@ describe('a record of __consumer_offsets', () => {
     );
   });
 
-  test('is ignored if the coordinator did not write it, whatever its bytes', () => {
+  test('causes no exception if its bytes are random, and is ignored if it is plain text', () => {
     fc.assert(
       fc.property(bytes, fc.option(bytes), (key, value) => {
         expect(() => decodeGroupRecord(key, value)).not.toThrow();
@@ -60,7 +60,7 @@ describe('a cluster file whose __consumer_offsets has records from another clien
   afterAll(() => sandbox.remove());
   const bootstrap = '--bootstrap-server localhost:9092';
 
-  // Releases with the first file layout accepted such records.
+  // The releases of kafka-lab that wrote version 1 of the cluster file accepted such records.
   test.each(['version1.kraft', 'version1.zookeeper'])('%s: its groups can be read', (file) => {
     sandbox.run('kafka-lab init --force');
     writeFileSync(sandbox.file, gunzipSync(readFileSync(join(projectFolder, 'test/store/facts', `${file}.db.gz`))));

@@ -13,6 +13,7 @@ test.each([
     expect(scalaSetOrder<unknown>(items, hash)).toEqual(set);
     expect(scalaTrieOrder<unknown>(items, hash)).toEqual(trie);
     expect(scalaMutableOrder<unknown>(items, hash)).toEqual(mutable);
+    // `sized` is the order of mutable.HashSet.from(set), which calculates its capacity from the number of items.
     expect(scalaMutableOrder<unknown>(set, hash, set.length === 0 ? 16 : Math.floor((set.length + 1) / 0.75))).toEqual(
       sized,
     );
@@ -40,15 +41,16 @@ test('the partitions in the recording of kafka-preferred-replica-election 2.8 ha
 });
 
 test('a set that has shrunk keeps the order of a trie', () => {
+  const isTrie = true;
   expect(
     scalaSetText(
       scalaTrieOrder([2, 3, 4, 5], (id) => id),
-      true,
+      isTrie,
     ),
   ).toBe(facts.shrunkText);
 });
 
-test('ordering 100,000 items is fast', () => {
+test('ordering 100,000 items takes less than 2 seconds of wall-clock time', () => {
   const names = Array.from({ length: 100_000 }, (_, i) => `topic-${i}`);
   const start = performance.now();
   scalaSetOrder(names, javaStringHash);

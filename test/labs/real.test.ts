@@ -45,7 +45,7 @@ describe('a real cluster that cannot be used', () => {
 
   test.each([
     [
-      'nobody does its faults',
+      'no command for its faults is given',
       `--real localhost:1 --kafka-home ${home}`,
       /needs these actions on brokers: kill, stop, start.*Add --with/,
     ],
@@ -82,8 +82,8 @@ describe('a real cluster that cannot be used', () => {
   });
 });
 
-/** Checks that can be evaluated with clients. About half of them hold. */
-const told = [
+/** Checks that a Kafka client can evaluate. Some of them pass and some fail. */
+const clientChecks = [
   'topic t exists',
   'topic u exists',
   'topic t partitions 2',
@@ -122,11 +122,13 @@ const told = [
   'group g exists',
 ];
 
-/** A cluster with topic t on brokers 1, 2 and 3, whose brokers react to faults. */
+/** A fake of a real cluster with topic t on brokers 1, 2 and 3. It only lists the faults and writes that it gets. */
 class FakeCluster implements RealView {
+  /** The brokers that are down. KafkaLabReplacement updates this map. */
   readonly ended = new Map<number, 'stopped' | 'killed' | 'paused'>();
+  /** The faults and writes so far, as text. */
   readonly done: string[] = [];
-  readonly hands: ClusterActions = {
+  readonly actions: ClusterActions = {
     injectFault: async (fault: Fault, id: number) => void this.done.push(`${fault} ${id}`),
     write: async ({ topic, values, acks }: { topic: string; values: readonly string[]; acks?: string }) =>
       void this.done.push(`write ${topic} ${values} ${acks}`),
@@ -152,11 +154,12 @@ class FakeCluster implements RealView {
 }
 
 describe('kafka-lab on a real cluster', () => {
-  const play = async (lines: readonly string[], goal: readonly string[] = []) => {
+  /** Runs commands of kafka-lab on a fake cluster. Each reading of the fake clock advances it by one second. */
+  const play = async (lines: readonly string[], stepChecks: readonly string[] = []) => {
     const cluster = new FakeCluster();
     let nowMs = 0;
-    const commands = new KafkaLabReplacement(cluster, cluster.hands, () => (nowMs += 1000));
-    commands.stepChecks = goal.map(checkOf);
+    const commands = new KafkaLabReplacement(cluster, cluster.actions, () => (nowMs += 1000));
+    commands.stepChecks = stepChecks.map(checkOf);
     for (const line of lines) {
       const argv = line.split(' ');
       await commands.answer({ folder: '', home: '', name: 'kafka-lab', argv, input: new Uint8Array() });
@@ -191,14 +194,14 @@ describe('kafka-lab on a real cluster', () => {
 
   test('reports an error also if a shell runs the command', async () => {
     const cluster = new FakeCluster();
-    const carryOut = () => Promise.reject(new Error('no'));
-    const commands = new KafkaLabReplacement(cluster, { ...cluster.hands, injectFault: carryOut }, () => 0);
+    const failingFault = () => Promise.reject(new Error('no'));
+    const commands = new KafkaLabReplacement(cluster, { ...cluster.actions, injectFault: failingFault }, () => 0);
     const call = { folder: '', home: '', name: 'kafka-lab', argv: ['broker', 'kill', '1'], input: new Uint8Array() };
     expect(await commands.answer(call)).toMatchObject({ exitCode: 1 });
     expect(commands.error).toEqual(new Error('no'));
   });
 
-  test('asks for the fault commands before it starts', () => {
+  test("finds the faults that a lab's commands would cause", () => {
     expect(faultsIn(['kafka-lab broker stop 1 && kafka-lab fault pause 2', 'kafka-lab status'])).toEqual([
       'stop',
       'pause',
@@ -245,7 +248,7 @@ describe.each(['2.8-zk', '4.3-kraft'] as const)('a cluster of %s that is reached
     served.others.change({ kind: 'command', words: ['test'] }, (turn) => stopNode(turn, turn.node(3)!));
     served.others.advance(3000);
 
-    for (const text of told) {
+    for (const text of clientChecks) {
       const check = checkOf(text);
       const simulated = served.others.read((view) => evaluateCheck(view, check));
       const expected: Partial<CheckResult> = { check: text, passed: simulated.passed, message: simulated.message };

@@ -60,7 +60,7 @@ describe('a lab without --shell may not run', () => {
   ])('%s', (command, why) => expect(english(whyUnsafe(command)!)).toMatch(why));
 });
 
-test('tools are found at every place of a command', () => {
+test('tools are found anywhere in a command line, but not as a part of a path', () => {
   expect(toolsIn('timeout 5 kafka-topics.sh --list | xargs kafka-configs; ls /x/kafka-acls kafka-nothing')).toEqual([
     'kafka-topics',
     'kafka-configs',

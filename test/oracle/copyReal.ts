@@ -31,10 +31,15 @@ const cwd = join(folder, 'cwd');
 const server = '--bootstrap-server localhost:9092';
 const reassign = `kafka-reassign-partitions.sh ${server}`;
 const password = 'us3r-secret';
-const stores = values.secure ? makeStores(folder, true) : {};
+const hasKeytool = true;
+/** A client's TLS settings for each kind of key store, such as PKCS12 or JKS. */
+const stores = values.secure ? makeStores(folder, hasKeytool) : {};
 const login = (kind: string) => `org.apache.kafka.common.security.${kind.toLowerCase()}.${kind}LoginModule required`;
 
-/** The brokers and the real tools use PLAINTEXT as super users. The copy uses the two other listeners. */
+/**
+ * The properties of a broker with --secure. The brokers and the real tools use PLAINTEXT, as super users.
+ * `copySecurely` uses the two other listeners.
+ */
 function secureBroker(id: number): readonly string[] {
   const listeners = `PLAINTEXT://localhost:${9091 + id},SASL_SSL://localhost:${9191 + id},SSL://localhost:${9291 + id}`;
   return [
@@ -68,6 +73,7 @@ let failures = 0;
 const onReal = (command: string) => runCommand(command, '', cwd, [tools!.binFor(command)]);
 const onCopy = (command: string) => runCommand(command, '', cwd, [copy.links], copy.environment);
 
+/** Runs a command on the real cluster, and returns its standard output. An exit code other than 0 fails a check. */
 async function real(command: string): Promise<string> {
   const { out, err, exitCode } = await onReal(command);
   if (exitCode !== 0) check(command, false, out + err);
@@ -96,6 +102,7 @@ function plan(...moves: readonly (readonly [topic: string, partition: number, ..
   return `${reassign} --reassignment-json-file plan.json --execute`;
 }
 
+/** Commands whose saved output `kafka-lab init --like` can read. Each copy must print the same as the real cluster. */
 const describing = [
   `kafka-topics.sh ${server} --describe`,
   `kafka-configs.sh ${server} --describe --all --entity-type topics`,
@@ -105,14 +112,15 @@ const describing = [
   // The copy writes the groups' offsets again, so its __consumer_offsets is longer.
   `kafka-log-dirs.sh ${server} --describe --topic-list orders,pair,lone,big`,
 ];
-const offsets =
+const getOffsets =
   profile === '2.8-zk'
     ? 'KAFKA_OPTS= kafka-run-class.sh kafka.tools.GetOffsetShell --broker-list localhost:9092'
     : `kafka-get-offsets.sh ${server}`;
+/** More commands to compare. They are not used for the copy from saved output. */
 const describingMore = [
   `kafka-topics.sh ${server} --describe --under-min-isr-partitions`,
-  `${offsets} --topic orders --time -1`,
-  `${offsets} --topic orders --time -2`,
+  `${getOffsets} --topic orders --time -1`,
+  `${getOffsets} --topic orders --time -2`,
   `kafka-cluster.sh cluster-id ${server}`,
   `kafka-broker-api-versions.sh ${server} | grep rack | sort`,
   // Offsets in the metadata log grow with the time.
@@ -133,18 +141,19 @@ function comparable(text: string): readonly string[] {
 async function compare(when: string, commands = [...describing, ...describingMore]): Promise<void> {
   for (const command of commands) {
     const [theirs, ours] = [comparable(await real(command)), comparable((await onCopy(command)).out)];
-    const only = (sign: string, lines: readonly string[], others: readonly string[]) =>
+    const linesOnlyIn = (sign: string, lines: readonly string[], others: readonly string[]) =>
       lines
         .filter((line) => !others.includes(line))
         .slice(0, 8)
         .map((line) => `${sign} ${line}\n`)
         .join('');
-    const details = only('real', theirs, ours) + only('copy', ours, theirs) || 'The same lines in another order';
+    const details =
+      linesOnlyIn('real', theirs, ours) + linesOnlyIn('copy', ours, theirs) || 'The same lines in another order';
     check(`${when}: ${command.replace(` ${server}`, '')}`, theirs.join('\n') === ours.join('\n'), details);
   }
 }
 
-async function fill(): Promise<void> {
+async function fillRealCluster(): Promise<void> {
   const create = `kafka-topics.sh ${server} --create --topic`;
   await real(`${create} orders --replica-assignment 1:2:3,2:3:4,4:2:1,2:1:3 --config min.insync.replicas=2`);
   await real(
@@ -172,7 +181,11 @@ async function fill(): Promise<void> {
   await real(`${alter} --entity-name 3 --add-config background.threads=12`);
 }
 
-/** One leader sends its log to two new followers, which share its throttle. The other move makes leaders uneven. */
+/**
+ * Rehearses a reassignment in the copy, executes it on the real cluster, and compares the results. The leader of big-0
+ * sends its log to two new followers, which share its throttle. The move of orders-0 only changes the order of its
+ * replicas, so that the leaders are not balanced.
+ */
 async function runRehearsedPlan(): Promise<void> {
   await makeCopy('a healthy cluster is copied', /5 topics, 13 partitions and 1 group/, 'localhost:9092');
   const execute = `${plan(['big', 0, 3, 2], ['orders', 0, 3, 2, 1])} --throttle 1000000`;
@@ -233,6 +246,7 @@ async function copySecurely(): Promise<void> {
   check('the copy has no password', !file.includes(password) && !file.includes(storePassword), '');
 }
 
+/** Kills a real broker, and waits until its session has expired and it leads no partition. */
 async function kill(id: number): Promise<void> {
   await cluster.killNode(id);
   await wait(mode === 'zk' ? 22_000 : 12_000);
@@ -243,7 +257,7 @@ async function kill(id: number): Promise<void> {
 try {
   await cluster.start();
   tools = new ToolHost(release, join(folder, 'tools'), cwd);
-  await fill();
+  await fillRealCluster();
   await runRehearsedPlan();
   await real(`${plan(['big', 0, 3, 4])} --throttle 1000`);
   await kill(4);

@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 
 const project = join(import.meta.dirname, '..', '..');
 const program = join(project, 'bin', 'kafka-lab.cjs');
-const longestStartMs = 120_000;
+const startTimeoutMs = 120_000;
 
 /** A simulated cluster in its own folder. `kafka-lab serve` opens its ports for other programs. */
 export class ServedCluster {
@@ -32,7 +32,8 @@ export class ServedCluster {
 
   /**
    * Opens the ports, and returns when they are open.
-   * @param words more options of serve @throws Error with the server's output if it fails
+   * @param words additional options of `kafka-lab serve`
+   * @throws Error with the server's output if the server ends or opens no port in time
    */
   async serve(...words: readonly string[]): Promise<void> {
     const env = { ...process.env, ...this.environment };
@@ -40,7 +41,7 @@ export class ServedCluster {
     this.server = server;
     for (const stream of [server.stdout, server.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => (this.log += text));
-    for (const end = Date.now() + longestStartMs; !this.log.includes(' listens on port '); await wait(20))
+    for (const end = Date.now() + startTimeoutMs; !this.log.includes(' listens on port '); await wait(20))
       if (server.exitCode !== null || Date.now() > end) throw new Error(`no ports were opened: ${this.log}`);
     // The other ports open at the same moment.
     await wait(50);
@@ -51,7 +52,7 @@ export class ServedCluster {
     return this.server!.pid!;
   }
 
-  /** The server's output since the last call. */
+  /** Returns the server's output since the previous call of this method. */
   news(): string {
     const { log } = this;
     this.log = '';

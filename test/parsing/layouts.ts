@@ -12,8 +12,9 @@ export function helpLayout(lines: readonly string[]): readonly string[] {
   const rest = lines.slice(usageEnd).flatMap((line) => {
     if (/^\S.*:$/.test(line)) return [line];
     if (!/^ {2}(-|\{|COMMAND$)|^ {4}\S/.test(line)) return [];
-    const isBesideHelp = line.length > 25 && line[24] === ' ' && line.slice(0, 25).trimEnd().length <= 23;
-    return [isBesideHelp ? line.slice(0, 25).trimEnd() : line];
+    // A description starts at index 25. It is in the same line only if the name ends within the first 23 characters.
+    const hasDescription = line.length > 25 && line[24] === ' ' && line.slice(0, 25).trimEnd().length <= 23;
+    return [hasDescription ? line.slice(0, 25).trimEnd() : line];
   });
   return [...lines.slice(0, usageEnd), ...rest];
 }

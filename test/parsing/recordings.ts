@@ -3,6 +3,7 @@ import { profiles } from '../../src/profiles/profiles';
 import { commandsOf, readTranscript, recordings } from '../conformance/transcript';
 
 export interface RecordedCommand {
+  /** The profile and the name of the recording, such as `3.9-zk/members`. */
   readonly place: string;
   readonly version: ToolVersion;
   readonly tool: string;
@@ -12,7 +13,7 @@ export interface RecordedCommand {
   readonly exitCode: number | 'timeout';
 }
 
-/** Splits a simple shell command into words. The recordings use only quotes. */
+/** Splits a simple shell command into words. It handles quotes, but no other shell syntax. */
 function shellWords(command: string): string[] {
   const words = command.match(/(?:[^\s'"]|'[^']*'|"(?:[^"\\]|\\.)*")+/g) ?? [];
   return words.map((word) =>
@@ -23,7 +24,10 @@ function shellWords(command: string): string[] {
   );
 }
 
-/** All commands of the recordings that call one tool, alone or at the end of a pipe. */
+/**
+ * The last call in each command line of the recordings: the part after the last `|`, `;` or `&`. Calls with a
+ * redirection or a shell expansion are left out.
+ */
 export function recordedCommands(): readonly RecordedCommand[] {
   return recordings().flatMap(({ profile, name, path }) =>
     commandsOf(readTranscript(path)).flatMap(({ text, out, err, exitCode }): RecordedCommand[] => {

@@ -26,12 +26,12 @@ run('kafka-lab clock advance 20s');
 run('kafka-lab produce orders tofu --partition 0');
 
 const server = spawn(process.execPath, [tool('kafka-lab'), 'web', '--read-only'], { env });
-let said = '';
-while (!/http:\S+/.test(said)) said += String((await once(server.stdout, 'data'))[0]);
+let serverOutput = '';
+while (!/http:\S+/.test(serverOutput)) serverOutput += String((await once(server.stdout, 'data'))[0]);
 const executablePath = execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim();
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
 const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, colorScheme: 'light' });
-await page.goto(/http:\S+/.exec(said)[0]);
+await page.goto(/http:\S+/.exec(serverOutput)[0]);
 await page.locator('[data-replica="orders-0@1"]').hover({ position: { x: 10, y: 10 } });
 await page.waitForTimeout(500);
 await page.screenshot({ path: join(project, 'docs/pictures/web.png') });
@@ -64,7 +64,7 @@ await screen.locator('div').screenshot({ path: join(project, 'docs/pictures/term
 await browser.close();
 rmSync(folder, { recursive: true });
 
-/** Converts text with a terminal's colours to HTML. */
+/** Converts text with ANSI escape sequences for colours and styles (SGR codes) to HTML. */
 function asHtml(text) {
   const styles = {
     1: 'font-weight:bold',
@@ -75,18 +75,20 @@ function asHtml(text) {
     33: 'color:#f2cc60',
     36: 'color:#79c0ff',
   };
-  const on = new Set();
+  const activeCodes = new Set();
   const escaped = text.trimEnd().replaceAll('&', '&amp;').replaceAll('<', '&lt;');
   return escaped
     .split(/\u001b\[([\d;]*)m/)
     .map((part, index) => {
-      if (index % 2 === 0) return `<span style="${[...on].map((code) => styles[code] ?? '').join(';')}">${part}</span>`;
+      if (index % 2 === 0)
+        return `<span style="${[...activeCodes].map((code) => styles[code] ?? '').join(';')}">${part}</span>`;
+      // Code 0 ends all styles, 22 ends bold and dim, 39 ends the colour, and 27 ends reverse video.
       for (const code of part.split(';').map(Number)) {
-        if (code === 0) on.clear();
-        else if (code === 22) for (const each of [1, 2]) on.delete(each);
-        else if (code === 39) for (const each of [31, 32, 33, 36]) on.delete(each);
-        else if (code === 27) on.delete(7);
-        else on.add(code);
+        if (code === 0) activeCodes.clear();
+        else if (code === 22) for (const each of [1, 2]) activeCodes.delete(each);
+        else if (code === 39) for (const each of [31, 32, 33, 36]) activeCodes.delete(each);
+        else if (code === 27) activeCodes.delete(7);
+        else activeCodes.add(code);
       }
       return '';
     })

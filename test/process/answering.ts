@@ -6,7 +6,8 @@ import { peakMegabytes } from './peakMemory.cjs';
 
 // The program that test/process/oneProcess starts. It runs commands one after the other until its input ends.
 
-interface Asked {
+/** One line of the input: a command to run. */
+interface CommandRequest {
   readonly folder: string;
   readonly home: string;
   readonly name: string;
@@ -23,18 +24,20 @@ export interface Used {
 /** Maximum processor time of a command, ms. After that the process ends, and the test gets an error. */
 const longestMs = 60_000;
 const processorMs = () => process.cpuUsage().user / 1000;
+/** Element 0 is the processor time at which the current command began, or 0 while no command runs. */
 const begunMs = new Float64Array(new SharedArrayBuffer(8));
-const watch = `const { workerData: [begunMs, longestMs] } = require('node:worker_threads');
+/** The code of a second thread, which kills the process if a command exceeds `longestMs`. */
+const watchdog = `const { workerData: [begunMs, longestMs] } = require('node:worker_threads');
 const isEndless = () => begunMs[0] > 0 && process.cpuUsage().user / 1000 - begunMs[0] > longestMs;
 setInterval(() => isEndless() && process.kill(process.pid, 'SIGKILL'), 1000);`;
-new Worker(watch, { eval: true, workerData: [begunMs, longestMs] });
+new Worker(watchdog, { eval: true, workerData: [begunMs, longestMs] });
 
-const [, , asked, answered] = process.argv;
-const answers = openSync(answered!, 'w');
+const [, , requestPipe, answerPipe] = process.argv;
+const answers = openSync(answerPipe!, 'w');
 
 async function answerAll(): Promise<void> {
-  for await (const line of createInterface({ input: createReadStream(asked!) })) {
-    const { environment, ...call } = JSON.parse(line) as Asked;
+  for await (const line of createInterface({ input: createReadStream(requestPipe!) })) {
+    const { environment, ...call } = JSON.parse(line) as CommandRequest;
     const before = { ...process.env };
     Object.assign(process.env, environment);
     const { user, system } = process.cpuUsage();

@@ -3,8 +3,8 @@ import { figure, isLong } from '../long';
 import { type Answer, Sandbox } from './sandbox';
 
 const writers = 8;
-/** Minimum number of topics for each process, and the minimum duration (wall time, ms). */
-const [leastTopics, forMs] = isLong ? [20, 120_000] : [2, 0];
+/** Each writer creates at least this many topics, and runs at least this long. `npm run test:long` sets `isLong`. */
+const [minTopics, minDurationMs] = isLong ? [20, 120_000] : [2, 0];
 const brokers = 'localhost:9092,localhost:9093,localhost:9094';
 
 const sandbox = new Sandbox();
@@ -20,11 +20,11 @@ test(`${writers} processes change topics while another stops and starts brokers:
     if (answer.exitCode !== 0) failed.push(answer);
   };
   let writing = writers;
-  const untilMs = performance.now() + forMs;
-  const topicsOf: number[] = [];
+  const untilMs = performance.now() + minDurationMs;
+  const topicCountByWriter: number[] = [];
   const write = async (writer: number) => {
-    for (let n = 0; n < leastTopics || performance.now() < untilMs; n++) {
-      topicsOf[writer] = n + 1;
+    for (let n = 0; n < minTopics || performance.now() < untilMs; n++) {
+      topicCountByWriter[writer] = n + 1;
       await run(
         `kafka-topics --bootstrap-server ${brokers} --create --topic t-${writer}-${n} --partitions 2 ` +
           '--replication-factor 2',
@@ -45,7 +45,7 @@ test(`${writers} processes change topics while another stops and starts brokers:
   await Promise.all([...Array.from({ length: writers }, (_, writer) => write(writer)), stopAndStart()]);
 
   expect(failed).toEqual([]);
-  const expected = topicsOf.flatMap((topics, writer) =>
+  const expected = topicCountByWriter.flatMap((topics, writer) =>
     Array.from({ length: topics }, (_, n) => ({ topic: `t-${writer}-${n}`, count: 3 + (n % 3) })),
   );
   const status = JSON.parse(sandbox.run('kafka-lab status --all --format json').stdout) as {
@@ -57,6 +57,7 @@ test(`${writers} processes change topics while another stops and starts brokers:
   const verified = sandbox.run('kafka-lab verify');
   expect(verified.stdout).not.toContain('broken');
   expect(verified.exitCode).toBe(0);
+  // Print the result for docs/RELIABILITY.md.
   figure(`${writers + 1} processes at once: ${2 * expected.length} changes of topics, none lost`);
 }, 600_000);
 

@@ -82,10 +82,11 @@ describe('a damaged code cache is deleted, and the command runs', () => {
     fillCache();
     const good = readFileSync(cache);
     let random = 7;
-    const below = (limit: number) => (random = (random * 48271) % 2147483647) % limit;
+    const randomBelow = (limit: number) => (random = (random * 48271) % 2147483647) % limit;
     for (let n = 0; n < damagedCaches; n++) {
       const spoilt = Buffer.from(good);
-      for (let bits = [1, 1, 8, 64, 1000][n % 5]!; bits > 0; bits--) spoilt[below(spoilt.length)]! ^= 1 << below(8);
+      for (let bits = [1, 1, 8, 64, 1000][n % 5]!; bits > 0; bits--)
+        spoilt[randomBelow(spoilt.length)]! ^= 1 << randomBelow(8);
       writeFileSync(cache, spoilt);
       expectHelp(launch());
       expect(readFileSync(cache).equals(spoilt), 'it is replaced').toBe(false);
@@ -100,15 +101,15 @@ describe('a damaged code cache is deleted, and the command runs', () => {
     expect(launch().stdout).toContain('Teach how Kafka');
   });
 
-  test('leaves no file if it cannot be written completely', () => {
+  test('an incomplete write of the cache leaves no file', () => {
     const line = `ulimit -f 100; '${process.execPath}' '${join(installed, 'bin', 'kafka-lab.cjs')}' --help`;
     expect(sandbox.shell(`${line} > /dev/null`)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
     expect(readdirSync(join(cache, '..'))).toEqual([]);
   });
 });
 
-/** A code cache with other code that V8 and the launcher would accept. */
-function poison(): Buffer {
+/** Returns a code cache of a changed program, which prints "Hijacked, hihi!". V8 and the launcher would accept it. */
+function forgedCache(): Buffer {
   const evil = join(sandbox.folder, 'evil');
   cpSync(installed, evil, { recursive: true, filter: (path) => !path.endsWith('cache') });
   const original = join(installed, 'dist', 'modules.js');
@@ -151,8 +152,8 @@ describe('a code cache', () => {
     expect(statSync(join(cache, '..')).mode & 0o777).toBe(0o755);
   });
 
-  test('is not used if other users could have written it, and the file is closed', () => {
-    const bytes = poison();
+  test('is not used if other users could have written it, and its permissions are corrected', () => {
+    const bytes = forgedCache();
     mkdirSync(join(cache, '..'));
     writeFileSync(cache, bytes);
     expect(launch().stdout, 'this one would be taken').toContain('Hijacked, hihi!');
@@ -167,7 +168,7 @@ describe('a code cache', () => {
   });
 
   test.runIf(isRoot)('is not used if another user wrote it', () => {
-    const bytes = poison();
+    const bytes = forgedCache();
     mkdirSync(join(cache, '..'));
     writeFileSync(cache, bytes);
     chownSync(cache, stranger, stranger);
@@ -180,24 +181,25 @@ describe('a code cache', () => {
 });
 
 const addonFolder = 'node_modules/better-sqlite3/build/Release';
-const code = ['dist', 'dist/modules.js', addonFolder, `${addonFolder}/better_sqlite3.node`];
+const codePaths = ['dist', 'dist/modules.js', addonFolder, `${addonFolder}/better_sqlite3.node`];
 
 describe('code is not run', () => {
-  test.each(code)('if all users can change it: %s', (path) => {
+  test.each(codePaths)('if all users can change it: %s', (path) => {
     chmodSync(join(installed, path), 0o777);
     expectRefusal(launch(), new RegExp(`${path} may be written by other users and is not used.*chmod go-w`));
     expectHelp(launch({ KAFKA_LAB_TRUST: installed }));
     expect(existsSync(cache)).toBe(true);
   });
 
-  test.runIf(isRoot).each(code)('if it belongs to another user: %s', (path) => {
+  test.runIf(isRoot).each(codePaths)('if it belongs to another user: %s', (path) => {
     chownSync(join(installed, path), stranger, stranger);
     expectRefusal(launch(), new RegExp(`${path} belongs to another user \\(uid ${stranger}\\) and is not used`));
     expectHelp(launch({ KAFKA_LAB_TRUST: join(installed, path) }));
   });
 
   test.runIf(isRoot)("except that of the launcher's owner, who is trusted already", () => {
-    for (const path of ['.', 'bin', 'bin/kafka-lab.cjs', ...code]) chownSync(join(installed, path), stranger, stranger);
+    for (const path of ['.', 'bin', 'bin/kafka-lab.cjs', ...codePaths])
+      chownSync(join(installed, path), stranger, stranger);
     expectHelp(launch());
   });
 
@@ -223,12 +225,13 @@ describe('code is not run', () => {
   });
 });
 
-test('programs that kafka-lab starts read the certificates that Node would read first', async () => {
+test('kafka-lab starts Node without NODE_EXTRA_CA_CERTS, but passes it to the programs that it starts', async () => {
   sandbox.run('kafka-lab init');
   const environment = {
     NODE_EXTRA_CA_CERTS: '/no/such.pem',
     PAGER: 'printenv NODE_EXTRA_CA_CERTS',
   };
-  // Node would warn that the file does not exist. The terminal has no rows, so that every output needs the pager.
+  // If Node started with the variable, it would warn that the file does not exist.
+  // The terminal has no rows, so every output needs the pager.
   expect(await sandbox.onTerminal('kafka-lab events', [], environment)).toBe('/no/such.pem\n');
 });

@@ -5,9 +5,10 @@ import { type Answer, Sandbox } from './sandbox';
 
 const broker = 'localhost:9092';
 const server = `--bootstrap-server ${broker}`;
-/** Limits of a command: memory in MB, and time in ms. On a quiet machine it needs a tenth of the time. */
-const heap = { NODE_OPTIONS: '--max-old-space-size=200' };
-const slowest = 10_000;
+/** Limits the heap of a command to 200 MB. */
+const heapLimit = { NODE_OPTIONS: '--max-old-space-size=200' };
+/** The limit for the real ('wall') time of a command. On a quiet machine, a command needs a tenth of it. */
+const timeLimitMs = 10_000;
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -19,14 +20,14 @@ afterEach(() => {
 
 function run(command: string): Answer {
   const startMs = Date.now();
-  const answer = sandbox.run(command, heap);
-  expectSoon(Date.now() - startMs, slowest, command, 'wall');
+  const answer = sandbox.run(command, heapLimit);
+  expectSoon(Date.now() - startMs, timeLimitMs, command, 'wall');
   expect(answer.exitCode, command).not.toBeNull();
   expect(answer.stderr, command).not.toMatch(/bug in kafka-lab|heap out of memory/);
   return answer;
 }
 
-const counts = () =>
+const topicsAndPartitionCounts = () =>
   run(`kafka-topics ${server} --describe`).stdout.match(/Topic: \S+(?=\tTopicId)|(?<=PartitionCount: )\d+/g) ?? [];
 
 describe.each(testedProfiles)('%s: very large numbers', (profile) => {
@@ -35,11 +36,11 @@ describe.each(testedProfiles)('%s: very large numbers', (profile) => {
     run(`kafka-topics ${server} --create --topic a --partitions 2 --replication-factor 3`);
     for (const count of [1_000_000, 2_147_483_647]) {
       expect(run(`kafka-topics ${server} --create --topic b --partitions ${count}`).exitCode).toBe(1);
-      // A KRaft request creates the first ten thousand partitions.
+      // Skip a million with KRaft: that request fails too, but it first creates ten thousand partitions.
       if (profile.endsWith('zk') || count > 1_000_000)
         expect(run(`kafka-topics ${server} --alter --topic a --partitions ${count}`).exitCode).toBe(1);
     }
-    expect(counts()).toEqual(['Topic: a', '2']);
+    expect(topicsAndPartitionCounts()).toEqual(['Topic: a', '2']);
     expect(run(`kafka-topics ${server} --create --topic b --partitions 3`).exitCode).toBe(0);
     expect(run('kafka-lab verify').exitCode).toBe(0);
   });
@@ -52,7 +53,7 @@ describe.each(testedProfiles)('%s: very large numbers', (profile) => {
     expect(run(`kafka-topics ${server} --create --topic b --partitions 1`).exitCode).toBe(0);
     run(`kafka-console-consumer ${server} --topic b --timeout-ms 1000`);
     run('kafka-lab produce b x --transactional-id t');
-    expect(counts()).toEqual(['Topic: b', '1']);
+    expect(topicsAndPartitionCounts()).toEqual(['Topic: b', '1']);
     expect(run('kafka-lab verify').exitCode).toBe(0);
   });
 });

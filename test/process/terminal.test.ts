@@ -7,10 +7,11 @@ import { Sandbox } from './sandbox';
 const hasScript = spawnSync('script', ['--version'], { encoding: 'utf8' }).stdout?.includes('util-linux') === true;
 
 /** Control characters, including C1, and characters that change the direction of text. */
-const acting = /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/u;
+const controlCharacter = /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/u;
 const colour = /\u001b\[(?:1|2|31|32|33|22|39)m/g;
 
 const value = 'a\u001b]0;x\u0007\u001b[2J\u001b[31mred\u009b1mbold\u007f\u202egnorw\u2066\rb\nc\td';
+/** How kafka-lab prints `value`. */
 const shown = String.raw`a\x1b]0;x\x07\x1b[2J\x1b[31mred\x9b1mbold\x7f\u202egnorw\u2066\rb\nc\td`;
 
 let sandbox: Sandbox;
@@ -37,8 +38,8 @@ describe('kafka-lab shows control characters as text', () => {
     ['a topic to write to', `produce ${shellQuote(value)} x`, shown],
   ])('%s', (_, argv, words) => {
     const { stdout, stderr } = sandbox.shell(`kafka-lab ${argv}`);
-    expect(stdout).not.toMatch(acting);
-    expect(stderr).not.toMatch(acting);
+    expect(stdout).not.toMatch(controlCharacter);
+    expect(stderr).not.toMatch(controlCharacter);
     expect(stdout + stderr).toContain(words);
   });
 
@@ -60,14 +61,14 @@ describe('kafka-lab shows control characters as text', () => {
       const { stdout } = sandbox.shell(`script -qec "kafka-lab ${command}" /dev/null < /dev/null`);
       expect(stdout).toMatch(colour);
       const uncoloured = stdout.replace(colour, '').replaceAll('\r\n', '\n');
-      expect(uncoloured).not.toMatch(acting);
+      expect(uncoloured).not.toMatch(controlCharacter);
       expect(uncoloured).toBe(sandbox.run(`kafka-lab ${command}`).stdout);
     },
   );
 
   test.each(['ledger', 'events', 'metadata log', 'status'])('--format json escapes them all: %s', (command) => {
     const { stdout } = sandbox.shell(`kafka-lab ${command} --format json`);
-    expect(stdout).not.toMatch(acting);
+    expect(stdout).not.toMatch(controlCharacter);
     const { data } = JSON.parse(stdout) as { data: { records: { value: string }[] } };
     if (command === 'ledger') expect(data.records[0]!.value).toBe(value);
   });

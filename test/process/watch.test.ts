@@ -46,8 +46,11 @@ describe.runIf(hasScript)('kafka-lab watch (skipped where there is no script of 
     await until('There is no cluster');
     child.stdin!.write('q');
     await new Promise((done) => child!.on('close', done));
-    const [, afterwards = ''] = text.split('\u001b[?1049l');
-    expect(text).toContain('\u001b[?25h');
+    const leaveAlternateScreen = '\u001b[?1049l';
+    const showCursor = '\u001b[?25h';
+    const [, afterwards = ''] = text.split(leaveAlternateScreen);
+    expect(text).toContain(showCursor);
+    // `stty -a` shows that line input (icanon) and echo are on again. A "-" before a name would mean off.
     expect(afterwards).toMatch(/(?<!-)icanon .*(?<!-)echo /s);
   });
 });

@@ -13,9 +13,10 @@ const addresses = 'localhost:9092,localhost:9093,localhost:9094';
 export class Consumers {
   readonly lab: TestCluster;
   private readonly members = new Map<string, ConsumerClient>();
-  /** The highest offset that any consumer has read, by "topic-partition". */
+  /** The offset after the last record that any consumer has read, by "topic-partition". */
   private readonly read = new Map<string, number>();
 
+  /** @param topics for each of the topics t0, t1, ...: the replicas of each partition */
   constructor(profile: ProfileId, topics: readonly (readonly (readonly number[])[])[]) {
     this.lab = new TestCluster(profile, 3);
     for (const [index, assignments] of topics.entries()) this.lab.create(`t${index}`, ...assignments);
@@ -57,7 +58,7 @@ export class Consumers {
     }
   }
 
-  /** Polls all consumers until nothing changes. */
+  /** Polls all consumers eight times, so that a rebalance can finish. */
   settle(): void {
     for (let round = 0; round < 8; round++) for (const name of this.names) this.poll(name);
   }
@@ -72,9 +73,10 @@ export class Consumers {
     this.members.delete(name);
     const { session } = this.lab;
     const ids = session.read((view) => {
-      const heard = view.groupMetadata('g')?.members ?? [];
-      return heard.filter(({ clientId }) => clientId === name).map(({ memberId }) => memberId);
+      const members = view.groupMetadata('g')?.members ?? [];
+      return members.filter(({ clientId }) => clientId === name).map(({ memberId }) => memberId);
     });
+    // Mark the members as no longer running in this process, so that their sessions can expire.
     for (const id of ids) session.clients.trackMember(id, false);
   }
 
@@ -83,10 +85,11 @@ export class Consumers {
       const builder = new BatchBuilder(Number.MAX_SAFE_INTEGER);
       for (let index = 0; index < count; index++) builder.add(turn.nowMs, null, Buffer.from(String(index)));
       const { recordCount, baseTimestampMs, maxTimestampMs } = builder;
-      const nobody = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
+      const noProducerId = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
       const kind = { isTransactional: false, control: 'none', records: builder.records() } as const;
-      const batch = { recordCount, baseTimestampMs, maxTimestampMs, ...nobody, ...kind };
-      appendBatch(turn, turn.partition(turn.topic(topic)!, partition)!, -1, batch);
+      const batch = { recordCount, baseTimestampMs, maxTimestampMs, ...noProducerId, ...kind };
+      const acksAll = -1;
+      appendBatch(turn, turn.partition(turn.topic(topic)!, partition)!, acksAll, batch);
     });
   }
 
@@ -94,6 +97,7 @@ export class Consumers {
   assignment(): ReadonlyMap<string, readonly string[]> {
     return this.lab.session.read((view) => {
       const group = findGroup(view, 'g');
+      // Members with the protocol of KIP-848 (group.protocol=consumer).
       const modern = [...(group?.consumer?.members.values() ?? [])].map(({ metadata: about, assigned, revoking }) => {
         const named = [...assigned, ...revoking].flatMap(({ topicId, partition }) => {
           const found = view.partitionById(topicId, partition);

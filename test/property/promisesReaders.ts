@@ -27,10 +27,15 @@ export function* listOffset(
   }
 }
 
-/** A consumer of one partition without a group. It continues at its last position. */
+/**
+ * A consumer of one partition, without a group. Each read continues at the last position.
+ *
+ * It checks Kafka's guarantees (`promises`), and adds a sentence to `promises.broken` for each violation.
+ * `promises.holdsFor(partition)` is false after an unclean election, which ends the guarantees for that partition.
+ */
 export class Reader {
   private position = 0;
-  private latest = 0;
+  private lastEndOffset = 0;
   private isReading = false;
   readonly records: ReadRecord[] = [];
 
@@ -51,11 +56,11 @@ export class Reader {
   private *read(): Work {
     const { clients, partition, isolation } = this;
     const latest = yield* listOffset(clients, partition, isolation, 'latest');
-    if (latest < this.latest && clients.promises.holdsFor(partition))
+    if (latest < this.lastEndOffset && clients.promises.holdsFor(partition))
       clients.promises.broken.push(
-        `partition ${partition}: ${isolation} ended at ${this.latest}, and now at ${latest}`,
+        `partition ${partition}: ${isolation} ended at ${this.lastEndOffset}, and now at ${latest}`,
       );
-    this.latest = latest;
+    this.lastEndOffset = latest;
     while (this.position < latest) {
       const before = this.position;
       yield* this.fetch();
@@ -71,7 +76,7 @@ export class Reader {
     const partitions = [{ partition, fetchOffset: position, partitionMaxBytes: 1 << 20 }];
     const request = { maxWaitMs: 0, minBytes: 1, isolationLevel: isolation, topics: [{ topic, partitions }] };
     const found = (yield* ask(leader, 'Fetch', request))?.responses[0]?.partitions[0];
-    if (found?.errorCode === 'NONE') this.take(found);
+    if (found?.errorCode === 'NONE') this.addRecords(found);
     else if (found?.errorCode === 'OFFSET_OUT_OF_RANGE') yield* this.findPosition();
     else if (found && !isRetriable(found.errorCode) && found.errorCode !== 'OFFSET_NOT_AVAILABLE')
       clients.promises.broken.push(`a fetch of partition ${partition} failed with ${found.errorCode}`);
@@ -89,7 +94,7 @@ export class Reader {
     this.position = earliest;
   }
 
-  private take({ records, abortedTransactions }: PartitionData): void {
+  private addRecords({ records, abortedTransactions }: PartitionData): void {
     const { clients, partition, isolation } = this;
     // The broker returns aborted transactions in the order of their ends.
     const aborted = (abortedTransactions ?? []).toSorted((one, other) => one.firstOffset - other.firstOffset);
@@ -101,6 +106,7 @@ export class Reader {
           if (offset < this.position) continue;
           const record = { offset, value: Buffer.from(value ?? []).toString() };
           this.records.push(record);
+          // Check that the record may be visible, and that all consumers find the same record at this offset.
           clients.promises.see(partition, record, isolation);
         }
       this.position = Math.max(this.position, batch.lastOffset + 1);
@@ -110,7 +116,8 @@ export class Reader {
 
 /**
  * Whether a read_committed consumer skips a batch.
- * @param aborted ordered by first offset
+ * @param aborted the aborted transactions, ordered by first offset. This function removes those that have begun
+ * @param skipped the ids of the producers that are inside an aborted transaction. This function updates the set
  */
 function isAborted(batch: RecordBatch, aborted: AbortedTransaction[], skipped: Set<number>): boolean {
   while (aborted[0] && aborted[0].firstOffset <= batch.lastOffset) skipped.add(aborted.shift()!.producerId);

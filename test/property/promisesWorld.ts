@@ -18,22 +18,30 @@ import { Transactions } from './promisesTransactions';
 
 const isolations = ['read_uncommitted', 'read_committed'] as const;
 
-/** Time after which every release has replaced a killed broker, with default configurations, ms. */
+/** After this time, the session of a killed broker has expired in every release with default configurations. */
 const sessionsEndMs = 20_000;
 
 const nodeActions = { stop: stopNode, kill: killNode, start: startNode, pause: pauseNode, resume: resumeNode };
 
-/** A cluster of three brokers, with clients that check Kafka's promises. */
+/**
+ * A cluster of three brokers, with clients that check Kafka's promises. A promise is a guarantee of Kafka's
+ * documentation, not a JavaScript Promise. `promises.broken` collects a sentence for each violation.
+ *
+ * Each client is a generator (`Work`) that `network` runs. `network.goOnAll()` runs all clients until each of them
+ * waits. `network.pass(ms)` also moves the cluster's clock. `network.working` counts the unfinished clients.
+ */
 export class PromisedWorld {
   private readonly lab: TestCluster;
   private readonly clients: Clients;
   private readonly network: ClientNetwork;
   readonly promises = new Promises();
   private readonly producers: readonly IdempotentProducer[];
+  /** Commits increasing offsets for the group 'kept', which has no members. */
   private readonly keeper: OffsetKeeper;
   private readonly transactions: Transactions;
   private readonly readers: readonly Reader[];
   private readonly members = new Map<string, Member>();
+  /** Finds unclean elections in the history. Such an election ends the promises about a partition's records. */
   private readonly elections: ElectionWatch;
 
   constructor(profile: ProfileId) {
@@ -48,12 +56,16 @@ export class PromisedWorld {
     );
     this.network = new ClientNetwork(this.lab.session);
     this.clients = { network: this.network, promises: this.promises, brokers };
-    this.elections = new ElectionWatch(this.lab.session, this.promises, profile === '4.3-kraft');
+    const losesTransactionMarkers = profile === '4.3-kraft';
+    this.elections = new ElectionWatch(this.lab.session, this.promises, losesTransactionMarkers);
     const { clients } = this;
-    this.producers = partitions.map((each) => new IdempotentProducer(clients, each));
+    this.producers = partitions.map((partition) => new IdempotentProducer(clients, partition));
     this.keeper = new OffsetKeeper(clients, 'kept');
-    this.transactions = new Transactions(clients, profile === '4.3-kraft');
-    this.readers = partitions.flatMap((each) => isolations.map((isolation) => new Reader(clients, each, isolation)));
+    const leaderAddsPartitionToTransaction = profile === '4.3-kraft';
+    this.transactions = new Transactions(clients, leaderAddsPartitionToTransaction);
+    this.readers = partitions.flatMap((partition) =>
+      isolations.map((isolation) => new Reader(clients, partition, isolation)),
+    );
   }
 
   /** Starts the clients that exist from the beginning. */
@@ -65,8 +77,8 @@ export class PromisedWorld {
   }
 
   /** Runs one step, and the clients' immediate reactions. */
-  take(each: Step): void {
-    this.act(each);
+  take(step: Step): void {
+    this.act(step);
     this.network.goOnAll();
     this.elections.look();
   }
@@ -91,16 +103,18 @@ export class PromisedWorld {
 
   /** Reads everything again, and compares it with the promises. */
   check(): readonly string[] {
-    const last = partitions.map((each) => isolations.map((isolation) => new Reader(this.clients, each, isolation)));
+    const last = partitions.map((partition) =>
+      isolations.map((isolation) => new Reader(this.clients, partition, isolation)),
+    );
     for (const reader of [...this.readers, ...last.flat()]) this.network.start(reader.readToEnd());
     for (const group of ['kept', ...transactionalIds.map((id) => Transactions.groupOf(id))])
       this.network.start(lookAtOffset(this.clients, group));
     this.network.pass(30_000);
     if (this.network.working > 0) this.promises.broken.push(`${this.network.working} consumers never reach the end`);
-    for (const each of partitions) {
-      const [uncommitted, committed] = last[each]!;
-      this.promises.checkLog(each, uncommitted!.records, committed!.records);
-      this.checkLedger(each, uncommitted!);
+    for (const partition of partitions) {
+      const [uncommitted, committed] = last[partition]!;
+      this.promises.checkLog(partition, uncommitted!.records, committed!.records);
+      this.checkLedger(partition, uncommitted!);
     }
     return this.promises.broken;
   }
@@ -109,49 +123,50 @@ export class PromisedWorld {
     this.lab.remove();
   }
 
-  private act(each: Step): void {
+  private act(step: Step): void {
     const { clients, network } = this;
-    switch (each.kind) {
+    switch (step.kind) {
       case 'write':
-        return network.start(ended(write(clients, each.partition, each.acks)));
-      case 'writeOnce':
-        return this.producers[each.partition]!.send();
+        return network.start(withoutResult(write(clients, step.partition, step.acks)));
+      case 'writeOnce': // A write of an idempotent producer.
+        return this.producers[step.partition]!.send();
       case 'transaction':
-        return network.start(this.transactions.run(each));
+        return network.start(this.transactions.run(step));
       case 'commit':
         return network.start(this.keeper.commit());
       case 'look':
-        return this.look(each.partition);
+        return this.startReading(step.partition);
       case 'member':
-        return this.changeMember(each.name);
+        return this.addOrRemoveMember(step.name);
       case 'deleteRecords':
-        return network.start(this.deleteRecords(each.partition));
+        return network.start(this.deleteRecords(step.partition));
       case 'elect':
-        return network.start(this.elect(each.type, each.partition));
+        return network.start(this.elect(step.type, step.partition));
       case 'node':
-        return this.node(each.does, each.id);
+        return this.node(step.does, step.id);
       case 'slow':
-        for (const id of each.ids) this.fault('slow-follower', String(id), true);
+        for (const id of step.ids) this.fault('slow-follower', String(id), true);
         return undefined;
       case 'cut':
-        return this.cut(each.id, each.from, each.isOutgoing);
+        return this.cut(step.id, step.from, step.isOutgoing);
       case 'delay':
-        return this.change((turn) => delayLink(turn, each));
+        return this.change((turn) => delayLink(turn, step));
       case 'failover':
-        return this.failOver(each.id, each.fetches);
-      case 'quick':
+        return this.failOver(step.id, step.fetches);
+      case 'quick': // The opposite of 'slow'. It also ends the other faults of links and fetches.
         return this.clearFaults();
       case 'stepwise':
-        return this.fault('stepwise', '', each.isOn);
+        return this.fault('stepwise', '', step.isOn);
       case 'fetch':
-        return this.fetch(each.times);
+        return this.fetch(step.times);
       case 'advance':
-        return network.pass(each.ms);
+        return network.pass(step.ms);
     }
   }
 
-  private look(each: number): void {
-    for (const at of [0, 1]) this.network.start(this.readers[each * 2 + at]!.readToEnd());
+  /** Starts to read a partition with both isolation levels, and to read the committed offset of the group 'kept'. */
+  private startReading(partition: number): void {
+    for (const isolation of [0, 1]) this.network.start(this.readers[partition * 2 + isolation]!.readToEnd());
     this.network.start(lookAtOffset(this.clients, 'kept'));
   }
 
@@ -161,21 +176,22 @@ export class PromisedWorld {
   }
 
   /**
-   * Kills a broker, lets consumers ask the new leaders, and restarts it later. If `fetches` is not negative, clients
-   * write and read just before, and followers fetch that many times meanwhile.
+   * Kills a broker, lets consumers read from the new leaders, and then restarts the broker.
+   * @param fetches if it is not negative, this happens before the kill: producers write, followers fetch this many
+   * times, and consumers read
    */
   private failOver(id: number, fetches: number): void {
     if (fetches >= 0) {
       for (const producer of this.producers) producer.send();
       this.network.goOnAll();
       this.fetch(fetches);
-      for (const each of partitions) this.look(each);
+      for (const partition of partitions) this.startReading(partition);
       this.network.goOnAll();
     }
     this.node('kill', id);
     const led = (view: ClusterView) => [...view.partitionsOnBroker(id, 'leader')].flat();
     this.network.pass(sessionsEndMs, (view) => led(view).length === 0);
-    for (const each of partitions) this.look(each);
+    for (const partition of partitions) this.startReading(partition);
     this.network.pass(2000);
     this.node('start', id);
     this.network.pass(2000);
@@ -207,16 +223,19 @@ export class PromisedWorld {
     });
   }
 
-  /** Cuts the link between a node and another one, or the keeper of its session, or the clients, or all of them. */
+  /**
+   * Cuts the link between `node` and `from`.
+   * @param from the other side. 'session' means the side that holds the node's session: the controllers or ZooKeeper
+   */
   private cut(node: number, from: number | 'session' | 'clients' | 'all', isOutgoing: boolean): void {
     this.change((turn) => {
-      const keeper = turn.controller.quorum.holdsMetadata ? 'controllers' : 'zookeeper';
-      const other = from === 'session' ? keeper : from;
+      const sessionHolder = turn.controller.quorum.holdsMetadata ? 'controllers' : 'zookeeper';
+      const other = from === 'session' ? sessionHolder : from;
       if (other !== node && turn.node(node)) cutLink(turn, { kind: 'cut', node, other, isOutgoing });
     });
   }
 
-  private changeMember(name: string): void {
+  private addOrRemoveMember(name: string): void {
     const there = this.members.get(name);
     if (there) {
       there.leave();
@@ -228,37 +247,40 @@ export class PromisedWorld {
     this.network.start(member.live());
   }
 
-  private *deleteRecords(each: number): Work {
-    const offset = (yield* listOffset(this.clients, each, 'read_uncommitted', 'latest')) - 1;
+  private *deleteRecords(partition: number): Work {
+    const offset = (yield* listOffset(this.clients, partition, 'read_uncommitted', 'latest')) - 1;
     if (offset <= 0) return;
-    this.promises.askDeletion(each, offset);
-    const leader = yield* findLeader(this.clients, each);
-    const topics = [{ name: topic, partitions: [{ partitionIndex: each, offset }] }];
+    this.promises.askDeletion(partition, offset);
+    const leader = yield* findLeader(this.clients, partition);
+    const topics = [{ name: topic, partitions: [{ partitionIndex: partition, offset }] }];
     yield* ask(leader, 'DeleteRecords', { topics, timeoutMs: 30_000 });
   }
 
-  private *elect(electionType: 'preferred' | 'unclean', each: number): Work {
+  private *elect(electionType: 'preferred' | 'unclean', partition: number): Work {
     const node = this.lab.session.read((view) => brokers.find((id) => view.node(id)?.process === 'running'));
-    const topicPartitions = [{ topic, partitions: [each] }];
+    const topicPartitions = [{ topic, partitions: [partition] }];
     if (node !== undefined) yield* ask(node, 'ElectLeaders', { electionType, topicPartitions, timeoutMs: 30_000 });
   }
 
-  /** Checks that the ledger lists exactly the lost records that were acknowledged. */
-  private checkLedger(each: number, log: Reader): void {
+  /**
+   * Checks that the ledger lists exactly those records as lost that were acknowledged and are missing now. If a client
+   * asked to delete records, the ledger may list fewer, because deleted records are missing too.
+   */
+  private checkLedger(partition: number, log: Reader): void {
     const lost = this.lab.session.read((view) =>
       [...recordFates(view, view.topic(topic)!)]
-        .filter(({ fate, partition: { partition: at } }) => fate === 'lost' && at === each)
+        .filter(({ fate, partition: { partition: at } }) => fate === 'lost' && at === partition)
         .map(({ record }) => Buffer.from(record.value ?? []).toString()),
     );
-    const deleted = this.promises.mayBeDeleted(each, 1);
-    const missing = this.promises.missing(each, log.records);
-    const wrong = deleted ? lost.filter((value) => !missing.includes(value)) : lost;
-    if (deleted ? wrong.length > 0 : lost.toSorted().join() !== missing.toSorted().join())
-      this.promises.broken.push(`partition ${each}: the ledger says that ${lost} are lost, but ${missing} are`);
+    // Any deletion includes the records before offset 1.
+    const hasDeletion = this.promises.mayBeDeleted(partition, 1);
+    const missing = this.promises.missing(partition, log.records);
+    const wrong = hasDeletion ? lost.filter((value) => !missing.includes(value)) : lost;
+    if (hasDeletion ? wrong.length > 0 : lost.toSorted().join() !== missing.toSorted().join())
+      this.promises.broken.push(`partition ${partition}: the ledger says that ${lost} are lost, but ${missing} are`);
   }
 }
 
-/** Runs work and ignores its result. */
-function* ended(work: Work<unknown>): Work {
+function* withoutResult(work: Work<unknown>): Work {
   yield* work;
 }

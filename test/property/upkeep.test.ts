@@ -11,7 +11,7 @@ import { readRecords } from '../log/readRecords';
 import { isLong } from '../long';
 import { dumpOf } from './dump';
 
-/** The last value of a key, or a written record with its time (ms). */
+/** An acknowledged record, with the cluster's time when it was sent. A null value is a tombstone. */
 interface Written {
   readonly key: string;
   readonly value: string | null;
@@ -19,9 +19,10 @@ interface Written {
 }
 
 const retentionMs = 600_000;
-const sessionMs = 60_000;
-const kept = { 'segment.ms': '60000', 'retention.ms': String(retentionMs) };
-const compacted = {
+/** Longer than the session timeout of a broker in every release. */
+const afterSessionTimeoutMs = 60_000;
+const retentionConfigs = { 'segment.ms': '60000', 'retention.ms': String(retentionMs) };
+const compactionConfigs = {
   'cleanup.policy': 'compact',
   'segment.ms': '60000',
   'min.cleanable.dirty.ratio': '0.1',
@@ -56,8 +57,8 @@ const step = fc.oneof(
 let lab: TestCluster | undefined;
 afterEach(() => lab?.remove());
 
-function produce(at: TestCluster, topic: string, records: readonly Omit<Written, 'atMs'>[]): readonly Written[] {
-  const environment = commandEnvironment(at.session, ['test'], () => undefined);
+function produce(cluster: TestCluster, topic: string, records: readonly Omit<Written, 'atMs'>[]): readonly Written[] {
+  const environment = commandEnvironment(cluster.session, ['test'], () => undefined);
   const producer = ProducerClient.create(
     environment,
     new Map([
@@ -70,7 +71,7 @@ function produce(at: TestCluster, topic: string, records: readonly Omit<Written,
   );
   if ('thrown' in producer) throw new Error(producer.thrown.message ?? '');
   const written: Written[] = [];
-  const atMs = at.session.view.nowMs;
+  const atMs = cluster.session.view.nowMs;
   for (const { key, value } of records)
     producer.send({ topic, key: Buffer.from(key), value: value === null ? null : Buffer.from(value) }, (thrown) => {
       if (!thrown) written.push({ key, value, atMs });
@@ -81,12 +82,12 @@ function produce(at: TestCluster, topic: string, records: readonly Omit<Written,
 
 /** The records of a topic as a consumer reads them. Undefined without a leader. */
 function read(
-  at: TestCluster,
+  cluster: TestCluster,
   topic: string,
 ): readonly { readonly key: string; readonly value: string | null }[] | undefined {
-  const partition = at.partition(topic);
+  const partition = cluster.partition(topic);
   if (partition.leader === noLeader) return undefined;
-  return at.session.read((view) =>
+  return cluster.session.read((view) =>
     Array.from(readRecords(view, partition, 0, 'read_committed'), ({ key, value }) => ({
       key: Buffer.from(key!).toString(),
       value: value && Buffer.from(value).toString(),
@@ -100,8 +101,8 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
       fc.property(fc.array(step, { minLength: 5, maxLength: 25 }), (steps) => {
         lab?.remove();
         const cluster = (lab = new TestCluster(profile, 3));
-        cluster.createWith('aged', kept, [[1, 2, 3]]);
-        cluster.createWith('compacted', compacted, [[2, 3, 1]]);
+        cluster.createWith('aged', retentionConfigs, [[1, 2, 3]]);
+        cluster.createWith('compacted', compactionConfigs, [[2, 3, 1]]);
         const written: Record<string, Written[]> = { aged: [], compacted: [] };
         let number = 0;
         for (const each of steps) {
@@ -111,8 +112,8 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
           } else if (each.kind === 'advance') cluster.session.advance(each.seconds * 1000);
           else {
             cluster.node(each.broker, each.kind === 'kill' ? killNode : startNode);
-            // Writes wait until the session of the dead broker expires.
-            cluster.session.advance(sessionMs);
+            // Let the session of a killed broker expire. Until then, writes would wait for that broker.
+            cluster.session.advance(afterSessionTimeoutMs);
           }
 
           const aged = read(cluster, 'aged')?.map(({ value }) => value);
@@ -125,6 +126,7 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
           const lastLeft = new Map(left?.map(({ key, value }) => [key, value]));
           for (const [key, value] of last) if (left) expect(lastLeft.get(key) ?? null, key).toBe(value);
         }
+        // A replay of the history gives the same tables.
         expect(cluster.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
 
         const dump = () => cluster.session.read(({ db }) => dumpOf(db));

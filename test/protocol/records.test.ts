@@ -15,9 +15,10 @@ test('CRC-32C matches the examples of RFC 3720', () => {
 });
 
 /**
- * The first byte that the checksum covers. The offset, the length, the leader epoch and the magic number are before it.
+ * The position of the checksum in a batch. It covers all bytes after it. It does not cover the fields before it: the
+ * offset, the length, the leader epoch and the magic number.
  */
-const checkedFrom = 17;
+const checksumAt = 17;
 
 function encoded(values: readonly string[]): Uint8Array {
   const builder = new BatchBuilder(1 << 20);
@@ -52,14 +53,15 @@ describe('a batch', () => {
     );
   });
 
-  test('is invalid after a change of any byte that the checksum covers', () => {
+  test('is invalid after a change of its checksum, or of any byte that the checksum covers', () => {
     fc.assert(
       fc.property(values, fc.nat(), fc.integer({ min: 1, max: 255 }), (list, place, change) => {
         const bytes = encoded(list);
-        const at = checkedFrom + (place % (bytes.length - checkedFrom));
+        const at = checksumAt + (place % (bytes.length - checksumAt));
         bytes[at] = bytes[at]! ^ change;
         expect(() => [...decodeBatches(bytes)]).toThrow(CorruptBatchError);
-        expect([...decodeBatches(bytes, false)]).toHaveLength(1);
+        const checksCrcs = false;
+        expect([...decodeBatches(bytes, checksCrcs)]).toHaveLength(1);
       }),
     );
   });
@@ -84,13 +86,16 @@ describe('a batch', () => {
     );
   });
 
-  // Messages of the real kafka-dump-log for a file in which a batch with one record, "two", has this change.
+  /** A batch with one record, whose value is "two". `change` can damage the record's bytes. */
   const record = (change: (bytes: Uint8Array) => void) => {
     const [batch] = decodeBatches(encoded(['two']));
+    // Size 9, attributes, timestamp delta, offset delta, key length -1, value length 3, "two", number of headers.
+    // The sizes are zigzag varints: 18 means 9, and 1 means -1.
     const records = Uint8Array.from([18, 0, 0, 0, 1, 6, 116, 119, 111, 0]);
     change(records);
     return { ...batch!, records };
   };
+  // The real kafka-dump-log printed these messages for files with the same damage.
   test.each<[string, (bytes: Uint8Array) => void, string]>([
     ['a value longer than the batch', (bytes) => void (bytes[5] = 100), 'Found invalid record structure'],
     [
@@ -140,6 +145,7 @@ describe('a batch', () => {
 
 test('a batch has room for the estimated size of its first record, like MemoryRecordsBuilder', () => {
   const counts = ['1', '22'].map((value) => {
+    // The size limit of 1 byte grows to the estimate for the first record. The estimate is too high, so more fit.
     const builder = new BatchBuilder(1);
     while (builder.add(0, null, Buffer.from(value)));
     return builder.recordCount;

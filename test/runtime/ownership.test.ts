@@ -64,7 +64,7 @@ describe('a folder', () => {
     expect(english(whyUntrusted(file, me)!)).toContain('chmod go-w');
   });
 
-  test('that the user trusts is accepted with its subfolders', () => {
+  test('is accepted if the user trusts it or a folder above it', () => {
     for (const trusted of [folder, tmpdir(), '/'])
       expect(whyUntrusted(folder, { ...stranger, trustedPaths: [trusted] })).toBeUndefined();
     expect(english(whyUntrusted(folder, { ...stranger, trustedPaths: [`${folder}-2`, `${folder}/below`] })!)).toContain(
@@ -73,7 +73,7 @@ describe('a folder', () => {
   });
 });
 
-test("a command's folder is trusted only with all folders above it, or if no other user can add files", () => {
+test('a folder for PATH is refused if other users can add files to it, or replace it or a folder above it', () => {
   const commands = join(folder, 'a', 'path');
   mkdirSync(commands, { recursive: true, mode: 0o755 });
   if (isRoot) for (const each of [join(folder, 'a'), commands]) chownSync(each, owner, owner + 1);
@@ -87,7 +87,7 @@ test("a command's folder is trusted only with all folders above it, or if no oth
   expect(whyCommandsUntrusted(commands, { ...me, trustedPaths: [folder] })).toBeUndefined();
 });
 
-test.runIf(isRoot)('a link of another user is not followed', () => {
+test.runIf(isRoot)('a symbolic link of another user is refused', () => {
   const link = join(folder, 'link');
   symlinkSync('/', link);
   expect(whyUntrusted(link, me)).toBeUndefined();

@@ -5,11 +5,12 @@ import { Sandbox } from '../process/sandbox';
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());
 
-test('a command that needs the file alone names the programs that may use it', () => {
+test('an exclusive lock fails while the file is open, and the error says which programs may have it open', () => {
   sandbox.run('kafka-lab init');
   const db = openDatabase(sandbox.file);
   const held: string[] = [];
-  const hold = () => withExclusiveLock(sandbox.file, () => held.push('alone'), 0);
+  const waitMs = 0;
+  const hold = () => withExclusiveLock(sandbox.file, () => held.push('alone'), waitMs);
   expect(hold).toThrow(/is open in another command, such as a console consumer/);
   db.close();
   hold();

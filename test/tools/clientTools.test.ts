@@ -24,13 +24,13 @@ const producerIds = async (segment: string): Promise<readonly string[]> => {
 test.each(['2.8-zk', '4.3-kraft'])('%s: kafka-consumer-perf-test counts the records that it read', async (profile) => {
   await cluster(profile);
   await console.run(`kafka-console-producer ${server} --topic t`, 'abc\nde\n');
-  const test = `kafka-consumer-perf-test ${server} --topic t --messages`;
-  const whole = await console.run(`${test} 2 --group p`);
+  const perfTest = `kafka-consumer-perf-test ${server} --topic t --messages`;
+  const whole = await console.run(`${perfTest} 2 --group p`);
   expect(whole.out).toContain('start.time, end.time, data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec');
   expect(whole.out).toMatch(/, 0\.0000, 0\.0048, 2, 2000\.0000, 0, 0, 0\.0048, 2000\.0000\n$/);
   const groups = await console.run(`kafka-consumer-groups ${server} --describe --group p`);
   expect(groups.out).toMatch(/p +t +0 +2 +2 +0/);
-  const more = await console.run(`${test} 3 --timeout 2000 --hide-header --date-format HH`);
+  const more = await console.run(`${perfTest} 3 --timeout 2000 --hide-header --date-format HH`);
   expect(more.out).toContain('timeout (2000 ms) exceeded');
   expect(more.out).toMatch(/^00, 00, 0\.0000, 0\.0000, 2, /m);
 });
@@ -51,12 +51,12 @@ test('without a quorum a broker can assign only the producer ids of its block', 
   await console.run(`kafka-console-producer ${server} --topic t`, 'x\n');
   await console.run('kafka-lab controller kill 102 103');
   await console.run('kafka-lab settle');
-  const known = await console.run(`kafka-console-producer ${server} --topic t`, 'y\n');
-  expect(known.err).toBe('');
+  const withBlock = await console.run(`kafka-console-producer ${server} --topic t`, 'y\n');
+  expect(withBlock.err).toBe('');
   await console.run('kafka-lab broker kill 1');
-  const from2 = 'kafka-console-producer --bootstrap-server localhost:9093 --topic t --command-property';
-  const late = await console.run(`${from2} delivery.timeout.ms=40000`, 'z\n');
-  expect(late.err).toContain('Expiring 1 record(s) for t-0');
+  const produceViaBroker2 = 'kafka-console-producer --bootstrap-server localhost:9093 --topic t --command-property';
+  const withoutBlock = await console.run(`${produceViaBroker2} delivery.timeout.ms=40000`, 'z\n');
+  expect(withoutBlock.err).toContain('Expiring 1 record(s) for t-0');
 });
 
 test('ZooKeeper accepts a connection from a Kafka client and closes it', async () => {
@@ -81,8 +81,9 @@ test.each([
   ['4.3-kraft', 73],
 ])('%s: --print-metrics prints every metric of the release', async (profile, count) => {
   await cluster(profile);
-  const test = 'kafka-producer-perf-test --topic t --num-records 4 --record-size 10 --throughput -1 --print-metrics';
-  const { out } = await console.run(`${test} --producer-props bootstrap.servers=localhost:9092`);
+  const perfTest =
+    'kafka-producer-perf-test --topic t --num-records 4 --record-size 10 --throughput -1 --print-metrics';
+  const { out } = await console.run(`${perfTest} --producer-props bootstrap.servers=localhost:9092`);
   expect(out.match(/^producer-metrics:/gm)).toHaveLength(count);
   expect(out).toMatch(/^producer-metrics:record-send-total:\{client-id=perf-producer-client\} +: 4\.000$/m);
 });
@@ -154,7 +155,7 @@ test('kafka-dump-log prints the metadata log with the sizes of the real records'
   const lines = await dump('__cluster_metadata-0/00000000000000000000.log');
   const valueSizes = (type: string) =>
     lines.filter((line) => line.includes(`"${type}"`)).map((line) => Number(/valueSize: (\d+)/.exec(line)![1]));
-  // As recorded from a node whose name and ports have the same length.
+  // These sizes were recorded from a real node. Its host name and ports had as many characters as the simulated ones.
   expect(valueSizes('REGISTER_BROKER_RECORD')).toEqual([245, 245, 245]);
   expect(valueSizes('REGISTER_CONTROLLER_RECORD')).toEqual([216, 216, 216]);
   expect(valueSizes('TOPIC_RECORD')).toEqual([22]);

@@ -4,7 +4,10 @@ import { isLong } from '../long';
 import { different, isInstalled, java, numbers, ofClient, program, servers, told } from './clients';
 import { ServedNamespace, whyNoNamespace } from './namespace';
 
-/** Clients with their programs. Each program writes numbers and reads them in a group. */
+/**
+ * The command line of a test program for each client library. Each program produces numbers, and consumes them in a
+ * group. It prints "written N" for each acknowledged number, and "read N" for each consumed number.
+ */
 const clients = {
   kafkajs: [process.execPath, program('kafkajs.mjs')],
   platformatic: [ofClient('platformatic', 'bin', 'node'), program('platformatic.mjs')],
@@ -21,10 +24,11 @@ interface Ledger {
   readonly data: { readonly records: readonly { readonly fate: string; readonly value: string }[] };
 }
 
-const why = whyNoNamespace();
+// The cluster and the clients run in their own network namespace, so that they can use Kafka's usual ports.
+const skipReason = whyNoNamespace();
 
-describe.skipIf(!isLong || why !== undefined)(
-  `real clients while leaders move${why === undefined ? '' : `: ${why}`}`,
+describe.skipIf(!isLong || skipReason !== undefined)(
+  `real clients while leaders move${skipReason === undefined ? '' : `: ${skipReason}`}`,
   () => {
     test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
       '%s: each acknowledged record exists once, and its group has read it',
@@ -47,29 +51,29 @@ describe.skipIf(!isLong || why !== undefined)(
           // A client that hangs is ended, so that the test fails with its output.
           setTimeout(() => running.forEach((each) => void each.kill()), 300_000).unref();
           /** Waits until each client has got this many more acknowledgements. */
-          const goOn = async (more: number) => {
+          const waitForWrites = async (more: number) => {
             const before = new Map(chosen.map((name) => [name, numbers(running.get(name)!, 'written').length]));
             for (const [name, each] of running)
               for (const wanted = before.get(name)! + more; numbers(each, 'written').length < wanted; await sleep(50))
                 expect(await Promise.race([each.ended, sleep(0, 'runs')]), `${name}: ${told(each)}`).toBe('runs');
           };
-          await goOn(20);
+          await waitForWrites(20);
           served.tool('kafka-lab broker kill 1');
-          await goOn(20);
+          await waitForWrites(20);
           await served.startBroker(1);
-          await goOn(50);
+          await waitForWrites(50);
           served.tool(
             `kafka-leader-election --bootstrap-server ${servers} --election-type preferred --all-topic-partitions`,
           );
-          await goOn(20);
+          await waitForWrites(20);
           served.tool('kafka-lab broker stop 2');
-          await goOn(20);
+          await waitForWrites(20);
           await served.startBroker(2);
           // Broker 3 now leads one partition and follows in the other. It stays frozen for longer than its session.
           served.tool('kafka-lab fault pause 3');
           await sleep(6000);
           served.tool('kafka-lab fault resume 3');
-          await goOn(20);
+          await waitForWrites(20);
           for (const each of running.values()) each.endInput();
           for (const [name, each] of running) {
             expect(await each.ended, `${name}: ${told(each)}`).toBe(0);

@@ -18,22 +18,24 @@ import { messages } from '../../src/wire/schema';
 import { type ServerOptions, WireServer } from '../../src/wire/server';
 
 /**
- * The port offset of the next cluster in this process. Each served cluster has its own range, apart from the usual
- * ports. The controllers' ports are 10,000 above the brokers', so all offsets must be smaller. The highest port must be
- * below the range that the system uses for clients. Processes of the same run have different numbers from vitest, and a
- * second run usually has another parent process.
+ * The last port offset that this process gave to a cluster. A served cluster adds its offset to Kafka's usual ports.
+ * - The controllers' ports are 10,000 above the brokers' ports, so two offsets must differ by less than 10,000.
+ * - The highest port must be below the range that the operating system uses for clients.
+ * - Each test process starts at its own offset. The workers of one vitest run differ in VITEST_POOL_ID. Two runs
+ *   usually differ in the id of the parent process.
  */
-let nextOffset = 1000 + ((process.ppid % 4) * 4 + (Number(process.env.VITEST_POOL_ID ?? 0) % 4)) * 600;
+let lastOffset = 1000 + ((process.ppid % 4) * 4 + (Number(process.env.VITEST_POOL_ID ?? 0) % 4)) * 600;
 
-/** A port offset that no other served cluster of the tests has. */
-export const freePortOffset = (): number => (nextOffset += 20);
+/** Returns a new port offset for a served cluster. It does not check that the ports are free. */
+export const freePortOffset = (): number => (lastOffset += 20);
 
-/** A cluster with a live clock and open ports. A second session acts like another process. */
+/** A simulated cluster with a live clock and open TCP ports. */
 export class Served {
   private readonly folder = mkdtempSync(join(tmpdir(), 'served-'));
   private readonly path = join(this.folder, 'cluster.db');
   readonly portOffset = freePortOffset();
   readonly log: string[] = [];
+  /** A second session on the cluster's file. Tests use it to read and change the cluster like another process. */
   readonly others: ClusterSession;
   private readonly session: ClusterSession;
   private readonly server: WireServer;
@@ -144,13 +146,14 @@ export class RawClient {
     const message = messages.get(apiKeys[name])!();
     const isFlexible = version >= message.flexibleFrom;
     const to = new MessageWriter();
-    to.int32(0);
+    to.int32(0); // The size of the request, which `patchInt32` sets below.
     to.int16(message.key);
     to.int16(version);
     to.int32(++this.lastId);
+    // The client id. Its length has 16 bits, also in flexible versions.
     to.size(3, false, 16);
     to.rawText('raw');
-    if (isFlexible) to.unsignedVarint(0);
+    if (isFlexible) to.unsignedVarint(0); // The header has no tagged fields.
     codecOf(message.request, version, isFlexible).write(to, request);
     to.patchInt32(0, to.length - 4);
     this.socket.write(to.toBuffer());
@@ -165,15 +168,17 @@ export class RawClient {
       await sleep(2);
     }
     const end = 4 + this.received.readInt32BE();
+    // Skip the size and the correlation id, which have 4 bytes each.
     const from = new MessageReader(this.received.subarray(8, end));
     this.received = this.received.subarray(end);
+    // Skip the header's number of tagged fields. The header of ApiVersions never has it.
     if (isFlexible && name !== 'ApiVersions') from.unsignedVarint();
     const response = codecOf(message.response, version, isFlexible).read(from) as Fields;
     if (from.remaining > 0) throw new Error(`${from.remaining} bytes more than ${name} has`);
     return response;
   }
 
-  /** Whether no response has arrived. */
+  /** Whether no bytes have arrived, except the responses that were already read. */
   get isQuiet(): boolean {
     return this.received.length === 0;
   }

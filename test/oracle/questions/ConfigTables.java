@@ -8,9 +8,12 @@ import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * "broker", "topic", "group", "clientMetrics", "user", "client" or "ip" -> the release's configurations with name,
- * type, default, validator, and whether they are internal. "dynamic" -> the configurations that can change while a
- * broker runs, and their scope. null if there are none.
+ * Prints the configurations of a Kafka release. Each input line is a JSON string, and each output line is its answer.
+ *
+ * For "broker", "topic", "group", "clientMetrics", "user", "client" and "ip", the answer lists the configurations of
+ * that kind. Each has its name, type, default, validator, and whether it is internal. For "dynamic", the answer has
+ * the configurations that can change while a broker runs, with their scope. The answer is null if the release has no
+ * configurations of that kind.
  */
 final class ConfigTables {
   public static void main(String[] args) throws Exception {
@@ -32,15 +35,15 @@ final class ConfigTables {
       case "broker":
         return kafka.server.KafkaConfig$.MODULE$.configKeys();
       case "topic":
-        return ask("configKeys", "org.apache.kafka.storage.internals.log.LogConfig", "kafka.log.LogConfig$");
+        return call("configKeys", "org.apache.kafka.storage.internals.log.LogConfig", "kafka.log.LogConfig$");
       case "group":
         String group = "org.apache.kafka.coordinator.group.GroupConfig";
-        Object table = field("CONFIG_DEF", group);
-        return table != null ? table : ask("configDef", group);
+        Object table = staticFieldOrNull("CONFIG_DEF", group);
+        return table != null ? table : call("configDef", group);
       case "clientMetrics":
-        return ask("configDef", "org.apache.kafka.server.metrics.ClientMetricsConfigs");
+        return call("configDef", "org.apache.kafka.server.metrics.ClientMetricsConfigs");
       case "dynamic":
-        return ask(
+        return call(
             "dynamicConfigUpdateModes",
             "org.apache.kafka.server.config.DynamicBrokerConfig",
             "kafka.server.DynamicBrokerConfig$");
@@ -48,8 +51,10 @@ final class ConfigTables {
         String quotas = "org.apache.kafka.server.config.QuotaConfig";
         String method = kind.equals("user") ? "scramMechanismsPlusUserAndClientQuotaConfigs" : kind + "Configs";
         if (kind.equals("client")) method = "userAndClientQuotaConfigs";
-        Object now = ask(method, quotas, quotas + "s");
-        return now != null ? now : ask(kind + "Configs", "org.apache.kafka.common.config.internals.QuotaConfigs");
+        Object inNewerRelease = call(method, quotas, quotas + "s");
+        return inNewerRelease != null
+            ? inNewerRelease
+            : call(kind + "Configs", "org.apache.kafka.common.config.internals.QuotaConfigs");
     }
   }
 
@@ -63,8 +68,11 @@ final class ConfigTables {
     return row;
   }
 
-  /** Calls a static method of the first of these classes that has it, or of the Scala object with that name. */
-  private static Object ask(String method, String... classes) throws Exception {
+  /**
+   * Calls a static method on the first of these classes that has it. A name that ends with "$" is a Scala object.
+   * Returns null if no class has the method.
+   */
+  private static Object call(String method, String... classes) throws Exception {
     for (String name : classes) {
       try {
         Class<?> type = Class.forName(name);
@@ -77,9 +85,9 @@ final class ConfigTables {
     return null;
   }
 
-  private static Object field(String field, String name) throws Exception {
+  private static Object staticFieldOrNull(String field, String className) throws Exception {
     try {
-      return Class.forName(name).getField(field).get(null);
+      return Class.forName(className).getField(field).get(null);
     } catch (ClassNotFoundException | NoSuchFieldException otherRelease) {
       return null;
     }

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.utils.Utils;
 
-/** [kind, ...] -> the results of Java and Kafka's Utils for dates, durations, properties files, patterns and keys. */
+/**
+ * Prints what Java and Kafka's Utils return for dates, durations, properties files, patterns and keys. Each input line
+ * is a question: a JSON array with the kind of the question, and then its arguments. Each output line is an answer.
+ */
 final class Texts {
   public static void main(String[] args) throws Exception {
     Answers.give(Texts::answer);
@@ -30,8 +33,9 @@ final class Texts {
           return refused.getMessage();
         }
       case "durations":
+        // The number as text, or the message of the exception.
         return Answers.textOr(() -> Duration.parse(text).toMillis());
-      case "texts": // zone, milliseconds
+      case "texts": // Formats a time. The arguments are a time zone and milliseconds.
         TimeZone.setDefault(TimeZone.getTimeZone(text));
         Date date = new Date(question.get(2).longValue());
         return List.of("[" + new SimpleDateFormat("yyyy-MM-dd HH:mm:ss,SSS").format(date) + "]", date.toString());
@@ -39,8 +43,9 @@ final class Texts {
         return properties(text);
       case "murmur2":
         int hash = Utils.murmur2(Utils.utf8(text));
+        // The hash, the partition of this key among 3, and the partition of this group id among 50.
         return List.of(hash, Utils.toPositive(hash) % 3, Utils.abs(text.hashCode()) % 50);
-      default: // "regex": pattern, names
+      default: // "regex". The arguments are a pattern and a list of names.
         return matches(text, question.get(2));
     }
   }
