@@ -44,7 +44,10 @@ class SentRequest<T> implements InFlight<T> {
     return this.answer.kind === 'waiting' ? this.answer.untilMs : Number.NEGATIVE_INFINITY;
   }
 
-  /** Returns true if the request waits for other clients, but only the first time. */
+  /**
+   * Whether the tool should now give other clients real time to act. True at most once for each request, and only if
+   * its answer depends on other clients, not on the cluster.
+   */
   startWaitForClients(): boolean {
     const waits = !this.hasWaitedForClients && this.answer.kind === 'waiting' && this.answer.waitsFor === 'clients';
     this.hasWaitedForClients ||= waits;
@@ -154,6 +157,7 @@ export class CommandNetwork implements Network, ClientClock {
       );
     if (apiKey === 'ConsumerGroupHeartbeat') {
       const { memberId, memberEpoch } = request as Request<'ConsumerGroupHeartbeat'>;
+      // A negative epoch means that the member leaves the group.
       this.host.clients.trackMember(memberId, /* isInThisProcess */ memberEpoch >= 0);
     }
     if (apiKey === 'LeaveGroup')
@@ -171,8 +175,8 @@ export class CommandNetwork implements Network, ClientClock {
     this.trackMember(apiKey, request);
     const apiVersion = this.versions.get(apiKey) ?? 0;
     const header = { apiKey, apiVersion, clientId, correlationId, deadlineMs: this.nowMs + timeoutMs };
-    // A slow link moves the clock, with two exceptions. Clients send ApiVersions mainly to find a live node.
-    // A long-running command must not move the clock while it polls.
+    // Over a slow link, the round trip moves the clock forward. ApiVersions is not delayed, because clients send it
+    // mainly to find a live node. A long-running command is not delayed, because it must not move the clock.
     const isDelayed = apiKey !== 'ApiVersions' && !this.host.isLongRunning;
     const tripMs = isDelayed ? roundTripMs(this.host.view, 'clients', connection.nodeId) : 0;
     if (tripMs > timeoutMs && !anyNodeApis.has(apiKey)) return new SentRequest(neverAnswered);

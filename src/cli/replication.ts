@@ -22,6 +22,7 @@ const minRoleColumns = 22;
 /** The characters that stand for leader epochs 0, 1, 2 and so on. A greater epoch is drawn as "#". */
 const epochDigits = '0123456789abcdefghijklmnopqrstuvwxyz';
 
+/** The data that `kafka-lab replication show` prints for one replica. */
 interface ReplicaView extends Omit<ReplicaLog, 'lineage' | 'fetchedOffset' | 'firstSegment' | 'cleaned'> {
   readonly role: Phrase;
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number; readonly endOffset: number }[];
@@ -153,6 +154,7 @@ function readReplicas(
       highWatermark,
       role: roleOf(view, partition, id),
       epochs: epochRanges(log),
+      // `fetchedOffset` is -1 if the follower has not fetched from this leader yet.
       knownToLeader:
         id === partition.leader || partition.leader === noLeader || fetchedOffset < 0 ? null : fetchedOffset,
     };
@@ -177,7 +179,7 @@ function roleOf(view: ClusterView, partition: Partition, id: number): Phrase {
     : ['{0}, slow', syncState];
 }
 
-/** A character for each offset from `from` to `to`, and a "|" at the high watermark. */
+/** A character for each offset from `from` to `to` (exclusive), and a "|" at the high watermark. */
 function drawLog(replica: ReplicaView, from: number, to: number): string {
   let text = '';
   for (let offset = from; offset <= to; offset++) {

@@ -30,6 +30,7 @@ export interface CallOptions {
   readonly canUseOtherBroker?: boolean;
 }
 
+/** The result of reading an admin client's settings: its time limits, and the warnings about the settings. */
 export interface AdminTimeouts {
   /** Default time limit of a call, ms. */
   readonly apiTimeoutMs: number;
@@ -72,10 +73,10 @@ export function readAdminSettings(
   const unknownNames = definitions.warnsOfUnknownConfigs
     ? javaHashMapOrder([...properties.keys()].filter((name) => !isUsedIn28(name)))
     : [];
-  // Only releases with bootstrap.controllers have retry.backoff.max.ms. In the others, the pause does not grow.
   return {
     apiTimeoutMs: Math.max(apiTimeoutMs, requestTimeoutMs),
     requestTimeoutMs,
+    // Only releases with bootstrap.controllers have retry.backoff.max.ms. In the others, the pause does not grow.
     backoffMs: [backoffMs, definitions.hasBootstrapControllers ? Math.max(maxBackoffMs, 0) : backoffMs],
     warnings: [
       // The "(0)" in this message is a bug in KafkaAdminClient: it prints the field before it sets it.

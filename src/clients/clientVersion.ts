@@ -72,7 +72,7 @@ export interface ClientVersion {
   readonly sendBeforeInitMessage: (partition: string) => string;
   /** A record that is sent before initTransactions is still added to a batch, and expires there. */
   readonly keepsRecordsSentBeforeInit: boolean;
-  /** The default messages of error codes, if they differ from the messages of release 4.3. */
+  /** The default message of each error code. It lists only the messages that differ from those of release 4.3. */
   readonly errorTexts: Partial<Record<ErrorCode, string>>;
   /** There is a limit for the pause between attempts (retry.backoff.max.ms, since 3.7). */
   readonly hasMaxBackoff: boolean;
@@ -100,13 +100,13 @@ export interface ClientVersion {
   readonly resetsByDuration: boolean;
   /** The error for an invalid auto.offset.reset. {} is replaced by the value. */
   readonly invalidOffsetResetMessage: string;
-  /** After a truncation, the consumer's message has its positions with their epochs, not only the diverging offsets. */
+  /** LogTruncationException lists the consumer's positions and epochs. If false: only the diverging offsets. */
   readonly listsTruncations: boolean;
   /** Node.toString shows whether a broker is fenced (since 4.0). */
   readonly nodesShowFencing: boolean;
-  /** The logger that reports the end of kafka-broker-api-versions' client thread. 4.x logs nothing. */
+  /** The logger that reports the end of kafka-broker-api-versions' client thread. Undefined in 4.x: it logs nothing. */
   readonly legacyAdminLogger: string | undefined;
-  /** The names of the admin client's requests in timeout messages. */
+  /** A function that returns the name of an admin client's request, as timeout messages print it. */
   readonly callName: CallName;
   /** The message if the admin client found no node for a call. */
   readonly noNodeTimeout: (callName: string, nowMs: number) => string;

@@ -18,8 +18,8 @@ const disconnectError = { exception: 'org.apache.kafka.common.errors.DisconnectE
 const sendTimeoutError = timeoutException(`Failed to send request after ${requestTimeoutMs} ms.`);
 
 /**
- * The separate client of kafka-broker-api-versions (BrokerApiVersionsCommand.AdminClient). It sends its requests to
- * each broker directly.
+ * kafka-broker-api-versions uses this client instead of KafkaAdminClient (BrokerApiVersionsCommand.AdminClient). It
+ * sends its requests to each broker directly.
  */
 export class LegacyAdminClient {
   private correlationId = 0;
@@ -71,7 +71,7 @@ export class LegacyAdminClient {
     environment.log(throwableText(thrown));
   }
 
-  /** The requests that a broker supports, or the error if it does not answer. */
+  /** The request types and versions that a broker supports, or the error if the broker does not answer. */
   apiVersions(broker: MetadataResponseBroker): readonly ApiVersion[] | JavaException {
     const { network, clock } = this.identity.environment;
     const connection = network.connect(broker);

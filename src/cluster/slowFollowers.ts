@@ -54,7 +54,8 @@ function* overdueTimesMs(view: ClusterView, partition: Partition, id: number, la
   if (!leader) return;
   const follower = logs.get(id) ?? emptyLog(id);
   const commonEnd = commonEndOffset(leader, follower);
-  // With this fault the follower still sends fetches. It is caught up until the leader writes a record that it misses.
+  // With the fault 'slow-follower', the follower still sends fetches. It is caught up until the leader writes
+  // a record that the follower misses.
   const slowSinceMs = view.faultSinceMs('slow-follower', String(id));
   if (slowSinceMs !== undefined) {
     const [missingBatch] = batchesOf(view, partition, leader, commonEnd);
@@ -62,14 +63,16 @@ function* overdueTimesMs(view: ClusterView, partition: Partition, id: number, la
   }
   // A follower that has missed an election does not fetch from the new leader.
   const staleSinceMs = knowsEpoch(view, partition, id) ? undefined : view.node(id)?.metadataCutSinceMs;
+  // The time since which the follower cannot fetch: because of a cut link, a wrong advertised address
+  // (`stalledSinceMs`), or a missed election.
   const cutMs =
     unlinkedSinceMs(view, id, partition.leader) ?? stalledSinceMs(view, id, partition.leader) ?? staleSinceMs;
-  // `cutMs` is the time since which the follower cannot fetch: because of a cut link, a wrong advertised address
-  // (`stalledSinceMs`), or a missed election. `confirmedOffset` is how far the leader knows that it has fetched.
+  // The leader knows that the follower has all records before this offset.
   const confirmedOffset = Math.min(commonEnd, Math.max(follower.fetchedOffset, leader.highWatermark));
   if (cutMs !== undefined && confirmedOffset < leader.endOffset)
     yield Math.max(cutMs + lagMs, writtenAtMs(view, partition, leader, confirmedOffset) + 1);
   // Defined only if the link to the leader is delayed and the follower has not confirmed all records yet.
   const slow = slowFetch(view, partition, leader, follower);
+  // `writtenMs` is when the leader wrote the first record that the follower has not confirmed.
   if (slow) yield Math.max(slow.caughtUpMs + lagMs, slow.writtenMs) + 1;
 }

@@ -16,7 +16,11 @@ import type { TopicPartition } from '../protocol/topicPartition';
 import { coordinatorPartitionOf } from './internalTopics';
 import { acceptsAcksAll, changeState, extraStateOf, knownTransaction, storeTransaction } from './transactionStates';
 
+// In this file, `coordinator` is the transaction's partition of __transaction_state. Its leader is the coordinator.
+
 const maxProducerEpoch = 32767;
+/** The value of `nextProducerId` if the producer keeps its id. */
+const noNextProducerId = -1;
 
 /** Errors after which a coordinator sends a marker again (TransactionMarkerRequestCompletionHandler). */
 const retriableErrors: ReadonlySet<string> = new Set([
@@ -67,7 +71,13 @@ function completeTransaction(turn: Turn, coordinator: Partition, stored: Transac
   const state = stored.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
   // `changeState` needs a function that creates the answer to a client. No client waits for this change.
   const emptyAnswer = () => ({});
-  return changeState(turn, coordinator, stored, { state, nextProducerId: -1, ...newIdentity }, emptyAnswer);
+  return changeState(
+    turn,
+    coordinator,
+    stored,
+    { state, nextProducerId: noNextProducerId, ...newIdentity },
+    emptyAnswer,
+  );
 }
 
 /**
@@ -93,8 +103,11 @@ function sendMarker(
 }
 
 /** The state of a written marker. `lost`: the write failed (as after a leader change) or timed out. */
-function markerState(view: ClusterView, { place, untilMs }: SentMarker): 'confirmed' | 'waiting' | 'lost' {
-  const outcome = writeStatus(view, place);
+function markerState(
+  view: ClusterView,
+  { place: positionInLog, untilMs }: SentMarker,
+): 'confirmed' | 'waiting' | 'lost' {
+  const outcome = writeStatus(view, positionInLog);
   if (outcome === 'waiting') return view.nowMs < untilMs ? 'waiting' : 'lost';
   return outcome === 'confirmed' ? 'confirmed' : 'lost';
 }
@@ -105,6 +118,7 @@ export function nextMarkerMs(
   { partitions, memory }: TransactionMetadata,
   coordinator: Partition,
 ): number | undefined {
+  // `acceptsAcksAll`: the partition's leader answers, and it has enough in-sync replicas for acks=all.
   if (partitions.length === 0) return acceptsAcksAll(view, coordinator) ? view.nowMs : undefined;
   const times = partitions.flatMap((topicPartition) => {
     const partition = findPartition(view, topicPartition);
@@ -129,10 +143,10 @@ export function writeMarker(
   coordinatorEpoch: number,
   version: number,
 ): WritePosition | Failure {
-  const stored = version >= 2 ? rememberedProducer(turn, partition, producer.producerId) : undefined;
+  const remembered = version >= 2 ? rememberedProducer(turn, partition, producer.producerId) : undefined;
   // A marker with an unchanged epoch is a late marker of the previous transaction (checkProducerEpoch).
   const { producerEpoch } = producer;
-  if (stored?.isInTransaction && stored.producerEpoch === producerEpoch && producerEpoch < maxProducerEpoch)
+  if (remembered?.isInTransaction && remembered.producerEpoch === producerEpoch && producerEpoch < maxProducerEpoch)
     return failure('INVALID_PRODUCER_EPOCH');
   const outcome = appendBatch(turn, partition, /* acks */ -1, markerBatch(turn, producer, control, coordinatorEpoch));
   return 'errorCode' in outcome ? outcome : outcome.position;

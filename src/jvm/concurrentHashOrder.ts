@@ -7,9 +7,9 @@ interface Entry<T> {
 
 /**
  * The iteration order of `java.util.concurrent.ConcurrentHashMap` (JDK 17) for distinct items. Pass the items in their
- * order of insertion. Unlike HashMap, it doubles a table of 16 buckets at the 12th item, and reverses parts of a bucket
- * while it moves them. Buckets of more than 8 items become trees, which are not reproduced here. Only thousands of
- * similar names fill a bucket like that.
+ * order of insertion. ConcurrentHashMap doubles a table of 16 buckets at the 12th item (HashMap: at the 13th). When it
+ * doubles the table, it reverses parts of each bucket. Buckets of more than 8 items become trees, which are not
+ * reproduced here. Only thousands of similar names fill a bucket like that.
  * @param hash the item's `hashCode()`, signed 32-bit
  * @param initialCapacity the argument of `new ConcurrentHashMap<>(n)`, undefined for the constructor without arguments
  */
@@ -49,6 +49,7 @@ function doubleTable<T>(table: readonly (Entry<T>[] | undefined)[], capacity: nu
   const newTable: (Entry<T>[] | undefined)[] = new Array(capacity * 2);
   for (const [index, bucket] of table.entries()) {
     if (bucket === undefined) continue;
+    // From the index `lastRun` to the end of the bucket, all entries go to the same new bucket.
     let lastRun = bucket.length - 1;
     while (lastRun > 0 && (bucket[lastRun - 1]!.hash & capacity) === (bucket[lastRun]!.hash & capacity)) lastRun--;
     const newIndex = (entry: Entry<T>): number => index + (entry.hash & capacity);

@@ -1,6 +1,9 @@
 import { literal, readEscape, readProperty } from './patternEscape';
 import type { PatternReader } from './patternReader';
 
+// With the flag (?x), `reader.peek()` first skips white space and comments. `reader.peekRaw(n)` skips nothing, and
+// looks n characters ahead. `reader.nested` limits the depth of nesting. `literal` escapes a character for JavaScript.
+
 /**
  * Converts a Java character class, with its unions and intersections, to a JavaScript character class for the `v` flag.
  * The reader is at '['.

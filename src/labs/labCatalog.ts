@@ -23,7 +23,10 @@ export function isBundledLab(path: string, installedAt: string): boolean {
   return resolve(path).startsWith(`${bundledLabsFolder(installedAt)}/`);
 }
 
-/** The Markdown files of a folder, sorted by name, without translations. Empty if the folder can't be read. */
+/**
+ * The Markdown files of a folder, sorted by name, without translations. Empty if the folder can't be read.
+ * A translation has its language in its file name. For example, "x.ko.md" is the Korean translation of "x.md".
+ */
 function originalsIn(folder: string): readonly string[] {
   let names: readonly string[];
   try {
@@ -58,7 +61,8 @@ function sortByFollows<T>(labs: readonly T[], frontOfLab: (lab: T) => FrontMatte
       return (follows !== undefined && ids.has(follows) ? follows : undefined) === id;
     });
   const withSuccessors = (lab: T): readonly T[] => [lab, ...successors(frontOfLab(lab).id).flatMap(withSuccessors)];
-  const ordered = successors(undefined).flatMap(withSuccessors);
+  const labsWithoutPredecessor = successors(undefined);
+  const ordered = labsWithoutPredecessor.flatMap(withSuccessors);
   return ordered.length === labs.length ? ordered : labs;
 }
 
@@ -111,7 +115,7 @@ export function labAfter(folder: string, id: string): NextLab | undefined {
   return { number, isJump: number !== Number.parseInt(basename(labs[index]!.path), 10) + 1 };
 }
 
-/** The lab that the user means: by the number at the start of its file name, its id, or that name without `.md`. */
+/** Finds a lab by the number at the start of its file name, by its id, or by its file name without `.md`. */
 export function findLab(labs: readonly LabFile[], name: string): LabFile | undefined {
   const number = /^(?:lab-?)?(\d+)$/i.exec(name)?.[1];
   return labs.find(({ path, lab }) =>

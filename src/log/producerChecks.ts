@@ -27,7 +27,7 @@ type FieldsSetOnAppend = 'compression' | 'hasAppendTime' | 'deleteHorizonMs' | '
 /** What a leader knows about a producer when a new batch arrives (ProducerStateEntry). */
 export interface RememberedProducer {
   readonly producerEpoch: number;
-  /** The producer's last five batches of this epoch, newest first. */
+  /** The producer's latest data batches of this epoch, at most five, newest first. */
   readonly batches: readonly StoredBatch[];
   readonly lastMarker: StoredBatch | undefined;
   /** The producer has transactional records in this partition without an end marker. */
@@ -67,14 +67,15 @@ export function rememberedProducer(
   partition: Partition,
   producerId: number,
 ): RememberedProducer | undefined {
+  // With `startOffset: 0`, the batches of deleted segments still count as part of the log.
   const log = { ...leaderLog(view, partition), startOffset: 0 };
   const find = (limit: number) => {
     const found = view.producerBatches(partition, producerId, limit);
     const inLog = found.filter((batch) => containsRecord(log, batch.leaderEpoch, batch.baseOffset));
     return { inLog, isComplete: found.length < limit || inLog.length >= maxRememberedBatches };
   };
-  const latest = find(firstReadLimit);
-  const { inLog } = latest.isComplete ? latest : find(Number.MAX_SAFE_INTEGER);
+  const firstRead = find(firstReadLimit);
+  const { inLog } = firstRead.isComplete ? firstRead : find(Number.MAX_SAFE_INTEGER);
   const [last] = inLog;
   if (!last) return undefined;
   // `control` is 'none' for a batch of data, and 'commit' or 'abort' for an end marker.
@@ -95,7 +96,7 @@ export function checkProducer(
   partition: Partition,
   batch: NewBatch,
 ): StoredBatch | Failure | undefined {
-  if (batch.producerId < 0) return undefined;
+  if (batch.producerId < 0) return undefined; // The producer is not idempotent.
   const producer = rememberedProducer(view, partition, batch.producerId);
   if (!producer) return undefined;
   if (batch.control !== 'none') return checkMarker(producer, batch);

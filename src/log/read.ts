@@ -6,7 +6,7 @@ import { epochAt, epochRanges } from './lineage';
 /** A consumer's isolation.level. */
 export type Isolation = 'read_uncommitted' | 'read_committed';
 
-/** The leader's log, from which consumers read. */
+/** The leader's log, from which consumers read. An empty log if the partition has no leader. */
 export function leaderLog(view: ClusterView, partition: Partition): ReplicaLog {
   return (
     (partition.leader === noLeader ? undefined : view.replicaLogs(partition).get(partition.leader)) ??
@@ -25,7 +25,7 @@ export function* batchesOf(
   fromOffset = log.startOffset,
   toOffset = log.endOffset,
 ): Iterable<StoredBatch> {
-  // `cleaning` is the number of this log's last compaction. It selects the batches as they were afterwards.
+  // `cleaning` is the number of this log's last compaction. The storage returns the result of that compaction.
   for (const range of epochRanges(log, fromOffset, toOffset))
     yield* view.batches({ topicKey, partition: partitionId, cleaning: log.cleaned?.cleaning, ...range });
 }
@@ -43,6 +43,7 @@ export function transactionalBatches(view: ClusterView, partition: Partition, lo
 export function openTransactions(batches: readonly BatchHeader[]): ReadonlyMap<number, number> {
   const open = new Map<number, number>();
   for (const { producerId, baseOffset, control } of batches) {
+    // `control` is 'none' for a batch of data, and 'commit' or 'abort' for an end marker.
     if (control !== 'none') open.delete(producerId);
     else if (!open.has(producerId)) open.set(producerId, baseOffset);
   }

@@ -52,10 +52,11 @@ export class PartitionCounts {
     return this.staleCounts.get(brokerId) ?? this.byBroker.get(brokerId) ?? noPartitions;
   }
 
-  private add(topic: Topic, texts: PartitionTexts, minIsrOf: (leader: number, replicas: number) => number): void {
-    const { leader } = texts;
-    const replicas = brokerIdList(texts.replicas);
-    const isr = brokerIdList(texts.isr);
+  /** Counts one partition. Its lists of brokers are texts such as "1,2,3". */
+  private add(topic: Topic, partition: PartitionTexts, minIsrOf: (leader: number, replicas: number) => number): void {
+    const { leader } = partition;
+    const replicas = brokerIdList(partition.replicas);
+    const isr = brokerIdList(partition.isr);
     this.partitions++;
     if (!topic.deleting) {
       if (leader === noLeader) this.offline++;
@@ -67,7 +68,7 @@ export class PartitionCounts {
     const minIsr = minIsrOf(leader, replicas.length);
     counts.leaders++;
     // Replicas that a reassignment adds do not count before it is complete.
-    if (isr.length < replicas.length - brokerIdList(texts.adding).length) counts.underReplicated++;
+    if (isr.length < replicas.length - brokerIdList(partition.adding).length) counts.underReplicated++;
     if (isr.length < minIsr) counts.underMinIsr++;
     if (isr.length === minIsr) counts.atMinIsr++;
   }

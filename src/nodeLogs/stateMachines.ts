@@ -44,6 +44,7 @@ export function sendUpdateMetadata(
   const counts = { count, added: isDeletion ? 0 : count, deleted: isDeletion ? count : 0 };
   const request = { type: 'UpdateMetadata', states: () => currentStatesOf(partitions) } as const;
   for (const node of receivers) {
+    // `memory` is what the broker's process has in memory.
     node.memory.hasPartitionMetadata ||= count > 0;
     sendRequest(cluster, node, request, () => cluster.write(node, 'metadata-received', counts));
   }
@@ -60,6 +61,7 @@ export function sendLeaderAndIsr(
     if (assigned.length === 0) continue;
     const leaders = assigned.filter(({ state }) => state.leader === peer.id).length;
     cluster.write(cluster.controller, 'sends-leader-and-isr', { peer, leaders, followers: assigned.length - leaders });
+    // The states are needed only if the user has asked for this broker's log lines (`isLogWanted`).
     const states = currentStatesOf(peer.isLogWanted ? assigned : []);
     const request = { type: 'LeaderAndIsr', states: () => currentStatesOf(assigned) } as const;
     sendRequest(cluster, peer, request, () => receiveLeaderAndIsr(cluster, peer, states));
@@ -113,7 +115,7 @@ export function electLeaders(cluster: LoggedCluster, partitions: Partitions, req
 export function electOfflinePartitions(cluster: LoggedCluster): void {
   electLeaders(
     cluster,
-    cluster.partitionsOn().filter((each) => isOffline(cluster, each)),
+    cluster.partitionsOn(/* any broker */).filter((each) => isOffline(cluster, each)),
   );
 }
 

@@ -1,12 +1,12 @@
 import type { RandomGenerator } from '../model/randomGenerator';
 
-/** Like Java's Random, the generator has 48 bits of state. The cluster's file has them as a decimal text. */
+/** Like Java's Random, the generator has 48 bits of state. */
 const mask = (1n << 48n) - 1n;
 const multiplier = 0x5deece66dn;
 
 /**
- * The cluster's random generator, with the sequence of java.util.Random. The same seed gives the same numbers on every
- * machine.
+ * The cluster's random generator. `nextInt` gives the same numbers as java.util.Random, but `bytes` differs from Java's
+ * nextBytes. The same seed gives the same numbers on every machine.
  */
 export class SeededRandom implements RandomGenerator {
   private constructor(private state: bigint) {}
@@ -19,6 +19,7 @@ export class SeededRandom implements RandomGenerator {
     return new SeededRandom(BigInt(state));
   }
 
+  /** The state as a decimal number. The cluster's file stores this text. */
   toText(): string {
     return this.state.toString();
   }

@@ -1,17 +1,17 @@
 import { createInterface } from 'node:readline';
 
 /** Lines entered so far, for the arrow keys. */
-let history: string[] = [];
+let typedLines: string[] = [];
 
 /** Shows the prompt and reads a line from the terminal; undefined at the end of input. */
 export function readTerminalLine(prompt: string): Promise<string | undefined> {
   const lines = createInterface({
     input: process.stdin,
     output: process.stdout,
-    history: [...history],
+    history: [...typedLines],
     historySize: 1000,
   });
-  lines.on('history', (entries: string[]) => (history = [...entries]));
+  lines.on('history', (entries: string[]) => (typedLines = [...entries]));
   return new Promise((resolve) => {
     lines.once('close', () => resolve(undefined));
     lines.question(prompt, (line) => {

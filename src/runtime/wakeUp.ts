@@ -1,6 +1,6 @@
 import { type FSWatcher, watch } from 'node:fs';
 
-/** Wakes a sleeping command when something happens: a key press, or a change in a watched folder. */
+/** Wakes a sleeping command when a watched folder changes, or when other code calls `trigger` (after a key press). */
 export class WakeUp {
   private watcher: FSWatcher | undefined;
   private folder = '';

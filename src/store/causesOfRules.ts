@@ -6,8 +6,8 @@ import type { Statements } from './connection';
  * id.
  * @param rules the kinds of timers, such as 'session-expired'
  */
-export function causesOfRules(file: Statements, rules: readonly DueCause['rule'][]): ReadonlySet<number> {
-  const ids = file
+export function causesOfRules(statements: Statements, rules: readonly DueCause['rule'][]): ReadonlySet<number> {
+  const ids = statements
     .sql("SELECT id FROM cause WHERE json_extract(data, '$.rule') IN (SELECT value FROM json_each(?))")
     .pluck()
     .all(JSON.stringify(rules)) as number[];

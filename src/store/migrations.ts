@@ -35,6 +35,7 @@ const migrations: Readonly<Record<number, Migration>> = {
   },
   4: (db) => {
     const columns = db.prepare('SELECT name FROM pragma_table_info(?)').pluck();
+    // `future` is the log directory to which a replica is moving.
     if (!columns.all('replica_dir').includes('future')) db.exec('ALTER TABLE replica_dir ADD COLUMN future TEXT');
     if (columns.all('voters').includes('ids')) addVoterDirectories(db);
     addMissingTables(db);
@@ -46,7 +47,8 @@ const migrations: Readonly<Record<number, Migration>> = {
     // Delete the events, because their sentences have changed.
     db.exec('DELETE FROM event; DELETE FROM undone_event');
     rebuildEvents(db);
-    // Undo needs the id of each command's first row in `failed_action`. The table is new, so 0 fits all commands.
+    // For undo, `start.next` of a command has the next free id of each table when the command began. The table
+    // `failed_action` is new, so 0 is right for all commands.
     for (const table of ['command', 'undone_command'])
       db.exec(`UPDATE ${table} SET start = json_set(start, '$.next.failed_action', 0)`);
   },
@@ -90,6 +92,7 @@ function addVoterDirectories(db: Connection): void {
       WHERE type = 'VotersRecord'`);
   db.exec(`DROP TABLE voters`);
   addMissingTables(db);
+  // The table `voters` has only one row. Its key `one` is always 1.
   db.exec(`INSERT INTO voters (one, data) SELECT 1, data -> '$.voters' FROM record WHERE type = 'VotersRecord'
     ORDER BY offset DESC LIMIT 1`);
 }
@@ -127,8 +130,8 @@ function rebuildEvents(db: Connection): void {
 }
 
 /**
- * Adds the checksums that batches have since version 2. A batch that cannot be decoded gets none, so it is reported as
- * damaged.
+ * Adds the checksums that batches have since version 2. A batch that cannot be decoded keeps the default 0, so it is
+ * reported as damaged.
  */
 function addChecksums(db: Connection): void {
   db.exec('ALTER TABLE batch ADD COLUMN checksum INTEGER NOT NULL DEFAULT 0');

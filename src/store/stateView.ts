@@ -35,7 +35,7 @@ export class StateView extends LogsView implements ClusterView {
     controller: undefined,
     configs: new Map(),
   };
-  /** Cached nodes that are outdated. */
+  /** The ids of the cached nodes that are outdated. */
   private readonly changedNodes = new Set<number>();
   nowMs = 0;
   /** Records of this turn that are not in the history yet. */
@@ -66,7 +66,7 @@ export class StateView extends LogsView implements ClusterView {
 
   /** Clears cached configurations and the values derived from them. @param changedName the changed setting, if known */
   invalidateConfigs(changedName = ''): void {
-    // A reassignment sets throttles on hundreds of brokers, and log cleanup does not depend on them.
+    // A reassignment sets throttles on hundreds of brokers. The values in `logCache` do not depend on them.
     if (!changedName.includes('.replication.throttled.')) this.logCache.clear();
     this.cache.configs.clear();
   }
@@ -108,6 +108,7 @@ export class StateView extends LogsView implements ClusterView {
     return sinceMs === undefined ? partition : this.earlierPartitions.partition(partition, sinceMs);
   }
 
+  /** The cluster time at which the leader of an epoch wrote the record at an offset. */
   appendTimeMs({ topicKey, partition }: Partition, leaderEpoch: number, offset: number): number | undefined {
     this.newRecords.flush();
     const row = this.sql(
@@ -131,6 +132,10 @@ export class StateView extends LogsView implements ClusterView {
     return (cache.nodes ??= (this.sql('SELECT * FROM node ORDER BY id').all() as NodeRow[]).map(nodeFromRow));
   }
 
+  /**
+   * Two fields are only for KRaft. `lostSinceMs`: when the leader lost its majority or stopped. `unlisted`: how many
+   * records of the metadata log, such as NoOpRecords, were missing from the history at `sinceMs`.
+   */
   activeController(): ActiveController {
     return (this.cache.controller ??= this.sql(
       'SELECT id, epoch, since_ms AS sinceMs, lost_since_ms AS lostSinceMs, unlisted FROM controller',
@@ -147,6 +152,7 @@ export class StateView extends LogsView implements ClusterView {
     return this.recordCount.upTo(types, untilMs);
   }
 
+  /** Since when some partition has not been led by its preferred replica; null if all are. */
   imbalancedSinceMs(): number | null {
     return (this.sql('SELECT imbalanced_since_ms AS ms FROM controller').get() as { ms: number | null }).ms;
   }
@@ -224,7 +230,7 @@ export class StateView extends LogsView implements ClusterView {
     return (this.sql('SELECT value FROM meta WHERE name = ?').get(name) as { value: string } | undefined)?.value;
   }
 
-  /** Writes a value of the whole cluster, such as its clock. It is not part of any record. */
+  /** Writes a value of the whole cluster, such as its clock. The history has no record of this write. */
   setMeta(name: string, value: string): void {
     this.sql('INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)').run(name, value);
   }

@@ -43,7 +43,7 @@ function splitSentence(sentence: string): readonly [start: string, ...Part[]] {
 /**
  * Returns a function that translates phrases.
  * @param lookUp returns the translation of a sentence, still with its placeholders
- * @param endsInConsonant chooses between the two forms of a particle
+ * @param endsInConsonant whether `text` ends in a consonant, so that it takes `particle`, the first of the two forms
  */
 export function createTranslator(
   lookUp: (sentence: Sentence) => string,
@@ -72,7 +72,7 @@ export function createTranslator(
 /** Formats phrases in English, without a translation. */
 export const english: Translator = createTranslator((sentence) => sentence);
 
-/** A text that is printed as it is: one of Kafka or of a library, or one that is already translated. */
+/** A text that is printed unchanged, because it comes from Kafka or a library, or is already translated. */
 export const verbatim = (text: string): Message => ['{0}', text];
 
 /** An error whose text is translated for the user. `message` is the English text. */

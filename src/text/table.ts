@@ -4,7 +4,7 @@ import type { Paint } from './paint';
 
 const columnGap = 2;
 /** Minimum width of a wrapped column, so that its lines stay readable. */
-const minWordWidth = 20;
+const minWrappedWidth = 20;
 /** Indentation of the folded columns: those that do not fit beside the others, and are printed below them. */
 const foldedIndent = '    ';
 /** cli-table3 needs about 0.2 ms for a row, or 20 s for 100,000 partitions. Longer tables do not use it. */
@@ -21,8 +21,9 @@ const noBorders = Object.fromEntries(
 type Line = readonly string[] | string;
 
 /**
- * Formats a table without borders. A cell may have one colour. If the table is wider than the terminal, it first wraps
- * the text in the cells. If that is not enough, it moves the last columns below the others, each with its title.
+ * Formats a table without borders. If the table is wider than the terminal, this function first wraps the text in the
+ * cells. If that is not enough, it moves the last columns below the others, each with its title.
+ * If a cell is coloured, its whole text must have the same colour.
  * @param head the titles of the columns
  * @param rows returns the rows. It is called more than once, so that long tables are not held in memory.
  * @param maxWidth width of the terminal, or undefined for no limit
@@ -42,7 +43,7 @@ export function* tableLines(
       const width = displayWidth(cell);
       if (width <= fullWidths[at]! && width <= minWidths[at]!) continue;
       fullWidths[at] = Math.max(fullWidths[at]!, width);
-      minWidths[at] = Math.max(minWidths[at]!, Math.min(width, Math.max(minWordWidth, longestWord(cell))));
+      minWidths[at] = Math.max(minWidths[at]!, Math.min(width, Math.max(minWrappedWidth, longestWord(cell))));
     }
   }
   const { widths, folded } = fitColumns(fullWidths, minWidths, maxWidth);
@@ -106,7 +107,7 @@ function fitColumns(
   }
 }
 
-/** One row of the table, with as many lines as its highest cell. */
+/** The lines of one row. A row has several lines if one of its cells is wrapped. */
 function* cellLines(cells: readonly string[], widths: readonly number[]): Iterable<Line> {
   const lines = cells.map((cell, at) => (displayWidth(cell) <= widths[at]! ? [cell] : wrapCell(cell, widths[at]!)));
   const height = Math.max(...lines.map(({ length }) => length));

@@ -6,5 +6,6 @@ import { javaHashMapOrder } from '../jvm/hashOrder';
  */
 export function inHashMapOrder<T>(items: readonly T[], keyOf: (item: T) => string, initialCapacity?: number): T[] {
   const firstByKey = new Map(items.toReversed().map((item) => [keyOf(item), item]));
+  // `javaHashMapOrder` returns each key only once.
   return javaHashMapOrder(items.map(keyOf), initialCapacity).map((key) => firstByKey.get(key)!);
 }

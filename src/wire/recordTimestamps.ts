@@ -9,6 +9,8 @@ import type { MessageData } from './versionConversion';
 const isLimit = (limitMs: number) => limitMs < 2 ** 63;
 /** The byte position of maxTimestamp in a batch's header. */
 const maxTimestampAt = 35;
+/** RecordBatch.NO_TIMESTAMP */
+const noTimestamp = -1;
 
 /**
  * How far a record's timestamp may be before and after the broker's time, ms
@@ -26,10 +28,12 @@ function limitsOf(view: ClusterView, topic: string, nodeId: number) {
 
 /**
  * Returns the errors of records whose timestamps are too far from the broker's time (LogValidator.validateTimestamp). A
- * client uses the machine's clock, the simulated cluster its own. A timestamp close to either one is accepted.
+ * client uses the machine's clock (`wallMs`), but the simulated cluster has its own (`view.nowMs`). So a timestamp is
+ * accepted if it is close to one of the two times, or between them.
  *
- * This is a condition for a Produce request. `value` is the records, `element` is their partition in the request, and
- * `parent` is their topic. The result has fields for the partition's response, or is false if nothing is refused.
+ * This function checks one field of a Produce request. `value` is that field: the records. `element` is their partition
+ * in the request, and `parent` is their topic. The result has fields for the partition's response, or is false if
+ * nothing is refused.
  */
 export function timestampErrors(
   value: unknown,
@@ -51,7 +55,7 @@ export function timestampErrors(
   // Without a lower limit, the batch's largest timestamp decides. Then the records need not be decoded.
   if (!isLimit(before) && Number(records.readBigInt64BE(maxTimestampAt)) <= latestMs) return false;
   const recordErrors = timesOf(records).flatMap(([index, timeMs]) =>
-    timeMs === -1 || (timeMs >= earliestMs && timeMs <= latestMs)
+    timeMs === noTimestamp || (timeMs >= earliestMs && timeMs <= latestMs)
       ? []
       : [{ batchIndex: index, batchIndexErrorMessage: outOfRangeText(timeMs, index, view.nowMs, limits) }],
   );

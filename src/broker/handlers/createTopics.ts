@@ -24,8 +24,9 @@ export const createTopicsHandler: Handler<'CreateTopics'> = {
     topics: topics.map((topic) => {
       if (!validateOnly) return create(turn, topic);
       const outcome = turn.dryRun(() => create(turn, topic));
-      // `holdsMetadata` is true in KRaft mode. With ZooKeeper, a topic gets its id only when it is really created.
-      return turn.controller.quorum.holdsMetadata ? outcome : { ...outcome, topicId: zeroUuid };
+      const isKRaft = turn.controller.quorum.holdsMetadata;
+      // With ZooKeeper, a topic gets its id only when it is really created.
+      return isKRaft ? outcome : { ...outcome, topicId: zeroUuid };
     }),
   }),
 };
@@ -40,7 +41,7 @@ function create(turn: Turn, topic: CreatableTopic): CreatableTopicResult {
   if (waitsForLeaders(turn, name)) return { name, ...failure('REQUEST_TIMED_OUT') };
   const createdTopic = turn.topic(name)!;
   const overrides = new Map(turn.configs('topic', name));
-  const state = brokerConfigState(turn, firstLiveBroker(turn));
+  const brokerConfigs = brokerConfigState(turn, firstLiveBroker(turn));
   return {
     name,
     topicId: outcome.ok.topicId,
@@ -50,21 +51,22 @@ function create(turn: Turn, topic: CreatableTopic): CreatableTopicResult {
     replicationFactor: turn.partition(createdTopic, 0)!.replicas.length,
     // A lazy getter, because only real clients of `kafka-lab serve` read this field.
     get configs() {
-      return describe(turn, state, overrides);
+      return describeConfigs(turn, brokerConfigs, overrides);
     },
   };
 }
 
 /** The configurations of a new topic. KRaft's controller sorts them by name. */
-function describe(turn: Turn, state: BrokerConfigState, overrides: ReadonlyMap<string, string>) {
+function describeConfigs(turn: Turn, brokerConfigs: BrokerConfigState, overrides: ReadonlyMap<string, string>) {
+  const isKRaft = turn.controller.quorum.holdsMetadata;
   // If server.properties sets a value in hours, such as log.retention.hours for retention.ms, KRaft's controller
   // reports the source STATIC_BROKER_CONFIG. `brokerName` is the name of the corresponding broker configuration.
   const isSetInHours = (name: string) =>
-    turn.controller.quorum.holdsMetadata &&
-    state.staticConfigs.has(catalogOf(turn).topic.get(name)?.brokerName?.replace(/ms$/, 'hours') ?? '');
+    isKRaft &&
+    brokerConfigs.staticConfigs.has(catalogOf(turn).topic.get(name)?.brokerName?.replace(/ms$/, 'hours') ?? '');
   const configs = topicConfigDescriber(
     catalogOf(turn),
-    state,
+    brokerConfigs,
   )(overrides).map(({ name, value, source, isSensitive }) => ({
     name,
     value,
@@ -72,7 +74,7 @@ function describe(turn: Turn, state: BrokerConfigState, overrides: ReadonlyMap<s
     configSource: configSources[source === 'DEFAULT_CONFIG' && isSetInHours(name) ? 'STATIC_BROKER_CONFIG' : source],
     isSensitive,
   }));
-  return turn.controller.quorum.holdsMetadata ? configs.sort((a, b) => (a.name < b.name ? -1 : 1)) : configs;
+  return isKRaft ? configs.sort((a, b) => (a.name < b.name ? -1 : 1)) : configs;
 }
 
 function newTopic({ name, numPartitions, replicationFactor, assignments, configs }: CreatableTopic): NewTopic {

@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander';
 import type { CliContext } from '../context';
 import { example } from '../help';
 
-/** The commands for a class: learners hand in their results, and the trainer prints a table of them. */
+/** The commands for a training course: learners hand in their results, and the trainer prints a table of them. */
 export function addClassCommands(lab: Command, context: CliContext): void {
   lab
     .command('hand-in')

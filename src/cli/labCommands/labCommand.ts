@@ -14,12 +14,12 @@ export function addLabCommand(program: Command, context: CliContext): void {
   const lab = program
     .command('lab')
     .description('take a lab or write one; without a subcommand: show your current step');
-  // The option --format of `lab` itself comes before the name of a subcommand.
+  // With positional options, a --format after a subcommand's name belongs to that subcommand, not to `lab`.
   lab
     .enablePositionalOptions()
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab lab list', 'kafka-lab lab start 1', 'kafka-lab lab'))
-    // An unknown subcommand arrives as an argument. The error suggests the most similar one.
+    // Commander passes an unknown subcommand as an argument. `unknownCommand` then suggests a similar subcommand.
     .allowExcessArguments()
     .action(async (options: FormatOption, command: Command) => {
       const [word] = command.args;

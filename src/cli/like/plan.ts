@@ -7,6 +7,9 @@ import { configCatalog } from '../../profiles/configs/configCatalog';
 import type { Profile } from '../../profiles/profile';
 import type { SavedCluster } from './savedCluster';
 
+// `kafka-lab init --like` creates a simulated cluster (the copy) from the saved output of tools (SavedCluster) that ran
+// on a real cluster (the original). This file plans the nodes of the copy.
+
 type Properties = Readonly<Record<string, string>>;
 
 const neverCopied = new RegExp(
@@ -25,7 +28,10 @@ export function isNeverCopied(name: string): boolean {
   return neverCopied.test(name);
 }
 
-/** The lines that are in every known server.properties of the real brokers; undefined if none is known. */
+/**
+ * The lines that all known server.properties of the real brokers share, except broker.rack.
+ * Undefined if no broker's server.properties is known.
+ */
 export function sharedProperties({ brokers }: SavedCluster): ReadonlyMap<string, string> | undefined {
   const [first, ...others] = [...brokers.values()].flatMap(({ staticConfigs }) =>
     staticConfigs ? [staticConfigs] : [],
@@ -65,20 +71,20 @@ export function plannedBrokers(profile: Profile, cluster: SavedCluster): readonl
  * @param keepsVoters whether the copy has the original's KRaft voters; false if the user has chosen the controllers
  */
 export function plannedControllers(profile: Profile, cluster: SavedCluster, keepsVoters: boolean): ControllerPlan {
-  const { activeId = noLeader, voters: reportedVoters, ...control } = cluster.controllerPlan;
+  // `activeId` is the original's active controller.
+  const { activeId = noLeader, voters: reportedVoters, ...otherFields } = cluster.controllerPlan;
   const shared = sharedProperties(cluster) ?? new Map<string, string>();
   const configuredVoters = shared
     .get('controller.quorum.voters')
     ?.match(/\d{1,9}(?=@)/g)
     ?.map(Number);
-  const { holdsMetadata } = controllerOf(profile).quorum;
+  const isKRaft = controllerOf(profile).quorum.holdsMetadata;
   const voters =
-    holdsMetadata && keepsVoters ? (reportedVoters ?? (configuredVoters && [...new Set(configuredVoters)])) : undefined;
-  // `activeId` is the original's active controller. `holdsMetadata` is true with KRaft, and false with ZooKeeper.
-  const canStayActive = holdsMetadata ? voters?.includes(activeId) : cluster.brokers.has(activeId);
+    isKRaft && keepsVoters ? (reportedVoters ?? (configuredVoters && [...new Set(configuredVoters)])) : undefined;
+  const canStayActive = isKRaft ? voters?.includes(activeId) : cluster.brokers.has(activeId);
   const canCopy = createCopyCheck(profile);
   return {
-    ...control,
+    ...otherFields,
     voters,
     activeId: canStayActive ? activeId : voters?.find((id) => cluster.brokers.has(id)),
     properties: Object.fromEntries([...shared].filter(([name, value]) => canCopy(name, value))),
@@ -98,6 +104,7 @@ function withProperties(
 /** Returns a function that checks whether a property can be copied to a broker of this release. Results are cached. */
 function createCopyCheck(profile: Profile): (name: string, value: string) => boolean {
   const catalog = configCatalog(profile.id);
+  // Each property is checked together with the profile's server.properties, filled in for an example broker.
   const base = fillPlaceholders(profile.serverProperties, { id: 1, port: 9092 }, /* voters */ '');
   const cache = new Map<string, boolean>();
   return (name, value) => {

@@ -1,6 +1,6 @@
 import type { JavaException } from '../exceptions';
 
-/** An error from which a poll does not recover. */
+/** An error that the consumer does not retry. `thrown` is the exception that Java's KafkaConsumer would throw. */
 export class ConsumerFailure extends Error {
   constructor(readonly thrown: JavaException) {
     super(thrown.message ?? '');

@@ -18,7 +18,7 @@ const minRecordOverhead = 7;
 export class PartitionChooser {
   /** The sticky partition of each topic, with the bytes that it has received since it was chosen. */
   private readonly stickyPartitions = new Map<string, { readonly partition: number; bytes: number }>();
-  /** How many records of a topic were distributed round robin. */
+  /** The round-robin counter of each topic. It grows by 1 for each record, and by 1 for each skipped partition. */
   private readonly roundRobinCounts = new Map<string, number>();
 
   constructor(
@@ -32,15 +32,17 @@ export class PartitionChooser {
     return key === null || this.settings.partitioner === 'sticky';
   }
 
-  /** Ends the use of the topic's sticky partition after a full batch. BuiltInPartitioner may choose it again. */
+  /** Call this after a full batch, so that `choose` picks a sticky partition again. It may pick the same one. */
   switchPartition(topic: string): void {
-    // With `switchesEveryBatch`, `stickyPartition` needs the old partition to avoid it.
+    // With `switchesEveryBatch` (KIP-480) the entry stays: `stickyPartition` sees that the batch is closed, and needs
+    // the old partition to avoid it. Only BuiltInPartitioner (KIP-794) forgets the old partition.
     if (!this.settings.switchesEveryBatch) this.stickyPartitions.delete(topic);
   }
 
   /**
    * Returns the record's partition.
-   * @param isOpen whether a partition has an open batch. Omit it to ask without moving on to the next partition.
+   * @param isOpen whether a partition has an open batch. If it is omitted, the round-robin counter and an existing
+   * sticky partition stay the same. The record's bytes still count for the sticky partition.
    */
   choose(
     record: RecordToPartition,

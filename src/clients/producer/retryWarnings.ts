@@ -7,29 +7,29 @@ import { clientVersions } from '../versions';
 const senderLogger = 'org.apache.kafka.clients.producer.internals.Sender';
 
 /**
- * The log line of a producer that will retry a batch (Sender.completeBatch).
+ * Logs that the producer will retry a batch (Sender.completeBatch).
  * @param partitionName the partition, such as "t-0"
  * @param retriesLeft the number of remaining retries
  */
 export function warnOfRetry(
-  { correlationId, identity }: ClusterMetadata,
+  { correlationId, identity: client }: ClusterMetadata,
   failed: Failure,
   partitionName: string,
   retriesLeft: number,
 ): void {
-  const warn = (message: string) => logWithPrefix(identity, 'WARN', message, senderLogger);
+  const warn = (message: string) => logWithPrefix(client, 'WARN', message, senderLogger);
   const { errorCode, errorMessage } = failed;
   const details = errorMessage === null ? '' : `. Error Message: ${errorMessage}`;
   warn(
     `Got error produce response with correlation id ${correlationId} on topic-partition ${partitionName}, retrying ` +
       `(${retriesLeft} attempts left). Error: ${errorCode}${details}`,
   );
-  warnOfStaleMetadata(identity, failed, partitionName);
+  warnOfStaleMetadata(client, failed, partitionName);
 }
 
 /** Logs a warning if the error shows that the metadata is stale. Kafka logs it after the last attempt too. */
-export function warnOfStaleMetadata(identity: ClientContext, failed: Failure, partitionName: string): void {
-  const warn = (message: string) => logWithPrefix(identity, 'WARN', message, senderLogger);
+export function warnOfStaleMetadata(client: ClientContext, failed: Failure, partitionName: string): void {
+  const warn = (message: string) => logWithPrefix(client, 'WARN', message, senderLogger);
   const { errorCode } = failed;
   if (errorCode === 'UNKNOWN_TOPIC_OR_PARTITION') {
     warn(
@@ -38,7 +38,7 @@ export function warnOfStaleMetadata(identity: ClientContext, failed: Failure, pa
     );
   } else if (errorCode === 'NOT_LEADER_OR_FOLLOWER' || errorCode === 'NETWORK_EXCEPTION') {
     const { exception, message } = exceptionOf(failed);
-    const { metadataErrorSuffix } = clientVersions[identity.environment.profile.toolVersion];
+    const { metadataErrorSuffix } = clientVersions[client.environment.profile.toolVersion];
     warn(
       `Received invalid metadata error in produce request on partition ${partitionName} due to ${exception}: ` +
         `${message}${metadataErrorSuffix} Going to request metadata update now`,
@@ -46,9 +46,9 @@ export function warnOfStaleMetadata(identity: ClientContext, failed: Failure, pa
   }
 }
 
-/** Like `warnOfRetry`, for a batch that is too large and will be split. This attempt does not count. */
+/** Like `warnOfRetry`, for a batch that is too large and will be split. A split does not use up a retry. */
 export function warnOfSplit(
-  { correlationId, identity }: ClusterMetadata,
+  { correlationId, identity: client }: ClusterMetadata,
   { errorCode }: Failure,
   partitionName: string,
   retriesLeft: number,
@@ -56,5 +56,5 @@ export function warnOfSplit(
   const message =
     `Got error produce response in correlation id ${correlationId} on topic-partition ${partitionName}, splitting ` +
     `and retrying (${retriesLeft} attempts left). Error: ${errorCode}`;
-  logWithPrefix(identity, 'WARN', message, senderLogger);
+  logWithPrefix(client, 'WARN', message, senderLogger);
 }

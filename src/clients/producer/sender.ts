@@ -28,10 +28,8 @@ export class Sender {
   /** The next sequence number of each partition. The keys of both maps look like "orders-0". */
   private readonly sequences = new Map<string, number>();
   private readonly queues = new Map<string, Delivery[]>();
-  /**
-   * Requests with acks=0 that a frozen broker (SIGSTOP) has not read. The broker reads them when it resumes. If it dies
-   * instead, the producer gets no error.
-   */
+  // Requests with acks=0 that a frozen broker (SIGSTOP) has not read. The broker reads them when it resumes. If it dies
+  // instead, the producer gets no error.
   private unreadRequests: InFlight<BatchResult>[] = [];
 
   /**
@@ -130,6 +128,7 @@ export class Sender {
     for (;;) {
       if (!delivery.request) {
         if (clock.nowMs < delivery.notBeforeMs) return false;
+        // `neverFits`: the batch is too large and cannot be split. `expireBatch` always returns true (finished).
         if (delivery.neverFits || (delivery.lastFailure && isExpired())) return expireBatch(environment, delivery);
         if (!this.send(delivery)) return isExpired() && expireBatch(environment, delivery);
       }
@@ -137,7 +136,8 @@ export class Sender {
       if (result === 'waiting') return isExpired() && expireBatch(environment, delivery);
       if (result === 'not-sent') continue;
       if (result.errorCode === 'NONE' || this.settings.acks === 0) {
-        finishBatch(delivery.batch, undefined, this.settings.acks === 0 ? -1 : result.baseOffset);
+        // With acks=0 the producer does not learn the offset, so it reports -1.
+        finishBatch(delivery.batch, /* no error */ undefined, this.settings.acks === 0 ? -1 : result.baseOffset);
         return true;
       }
       if (result.errorCode === 'MESSAGE_TOO_LARGE' && delivery.batch.builder.recordCount > 1) {
@@ -187,7 +187,7 @@ export class Sender {
     return true;
   }
 
-  /** The result of the sent batch. If the producer times out first, it ignores the broker's REQUEST_TIMED_OUT. */
+  /** The result of the sent batch. With `producerTimesOutFirst`, a late REQUEST_TIMED_OUT counts as no answer. */
   private outcomeOf(delivery: Delivery): BatchResult | 'waiting' | 'not-sent' {
     const { topic, partition } = delivery.batch;
     const { answer, leader, untilMs } = delivery.request!;
@@ -225,6 +225,7 @@ export class Sender {
     delivery.attempts++;
     delivery.lastFailure = result;
     const backoffMs = exponentialBackoffMs(retryBackoffMs, retryBackoffMaxMs, delivery.attempts - 1);
+    // The pause is at least `backoffMs`. After many attempts it grows further, up to `leftMs`.
     delivery.notBeforeMs = clock.nowMs + boundedPauseMs(backoffMs, delivery.attempts, leftMs);
     return false;
   }

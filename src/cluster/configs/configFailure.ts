@@ -39,7 +39,10 @@ export function requirementFailed(message: string): ConfigFailure {
   return illegalArgument(`requirement failed: ${message}`);
 }
 
-/** Whether Kafka's older request handlers report this exception as the client's mistake, not as a server error. */
+/**
+ * Whether Kafka's request handlers expect this exception, and report it as the client's mistake. For other exceptions,
+ * some releases answer UNKNOWN_SERVER_ERROR.
+ */
 export function isClientError(failure: ConfigFailure): boolean {
   return clientErrorClasses.has(failure.exceptionClass);
 }

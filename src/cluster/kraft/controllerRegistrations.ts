@@ -12,8 +12,9 @@ export function registerControllers(turn: Turn): void {
   const registered = new Set<number>();
   for (const { record } of turn.history(recordTypes)) {
     if (record.type === 'RegisterControllerRecord') registered.add(record.controllerId);
+    // RegisterNodeRecord adds a new node to the cluster. An earlier node with the same id may have been registered.
     else if (record.type === 'RegisterNodeRecord') registered.delete(record.id);
-    // A frozen process does not register again when it continues.
+    // A paused process (SIGSTOP) keeps its registration, so it does not register again when it resumes.
     else if (record.type === 'NodeProcessRecord' && (record.process === 'killed' || record.process === 'stopped'))
       registered.delete(record.id);
   }

@@ -15,6 +15,8 @@ import { nodeProblem, nodeProblems } from './reasons';
 // An aspect is a property that a check can read. In the check "broker 2 process stopped", the aspect is `process`.
 // A word in `states` is short for an aspect and its value, so "broker 2 stopped" is the same check.
 // `read` gets the value from the simulated cluster. `readReal` gets it from a real Kafka cluster.
+// With `argument`, a word follows the aspect's name, such as the setting's name after `config`.
+// `label` names the value in messages. `isPlural` says that the label is a plural.
 
 function brokerOf(view: StoredCluster, id: number): ClusterNode {
   const node = view.node(id);
@@ -26,6 +28,7 @@ function explainBrokerState(view: StoredCluster, id: number): readonly Phrase[] 
   const problem = nodeProblem(view, id);
   if (problem !== undefined) return [problem];
   const cause = view.events.lastOfNode(id)?.cause;
+  // `causePhrase` completes the sentence with the command or timer that made the change.
   return cause ? [['the last change came {0}', causePhrase(cause)]] : [];
 }
 
@@ -92,7 +95,8 @@ export const brokerChecks: SubjectKind<number> = {
       read: (view, id) => {
         brokerOf(view, id); // Throws if there is no such broker.
         let count = 0;
-        for (const page of view.partitionsOnBroker(id, 'leader')) count += page.length;
+        // The storage returns the partitions in several lists.
+        for (const partitions of view.partitionsOnBroker(id, 'leader')) count += partitions.length;
         return count;
       },
       readReal: async (cluster, id) => {
@@ -174,7 +178,7 @@ export const controllerChecks: SubjectKind<undefined> = {
       label: () => ['the active controller'],
       read: (view) => {
         const { id } = view.activeController();
-        return id === noLeader ? null : id;
+        return id === noLeader ? null : id; // `noLeader`: there is no active controller.
       },
       readReal: (cluster) => cluster.controller(),
       explainFailure: (view) => nodeProblems(view),

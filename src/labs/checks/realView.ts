@@ -39,8 +39,8 @@ export interface RealView {
   aliveBrokers(): Promise<readonly number[]>;
   /** Id of the active controller; null if there is none. */
   controller(): Promise<number | null>;
-  /** A configuration's value; undefined if there is no such configuration. */
-  config(kind: 'topic' | 'broker', name: string, config: string): Promise<string | undefined>;
+  /** A configuration's value; undefined if there is no such configuration. `resource` is a topic name or broker id. */
+  config(kind: 'topic' | 'broker', resource: string, config: string): Promise<string | undefined>;
   /** The start offset, high watermark or end offset of a log: the leader's log, or that of `broker`. */
   offset(partition: TopicPartition, position: 'start' | 'high watermark' | 'end', broker?: number): Promise<number>;
   /** Undefined if there is no such group. */
@@ -63,10 +63,10 @@ export interface RealView {
 export async function realConfig(
   cluster: RealView,
   kind: 'topic' | 'broker',
-  name: string,
+  resource: string,
   config: string,
 ): Promise<string> {
-  const value = await cluster.config(kind, name, config);
+  const value = await cluster.config(kind, resource, config);
   if (value === undefined) throw new NotFoundError([`there is no configuration {0} of ${kind}s`, config]);
   return value;
 }

@@ -7,8 +7,8 @@ import { zeroUuid } from '../../protocol/fields';
 const fixedIds: ReadonlySet<string> = new Set([zeroUuid, 'MkU3OEVBNTcwNTJENDM2Qg']);
 
 /**
- * Replaces random ids by numbers, in the order of their first appearance. So two runs match if equal ids are at the
- * same positions.
+ * Replaces random ids by the placeholders id1, id2, ..., in the order of their first appearance. So the outputs of two
+ * runs match if they repeat their ids at the same positions.
  */
 export class RandomIds {
   private readonly placeholders = new Map<string, string>();

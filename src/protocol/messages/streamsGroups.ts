@@ -1,6 +1,7 @@
 import { type Definitions, list, struct } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// In a field's type, '?' means that the field may be null, and '=' gives its default value (see ../definition.ts).
+// `key` of a message is its API key. `flexibleFrom` is its first version with the flexible encoding (KIP-482).
 const internalTopic = {
   name: 'string',
   partitions: 'int32',
@@ -114,7 +115,7 @@ export const streamsGroupMessages = {
           targetAssignment: struct(assignment),
           isClassic: 'bool',
         }),
-        authorizedOperations: 'int32=-2147483648',
+        authorizedOperations: 'int32=-2147483648', // Integer.MIN_VALUE: the client did not ask for them.
       }),
     },
   },

@@ -12,7 +12,7 @@ export class UnprintableRecord extends Error {
   }
 }
 
-/** Returns the text that Java prints for a deserialized value. @throws UnprintableRecord */
+/** Returns the text that Java prints for a deserialized value, as UTF-8 bytes. @throws UnprintableRecord */
 export type Deserialize = (bytes: Uint8Array) => Uint8Array;
 
 const packagePrefix = 'org.apache.kafka.common.serialization.';
@@ -58,6 +58,7 @@ function escaped(bytes: Uint8Array): string {
 
 const deserializers: Readonly<Record<string, Deserialize>> = {
   StringDeserializer: (bytes) => Buffer.from(Buffer.from(bytes).toString()),
+  // For a byte array, Java prints only its class and a hash, such as "[B@1b2c3d4e".
   ByteArrayDeserializer: () => Buffer.from(byteArrayText),
   BytesDeserializer: (bytes) => Buffer.from(escaped(bytes)),
   ByteBufferDeserializer: ({ length }) => Buffer.from(`java.nio.HeapByteBuffer[pos=0 lim=${length} cap=${length}]`),

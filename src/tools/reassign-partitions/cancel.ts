@@ -14,8 +14,10 @@ import { clearAllThrottles } from './throttles';
  */
 export function cancel(session: AdminSession, planJson: string, preservesThrottles: boolean, timeoutMs: number): void {
   const { version } = session;
-  const { targets, moves } = readPlan(session.context, planJson);
+  // `targets` are the plan's partitions with their new replicas.
+  const { targets, moves: logDirMoves } = readPlan(session.context, planJson);
   const planNames = new Set(targets.map(partitionText));
+  // `canCancel` reproduces a bug of Kafka 3.9, which ignores a reassignment that only adds replicas.
   const active = sortedPartitions(
     session
       .reassignments()
@@ -30,6 +32,7 @@ export function cancel(session: AdminSession, planJson: string, preservesThrottl
     const failed = results.filter(({ errorCode }) => errorCode !== 'NONE');
     if (failed.length > 0) {
       const lines = failed.map((result) => `${partitionText(result)}: ${exceptionOf(result).message}`);
+      // Like Kafka's TerseException: the tool prints only the message, without a stack trace.
       throw terseError(
         `Error cancelling partition reassignment${failed.length === 1 ? '' : 's'} for:\n${lines.join('\n')}`,
       );
@@ -40,7 +43,8 @@ export function cancel(session: AdminSession, planJson: string, preservesThrottl
     );
   }
   // To cancel a move between log directories, the tool moves the replica to the directory in which it already is.
-  const movesBack = activeMoves(session, moves);
+  // `activeMoves` returns the running moves, with that directory as their target.
+  const movesBack = activeMoves(session, logDirMoves);
   if (movesBack.length > 0) startMoves(session, movesBack, timeoutMs);
   else
     session.context.write(

@@ -5,11 +5,11 @@ import type { AdminSession } from './session';
 /** Runs --list (ReassignPartitionsCommand.curReassignmentsToString). */
 export function list(session: AdminSession): void {
   const ongoing = sortedPartitions(session.reassignments());
-  const part = (name: string, ids: readonly number[]) => (ids.length === 0 ? '' : ` ${name}: ${ids.join()}.`);
+  const brokersText = (label: string, ids: readonly number[]) => (ids.length === 0 ? '' : ` ${label}: ${ids.join()}.`);
   const lines = ongoing.map(
     (each) =>
       `${partitionText(each)}: replicas: ` +
-      `${each.replicas.join()}.${part('adding', each.adding)}${part('removing', each.removing)}`,
+      `${each.replicas.join()}.${brokersText('adding', each.adding)}${brokersText('removing', each.removing)}`,
   );
   session.out(
     lines.length === 0

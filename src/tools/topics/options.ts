@@ -35,6 +35,7 @@ export interface TopicsOptions {
   readonly excludeInternal: boolean;
 }
 
+/** The parsed arguments. `count` says how many of the named options were given. `usage` prints an error and exits. */
 type Line = CommandLine<OptionName>;
 
 /** Options that make --describe print only some partitions. */
@@ -50,7 +51,7 @@ function actionsExcept(...allowed: readonly TopicsAction[]): readonly TopicsActi
 }
 
 /** The checks of TopicCommandOptions.checkArgs in 2.8. The caller has already checked that there is one action. */
-function checkScalaArguments(line: Line): void {
+function checkArgumentsIn28(line: Line): void {
   if (line.has('bootstrap-server') === line.has('zookeeper')) {
     line.illegalArgument('Only one of --bootstrap-server or --zookeeper must be specified');
   }
@@ -59,6 +60,7 @@ function checkScalaArguments(line: Line): void {
   if (line.has('create') && !line.has('replica-assignment') && line.has('zookeeper'))
     line.require('partitions', 'replication-factor');
   if (line.has('bootstrap-server') && line.has('alter')) {
+    // Ends the tool if all three options are given. `configHint` is added to the error message.
     line.rejectCombination(['bootstrap-server', 'config'], ['alter'], versions[line.version].configHint);
     line.require('partitions');
   }
@@ -80,7 +82,7 @@ function checkScalaArguments(line: Line): void {
 }
 
 /** The checks of TopicCommandOptions.checkArgs since 3.x. The caller has already checked that there is one action. */
-function checkJavaArguments(line: Line, { deletesConfigs, configHint }: TopicsVersion): void {
+function checkArgumentsSince3(line: Line, { deletesConfigs, configHint }: TopicsVersion): void {
   if (!deletesConfigs && line.has('delete-config')) {
     line.print(
       'delete-config option is no longer supported and deprecated since version 4.0. The config will be fully ' +
@@ -181,8 +183,8 @@ export function parseTopicsOptions(argv: readonly string[], profile: ToolProfile
       if (line.count(...actions) !== 1) {
         line.usage('Command must include exactly one action: --list, --describe, --create, --alter or --delete');
       }
-      if (versions[version].supportsZooKeeper) checkScalaArguments(line);
-      else checkJavaArguments(line, versions[version]);
+      if (versions[version].supportsZooKeeper) checkArgumentsIn28(line);
+      else checkArgumentsSince3(line, versions[version]);
       const connection = {
         zookeeper: line.text('zookeeper'),
         commandConfig: line.text('command-config'),

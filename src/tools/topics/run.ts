@@ -31,7 +31,7 @@ export const topics: Tool = (context) =>
     parseTopicsOptions(context.argv, context.profile),
     (options) => {
       const { action, zookeeper, bootstrapServer = '', commandConfig } = options;
-      // An exception inside `beforeCommand` reaches `fail` as thrown in 'options'.
+      // If the code inside `beforeCommand` throws, `fail` is called with `thrownIn` set to 'options'.
       if (zookeeper !== undefined) {
         const admin = beforeCommand(() => orThrow(ZooKeeperAdmin.connect(context, zookeeper)));
         topicsThroughZooKeeper[action](context, admin, options);

@@ -34,7 +34,7 @@ export function cooperativeStickyAssignor(rules: StickyRules): Assignor {
     userData: (last) => new BinaryWriter().int32(last?.generation ?? noGeneration).toBuffer(),
     assign: (subscriptions, counts) => {
       const { assignment, moved } = assignSticky(rules, subscriptions, counts, cooperativeClaim);
-      // `moved` has the new owner of each moved partition. It is undefined if the subscriptions differ.
+      // `moved` has the new owner of each moved partition. It is undefined if the members' subscriptions differ.
       for (const [partition, memberId] of moved ?? transferredPartitions(subscriptions, assignment))
         removeFrom(assignment.get(memberId)!, partition);
       return assignment;
@@ -42,13 +42,18 @@ export function cooperativeStickyAssignor(rules: StickyRules): Assignor {
   };
 }
 
-/** AbstractStickyAssignor.assign */
+/**
+ * AbstractStickyAssignor.assign
+ * @param claimOf reads a member's claim: the partitions that it says it owns, and their generation. The generation is
+ * null if the member sent none, and `noGeneration` (-1) if it has not joined yet or its data is unreadable.
+ */
 function assignSticky(
   rules: StickyRules,
   subscriptions: Subscriptions,
   counts: PartitionCounts,
   claimOf: (subscription: MemberSubscription) => Claim,
 ): StickyAssignment {
+  // The pool keeps one object for each partition, so that partitions can be keys of maps.
   const pool = new PartitionPool();
   const claimants = javaHashMapOrder([...subscriptions.keys()]).map((memberId) => {
     const subscription = subscriptions.get(memberId)!;
