@@ -4,7 +4,7 @@ import { isLong } from './long';
 
 const all = Object.values(profiles);
 
-/** The profiles of slow tests: the oldest and the newest release of each mode. The long run has all of them. */
+/** The profiles that slow tests use: the oldest and the newest release of each mode. `npm run test:long` uses all. */
 export const testedProfiles: readonly ProfileId[] = all
   .filter((profile) => {
     const sameMode = all.filter(({ mode }) => mode === profile.mode);

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 
 const projectFolder = resolve(import.meta.dirname, '..');
 
-/** Phrases that hide who does what, and better ones. Only add a phrase that readers really had to decode. */
-const riddles = [
+/** Phrases that hide who does what, each with advice. Add a phrase only if it really confused readers. */
+const vaguePhrases = [
   [/\bwho(?:ever)? asks\b/i, 'name the client, the command or the node'],
   [/\b(?:somebody|whoever)\b/i, 'name the user, the client, the broker or the controller'],
   [/\b(?:is|are) told\b/i, 'gets, prints or reports'],
@@ -33,16 +33,19 @@ const koreanVariants = [
   [/[가-힣] id\b|(?<![\w.-])id[가-힣]/, 'ID'],
 ] as const;
 
-/** The files below a folder of the project that people read as text, and source files. */
+/** The paths below a folder of the project that match `ending`, relative to the project's folder. */
 function filesIn(folder: string, ending: RegExp): readonly string[] {
   return readdirSync(join(projectFolder, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => ending.test(name))
     .map((name) => join(folder, name));
 }
 
-const files = ['README.md', ...filesIn('docs', /\.md$/), ...filesIn('fixtures/labs', /\d-[\w-]+\.md$/)];
+const docsAndLabs = ['README.md', ...filesIn('docs', /\.md$/), ...filesIn('fixtures/labs', /\d-[\w-]+\.md$/)];
 
-/** The lines that match a pattern. It skips the `also` lists, which hold the variants that `explain` accepts. */
+/**
+ * Returns a message for each line that matches a pattern. Skips the `also:` lists in fixtures/explain, because they
+ * hold the variants of a term that `kafka-lab explain` accepts.
+ */
 function findings(paths: readonly string[], patterns: readonly (readonly [RegExp, string])[]): readonly string[] {
   return paths.flatMap((path) =>
     readFileSync(join(projectFolder, path), 'utf8')
@@ -56,10 +59,10 @@ function findings(paths: readonly string[], patterns: readonly (readonly [RegExp
 }
 
 test.each([
-  ['docs and labs', files],
+  ['docs and labs', docsAndLabs],
   ['source', filesIn('src', /\.tsx?$/)],
 ])('%s name the subject of a sentence', (_, paths) => {
-  expect(findings(paths, riddles)).toEqual([]);
+  expect(findings(paths, vaguePhrases)).toEqual([]);
 });
 
 test('Korean texts use one term for one thing', () => {

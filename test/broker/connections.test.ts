@@ -5,6 +5,9 @@ import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import { TestCluster } from '../cluster/testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
+/** The size of a record batch without records. */
+const batchHeaderBytes = 61;
+
 let lab: TestCluster;
 let brokers: Brokers;
 beforeEach(() => {
@@ -14,7 +17,7 @@ beforeEach(() => {
 });
 afterEach(() => lab.remove());
 
-/** A connection to a broker, as a server has for each socket. It answers at once, or tells how long it waits. */
+/** A client's connection to a node, without TCP. `send` never blocks: a delayed answer has the kind 'waiting'. */
 class Socket {
   private readonly connection;
 
@@ -49,7 +52,7 @@ function response<T>(answer: Answer<T>): T {
   return answer.value;
 }
 
-const slowFollower = (broker: number, isSlow: boolean) =>
+const setSlowFollower = (broker: number, isSlow: boolean) =>
   lab.session.change({ kind: 'command', words: ['fault'] }, (turn) =>
     turn.emit({
       type: 'FaultRecord',
@@ -60,64 +63,63 @@ const slowFollower = (broker: number, isSlow: boolean) =>
   );
 
 describe('two connections in one process', () => {
-  test(
-    'one waits with acks=all for a slow follower while the other describes the topic; it is answered when the ISR ' +
-      'has it',
-    () => {
-      slowFollower(2, true);
-      const writer = new Socket(9092);
-      const reader = new Socket(9093);
-      const held = waiting(writer.send('Produce', produce('one', -1)));
-      expect(lab.session.read(held.isReady)).toBe(false);
+  test('a write with acks=all waits for a slow follower, while the other connection gets its answers', () => {
+    setSlowFollower(2, true);
+    const writer = new Socket(9092);
+    const reader = new Socket(9093);
+    const delayed = waiting(writer.send('Produce', produce('one', -1)));
+    expect(lab.session.read(delayed.isReady)).toBe(false);
 
-      const described = response(reader.send('DescribeTopicPartitions', { topics: [{ name: 't' }] }));
-      expect([...described.topics].map(({ partitions }) => partitions[0]!.isrNodes)).toEqual(['1,2,3']);
-      expect(response(reader.send('ListOffsets', latest())).topics[0]!.partitions[0]!.errorCode).toBe(
-        'NOT_LEADER_OR_FOLLOWER',
-      );
+    const described = response(reader.send('DescribeTopicPartitions', { topics: [{ name: 't' }] }));
+    expect([...described.topics].map(({ partitions }) => partitions[0]!.isrNodes)).toEqual(['1,2,3']);
+    expect(response(reader.send('ListOffsets', latestOffsetRequest())).topics[0]!.partitions[0]!.errorCode).toBe(
+      'NOT_LEADER_OR_FOLLOWER',
+    );
 
-      // After replica.lag.time.max.ms the follower leaves the ISR, so that all in-sync replicas have the record.
-      expect(lab.session.advanceUntil(held.isReady, 60_000)).toBe(true);
-      const [answered] = response(held.resume()).responses;
-      expect(answered?.partitionResponses[0]).toMatchObject({ errorCode: 'NONE', baseOffset: 0 });
-      expect(lab.partition('t').isr).toEqual([1, 3]);
-      expect(acknowledged()).toEqual([0]);
-    },
-  );
+    // After replica.lag.time.max.ms the follower leaves the ISR, so that all in-sync replicas have the record.
+    expect(lab.session.advanceUntil(delayed.isReady, 60_000)).toBe(true);
+    const [answered] = response(delayed.resume()).responses;
+    expect(answered?.partitionResponses[0]).toMatchObject({ errorCode: 'NONE', baseOffset: 0 });
+    expect(lab.partition('t').isr).toEqual([1, 3]);
+    expect(acknowledged()).toEqual([0]);
+  });
 
   test('a producer gets a timeout error, and the record is not acknowledged', () => {
-    slowFollower(2, true);
-    const held = waiting(new Socket(9092).send('Produce', produce('one', -1, 1000)));
+    setSlowFollower(2, true);
+    const delayed = waiting(new Socket(9092).send('Produce', produce('one', -1, 1000)));
     lab.session.advance(1000);
-    expect(held.untilMs).toBe(lab.session.view.nowMs);
-    const [answered] = response(held.resume()).responses;
+    expect(delayed.untilMs).toBe(lab.session.view.nowMs);
+    const [answered] = response(delayed.resume()).responses;
     expect(answered?.partitionResponses[0]?.errorCode).toBe('REQUEST_TIMED_OUT');
     expect(acknowledged()).toEqual([]);
   });
 
   test('a fetch waits for bytes until a produce request writes them', () => {
-    const held = waiting(new Socket(9092).send('Fetch', fetchFrom(0, 500)));
-    expect(lab.session.read(held.isReady)).toBe(false);
+    const delayed = waiting(new Socket(9092).send('Fetch', fetchFrom(0, 500)));
+    expect(lab.session.read(delayed.isReady)).toBe(false);
     response(new Socket(9092).send('Produce', produce('one', 1)));
-    expect(lab.session.read(held.isReady)).toBe(true);
-    const [topic] = response(held.resume()).responses;
-    expect(topic?.partitions[0]?.records?.length).toBeGreaterThan(61);
+    expect(lab.session.read(delayed.isReady)).toBe(true);
+    const [topic] = response(delayed.resume()).responses;
+    expect(topic?.partitions[0]?.records?.length).toBeGreaterThan(batchHeaderBytes);
   });
 
   test('a fetch without bytes is answered after its maximum wait', () => {
-    const held = waiting(new Socket(9092).send('Fetch', fetchFrom(0, 500)));
+    const delayed = waiting(new Socket(9092).send('Fetch', fetchFrom(0, 500)));
     lab.session.advance(500);
-    expect(response(held.resume()).responses[0]?.partitions[0]).toMatchObject({ errorCode: 'NONE', highWatermark: 0 });
+    expect(response(delayed.resume()).responses[0]?.partitions[0]).toMatchObject({
+      errorCode: 'NONE',
+      highWatermark: 0,
+    });
   });
 
   test('a frozen broker does not answer until it resumes, and a dead one closes its connections and its port', () => {
     const socket = new Socket(9092);
     lab.node(1, pauseNode);
-    const held = waiting(socket.send('Metadata', { topics: null }));
-    expect(lab.session.read(held.isReady)).toBe(false);
+    const delayed = waiting(socket.send('Metadata', { topics: null }));
+    expect(lab.session.read(delayed.isReady)).toBe(false);
     lab.node(1, resumeNode);
-    expect(lab.session.read(held.isReady)).toBe(true);
-    expect(response(held.resume()).brokers.map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
+    expect(lab.session.read(delayed.isReady)).toBe(true);
+    expect(response(delayed.resume()).brokers.map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
     lab.node(1, killNode);
     expect(socket.send('Metadata', { topics: null }).kind).toBe('closed');
     expect(brokers.connect({ host: 'localhost', port: 9092 })).toBeUndefined();
@@ -127,10 +129,10 @@ describe('two connections in one process', () => {
     const controllers = lab.session.read((view) => view.nodes().filter(({ role }) => role === 'controller'));
     for (const { id } of controllers.slice(0, 2)) lab.node(id, pauseNode);
     lab.session.advance(5000);
-    const held = waiting(new Socket(9092).send('CreateTopics', newTopic('u')));
+    const delayed = waiting(new Socket(9092).send('CreateTopics', newTopic('u')));
     for (const { id } of controllers.slice(0, 2)) lab.node(id, resumeNode);
-    expect(lab.session.advanceUntil(held.isReady, 30_000)).toBe(true);
-    expect(response(held.resume()).topics[0]).toMatchObject({ name: 'u', errorCode: 'NONE' });
+    expect(lab.session.advanceUntil(delayed.isReady, 30_000)).toBe(true);
+    expect(response(delayed.resume()).topics[0]).toMatchObject({ name: 'u', errorCode: 'NONE' });
   });
 
   test('a request with validateOnly changes nothing', () => {
@@ -164,14 +166,15 @@ describe('a consumer group over two connections', () => {
     protocols: [{ name: 'range', metadata: Buffer.from([0, 0, 0, 0, 0, 0]) }],
   });
 
-  function coordinator(): Socket {
+  function connectToCoordinator(): Socket {
     const request = { keyType: 'group', coordinatorKeys: ['g'] } as const;
+    // The first request creates the topic __consumer_offsets. Only the second one finds the coordinator.
     new Socket(9092).send('FindCoordinator', request);
     return new Socket(response(new Socket(9092).send('FindCoordinator', request)).coordinators[0]!.port);
   }
 
-  test('a new member first gets its id, and the coordinator waits for it before it answers the second member', () => {
-    const socket = coordinator();
+  test('a new member first gets its id, and a second member waits until the first one has rejoined', () => {
+    const socket = connectToCoordinator();
     const { memberId: first, errorCode } = response(socket.send('JoinGroup', join('')));
     expect(errorCode).toBe('MEMBER_ID_REQUIRED');
     const alone = response(socket.send('JoinGroup', join(first)));
@@ -179,51 +182,56 @@ describe('a consumer group over two connections', () => {
     expect(response(socket.send('SyncGroup', sync(first, 1))).errorCode).toBe('NONE');
 
     const second = response(socket.send('JoinGroup', join(''))).memberId;
-    const held = waiting(socket.send('JoinGroup', join(second)));
-    expect(lab.session.read(held.isReady)).toBe(false);
-    expect(response(socket.send('Heartbeat', beat(first, 1))).errorCode).toBe('REBALANCE_IN_PROGRESS');
+    const delayed = waiting(socket.send('JoinGroup', join(second)));
+    expect(lab.session.read(delayed.isReady)).toBe(false);
+    expect(response(socket.send('Heartbeat', heartbeat(first, 1))).errorCode).toBe('REBALANCE_IN_PROGRESS');
     expect(response(socket.send('JoinGroup', join(first)))).toMatchObject({ generationId: 2, leader: first });
-    expect(response(held.resume())).toMatchObject({ errorCode: 'NONE', generationId: 2, leader: first, members: [] });
+    expect(response(delayed.resume())).toMatchObject({
+      errorCode: 'NONE',
+      generationId: 2,
+      leader: first,
+      members: [],
+    });
 
     // The follower gets its answer after the leader has sent the assignments.
     const following = waiting(socket.send('SyncGroup', sync(second, 2)));
     expect(lab.session.read(following.isReady)).toBe(false);
     expect(response(socket.send('SyncGroup', sync(first, 2))).errorCode).toBe('NONE');
     expect(response(following.resume()).errorCode).toBe('NONE');
-    expect(response(socket.send('Heartbeat', beat(second, 2))).errorCode).toBe('NONE');
-    expect(response(socket.send('Heartbeat', beat(second, 1))).errorCode).toBe('ILLEGAL_GENERATION');
+    expect(response(socket.send('Heartbeat', heartbeat(second, 2))).errorCode).toBe('NONE');
+    expect(response(socket.send('Heartbeat', heartbeat(second, 1))).errorCode).toBe('ILLEGAL_GENERATION');
   });
 
-  test('a late answer to the first generation does not stop the next rebalance', () => {
-    const socket = coordinator();
+  test('a JoinGroup answer that is resumed after the next rebalance began does not end that rebalance', () => {
+    const socket = connectToCoordinator();
     const first = response(socket.send('JoinGroup', join(''))).memberId;
     response(socket.send('JoinGroup', join(first)));
     response(socket.send('SyncGroup', sync(first, 1)));
     const second = response(socket.send('JoinGroup', join(''))).memberId;
-    const held = waiting(socket.send('JoinGroup', join(second)));
+    const delayed = waiting(socket.send('JoinGroup', join(second)));
     response(socket.send('JoinGroup', join(first)));
     response(socket.send('SyncGroup', sync(first, 2)));
     const next = waiting(socket.send('JoinGroup', join(first)));
-    expect(response(held.resume()).errorCode).toBe('NONE');
+    expect(response(delayed.resume()).errorCode).toBe('NONE');
     expect(lab.session.read(next.isReady)).toBe(false);
     expect(response(socket.send('JoinGroup', join(second)))).toMatchObject({ generationId: 3, leader: first });
   });
 
   test('a member that does not rejoin in time is removed', () => {
-    const socket = coordinator();
+    const socket = connectToCoordinator();
     const first = response(socket.send('JoinGroup', join(''))).memberId;
     response(socket.send('JoinGroup', join(first)));
     response(socket.send('SyncGroup', sync(first, 1)));
     const second = response(socket.send('JoinGroup', join(''))).memberId;
-    const held = waiting(socket.send('JoinGroup', join(second)));
+    const delayed = waiting(socket.send('JoinGroup', join(second)));
     lab.session.advance(45_000);
-    expect(response(held.resume())).toMatchObject({ errorCode: 'NONE', generationId: 2, leader: second });
-    expect(response(socket.send('Heartbeat', beat(first, 1))).errorCode).toBe('UNKNOWN_MEMBER_ID');
+    expect(response(delayed.resume())).toMatchObject({ errorCode: 'NONE', generationId: 2, leader: second });
+    expect(response(socket.send('Heartbeat', heartbeat(first, 1))).errorCode).toBe('UNKNOWN_MEMBER_ID');
   });
 
   test('a broker that is not the coordinator refuses requests about the group', () => {
     const request = { keyType: 'group', coordinatorKeys: ['g'] } as const;
-    coordinator();
+    connectToCoordinator();
     const { port } = response(new Socket(9092).send('FindCoordinator', request)).coordinators[0]!;
     const other = [9092, 9093, 9094].find((each) => each !== port)!;
     expect(response(new Socket(other).send('JoinGroup', join(''))).errorCode).toBe('NOT_COORDINATOR');
@@ -237,14 +245,14 @@ describe('a consumer group over two connections', () => {
     protocolName: 'range',
     assignments: [],
   });
-  const beat = (memberId: string, generationId: number): Request<'Heartbeat'> => ({
+  const heartbeat = (memberId: string, generationId: number): Request<'Heartbeat'> => ({
     groupId: 'g',
     generationId,
     memberId,
   });
 });
 
-function latest(): Request<'ListOffsets'> {
+function latestOffsetRequest(): Request<'ListOffsets'> {
   const topics = [{ name: 't', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
   return { replicaId: -1, isolationLevel: 'read_uncommitted', topics };
 }

@@ -9,6 +9,7 @@ import { TestCluster } from '../cluster/testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
 const cause = { kind: 'command', words: ['test'] } as const;
+// The special timestamps of ListOffsets.
 const latest = -1;
 const earliest = -2;
 
@@ -33,7 +34,7 @@ function answered<T>(answer: Answer<T>): T {
   return answer.value;
 }
 
-function fault(kind: 'slow-follower' | 'stepwise', target: string, isOn: boolean): void {
+function setFault(kind: 'slow-follower' | 'stepwise', target: string, isOn: boolean): void {
   lab.session.change(cause, (turn) =>
     turn.emit({ type: 'FaultRecord', kind, target, sinceMs: isOn ? turn.nowMs : null }),
   );
@@ -63,9 +64,9 @@ function epochEnd(broker: number, leaderEpoch: number, currentLeaderEpoch?: numb
 }
 
 /** Makes broker 2 the leader with two records. Broker 3 is in sync, has only the first record, and does not fetch. */
-function elect(): void {
+function failOverToBroker2(): void {
   produce(1, 'a', -1);
-  fault('slow-follower', '3', true);
+  setFault('slow-follower', '3', true);
   produce(1, 'b');
   lab.node(1, killNode);
   lab.session.advance(10_000);
@@ -74,7 +75,7 @@ function elect(): void {
 
 describe('a new leader before its followers have fetched', () => {
   test('returns no records between its high watermark and its log end', () => {
-    elect();
+    failOverToBroker2();
     expect(fetch(2, { fetchOffset: 1 })).toMatchObject({
       errorCode: 'NONE',
       highWatermark: 1,
@@ -85,14 +86,15 @@ describe('a new leader before its followers have fetched', () => {
   });
 
   test('does not return its end offset until the high watermark reaches the start of its epoch', () => {
-    elect();
+    failOverToBroker2();
     expect(listOffsets(2, latest)).toMatchObject({ errorCode: 'OFFSET_NOT_AVAILABLE' });
+    // ListOffsets has the error OFFSET_NOT_AVAILABLE only since version 5.
     expect(listOffsets(2, latest, 4)).toMatchObject({ errorCode: 'LEADER_NOT_AVAILABLE' });
     expect(listOffsets(2, earliest)).toMatchObject({ errorCode: 'NONE', offset: 0, leaderEpoch: 0 });
     // The lookup by time finds only records that consumers can read.
     expect(listOffsets(2, 0)).toMatchObject({ errorCode: 'NONE', offset: 0 });
     expect(listOffsets(2, lab.session.view.nowMs)).toMatchObject({ errorCode: 'OFFSET_NOT_AVAILABLE' });
-    fault('slow-follower', '3', false);
+    setFault('slow-follower', '3', false);
     lab.session.advance(1000);
     const { leaderEpoch } = lab.partition('t');
     expect(listOffsets(2, latest)).toMatchObject({ errorCode: 'NONE', offset: 2, leaderEpoch });
@@ -102,10 +104,10 @@ describe('a new leader before its followers have fetched', () => {
 
 test("a new leader learns its followers' offsets from their next fetch", () => {
   produce(1, 'a', -1);
-  fault('slow-follower', '3', true);
+  setFault('slow-follower', '3', true);
   produce(1, 'b');
   lab.node(1, killNode);
-  fault('slow-follower', '3', false);
+  setFault('slow-follower', '3', false);
   const leads = (view: ClusterView) => view.partition(view.topic('t')!, 0)!.leader === 2;
   expect(lab.session.advanceUntil(leads, 20_000)).toBe(true);
   expect(fetch(2, { fetchOffset: 1 })).toMatchObject({ errorCode: 'NONE', highWatermark: 1 });
@@ -120,23 +122,23 @@ test("a new leader learns its followers' offsets from their next fetch", () => {
 
 describe('leader epochs', () => {
   test('a request with a wrong leader epoch is refused', () => {
-    elect();
+    failOverToBroker2();
     const { leaderEpoch } = lab.partition('t');
-    for (const [known, errorCode] of [
+    for (const [wrongEpoch, errorCode] of [
       [leaderEpoch - 1, 'FENCED_LEADER_EPOCH'],
       [leaderEpoch + 1, 'UNKNOWN_LEADER_EPOCH'],
     ] as const) {
-      expect(fetch(2, { currentLeaderEpoch: known })).toMatchObject({ errorCode });
-      expect(listOffsets(2, earliest, 9, known)).toMatchObject({ errorCode });
-      expect(epochEnd(2, 0, known)).toMatchObject({ errorCode });
+      expect(fetch(2, { currentLeaderEpoch: wrongEpoch })).toMatchObject({ errorCode });
+      expect(listOffsets(2, earliest, 9, wrongEpoch)).toMatchObject({ errorCode });
+      expect(epochEnd(2, 0, wrongEpoch)).toMatchObject({ errorCode });
       // Followers also check the epoch.
-      expect(fetch(3, { currentLeaderEpoch: known })).toMatchObject({ errorCode });
+      expect(fetch(3, { currentLeaderEpoch: wrongEpoch })).toMatchObject({ errorCode });
     }
     expect(fetch(3, { currentLeaderEpoch: leaderEpoch })).toMatchObject({ errorCode: 'NOT_LEADER_OR_FOLLOWER' });
   });
 
   test('an epoch ends where the next epoch with records starts', () => {
-    elect();
+    failOverToBroker2();
     const { leaderEpoch } = lab.partition('t');
     expect(epochEnd(2, 0)).toMatchObject({ errorCode: 'NONE', leaderEpoch: 0, endOffset: 2 });
     expect(epochEnd(2, leaderEpoch)).toMatchObject({ errorCode: 'NONE', leaderEpoch, endOffset: 2 });
@@ -148,7 +150,7 @@ describe('leader epochs', () => {
   });
 
   test("a fetch with the last epoch finds the offset where the log differs from the leader's", () => {
-    elect();
+    failOverToBroker2();
     const { leaderEpoch } = lab.partition('t');
     produce(2, 'c');
     expect(fetch(2, { fetchOffset: 3, lastFetchedEpoch: 0 })).toMatchObject({
@@ -162,7 +164,7 @@ describe('leader epochs', () => {
 });
 
 test('a leader that dies closes the connections of waiting writes, and a frozen leader does not answer', () => {
-  fault('slow-follower', '3', true);
+  setFault('slow-follower', '3', true);
   const answer = produce(1, 'a', -1);
   if (answer.kind !== 'waiting') throw new Error(answer.kind);
   lab.node(1, pauseNode);

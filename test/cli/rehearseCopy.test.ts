@@ -15,38 +15,41 @@ function save(name: string, text: string): void {
   writeFileSync(join(sandbox.folder, name), text);
 }
 
-function copy(profile: string, ...lines: readonly string[]): void {
+/** Creates a copy of a cluster from the saved output of Kafka's tools. */
+function initCopy(profile: string, ...lines: readonly string[]): void {
   save('saved.txt', lines.join('\n'));
   expect(sandbox.run(`kafka-lab init --seed 7 --profile ${profile} --like saved.txt`).stderr).toBe('');
 }
 
-const topic = (name: string, replicas: string, isr = replicas, configs = '') =>
+/** The output of kafka-topics --describe for a topic with one partition. The first broker of the ISR leads. */
+const topicOutput = (name: string, replicas: string, isr = replicas, configs = '') =>
   `Topic: ${name} PartitionCount: 1 Configs: ${configs}\n` +
   `Topic: ${name} Partition: 0 Leader: ${isr[0]} Replicas: ${replicas} Isr: ${isr}`;
-const broker = (id: number, level: 'STATIC' | 'DYNAMIC', ...lines: readonly string[]) =>
+const brokerConfigsOutput = (id: number, level: 'STATIC' | 'DYNAMIC', ...lines: readonly string[]) =>
   [
     `All configs for broker ${id} are:`,
     ...lines.map((line) => `  ${line} sensitive=false synonyms={${level}_BROKER_CONFIG:${line}}`),
   ].join('\n');
 /** The output of kafka-log-dirs with the size of big-0 on brokers 1, 2, ... All have the same directory. */
-const sizes = (...bytes: readonly number[]) =>
+const logDirsOutput = (...bytes: readonly number[]) =>
   JSON.stringify({
     brokers: bytes.map((size, index) => ({
       broker: index + 1,
       logDirs: [{ logDir: '/data', error: null, partitions: size ? [{ partition: 'big-0', size }] : [] }],
     })),
   });
-const plan = (...replicas: readonly number[]) =>
+const savePlan = (...replicas: readonly number[]) =>
   save('plan.json', JSON.stringify({ version: 1, partitions: [{ topic: 'big', partition: 0, replicas }] }));
 const rehearse = (words: string) => sandbox.run(`kafka-lab rehearse ${words}`);
-const rehearsed = (words: string) => JSON.parse(rehearse(`${words} --format json`).stdout).data;
+const rehearsalJson = (words: string) => JSON.parse(rehearse(`${words} --format json`).stdout).data;
 
 describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
   test('a plan takes as long as its busiest broker needs, and changes nothing', () => {
-    copy(profile, topic('big', '1'), sizes(60 * gigabyte, 0, 0), 'big:0:5000');
+    // 'big:0:5000' is the output of kafka-get-offsets: big-0 ends at offset 5000.
+    initCopy(profile, topicOutput('big', '1'), logDirsOutput(60 * gigabyte, 0, 0), 'big:0:5000');
     const before = readFileSync(sandbox.file);
-    plan(3, 2);
-    expect(rehearsed('reassign plan.json --throttle 10000000')).toMatchObject({
+    savePlan(3, 2);
+    expect(rehearsalJson('reassign plan.json --throttle 10000000')).toMatchObject({
       durationMs: 12_000_000,
       brokers: [{ broker: 1, sentBytes: 120 * gigabyte }, { receivedBytes: 60 * gigabyte }, { broker: 3 }],
       partitions: [{ leaderBefore: 1, leader: 3, isComplete: true }],
@@ -58,18 +61,19 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
   });
 
   test('a running reassignment goes on from where the original is', () => {
-    copy(
+    initCopy(
       profile,
-      topic('big', '2,1', '1', 'follower.replication.throttled.replicas=0:2'),
+      topicOutput('big', '2,1', '1', 'follower.replication.throttled.replicas=0:2'),
       'big-0: replicas: 2,1. adding: 2. removing: 1.',
-      broker(2, 'DYNAMIC', 'follower.replication.throttled.rate=10000000'),
-      sizes(4 * gigabyte, gigabyte),
+      brokerConfigsOutput(2, 'DYNAMIC', 'follower.replication.throttled.rate=10000000'),
+      logDirsOutput(4 * gigabyte, gigabyte),
       'big:0:5000',
     );
-    plan(2);
+    savePlan(2);
     expect(rehearse('reassign plan.json').stderr).toContain('Use --additional');
-    expect(rehearsed('reassign plan.json --additional --throttle 100000000').durationMs).toBe(30_000);
-    expect(rehearsed('restart').waitedMs).toBe(299_000);
+    expect(rehearsalJson('reassign plan.json --additional --throttle 100000000').durationMs).toBe(30_000);
+    // The restarts wait until broker 2 has copied the missing 3 GB. At 10 MB/s that takes about 300 s.
+    expect(rehearsalJson('restart').waitedMs).toBe(299_000);
     sandbox.run('kafka-lab clock advance 290s');
     expect(sandbox.run(`kafka-reassign-partitions ${server} --list`).stdout).toContain('adding: 2');
     sandbox.run('kafka-lab clock advance 10s');
@@ -85,16 +89,16 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
   });
 
   test('a plan that is refused, gets stuck or weakens a partition is reported', () => {
-    const racks = ['a', 'b', 'a'].map((rack, index) => broker(index + 1, 'STATIC', `broker.rack=${rack}`));
-    copy(profile, topic('big', '1,2', '1,2', 'min.insync.replicas=2'), sizes(9, 9, 0), ...racks);
-    plan(1, 9);
+    const racks = ['a', 'b', 'a'].map((rack, index) => brokerConfigsOutput(index + 1, 'STATIC', `broker.rack=${rack}`));
+    initCopy(profile, topicOutput('big', '1,2', '1,2', 'min.insync.replicas=2'), logDirsOutput(9, 9, 0), ...racks);
+    savePlan(1, 9);
     expect(rehearse('reassign plan.json')).toMatchObject({
       exitCode: 1,
       stderr: expect.stringMatching(/^kafka-reassign-partitions refuses plan.json: .*Unknown broker id 9\n$/),
     });
-    plan(1);
+    savePlan(1);
     expect(rehearse('reassign plan.json').stdout).toContain('fewer replicas than min.insync.replicas');
-    plan(1, 3);
+    savePlan(1, 3);
     expect(rehearse('reassign plan.json').stdout).toContain('in fewer racks than before');
     sandbox.run('kafka-lab fault slow-follower 3');
     expect(rehearse('reassign plan.json')).toMatchObject({
@@ -104,16 +108,24 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
   });
 
   test('a safe order restarts lagging brokers first, and a ZooKeeper controller last', () => {
-    copy(profile, topic('a', '1,2', '1'), topic('b', '2,4,3', '2,4', 'min.insync.replicas=2'), sizes(0, 0, 0, 0));
-    expect(rehearsed('restart')).toMatchObject({ hasBetterOrder: true, partitions: [{ broker: 1 }, { broker: 2 }] });
-    expect(rehearsed('lose 2')).toMatchObject({ belowMinIsr: 1 });
+    initCopy(
+      profile,
+      topicOutput('a', '1,2', '1'),
+      topicOutput('b', '2,4,3', '2,4', 'min.insync.replicas=2'),
+      logDirsOutput(0, 0, 0, 0),
+    );
+    expect(rehearsalJson('restart')).toMatchObject({
+      hasBetterOrder: true,
+      partitions: [{ broker: 1 }, { broker: 2 }],
+    });
+    expect(rehearsalJson('lose 2')).toMatchObject({ belowMinIsr: 1 });
     const order = profile === '2.8-zk' ? '3, 2, 4, 1' : '3, 2, 1, 4';
     expect(rehearse('restart --safe-order').stdout).toContain(`A safe order: ${order}\n`);
-    expect(rehearsed('restart 3 2 1')).toMatchObject({ hasBetterOrder: false, partitions: [] });
+    expect(rehearsalJson('restart 3 2 1')).toMatchObject({ hasBetterOrder: false, partitions: [] });
   });
 
   test('no order is safe while a needed broker is dead', () => {
-    copy(profile, topic('a', '1,2,3', '1,2', 'min.insync.replicas=2'));
+    initCopy(profile, topicOutput('a', '1,2,3', '1,2', 'min.insync.replicas=2'));
     expect(rehearse('restart --safe-order').stdout).toMatch(/^No safe order was found.*Start these first: 3\n/s);
   });
 
@@ -123,21 +135,26 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
       'zookeeper.session.timeout.ms=6000',
       'broker.session.timeout.ms=6000',
     ];
-    copy(profile, topic('a', '2,1', '2'), broker(1, 'STATIC', ...lines), broker(2, 'STATIC', ...lines));
-    expect(rehearsed('lose 2').partitions).toMatchObject([{ withoutLeaderMs: 6000, hasUncleanElection: true }]);
+    initCopy(
+      profile,
+      topicOutput('a', '2,1', '2'),
+      brokerConfigsOutput(1, 'STATIC', ...lines),
+      brokerConfigsOutput(2, 'STATIC', ...lines),
+    );
+    expect(rehearsalJson('lose 2').partitions).toMatchObject([{ withoutLeaderMs: 6000, hasUncleanElection: true }]);
   });
 });
 
-test('an inherited min.insync.replicas counts, at most up to the number of replicas', () => {
-  copy('4.3-kraft', topic('a', '1,2', '1,2', 'min.insync.replicas=3'), 'Dynamic configs for topic a are:');
-  expect(rehearsed('lose 2')).toMatchObject({ belowMinIsr: 1, partitions: [{ minIsr: 2 }] });
+test('min.insync.replicas counts although the topic has no dynamic config, up to the number of replicas', () => {
+  initCopy('4.3-kraft', topicOutput('a', '1,2', '1,2', 'min.insync.replicas=3'), 'Dynamic configs for topic a are:');
+  expect(rehearsalJson('lose 2')).toMatchObject({ belowMinIsr: 1, partitions: [{ minIsr: 2 }] });
 });
 
 test('a copy keeps no password and no host name', () => {
-  copy(
+  initCopy(
     '2.8-zk',
-    topic('a', '1,2'),
-    broker(1, 'STATIC', 'advertised.host.name=private-host'),
+    topicOutput('a', '1,2'),
+    brokerConfigsOutput(1, 'STATIC', 'advertised.host.name=private-host'),
     "Configs for brokers '2' are ssl.key.password=private-word,advertised.listeners=SSL://private-host:1",
   );
   expect(readFileSync(sandbox.file).includes('private-')).toBe(false);
@@ -163,6 +180,6 @@ test('kafka-log-dirs prints directories in the order in which Kafka 4.3.1 printe
     logDir: `/tmp/kafka-oracle-5eJFj5/${name}`,
   }));
   const printed = JSON.stringify({ brokers: [{ broker: 3, logDirs }], version: 1 });
-  copy('4.3-kraft', topic('a', '1'), printed);
+  initCopy('4.3-kraft', topicOutput('a', '1'), printed);
   expect(sandbox.run(`kafka-log-dirs ${server} --describe --broker-list 3`).stdout).toContain(printed);
 });

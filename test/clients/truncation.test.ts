@@ -26,7 +26,7 @@ async function run(...lines: readonly string[]): Promise<void> {
 }
 
 /** A consumer that has read "kept", "cut1" and "cut2" before an unclean election removes the last two. */
-async function readerOfLostRecords(profile: ProfileId, reset: string): Promise<ConsumerClient> {
+async function readerOfLostRecords(profile: ProfileId, autoOffsetReset: string): Promise<ConsumerClient> {
   cluster = new Console();
   await run(
     `kafka-lab init --profile ${profile} --brokers 2 --seed 1 --clock manual`,
@@ -35,11 +35,12 @@ async function readerOfLostRecords(profile: ProfileId, reset: string): Promise<C
     'kafka-lab broker stop 2',
     'kafka-lab produce t cut1 cut2 --acks all',
   );
-  session = new ClusterSession(openStore(cluster.file), () => 0);
+  const wallClock = () => 0;
+  session = new ClusterSession(openStore(cluster.file), wallClock);
   const environment = commandEnvironment(session, ['test'], (line) => log.push(line));
   const properties = new Map([
     ['bootstrap.servers', servers],
-    ['auto.offset.reset', reset],
+    ['auto.offset.reset', autoOffsetReset],
   ]);
   const subscription = { kind: 'partition', topic: 't', partition: 0, offset: 'earliest' } as const;
   const consumer = ConsumerClient.create(environment, properties, subscription);
@@ -83,7 +84,7 @@ test.each([
     'Truncated partitions detected with divergent offsets ' +
       "{t-0=OffsetAndMetadata{offset=1, leaderEpoch=0, metadata=''}}",
   ],
-] as const)('%s: without auto.offset.reset the consumer stops and names the offset', async (profile, message) => {
+] as const)('%s: with auto.offset.reset=none the consumer stops and names the offset', async (profile, message) => {
   const consumer = await readerOfLostRecords(profile, 'none');
   const failure = new ConsumerFailure({
     exception: 'org.apache.kafka.clients.consumer.LogTruncationException',

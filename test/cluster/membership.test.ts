@@ -54,6 +54,7 @@ test.each(['2.8-zk', '4.3-kraft'] as const)(
 );
 
 test.each(['3.9-zk', '3.9-kraft'] as const)('%s: new brokers do not get the ids of controllers', (profile) => {
+  // The ids 101 to 199 are reserved for controllers. So 150 brokers get the ids 1 to 100 and 200 to 249.
   lab = new TestCluster(profile, 150);
   expect(lab.session.read((view) => view.nodes().filter(isBroker).at(-1))).toMatchObject({ id: 249, port: 9340 });
   expect(add()).toBe(250);

@@ -16,7 +16,12 @@ import { openStore } from '../../src/store/sqliteStore';
 
 const addresses = [9092, 9093, 9094, 9095, 9096].map((port) => `localhost:${port}`).join();
 
-/** A cluster with a manual clock. */
+/** The real time never moves in these tests. */
+const wallClock = () => 0;
+/** Discards a log line or a warning. */
+const ignoreLine = () => undefined;
+
+/** A cluster with a manual clock, in a temporary folder. In KRaft mode it also has three controllers. */
 export class TestCluster {
   private readonly folder = mkdtempSync(join(tmpdir(), 'reassignment-'));
   private readonly path = join(this.folder, 'cluster.db');
@@ -43,19 +48,20 @@ export class TestCluster {
         dynamicQuorum,
         seed,
         clock: 'manual',
-        startMs: 1_767_225_600_000,
+        startMs: 1_767_225_600_000, // 2026-01-01T00:00:00Z
         brokerConfigs,
         words: ['test'],
       },
-      () => 0,
+      wallClock,
     );
-    this.session = new ClusterSession(openStore(path), () => 0);
-    const environment = commandEnvironment(this.session, ['test'], () => undefined);
+    this.session = new ClusterSession(openStore(path), wallClock);
+    const environment = commandEnvironment(this.session, ['test'], ignoreLine);
     const client = AdminClient.create(environment, { bootstrapServers: addresses, properties: new Map() });
     if ('thrown' in client) throw new Error(client.thrown.exception);
     this.admin = client;
   }
 
+  /** Creates a topic. Each assignment lists the replicas of one partition. */
   create(topic: string, ...assignments: readonly (readonly number[])[]): void {
     this.createWith(topic, {}, assignments);
   }
@@ -77,7 +83,7 @@ export class TestCluster {
 
   /** Runs an action as a separate command, which can be undone. */
   command<T>(words: readonly string[], action: (session: ClusterSession) => T): T {
-    const session = new ClusterSession(openStore(this.path), () => 0, undefined, words);
+    const session = new ClusterSession(openStore(this.path), wallClock, ignoreLine, words);
     try {
       return action(session);
     } finally {
@@ -90,7 +96,7 @@ export class TestCluster {
     return this.admin.call('test', apiKey, request);
   }
 
-  /** Reassigns partition 0. Returns the error as "NAME: message", or ''. */
+  /** Reassigns partition 0, or cancels that if `replicas` is null. Returns the error as "NAME: message", or ''. */
   reassign(topic: string, replicas: readonly number[] | null, allowsReplicationFactorChange = true): string {
     const { responses } = this.ask('AlterPartitionReassignments', {
       allowReplicationFactorChange: allowsReplicationFactorChange,
@@ -100,6 +106,7 @@ export class TestCluster {
     return errorCode === 'NONE' ? '' : `${errorCode}: ${errorMessage ?? ''}`;
   }
 
+  /** Applies an action such as `killNode` to a node. If the action is refused, nothing reports that. */
   node(id: number, action: (turn: Turn, node: ClusterNode) => Refusal | undefined): void {
     this.session.change({ kind: 'command', words: ['test'] }, (turn) => action(turn, turn.node(id)!));
   }
@@ -108,7 +115,7 @@ export class TestCluster {
     return this.session.read((view) => view.partition(view.topic(topic)!, 0)!);
   }
 
-  /** The state of partition 0, as "2,3,1 +3 -1 isr 1,2 leader 1". */
+  /** The state of partition 0, as "2,3,1 +3 -1 isr 1,2 leader 1". + marks adding replicas, and - removing replicas. */
   state(topic: string): string {
     const { replicas, addingReplicas: adding, removingReplicas: removing, isr, leader } = this.partition(topic);
     return [

@@ -8,9 +8,11 @@ import { endsInBackslash, splitShellWords } from '../../src/text/typedWords';
 import { tools } from '../../src/tools/registry';
 
 const folder = mkdtempSync(join(tmpdir(), 'completion-'));
-const none = new Uint8Array();
+const noInput = new Uint8Array();
+/** This answer tells the shell to complete file names. */
+const fileNames = '*';
 const run = async (name: string, ...argv: string[]) => {
-  const { texts } = await answerCall({ folder, home: '', name, argv, input: none });
+  const { texts } = await answerCall({ folder, home: '', name, argv, input: noInput });
   return texts.map(({ text }) => text).join('');
 };
 
@@ -55,8 +57,8 @@ describe('Tab offers', () => {
     ],
     ['kafka-configs --entity-type topics --add-config a=1,preallocate=t', ['a=1,preallocate=true']],
     ['kafka-reassign-partitions --generate --broker-list 1,', ['1,2', '1,3']],
-    ['kafka-reassign-partitions --reassignment-json-file ', ['*']],
-    ['kafka-lab broker add --properties ', ['*']],
+    ['kafka-reassign-partitions --reassignment-json-file ', [fileNames]],
+    ['kafka-lab broker add --properties ', [fileNames]],
     ['kafka-metadata-quorum --bootstrap-server localhost:9092 desc', ['describe']],
     ['kafka-lab broker st', ['stop', 'start']],
     ['kafka-lab broker stop ', ['1', '3']],
@@ -127,6 +129,7 @@ test('bash, zsh and fish can parse the completion scripts', async () => {
 });
 
 test('a line is split into words as a shell does', () => {
+  // `isOpen` means that the user is still typing the last word.
   expect(splitShellWords(`a 'b c' "d \\" $"x e\\ f`)).toMatchObject({
     words: ['a', 'b c', 'd " $x', 'e f'],
     isOpen: true,
@@ -134,11 +137,11 @@ test('a line is split into words as a shell does', () => {
   expect(splitShellWords('a b ')).toEqual({ words: ['a', 'b'], isOpen: false, needsShell: false });
   for (const line of ['a | b', 'a > b', 'a $B', 'a; b', 'a *'])
     expect(splitShellWords(line).needsShell, line).toBe(true);
-  for (const [line, isOpen] of [
+  for (const [line, continues] of [
     ['a \\', true],
     ['a \\\\', false],
     ['a', false],
   ] as const)
-    expect(endsInBackslash(line), line).toBe(isOpen);
+    expect(endsInBackslash(line), line).toBe(continues);
   expect(splitShellWords('a \\\n b').words).toEqual(['a', 'b']);
 });

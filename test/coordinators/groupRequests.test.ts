@@ -4,6 +4,14 @@ import { errorOf, GroupCluster, protocolsOf } from './groupCluster';
 
 const releases: readonly ProfileId[] = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'];
 
+/** Higher than every real version of a request. */
+const newestVersion = 99;
+
+// `GroupCluster` has the topic t, and sends requests to the coordinator of the group g. A method's arguments are:
+// - join: member id ('' for a new member), changed fields of the request, API version
+// - commit: offset of t-0, member id (none for a client outside the group), generation, API version
+// - ask and send: request type, request, API version; for send also the broker
+// A number after a member id is a generation.
 describe.each(releases)('%s', (profile) => {
   let group: GroupCluster;
   beforeEach(() => {
@@ -12,22 +20,22 @@ describe.each(releases)('%s', (profile) => {
   afterEach(() => group.remove());
 
   test('JoinGroup checks the group, the session timeout, the member id and the protocols', () => {
-    const error = (memberId: string, changes = {}, apiVersion = 99) =>
+    const joinError = (memberId: string, changes = {}, apiVersion = newestVersion) =>
       group.join(memberId, changes, apiVersion).errorCode;
-    expect(error('', { groupId: '' })).toBe('INVALID_GROUP_ID');
-    expect(error('', { sessionTimeoutMs: 5_999 })).toBe('INVALID_SESSION_TIMEOUT');
-    expect(error('', { sessionTimeoutMs: 1_800_001 })).toBe('INVALID_SESSION_TIMEOUT');
-    expect(error('nobody')).toBe('UNKNOWN_MEMBER_ID');
-    expect(error('', { protocols: [] })).toBe('INCONSISTENT_GROUP_PROTOCOL');
-    expect(error('', { protocolType: '' })).toBe('INCONSISTENT_GROUP_PROTOCOL');
-    expect(error('')).toBe('MEMBER_ID_REQUIRED');
+    expect(joinError('', { groupId: '' })).toBe('INVALID_GROUP_ID');
+    expect(joinError('', { sessionTimeoutMs: 5_999 })).toBe('INVALID_SESSION_TIMEOUT');
+    expect(joinError('', { sessionTimeoutMs: 1_800_001 })).toBe('INVALID_SESSION_TIMEOUT');
+    expect(joinError('nobody')).toBe('UNKNOWN_MEMBER_ID');
+    expect(joinError('', { protocols: [] })).toBe('INCONSISTENT_GROUP_PROTOCOL');
+    expect(joinError('', { protocolType: '' })).toBe('INCONSISTENT_GROUP_PROTOCOL');
+    expect(joinError('')).toBe('MEMBER_ID_REQUIRED');
     group.settle();
-    expect(error('', { protocolType: 'connect' })).toBe('INCONSISTENT_GROUP_PROTOCOL');
-    expect(error('', { protocols: protocolsOf(['sticky']) })).toBe('INCONSISTENT_GROUP_PROTOCOL');
-    expect(error('nobody')).toBe('UNKNOWN_MEMBER_ID');
+    expect(joinError('', { protocolType: 'connect' })).toBe('INCONSISTENT_GROUP_PROTOCOL');
+    expect(joinError('', { protocols: protocolsOf(['sticky']) })).toBe('INCONSISTENT_GROUP_PROTOCOL');
+    expect(joinError('nobody')).toBe('UNKNOWN_MEMBER_ID');
   });
 
-  test('old clients join without a member id', () => {
+  test('with JoinGroup version 3, a new member joins at once, without MEMBER_ID_REQUIRED', () => {
     const joined = group.join('', {}, 3);
     expect(joined).toMatchObject({ errorCode: 'NONE', generationId: 1, leader: joined.memberId });
   });
@@ -52,12 +60,12 @@ describe.each(releases)('%s', (profile) => {
       'ILLEGAL_GENERATION',
       'NONE',
     ]);
-    const nameless = { groupId: 'g', generationId: 1, memberId: member, assignments: [] };
-    expect(group.ask('SyncGroup', nameless, 5).errorCode).toBe('INCONSISTENT_GROUP_PROTOCOL');
-    expect(group.ask('SyncGroup', nameless, 4).errorCode).toBe('NONE');
+    const withoutProtocol = { groupId: 'g', generationId: 1, memberId: member, assignments: [] };
+    expect(group.ask('SyncGroup', withoutProtocol, 5).errorCode).toBe('INCONSISTENT_GROUP_PROTOCOL');
+    expect(group.ask('SyncGroup', withoutProtocol, 4).errorCode).toBe('NONE');
   });
 
-  test('only members can commit offsets while a group has members, but not during a rebalance', () => {
+  test('a group with members accepts commits only from them, and not during a rebalance', () => {
     expect(errorOf(group.commit(1))).toBe('NONE');
     expect(errorOf(group.commit(1, 'nobody', 3))).toBe('UNKNOWN_MEMBER_ID');
     const [member = ''] = group.settle();
@@ -72,20 +80,20 @@ describe.each(releases)('%s', (profile) => {
   });
 
   test('a commit for an unknown group is checked', () => {
-    const known = profile === '4.3-kraft' ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION';
+    const errorSinceVersion9 = profile === '4.3-kraft' ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION';
     expect(errorOf(group.commit(1, 'nobody', 3, 8))).toBe('ILLEGAL_GENERATION');
-    expect(errorOf(group.commit(1, 'nobody', 3, 9))).toBe(known);
+    expect(errorOf(group.commit(1, 'nobody', 3, 9))).toBe(errorSinceVersion9);
   });
 
   test('an offset with too long metadata or for an unknown partition is not stored', () => {
-    const at = (partitionIndex: number, length: number) => ({
+    const offsetWithMetadata = (partitionIndex: number, length: number) => ({
       partitionIndex,
       committedOffset: 1,
       committedMetadata: 'x'.repeat(length),
     });
     const topics = [
-      { name: 't', partitions: [at(0, 4097), at(1, 0)] },
-      { name: 'gone', partitions: [at(0, 0)] },
+      { name: 't', partitions: [offsetWithMetadata(0, 4097), offsetWithMetadata(1, 0)] },
+      { name: 'gone', partitions: [offsetWithMetadata(0, 0)] },
     ];
     const answer = group.ask('OffsetCommit', { groupId: 'g', topics });
     expect(answer.topics.flatMap((topic) => topic.partitions.map(({ errorCode }) => errorCode))).toEqual([

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { coordinatorPartition, murmur2, partitionOfKey } from '../../src/jvm/murmur2';
-// Answers of Kafka, the same in 2.8.2, 3.9.2 and 4.3.1: [text, murmur2 of its bytes, partition of 3, coordinator
-// partition of 50].
+// Answers of Kafka, the same in 2.8.2, 3.9.2 and 4.3.1. A row has: a text, the murmur2 hash of its bytes, its partition
+// as a key in a topic with 3 partitions, and its partition as a group id in __consumer_offsets with 50 partitions.
 import facts from './facts/murmur2.json';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -18,8 +18,8 @@ test("hashes, partitions of keys and partitions of coordinators match Kafka's", 
 });
 
 test('the keys of the recording "offsets" get the recorded partitions', () => {
-  const ends = [0, 0, 0];
-  for (const key of ['k1', 'k2', 'k3', 'k1', 'k4']) ends[partitionOfKey(bytes(key), 3)]!++;
-  expect(ends).toEqual([1, 2, 2]);
+  const recordsPerPartition = [0, 0, 0];
+  for (const key of ['k1', 'k2', 'k3', 'k1', 'k4']) recordsPerPartition[partitionOfKey(bytes(key), 3)]!++;
+  expect(recordsPerPartition).toEqual([1, 2, 2]);
   expect(partitionOfKey(bytes('k1'), 3)).toBe(2);
 });

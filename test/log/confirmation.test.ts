@@ -23,40 +23,42 @@ function writeThatWaits(profile: ProfileId): WritePosition {
     const times = { baseTimestampMs, maxTimestampMs };
     const producer = { producerId: -1, producerEpoch: -1, baseSequence: -1, isTransactional: false };
     const batch = { recordCount, ...times, ...producer, control: 'none', records: builder.records() } as const;
-    const written = appendBatch(turn, turn.partition(turn.topic('t')!, 0)!, -1, batch);
+    const acksAll = -1;
+    const written = appendBatch(turn, turn.partition(turn.topic('t')!, 0)!, acksAll, batch);
     if ('errorCode' in written) throw new Error(written.errorCode);
     expect(written.status).toBe('waiting');
     return written.position;
   });
 }
 
-const outcome = (place: WritePosition) => lab.session.read((view) => writeStatus(view, place));
+const statusOf = (position: WritePosition) => lab.session.read((view) => writeStatus(view, position));
 
 describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('a write with acks=all in %s', (profile) => {
   test('is acknowledged if the follower that lacks it is dead, even in a new leader epoch', () => {
-    const place = writeThatWaits(profile);
-    expect(outcome(place)).toBe('waiting');
+    const position = writeThatWaits(profile);
+    expect(statusOf(position)).toBe('waiting');
     lab.node(3, killNode);
     lab.session.advance(20_000);
     expect(lab.partition('t').isr).toEqual([1, 2]);
-    expect(outcome(place)).toBe('confirmed');
+    expect(statusOf(position)).toBe('confirmed');
   });
 
   test('fails if its leader loses the leadership', () => {
-    const place = writeThatWaits(profile);
+    const position = writeThatWaits(profile);
     lab.node(1, stopNode);
     expect(lab.partition('t').leader).not.toBe(1);
-    expect(outcome(place)).toMatchObject({ errorCode: 'NOT_LEADER_OR_FOLLOWER' });
+    expect(statusOf(position)).toMatchObject({ errorCode: 'NOT_LEADER_OR_FOLLOWER' });
   });
 });
 
 test('a write that the leader lost is not acknowledged when that broker leads again', () => {
-  const place = writeThatWaits('3.9-kraft');
+  const position = writeThatWaits('3.9-kraft');
   // Broker 3 lacks the record and leads while the others are down.
   lab.node(2, stopNode);
   lab.node(1, killNode);
   lab.session.advance(20_000);
   expect(lab.partition('t').leader).toBe(3);
+  // `sinceMs: null` ends the fault.
   lab.session.change(cause, (turn) =>
     turn.emit({ type: 'FaultRecord', kind: 'slow-follower', target: '3', sinceMs: null }),
   );
@@ -64,5 +66,5 @@ test('a write that the leader lost is not acknowledged when that broker leads ag
   lab.session.advance(20_000);
   lab.node(3, stopNode);
   expect(lab.partition('t').leader).toBe(1);
-  expect(outcome(place)).toMatchObject({ errorCode: 'NOT_LEADER_OR_FOLLOWER' });
+  expect(statusOf(position)).toMatchObject({ errorCode: 'NOT_LEADER_OR_FOLLOWER' });
 });

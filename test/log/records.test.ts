@@ -87,10 +87,10 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('record
           lab?.remove();
           lab = new TestCluster(profile, 3, seed);
           lab.create('t', [1, 2, 3]);
-          const world = new World();
+          const scenario = new Scenario();
           for (const each of steps) {
-            world.take(each);
-            lab.session.read((view) => world.check(view));
+            scenario.take(each);
+            lab.session.read((view) => scenario.check(view));
           }
           expect(lab.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
         },
@@ -100,7 +100,8 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('record
   });
 });
 
-class World {
+/** Runs random steps on the partition t-0, and remembers what the checks need to know about earlier steps. */
+class Scenario {
   private written = 0;
   private readonly aborted = new Set<string>();
   private watermark = { leader: noLeader, leaderEpoch: -1, highWatermark: 0 };
@@ -127,6 +128,7 @@ class World {
         );
         return;
       case 'clear':
+        // `sinceMs: null` ends a fault.
         session.change(cause, (turn) => {
           for (const { kind, target } of turn.faults()) turn.emit({ type: 'FaultRecord', kind, target, sinceMs: null });
         });
@@ -136,6 +138,7 @@ class World {
           turn.emit({ type: 'FaultRecord', kind: 'lose-ack', target: 't-0', sinceMs: turn.nowMs }),
         );
         return;
+      // In stepwise replication, followers do not fetch automatically at the end of a turn. 'settled' turns it off.
       case 'stepwise':
       case 'settled':
         session.change(cause, (turn) =>
@@ -174,7 +177,8 @@ class World {
       ['max.block.ms', '2000'],
     ]);
     const transactions = new TransactionalProducer(producer, 'pay');
-    if (transactions.init()) return;
+    const initError = transactions.init();
+    if (initError) return;
     const value = `t${this.written++}`;
     producer.send({ topic: 't', key: null, value: Buffer.from(value) }, () => undefined);
     producer.flush();
@@ -209,8 +213,10 @@ class World {
         record.type === 'LogDirsLostRecord' || (record.type === 'PartitionChangeRecord' && record.unclean),
     );
     if (partition.leader !== noLeader) {
-      const stays = this.watermark.leader === partition.leader && this.watermark.leaderEpoch === partition.leaderEpoch;
-      if (stays && !mayHaveLost) expect(leader.highWatermark).toBeGreaterThanOrEqual(this.watermark.highWatermark);
+      const isSameLeaderAndEpoch =
+        this.watermark.leader === partition.leader && this.watermark.leaderEpoch === partition.leaderEpoch;
+      if (isSameLeaderAndEpoch && !mayHaveLost)
+        expect(leader.highWatermark).toBeGreaterThanOrEqual(this.watermark.highWatermark);
       this.watermark = {
         leader: partition.leader,
         leaderEpoch: partition.leaderEpoch,
@@ -227,15 +233,15 @@ class World {
   }
 
   /**
-   * Checks that every record that was acknowledged with acks=all is on the leader, or without a leader on all replicas
-   * that may lead.
+   * Checks that the leader has every record that was acknowledged with acks=all. If there is no leader, all replicas
+   * that can be elected (ISR and ELR) must have these records.
    */
   private checkNothingLost(view: StateView, partition: Partition): void {
     const logs = view.replicaLogs(partition);
-    const judges = partition.leader === noLeader ? [...partition.isr, ...partition.elr] : [partition.leader];
+    const requiredReplicas = partition.leader === noLeader ? [...partition.isr, ...partition.elr] : [partition.leader];
     for (const batch of ledgerBatches(view, view.topic(partition.topic)!)) {
       if (batch.partition !== partition.partition || batch.acks !== -1 || !batch.isAcknowledged) continue;
-      for (const id of judges)
+      for (const id of requiredReplicas)
         expect(
           containsRecord(logs.get(id) ?? emptyLog(id), batch.leaderEpoch, batch.lastOffset),
           `offset ${batch.lastOffset} on broker ${id}`,

@@ -34,9 +34,9 @@ afterAll(() => rmSync(project, { recursive: true, force: true }));
 it('a new record type without a reader does not compile', () => {
   const records = join(project, 'src/model/records.ts');
   const text = readFileSync(records, 'utf8');
-  const more = text.replace('export type ClusterRecord =\n', "$&  | { readonly type: 'DummyRecord' }\n");
-  expect(more).not.toBe(text);
-  writeFileSync(records, more);
+  const withDummyRecord = text.replace('export type ClusterRecord =\n', "$&  | { readonly type: 'DummyRecord' }\n");
+  expect(withDummyRecord).not.toBe(text);
+  writeFileSync(records, withDummyRecord);
   const { stdout } = spawnSync(resolve('node_modules/.bin/tsc'), ['--noEmit', '--pretty', 'false'], {
     cwd: project,
     encoding: 'utf8',

@@ -3,7 +3,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Writes values to partition 0 of a topic in a transaction, waits for the acknowledgements, and dies. */
+/**
+ * Writes values to partition 0 of a topic in a transaction, and waits for the acknowledgements. Then it halts the JVM,
+ * so that the transaction stays open.
+ */
 public class OpenTransaction {
   /** @param words bootstrap server, topic, transactional id, transaction timeout (ms), values */
   public static void main(String[] words) throws Exception {

@@ -14,6 +14,10 @@ const usage = `npm run answers -- PROFILE
 Starts a real cluster, sends it the requests of test/wire/questions.ts, and writes its answers into
 test/wire/answers/PROFILE.txt. PROFILE is one of ${Object.keys(profiles).join(', ')}.`;
 
+/** The time that the brokers get to learn of a change, ms. */
+const propagationMs = 400;
+const portOfBroker = (nodeId: number) => 9091 + nodeId;
+
 const profile = process.argv[2] as ProfileId;
 if (!(profile in profiles)) {
   console.error(usage);
@@ -24,7 +28,12 @@ const shape = { mode, brokers: 3, racks: [], properties: [] } as const;
 const cluster = new RealCluster(releaseOf(profile), shape, mkdtempSync(join(tmpdir(), 'answers-')));
 try {
   await cluster.start();
-  const exchanges = await converse(profile, questions, (nodeId) => RawClient.connect(9091 + nodeId), 400);
+  const exchanges = await converse(
+    profile,
+    questions,
+    (nodeId) => RawClient.connect(portOfBroker(nodeId)),
+    propagationMs,
+  );
   const text = exchanges.map(({ question, answer }) => `${question}\n  ${answer}\n`).join('');
   writeFileSync(join(import.meta.dirname, '..', 'wire', 'answers', `${profile}.txt`), text);
   console.log(`${profile}: ${exchanges.length} answers`);

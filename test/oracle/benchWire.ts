@@ -22,7 +22,7 @@ const release = fetchRelease('4.3.1');
 const records = process.argv[2] ?? '1000000';
 const servers = 'localhost:9092,localhost:9093,localhost:9094';
 
-/** The results: records per second, and the highest memory use of the cluster's processes in bytes. */
+/** Three rates in records per second, and the sum of the peak memory of the cluster's processes in bytes. */
 interface Measured {
   readonly acks1: number;
   readonly acksAll: number;
@@ -49,22 +49,22 @@ async function measure(processes: () => readonly number[]): Promise<Measured> {
   };
   const acks1 = await write('acks-1', '1');
   const acksAll = await write('acks-all', 'all');
-  const asked = ['--bootstrap-server', servers, '--topic', 'acks-all', '--num-records', records];
-  const [head, row] = (await tool('kafka-consumer-perf-test', ...asked, '--timeout', '60000'))
+  const consumerOptions = ['--bootstrap-server', servers, '--topic', 'acks-all', '--num-records', records];
+  const [head, row] = (await tool('kafka-consumer-perf-test', ...consumerOptions, '--timeout', '60000'))
     .split('\n')
     .filter((line) => line.includes(', '))
     .map((line) => line.split(', '));
   const reading = Number(row![head!.indexOf('fetch.nMsg.sec')]);
-  return { acks1, acksAll, reading, memory: processes().reduce((sum, id) => sum + mostMemory(id), 0) };
+  return { acks1, acksAll, reading, memory: processes().reduce((sum, id) => sum + memoryOf(id), 0) };
 }
 
-/** The highest memory use of a process, bytes. */
-function mostMemory(id: number, what: 'VmHWM' | 'VmRSS' = 'VmHWM'): number {
+/** The resident memory of a process, bytes: its peak (VmHWM) or its current size (VmRSS). */
+function memoryOf(id: number, what: 'VmHWM' | 'VmRSS' = 'VmHWM'): number {
   return Number(new RegExp(`${what}:\\s+(\\d+)`).exec(readFileSync(`/proc/${id}/status`, 'utf8'))![1]) * 1024;
 }
 
 /** Java processes whose command line contains a word. */
-function javaOf(word: string): readonly number[] {
+function javaProcessIds(word: string): readonly number[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
@@ -79,14 +79,14 @@ async function measureReal(): Promise<Measured> {
   const cluster = new RealCluster(release, { mode: 'kraft', brokers: 3, racks: [], properties: [] }, folder);
   try {
     await cluster.start();
-    return await measure(() => javaOf(folder));
+    return await measure(() => javaProcessIds(folder));
   } finally {
     await cluster.close();
   }
 }
 
-/** The time from the end of a produce request to the end of the fetch that waited for it, ms. */
-async function wakingTime(): Promise<number> {
+/** The median time from the response to a produce request until the response to a waiting fetch, ms. */
+async function medianWakeUpMs(): Promise<number> {
   const [reader, writer] = [await RawClient.connect(9092), await RawClient.connect(9092)];
   const assignments = [{ partitionIndex: 0, brokerIds: [1] }];
   const topic = { name: 't', numPartitions: -1, replicationFactor: -1, assignments, configs: [] };
@@ -120,15 +120,15 @@ try {
   compare('writing with acks=all', 'acksAll', 'records/s', 'at least 0.5');
   compare('reading', 'reading', 'records/s', 'at least 1');
   compare('memory', 'memory', 'MB', 'under 0.25');
-  console.log(`a waiting fetch is answered ${(await wakingTime()).toFixed(1)} ms after the write (under 5)`);
+  console.log(`a waiting fetch is answered ${(await medianWakeUpMs()).toFixed(1)} ms after the write (under 5)`);
 } finally {
   await cluster.close();
 }
 
-const wide = new ServedCluster();
+const largeCluster = new ServedCluster();
 try {
-  wide.lab('init', '--profile', '4.3-kraft');
-  await wide.serve('--log', 'requests');
+  largeCluster.lab('init', '--profile', '4.3-kraft');
+  await largeCluster.serve('--log', 'requests');
   const idle: Socket[] = [];
   for (let count = 0; count < 1000; count++)
     idle.push(
@@ -137,41 +137,42 @@ try {
       }),
     );
   await wait(1000);
-  console.log(`1,000 idle connections: ${(mostMemory(wide.pid, 'VmRSS') / 2 ** 20).toFixed(0)} MB (under 150)`);
+  console.log(`1,000 idle connections: ${(memoryOf(largeCluster.pid, 'VmRSS') / 2 ** 20).toFixed(0)} MB (under 150)`);
   for (const socket of idle) socket.destroy();
   for (const topic of ['a', 'b'])
     await tool('kafka-topics', '--bootstrap-server', servers, '--create', '--topic', topic, '--partitions', '5000');
   const describe = ['--bootstrap-server', servers, '--describe'];
-  const env = { ...process.env, ...wide.environment };
+  const env = { ...process.env, ...largeCluster.environment };
   /**
-   * The median of the last three of seven runs, ms: the whole command, and the time from its first connection to its
-   * last answer.
+   * Runs a command seven times. Of the last three runs, returns the one with the median duration. `all` is that
+   * duration, ms. `answered` is the time from the first connection to the last answer in the server's log, ms.
    */
-  const settled = async (command: string) => {
+  const measureAfterWarmUp = async (command: string) => {
     const rounds: { readonly all: number; readonly answered: number }[] = [];
     for (let round = 0; round < 7; round++) {
-      wide.news();
+      largeCluster.news();
       const begun = performance.now();
       await run(command, describe, { env, maxBuffer: 1 << 28 });
       const all = performance.now() - begun;
       await wait(100);
-      const told = wide.news().match(/^[\d:.]+(?= \S+ (?:connects|\S+ \w+ v\d))/gm) ?? ['0', '0'];
-      const [first, last] = [told[0]!, told.at(-1)!].map((time) => Date.parse(`1970-01-01T${time}Z`));
+      const logTimes = largeCluster.news().match(/^[\d:.]+(?= \S+ (?:connects|\S+ \w+ v\d))/gm) ?? ['0', '0'];
+      const [first, last] = [logTimes[0]!, logTimes.at(-1)!].map((time) => Date.parse(`1970-01-01T${time}Z`));
       rounds.push({ all, answered: last! - first! });
     }
     return rounds.slice(-3).sort((x, y) => x.all - y.all)[1]!;
   };
-  // Use a JVM that keeps running, like a real program. The time to start a JVM and to print says nothing about
-  // kafka-lab.
-  const host = new ToolHost(release, join(wide.folder, 'tools'), wide.folder);
-  const theirs = await settled(join(host.binFor('kafka-topics.sh'), 'kafka-topics.sh'));
+  // Kafka's tool runs in a JVM that stays alive, like a real application. The ratio also leaves out the tool's
+  // printing. The time to start a JVM and to print says nothing about kafka-lab.
+  const host = new ToolHost(release, join(largeCluster.folder, 'tools'), largeCluster.folder);
+  const theirs = await measureAfterWarmUp(join(host.binFor('kafka-topics.sh'), 'kafka-topics.sh'));
   host.close();
-  const ours = await settled(join(wide.links, 'kafka-topics'));
+  // `links` is the folder with kafka-lab's versions of the tools.
+  const ours = await measureAfterWarmUp(join(largeCluster.links, 'kafka-topics'));
   console.log(
     `describing 10,000 partitions: a real client has its last answer after ${theirs.answered} ms and has printed ` +
       `after ${theirs.all.toFixed(0)}, our command takes ${ours.all.toFixed(0)}, ratio ` +
       `${(theirs.answered / ours.all).toFixed(2)} (under 2)`,
   );
 } finally {
-  await wide.close();
+  await largeCluster.close();
 }

@@ -19,25 +19,27 @@ const { values, positionals } = parseArgs({
   options: { check: { type: 'boolean' }, help: { type: 'boolean' } },
 });
 const wanted = positionals.includes('all') ? facts : facts.filter(({ name }) => positionals.includes(name));
+// If there are fewer facts than names (without "all"), a name is unknown.
 if (values.help || wanted.length === 0 || wanted.length < positionals.length - (positionals.includes('all') ? 1 : 0)) {
   console.error(usage);
   process.exit(values.help ? 0 : 2);
 }
-let different = 0;
+let changedFiles = 0;
 for (const { name, file, ask } of wanted) {
   const path = join(project, file);
-  const standing = readFileSync(path, 'utf8');
-  const now = ask(standing);
-  if (now === standing) {
+  const oldText = readFileSync(path, 'utf8');
+  // `ask` sends the file's questions to real Kafka again, and returns the file's text with the new answers.
+  const newText = ask(oldText);
+  if (newText === oldText) {
     console.log(`${name}: as it stands in ${file}`);
     continue;
   }
-  const lines = new Set(standing.split('\n'));
-  const others = now.split('\n').filter((line) => !lines.has(line));
-  console.log(`${name}: ${others.length} lines are others than in ${file}`);
+  const oldLines = new Set(oldText.split('\n'));
+  const changedLines = newText.split('\n').filter((line) => !oldLines.has(line));
+  console.log(`${name}: ${changedLines.length} lines are others than in ${file}`);
   if (values.check) {
-    different++;
-    for (const line of others.slice(0, 20)) console.log(`  ${line.slice(0, 400)}`);
-  } else writeFileSync(path, now);
+    changedFiles++;
+    for (const line of changedLines.slice(0, 20)) console.log(`  ${line.slice(0, 400)}`);
+  } else writeFileSync(path, newText);
 }
-process.exit(different > 0 ? 1 : 0);
+process.exit(changedFiles > 0 ? 1 : 0);

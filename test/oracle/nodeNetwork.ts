@@ -2,7 +2,10 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { once } from 'node:events';
 import { join } from 'node:path';
 
-/** The id of a node, "zookeeper", "clients" or "forwarder". Each host has its own network namespace. */
+/**
+ * The id of a node, "zookeeper", "clients" or "forwarder". The forwarder is a TCP proxy that delays connections.
+ * "clients" uses the network namespace of this process. Every other host gets a new one.
+ */
 type Host = string;
 
 /** The connections that one host opens to another one. */
@@ -14,39 +17,43 @@ interface Route {
   readonly port: number;
 }
 
-const insideMark = 'ORACLE_OWN_NETWORK';
+/** This environment variable is set when the program already runs in its own network namespace. */
+const ownNetworkVariable = 'ORACLE_OWN_NETWORK';
 const otherHosts: readonly Host[] = ['zookeeper', 'forwarder', 'clients'];
+/** A node's address ends with its id. The addresses of the other hosts end with 251 to 253. */
 const addressOf = (host: Host): string => `10.99.0.${Number(host) || 251 + otherHosts.indexOf(host)}`;
 const between = (from: Host, to: Host): string => `ip saddr ${addressOf(from)} ip daddr ${addressOf(to)}`;
 
 /** Runs this program again in a new network namespace, so that no rule and no packet reaches the computer's network. */
 export function enterOwnNetwork(program: string): void {
-  if (process.env[insideMark]) return;
+  if (process.env[ownNetworkVariable]) return;
   const command = [process.execPath, join(import.meta.dirname, 'run.mjs'), program, ...process.argv.slice(2)];
   const line = ['-rnm', 'sh', '-c', 'ip link set lo up && exec "$@"', '-', ...command];
   process.exit(
-    spawnSync('unshare', line, { stdio: 'inherit', env: { ...process.env, [insideMark]: '1' } }).status ?? 1,
+    spawnSync('unshare', line, { stdio: 'inherit', env: { ...process.env, [ownNetworkVariable]: '1' } }).status ?? 1,
   );
 }
 
 /**
  * A network namespace for each node, joined by a bridge in this process's namespace, where the clients run. Every host
- * still finds every node at localhost, because nftables translates the addresses. So recordings have the usual ones.
+ * still finds every node at localhost, because nftables translates the addresses. So recordings show the same addresses
+ * as without namespaces.
  */
 export class NodeNetwork {
-  /** The processes that keep the namespaces. They end with their standard input. */
+  /** For each namespace, a process that keeps it alive. The process ends when its standard input is closed. */
   private readonly keepers = new Map<Host, ChildProcess>();
   private forwarder: ChildProcess | undefined;
   private routes: readonly Route[] = [];
+  /** `ends` are the hosts that the fault's command named. A fault without `delayMs` is a cut link. */
   private faults: { readonly ends: readonly Host[]; readonly routes: readonly Route[]; readonly delayMs?: number }[] =
     [];
 
   /** @param slowNodes the nodes that get a delay later; their connections use the forwarder from the start */
   constructor(private readonly slowNodes: readonly Host[]) {}
 
-  /** @param ports the ports of each server. Faults affect only the first one, so JMX always answers. */
+  /** @param ports the ports of each server. Faults affect only a server's first port, so JMX always answers. */
   async open(ports: ReadonlyMap<Host, readonly number[]>): Promise<void> {
-    if (!process.env[insideMark]) throw new Error('call enterOwnNetwork first');
+    if (!process.env[ownNetworkVariable]) throw new Error('call enterOwnNetwork first');
     const servers = [...ports.keys()];
     const portOf = (host: Host): number => ports.get(host)![0]!;
     this.routes = [...servers, 'clients']
@@ -88,6 +95,7 @@ export class NodeNetwork {
   change(verb: string, words: readonly string[]): void {
     const ends = words.filter((word) => !/^--|ms$/.test(word));
     const [node, peer] = ends;
+    // The ids of controllers start at 101.
     const isPeer = (host: Host) =>
       peer === undefined || host === peer || (peer === 'controllers' && Number(host) > 100);
     const routes = this.routes.filter(

@@ -5,10 +5,10 @@ import { corrupted } from './corrupted';
 import { type Answer, Sandbox } from './sandbox';
 
 const profiles = ['4.3-kraft', '2.8-zk'];
-const filesEach = isLong ? 150 : 8;
+const filesPerProfile = isLong ? 150 : 8;
 
 const brokers = '--bootstrap-server localhost:9092';
-const makings = [
+const setupCommands = [
   `kafka-topics ${brokers} --create --topic orders --partitions 3 --replication-factor 3`,
   `kafka-topics ${brokers} --create --topic pay --partitions 2 --replication-factor 2 --config min.insync.replicas=2`,
   'kafka-lab produce orders a b c d',
@@ -21,7 +21,7 @@ const makings = [
   'kafka-lab clock advance 10s',
   'kafka-lab broker stop 3',
 ];
-const readers = [
+const readingCommands = [
   `kafka-topics ${brokers} --list`,
   `kafka-topics ${brokers} --describe`,
   `kafka-configs ${brokers} --describe --entity-type topics --entity-name pay`,
@@ -48,44 +48,45 @@ const readers = [
 
 describe.each(profiles)('corrupted files of %s', (profile) => {
   const sandbox = new Sandbox();
-  let good: Buffer;
+  let intactBytes: Buffer;
   beforeAll(() => {
     expect(sandbox.run(`kafka-lab init --seed 7 --profile ${profile}`).exitCode).toBe(0);
-    for (const command of makings) expect(sandbox.run(command).stderr, command).not.toContain('fault');
-    good = readFileSync(sandbox.file);
+    for (const command of setupCommands) expect(sandbox.run(command).stderr, command).not.toContain('fault');
+    intactBytes = readFileSync(sandbox.file);
   });
   afterAll(() => {
     sandbox.remove();
   });
 
   test(
-    `${filesEach}, each read by ${isLong ? 'all' : 'a few'} reading commands: an answer, or one line that says it ` +
-      'is damaged',
+    `${isLong ? 'all' : 'a few'} reading commands answer or report the damage, for each of ${filesPerProfile} files`,
     () => {
       const wrong: string[] = [];
-      for (let seed = 0; seed < filesEach; seed++) {
-        const { bytes, kind } = corrupted(good, seed);
-        for (const command of isLong ? readers : someReaders(seed)) {
+      for (let seed = 0; seed < filesPerProfile; seed++) {
+        const { bytes, kind } = corrupted(intactBytes, seed);
+        for (const command of isLong ? readingCommands : someReadingCommands(seed)) {
           writeFileSync(sandbox.file, bytes);
-          const fault = judge(sandbox, command);
-          if (fault !== undefined) wrong.push(`file ${seed} (${kind}), ${command}: ${fault}`);
+          const problem = findProblem(sandbox, command);
+          if (problem !== undefined) wrong.push(`file ${seed} (${kind}), ${command}: ${problem}`);
         }
       }
       expect(wrong).toEqual([]);
-      figure(`${filesEach} corrupted files of ${profile} x ${readers.length} commands: an answer or "damaged"`);
+      figure(
+        `${filesPerProfile} corrupted files of ${profile} x ${readingCommands.length} commands: an answer or "damaged"`,
+      );
     },
-    filesEach * readers.length * 1000,
+    filesPerProfile * readingCommands.length * 1000,
   );
 });
 
-/** In a short run each command gets its turn. */
-function someReaders(seed: number): readonly string[] {
+/** The four commands that `npm test` runs on one file. They rotate with the seed, so that every command is used. */
+function someReadingCommands(seed: number): readonly string[] {
   const few = 4;
-  return Array.from({ length: few }, (_, n) => readers[(seed * few + n) % readers.length]!);
+  return Array.from({ length: few }, (_, n) => readingCommands[(seed * few + n) % readingCommands.length]!);
 }
 
 /** Returns what is wrong with the output for a damaged file, or undefined. */
-function judge(sandbox: Sandbox, command: string): string | undefined {
+function findProblem(sandbox: Sandbox, command: string): string | undefined {
   let answer: Answer;
   try {
     answer = sandbox.run(command);
@@ -95,7 +96,7 @@ function judge(sandbox: Sandbox, command: string): string | undefined {
   const { stdout, stderr, exitCode } = answer;
   if (/bug in kafka-lab itself|SQLITE|in JSON|JSON at|no such (?:table|column)|malformed/i.test(stderr + stdout))
     return `shows its insides: ${stderr}`;
-  // A tool may print its own lines before.
+  // The message about the damage must be the last line. A tool may print other lines before it.
   if (stderr.includes('damaged'))
     return exitCode === 1 && stderr.trimEnd().split('\n').at(-1)!.includes('damaged')
       ? undefined

@@ -5,14 +5,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Answer, Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();
-const whole = join(sandbox.folder, 'whole.db');
+const intactFile = join(sandbox.folder, 'whole.db');
 const bootstrap = '--bootstrap-server localhost:9092';
 
 beforeAll(() => {
   sandbox.run('kafka-lab init --seed 7');
   sandbox.run(`kafka-topics ${bootstrap} --create --topic a --replica-assignment 1:2:3`);
   for (const value of ['one', 'two', 'three']) sandbox.run(`kafka-lab produce a ${value}`);
-  copyFileSync(sandbox.file, whole);
+  copyFileSync(sandbox.file, intactFile);
 });
 afterAll(() => sandbox.remove());
 
@@ -33,7 +33,8 @@ const damages: readonly (readonly [name: string, sql: string])[] = [
   ['its checksum is another', 'checksum = checksum + 1'],
 ];
 
-function damage(sql: string, file = whole): void {
+/** Restores the cluster from an intact file, and then runs the SQL on it. */
+function damage(sql: string, file = intactFile): void {
   copyFileSync(file, sandbox.file);
   const db = new Database(sandbox.file);
   db.exec(sql);
@@ -63,14 +64,14 @@ describe.each(damages)('a batch with damage: %s', (_name, change) => {
     for (const options of ['--summary', '--format json']) expect(run(`kafka-lab ledger ${options}`).exitCode).toBe(1);
   });
 
-  test('stops a consumer, as with the real one', () => {
+  test('stops the console consumer, as in real Kafka', () => {
     const consumed = run(`kafka-console-consumer ${bootstrap} --topic a --from-beginning --timeout-ms 1000`);
     expect(consumed.stdout).toBe('one\n');
     expect(consumed.stderr).toContain('Received exception when fetching the next record from a-0.');
     expect(consumed.exitCode).toBe(0);
-    const group = '--topic a --partition 0 --offset 2 --timeout-ms 1000';
-    expect(run(`kafka-console-consumer ${bootstrap} ${group}`).stdout).toBe('three\n');
-    run(`kafka-console-consumer ${bootstrap} ${group.replace('2', '0')} --consumer-property check.crcs=false`);
+    const fromOffset2 = '--topic a --partition 0 --offset 2 --timeout-ms 1000';
+    expect(run(`kafka-console-consumer ${bootstrap} ${fromOffset2}`).stdout).toBe('three\n');
+    run(`kafka-console-consumer ${bootstrap} ${fromOffset2.replace('2', '0')} --consumer-property check.crcs=false`);
   });
 
   test('causes an error for its partition when offsets are looked up by time', () => {

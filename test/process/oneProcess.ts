@@ -8,8 +8,11 @@ import type { Used } from './answering';
 /** The bundle of answering.ts, which is built before all tests. */
 export const answeringFile = resolve(import.meta.dirname, '../../node_modules/.cache/kafka-lab/answering.cjs');
 
+/** The file descriptors of the two named pipes to a child process. */
 interface Pipes {
+  /** The test writes each command to this pipe, as one line of JSON. */
   readonly asked: number;
+  /** The test reads each result from this pipe, as one line of JSON. */
   readonly answered: number;
 }
 
@@ -20,28 +23,32 @@ export interface Answering {
   readonly options?: string;
 }
 
+const newline = 0x0a;
+
+/** The running child processes, one for each combination of settings. */
 const processes = new Map<string, Pipes>();
 
 /**
- * Runs commands in a process that keeps running, like kafka-lab's shell. This takes a tenth of the time of one process
- * per command. It is not the test's own process, so that the test can open the cluster's file itself. It ends with the
- * test.
+ * Runs a command in a child process that stays alive for later commands, like kafka-lab's shell. This takes a tenth of
+ * the time of a new process. The command does not run in the test's own process, so that the test can open the
+ * cluster's file itself. The child ends when the test's process ends.
+ * @returns the command's result. `used` has its processor time and the child's peak memory.
  */
 export function answerInOneProcess(
   call: Omit<ToolCall, 'input'> & { readonly environment: Readonly<Record<string, string>> },
-  wanted: Answering,
+  settings: Answering,
 ): ToolResult & { readonly used: Used } {
-  const kind = JSON.stringify(wanted);
-  const pipes = processes.get(kind) ?? startAnswering(wanted);
-  processes.set(kind, pipes);
-  let left = Buffer.from(`${JSON.stringify(call)}\n`);
-  while (left.length > 0) left = left.subarray(writeSync(pipes.asked, left));
+  const settingsKey = JSON.stringify(settings);
+  const pipes = processes.get(settingsKey) ?? startAnswering(settings);
+  processes.set(settingsKey, pipes);
+  let unwritten = Buffer.from(`${JSON.stringify(call)}\n`);
+  while (unwritten.length > 0) unwritten = unwritten.subarray(writeSync(pipes.asked, unwritten));
   const chunks: Buffer[] = [];
-  while (chunks.at(-1)?.at(-1) !== 0x0a) {
+  while (chunks.at(-1)?.at(-1) !== newline) {
     const chunk = Buffer.allocUnsafe(1 << 16);
     const length = readSync(pipes.answered, chunk);
     if (length === 0) {
-      processes.delete(kind);
+      processes.delete(settingsKey);
       throw new Error(`The process that answers ended over: ${[call.name, ...call.argv].join(' ')}`);
     }
     chunks.push(chunk.subarray(0, length));

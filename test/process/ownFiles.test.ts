@@ -13,7 +13,9 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { expectRefusal } from './refusal';
 import { isRoot, projectFolder, Sandbox } from './sandbox';
 
-/** Files beside a cluster, and output files that the user names. Files of other programs and users must not be lost. */
+// kafka-lab writes files beside a cluster, and output files that the user names. These tests check that it never
+// destroys a file of another program or user. kafka-lab first writes a file's new content to NAME.new, so some tests
+// put a symbolic link there.
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -24,8 +26,8 @@ afterEach(() => {
 });
 
 describe.runIf(isRoot)("a lab in another user's folder", () => {
-  const stranger = 4321;
-  const below = (line: string) => sandbox.shell(`unset KAFKA_LAB_HOME; mkdir -p below; cd below; ${line}`);
+  const otherUid = 4321;
+  const runInSubfolder = (line: string) => sandbox.shell(`unset KAFKA_LAB_HOME; mkdir -p below; cd below; ${line}`);
 
   test.each(['', ' status', ' check', ' hint', ' solution', ' hand-in', ' quit', ' start 2', ' list'])(
     'is neither shown nor changed: kafka-lab lab%s',
@@ -36,8 +38,8 @@ describe.runIf(isRoot)("a lab in another user's folder", () => {
       writeFileSync(precious, 'hi');
       for (const name of ['active-lab.new', 'labs/a-topic/progress.json.new']) symlinkSync(precious, join(home, name));
       const before = readdirSync(home, { recursive: true });
-      sandbox.giveAway(stranger);
-      expectRefusal(below(`kafka-lab lab${words}`), /\.kafka-lab belongs to another user/);
+      sandbox.giveAway(otherUid);
+      expectRefusal(runInSubfolder(`kafka-lab lab${words}`), /\.kafka-lab belongs to another user/);
       expect(readdirSync(home, { recursive: true })).toEqual(before);
       expect(readFileSync(precious, 'utf8')).toBe('hi');
     },
@@ -47,12 +49,12 @@ describe.runIf(isRoot)("a lab in another user's folder", () => {
     sandbox.shell('mkdir mine; cd mine; unset KAFKA_LAB_HOME; kafka-lab lab start 1');
     const home = join(sandbox.folder, '.kafka-lab');
     mkdirSync(home);
-    sandbox.giveAway(stranger);
+    sandbox.giveAway(otherUid);
     sandbox.shell('chown -R 0 mine');
     writeFileSync(join(home, 'active-lab'), 'a-topic\n');
     symlinkSync(join(sandbox.folder, 'mine/.kafka-lab/labs'), join(home, 'labs'));
-    expectRefusal(below('kafka-lab broker kill 1'), /\.kafka-lab belongs to another user/);
-    expect(below('kafka-lab init').exitCode).toBe(0);
+    expectRefusal(runInSubfolder('kafka-lab broker kill 1'), /\.kafka-lab belongs to another user/);
+    expect(runInSubfolder('kafka-lab init').exitCode).toBe(0);
   });
 });
 
@@ -87,23 +89,24 @@ describe('an output file that the user names', () => {
     'can be written again, but replaces no other file: kafka-lab %s',
     (words) => {
       sandbox.run('kafka-lab lab start 1');
-      const again = words === 'export' ? ' --force' : '';
+      const overwriteOption = words === 'export' ? ' --force' : '';
       writeFileSync(join(sandbox.folder, 'thesis'), 'dear diary');
-      expectRefusal(sandbox.run(`kafka-lab ${words} thesis${again}`), /thesis.*(?:[Mm]ove it away|not used)/);
+      expectRefusal(sandbox.run(`kafka-lab ${words} thesis${overwriteOption}`), /thesis.*(?:[Mm]ove it away|not used)/);
       expect(readFileSync(join(sandbox.folder, 'thesis'), 'utf8')).toBe('dear diary');
       expect(sandbox.run(`kafka-lab ${words} new`).exitCode).toBe(0);
-      expect(sandbox.run(`kafka-lab ${words} new${again}`).exitCode).toBe(0);
+      expect(sandbox.run(`kafka-lab ${words} new${overwriteOption}`).exitCode).toBe(0);
       if (words !== 'export')
         expect(sandbox.shell(`kafka-lab ${words} /dev/stdout | head -c 1`).stdout).toMatch(/[<{]/);
     },
   );
 });
 
-test('destroy keeps a linked folder elsewhere, with its other files', () => {
+test('destroy removes our files from a folder behind a symbolic link, but keeps that folder', () => {
   sandbox.run('kafka-lab init');
   sandbox.run('kafka-lab snapshot save one');
   const elsewhere = join(sandbox.folder, 'elsewhere');
   renameSync(join(sandbox.home, 'snapshots'), elsewhere);
+  // 'path' is the folder in which `kafka-lab env` puts its links to the tools.
   for (const name of ['snapshots', 'path']) symlinkSync(elsewhere, join(sandbox.home, name));
   symlinkSync(join(projectFolder, 'bin/kafka-lab.cjs'), join(elsewhere, 'kafka-topics'));
   expect(sandbox.run('kafka-lab destroy --yes')).toMatchObject({ exitCode: 0, stderr: '' });

@@ -16,8 +16,8 @@ afterEach(() => {
   sandbox.remove();
 });
 
-/** Runs a shell line. The exit code of its last command is at the end of stdout. */
-function codes(line: string): Answer {
+/** Runs a shell line. For a pipeline, the result has the exit code of the first command, not of the last one. */
+function runPipeline(line: string): Answer {
   const answer = sandbox.shell(`${line}; echo "\${PIPESTATUS[0]}"`);
   const lines = answer.stdout.trimEnd().split('\n');
   return { stdout: lines.slice(0, -1).join('\n'), stderr: answer.stderr, exitCode: Number(lines.at(-1)) };
@@ -30,7 +30,7 @@ describe('standard output that cannot be written', () => {
     [`${create} a 1< /dev/null`, 'bad file descriptor'],
   ])('does not undo a change, and the command reports that (%s)', (line, why) => {
     expectRefusal(
-      codes(line),
+      runPipeline(line),
       new RegExp(`standard output cannot be written \\(${why}\\).*Any changes that the command made are saved`),
     );
     expect(sandbox.run(list).stdout).toBe('a\n');
@@ -40,7 +40,7 @@ describe('standard output that cannot be written', () => {
     'causes an error message from a command that only reads: %s',
     (command) => {
       for (const to of ['> /dev/full', '>&-'])
-        expectRefusal(codes(`${command} ${to}`), /standard output cannot be written .*some of its text is lost/);
+        expectRefusal(runPipeline(`${command} ${to}`), /standard output cannot be written .*some of its text is lost/);
     },
   );
 
@@ -51,7 +51,7 @@ describe('standard output that cannot be written', () => {
     const execute =
       'kafka-reassign-partitions --bootstrap-server localhost:9092 --reassignment-json-file plan.json --execute';
     // The tool prints the current assignment before it changes anything. That output is longer than a pipe's buffer.
-    expect(codes(`${execute} | true`)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
+    expect(runPipeline(`${execute} | true`)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
     expect(sandbox.run('kafka-lab status --all').stdout.match(/ 1,2 /g)!.length).toBeGreaterThan(2900);
   });
 
@@ -59,9 +59,9 @@ describe('standard output that cannot be written', () => {
     sandbox.run(`${create} a`);
     sandbox.run('kafka-lab produce a one two');
     const consume = 'kafka-console-consumer --bootstrap-server localhost:9092 --topic a --from-beginning';
-    // As recorded, the consumer checks its output after each message.
-    for (const enough of ['', ' --max-messages 2']) {
-      const { stderr, exitCode } = codes(`${consume}${enough} > /dev/full`);
+    // Like Kafka's real tool, the consumer checks its output after each message.
+    for (const limit of ['', ' --max-messages 2']) {
+      const { stderr, exitCode } = runPipeline(`${consume}${limit} > /dev/full`);
       expect(stderr).toMatch(
         /\nUnable to write to standard out, closing consumer.\nProcessed a total of 1 messages\n$/,
       );
@@ -72,13 +72,13 @@ describe('standard output that cannot be written', () => {
 
 describe('standard error that cannot be written', () => {
   test.each(['2> /dev/full', '2>&-', '2>&1 >/dev/null | true'])('does not change the exit code: %s', (to) => {
-    expect(codes(`kafka-lab broker stop 9 ${to}`)).toEqual({ stdout: '', stderr: '', exitCode: 1 });
-    expect(codes(`kafka-lab nope ${to}`)).toEqual({ stdout: '', stderr: '', exitCode: 2 });
-    expect(codes(`kafka-topics --nope ${to}`)).toEqual({ stdout: '', stderr: '', exitCode: 1 });
+    expect(runPipeline(`kafka-lab broker stop 9 ${to}`)).toEqual({ stdout: '', stderr: '', exitCode: 1 });
+    expect(runPipeline(`kafka-lab nope ${to}`)).toEqual({ stdout: '', stderr: '', exitCode: 2 });
+    expect(runPipeline(`kafka-topics --nope ${to}`)).toEqual({ stdout: '', stderr: '', exitCode: 1 });
   });
 
   test('does not matter if all streams are closed', () => {
-    expect(codes(`${create} a <&- >&- 2>&-`).exitCode).toBe(1);
+    expect(runPipeline(`${create} a <&- >&- 2>&-`).exitCode).toBe(1);
     expect(sandbox.run(list).stdout).toBe('a\n');
   });
 });
@@ -88,7 +88,7 @@ describe('standard input', () => {
 
   test('that is closed is empty', () => {
     sandbox.run(`${create} a`);
-    expect(codes(`${produce} <&-`)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
+    expect(runPipeline(`${produce} <&-`)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
   });
 
   test.each([
@@ -97,13 +97,13 @@ describe('standard input', () => {
     ['4.3-kraft', 'org.apache.kafka.common.KafkaException: java.io.IOException: Is a directory'],
   ])("that is a folder causes the JVM's error (%s)", (profile, words) => {
     sandbox.run(`kafka-lab init --force --seed 1 --profile ${profile}`);
-    expect(codes(`${produce} < .`)).toEqual({ stdout: '', stderr: `${words}\n`, exitCode: 1 });
+    expect(runPipeline(`${produce} < .`)).toEqual({ stdout: '', stderr: `${words}\n`, exitCode: 1 });
   });
 
-  test('without an end is refused, and so is such a file', () => {
+  test('that never ends causes an error, and so does a file that never ends', () => {
     sandbox.run('kafka-lab init --force --seed 1 --profile 3.9-zk');
     // ZooKeeper's shell reads line by line, so the endless line fills its heap.
-    expect(codes('zookeeper-shell localhost:2181 < /dev/zero')).toMatchObject({
+    expect(runPipeline('zookeeper-shell localhost:2181 < /dev/zero')).toMatchObject({
       stderr: expect.stringContaining('java.lang.OutOfMemoryError'),
       exitCode: 1,
     });
@@ -112,7 +112,7 @@ describe('standard input', () => {
       'kafka-lab lab lint /dev/zero',
       'kafka-lab lab report /dev/zero',
     ]) {
-      const { stderr, exitCode } = codes(line);
+      const { stderr, exitCode } = runPipeline(line);
       expect(stderr, line).toMatch(/^kafka-lab: (Standard input|\/dev\/zero) has more than 200 MB, or no end\n$/);
       expect(exitCode, line).toBe(1);
     }
@@ -120,7 +120,7 @@ describe('standard input', () => {
 
   test("that is a folder causes the error of ZooKeeper's shell", () => {
     sandbox.run('kafka-lab init --force --seed 1 --profile 3.9-zk');
-    expect(codes('zookeeper-shell localhost:2181 < .')).toEqual({
+    expect(runPipeline('zookeeper-shell localhost:2181 < .')).toEqual({
       stdout: 'Connecting to localhost:2181\nWelcome to ZooKeeper!\nJLine support is disabled',
       stderr: 'Exception in thread "main" java.io.IOException: Is a directory\n',
       exitCode: 1,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { byProfile, byRelease, factsByProfile, factsByRelease } from '../../src/profiles/releases';
 
-test('a value holds until a later release brings another one', () => {
+test('a release inherits the value of the previous release, unless it sets its own', () => {
   expect(byRelease({ '2.8': 'scala', '4.0': 'java' })).toMatchObject({ '2.8': 'scala', '3.9': 'scala', '4.3': 'java' });
   expect(byRelease<number | undefined>({ '2.8': 1, '3.9': undefined })).toMatchObject({
     '2.8': 1,
@@ -10,7 +10,7 @@ test('a value holds until a later release brings another one', () => {
   });
 });
 
-test('a value of a profile holds for later releases and for both modes', () => {
+test('a profile inherits the value of the previous profile, unless it sets its own', () => {
   expect(byProfile({ '2.8-zk': 'absent', '3.9-zk': 'empty', '3.9-kraft': 'shown' })).toMatchObject({
     '2.8-zk': 'absent',
     '3.9-zk': 'empty',
@@ -19,7 +19,7 @@ test('a value of a profile holds for later releases and for both modes', () => {
   });
 });
 
-test('a release names only the facts that it changed, also if it is not simulated itself', () => {
+test('a release sets only the changed facts, and a release that is not simulated passes them on', () => {
   const facts = { isScala: true, timeoutMs: 5000 };
   expect(factsByRelease({ '2.8': facts, '3.3': { isScala: false }, '4.1': { timeoutMs: 30_000 } })).toMatchObject({
     '2.8': { isScala: true, timeoutMs: 5000 },
@@ -28,7 +28,7 @@ test('a release names only the facts that it changed, also if it is not simulate
   });
 });
 
-test('KRaft names what it changed in the ZooKeeper mode of its release', () => {
+test('an entry also applies to the other mode of later releases', () => {
   const table = factsByProfile({
     '2.8-zk': { order: 'scala', hasZnodes: true },
     '3.9-zk': { order: 'java' },

@@ -6,10 +6,13 @@ import { expectSoon } from '../soon';
 import { planText, type Walk, walks } from './commands';
 import { Console } from './console';
 
-/** A long run has 20,000 commands, and runs each of them twice. */
+/**
+ * The number of walks, and the maximum number of random commands in each. A walk is a list of commands for a new
+ * cluster. `npm run test:long` generates about 20,000 commands, and runs each of them twice.
+ */
 const [numRuns, length] = isLong ? [534, 50] : [16, 40];
 
-/** A short run always has the same seed. KAFKA_LAB_SEED=n repeats a run, and prints a failure without shrinking it. */
+/** `npm test` always uses the same seed. KAFKA_LAB_SEED=n repeats a run, and prints a failure without shrinking it. */
 const seed = process.env.KAFKA_LAB_SEED === undefined ? (isLong ? undefined : 7) : Number(process.env.KAFKA_LAB_SEED);
 
 /** Maximum time of a command, ms. Other processes may slow it down. */
@@ -19,23 +22,24 @@ const longestMs = isLong ? 10_000 : 5_000;
  * other clients thus reads it ten times.
  */
 const wallTickMs = 100;
-/** Maximum number of events in a second of cluster time. */
-const eventsPerSecond = 30;
+/** In each second of cluster time, fewer timers than this may change the cluster. */
+const timersPerSecondLimit = 30;
 
-/** Number of commands, without repetitions. */
+/** The number of commands so far. The second run of a walk does not count. */
 let commands = 0;
 
 /**
  * Runs a walk and returns the output. Checks the invariants after each command, and that kafka-lab reports no bug of
  * its own.
  */
-async function take({ init, steps }: Walk): Promise<string> {
+async function runWalk({ init, steps }: Walk): Promise<string> {
   const console = new Console(planText, longestMs, wallTickMs);
   const printed: string[] = [];
   try {
     for (const { line, input, waitMs } of [{ line: init, input: '', waitMs: 0 }, ...steps]) {
       console.wallMs += waitMs;
       const answer = await console.run(line, input);
+      // `kafka-lab init` refuses some combinations of random options with exit code 2.
       if (line === init && answer.exitCode === 2) return 'refused';
       expect(answer.err, line).not.toContain('bug in kafka-lab');
       expectSoon(answer.tookMs, longestMs, line);
@@ -45,7 +49,8 @@ async function take({ init, steps }: Walk): Promise<string> {
       ).toEqual([]);
       printed.push(`$ ${line}\n${answer.out}${answer.err}= ${answer.exitCode}\n`);
     }
-    const busiest = console.look((session) =>
+    // A cause of the kind 'due' is a timer that expired.
+    const busiestSecond = console.look((session) =>
       session.read(
         ({ db }) =>
           db
@@ -56,7 +61,7 @@ async function take({ init, steps }: Walk): Promise<string> {
             .get() as { n: number } | undefined,
       ),
     );
-    expect(busiest?.n ?? 0).toBeLessThan(eventsPerSecond);
+    expect(busiestSecond?.n ?? 0).toBeLessThan(timersPerSecondLimit);
     const verified = await console.run('kafka-lab verify');
     expect(verified).toMatchObject({ exitCode: 0, err: '' });
     return printed.join('').replaceAll(console.home, 'HOME');
@@ -69,9 +74,9 @@ describe('random commands', () => {
   it('end in time, keep the cluster consistent, and give the same results when they are repeated', async () => {
     await fc.assert(
       fc.asyncProperty(walks(length), async (walk) => {
-        const first = await take(walk);
+        const first = await runWalk(walk);
         commands += walk.steps.length;
-        expect(await take(walk)).toBe(first);
+        expect(await runWalk(walk)).toBe(first);
       }),
       { numRuns, ...(seed !== undefined && { seed, endOnFailure: true }) },
     );

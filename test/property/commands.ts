@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 
-/** A command line, its standard input, and the real time (ms) before it. */
+/** A command line, its standard input, and the real time (ms) that passes before it runs. */
 export interface Step {
   readonly line: string;
   readonly input: string;
   readonly waitMs: number;
 }
 
-/** A new cluster and the commands for it. */
+/** One random test run: the command line that creates a cluster, and the commands that follow. */
 export interface Walk {
   readonly init: string;
   readonly steps: readonly Step[];
@@ -17,8 +17,8 @@ export interface Walk {
 
 const choice = (...words: readonly string[]) => `(${words.join('|')})`;
 
-/** The values of {name} in a template. (a|b) means one of the words. */
-const parts: Readonly<Record<string, string>> = {
+/** The values of {name} in a template. (a|b) means a random choice. A repeated alternative is chosen more often. */
+const placeholders: Readonly<Record<string, string>> = {
   servers: '--bootstrap-server localhost:9092,localhost:9093,localhost:9094,localhost:9095',
   one: '--bootstrap-server localhost:9092',
   topic: '(a|a|b|b|c)',
@@ -58,11 +58,12 @@ const parts: Readonly<Record<string, string>> = {
   ofTransactions: '--entity-type topics --entity-name __transaction_state',
   ofBroker: '--entity-type brokers --entity-(default|name 1|name 2)',
   moves: '--reassignment-json-file {plan}',
+  // The name of a virtual file. `planText` builds the file's content from this name.
   plan: 'plan:{topic}:(0|0|1):{replicas}(||:x|:y)',
 };
 
 /** Commands that change the cluster or its clock, with their relative frequency. */
-const deeds: Readonly<Record<string, number>> = {
+const changingCommands: Readonly<Record<string, number>> = {
   'kafka-lab broker (stop|kill|kill|start|start|start --no-wait) {brokers}': 12,
   'kafka-lab broker (add|remove 4|remove 1|start 2 --as-duplicate)': 1,
   'kafka-lab controller (stop|kill|start|start) (101|102|103)': 2,
@@ -101,7 +102,7 @@ const producer = '(retry.backoff.ms=0|delivery.timeout.ms=2147483647|request.tim
 const consumer = '(| --group g)(| --from-beginning)(| --isolation-level read_committed)(| --max-messages 1)';
 
 /** Commands that only read, with their relative frequency. */
-const questions: Readonly<Record<string, number>> = {
+const readingCommands: Readonly<Record<string, number>> = {
   'kafka-lab (status|events --last 9|explain a-0|ledger|ledger --summary)': 2,
   'kafka-lab (metadata log|replication show a-0|migrate status|verify)': 1,
   'kafka-topics {servers} --describe(| --unavailable-partitions| --under-min-isr-partitions)': 2,
@@ -111,7 +112,7 @@ const questions: Readonly<Record<string, number>> = {
   'kafka-transactions {one} (list|describe --transactional-id t|find-hanging --broker-id 1)': 1,
 };
 
-const znodes = `${choice(
+const zooKeeperShellInput = `${choice(
   'create /n',
   'create -e /e',
   'delete /controller',
@@ -119,7 +120,7 @@ const znodes = `${choice(
   'create /admin/reassign_partitions {"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[2,1]}]}',
 )}\n`;
 
-/** Properties about time and size, from nothing to far too much. A release refuses those that it does not accept. */
+/** Lines for server.properties, many with extreme times or sizes. `kafka-lab init` refuses some in some releases. */
 const serverProperties = choice(
   'replica.lag.time.max.ms=0',
   'replica.lag.time.max.ms=1',
@@ -147,74 +148,87 @@ const serverProperties = choice(
   'transaction.state.log.min.isr=3',
   'transaction.state.log.replication.factor=1',
   'offsets.topic.replication.factor=2',
-  // The parentheses prevent that {id} is replaced as a part of the template.
+  // ({)id} gives the literal text {id}, which kafka-lab replaces with the broker's id. Without the parentheses, it
+  // would be a placeholder of the template.
   'log.dirs=/var/kafka/x-({)id},/var/kafka/y-({)id}',
 );
 
 /** Generates the texts of a template part by part, so that fast-check can shrink them. */
-function texts(template: string): fc.Arbitrary<string> {
+function fromTemplate(template: string): fc.Arbitrary<string> {
   const pieces = [...template.matchAll(/\{(\w+)\}|\(((?:[^()]|\(\{\))*)\)|[^{(]+|\{/g)].map(
     ([piece, name, choices]) => {
-      if (name !== undefined) return texts({ producer, consumer, ...parts }[name]!);
-      if (choices !== undefined) return fc.oneof(...choices.split('|').map(texts));
+      if (name !== undefined) return fromTemplate({ producer, consumer, ...placeholders }[name]!);
+      if (choices !== undefined) return fc.oneof(...choices.split('|').map(fromTemplate));
       return fc.constant(piece);
     },
   );
   return fc.tuple(...pieces).map((drawn) => drawn.join(''));
 }
 
-const weighed = (table: Readonly<Record<string, number>>) =>
-  fc.oneof(...Object.entries(table).map(([template, weight]) => ({ weight, arbitrary: texts(template) })));
+const fromWeightedTemplates = (table: Readonly<Record<string, number>>) =>
+  fc.oneof(...Object.entries(table).map(([template, weight]) => ({ weight, arbitrary: fromTemplate(template) })));
 
 const waits = fc.constantFrom(0, 0, 1, 700, 30_000, 3_600_000);
 const step: fc.Arbitrary<Step> = fc.oneof(
   {
     weight: 16,
-    arbitrary: fc.record({ line: weighed(deeds), input: fc.constantFrom('x\n', 'x\ny\n', ''), waitMs: waits }),
+    arbitrary: fc.record({
+      line: fromWeightedTemplates(changingCommands),
+      input: fc.constantFrom('x\n', 'x\ny\n', ''),
+      waitMs: waits,
+    }),
   },
-  { weight: 2, arbitrary: fc.record({ line: weighed(questions), input: fc.constant(''), waitMs: waits }) },
+  {
+    weight: 2,
+    arbitrary: fc.record({ line: fromWeightedTemplates(readingCommands), input: fc.constant(''), waitMs: waits }),
+  },
   {
     weight: 1,
-    arbitrary: fc.record({ line: fc.constant('zookeeper-shell localhost:2181'), input: texts(znodes), waitMs: waits }),
+    arbitrary: fc.record({
+      line: fc.constant('zookeeper-shell localhost:2181'),
+      input: fromTemplate(zooKeeperShellInput),
+      waitMs: waits,
+    }),
   },
 );
 
 const init = fc
   .record({
     profile: fc.constantFrom(...(Object.keys(profiles) as ProfileId[])),
-    quorum: texts('(|| --controllers 1| --combined| --dynamic-quorum)'),
-    rest: texts('--brokers (3|3|3|4|2|1) --seed (1|7|42)(|| --clock live)'),
-    properties: fc.array(texts(serverProperties), { maxLength: 4 }),
+    quorum: fromTemplate('(|| --controllers 1| --combined| --dynamic-quorum)'),
+    rest: fromTemplate('--brokers (3|3|3|4|2|1) --seed (1|7|42)(|| --clock live)'),
+    properties: fc.array(fromTemplate(serverProperties), { maxLength: 4 }),
   })
   .map(({ profile, quorum, rest, properties }) => {
-    const small = ['transaction.state.log.num.partitions=2', 'offsets.topic.num.partitions=1'];
-    const lines = [...small, ...properties].map((line) => ` --broker-config ${line}`).join('');
+    const smallInternalTopics = ['transaction.state.log.num.partitions=2', 'offsets.topic.num.partitions=1'];
+    const lines = [...smallInternalTopics, ...properties].map((line) => ` --broker-config ${line}`).join('');
     return `kafka-lab init --profile ${profile}${profiles[profile].mode === 'kraft' ? quorum : ''} ${rest}${lines}`;
   });
 
-/** Most clusters start with a topic and an open transaction. */
-const first = fc.tuple(
+/** Every walk first tries to create two topics and to open a transaction. This succeeds in most clusters. */
+const setupSteps = fc.tuple(
   ...[
     'kafka-topics {servers} --create --topic a --replica-assignment {partitions} --config {topicConfig}',
     'kafka-topics {servers} --create --topic b --replica-assignment (1|2|3)',
     'kafka-lab produce (a|b|b) x --transactional-id t --end none',
-  ].map((template) => texts(template).map((line): Step => ({ line, input: '', waitMs: 0 }))),
+  ].map((template) => fromTemplate(template).map((line): Step => ({ line, input: '', waitMs: 0 }))),
 );
 
-/** @param length maximum number of commands */
+/** @param length maximum number of commands after the three setup steps */
 export function walks(length: number): fc.Arbitrary<Walk> {
   return fc
     .record({
       init,
-      first,
+      first: setupSteps,
       steps: fc.array(step, { minLength: length / 2, maxLength: length, size: 'max' }),
     })
-    .map(({ init: made, first: begun, steps }) => ({ init: made, steps: [...begun, ...steps] }));
+    .map(({ init: initLine, first: firstSteps, steps }) => ({ init: initLine, steps: [...firstSteps, ...steps] }));
 }
 
 /**
- * The text of a plan file. It works for reassignments and deletions. If the file's name ends with a letter, the
- * replicas go to the log directories with that letter.
+ * The JSON of a virtual file with a name like "plan:TOPIC:PARTITION:1:2", where 1 and 2 are the replicas. It works for
+ * kafka-reassign-partitions and kafka-delete-records. The offset for a deletion is the id of the first replica.
+ * If the name ends with x or y, the replicas go to the log directories with that letter.
  */
 export function planText(name: string): string {
   const [, topic, partition, ...rest] = name.split(':');

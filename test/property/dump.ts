@@ -1,9 +1,12 @@
 import type { Connection } from '../../src/store/connection';
 
-/** Tables for undo and redo. */
+/** The tables for undo and redo, and SQLite's internal tables. */
 const undoTables = /^(?:command|before_image|undone_\w+|sqlite_\w+)$/;
 
-/** The content of the cluster's file, without the data for undo and redo and the time of the last write. */
+/**
+ * The rows of each table in the cluster's file, as JSON. Leaves out `undoTables`, and the real time of the last write
+ * (`wallMs`).
+ */
 export function dumpOf(db: Connection): Readonly<Record<string, string>> {
   const names = db
     .prepare("SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name")

@@ -8,12 +8,12 @@ import { drawer, fill, oddCommand, optionsOf, runHere } from './oddArguments';
 import { withCluster } from './walk';
 
 const clusters = isLong ? 25 : 4;
-const commandsForEach = 40;
+const commandsPerCluster = 40;
 
 /** Maximum processor time of a command, ms. Most take a few milliseconds. */
-const slowest = 2_000;
+const maxCpuMs = 2_000;
 /** Text that appears only if kafka-lab prints an internal error or an undefined value. */
-const internal =
+const internalErrorText =
   /bug in kafka-lab|SQLITE|constraint failed|Cannot read prop|is not a function|\[object |\bat .*\.ts:\d/;
 
 describe.each(testedProfiles)('%s', (profile) => {
@@ -23,14 +23,15 @@ describe.each(testedProfiles)('%s', (profile) => {
         await fill(session);
         const options = await optionsOf(session);
         const draw = drawer(seed);
-        for (let i = 0; i < commandsForEach; i++) {
+        for (let i = 0; i < commandsPerCluster; i++) {
+          // A real command from a recording, with one to three words replaced at random.
           const command = oddCommand(draw, options);
-          const told = `${command.tool} ${JSON.stringify(command.argv)} (seed ${seed}, command ${i})`;
+          const description = `${command.tool} ${JSON.stringify(command.argv)} (seed ${seed}, command ${i})`;
           const { out, cpuMs } = await runHere(session, command).catch((error: unknown) => {
-            throw new Error(`${told}: ${error}`, { cause: error });
+            throw new Error(`${description}: ${error}`, { cause: error });
           });
-          expect(out, told).not.toMatch(internal);
-          expectSoon(cpuMs, slowest, told);
+          expect(out, description).not.toMatch(internalErrorText);
+          expectSoon(cpuMs, maxCpuMs, description);
         }
         expect(session.read((view) => [...clusterViolations(view)])).toEqual([]);
         expect(session.read(tablesOtherThanReplayed)).toEqual([]);

@@ -5,6 +5,9 @@ import { BatchBuilder } from '../../src/protocol/records';
 import type { Promises, SentTransaction } from './promisesModel';
 import { ask, type ClientNetwork, sleep, type Work } from './promisesNetwork';
 
+// Clients for the random tests of Kafka's guarantees, which the tests call promises. A client is a generator (`Work`)
+// that yields its requests and pauses. `ask` returns undefined if the connection broke or no answer came in time.
+
 /** The topic of all clients. */
 export const topic = 't';
 /** The pause before a client tries again, ms (retry.backoff.ms). */
@@ -41,9 +44,10 @@ const retriable: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 /** Whether a retry may succeed after this error. */
 export const isRetriable = (error: ErrorCode) => retriable.has(error);
 
-/** The shared state of all clients in a walk. */
+/** The state that all clients of one random test run share. */
 export interface Clients {
   readonly network: ClientNetwork;
+  /** Remembers what the clients sent and read, and collects the guarantees that the cluster broke. */
   readonly promises: Promises;
   readonly brokers: readonly number[];
 }
@@ -143,7 +147,7 @@ export function* identify(clients: Clients): Work<Identity> {
   }
 }
 
-/** An idempotent producer for one partition. It writes its records one after the other, each exactly once. */
+/** An idempotent producer for one partition. It writes its records one after the other, each at most once. */
 export class IdempotentProducer {
   private queued = 0;
   private identity: Identity | undefined;
@@ -164,7 +168,7 @@ export class IdempotentProducer {
       this.identity ??= yield* identify(clients);
       const outcome = yield* write(clients, partition, -1, this.identity);
       if (outcome === 'written') continue;
-      // A record that the producer gave up may still be written. So the producer continues with a new identity.
+      // The failed record may still be written with its sequence number. So the producer gets a new producer id.
       this.identity = undefined;
       if (outcome !== 'given up' && clients.promises.holdsFor(partition))
         clients.promises.broken.push(`an idempotent producer of partition ${partition} failed with ${outcome}`);

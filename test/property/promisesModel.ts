@@ -7,8 +7,9 @@ interface SentRecord {
   isConfirmed: boolean;
 }
 
-/** A transaction of a client. It has committed if its producer was told so. */
+/** A transaction of a client. */
 export interface SentTransaction {
+  /** 'asked-to-commit': the producer sent the commit, but got no confirmation. So both results are possible. */
   outcome: 'open' | 'asked-to-commit' | 'committed' | 'aborted';
   /** Whether a read_committed consumer finally saw its acknowledged records. It must see all of them or none. */
   isShown?: boolean;
@@ -28,7 +29,9 @@ export interface ReadRecord {
 
 /**
  * Kafka's promises to the clients of one topic, according to its documentation. `broken` has a sentence for each broken
- * promise. An unclean election ends the promises about the records of its partition.
+ * promise. After an unclean election, the records of that partition may be lost or replaced.
+ *
+ * A `groupPartition` is the key of a committed offset, such as "g/t-0" for group g and partition t-0.
  */
 export class Promises {
   readonly broken: string[] = [];
@@ -38,11 +41,9 @@ export class Promises {
   private readonly seen = new Map<string, string>();
   private readonly uncleanPartitions = new Set<number>();
   private readonly hangingPartitions = new Set<number>();
-  /**
-   * For each partition, the offset up to which a client requested to delete records, and the offset up to which this
-   * was acknowledged.
-   */
+  /** For each partition, the offset up to which a client requested to delete records. */
   private readonly deletionAsked = new Map<number, number>();
+  /** For each partition, the offset up to which the deletion was acknowledged. */
   private readonly deletionConfirmed = new Map<number, number>();
   private lastValue = 0;
 
@@ -87,32 +88,33 @@ export class Promises {
   }
 
   /** A client sends a commit. The offsets of a group and partition must increase. */
-  sendOffset(place: string, offset: number, transaction?: SentTransaction): void {
-    this.offsetPromise(place).sent.set(offset, transaction);
+  sendOffset(groupPartition: string, offset: number, transaction?: SentTransaction): void {
+    this.offsetPromise(groupPartition).sent.set(offset, transaction);
   }
 
-  confirmOffset(place: string, offset: number): void {
-    const promise = this.offsetPromise(place);
+  confirmOffset(groupPartition: string, offset: number): void {
+    const promise = this.offsetPromise(groupPartition);
     promise.confirmed = Math.max(promise.confirmed, offset);
   }
 
-  /** The last acknowledged offset of a place, or -1. */
-  confirmedOffset(place: string): number {
-    return this.offsetPromise(place).confirmed;
+  /** The highest acknowledged offset of a group for a partition, or -1. */
+  confirmedOffset(groupPartition: string): number {
+    return this.offsetPromise(groupPartition).confirmed;
   }
 
   /**
    * A coordinator returned a group's offset.
    * @param atLeast the last offset that was acknowledged before the request
    */
-  readOffset(place: string, offset: number, atLeast: number): void {
-    if (offset < atLeast) this.broken.push(`${place}: offset ${atLeast} was committed, and now it is ${offset}`);
-    const { sent } = this.offsetPromise(place);
+  readOffset(groupPartition: string, offset: number, atLeast: number): void {
+    if (offset < atLeast)
+      this.broken.push(`${groupPartition}: offset ${atLeast} was committed, and now it is ${offset}`);
+    const { sent } = this.offsetPromise(groupPartition);
     if (offset < 0) return;
-    if (!sent.has(offset)) this.broken.push(`${place}: offset ${offset} was never committed`);
+    if (!sent.has(offset)) this.broken.push(`${groupPartition}: offset ${offset} was never committed`);
     const outcome = sent.get(offset)?.outcome;
     if (outcome === 'aborted' || outcome === 'open')
-      this.broken.push(`${place}: offset ${offset} is of a transaction that did not commit`);
+      this.broken.push(`${groupPartition}: offset ${offset} is of a transaction that did not commit`);
   }
 
   /** A consumer read a record. Every consumer must find the same record at this offset. */
@@ -121,55 +123,57 @@ export class Promises {
     if (isolation === 'read_committed' && (outcome === 'open' || outcome === 'aborted'))
       this.broken.push(`read_committed shows ${value}, whose transaction did not commit`);
     if (!this.holdsFor(partition)) return;
-    const place = `${partition}@${offset}`;
-    const before = this.seen.get(place);
-    this.seen.set(place, value);
+    const partitionAndOffset = `${partition}@${offset}`;
+    const before = this.seen.get(partitionAndOffset);
+    this.seen.set(partitionAndOffset, value);
     if (before !== undefined && before !== value)
       this.broken.push(`partition ${partition}: a consumer saw ${before} at offset ${offset}, and now ${value}`);
   }
 
   /**
-   * Checks the final content of a partition, as consumers of both isolation levels read it from the first offset on.
+   * Checks the final content of a partition.
+   * @param uncommitted all records that a read_uncommitted consumer reads
+   * @param committed all records that a read_committed consumer reads
    */
   checkLog(partition: number, uncommitted: readonly ReadRecord[], committed: readonly ReadRecord[]): void {
     if (!this.holdsFor(partition)) return;
-    const all = countValues(uncommitted);
-    const stable = countValues(committed);
-    const first = this.deletionAsked.get(partition) ?? 0;
+    const allCounts = countValues(uncommitted);
+    const committedCounts = countValues(committed);
+    const firstKeptOffset = this.deletionAsked.get(partition) ?? 0;
     const mayHang = this.hangingPartitions.has(partition);
-    for (const [place, value] of this.seen) {
-      const [ofPartition, offset] = place.split('@').map(Number);
-      if (ofPartition === partition && offset! >= first && !all.has(value))
+    for (const [partitionAndOffset, value] of this.seen) {
+      const [ofPartition, offset] = partitionAndOffset.split('@').map(Number);
+      if (ofPartition === partition && offset! >= firstKeptOffset && !allCounts.has(value))
         this.broken.push(`partition ${partition}: a consumer saw ${value} at offset ${offset}, and now it is gone`);
     }
     for (const [value, record] of this.records) {
       if (record.partition !== partition) continue;
       const { acks, isConfirmed, transaction } = record;
-      const count = all.get(value) ?? 0;
+      const count = allCounts.get(value) ?? 0;
       if (count > 1) this.broken.push(`partition ${partition} has ${value} ${count} times`);
       const hasCommitted = transaction === undefined || transaction.outcome === 'committed';
-      if (first === 0 && isConfirmed && acks === -1 && hasCommitted) {
+      if (firstKeptOffset === 0 && isConfirmed && acks === -1 && hasCommitted) {
         if (count === 0) this.broken.push(`partition ${partition}: ${value} was confirmed, and is lost`);
-        else if (!stable.has(value) && !mayHang)
+        else if (!committedCounts.has(value) && !mayHang)
           this.broken.push(`partition ${partition}: read_committed never shows ${value}`);
       }
-      if (!transaction || !isConfirmed || first > 0 || mayHang) continue;
-      if (transaction.isShown !== undefined && transaction.isShown !== stable.has(value))
+      if (!transaction || !isConfirmed || firstKeptOffset > 0 || mayHang) continue;
+      if (transaction.isShown !== undefined && transaction.isShown !== committedCounts.has(value))
         this.broken.push(`read_committed shows a part of a transaction: ${value} is not as the records before it`);
-      transaction.isShown = stable.has(value);
+      transaction.isShown = committedCounts.has(value);
     }
   }
 
-  /** Acknowledged values that the partition finally lacks. */
+  /** The acknowledged values of a partition that are not in `log`. */
   missing(partition: number, log: readonly ReadRecord[]): readonly string[] {
-    const there = countValues(log);
+    const counts = countValues(log);
     const ofPartition = [...this.records].filter(([, record]) => record.partition === partition);
-    return ofPartition.filter(([value, { isConfirmed }]) => isConfirmed && !there.has(value)).map(([value]) => value);
+    return ofPartition.filter(([value, { isConfirmed }]) => isConfirmed && !counts.has(value)).map(([value]) => value);
   }
 
-  private offsetPromise(place: string): OffsetPromise {
-    let promise = this.offsets.get(place);
-    if (!promise) this.offsets.set(place, (promise = { confirmed: -1, sent: new Map() }));
+  private offsetPromise(groupPartition: string): OffsetPromise {
+    let promise = this.offsets.get(groupPartition);
+    if (!promise) this.offsets.set(groupPartition, (promise = { confirmed: -1, sent: new Map() }));
     return promise;
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { printEnvelope } from '../../src/text/envelope';
 
-/** The output if every list in `lists` is lazy. */
+/** The text that `--format json` prints: `data` inside the envelope, which is the object { version, kind, data }. */
 function printed(data: unknown): string {
   const lines: string[] = [];
   printEnvelope((line) => lines.push(line), 'test', data);
@@ -12,24 +12,24 @@ function* oneByOne<T>(list: readonly T[]): Iterable<T> {
   yield* list;
 }
 
-const whole = (data: unknown) => JSON.stringify({ version: 1, kind: 'test', data }, null, 2);
+const expectedJson = (data: unknown) => JSON.stringify({ version: 1, kind: 'test', data }, null, 2);
 
 describe('an envelope', () => {
   test.each([[[]], [[1]], [[1, 'two\nlines', null, { three: [3, []], four: {} }]], [[[], [{}], 'x']]])(
     'prints a lazy list like a complete one: %j',
     (list) => {
-      expect(printed(oneByOne<unknown>(list))).toBe(whole(list));
+      expect(printed(oneByOne<unknown>(list))).toBe(expectedJson(list));
       expect(printed({ before: 1, list: oneByOne<unknown>(list), none: undefined, after: [2] })).toBe(
-        whole({ before: 1, list, after: [2] }),
+        expectedJson({ before: 1, list, after: [2] }),
       );
-      expect(printed({ list: oneByOne<unknown>(list) })).toBe(whole({ list }));
+      expect(printed({ list: oneByOne<unknown>(list) })).toBe(expectedJson({ list }));
     },
   );
 
   test.each([[{}], [null], ['text'], [{ a: undefined }], [[undefined, 1]], [{ deep: { list: [1, 2] } }]])(
     'prints a value: %j',
     (data) => {
-      expect(printed(data)).toBe(whole(data));
+      expect(printed(data)).toBe(expectedJson(data));
     },
   );
 

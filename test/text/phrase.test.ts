@@ -31,7 +31,8 @@ describe('sentences in two languages', () => {
       .filter((path) => path.endsWith('.ts') && !path.includes('korean'))
       .map((path) => readFileSync(path, 'utf8'))
       .join('\n')
-      // Some sentences have inserted parts: `{0} is ${node.process}`.
+      // The code builds some sentences with a template literal, such as `{0} is ${node.process}`. Mark each inserted
+      // expression, so that it matches any text below.
       .replaceAll(/\$\{[^}]*\}/g, '\u0000');
     const templates = [...code.matchAll(/`([^`\n]*\u0000[^`\n]*)`/g)].map(
       ([, text]) =>
@@ -42,7 +43,8 @@ describe('sentences in two languages', () => {
             .join('.+')}$`,
         ),
     );
-    // Commander has words of its own, and a comment in an example is only a part of a string.
+    // Two kinds of sentences are no complete string in our code, so look for them in the help: the comments in
+    // examples, and the texts of the library Commander, such as "Options:".
     const helpText = [...helps.values()].join('\n');
     const isInHelp = (sentence: string) =>
       helpText.includes(`# ${sentence}\n`) || (/:$|^\[|^display help/.test(sentence) && helpText.includes(sentence));
@@ -56,8 +58,10 @@ describe('sentences in two languages', () => {
   });
 
   test('a Korean particle fits the word before it, also after digits and Latin letters', () => {
-    const leads = (name: string) => ko(['Broker {0} is not in its ISR', name]);
-    expect(['1', '2', '3', '10', 'orders-5', '토픽', '주제'].map((name) => leads(name).slice(4))).toEqual([
+    const notInIsr = (name: string) => ko(['Broker {0} is not in its ISR', name]);
+    expect(
+      ['1', '2', '3', '10', 'orders-5', '토픽', '주제'].map((name) => notInIsr(name).slice('브로커 '.length)),
+    ).toEqual([
       '1은 ISR에 없습니다',
       '2는 ISR에 없습니다',
       '3은 ISR에 없습니다',

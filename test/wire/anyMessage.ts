@@ -3,13 +3,13 @@ import { errorCodes } from '../../src/protocol/errors';
 import { resourceTypes } from '../../src/protocol/fields';
 import type { Field } from '../../src/wire/schema';
 
-const whole = (bits: number) => fc.integer({ min: -(2 ** (bits - 1)), max: 2 ** (bits - 1) - 1 });
+const signedInteger = (bits: number) => fc.integer({ min: -(2 ** (bits - 1)), max: 2 ** (bits - 1) - 1 });
 const scalars: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   bool: fc.boolean(),
-  int8: whole(8),
-  int16: whole(16),
+  int8: signedInteger(8),
+  int16: signedInteger(16),
   uint16: fc.integer({ min: 0, max: 65_535 }),
-  int32: whole(32),
+  int32: signedInteger(32),
   int64: fc.maxSafeInteger(),
   float64: fc.double({ noNaN: true }),
   string: fc.string({ unit: 'binary' }),
@@ -33,18 +33,21 @@ const scalars: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   scramMechanism: fc.constantFrom('SCRAM-SHA-256', 'SCRAM-SHA-512'),
 };
 
-/** Generates random values for these fields in one version. */
+/** Generates random values for these fields in element version. */
 export function anyOf(fields: readonly Field[], version: number): fc.Arbitrary<Record<string, unknown>> {
-  const has = (versions: Field['versions'] | undefined) =>
+  const includesVersion = (versions: Field['versions'] | undefined) =>
     versions !== undefined && version >= versions.first && version <= versions.last;
-  const there = fields.filter(({ versions }) => has(versions));
+  const fieldsOfVersion = fields.filter(({ versions }) => includesVersion(versions));
   return fc.record(
     Object.fromEntries(
-      there.map((field) => {
-        const one = field.type === undefined ? anyOf(field.fields, version) : scalars[field.type];
+      fieldsOfVersion.map((field) => {
+        // A field without a type is a nested structure.
+        const element = field.type === undefined ? anyOf(field.fields, version) : scalars[field.type];
+        // A list of broker ids (the type 'broker') is represented as one string, such as "1,2,3".
         const brokers = fc.array(fc.nat(200), { maxLength: 4 }).map((ids) => ids.join());
-        const value = field.type === 'broker' ? brokers : field.isArray ? fc.array(one!, { maxLength: 3 }) : one!;
-        return [field.name, has(field.nullable) ? fc.option(value) : value];
+        const value =
+          field.type === 'broker' ? brokers : field.isArray ? fc.array(element!, { maxLength: 3 }) : element!;
+        return [field.name, includesVersion(field.nullable) ? fc.option(value) : value];
       }),
     ),
   );

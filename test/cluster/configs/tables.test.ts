@@ -3,8 +3,8 @@ import { configCatalog } from '../../../src/profiles/configs/configCatalog';
 import type { ConfigTable, ConfigValidator } from '../../../src/profiles/configs/configDefinition';
 import type { ProfileId } from '../../../src/profiles/profile';
 import { profiles } from '../../../src/profiles/profiles';
-// Each release's configurations: name, type, default, the text of the validator, whether it is internal, and whether it
-// is dynamic.
+// The configurations of real releases. A key such as "3.9.2 topic" has a list of `Row`s. A key such as "3.9.2 dynamic"
+// has the name and the update mode of each dynamic broker configuration.
 import facts from './facts/tables.json';
 
 type Row = readonly [
@@ -55,8 +55,8 @@ const rowsOf = (table: ConfigTable | undefined): readonly Row[] =>
   ]);
 
 /**
- * Configurations that only server.properties can set. They need no validator, because the simulation never sets a wrong
- * value.
+ * The test does not compare the validators of these configurations. Only server.properties can set them, and the
+ * simulation never sets a wrong value, so kafka-lab needs no validator for them.
  */
 const withoutValidator: ReadonlySet<string> = new Set([
   'controller.quorum.voters',
@@ -65,7 +65,7 @@ const withoutValidator: ReadonlySet<string> = new Set([
   'remote.log.manager.expiration.thread.pool.size',
 ]);
 
-const compared = (rows: readonly Row[]) =>
+const comparableByName = (rows: readonly Row[]) =>
   Object.fromEntries(
     rows.map(([name, type, value, validator, internal]) => [
       name,
@@ -77,24 +77,24 @@ describe.each(Object.keys(profiles) as ProfileId[])('%s', (id) => {
   const catalog = configCatalog(id);
   const fact = (kind: string) => facts[`${profiles[id].kafkaVersion} ${kind}` as Fact] as unknown as readonly Row[];
   const ours: Readonly<Record<string, ConfigTable | undefined>> = { ...catalog, ...catalog.quotas } as never;
-  const isThere = (kind: string) => ours[kind] !== undefined;
+  const hasTable = (kind: string) => ours[kind] !== undefined;
 
-  test.each(['broker', 'topic', 'group', 'clientMetrics', 'client', 'ip'].filter(isThere))(
+  test.each(['broker', 'topic', 'group', 'clientMetrics', 'client', 'ip'].filter(hasTable))(
     'the table of %s configurations matches the release',
     (kind) => {
-      expect(compared(rowsOf(ours[kind]))).toEqual(compared(fact(kind)));
+      expect(comparableByName(rowsOf(ours[kind]))).toEqual(comparableByName(fact(kind)));
     },
   );
 
   test("topic and group configurations are validated in the release's order", () => {
-    for (const kind of ['topic', 'group'].filter(isThere))
+    for (const kind of ['topic', 'group'].filter(hasTable))
       expect([...ours[kind]!.keys()]).toEqual(fact(kind).map(([name]) => name));
   });
 
   test('the same broker configurations are dynamic, for the whole cluster or for one broker', () => {
     const modes = new Map(fact('dynamic') as unknown as [string, string][]);
     const { names, perBroker } = catalog.dynamicBroker;
-    // 4.3 lists throttles with them. Here they have their own table.
+    // Kafka 4.3 lists the throttles among the dynamic configurations. kafka-lab has a separate table for them.
     for (const name of catalog.throttles.keys()) modes.delete(name);
     expect([...names].sort()).toEqual([...modes.keys()].sort());
     expect([...perBroker].sort()).toEqual(

@@ -9,7 +9,8 @@ import { TestCluster } from '../testCluster';
 let lab: TestCluster | undefined;
 afterEach(() => lab?.remove());
 
-function quorumOf(profile: ProfileId): TestCluster {
+/** Creates the brokers 1 to 3 and the controllers 101 to 103. Controller 101 leads the quorum in epoch 1. */
+function newCluster(profile: ProfileId): TestCluster {
   lab = new TestCluster(profile, 3);
   return lab;
 }
@@ -35,13 +36,13 @@ function isAnswered<A extends ApiName>(
 
 describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile) => {
   test('a leader that stops hands over at once, with one new epoch', () => {
-    const lab = quorumOf(profile);
+    const lab = newCluster(profile);
     lab.node(101, stopNode);
     expect(leader(lab)).toBe('102 epoch 2');
   });
 
   test('after a leader is killed, the followers wait for the fetch timeout and split their first vote', () => {
-    const lab = quorumOf(profile);
+    const lab = newCluster(profile);
     lab.node(101, killNode);
     lab.session.advance(1999);
     expect(leader(lab)).toBe('none epoch 1');
@@ -50,14 +51,14 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile)
   });
 
   test('a leader stays if a voter stops and a majority remains', () => {
-    const lab = quorumOf(profile);
+    const lab = newCluster(profile);
     lab.node(103, killNode);
     lab.session.advance(60_000);
     expect(leader(lab)).toBe('101 epoch 1');
   });
 
   test('a leader stays if its majority returns in time, and resigns otherwise', () => {
-    const lab = quorumOf(profile);
+    const lab = newCluster(profile);
     lab.node(102, killNode);
     lab.node(103, killNode);
     expect(leader(lab)).toBe('none epoch 1');
@@ -72,7 +73,7 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile)
   });
 
   test('only a voter with all committed records can be elected', () => {
-    const lab = quorumOf(profile);
+    const lab = newCluster(profile);
     lab.node(101, stopNode);
     lab.session.advance(1000);
     lab.create('missed', [1, 2, 3]);
@@ -86,7 +87,7 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile)
   });
 
   test('a frozen leader is replaced and resumes as a follower', () => {
-    const lab = quorumOf(profile);
+    const lab = newCluster(profile);
     lab.node(101, pauseNode);
     lab.session.advance(5000);
     expect(leader(lab)).toMatch(/^10[23] epoch 3$/);
@@ -96,31 +97,28 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile)
     expect(leader(lab)).toBe(before);
   });
 
-  test(
-    'without a majority no metadata changes: no session ends, no ISR grows; reads are answered by a leader that ' +
-      'lives',
-    () => {
-      const lab = quorumOf(profile);
-      lab.create('t', [1, 2, 3]);
-      lab.node(2, stopNode);
-      lab.node(102, killNode);
-      lab.node(103, killNode);
-      lab.node(1, killNode);
-      lab.session.advance(60_000);
-      expect(lab.partition('t')).toMatchObject({ leader: 1, isr: [1, 3] });
-      const isRead = () => isAnswered(lab, 9094, 'ListPartitionReassignments', {});
-      expect([isAnswered(lab, 9094, 'CreateTopics', { topics: [] }), isRead()]).toEqual([false, true]);
-      lab.node(101, killNode);
-      expect(isRead()).toBe(false);
-    },
-  );
+  test('without a majority, no session ends and no ISR changes, but a running leader still answers reads', () => {
+    const lab = newCluster(profile);
+    lab.create('t', [1, 2, 3]);
+    lab.node(2, stopNode);
+    lab.node(102, killNode);
+    lab.node(103, killNode);
+    lab.node(1, killNode);
+    lab.session.advance(60_000);
+    expect(lab.partition('t')).toMatchObject({ leader: 1, isr: [1, 3] });
+    const isReadAnswered = () => isAnswered(lab, 9094, 'ListPartitionReassignments', {});
+    expect([isAnswered(lab, 9094, 'CreateTopics', { topics: [] }), isReadAnswered()]).toEqual([false, true]);
+    lab.node(101, killNode);
+    expect(isReadAnswered()).toBe(false);
+  });
 
   test('a new active controller renews the session of every broker', () => {
-    const lab = quorumOf(profile);
+    const lab = newCluster(profile);
     lab.create('t', [1, 2, 3]);
     lab.node(1, killNode);
     lab.session.advance(5000);
     lab.node(101, killNode);
+    // The election takes 2 s. Then the renewed session of broker 1 lasts 9 s.
     lab.session.advance(10_999);
     expect(lab.partition('t').leader).toBe(1);
     lab.session.advance(1);
@@ -128,9 +126,9 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile)
   });
 });
 
-test('without pre-vote, a voter without a majority raises the epoch with each of its votes', () => {
-  const epochAfterLonelyMinute = (profile: ProfileId) => {
-    const lab = quorumOf(profile);
+test('without pre-vote, a voter without a majority raises the epoch with each election that it starts', () => {
+  const epochAfterMinuteWithoutMajority = (profile: ProfileId) => {
+    const lab = newCluster(profile);
     lab.node(101, killNode);
     lab.node(102, killNode);
     lab.session.advance(60_000);
@@ -140,7 +138,7 @@ test('without pre-vote, a voter without a majority raises the epoch with each of
     lab.remove();
     return epoch;
   };
-  expect(epochAfterLonelyMinute('4.3-kraft')).toBe(2);
-  expect(epochAfterLonelyMinute('3.9-kraft')).toBeGreaterThan(20);
+  expect(epochAfterMinuteWithoutMajority('4.3-kraft')).toBe(2);
+  expect(epochAfterMinuteWithoutMajority('3.9-kraft')).toBeGreaterThan(20);
   lab = undefined;
 });

@@ -11,6 +11,8 @@ const all: readonly ProfileId[] = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft']
 const zooKeeper: readonly ProfileId[] = ['2.8-zk', '3.9-zk'];
 const kraft: readonly ProfileId[] = ['3.9-kraft', '4.3-kraft'];
 
+// `lab.state` describes partition 0. '2,3,1 +3 -1' means: the replicas are 2,3,1, broker 3 is being added, and broker 1
+// is being removed. `lab.reassign` returns the error, or '' on success. The target null cancels a reassignment.
 describe.each(all)('%s', (profile) => {
   test('finishes at once if the new replicas are running', () => {
     lab = new TestCluster(profile);
@@ -68,11 +70,11 @@ describe.each(all)('%s', (profile) => {
     expect(lab.state('t')).toBe('2,1 isr 1,2 leader 1'); // the old order is lost
     lab.node(3, resumeNode);
     lab.session.settle();
-    expect(lab.state('t')).toBe('2,1 isr 1,2 leader 2');
+    expect(lab.state('t')).toBe('2,1 isr 1,2 leader 2'); // broker 2 is now the preferred leader
     expect(lab.reassign('t', null)).toBe('NO_REASSIGNMENT_IN_PROGRESS: ');
   });
 
-  test('is listed while it runs, and topics do not show the added replicas', () => {
+  test('is listed while it runs, and topics without a reassignment are not listed', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.create('u', [1, 2]);
@@ -188,20 +190,17 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
     expect(lab.state('t')).toBe('2,4 isr 2,4 leader 2');
   });
 
-  test(
-    'going back by a new target keeps the list of what was added: recorded in 4.3 and 3.9, and only 3.9 gets out ' +
-      'of it',
-    () => {
-      lab = new TestCluster(profile);
-      lab.create('t', [1, 2]);
-      lab.node(3, pauseNode);
-      lab.reassign('t', [2, 3]);
-      lab.reassign('t', [1, 2]);
-      expect(lab.state('t')).toBe(profile === '4.3-kraft' ? '1,2,3 +3 -3 isr 1,2 leader 1' : '1,2 isr 1,2 leader 1');
-      if (profile === '4.3-kraft') expect(lab.reassign('t', null)).toBe('');
-      expect(lab.state('t')).toBe('1,2 isr 1,2 leader 1');
-    },
-  );
+  // Real clusters of both releases behaved like this.
+  test('a new target with the original replicas ends the reassignment in 3.9, but 4.3 needs a cancellation', () => {
+    lab = new TestCluster(profile);
+    lab.create('t', [1, 2]);
+    lab.node(3, pauseNode);
+    lab.reassign('t', [2, 3]);
+    lab.reassign('t', [1, 2]);
+    expect(lab.state('t')).toBe(profile === '4.3-kraft' ? '1,2,3 +3 -3 isr 1,2 leader 1' : '1,2 isr 1,2 leader 1');
+    if (profile === '4.3-kraft') expect(lab.reassign('t', null)).toBe('');
+    expect(lab.state('t')).toBe('1,2 isr 1,2 leader 1');
+  });
 
   test('accepts a dead broker, and waits for it', () => {
     lab = new TestCluster(profile);
@@ -225,17 +224,18 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
   test('refuses another replication factor if that is not allowed (KIP-860)', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    expect(lab.reassign('t', [1, 2, 3], false)).toBe(
+    const allowsReplicationFactorChange = false;
+    expect(lab.reassign('t', [1, 2, 3], allowsReplicationFactorChange)).toBe(
       'INVALID_REPLICATION_FACTOR: The replication factor is changed from 2 to 3',
     );
-    expect(lab.reassign('t', [3, 4], false)).toBe('');
+    expect(lab.reassign('t', [3, 4], allowsReplicationFactorChange)).toBe('');
   });
 });
 
 test.each([
   ['3.9-kraft', '1,2,3 +3 isr 1,3 leader 1'],
   ['4.3-kraft', '1,2,3 isr 1,3 leader 1'],
-] as const)('%s: a reassignment ends when all targets, or only the added ones, are in sync', (profile, state) => {
+] as const)('%s: a reassignment ends when all targets (3.9) or the added ones (4.3) are in sync', (profile, state) => {
   lab = new TestCluster(profile);
   lab.create('t', [1, 2]);
   lab.node(2, stopNode);

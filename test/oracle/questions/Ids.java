@@ -1,6 +1,9 @@
 import org.apache.kafka.common.Uuid;
 
-/** "text" -> Uuid.fromString's canonical text, or the message of its exception. */
+/**
+ * Parses texts with Kafka's Uuid.fromString. Each line of standard input is one text in JSON. The answer is the id in
+ * its canonical form, or the message of the exception.
+ */
 final class Ids {
   public static void main(String[] args) throws Exception {
     Answers.give(text -> {

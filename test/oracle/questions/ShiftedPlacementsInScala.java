@@ -8,8 +8,8 @@ import scala.collection.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * [broker ids, racks or null, replication factor, start index, first partition] -> replicas of 8 partitions, as up to
- * 3.8.
+ * Asks the Scala class AdminUtils of older Kafka releases for the replicas of 8 partitions. Each line of standard input
+ * is a question in JSON: [broker ids, racks or null, replication factor, start index, first partition].
  */
 final class ShiftedPlacementsInScala {
   public static void main(String[] args) throws Exception {

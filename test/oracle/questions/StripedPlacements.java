@@ -11,8 +11,9 @@ import org.apache.kafka.metadata.placement.StripedReplicaPlacer;
 import org.apache.kafka.metadata.placement.UsableBroker;
 
 /**
- * [broker ids, racks or null, fenced ids, replication factor] -> replicas of 9 partitions, the n-th draw being (7n + 3)
- * % bound.
+ * Asks KRaft's StripedReplicaPlacer for the replicas of 9 partitions. Each line of standard input is a question in
+ * JSON: [broker ids, racks or null, fenced ids, replication factor].
+ * To make the answers repeatable, the n-th random number (from n = 0) is (7n + 3) % bound.
  */
 final class StripedPlacements {
   public static void main(String[] args) throws Exception {

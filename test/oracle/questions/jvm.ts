@@ -20,15 +20,22 @@ interface ScalaOrders {
 }
 
 type Rows = readonly (readonly [string, ...unknown[]])[];
-/** Replaces the answers in rows that start with the question. */
-const again = (rows: Rows, answers: readonly unknown[]) => rows.map(([question], at) => [question, answers[at]]);
-const spread = (rows: Rows, answers: readonly unknown[]) =>
+/** Keeps the question at the start of each row, and replaces the rest of the row with the new answer. */
+const withAnswers = (rows: Rows, answers: readonly unknown[]) => rows.map(([question], at) => [question, answers[at]]);
+/** The same for answers that are arrays. Each element becomes one column of the row. */
+const withSpreadAnswers = (rows: Rows, answers: readonly unknown[]) =>
   rows.map(([question], at) => [question, ...(answers[at] as unknown[])]);
 
-/** Facts for src/jvm. JDK 17 answers, or Kafka's own classes. */
+/**
+ * The fact files for src/jvm. Each function gets the content of its file, asks its questions again, and returns the new
+ * content. The answers come from JDK 17, or from the classes and libraries of a Kafka release.
+ *
+ * `askJava` runs a Java program of this folder, such as 'Texts', with one release. `askAll` runs it with several
+ * releases, which must agree. In most questions, the first element selects what the program does.
+ */
 export const jvmFacts: readonly Fact[] = [
   jsonFact<Rows>('uuid', `${folder}/uuid.json`, (rows) =>
-    again(
+    withAnswers(
       rows,
       askAll(
         versions,
@@ -45,9 +52,9 @@ export const jvmFacts: readonly Fact[] = [
         facts[kind].map(([text]) => [kind, text]),
       );
     return {
-      integers: spread(facts.integers, ask('integers')),
-      doubles: again(facts.doubles, ask('doubles')),
-      texts: again(facts.texts, ask('texts')),
+      integers: withSpreadAnswers(facts.integers, ask('integers')),
+      doubles: withAnswers(facts.doubles, ask('doubles')),
+      texts: withAnswers(facts.texts, ask('texts')),
     };
   }),
   jsonFact<HashOrders>('hashOrder', `${folder}/hashOrder.json`, (facts) => {
@@ -79,6 +86,7 @@ export const jvmFacts: readonly Fact[] = [
       const answers = askJava('3.9.2', 'HashOrders', questions);
       return {
         cases: cases.map((each, at) => {
+          // The order of the keys in Properties, in new ConcurrentHashMap(2), and in new ConcurrentHashMap().
           const [properties, two, plain] = answers[at] as string[][];
           return { in: each.in, properties, two, plain };
         }),
@@ -113,7 +121,7 @@ export const jvmFacts: readonly Fact[] = [
     );
     return rows.map(([text], at) => {
       const all = answers.map((each) => each[at]);
-      // An answer is omitted if it equals the one of the release before.
+      // Drop repeated answers at the end of the row. The last remaining answer also holds for all later releases.
       while (all.length > 1 && JSON.stringify(all.at(-1)) === JSON.stringify(all.at(-2))) all.pop();
       return [text, ...all];
     });
@@ -123,7 +131,7 @@ export const jvmFacts: readonly Fact[] = [
     `${folder}/regex.json`,
     ({ names, patterns }) => ({
       names,
-      patterns: again(
+      patterns: withAnswers(
         patterns,
         askJava(
           '3.9.2',
@@ -141,16 +149,17 @@ export const jvmFacts: readonly Fact[] = [
         ...patterns.map(([pattern]) => ['regex', pattern, texts]),
         ...long.map(([pattern, letters]) => ['regex', pattern, [`${'a'.repeat(letters)}!`]]),
       ]) as (string | { readonly error: string })[];
-      const texted = answers.map((answer) => (typeof answer === 'string' ? answer : answer.error));
+      const answerTexts = answers.map((answer) => (typeof answer === 'string' ? answer : answer.error));
       return {
         texts,
-        patterns: again(patterns, texted),
-        long: long.map(([pattern, letters], at) => [pattern, letters, texted[patterns.length + at] === '1']),
+        patterns: withAnswers(patterns, answerTexts),
+        // The answer '1' means that the pattern matches the long text.
+        long: long.map(([pattern, letters], at) => [pattern, letters, answerTexts[patterns.length + at] === '1']),
       };
     },
   ),
   jsonFact<Rows>('properties', `${folder}/properties.json`, (rows) =>
-    again(
+    withAnswers(
       rows,
       askJava(
         '3.9.2',
@@ -160,7 +169,7 @@ export const jvmFacts: readonly Fact[] = [
     ),
   ),
   jsonFact<Rows>('murmur2', `${folder}/murmur2.json`, (rows) =>
-    spread(
+    withSpreadAnswers(
       rows,
       askAll(
         versions,
@@ -176,7 +185,7 @@ export const jvmFacts: readonly Fact[] = [
       facts.texts.map(([zone, timeMs]) => ['texts', zone, timeMs]),
     );
     return {
-      dateTimes: again(
+      dateTimes: withAnswers(
         facts.dateTimes,
         askAll(
           versions,
@@ -184,7 +193,7 @@ export const jvmFacts: readonly Fact[] = [
           facts.dateTimes.map(([text]) => ['dateTimes', text]),
         ),
       ),
-      durations: again(
+      durations: withAnswers(
         facts.durations,
         askJava(
           '3.9.2',
