@@ -16,19 +16,21 @@ export function answerWhenAllDone<A extends ApiName, I, T>(
   finish: (turn: Turn, outcomes: readonly (T | undefined)[]) => Outcome<A>,
 ): Outcome<A> {
   const done = new Map<number, T>();
-  const isReady = (view: ClusterView) => {
+  /** Stores the new results in `done`. Returns whether every item has a result. */
+  const collectResults = (view: ClusterView) => {
     items.forEach((item, index) => {
+      // For an item that is already done, 'waiting' only keeps the stored result unchanged.
       const outcome = done.has(index) ? 'waiting' : outcomeOf(view, item);
       if (outcome !== 'waiting') done.set(index, outcome as T);
     });
     return done.size === items.length;
   };
   const answer = (laterTurn: Turn) => {
-    isReady(laterTurn);
+    collectResults(laterTurn);
     return finish(
       laterTurn,
       items.map((_, index) => done.get(index)),
     );
   };
-  return isReady(turn) ? answer(turn) : new DelayedAnswer(isReady, turn.nowMs + timeoutMs, answer);
+  return collectResults(turn) ? answer(turn) : new DelayedAnswer(collectResults, turn.nowMs + timeoutMs, answer);
 }

@@ -9,7 +9,12 @@ import type { ErrorCode, Failure } from '../protocol/errors';
 import type { ApiName, Response } from '../protocol/messages';
 import { DelayedAnswer, type Outcome } from './handler';
 
-/** Responds once the coordinators have replicated every PendingResult. `outcomes` has the order of `answers`. */
+/**
+ * Builds one response from several answers of transaction coordinators. An answer is a value, a Failure or a
+ * PendingResult. A PendingResult delays the response until the followers have replicated the transaction's new state,
+ * or until its timeout.
+ * @param respond gets the final value or Failure of each answer, in the order of `answers`
+ */
 export function respondToAll<A extends ApiName, T>(
   answers: readonly Answer<T>[],
   respond: (outcomes: readonly (T | Failure)[]) => Response<A>,

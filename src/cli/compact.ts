@@ -4,7 +4,7 @@ import type { CliContext } from './context';
 import { example } from './help';
 import { localized } from './language';
 
-/** `kafka-lab compact`: rewrites the cluster's file without its unused space. */
+/** `kafka-lab compact`: rewrites the cluster's file without its unused space and without the data for undo. */
 export function addCompactCommand(program: Command, context: CliContext): void {
   program
     .command('compact')
@@ -13,12 +13,12 @@ export function addCompactCommand(program: Command, context: CliContext): void {
     .action(() => {
       const { path } = context;
       const session = context.open();
-      const before = megabytes(path);
+      const before = fileSizeMb(path);
       session.store.compact();
-      context.out(localized(context, ['Compacted {0}: {1} MB -> {2} MB', path, before, megabytes(path)]));
+      context.out(localized(context, ['Compacted {0}: {1} MB -> {2} MB', path, before, fileSizeMb(path)]));
     });
 }
 
-function megabytes(path: string): string {
+function fileSizeMb(path: string): string {
   return (statSync(path).size / 1e6).toFixed(1);
 }

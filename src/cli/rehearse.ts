@@ -23,7 +23,10 @@ interface RehearseOptions extends FormatOption {
   readonly safeOrder?: boolean;
 }
 
-/** `kafka-lab rehearse`: runs a failure, a restart or a reassignment on a temporary copy, and reports the effects. */
+/**
+ * `kafka-lab rehearse`: runs a failure, a restart or a reassignment on a temporary copy of the cluster, and reports the
+ * effects. An outage describes one partition that had no leader or was below min.insync.replicas.
+ */
 export function addRehearseCommand(program: Command, context: CliContext): void {
   const rehearse = program
     .command('rehearse')
@@ -47,6 +50,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
         return printEnvelope(context.print, 'rehearsed-loss', {
           ...summary,
           ...countsOf(outages),
+          // `printEnvelope` prints an iterator item by item, which needs less memory than an array.
           partitions: outages.values(),
         });
       for (const line of lossLines(loss, canvas, all)) context.out(line);
@@ -79,7 +83,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
         return printEnvelope(context.print, 'rehearsed-restart', {
           ...summary,
           brokers: restarts.map(({ outages, ...restart }) => ({ ...restart, ...countsOf(outages) })),
-          partitions: partitionsOf(restarts),
+          partitions: outagesWithBroker(restarts),
         });
       if (safeOrder) for (const line of orderLines(result, canvas)) context.out(line);
       for (const line of restartLines(result, canvas, all)) context.out(line);
@@ -105,7 +109,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     });
 }
 
-function* partitionsOf(restarts: readonly Restart[]): Iterable<Outage & { readonly broker: number }> {
+function* outagesWithBroker(restarts: readonly Restart[]): Iterable<Outage & { readonly broker: number }> {
   for (const { broker, outages } of restarts) for (const outage of outages) yield { broker, ...outage };
 }
 

@@ -24,11 +24,12 @@ export async function runScript(
     while (at + 1 < lines.length && line.trim() !== '' && isIncomplete()) line += `\n${lines[++at]}`;
     const text = line.trim();
     if (text === '' || text.startsWith('#')) continue;
-    const end = /^(?:exit|quit)(?:\s+(\d+))?$/.exec(text);
-    if (end) {
-      exitCode = Number(end[1] ?? exitCode);
+    const exitCommand = /^(?:exit|quit)(?:\s+(\d+))?$/.exec(text);
+    if (exitCommand) {
+      exitCode = Number(exitCommand[1] ?? exitCode);
       break;
     }
+    // `call` is undefined if the line needs bash. `runAttached` runs a tool with the output streams of this command.
     const call = toolCall(text);
     context.flush();
     exitCode = await (call ? context.runAttached(call.name, call.argv) : bash.runInBash(text, toolsFolder));

@@ -1,4 +1,7 @@
-/** The first state of the main thread's generator: HotSpot's first random number and 3 constants (Thread::Thread). */
+/**
+ * The initial state of the hash generator in the JVM's main thread. The first value is HotSpot's first random number.
+ * The other three are constants in HotSpot's Thread::Thread.
+ */
 const seeds = [1422014746, 842502087, 0x8767, 273326509] as const;
 /** The hashes that were generated so far, by index. */
 const hashes: number[] = [];

@@ -1,11 +1,11 @@
-/** A number of events that a node counted at one moment. */
+/** One call of Meter.mark in Kafka: a node counted `count` events at one moment. */
 export interface Mark {
   /** Cluster time, ms. */
   readonly timeMs: number;
   readonly count: number;
 }
 
-/** The interval at which a moving average is updated, ms. */
+/** A tick is one update of a moving average. This is the time between two ticks, ms. */
 const tickMs = 5000;
 
 /** Counts events and derives their rates, as com.yammer.metrics.core.Meter does. */
@@ -40,7 +40,8 @@ export class Meter {
     for (const { timeMs, count } of this.marks) {
       const tick = Math.floor((timeMs - this.sinceMs) / tickMs) + 1;
       if (tick > ticks) continue;
-      // The first tick sets the average, and later ones change it by their weight.
+      // The first tick sets the average. Each later tick adds its rate with `weight`, and multiplies the earlier
+      // average by 1 - `weight`.
       rate += ((count * 1000) / tickMs) * (tick === 1 ? 1 : weight) * (1 - weight) ** (ticks - tick);
     }
     return rate;

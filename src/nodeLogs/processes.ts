@@ -10,8 +10,10 @@ import { fenceOldFetches, shutDownFetchers, stopFetching } from './replicas';
 import { segmentFilesOf } from './segments';
 import { type LoggedNode, NodeMemory } from './state';
 
-// A name such as 'process-starts' selects a group of log lines in fixtures/logs. The objects after the name have the
-// values for these lines.
+// A name such as 'process-starts' selects a passage, which is a group of log lines in fixtures/logs. The objects after
+// the name have the values for these lines.
+// `node.memory` is the state that a process loses when it ends. `node.unclosedDirs` are the log directories that the
+// node's last process did not close, because it was killed or because they had failed.
 
 /** ConfigChangeNotifications are purged after 15 minutes. */
 const notificationLifetimeMs = 900_000;
@@ -27,8 +29,9 @@ export function logProcess({ id, process }: RecordOf<'NodeProcessRecord'>, clust
   if (node.isDown && !wasDown) resetMemory(cluster, node);
   else if (node.isRunning && wasDown) start(cluster, node);
   else if (node.isRunning && !node.isKraft) {
+    // The process was frozen and continues now. Leaders refuse its fetches if they have an old leader epoch.
     fenceOldFetches(cluster, node);
-    // The process was frozen and continues now. If the broker is not alive, its ZooKeeper session expired meanwhile.
+    // `isAlive` is false if the broker's ZooKeeper session expired while the process was frozen.
     if (!node.isAlive)
       cluster.write(node, 'zookeeper-silent', zooKeeperValues(cluster, node), { silentMs: cluster.nowMs - sinceMs });
   }
@@ -60,6 +63,7 @@ export function logProcessStart(cluster: LoggedCluster, node: LoggedNode): void 
   const dir = node.dirs.find((each) => node.hasNewDisk || node.unclosedDirs.has(each));
   cluster.write(node, 'process-starts', zooKeeperValues(cluster, node), metadataLog, { baseOffset: 0 });
   if (node.isKraft && node.isBroker && dir) cluster.write(node, 'broker-epoch-unknown', { dir });
+  // A node with a new disk does not know the high watermark of the metadata log yet.
   if (node.isKraft && node.hasNewDisk) enterRaftState(cluster, node, { epoch: 0, hasWatermark: false });
 }
 
@@ -74,6 +78,7 @@ function start(cluster: LoggedCluster, node: LoggedNode): void {
  * @param fullDirs given only if the start fails: the directories that have no space to recover logs
  */
 export function loadLogs(cluster: LoggedCluster, node: LoggedNode, fullDirs?: ReadonlySet<string>): void {
+  // `isReady`: the broker has loaded its logs, and from now on applies the controller's decisions.
   node.memory.isReady = true;
   const liveDirs = node.dirs.filter((dir) => !node.failedDirs.has(dir) || fullDirs?.has(dir));
   for (const dir of liveDirs)
@@ -88,6 +93,7 @@ export function loadLogs(cluster: LoggedCluster, node: LoggedNode, fullDirs?: Re
     const isClean = !node.unclosedDirs.has(dir) && !node.hasNewDisk;
     cluster.write(node, 'dir-loading', { dir, isClean, count: byDir.get(dir)?.length ?? 0 });
   }
+  // Skip the expensive loop if the caller does not want these lines.
   for (const replicas of cluster.wouldLog(node, 'log-loading') ? byDir.values() : [])
     for (const [index, replica] of replicas.entries()) {
       const files = segmentFilesOf(cluster, replica);
@@ -111,7 +117,7 @@ export function loadLogs(cluster: LoggedCluster, node: LoggedNode, fullDirs?: Re
   });
 }
 
-/** A broker that has registered with the quorum applies the whole metadata. */
+/** A broker applies the whole metadata after it has registered with the KRaft quorum, also during a migration. */
 export function loadMetadata(cluster: LoggedCluster, node: LoggedNode): void {
   // `isLogWanted`: the caller has asked for the log lines of this node.
   if (!node.isLogWanted || node.memory.isReady) return;

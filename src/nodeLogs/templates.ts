@@ -11,7 +11,7 @@ export interface LineKind {
   readonly file: LogFile;
   readonly level: LogLevel;
   readonly logger: string;
-  /** `kafka-lab watch` and the web page show the line. */
+  /** Whether `kafka-lab watch` and the web page show the line. */
   readonly isImportant: boolean;
 }
 
@@ -53,6 +53,7 @@ export class LogTemplates {
   private compile(passage: string, outerConditions: readonly string[]): readonly LineTemplate[] {
     return this.applicableRows(this.texts.passages.get(passage)!.rows).flatMap(({ kind, name, text, ...row }) => {
       const conditions = [...outerConditions, ...row.conditions];
+      // An 'include' row inserts the passage `name`. In other rows, `kind` is the log level and `name` is the logger.
       if (kind === 'include') return this.compile(name, conditions);
       // The definition of a logger is its class name, followed by the template for the prefix of its messages.
       const [logger = '', ...prefix] = this.definitionsOf(name).at(-1)!.text.split(' ');
@@ -68,6 +69,7 @@ export class LogTemplates {
     });
   }
 
+  /** The rows in fixtures/logs that define a name: a logger, or a text that templates insert with `{name}`. */
   private definitionsOf(name: string): readonly TextRow[] {
     return this.applicableRows(this.texts.definitions.get(name) ?? []);
   }
@@ -97,7 +99,11 @@ export class LogTemplates {
     };
   }
 
-  /** @param placeholder the text between the braces. `placeholderPattern` describes its forms. */
+  /**
+   * `{name}` inserts a defined text or a value. `{list,}` and `{list }` join the items of a list with a comma or a
+   * space. `{peer:id}` inserts `{id}` of the object `peer`, or of each item if `peer` is a list.
+   * @param placeholder the text between the braces
+   */
   private compilePlaceholder(placeholder: string): Renderer {
     const [name = '', itemTemplate] = placeholder.replace(/[, ]$/, '').split(':');
     if (this.texts.definitions.has(name)) {

@@ -37,8 +37,8 @@ export interface Profile {
    */
   readonly skipsMarkersOfLeaderlessPartitions: boolean;
   /**
-   * KIP-534: compaction writes into each batch how long its tombstones are kept. Earlier releases use the age of
-   * segments. Compaction also keeps the last batch, at least its header.
+   * KIP-534: compaction writes into a batch until when its tombstones are kept. It also keeps at least the header of
+   * the last batch that it cleans. If false, the age of the segments decides when tombstones are removed.
    */
   readonly hasDeleteHorizon: boolean;
   /** The order of an ISR that a leader changes: Scala's Set (insertion order up to four) or java.util.HashSet. */
@@ -60,7 +60,10 @@ export interface Profile {
   readonly keepsSessionAfterCleanStop: boolean;
   /** KIP-996: a voter checks whether it could win before it raises the epoch. */
   readonly hasPreVote: boolean;
-  /** Which candidate becomes the quorum's leader. In Kafka this is random. The value matches the recorded runs. */
+  /**
+   * Which of the up-to-date voters becomes the quorum's leader. In Kafka this is random. The value was chosen to match
+   * the recordings of real clusters that the tests use.
+   */
   readonly electionWinner: 'lowest-id' | 'highest-id';
   /** Features by name: the levels that the release supports, and the level that a new cluster finalizes. */
   readonly features: Readonly<Record<string, FeatureRange>>;
@@ -79,8 +82,8 @@ export interface Profile {
   /** Raising kraft.version can make a static quorum dynamic (since 4.1). */
   readonly canMakeQuorumDynamic: boolean;
   /**
-   * KRaft: when the timer for the election of preferred leaders starts: with the controller's election, or as soon as
-   * a partition is not led by its preferred replica.
+   * KRaft: when the timer for the election of preferred leaders starts. 'since-controller': when the controller is
+   * elected. 'since-imbalance': as soon as a partition is not led by its preferred replica.
    */
   readonly leaderRebalanceTimerStart: 'since-controller' | 'since-imbalance';
   /** ZooKeeper: leaders do not move to preferred replicas while any partition is being reassigned. */
@@ -143,7 +146,7 @@ export interface Profile {
   readonly groupRecordFormat: 'classic' | 'later';
   /** KIP-1263: a group of the consumer protocol starts with epoch 1, and its assignments have a timestamp. */
   readonly hasAssignmentTimestamps: boolean;
-  /** A member may commit with an earlier epoch if it already had the partitions then. */
+  /** A group member may commit offsets with an old member epoch if it already owned the partitions in that epoch. */
   readonly acceptsCommitsWithOldEpoch: boolean;
   /** Leaders only redirect consumers to followers in the ISR (ReplicaManager.findPreferredReadReplica). */
   readonly readReplicaMustBeInSync: boolean;
@@ -157,7 +160,10 @@ export interface Profile {
    * only if group.coordinator.rebalance.protocols has it.
    */
   readonly offersConsumerProtocol: 'never' | 'by-config' | 'always';
-  /** A member's id, generation and group.instance.id are checked together, not one by one. */
+  /**
+   * The group coordinator checks a member's id, generation and group.instance.id together. It then refuses an unknown
+   * group.instance.id in other requests too, not only in JoinGroup.
+   */
   readonly validatesMemberInOneCheck: boolean;
   /** A member that rejoins may change its timeouts. */
   readonly rejoiningUpdatesTimeouts: boolean;

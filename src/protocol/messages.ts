@@ -42,6 +42,7 @@ export const refusedMessages = {
 
 export type ApiName = keyof typeof handledMessages;
 
+/** The TypeScript types of all requests and responses. `ValuesOf` derives a type from a definition of fields. */
 type Messages = {
   readonly [A in ApiName]: {
     readonly request: ValuesOf<(typeof handledMessages)[A]['request']>;

@@ -1,27 +1,27 @@
 import type { Statements } from './connection';
 
-/** A range of the history. `last` is inclusive. */
+/** A range of offsets in the cluster's history. `last` is inclusive. */
 export interface OffsetRange {
   readonly first: number;
   readonly last: number;
 }
 
 /**
- * Ranges of the history with the events of a topic and its partitions. An 'isr' event without a topic is included,
- * because it clears the ELR of all topics.
+ * The ranges of history offsets that the events of a topic and its partitions describe. An 'isr' event without a topic
+ * is included, because it clears the ELR of all topics.
  */
-export function topicRanges(file: Statements, topic: string): readonly OffsetRange[] {
+export function topicRanges(statements: Statements, topic: string): readonly OffsetRange[] {
   return merged(
-    file
+    statements
       .sql("SELECT first, last FROM event WHERE topic = ? OR (topic = '' AND kind = 'isr') ORDER BY first")
       .all(topic) as OffsetRange[],
   );
 }
 
 /** Ranges of the history in which a topic's records were deleted or compacted. */
-export function deletionRanges(file: Statements, topic: string): readonly OffsetRange[] {
+export function deletionRanges(statements: Statements, topic: string): readonly OffsetRange[] {
   return merged(
-    file
+    statements
       .sql("SELECT first, last FROM event WHERE topic = ? AND kind = 'deletion' ORDER BY first")
       .all(topic) as OffsetRange[],
   );

@@ -4,19 +4,23 @@ import { english, type Phrase, type Translator } from '../text/phrase';
 import type { Statements } from './connection';
 import { causeOfText } from './history';
 
-/** Up to this many similar events of one cause are stored one by one. Further events are only counted. */
+/**
+ * A row stores up to this many similar events of one cause, and only counts further ones. If a cause has more similar
+ * events than this, readers get them as one group.
+ */
 const maxSeparateEvents = 5;
 
+/** `offset` is in the cluster's history. `what` says what happened to the subject. `isr` is a partition's new ISR. */
 type StoredEvent = readonly [offset: number, subject: Phrase, what: Phrase, isr?: readonly number[]];
 
 interface SimilarEvents {
   readonly kind: EventKind;
-  /** The `groupKey` of the events. They differ only in their subject. */
+  /** The events' `groupKey`. Events that differ only in their subject have the same key. */
   readonly shape: string;
   /** The broker or controller that the event is about; null if it is not about a node. */
   readonly node: number | null;
   count: number;
-  /** The range of history offsets of the group. */
+  /** `first` and `last` are the history offsets of the first and the last record that the events describe. */
   readonly first: number;
   last: number;
   /** The group's first events. */
@@ -28,7 +32,7 @@ export class EventWriter {
   /** By topic and shape. Each event of a node has its own row, so that the node's last event can be found. */
   private readonly similarEvents = new Map<string, Map<string, SimilarEvents>>();
 
-  constructor(private readonly file: Statements) {}
+  constructor(private readonly statements: Statements) {}
 
   /** Adds an event that describes the records from `fromOffset` to `offset`. The class Story calls it. */
   readonly addEvent = (event: StoryEvent, offset: number, fromOffset: number): void => {
@@ -52,7 +56,7 @@ export class EventWriter {
 
   /** Writes the collected events. Call it after the last event of a cause. */
   finish(causeId: number): void {
-    const insert = this.file.sql(
+    const insert = this.statements.sql(
       'INSERT INTO event (cause, topic, kind, shape, count, first, last, node, told) ' +
         'VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
     );
@@ -67,6 +71,7 @@ interface EventRow {
   readonly id: number;
   readonly cause: number;
   readonly kind: EventKind;
+  /** The events' `groupKey`. */
   readonly shape: string;
   readonly count: number;
   readonly node: number | null;
@@ -87,11 +92,11 @@ const select =
  * their partitions.
  */
 export function* eventGroups(
-  file: Statements,
+  statements: Statements,
   topics?: readonly string[],
   translate: Translator = english,
 ): Iterable<EventGroup> {
-  for (const rows of rowsByCause(file, topics, 'ASC')) yield* groupsOf(rows, translate);
+  for (const rows of rowsByCause(statements, topics, 'ASC')) yield* groupsOf(rows, translate);
 }
 
 /**
@@ -99,14 +104,14 @@ export function* eventGroups(
  * @param untilOffset the last offset of the history that counts, for views of the past
  */
 export function lastEventGroups(
-  file: Statements,
+  statements: Statements,
   count: number,
   topics?: readonly string[],
   untilOffset = Number.MAX_SAFE_INTEGER,
   translate = english,
 ): readonly EventGroup[] {
   const newestFirst: EventGroup[] = [];
-  for (const rows of rowsByCause(file, topics, 'DESC', 'AND e.first <= $until', untilOffset)) {
+  for (const rows of rowsByCause(statements, topics, 'DESC', 'AND e.first <= $until', untilOffset)) {
     newestFirst.push(...groupsOf(rows, translate).reverse());
     if (newestFirst.length >= count) break;
   }
@@ -115,11 +120,11 @@ export function lastEventGroups(
 
 /** The events after a row id of the table `event`, in a map by cause id. Pass `lastRow` as `row` to the next call. */
 export function eventsAfter(
-  file: Statements,
+  statements: Statements,
   row: number,
   translate: Translator = english,
 ): { readonly lastRow: number; readonly byCause: ReadonlyMap<number, readonly EventGroup[]> } {
-  const rows = file.sql(`${select} WHERE e.id > ? ORDER BY e.id`).all(row) as EventRow[];
+  const rows = statements.sql(`${select} WHERE e.id > ? ORDER BY e.id`).all(row) as EventRow[];
   const byCause = new Map<number, EventRow[]>();
   for (const each of rows) byCause.set(each.cause, [...(byCause.get(each.cause) ?? []), each]);
   return {
@@ -130,12 +135,12 @@ export function eventsAfter(
 
 /** The last event of a node's process, or the node's creation, before an offset of the history. */
 export function lastNodeEvent(
-  file: Statements,
+  statements: Statements,
   node: number,
   beforeOffset = Number.MAX_SAFE_INTEGER,
   translate = english,
 ): ClusterEvent | undefined {
-  const row = file
+  const row = statements
     .sql(`${select} WHERE e.node = ? AND e.kind = 'node' AND e.last < ? ORDER BY e.id DESC LIMIT 1`)
     .get(node, beforeOffset) as EventRow | undefined;
   return row && eventsOf(row, translate)[0];
@@ -143,25 +148,25 @@ export function lastNodeEvent(
 
 /** The event of the topic itself (not of a partition) whose range of history offsets includes `offset`. */
 export function topicEventAt(
-  file: Statements,
+  statements: Statements,
   topic: string,
   offset: number,
   translate = english,
 ): ClusterEvent | undefined {
-  const row = file
+  const row = statements
     .sql(`${select} WHERE e.topic = ? AND e.kind = 'topic' AND ? BETWEEN e.first AND e.last ORDER BY e.id LIMIT 1`)
     .get(topic, offset) as EventRow | undefined;
   return row && eventsOf(row, translate)[0];
 }
 
 /** Every topic with events, including deleted ones. */
-export function topicsWithEvents(file: Statements): readonly string[] {
-  return file.sql("SELECT DISTINCT topic FROM event WHERE topic <> ''").pluck().all() as string[];
+export function topicsWithEvents(statements: Statements): readonly string[] {
+  return statements.sql("SELECT DISTINCT topic FROM event WHERE topic <> ''").pluck().all() as string[];
 }
 
 /** Yields the rows of each cause, oldest row first. `order` sorts the causes. `condition` is SQL and may use $until. */
 function* rowsByCause(
-  file: Statements,
+  statements: Statements,
   topics: readonly string[] | undefined,
   order: 'ASC' | 'DESC',
   condition = '',
@@ -170,7 +175,7 @@ function* rowsByCause(
   // An index finds the rows of one topic. For several topics the index would not return the rows in order, so the "+"
   // in the query tells SQLite not to use it.
   const topicCondition = { 0: '', 1: 'AND e.topic = $topics' }[topics?.length ?? 0];
-  const next = file.sql(
+  const next = statements.sql(
     `${select}
      WHERE e.id ${order === 'ASC' ? '>' : '<'} $from
      ${topicCondition ?? 'AND +e.topic IN (SELECT value FROM json_each($topics))'} ${condition}

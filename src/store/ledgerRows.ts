@@ -4,8 +4,8 @@ import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
 
 /**
- * All batches that were ever written to a topic, by partition and in the order of writing. SQLite refuses writes until
- * the iteration has ended.
+ * All batches that were ever written to a topic, sorted by partition, leader epoch and offset. The caller must not
+ * write to the database until the iteration has ended, because SQLite would refuse the write.
  */
 export function* ledgerBatches(view: StateView, topic: Topic): Iterable<LedgerBatch> {
   const rows = view

@@ -3,7 +3,12 @@ import { brokerIdList } from '../protocol/fields';
 import { type AddedImage, type Image, type PartitionImage, whereKey } from './images';
 import type { StateView } from './stateView';
 
-/** The column for each letter in a PartitionImage. The epochs have no letters, because every image has them. */
+// An image is the state of a table row before a record changed it. `topicKey` is a topic's integer key in the tables.
+
+/**
+ * A PartitionImage names each changed column with one letter. This table has the column for each letter. The epochs
+ * have no letters, because every PartitionImage has them.
+ */
 const columnOf: Readonly<Record<string, string>> = {
   l: 'leader',
   i: 'isr',
@@ -22,7 +27,7 @@ export class RowRestorer {
 
   constructor(private readonly view: StateView) {}
 
-  /** @param text the result of BeforeImages.drain */
+  /** @param text a JSON array of images, oldest first, from BeforeImages.drain */
   restoreAll(text: string): void {
     const images = JSON.parse(text) as Image[];
     for (let index = images.length - 1; index >= 0; index--) this.restore(images[index]!);
@@ -44,33 +49,33 @@ export class RowRestorer {
     this.view.sql(sql).run(values);
   }
 
-  private restorePartition([, topic, partition, letters, ...values]: PartitionImage): void {
+  private restorePartition([, topicKey, partition, letters, ...values]: PartitionImage): void {
     let update = this.updates.get(letters);
     if (!update) {
       const columns = [...letters].map((letter) => `, ${columnOf[letter]} = ?`).join('');
       update = this.view.sql(`UPDATE partition SET ${epochs}${columns} WHERE topic = ? AND partition = ?`);
       this.updates.set(letters, update);
     }
-    values.push(topic, partition);
+    values.push(topicKey, partition);
     update.run(values);
   }
 
   /** Rebuilds a topic's rows in table `replica` from its partitions, which must be restored first. */
-  private restoreReplicas(topic: number): void {
+  private restoreReplicas(topicKey: number): void {
     const insert = this.view.sql('INSERT INTO replica (broker, topic, partition) VALUES (?, ?, ?)');
-    const rows = this.view.sql('SELECT partition, replicas FROM partition WHERE topic = ?').all(topic) as {
+    const rows = this.view.sql('SELECT partition, replicas FROM partition WHERE topic = ?').all(topicKey) as {
       partition: number;
       replicas: string;
     }[];
     for (const { partition, replicas } of rows)
-      for (const broker of brokerIdList(replicas)) insert.run(broker, topic, partition);
+      for (const broker of brokerIdList(replicas)) insert.run(broker, topicKey, partition);
   }
 
-  private deletePartition([, topic, partition, replicas]: AddedImage): void {
-    this.view.sql('DELETE FROM partition WHERE topic = ? AND partition = ?').run(topic, partition);
+  private deletePartition([, topicKey, partition, replicas]: AddedImage): void {
+    this.view.sql('DELETE FROM partition WHERE topic = ? AND partition = ?').run(topicKey, partition);
     for (const broker of brokerIdList(replicas))
       this.view
         .sql('DELETE FROM replica WHERE broker = ? AND topic = ? AND partition = ?')
-        .run(broker, topic, partition);
+        .run(broker, topicKey, partition);
   }
 }

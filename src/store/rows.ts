@@ -10,7 +10,7 @@ export const partitionColumns =
 
 /** A partition's row. It is an array, because that is faster. `lists` has all lists of broker ids: "1,2,3|1,2|...". */
 export type PartitionRow = readonly [
-  topic: number,
+  topicKey: number,
   partition: number,
   leader: number,
   leaderEpoch: number,
@@ -68,8 +68,8 @@ function listsFromText(text: string): PartitionLists {
 
 /** Converts a row to a partition. Equal lists of ids are parsed only once. */
 export function partitionFromRow(row: PartitionRow, topic: Topic): Partition {
-  const [topicKey, partition, leader, leaderEpoch, partitionEpoch, controllerEpoch, recovering, texts] = row;
-  const lists = listsFromText(texts);
+  const [topicKey, partition, leader, leaderEpoch, partitionEpoch, controllerEpoch, recovering, listsText] = row;
+  const lists = listsFromText(listsText);
   return {
     topicKey,
     topicId: topic.topicId,
@@ -163,8 +163,9 @@ export function lineageFromText(text: string): EpochStart[] {
 
 /**
  * The text of the column `log.cleaned`. It describes the log's last compaction, and is empty before the first one.
- * "17:4:0,3" means: it ran at offset 17 of the history, the first dirty offset is 4, and the segments below 4 start at
- * 0 and 3. In a copy of a real cluster, the end offset and the bytes of the real log follow: "/9/700".
+ * "17:4:0,3" means: the compaction ran at offset 17 of the history (`cleaning`), the first dirty offset is 4
+ * (`endOffset`), and the segments below 4 start at 0 and 3. In a copy of a real cluster, the end offset and the bytes
+ * of the real log (`original`) follow: "/9/700".
  */
 export function cleanedText({ cleaned, original }: ReplicaLog): string {
   const text = cleaned ? `${cleaned.cleaning}:${cleaned.endOffset}:${cleaned.segments.join()}` : '';
@@ -183,8 +184,8 @@ function cleanedFromText(text: string): CleanedLog | null {
 
 /** Converts a row to a replica's log. */
 export function logFromRow(row: LogRow): ReplicaLog {
-  const [broker, startOffset, endOffset, highWatermark, fetchedOffset, lineage, firstSegment, rest] = row;
-  const [cleaned = '', originalEnd, bytes] = rest.split('/');
+  const [broker, startOffset, endOffset, highWatermark, fetchedOffset, lineage, firstSegment, cleanedColumn] = row;
+  const [cleaned = '', originalEnd, bytes] = cleanedColumn.split('/');
   return {
     broker,
     startOffset,

@@ -3,7 +3,11 @@ import { english, nodePhrase, type Phrase } from '../text/phrase';
 import type { StoryEvent } from './event';
 import type { StoryFacts } from './facts';
 
-/** An event without a topic. Events with the same `kind` and `groupKey` may be shown as one group. */
+/**
+ * Creates an entry of `kafka-lab events` that has no topic. Events with the same `kind` and `groupKey` may be shown as
+ * one group.
+ * @param what the text that says what happened to the subject
+ */
 export function basicEvent(kind: EventKind, subject: Phrase, what: Phrase, groupKey: string): StoryEvent {
   return { kind, topic: '', groupKey: `${kind} ${groupKey}`, subject: () => subject, what: () => what };
 }
@@ -13,7 +17,7 @@ export function topicEvent(topic: string, what: Phrase): StoryEvent {
   return { ...basicEvent('topic', ['topic {0}', topic], what, english(what)), topic };
 }
 
-/** An event about a node. */
+/** An event about a node. `facts` is the cluster's state before the record that the event describes. */
 export function nodeEvent(kind: EventKind, facts: StoryFacts, id: number, what: Phrase, groupKey: string): StoryEvent {
   return { ...basicEvent(kind, nodePhrase(nodeOf(facts, id)?.role ?? 'broker', id), what, groupKey), node: id };
 }

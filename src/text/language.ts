@@ -13,7 +13,7 @@ const rieulIndex = 8;
 
 /**
  * Whether a text ends in a consonant when it is read aloud in Korean. This decides which form of a particle follows.
- * @param particle the form that follows a consonant
+ * @param particle the particle in the form that it has after a consonant, such as 으로 (after a vowel it is 로)
  */
 function endsInConsonant(text: string, particle: string): boolean {
   const last = text.match(/[\p{L}\p{N}]/gu)?.at(-1) ?? '';

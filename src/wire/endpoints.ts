@@ -10,7 +10,7 @@ export interface AdvertiseOptions {
 }
 
 /** For each request: the field of its response that lists the nodes' addresses. */
-const nodeLists: Readonly<Partial<Record<ApiName, string>>> = {
+const nodeListFields: Readonly<Partial<Record<ApiName, string>>> = {
   Metadata: 'brokers',
   DescribeCluster: 'brokers',
   FindCoordinator: 'coordinators',
@@ -21,10 +21,11 @@ const nodeLists: Readonly<Partial<Record<ApiName, string>>> = {
 
 /** Replaces the nodes' addresses in a response with those that clients can reach. */
 export function advertise(name: ApiName, response: MessageData, advertised: AdvertiseOptions): MessageData {
-  const list = nodeLists[name];
-  const nodes = list === undefined ? undefined : (response[list] as readonly MessageData[] | undefined);
-  if (list === undefined || !nodes || (advertised.host === undefined && advertised.portOffset === 0)) return response;
-  return { ...response, [list]: nodes.map((node) => withAddress(node, advertised)) };
+  const listField = nodeListFields[name];
+  const nodes = listField === undefined ? undefined : (response[listField] as readonly MessageData[] | undefined);
+  if (listField === undefined || !nodes || (advertised.host === undefined && advertised.portOffset === 0))
+    return response;
+  return { ...response, [listField]: nodes.map((node) => withAddress(node, advertised)) };
 }
 
 function withAddress(node: MessageData, advertised: AdvertiseOptions): MessageData {
@@ -36,8 +37,8 @@ function withAddress(node: MessageData, advertised: AdvertiseOptions): MessageDa
 }
 
 /**
- * KRaft's brokers report one of the brokers as the controller, and forward the client's changes to the real one. Kafka
- * picks a random broker (KRaftMetadataCache). The simulation picks the first.
+ * In KRaft mode, a response names a broker as the controller. That broker forwards the client's admin requests to the
+ * real controller. Kafka picks a random broker (KRaftMetadataCache). The simulation picks the first.
  */
 export function withBrokerAsController(name: ApiName, response: MessageData): MessageData {
   if (name !== 'Metadata' && (name !== 'DescribeCluster' || response.endpointType === 'controller')) return response;

@@ -13,7 +13,7 @@ export interface CheckContext {
   readonly nodeId: number;
   readonly listener: 'broker' | 'controller';
   readonly version: number;
-  /** The client's time, ms. This is the machine's clock. The cluster has its own clock. */
+  /** The real time (ms), which clients use for their timestamps. The cluster has its own clock. */
   readonly wallMs: number;
   readonly request: MessageData;
   /** The part that gets the error if the value is refused: the request, or an element of one of its lists. */
@@ -55,16 +55,16 @@ const inNewTopic =
     const { view, element } = context;
     const name = element.name as string;
     const checks = view.controller.topics.creationChecks;
-    const isNameFirst = checks.indexOf('name') < checks.indexOf('replicas');
+    const checksNameFirst = checks.indexOf('name') < checks.indexOf('replicas');
     const isRefusedBefore =
       view.topic(name) !== undefined ||
-      (isNameFirst && topicNameProblem(name, view.profile.messages.topicNameInvalid) !== undefined);
+      (checksNameFirst && topicNameProblem(name, view.profile.messages.topicNameInvalid) !== undefined);
     return !isRefusedBefore && condition(value, context);
   };
 
 const partitionNumbers = (value: unknown) => list(value).map(({ partitionIndex }) => partitionIndex as number);
 
-const forResource =
+const ifResourceTypeIn =
   (types: readonly string[], condition: Condition): Condition =>
   (value, context) =>
     types.includes(context.element.resourceType as string) && condition(value, context);
@@ -75,7 +75,7 @@ const partitionOf = ({ view, element, parent }: CheckContext) =>
     topic: (parent.topic ?? parent.name) as string,
     partition: (element.partition ?? element.partitionIndex ?? element.index) as number,
   });
-const ifLeader =
+const ifReceiverIsLeader =
   (condition: Condition): Condition =>
   (value, context) =>
     partitionOf(context)?.leader === context.nodeId && condition(value, context);
@@ -97,7 +97,10 @@ const entityText = (value: unknown) =>
     .map(({ entityType, entityName }) => `${String(entityType)}=${String(entityName)}`)
     .join(', ');
 
-/** The table in requestChecks.ts names these conditions. In a request, the number -1 usually means "not given". */
+/**
+ * The conditions by the names that the table in requestChecks.ts uses. Each name describes a refused value of a field,
+ * for example a topic name that "is empty". In a request, the number -1 usually means "not given".
+ */
 export const conditions: Readonly<Record<string, Condition>> = {
   // Brokers also refuse an empty string. kafka-lab allows it, so that clients that worked with earlier releases of
   // kafka-lab keep working.
@@ -130,6 +133,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
   'is given with an id': (value, { element }) =>
     !isUnset(value) && !isUnset(element.topicId) && element.isNamedById !== true,
   'is null without an id': (value, { element }) => value === null && isUnset(element.topicId),
+  // In a Metadata request, a topic without a name is identified by its id.
   'has an id before version 12': (value, { version }) => version < 12 && list(value).some(({ name }) => name === null),
   'has a negative partition': (value) => value !== null && ((value as MessageData).partitionIndex as number) < 0,
 
@@ -147,19 +151,19 @@ export const conditions: Readonly<Record<string, Condition>> = {
     siblings.some(
       (each) => each !== element && each.resourceName === value && each.resourceType === element.resourceType,
     ),
-  'is a non-numeric broker id': forResource(
+  'is a non-numeric broker id': ifResourceTypeIn(
     ['broker', 'broker-logger'],
     (value) => value !== '' && !/^[+-]?\d+$/.test(value as string),
   ),
-  'is another broker': forResource(['broker'], isOtherNode),
-  'is not the receiving broker': forResource(
+  'is another broker': ifResourceTypeIn(['broker'], isOtherNode),
+  'is not the receiving broker': ifResourceTypeIn(
     ['broker', 'broker-logger'],
     (value, context) => context.listener !== 'controller' && isOtherNode(value, context) !== false,
   ),
-  'is an empty broker-logger': forResource(['broker-logger'], isEmpty),
-  'is another broker-logger': forResource(['broker-logger'], isOtherNode),
-  'is an empty group': forResource(['group'], isEmpty),
-  'is an empty topic': forResource(['topic'], isEmpty),
+  'is an empty broker-logger': ifResourceTypeIn(['broker-logger'], isEmpty),
+  'is another broker-logger': ifResourceTypeIn(['broker-logger'], isOtherNode),
+  'is an empty group': ifResourceTypeIn(['group'], isEmpty),
+  'is an empty topic': ifResourceTypeIn(['topic'], isEmpty),
 
   // The list has either quota entities, which are objects, or resource types. An unknown resource type is a number.
   'has an unknown type': (value) => {
@@ -176,6 +180,7 @@ export const conditions: Readonly<Record<string, Condition>> = {
     siblings.some((each) => each !== element && entityText(each.entity) === entityText(value)) && entityText(value),
   'has an empty type': (value) => typesOf(value).includes(''),
   'has a type twice': (value) => typesOf(value).find((type, index, all) => all.indexOf(type) !== index) ?? false,
+  // This refuses an ip together with any other entry, also with a client id.
   'has an ip and a user': (value) => typesOf(value).includes('ip') && typesOf(value).length > 1,
   'matches exact without a name': (value) =>
     list(value).some(({ matchType, match }) => matchType === 'exact' && match === null),
@@ -183,15 +188,15 @@ export const conditions: Readonly<Record<string, Condition>> = {
     list(value).some(({ matchType, match }) => matchType === 'any' && match !== null),
 
   'is not -1, 0 or 1': (value, context) => ![-1, 0, 1].includes(value as number) && partitionOf(context) !== undefined,
-  'are outside message.timestamp.*.max.ms': ifLeader(timestampErrors),
+  'are outside message.timestamp.*.max.ms': ifReceiverIsLeader(timestampErrors),
   // The fetching broker is not a replica of the partition. Newer versions of Fetch have its id in `replicaState`.
-  'has no replica': ifLeader((value, context) => {
+  'has no replica': ifReceiverIsLeader((value, context) => {
     const { replicaId = value } = (context.request.replicaState ?? {}) as { readonly replicaId?: unknown };
     const id = Math.max(replicaId as number, value as number);
     return id >= 0 && !partitionOf(context)!.replicas.includes(id);
   }),
-  'is negative': ifLeader(below(0)),
-  'is below -1': ifLeader(below(-1)),
+  'is negative': ifReceiverIsLeader(below(0)),
+  'is below -1': ifReceiverIsLeader(below(-1)),
   'is a repeated partition': (value, { siblings, element }) =>
     siblings.length > 1 && siblings.some((each) => each !== element && each.partitionIndex === value),
   'needs a newer version': (value, { version }) =>

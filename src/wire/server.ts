@@ -13,7 +13,7 @@ import { type RequestOptions, Requests } from './requests';
 export interface ServedCluster extends ClusterHost {
   /** Runs an action in one SQLite transaction. */
   inOneTransaction<T>(action: () => T): T;
-  /** Cluster time (ms) before which none of the cluster's timers expires. Undefined if unknown. */
+  /** The earliest cluster time (ms) at which a timer of the cluster can expire. Undefined if unknown. */
   readonly nextDueMs: number | undefined;
   readonly changes: {
     /** Increases with every change, including changes by other processes. Reading it costs almost nothing. */
@@ -57,20 +57,20 @@ interface Port {
 
 /**
  * Opens the listeners of the simulated nodes as sockets. The cluster's file decides which ports are open: a port is
- * open while its node's process runs, no matter which command started it.
+ * open while its node's process runs, even if another kafka-lab process started the node.
  */
 export class WireServer implements ConnectionEvents {
   private readonly requests: Requests;
   private readonly ports = new Map<number, Port>();
   /** The open connections, each with its client's "address:port". */
   private readonly connections = new Map<Connection, string>();
-  /** Connections that have received data since `work` last ran. */
+  /** Connections that have received data since `answerRequests` last ran. */
   private readonly connectionsWithData = new Set<Connection>();
   private timer: NodeJS.Timeout | undefined;
   private isWorkScheduled = false;
   private isStopped = false;
   /** Wall time (ms) of the cluster's next timer, or of the next timeout of a waiting request. */
-  private nextDueMs = 0;
+  private nextDueWallMs = 0;
   private lastChangeCount = -1;
 
   constructor(
@@ -84,7 +84,7 @@ export class WireServer implements ConnectionEvents {
 
   /** Opens the ports of all running nodes, and updates them when nodes start or stop. */
   start(): void {
-    this.work();
+    this.answerRequests();
   }
 
   stop(): void {
@@ -95,12 +95,12 @@ export class WireServer implements ConnectionEvents {
     this.ports.clear();
   }
 
-  /** Collects connections, so that requests that arrive together are answered together. */
+  /** Schedules the answers for later, so that requests that arrive together are answered together. */
   onData(connection: Connection): void {
     this.connectionsWithData.add(connection);
     if (this.isWorkScheduled) return;
     this.isWorkScheduled = true;
-    setImmediate(() => this.work());
+    setImmediate(() => this.answerRequests());
   }
 
   onClosed(connection: Connection, reason: Phrase): void {
@@ -115,12 +115,12 @@ export class WireServer implements ConnectionEvents {
   }
 
   /** Answers new requests, and waiting ones whose condition is now true. */
-  private work(): void {
+  private answerRequests(): void {
     if (this.isStopped) return;
     this.isWorkScheduled = false;
     let affected = [...this.connectionsWithData];
     this.connectionsWithData.clear();
-    this.run(affected, (connection) => connection.processRequests());
+    this.proceedAndSend(affected, (connection) => connection.processRequests());
     // An answer may change the cluster, so that other waiting requests can continue.
     let nowMs = 0;
     for (let isFirst = true; ; isFirst = false) {
@@ -131,17 +131,18 @@ export class WireServer implements ConnectionEvents {
       if (!hasChanged && !isFirst) break;
       this.lastChangeCount = count;
       if (hasChanged) this.updatePorts();
+      // `untilMs` is the cluster time at which a waiting request times out.
       affected = [...this.connections.keys()].filter((each) => each.isWaiting && (hasChanged || each.untilMs <= nowMs));
       if (affected.length === 0) break;
       const ready = this.cluster.read((view) => affected.filter((each) => each.isReady(view)));
-      this.run(ready, (connection) => connection.resume());
+      this.proceedAndSend(ready, (connection) => connection.resume());
     }
     this.closeTimedOut();
     const dueMs = Math.min(
       this.cluster.nextDueMs ?? nowMs,
       ...[...this.connections.keys()].map((each) => each.untilMs),
     );
-    this.nextDueMs = this.options.now() + dueMs - nowMs;
+    this.nextDueWallMs = this.options.now() + dueMs - nowMs;
     this.schedule();
   }
 
@@ -151,19 +152,20 @@ export class WireServer implements ConnectionEvents {
     clearTimeout(this.timer);
     this.timer = setTimeout(
       () => {
-        if (this.cluster.changes.count !== this.lastChangeCount || now() >= this.nextDueMs) return this.work();
+        if (this.cluster.changes.count !== this.lastChangeCount || now() >= this.nextDueWallMs)
+          return this.answerRequests();
         this.closeTimedOut();
         this.schedule();
       },
-      Math.max(minPauseMs, Math.min(pollMs, this.nextDueMs - now())),
+      Math.max(minPauseMs, Math.min(pollMs, this.nextDueWallMs - now())),
     );
   }
 
   /**
    * Calls `proceed` for each connection. The calls share one SQLite transaction if a connection has a Produce request,
-   * or if several were waiting. Answers are sent after the commit.
+   * or if several were waiting. Answers are sent after the commit, with the delay of simulated slow links.
    */
-  private run(connections: readonly Connection[], proceed: (connection: Connection) => void): void {
+  private proceedAndSend(connections: readonly Connection[], proceed: (connection: Connection) => void): void {
     const proceedAll = () => connections.forEach(proceed);
     try {
       if (connections.some((each) => each.hasProduceRequest) || connections.filter((each) => each.isWaiting).length > 1)

@@ -47,9 +47,9 @@ export function usesTopicIds(apiName: ApiName, request: MessageData): boolean {
   );
 }
 
-function hasOnlyId(topic: MessageData, name: string): boolean {
+function hasOnlyId(topic: MessageData, nameField: string): boolean {
   const { topicId } = topic as { readonly topicId?: string };
-  return !topic[name] && topicId !== undefined && topicId !== zeroUuid;
+  return !topic[nameField] && topicId !== undefined && topicId !== zeroUuid;
 }
 
 /**
@@ -65,11 +65,11 @@ export function withNames(
   return layout ? mapTopics(request, layout, (topic) => withName(topic, layout.name, nameOf)) : request;
 }
 
-function withName(topic: MessageData, name: string, nameOf: (topicId: string) => string | undefined): MessageData {
-  if (!hasOnlyId(topic, name)) return topic;
+function withName(topic: MessageData, nameField: string, nameOf: (topicId: string) => string | undefined): MessageData {
+  if (!hasOnlyId(topic, nameField)) return topic;
   const topicId = topic.topicId as string;
   // `isNamedById` tells the request checks that the client did not send this name.
-  return { ...topic, [name]: nameOf(topicId) ?? unknownIdPrefix + topicId, isNamedById: true };
+  return { ...topic, [nameField]: nameOf(topicId) ?? unknownIdPrefix + topicId, isNamedById: true };
 }
 
 /** Adds the ids of the topics to a response. Topics with an unknown id get UNKNOWN_TOPIC_ID. */

@@ -20,7 +20,7 @@ import type { AclFilter, ScramCredentialUpsertion } from '../protocol/messages/s
 import type { AclBinding, ScramMechanism } from '../protocol/security';
 import type { NewZnode, QuotaEntity, TopicInZooKeeper, ZnodeContent, ZooKeeper } from './zooKeeper';
 
-/** The simulated ZooKeeper. Its znodes are computed from the cluster's state, and a write changes that state. */
+/** The simulated ZooKeeper. Kafka's znodes are computed from the cluster's state, and a write changes that state. */
 export class ZooKeeperServer implements ZooKeeper {
   constructor(
     private readonly host: ClusterHost,
@@ -107,7 +107,7 @@ export class ZooKeeperServer implements ZooKeeper {
     );
   }
 
-  /** zookeeper-shell pings with every command. To write fewer records, a session is renewed after half its timeout. */
+  /** Renews a session, but only after half its timeout. This saves records: zookeeper-shell pings at each command. */
   ping(session: string, timeoutMs: number): void {
     const expiringZnodes = (view: ClusterView) =>
       view

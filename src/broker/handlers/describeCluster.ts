@@ -8,6 +8,7 @@ import type { BrokerConnection, Handler } from '../handler';
 
 /** DescribeCluster: the live brokers, and fenced ones on request. A controller returns the controllers (KIP-919). */
 export const describeClusterHandler: Handler<'DescribeCluster'> = {
+  // The node that receives the request answers it, and changes nothing.
   by: 'receiving-node-read-only',
   answer: (view, { endpointType = 'broker', includeFencedBrokers }, { connection }) => {
     if (endpointType !== connection.listener) {
@@ -26,6 +27,7 @@ export const describeClusterHandler: Handler<'DescribeCluster'> = {
       errorMessage: null,
       endpointType,
       clusterId: view.clusterId,
+      // `reportedLeader` is the quorum's leader. Without a majority it is the last leader (KIP-996) or -1.
       controllerId: isController ? reportedLeader(view) : view.activeController().id,
       brokers: isController ? controllers(view) : brokers(view, connection, includeFencedBrokers),
     };

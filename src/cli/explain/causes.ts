@@ -34,6 +34,7 @@ export function causesOf(view: StoredCluster, partition: Partition, translate: T
   let lastIsr: readonly number[] = [];
   const isrRemovals = new Map<number, ClusterEvent>();
   let state: PartitionState | undefined;
+  // Replay the partition's records from the cluster's history (`past`).
   for (const { record, offset, timeMs, cause } of view.past.recordsOfTopic(topicName, number)) {
     if (record.type === 'PartitionRecord') {
       state = initialPartitionState(record);
@@ -70,15 +71,15 @@ export function causesOf(view: StoredCluster, partition: Partition, translate: T
   const leaderChain = chain(leaderEvent);
   // If the controller died together with the leader, the partition goes offline only when another broker starts and
   // becomes the controller. That start is not the real cause, so the last event of the old leader is added.
-  const leaderFailure =
+  const oldLeaderEvent =
     partition.leader === noLeader && leaderEvent && view.events.lastOfNode(lastLeader, leaderEvent.offset, translate);
-  // The cause 'due' is an expired timer.
+  // Add it only if a timer (a cause of the kind 'due') took the partition offline.
   if (
-    leaderFailure &&
+    oldLeaderEvent &&
     leaderEvent?.cause.kind === 'due' &&
-    !leaderChain.some(({ offset }) => offset === leaderFailure.offset)
+    !leaderChain.some(({ offset }) => offset === oldLeaderEvent.offset)
   )
-    leaderChain.push(leaderFailure);
+    leaderChain.push(oldLeaderEvent);
   const outOfSyncIds = partition.replicas.filter((id) => !partition.isr.includes(id));
   return {
     lastIsr,

@@ -10,7 +10,7 @@ import { timeText } from '../../text/timeText';
 import type { CliContext } from '../context';
 import { userLanguage } from '../language';
 
-/** Longest line, in columns: wider text is hard to read. */
+/** The maximum width of a line, because wider text is hard to read. */
 const maxColumns = 100;
 const minColumns = 40;
 
@@ -18,7 +18,7 @@ const minColumns = 40;
 export interface Row {
   readonly label: Phrase;
   readonly text: Phrase;
-  /** The text is printed as it is, and not as Markdown. */
+  /** If true, `text` is plain text, such as a setting's value. Otherwise it is Markdown. */
   readonly isValue?: boolean;
 }
 

@@ -34,6 +34,7 @@ export async function run(context: CliContext, file: string, options: RunOptions
     ? commandsOf(lab)
     : groups.flatMap(({ blocks }) => blocks.flatMap(({ entries }) => entries.map(({ command }) => command)));
   if (commands.length === 0) throw new CliRefusal(['{0} has no console block with a command: ```console', file]);
+  // Throws unless the commands may run. The user must agree if the file is not one of kafka-lab's own labs.
   await requireConsent(context, file, commands, options);
   const results = await runFile(context, { text, lab });
   const differences = differencesIn(results);
@@ -54,7 +55,10 @@ export async function run(context: CliContext, file: string, options: RunOptions
   if (options.update) await update(context, file, text, updatedText(text, groups, results), options);
 }
 
-/** @throws CliRefusal if the file is a translation or has errors */
+/**
+ * Reads a Markdown file. `lab` is undefined if the file has no YAML front matter.
+ * @throws CliRefusal if the file is a translation or has errors
+ */
 export function readRunnableFile(file: string): RunnableFile {
   if (languageOf(file) !== undefined)
     throw new CliRefusal([
@@ -86,6 +90,7 @@ async function update(
   const printLine = (line: Phrase) => format === 'json' || context.out(localized(context, line));
   const write = (path: string, oldText: string, newText: string) => {
     if (oldText === newText) return;
+    // `encodeLike` keeps the file's line ends and its UTF-8 byte order mark.
     writeFileSync(path, encodeLike(readFileSync(path), newText));
     printLine(['Wrote {0}', path]);
   };

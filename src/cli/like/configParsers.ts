@@ -12,7 +12,11 @@ interface ConfigEntity {
 /** The source at the start of each synonym, such as "STATIC_BROKER_CONFIG:". */
 const sourcePrefix = /(?:^|,\s*)((?:DYNAMIC|STATIC|DEFAULT)_(?:[A-Z]+_)*CONFIG):/;
 
-/** Lines of `kafka-configs --describe`: a heading for each topic or broker, and a line for each setting. */
+/**
+ * Parsers for the output of `kafka-configs --describe`: a heading for each topic or broker, and a line for each
+ * setting. `read` returns a function that adds the parsed data to the SavedCluster, or undefined if it cannot parse the
+ * lines. The error message then shows the text in `expected`.
+ */
 export function configParsers(): readonly EntryParser[] {
   /** The entity of the last heading. The following settings belong to it. */
   let entity: ConfigEntity = { type: '' };
@@ -30,7 +34,7 @@ export function configParsers(): readonly EntryParser[] {
         if (type === 'topic') cluster.topicConfigs.set(entity.name, new Map());
         if (type !== 'broker') return;
         const savedBroker = cluster.brokers.get(Number(name));
-        // Only the output of --all shows the settings of server.properties. Other output keeps those that are known.
+        // Only the output of --all has all settings of server.properties. Without --all, keep the ones read earlier.
         const staticConfigs = kind === 'All' ? new Map<string, string>() : savedBroker?.staticConfigs;
         cluster.brokers.set(Number(name), {
           dynamicConfigs: new Map(),
@@ -47,6 +51,7 @@ export function configParsers(): readonly EntryParser[] {
       if (!found) return undefined;
       const [, key, , isSensitive, synonyms] = found;
       return (cluster) => {
+        // The names of the settings help to identify the cluster's Kafka release.
         if (entity.type === 'topic' || entity.type === 'broker') cluster.settingNames.add(key!);
         if (isSensitive === 'false') addSynonyms(cluster, entity, synonyms!);
       };

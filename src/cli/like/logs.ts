@@ -6,6 +6,8 @@ import { logDirsOf } from '../../model/logDirs';
 import type { Turn } from '../../model/turn';
 import type { SavedCluster } from './savedCluster';
 
+// `kafka-lab init --like` copies a real cluster, the "original". A SavedCluster has all that is known about it.
+
 /** Gives the replicas of the selected topics the offsets and sizes that they have in the original cluster. */
 export function setLogs(turn: Turn, cluster: SavedCluster, isSelected: (topic: string) => boolean): void {
   const ends = logEnds(cluster);
@@ -37,6 +39,7 @@ export function setLogs(turn: Turn, cluster: SavedCluster, isSelected: (topic: s
           startOffset,
           endOffset,
           highWatermark: endOffset,
+          // The replica's end offset as the leader knows it from the last fetch.
           fetchedOffset: endOffset,
           // The base offset of the oldest segment.
           firstSegment: Math.min(startOffset, endOffset - 1),
@@ -69,8 +72,8 @@ export function assignLogDirs(turn: Turn, { logDirs, topics }: SavedCluster): vo
     const dirs = logDirs.get(brokerId)?.filter(({ path }) => logDirsOf(broker).includes(path)) ?? [];
     if (dirs.length < 2) continue;
     for (const { topic, topicId, partition } of turn.replicaLocations(brokerId)) {
-      // A failed directory does not list its replicas. So a replica that no directory lists goes into a failed
-      // directory if it is outside the ISR, and into a working one otherwise.
+      // A failed directory does not list its replicas. If no directory lists this replica, its ISR state decides
+      // (`hasFailed !== isInSync`): in the ISR it gets a working directory, and outside the ISR a failed one.
       const isInSync = topics.get(topic)!.partitions.get(partition)!.isr.includes(brokerId);
       const dir = (
         dirs.find(({ sizes }) => sizes.has(`${topic}-${partition}`)) ??
@@ -90,6 +93,7 @@ export function setBrokerStates(turn: Turn, { logDirs }: SavedCluster): void {
     for (const { path: dir, hasFailed } of logDirs.get(broker) ?? [])
       if (hasFailed && logDirsOf(turn.node(broker)!).includes(dir))
         turn.emit(faultRecord({ kind: 'failed-dir', broker, dir }, turn.nowMs));
+    // The duration of the fetch is null if the broker has no throttle or nothing to copy.
     if (throttledFetchMs(turn, broker))
       turn.emit({ type: 'ThrottledFetchRecord', brokerId: broker, sinceMs: turn.nowMs });
   }

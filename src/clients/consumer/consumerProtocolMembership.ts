@@ -22,7 +22,8 @@ const staticLeaveGroupEpoch = -2;
 /**
  * A consumer's membership in a group of the consumer protocol (KIP-848,
  * org.apache.kafka.clients.consumer.internals.ConsumerMembershipManager). Each heartbeat reports the consumer's
- * changes, and the answer has its assignment.
+ * changes, and the answer has its assignment. The inherited field `generation` holds the member epoch, and `owned`
+ * holds the consumer's current partitions.
  */
 export class ConsumerProtocolMembership extends GroupCoordinatorClient {
   /** The last subscription and partitions that the coordinator got, so that heartbeats only report changes. */
@@ -54,7 +55,6 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
       }
       if (retriableErrors.has(answer.errorCode)) return undefined;
       if (answer.errorCode !== 'NONE') throw this.fatalError(failure(answer.errorCode, answer.errorMessage));
-      // In this protocol, the inherited field `generation` holds the member epoch.
       this.generation = answer.memberEpoch;
       if (!answer.assignment) return this.owned;
       const assigned = this.withTopicNames(answer.assignment.topicPartitions);
@@ -120,7 +120,8 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
    */
   private fatalError(refusal: Failure): ConsumerFailure {
     const { identity } = this.cluster;
-    // The words and logger classes in the log lines of this release. `unsupported` replaces the broker's message.
+    // These texts differ between releases. `request` and `state` are parts of the log messages. `manager` and
+    // `membership` are the class names of the loggers. `unsupported` replaces the broker's error message.
     const { request, manager, membership, state, unsupported } =
       clientVersions[identity.environment.profile.toolVersion].heartbeats;
     const isUnsupported = refusal.errorCode === 'UNSUPPORTED_VERSION' && unsupported !== undefined;

@@ -5,7 +5,7 @@ import type { BatchBuilder } from '../../protocol/records';
 import type { ProducerSettings } from './producerSettings';
 
 /**
- * Encodes a batch as its producer sends it.
+ * Encodes a batch as its producer sends it. The leader sets the real base offset and leader epoch later.
  * @param identity undefined if the producer is not idempotent; then baseSequence is -1
  */
 export function encodeProducerBatch(

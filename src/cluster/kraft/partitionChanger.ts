@@ -9,7 +9,7 @@ import { changePartition, type PartitionChangeRules, type PartitionTarget } from
 
 /** Changes partitions like a KRaft controller. Data that all changes need is read only once. */
 export interface PartitionChanger {
-  /** Changes a partition to the target. Returns false if nothing changed. */
+  /** Applies `target`, which has the wanted ISR, replicas or kind of election. Returns false if nothing changed. */
   (partition: Partition, target: PartitionTarget): boolean;
   /** `unclean` if the topic has unclean.leader.election.enable=true. Otherwise `online`: elect from the ISR or ELR. */
   allowedElection(partition: Partition): 'unclean' | 'online';
@@ -39,6 +39,7 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
   };
   const change = (partition: Partition, target: PartitionTarget): boolean => {
     const topicRules = rulesFor(partition.topic);
+    // A replica is offline if its log directory has failed.
     const isAcceptableLeader = (id: number) => alive.has(id) && !turn.isOffline(partition, id);
     const record = changePartition(
       partition,
@@ -47,6 +48,7 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
     );
     if (!record) return false;
     turn.emit(record, /* before */ partition);
+    // Live replicas outside the ISR start to catch up when the turn ends.
     collectLaggingFollowers(
       turn,
       alive,
@@ -65,8 +67,9 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
 }
 
 /**
- * KIP-966: after an unclean shutdown a broker may have lost acknowledged records, so it is no longer eligible
- * (ReplicationControlManager.handleBrokerShutdown). Called when the broker registers again. Does nothing without ELR.
+ * KIP-966: after an unclean shutdown a broker may have lost acknowledged records, so it leaves the ISRs and ELRs
+ * (ReplicationControlManager.handleBrokerShutdown). After a clean shutdown it leaves only the ISRs. Called when the
+ * broker registers again. Does nothing if ELR is disabled.
  */
 export function handlePreviousShutdown(turn: Turn, { id, uncleanShutdown }: ClusterNode): void {
   if (isElrEnabled(turn)) removeFromIsrs(turn, id, { uncleanShutdown });
@@ -90,7 +93,10 @@ interface RemovalOptions {
   readonly isLost?: (partition: Partition) => boolean;
 }
 
-/** Removes a broker from every ISR. Partitions that it leads get another leader if possible. */
+/**
+ * Removes a broker from the ISRs of all partitions, or of those that `isLost` selects. If it leads one of them, that
+ * partition gets another leader if possible.
+ */
 export function removeFromIsrs(turn: Turn, brokerId: number, { uncleanShutdown, isLost }: RemovalOptions = {}): void {
   const change = partitionChanger(turn, isLost ? undefined : brokerId);
   forEachPartition(turn.partitionsOnBroker(brokerId, uncleanShutdown ? undefined : 'in-sync'), (partition) => {

@@ -13,7 +13,7 @@ import type { MetadataEntry } from './readMetadataLog';
 
 type Fields = MetadataEntry['fields'];
 
-/** An entry of the metadata log as Kafka's complete record, in the version that the release writes. */
+/** Converts an entry of the metadata log to Kafka's record with all fields, in the version that the release writes. */
 export function toMetadataRecord(view: ClusterView, { type, fields }: MetadataEntry): MetadataRecord {
   // The field inControlledShutdown needs version 1 of the record.
   const version = fields.inControlledShutdown ? 1 : (view.profile.metadataRecordVersions[type] ?? 0);
@@ -33,7 +33,7 @@ const extraFieldsByType: Readonly<Record<string, (view: ClusterView, fields: Fie
     return {
       isMigratingZkBroker: false,
       incarnationId: incarnationOf(Number(brokerId), Number(brokerEpoch)),
-      endPoints: node ? advertisedEndPoints(node) : endPointOf(node, 'PLAINTEXT'),
+      endPoints: node ? advertisedEndPoints(node) : singleEndPointList(node, 'PLAINTEXT'),
       features: featuresOf(view),
       rack: node?.rack ?? null,
       inControlledShutdown: false,
@@ -45,7 +45,7 @@ const extraFieldsByType: Readonly<Record<string, (view: ClusterView, fields: Fie
     return {
       incarnationId: incarnationOf(Number(controllerId), 0),
       zkMigrationReady: false,
-      endPoints: endPointOf(node, 'CONTROLLER', node && controllerPort(node)),
+      endPoints: singleEndPointList(node, 'CONTROLLER', node && controllerPort(node)),
       features: featuresOf(view),
     };
   },
@@ -80,7 +80,7 @@ function advertisedEndPoints({ properties, container }: ClusterNode) {
 }
 
 /** One endpoint with the security protocol 0, which is PLAINTEXT. */
-function endPointOf(node: ClusterNode | undefined, name: string, port = 0) {
+function singleEndPointList(node: ClusterNode | undefined, name: string, port = 0) {
   return [{ name, host: node?.host ?? 'localhost', port, securityProtocol: 0 }];
 }
 

@@ -16,12 +16,14 @@ import { zxidOf } from './zxids';
  * plan names another controller (`plan.control.activeId`).
  */
 export function* zooKeeperInitialRecords(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord> {
+  // The cluster time at which the brokers started.
   const sinceMs = upSinceMs(plan);
   const brokers = plannedIdsAndPorts(plan, firstBrokerPort);
   for (const [index, broker] of brokers.entries()) {
     const baseProperties = plan.plannedBrokers?.[index]?.properties ?? turn.profile.serverProperties;
     const properties = fillPlaceholders({ ...baseProperties, ...plan.brokerConfigs }, broker, /* voters */ '');
     yield* runningNodeRecords(broker, 'broker', properties, sinceMs);
+    // A broker's epoch is the id of the ZooKeeper transaction (zxid) that registers it.
     yield { type: 'RegisterBrokerRecord', brokerId: broker.id, brokerEpoch: zxidOf(turn.nextOffset()), fenced: false };
     if (broker.id === (plan.control?.activeId ?? brokers[0]!.id))
       yield { type: 'ControllerChangeRecord', controllerId: broker.id, epoch: 1, sinceMs };

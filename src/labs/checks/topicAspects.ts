@@ -69,7 +69,10 @@ function countAspect(
   };
 }
 
-/** The properties (aspects) of a topic that a check can read. The subject is the topic's name. */
+/**
+ * The properties (aspects) of a topic that a check can read. The subject is the topic's name. `read` gets the value
+ * from the simulated cluster, and `readReal` gets it from a real Kafka cluster.
+ */
 export const topicChecks: SubjectKind<string> = {
   aspects: {
     existence: {
@@ -94,6 +97,7 @@ export const topicChecks: SubjectKind<string> = {
     'under-min-isr': countAspect('partitions under min ISR', ({ isr }, { minIsr }) => isr.length < minIsr),
     config: {
       kind: 'text',
+      // The argument is the configuration's name, as in "topic orders config retention.ms 1000".
       argument: 'required',
       label: (name, config) => ['{0} of topic {1}', config, name],
       read: (view, name, config) => {
@@ -109,5 +113,6 @@ export const topicChecks: SubjectKind<string> = {
       },
     },
   },
+  // The short checks "topic orders exists" and "topic orders gone".
   states: existenceStates,
 };

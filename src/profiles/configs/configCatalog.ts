@@ -26,6 +26,7 @@ export interface ConfigCatalog {
   readonly broker: ConfigTable;
   /** Broker configurations that can only be set dynamically. */
   readonly throttles: ConfigTable;
+  /** Which broker configurations can change while a broker runs (KIP-226). */
   readonly dynamicBroker: DynamicBrokerConfigs;
   /** Client metrics subscriptions (KIP-714). Undefined before 3.7, and with ZooKeeper. */
   readonly clientMetrics: ConfigTable | undefined;
@@ -78,7 +79,7 @@ const sources = factsByProfile<CatalogSource>({
 
 const catalogs = new Map<ProfileId, ConfigCatalog>();
 
-/** The profile's catalog. Its tables are built on first use, because most commands need none. */
+/** The profile's catalog. Its tables are built on first use, because most commands do not need them. */
 export function configCatalog(id: ProfileId): ConfigCatalog {
   const cached = catalogs.get(id);
   if (cached !== undefined) return cached;

@@ -24,11 +24,12 @@ export interface CommandCache {
 
 type Header = readonly [buildId: string, uses: readonly string[], sourceBytes: number, codeBytes: number];
 
-/** The second copy of the data is read in parts of this size, because new memory costs time. */
+/** The file has its data twice. The second copy is read in parts of this size, because allocating memory is slow. */
 const partBytes = 65_536;
 
 /**
- * Returns undefined if the file is damaged or from another build. Throws if it is missing or its header is not JSON.
+ * Reads a command's cache. Returns undefined if the file is damaged or from another build of kafka-lab. Throws if the
+ * file is missing or its header is not JSON.
  *
  * The file has two copies of this data: a line with a `Header` as JSON, the source, and the code. V8 crashes on damaged
  * code, so we must detect damage. Comparing two copies is faster than loading a library for checksums.
@@ -36,6 +37,7 @@ const partBytes = 65_536;
 export function readCacheFile(path: string, buildId: string): CommandCache | undefined {
   const file = openSync(path, 'r');
   try {
+    // `data` gets the first half of the file, which is the first copy.
     const data = Buffer.allocUnsafeSlow(fstatSync(file).size >> 1);
     if (readSync(file, data) < data.length) return undefined;
     const part = Buffer.allocUnsafeSlow(partBytes);

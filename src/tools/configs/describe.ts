@@ -24,11 +24,11 @@ export function describe(context: ToolContext, admin: AdminClient, options: Conf
 function describeResources(context: ToolContext, admin: AdminClient, type: string, options: ConfigsOptions): void {
   const [entityName] = options.entityNames;
   const singularType = type.slice(0, -1);
-  const needsNames =
+  const needsExistingNames =
     entityName === undefined || (versions[context.profile.toolVersion].checksEntityExists && !options.all);
-  if (entityName !== undefined && needsNames) requireTopicName(context.profile, type, entityName);
-  const existingNames = needsNames ? futureGet(() => entityNames(admin, type)) : [];
-  if (entityName !== undefined && needsNames && !existingNames.includes(entityName)) {
+  if (entityName !== undefined && needsExistingNames) requireTopicName(context.profile, type, entityName);
+  const existingNames = needsExistingNames ? futureGet(() => entityNames(admin, type)) : [];
+  if (entityName !== undefined && needsExistingNames && !existingNames.includes(entityName)) {
     context.out(`The ${singularType} '${entityName}' doesn't exist and doesn't have dynamic config.`);
     return;
   }

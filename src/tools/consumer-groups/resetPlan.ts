@@ -14,7 +14,10 @@ interface PlannedOffset extends NewOffset {
   readonly group: string;
 }
 
-/** The error for a checked exception in the tool's own code, not in a future. Since 3.9 a RuntimeException wraps it. */
+/**
+ * The error for a checked exception that the tool's own code throws (`own`), as opposed to one from a KafkaFuture of
+ * the admin client. Since 3.9 the tool wraps such an exception in a RuntimeException.
+ */
 export function resetError(rules: OutputRules, thrown: JavaException): ToolError {
   return new ToolError(rules.resetExceptionWrapping.own === 'runtime' ? runtimeException(thrown) : thrown);
 }
@@ -40,6 +43,7 @@ export function readPlan(
   const csvException = readsTwice ? 'CsvReadException' : 'CsvMappingException';
   const { firstLineError, hasGroupColumn, offsets, lineError } = cachedPlan(session, text, isOneGroup, csvException);
   // Each time it reads the file, the tool prints the parser's error about the first line.
+  // If a line is wrong, the first reading fails and there is no second one.
   for (let pass = 0; pass < 2 && readsTwice && firstLineError; pass++) {
     context.err(throwableText(firstLineError));
     if (lineError) break;

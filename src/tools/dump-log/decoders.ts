@@ -12,13 +12,13 @@ export type Decoder = (bytes: Buffer) => string;
  */
 const classes: ReadonlyMap<string, Decoder> = new Map<string, Decoder>([
   ['StringDecoder', (bytes) => bytes.toString()],
-  // Java prints a byte array as its class and hash code, such as "[B@1b2c3d4e".
+  // Java prints a byte array as its class and hash code, not as its content. kafka-lab always prints "[B@1b2c3d4e".
   ['DefaultDecoder', () => byteArrayText],
-  ['LongDecoder', (bytes) => String(requireLength(bytes, 8).readBigInt64BE())],
-  ['IntegerDecoder', (bytes) => String(requireLength(bytes, 4).readInt32BE())],
+  ['LongDecoder', (bytes) => String(requireMinLength(bytes, 8).readBigInt64BE())],
+  ['IntegerDecoder', (bytes) => String(requireMinLength(bytes, 4).readInt32BE())],
 ]);
 
-function requireLength(bytes: Buffer, count: number): Buffer {
+function requireMinLength(bytes: Buffer, count: number): Buffer {
   if (bytes.length < count) throw new Thrown({ exception: 'java.nio.BufferUnderflowException', message: null });
   return bytes;
 }

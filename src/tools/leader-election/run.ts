@@ -8,15 +8,19 @@ import type { Tool, ToolContext } from '../tool';
 import { type LeaderElectionOptions, parseLeaderElectionOptions } from './options';
 import { versions } from './versions';
 
-/** Since 3.x, default.api.timeout.ms in a properties file overrides this timeout. */
+/** The election's timeout. In releases after 2.8, default.api.timeout.ms in the properties file overrides it. */
 const defaultTimeoutMs = 30_000;
 
-/** kafka-leader-election (LeaderElectionCommand, in kafka.admin in 2.8 and later in org.apache.kafka.tools). */
+/**
+ * kafka-leader-election (LeaderElectionCommand). The real tool is written in Scala in 2.8, and later in Java.
+ * Its package is kafka.admin in 2.8, and later org.apache.kafka.tools.
+ */
 export const leaderElection: Tool = (context) =>
   runCommand(context, parseLeaderElectionOptions(context.argv, context.profile), (options) => elect(context, options));
 
 function elect(context: ToolContext, { target, electionType, bootstrapServer, commandConfig }: LeaderElectionOptions) {
   const { fileTexts, isScala, usesConfiguredTimeout } = versions[context.profile.toolVersion];
+  // null means all partitions.
   const partitions =
     target.kind === 'all'
       ? null

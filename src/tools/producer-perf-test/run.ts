@@ -19,7 +19,7 @@ import { versions } from './versions';
 const limits = { records: 1_000_000, bytes: 1_000_000_000, seconds: 10_000 } as const;
 const maxJavaArrayLength = 2147483645;
 /** About the largest record that fits into the real tool's heap of 512 MB. */
-const heapBytes = 500_000_000;
+const maxRecordBytesInHeap = 500_000_000;
 /** The defaults of buffer.memory and socket.request.max.bytes. */
 const bufferMemoryBytes = 33554432;
 const maxRequestBytes = 104857600;
@@ -77,7 +77,7 @@ function producerMetricGroups(
 
 function checkLimits({ numRecords, payload, throughput }: ProducerPerfTestOptions): void {
   // A record larger than the heap needs no limit: the run fails before it writes (see `allocationError`).
-  if (payload.kind === 'size' && payload.bytes > heapBytes) return;
+  if (payload.kind === 'size' && payload.bytes > maxRecordBytesInHeap) return;
   const bytes = payload.kind === 'size' ? numRecords * payload.bytes : 0;
   const seconds = throughput > 0 ? numRecords / throughput : 0;
   const excess =
@@ -99,12 +99,12 @@ function throwIf(thrown: JavaException | undefined): void {
 function allocationError({ payload }: ProducerPerfTestOptions): JavaException | undefined {
   const bytes = payload.kind === 'size' ? payload.bytes : 0;
   if (bytes < 0) return { exception: 'java.lang.NegativeArraySizeException', message: String(bytes) };
-  if (bytes <= heapBytes) return undefined;
+  if (bytes <= maxRecordBytesInHeap) return undefined;
   const message = bytes > maxJavaArrayLength ? 'Requested array size exceeds VM limit' : 'Java heap space';
   return { exception: 'java.lang.OutOfMemoryError', message };
 }
 
-/** The exceptions of releases up to 3.9 if --num-records is 0 or negative. The tool fails in its statistics. */
+/** The exception that the statistics code of the real tool (up to 3.9) throws if --num-records is 0 or negative. */
 function statisticsError(numRecords: number): JavaException | undefined {
   if (numRecords > 0) return undefined;
   if (numRecords === 0) return { exception: 'java.lang.ArithmeticException', message: '/ by zero' };
@@ -143,8 +143,8 @@ function sendRecords(
       throwIf(transactions.end('commit'));
       uncommittedCount = 0;
     }
-    // After every `throughput` records, move the clock by one second. If `throughput` is below 1, move it by
-    // 1 / `throughput` seconds after every record.
+    // After every `throughput` records, wait until one second has passed since the last of them was sent. If
+    // `throughput` is below 1, wait for 1 / `throughput` seconds after every record.
     if (throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
       producer.flush();
       clock.sleep(Math.max(0, sentMs + Math.round(1000 / Math.min(1, throughput)) - clock.nowMs));

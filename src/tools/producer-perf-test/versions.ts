@@ -21,8 +21,8 @@ const throughput = {
   required: true,
   help: 'records per second; -1 for no limit',
 } as const;
-const pairs = { metavar: 'PROP-NAME=PROP-VALUE', many: true } as const; // `many`: one or more values.
-const file = { metavar: 'CONFIG-FILE', help: 'properties file for the producer' } as const;
+const propertyPairs = { metavar: 'PROP-NAME=PROP-VALUE', many: true } as const; // `many`: one or more values.
+const configFile = { metavar: 'CONFIG-FILE', help: 'properties file for the producer' } as const;
 const printMetrics = { flags: ['--print-metrics'], action: 'store-true', help: 'print metrics at the end' } as const;
 const configsHelp = 'configurations of the producer, as key=value';
 const transactionalId = {
@@ -37,7 +37,12 @@ const duration = {
   help: 'maximum time that a transaction stays open; 0 for no transactions',
 } as const;
 
-const size = { flags: ['--record-size'], metavar: 'RECORD-SIZE', type: 'Integer', help: 'bytes of a record' } as const;
+const recordSize = {
+  flags: ['--record-size'],
+  metavar: 'RECORD-SIZE',
+  type: 'Integer',
+  help: 'bytes of a record',
+} as const;
 const payloadFile = { flags: ['--payload-file'], metavar: 'PAYLOAD-FILE', help: 'file to take payloads from' } as const;
 const monotonic = {
   flags: ['--payload-monotonic'],
@@ -45,7 +50,7 @@ const monotonic = {
   help: 'use increasing numbers as payloads',
 } as const;
 
-function payload(...payloads: readonly ArgparseArgument[]) {
+function payloadGroup(...payloads: readonly ArgparseArgument[]) {
   return {
     exclusive: true,
     required: true,
@@ -59,19 +64,19 @@ const parserDefaults = {
   description: 'Measures how fast records are written.',
 } as const;
 
-function earlyArguments(throughputType: 'Integer' | 'Double') {
+function argumentsUpTo41(throughputType: 'Integer' | 'Double') {
   return [
     topic,
     numRecords,
     delimiter,
     { ...throughput, type: throughputType },
-    { ...pairs, flags: ['--producer-props'], help: configsHelp },
-    { ...file, flags: ['--producer.config'] },
+    { ...propertyPairs, flags: ['--producer-props'], help: configsHelp },
+    { ...configFile, flags: ['--producer.config'] },
     printMetrics,
   ] as const;
 }
 
-const earlyTransactions = [
+const transactionArgumentsUpTo39 = [
   { ...transactionalId, defaultValue: 'performance-producer-default-transactional-id' },
   { ...duration, defaultValue: 0 },
 ] as const;
@@ -84,10 +89,10 @@ const parser43: ArgparseParser = {
     numRecords,
     delimiter,
     { ...throughput, type: 'Double' },
-    { ...pairs, flags: ['--producer-props'], help: '(DEPRECATED) use --command-property' },
-    { ...pairs, flags: ['--command-property'], help: configsHelp },
-    { ...file, flags: ['--producer.config'], help: '(DEPRECATED) use --command-config' },
-    { ...file, flags: ['--command-config'] },
+    { ...propertyPairs, flags: ['--producer-props'], help: '(DEPRECATED) use --command-property' },
+    { ...propertyPairs, flags: ['--command-property'], help: configsHelp },
+    { ...configFile, flags: ['--producer.config'], help: '(DEPRECATED) use --command-config' },
+    { ...configFile, flags: ['--command-config'] },
     printMetrics,
     transactionalId,
     duration,
@@ -105,7 +110,7 @@ const parser43: ArgparseParser = {
       defaultValue: 5000,
       help: 'milliseconds between reports',
     },
-    payload(size, payloadFile, monotonic),
+    payloadGroup(recordSize, payloadFile, monotonic),
   ],
 };
 
@@ -114,9 +119,12 @@ interface PerfTestVersion {
   /** The program's name in the usage text. */
   readonly prog: string;
   readonly parser: ArgparseParser;
-  /** The tool has the options and checks of releases up to 3.9. */
+  /** The tool reads and checks its options as releases up to 3.9 do. */
   readonly hasOldOptions: boolean;
-  /** Options have new names, and the old ones work with a warning. The tool also has --warmup-records. */
+  /**
+   * The tool has --command-property and --command-config, as in 4.3. Their old names work with a warning. The tool also
+   * has --warmup-records.
+   */
   readonly hasNewOptionNames: boolean;
   /** The noun in the line "Number of ... read", which the tool prints after it has read --payload-file. */
   readonly recordNoun: 'messages' | 'records';
@@ -128,13 +136,13 @@ interface PerfTestVersion {
   readonly countsFailures: boolean;
 }
 
-/** The differences by release. */
+/** The tool's behaviour by release. A release lists only what differs from the release before it. */
 export const versions = factsByRelease<PerfTestVersion>({
   '2.8': {
     prog: 'producer-performance',
     parser: {
       ...parserDefaults,
-      arguments: [...earlyArguments('Integer'), ...earlyTransactions, payload(size, payloadFile)],
+      arguments: [...argumentsUpTo41('Integer'), ...transactionArgumentsUpTo39, payloadGroup(recordSize, payloadFile)],
     },
     hasOldOptions: true,
     hasNewOptionNames: false,
@@ -146,7 +154,11 @@ export const versions = factsByRelease<PerfTestVersion>({
   '3.9': {
     parser: {
       ...parserDefaults,
-      arguments: [...earlyArguments('Double'), ...earlyTransactions, payload(size, payloadFile, monotonic)],
+      arguments: [
+        ...argumentsUpTo41('Double'),
+        ...transactionArgumentsUpTo39,
+        payloadGroup(recordSize, payloadFile, monotonic),
+      ],
     },
     setsDefaultClientId: true,
     countsFailures: false,
@@ -154,7 +166,12 @@ export const versions = factsByRelease<PerfTestVersion>({
   '4.1': {
     parser: {
       ...parserDefaults,
-      arguments: [...earlyArguments('Double'), transactionalId, duration, payload(size, payloadFile, monotonic)],
+      arguments: [
+        ...argumentsUpTo41('Double'),
+        transactionalId,
+        duration,
+        payloadGroup(recordSize, payloadFile, monotonic),
+      ],
     },
     hasOldOptions: false,
     rateDecimals: 1,

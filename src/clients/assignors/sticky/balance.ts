@@ -9,9 +9,11 @@ interface AssignmentState {
   readonly current: Map<string, TopicPartition[]>;
   /** The owner of each partition in an earlier generation. */
   readonly previous: ReadonlyMap<TopicPartition, string>;
+  /** The member that currently has each partition. */
   readonly owners: Map<TopicPartition, string>;
   /** The members that subscribed to each topic. */
   readonly subscribers: ReadonlyMap<string, readonly string[]>;
+  /** The number of partitions of each topic. */
   readonly counts: PartitionCounts;
   /** A member may have this many more partitions than another member, and the assignment is still balanced. */
   readonly allowedDifference: 0 | 1;
@@ -28,14 +30,15 @@ export class Balancer {
   }
 
   /**
-   * Assigns the free partitions, then moves partitions to members with fewer, as long as this improves the balance.
+   * Assigns the unassigned partitions. Then moves partitions to members that have fewer partitions, as long as this
+   * improves the balance.
    * @param hasRevoked whether a member lost a partition because it no longer subscribes to the topic
    */
   run(all: readonly TopicPartition[], unassigned: readonly TopicPartition[], hasRevoked: boolean): void {
     const { current, owners } = this.state;
-    const isInitial = this.sizeOf(this.membersBySize().at(-1)!) === 0;
+    const isInitial = this.partitionCountOf(this.membersByPartitionCount().at(-1)!) === 0;
     for (const partition of unassigned) {
-      const memberId = this.membersBySize().find((each) => this.subscribesTo(each, partition));
+      const memberId = this.membersByPartitionCount().find((each) => this.subscribesTo(each, partition));
       if (memberId === undefined) continue;
       current.get(memberId)!.push(partition);
       owners.set(partition, memberId);
@@ -56,11 +59,11 @@ export class Balancer {
   }
 
   /** Members with the fewest partitions first. Members with the same count are sorted by id. */
-  private membersBySize(): readonly string[] {
-    return [...this.members].sort((a, b) => this.sizeOf(a) - this.sizeOf(b) || (a < b ? -1 : 1));
+  private membersByPartitionCount(): readonly string[] {
+    return [...this.members].sort((a, b) => this.partitionCountOf(a) - this.partitionCountOf(b) || (a < b ? -1 : 1));
   }
 
-  private sizeOf(memberId: string): number {
+  private partitionCountOf(memberId: string): number {
     return this.state.current.get(memberId)!.length;
   }
 
@@ -76,15 +79,16 @@ export class Balancer {
   }
 
   private isBalanced(): boolean {
-    const members = this.membersBySize();
-    if (members.length === 0 || this.sizeOf(members[0]!) >= this.sizeOf(members.at(-1)!) - 1) return true;
+    const members = this.membersByPartitionCount();
+    if (members.length === 0 || this.partitionCountOf(members[0]!) >= this.partitionCountOf(members.at(-1)!) - 1)
+      return true;
     const { current, allowedDifference } = this.state;
     return members.every((memberId) => {
-      if (this.sizeOf(memberId) === this.maxPartitionsOf(memberId)) return true;
+      if (this.partitionCountOf(memberId) === this.maxPartitionsOf(memberId)) return true;
       return members.every(
         (other) =>
           other === memberId ||
-          this.sizeOf(memberId) + allowedDifference >= this.sizeOf(other) ||
+          this.partitionCountOf(memberId) + allowedDifference >= this.partitionCountOf(other) ||
           !current.get(other)!.some((partition) => this.subscribesTo(memberId, partition)),
       );
     });
@@ -108,15 +112,17 @@ export class Balancer {
 
   private betterOwner(partition: TopicPartition): string | undefined {
     const { owners, previous, subscribers, current } = this.state;
-    const size = this.sizeOf(owners.get(partition)!);
+    const size = this.partitionCountOf(owners.get(partition)!);
     const previousOwner = previous.get(partition);
     if (previousOwner !== undefined && size > (current.get(previousOwner)?.length ?? size) + 1) return previousOwner;
-    if (!subscribers.get(partition.topic)!.some((memberId) => size > this.sizeOf(memberId) + 1)) return undefined;
-    return this.membersBySize().find((memberId) => this.subscribesTo(memberId, partition));
+    if (!subscribers.get(partition.topic)!.some((memberId) => size > this.partitionCountOf(memberId) + 1))
+      return undefined;
+    return this.membersByPartitionCount().find((memberId) => this.subscribesTo(memberId, partition));
   }
 
   private transfer(candidate: TopicPartition, to: string): void {
     const { current, owners } = this.state;
+    // If a partition of the same topic has moved in the opposite direction, it moves back instead of `candidate`.
     const partition = this.movements.partitionToMove(candidate, owners.get(candidate)!, to);
     const from = owners.get(partition)!;
     this.movements.add(partition, from, to);
