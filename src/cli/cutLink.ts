@@ -81,7 +81,10 @@ export function addDelayCommand(fault: Command, context: CliContext): void {
     });
 }
 
-/** Resolves the argument "controllers": KRaft's quorum, or the broker that is the controller. */
+/**
+ * Resolves the argument "controllers": KRaft's quorum, or in ZooKeeper mode the broker that is the controller.
+ * @throws CliRefusal in ZooKeeper mode, if there is no controller or if `node` is the controller
+ */
 function controllersOf(turn: Turn, node: number): number | LinkGroup {
   const isKraft = turn.controller.quorum.holdsMetadata;
   if (isKraft) return 'controllers';
@@ -92,17 +95,18 @@ function controllersOf(turn: Turn, node: number): number | LinkGroup {
   return id;
 }
 
-/** Why a link cannot be cut, as a message for the user. */
+/** Why a link cannot be cut, as a message for the user. Undefined if it can be cut. */
 function cutProblem(turn: Turn, { node: id, other, isOutgoing }: FaultOf<'cut'>): Message | undefined {
   const node = existingNode(turn, id);
   const peer = typeof other === 'number' ? existingNode(turn, other) : undefined;
   const { phase } = turn.migration();
   if (phase !== 'not-started' && phase !== 'finalised') return ['links cannot be cut while the cluster migrates'];
   if (other === id) return ['node {0} has no link to itself', id];
-  if (other === zooKeeperPeer && turn.controller.quorum.holdsMetadata) return ['this cluster has no ZooKeeper'];
+  const isKraft = turn.controller.quorum.holdsMetadata;
+  if (other === zooKeeperPeer && isKraft) return ['this cluster has no ZooKeeper'];
   if (other === 'clients' && isOutgoing) return ['node {0} opens no connections to clients', id];
-  const isUnused = isOutgoing && !isBroker(node) && peer !== undefined && !isController(peer);
-  return isUnused ? ['controller {0} opens no connections to brokers', id] : undefined;
+  const isFromControllerToBroker = isOutgoing && !isBroker(node) && peer !== undefined && !isController(peer);
+  return isFromControllerToBroker ? ['controller {0} opens no connections to brokers', id] : undefined;
 }
 
 function parsePeer(text: string): number | LinkGroup {

@@ -15,10 +15,13 @@ export function completionScript(shell: ShellName, commands: readonly string[]):
 
 /**
  * The shell function `_kafka_lab_offer SHELL_PID LINE REQUEST_ID` asks the companion process for the completions of a
- * line, and prints them. Without an answer within a second, it runs `kafka-lab complete`. The pipes are opened for
- * reading and writing, so that opening them does not block. Lines are shorter than a pipe's buffer, so writing does not
- * block either. The request id is needed because the answer to an earlier request may arrive late. A companion deletes
- * the file `answer` before it ends, so that the script does not ask it any more.
+ * line, and prints them. It writes the request into the named pipe `asked`. The companion writes the completions into
+ * the file `answer`, and then the request id into the named pipe `answered`. The id is needed because the answer to an
+ * earlier request may arrive late. Without an answer within a second, the function runs `kafka-lab complete`.
+ *
+ * The pipes are opened for reading and writing, so that opening them does not block. Only lines below 4000 characters
+ * are sent. They fit into a pipe's buffer, so writing does not block either. A companion deletes the file `answer`
+ * before it ends, so that the script does not ask it any more.
  */
 const offerFunction = `_kafka_lab_offer() {
   local reply folder="\${TMPDIR:-/tmp}"
@@ -34,9 +37,12 @@ const offerFunction = `_kafka_lab_offer() {
   kafka-lab complete --line "$2" --shell "$1" 2>/dev/null
 }`;
 
-/** Starts the companion of a shell in the background. `shell` is the variable that has the shell's process id. */
-const startCompanion = (shell: '$$' | '$0'): string =>
-  `(kafka-lab complete --line "kafka-topics " --shell "${shell}" </dev/null >/dev/null 2>&1 &)`;
+/**
+ * The command that starts a shell's companion in the background.
+ * @param pidVariable the variable with the shell's process id. Fish passes its id to `sh -c`, where it is `$0`
+ */
+const startCompanion = (pidVariable: '$$' | '$0'): string =>
+  `(kafka-lab complete --line "kafka-topics " --shell "${pidVariable}" </dev/null >/dev/null 2>&1 &)`;
 
 const bashScript = (names: string): string => `${offerFunction}
 _kafka_lab_complete() {

@@ -12,7 +12,7 @@ export interface ToolHelp {
   readonly commands: readonly { readonly name: string; readonly description: string }[];
 }
 
-/** Sections of a help text that do not list commands. */
+/** Headings of the help sections that do not list commands. "A first lesson" is in the help of kafka-lab itself. */
 const otherSections = /^(?:Arguments|Options|Examples?|A first lesson|optional arguments|Option)\b/;
 
 /**
@@ -26,8 +26,10 @@ export function readToolHelp(text: string): ToolHelp {
   for (const line of unwrapLines(text)) {
     if (/^\S/.test(line) && !line.startsWith('-'))
       inCommandList = line.trimEnd().endsWith(':') && !otherSections.test(line);
+    // An option may follow "* " (joptsimple's mark for a required option) or its short form, as in "-h, --help".
     const option = /^ {0,4}(?:\* )?(?:-\w, )?(--[a-z][\w.-]+)(.*)$/.exec(line);
     if (option) options.set(option[1]!, readOption(option[1]!, option[2]!));
+    // A command's line has its name, possibly arguments, and after two or more spaces its description.
     const command = inCommandList ? /^ {2,4}([a-z][\w-]*)(?: .*?)?(?: {2,}(.*))?$/.exec(line) : null;
     if (command?.[1] && command[1] !== 'help') commands.set(command[1], command[2] ?? '');
   }
@@ -66,6 +68,7 @@ function unwrapTable(rows: readonly string[], descriptionColumn: number): readon
 function readOption(name: string, rest: string): HelpOption {
   // "<String: topic>", "<[A,B]: type>", "<value>", or "VALUE" before the description.
   const placeholder = /^\s?(<[^>]*>|\[[^\]]*\]|[A-Z][A-Z_]+\b|\{[^}]*\})/.exec(rest)?.[1];
+  // The choices are in the description, as in '(choices: "a", "b")', or in the placeholder, as in "{a,b}".
   const describedChoices = /choices: ([^)]*?)(?:, default:[^)]*)?\)/.exec(rest)?.[1];
   const inlineChoices = /[[{]([\w-]+(?:, ?[\w-]+)+)[\]}]/.exec(placeholder ?? '')?.[1];
   return {

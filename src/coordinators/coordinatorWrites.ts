@@ -30,12 +30,13 @@ export function coordinatorAcks(view: ClusterView, partition: Partition): Acks {
 
 /** Records that must be replicated before their coordinator answers. */
 export interface CoordinatorWrite {
+  /** The partition, leader and offsets of the records. */
   readonly place: WritePosition;
   /** Cluster time (ms) at which the coordinator gives up (offsets.commit.timeout.ms). */
   readonly untilMs: number;
 }
 
-/** The last batch in the group's partition of __consumer_offsets, if the followers still have to fetch it. */
+/** The last batch in the group's partition of __consumer_offsets, if it still waits for replication. */
 export function unreplicatedWrite(view: ClusterView, group: string): CoordinatorWrite | undefined {
   const partition = coordinatorPartitionOf(view, 'group', group);
   const log = partition && leaderLog(view, partition);

@@ -4,6 +4,9 @@ import { coordinatorWriteStatus } from './coordinatorWrites';
 import type { GroupMember, GroupMetadataValue } from './groupRecords';
 import { coordinatorPartitionOf } from './internalTopics';
 
+// Two fields of GroupMetadata matter only during a rebalance, so this file sets them to false and 0. `isInitial`: the
+// coordinator waits for more members of a group that was empty. `untilMs`: the deadline for JoinGroup or SyncGroup.
+
 /**
  * The coordinator's in-memory state of a classic group. Undefined if the group uses the consumer protocol (phase
  * `Heard`) or is not in memory, like most groups that only commit offsets.

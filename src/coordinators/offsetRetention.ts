@@ -30,9 +30,12 @@ export function expireOffsetsIn(turn: Turn, partition: Partition): void {
 }
 
 /**
- * The time (ms) at which each offset expires (offsetExpirationCondition). The retention starts at the commit, or when
- * the group's last member left. Offsets of subscribed topics do not expire. No offset expires while a classic group
- * rebalances, or if its subscriptions are not known. An offset stays while a newer commit waits (`pendingPartitions`).
+ * The time (ms) at which each offset expires (offsetExpirationCondition). The retention starts at the commit. In an
+ * empty classic group that once had members, it starts when the last member left. An old client may set its own expiry
+ * time (`expireTimestampMs`). These offsets do not expire and are left out:
+ * - the offsets of subscribed topics, or all offsets if the subscriptions are not known
+ * - all offsets of a classic group that rebalances, or whose members are not consumers
+ * - an offset for which a newer commit waits (`pendingPartitions`)
  */
 function expiries(view: ClusterView, group: Group): readonly (TopicPartition & { readonly atMs: number })[] {
   const state = groupStateOf(view, group);
@@ -41,6 +44,7 @@ function expiries(view: ClusterView, group: Group): readonly (TopicPartition & {
   const isClassicGroup = !group.consumer;
   if (!subscribed || (keepsAllOffsets && isClassicGroup)) return [];
   const retentionMs = Number(coordinatorConfig(view, group.id, 'offsets.retention.minutes')) * 60_000;
+  // The protocol type is '' if no member ever joined.
   const hadMembers = state === 'Empty' && group.metadata !== undefined && group.metadata.protocolType !== '';
   const sinceMs = ({ commitTimestampMs }: CommittedOffset) =>
     hadMembers ? group.metadata!.stateTimestampMs : commitTimestampMs;

@@ -47,7 +47,8 @@ export async function runFile(
     const blocks: BlockOutput[] = [];
     await Sandbox.use(localizedHost, async (sandbox) => {
       if (lab) sandbox.createCluster(lab.front, scenario.profile as ProfileId);
-      // A 'command' is a set-up command. The kinds that are skipped here only mark the lab's steps.
+      // A 'command' is a set-up command. A 'block' has commands with their expected output. The other kinds of action
+      // only mark the lab's steps, so they are skipped.
       for (const action of actions)
         if (action.kind === 'command') await sandbox.run(action.command);
         else if (action.kind === 'block') blocks.push(await runBlock(sandbox, action.block));

@@ -40,6 +40,7 @@ function logMetric(
   };
 }
 
+/** The number of replicas, without those that a running reassignment adds. */
 const originalReplicaCount = ({ replicas, addingReplicas }: Partition) => replicas.length - addingReplicas.length;
 
 const minIsrOf = (view: ClusterView, { topic, leader, replicas }: Partition) =>
@@ -70,7 +71,8 @@ export function* partitionBeans(view: ClusterView, { id }: ClusterNode): Iterabl
   const hasNoLogs = view.hasNoLogs();
   for (const page of view.partitionsOnBroker(id))
     for (const current of page) {
-      // A broker reports the state that it knows. If its link to the controller is cut, that state may be old.
+      // A broker reports the state that it knows. If its link to the controller is cut, that state may be old, or
+      // the broker may not know the partition at all.
       const partition = view.partitionKnownTo(id, current);
       if (!partition) continue;
       let cachedLog: ReplicaLog | undefined = hasNoLogs ? emptyLog(id) : undefined;

@@ -13,7 +13,7 @@ export interface Listeners {
   readonly bound: readonly Listener[];
   /** The addresses that the metadata has for the broker. */
   readonly advertised: readonly Listener[];
-  /** The name of the listener through which it connects to other brokers. */
+  /** The name of the listener through which the broker connects to other brokers. */
   readonly interBroker: string;
 }
 
@@ -54,7 +54,8 @@ export function protocolOf(properties: Properties, name: string): string {
 }
 
 /**
- * The listener that is meant for clients: the first one that is not the inter-broker listener, or else the only one.
+ * The listener that is meant for clients: the first one that is not the inter-broker listener. If there is no other
+ * listener, clients use the inter-broker listener too.
  */
 export function externalListener({ bound, interBroker }: Listeners): Listener | undefined {
   return bound.find(({ name }) => name !== interBroker) ?? bound[0];

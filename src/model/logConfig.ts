@@ -89,12 +89,12 @@ export class LogConfig {
   private readLayers(): readonly ((name: string) => string | undefined)[] {
     const brokerConfigs = this.view.configs('broker', String(this.brokerId));
     const clusterDefaults = this.view.configs('broker', '');
-    const file = this.view.node(this.brokerId)?.properties ?? {};
+    const serverProperties = this.view.node(this.brokerId)?.properties ?? {};
     const { defaults } = this.view.profile;
     return [
       (name) => brokerConfigs.get(name),
       (name) => clusterDefaults.get(name),
-      (name) => file[name],
+      (name) => serverProperties[name],
       (name) => defaults[name],
     ];
   }

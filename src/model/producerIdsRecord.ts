@@ -2,8 +2,8 @@
 export interface ProducerIdsRecord {
   readonly type: 'ProducerIdsRecord';
   /**
-   * The broker that takes the block. Missing in cluster files from older versions of kafka-lab, where each record takes
-   * a single id.
+   * The broker that takes the block. This field and `brokerEpoch` are missing in cluster files from older versions of
+   * kafka-lab, where each record takes a single id.
    */
   readonly brokerId?: number;
   readonly brokerEpoch?: number;

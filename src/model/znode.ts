@@ -13,7 +13,7 @@ export type ZnodeError =
   | 'InvalidACL'
   | 'NotSimulated';
 
-/** The result of a request that changes something, or ZooKeeper's error. */
+/** The result of a request to ZooKeeper, or its error. */
 export type ZnodeOutcome<T> = { readonly ok: T } | { readonly failed: ZnodeError };
 
 /** org.apache.zookeeper.data.Stat. Times are cluster time, ms. */

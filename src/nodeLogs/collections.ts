@@ -6,11 +6,14 @@ import type { LoggedPartition, Replica } from './state';
 // Kafka logs collections in their iteration order. These functions give the same order.
 
 type Item = LoggedPartition | Replica;
+/** The `hashCode` of the item's TopicPartition. */
 const hashOf = (item: Item): number => ('topicPartition' in item ? item.topicPartition : item).hash;
+
+const hashMapLoadFactor = 0.75;
 
 /** The order of partitions in a java.util.HashMap whose first `putAll` added `firstCount` of them. */
 export const javaMapOrder = <T extends Item>(items: readonly T[], firstCount: number): readonly T[] =>
-  javaHashOrder(items, hashOf, Math.floor(firstCount / 0.75) + 1);
+  javaHashOrder(items, hashOf, Math.floor(firstCount / hashMapLoadFactor) + 1);
 /** The order in Scala's immutable collections of more than four items. A filtered subset keeps this order. */
 export const trieOrder = <T extends Item>(items: readonly T[]): readonly T[] => scalaTrieOrder(items, hashOf);
 /** The order of partitions in Scala's mutable maps and sets. */

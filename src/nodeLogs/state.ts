@@ -7,7 +7,7 @@ import { controllerPort } from '../model/ports';
 import type { PartitionChangeRecord, RecordOf } from '../model/records';
 
 // The templates in fixtures/logs read the fields and getters of this file by name. If you rename one, rename it there
-// too.
+// too. A "passage" is a named group of log lines in these templates. "Template values" fill its placeholders.
 
 /** A partition's leader and replicas after one decision. (`topicKey` is the topic's number in the cluster's file.) */
 export type PartitionState = Omit<Partition, 'topicKey' | 'topicId' | 'topic' | 'partition'>;
@@ -52,15 +52,15 @@ export class NodeMemory {
   unansweredRequest: object | undefined;
   /** ZooKeeper mode: the partitions that this broker led when it lost its session as the running controller. */
   ledAtSessionEnd: ReadonlyMap<LoggedPartition, PartitionState> = new Map();
-  /** KRaft controller: how many of the cluster's `replayPassages` this process has logged. */
+  /** KRaft controller: how many passages about the replay of the metadata log this process has logged. */
   replayedCount = 0;
   /** The controller that this node considers active, and that controller's epoch. */
   knownController: { readonly controller: LoggedNode; readonly epoch: number } | undefined;
   /** The first controller that the process has discovered. */
   firstController: LoggedNode | undefined;
-  /** The controller that each channel has last sent a request to, by the channel's name. */
+  /** For each of the broker's channels to the controller, such as 'forwarding': the receiver of its last request. */
   readonly channels = new Map<string, LoggedNode>();
-  /** The leader without a majority whose uncommitted metadata records this node has. */
+  /** KRaft: a quorum leader that lost its majority, if this node has uncommitted metadata records from it. */
   uncommittedFrom: LoggedNode | undefined;
   /** The template values of the node's last Raft state, such as follower or candidate. */
   lastRaftState: object | null = null;
@@ -68,7 +68,7 @@ export class NodeMemory {
   readonly fetchers = new Map<number, Set<Replica>>();
   /** KRaft: partitions whose last change the broker has not applied yet. */
   readonly unappliedPartitions = new Set<LoggedPartition>();
-  /** The connections whose failure the node logs repeatedly. The key is the name of the log lines and the peer's id. */
+  /** The connections whose failure the node logs repeatedly. The key is the passage's name and the peer's id. */
   readonly failedConnections = new Map<string, object>();
   /** Actions that wait while the node is frozen or cannot receive the controller's messages. */
   waitingActions: (() => void)[] = [];
@@ -239,7 +239,7 @@ export function stateAfterChange(before: PartitionState, change: Omit<PartitionC
     lastKnownElr: change.lastKnownElr ?? before.lastKnownElr,
     addingReplicas: change.addingReplicas ?? before.addingReplicas,
     removingReplicas: change.removingReplicas ?? before.removingReplicas,
-    recovering: change.recovering ?? before.recovering,
+    recovering: change.recovering ?? before.recovering, // True after an unclean election, until the ISR changes.
     leaderEpoch: change.leaderEpoch,
     partitionEpoch: change.partitionEpoch,
     controllerEpoch: change.controllerEpoch,

@@ -13,6 +13,7 @@ interface BrokerGridProps {
   readonly story: Story;
   /** The index of the displayed frame in `story.frames`. */
   readonly frameIndex: number;
+  /** Runs the action of a button. Undefined on a read-only page, which then has no buttons. */
   readonly onAction: ActionHandler;
 }
 
@@ -30,6 +31,7 @@ function density(rows: number): 'few' | 'some' | 'many' {
 export function BrokerGrid({ scene, story, frameIndex, onAction }: BrokerGridProps) {
   const { brokers, groups, partitions, partitionCount, controller, controllers } = scene;
   const columns = `fit-content(10em) repeat(${brokers.length}, minmax(8.5em, 1fr))`;
+  // `controllers` has only KRaft's controllers.
   const isZooKeeperMode = controllers.length === 0;
   const hiddenCount = partitionCount - partitions.length;
   return (
@@ -93,6 +95,7 @@ interface BrokerColumnProps {
 function BrokerColumn({ broker, column, rows, isController, lastEvent, onAction }: BrokerColumnProps) {
   const { id, process, state, sessionLeftMs } = broker;
   // `state` is how the cluster sees the broker. 'silent': the broker sends no heartbeats but still has a session.
+  // That session expires in `sessionLeftMs`.
   const status = process === 'running' ? (state === 'alive' ? 'alive' : 'joining') : process;
   const label = translate(
     state === 'silent' && sessionLeftMs !== null

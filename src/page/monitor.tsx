@@ -21,6 +21,7 @@ export function Monitor({ scene, story, frameIndex }: MonitorProps) {
   return (
     <section class="monitor">
       <div class="alerts">
+        {/* An alert's field `counts` is a sentence that explains what its metric counts. */}
         {scene.alerts.map(({ name, value, isFiring, counts: explanation }) => (
           <div key={name} class={isFiring ? 'firing' : ''} data-hint={`${name}: ${translate([explanation])}`}>
             {isFiring ? '▲' : '✓'} {name} {value}

@@ -16,7 +16,8 @@ export interface ArgparseError {
  */
 export function argparseError(path: ParserPath, message: string, suggestions: readonly string[] = []): ArgparseError {
   const didYouMean = suggestions.length === 0 ? [] : ['', 'Did you mean:', ...suggestions.map((word) => `\t${word}`)];
-  // argparse4j counts the final newline as part of the last word. `slice` removes the empty line after that newline.
+  // The text ends with a newline, because argparse4j counts that character when it wraps the last word. `slice` removes
+  // the empty line after the newline.
   const errorLines = wrapAndJustify(`${path.prog}: error: ${message}\n`).slice(0, -1);
   return { kind: 'error', message, lines: [...argparseUsage(path), ...errorLines, ...didYouMean] };
 }

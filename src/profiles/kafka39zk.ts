@@ -10,6 +10,7 @@ export const kafka39zk: Profile = {
   commit: '5e9866f43ab8e7e4',
   toolVersion: '3.9',
   brokerLoggers: brokerLoggers39zk,
+  // The loggers that appear after the first change of a configuration, and after the first quota (here: none).
   extraBrokerLoggers: { configChange: loggersOfConfigChanges, quota: '' },
   brokerLoggerOrder: 'name',
   defaults: {
@@ -17,19 +18,21 @@ export const kafka39zk: Profile = {
     'transaction.partition.verification.enable': 'true',
     'producer.id.expiration.ms': '86400000',
   },
-  reassignmentStopsRebalance: false,
-  readReplicaMustBeInSync: true,
+  reassignmentStopsRebalance: false, // Leaders move to preferred replicas even while a reassignment runs.
+  readReplicaMustBeInSync: true, // A leader redirects consumers only to followers in the ISR.
+  // The values in a Fetch response for a partition that does not exist.
   fetchOfUnknownPartition: { abortedTransactions: [], records: new Uint8Array() },
   requestRules: 'zk-3', // Brokers validate requests as Kafka 3.x with ZooKeeper does.
   strictMinIsr: true, // The high watermark does not move while the ISR is below min.insync.replicas.
-  raisesHighWatermarkOnShrink: true,
-  validatesMemberInOneCheck: true,
-  rejoiningUpdatesTimeouts: true,
+  raisesHighWatermarkOnShrink: true, // When the ISR shrinks, the high watermark moves without a further write.
+  validatesMemberInOneCheck: true, // A group member's id, generation and group.instance.id are checked together.
+  rejoiningUpdatesTimeouts: true, // A group member that rejoins may change its timeouts.
   hasDeleteHorizon: true, // KIP-534: a compacted batch stores how long its tombstones are kept.
-  idsMayStartWithDash: false,
+  idsMayStartWithDash: false, // Tools would read a random id that starts with a dash as an option.
   migration: { from: '3.9-zk', to: '3.9-kraft' },
   znodes: {
-    producerIdBlocks: 'when-needed',
+    producerIdBlocks: 'when-needed', // A broker claims a block of ids for the first request, not at its start.
+    // The next two fields are the "version" in the JSON of the znodes /controller and /feature.
     controllerVersion: 2,
     featureVersion: 2,
     hasLeaderRecoveryState: true,

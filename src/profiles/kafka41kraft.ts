@@ -8,9 +8,10 @@ import type { Profile } from './profile';
  */
 export const kafka41kraft: Profile = {
   ...kafka39kraft,
-  emptyGroupDeletion: 'at-periodic-check',
+  emptyGroupDeletion: 'at-periodic-check', // An empty group is not deleted together with its last offsets, but later.
   groupRecordFormat: 'later', // The format of the new group coordinator (KIP-848).
   offersConsumerProtocol: 'always',
+  // The values in a Fetch response for a partition that does not exist.
   fetchOfUnknownPartition: { abortedTransactions: [], records: new Uint8Array() },
   id: '4.1-kraft',
   kafkaVersion: '4.1.1',
@@ -29,7 +30,7 @@ export const kafka41kraft: Profile = {
   refusesUnknownFeatures: true,
   unreleasedFeatures: ['streams.version'],
   minSettableMetadataVersion: 7, // 3.3-IV3
-  canMakeQuorumDynamic: true,
+  canMakeQuorumDynamic: true, // Raising kraft.version turns a static quorum into a dynamic one.
   keepsSessionAfterCleanStop: true, // After a clean stop, a broker's session still lasts until its timeout.
   hasPreVote: true,
   features: {
@@ -40,6 +41,7 @@ export const kafka41kraft: Profile = {
     'share.version': { min: 0, max: 1, initial: 0 },
     'transaction.version': { min: 0, max: 2, initial: 2 },
   },
+  // The schema versions of records in __cluster_metadata.
   metadataRecordVersions: { RegisterBrokerRecord: 3, PartitionRecord: 2, PartitionChangeRecord: 2 },
   leaderRebalanceTimerStart: 'since-controller', // The timer starts when a node becomes the active controller.
   initialDefaultBrokerConfigs: ['min.insync.replicas'], // A new cluster stores it as a dynamic default of all brokers.

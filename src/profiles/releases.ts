@@ -1,4 +1,7 @@
-/** Kafka's releases by their first two numbers, oldest first. Tables may name any of them, even if not simulated. */
+/**
+ * Kafka's releases by their first two numbers, oldest first. The tables that are passed to this file's functions may
+ * have any of them as a key, even a release that is not simulated.
+ */
 const kafkaReleases = [
   '2.8',
   '3.0',
@@ -97,7 +100,7 @@ function objectFromKeys<Key extends string, Value>(
   return Object.fromEntries(keys.map((key) => [key, read(key)])) as Record<Key, Value>;
 }
 
-/** The table's rows for this key and the keys before it, oldest first. */
+/** The table's rows for `last` and for the keys before it in `keys`, oldest first. */
 function rowsUpTo<Row>(
   last: string,
   keys: readonly string[],

@@ -21,7 +21,9 @@ export function serializedSize(
   return batchOverheadBytes + maxRecordOverheadBytes + fieldSize(key) + fieldSize(value) + headersSize(headers);
 }
 
-/** The size of a record without its length field, bytes. The first byte holds its attributes. */
+const attributesBytes = 1;
+
+/** The size of a record without its length field, bytes. */
 export function bodySize(
   timestampDelta: number,
   offsetDelta: number,
@@ -30,7 +32,12 @@ export function bodySize(
   headers: readonly Header[],
 ): number {
   return (
-    1 + varintSize(timestampDelta) + varintSize(offsetDelta) + fieldSize(key) + fieldSize(value) + headersSize(headers)
+    attributesBytes +
+    varintSize(timestampDelta) +
+    varintSize(offsetDelta) +
+    fieldSize(key) +
+    fieldSize(value) +
+    headersSize(headers)
   );
 }
 

@@ -1,7 +1,7 @@
 import type { ClusterSession } from './clusterSession';
 import { pollUntil } from './pollUntil';
 
-/** If the cluster's file has not changed for this real time (ms), the consumers have finished reacting. */
+/** The consumers have finished reacting if the cluster's file has not changed for this many ms of real time. */
 const quietMs = 150;
 /** The longest wait for consumers, in ms of real time. */
 const maxWaitMs = 1500;
@@ -28,6 +28,7 @@ export function passTime(session: ClusterSession, ms: number, wallClock: () => n
 /** Waits until consumers in other processes have reacted to the new time. */
 export function waitForClients(session: ClusterSession, wallClock: () => number): void {
   if (!session.read(() => session.clients.hasOtherProcess)) return;
+  // `changes.count` grows with every change of the cluster's file.
   let [count, changedMs] = [session.changes.count, wallClock()];
   const areQuiet = () => {
     if (session.changes.count !== count) [count, changedMs] = [session.changes.count, wallClock()];

@@ -16,6 +16,7 @@ const smallBatchPageSize = 16;
 
 /** Columns that compaction may change. Both tables have them: `batch` (alias b) and `cleaned_batch` (alias c). */
 const cleanableColumns = ['base_timestamp_ms', 'max_timestamp_ms', 'bytes', 'checksum', 'records'] as const;
+/** `segment` is the base offset of the batch's segment. `position` is the number of bytes before the batch in it. */
 const fixedColumns =
   'b.leader_epoch, b.base_offset, b.last_offset, b.producer_id, b.producer_epoch, b.base_sequence, b.transactional, ' +
   'b.control, b.acks, b.compression, b.segment, b.position';
@@ -24,7 +25,10 @@ const headerColumns =
   'base_sequence, transactional, control, acks';
 const inRange = 'b.topic = ? AND b.partition = ? AND b.leader_epoch = ? AND b.base_offset >= ? AND b.base_offset < ?';
 
-/** Joins the batch's latest cleaned form up to the cleaning `?`. `record_count` is -1 for a removed batch. */
+/**
+ * Joins each batch with its latest compacted form. The SQL parameter is the last cleaning (run of log compaction) to
+ * consider. `record_count` is -1 for a removed batch.
+ */
 const latestCleaning = `LEFT JOIN cleaned_batch c ON c.id = (SELECT x.id FROM cleaned_batch x WHERE x.topic = b.topic
   AND x.partition = b.partition AND x.leader_epoch = b.leader_epoch AND x.base_offset = b.base_offset
   AND x.cleaning <= ? ORDER BY x.cleaning DESC LIMIT 1)`;
@@ -32,6 +36,7 @@ const latestCleaning = `LEFT JOIN cleaned_batch c ON c.id = (SELECT x.id FROM cl
 /**
  * Reads a log's batches in their original form or after a cleaning. A cleaning is one run of log compaction. A cleaning
  * is identified by the offset of its record in the cluster's history. The interface LogView describes the methods.
+ * The base class DisksView reads other tables of the cluster's file, and provides `sql`.
  */
 export class BatchReader extends DisksView {
   /** Reads a few batches at a time, so that the caller may write in between or stop early. */

@@ -30,7 +30,8 @@ export class DirectPartitionRows implements PartitionRows {
       values.push(value);
     }
     let statement = this.statements[action].get(columns);
-    if (!statement) this.statements[action].set(columns, (statement = this.file.sql(writeSql(action, columns, false))));
+    if (!statement)
+      this.statements[action].set(columns, (statement = this.file.sql(writeSql(action, columns, /* isList */ false))));
     statement.run(values, topic, partition);
   }
 
@@ -43,7 +44,7 @@ export class DirectPartitionRows implements PartitionRows {
  */
 interface Change {
   readonly action: Action;
-  /** The last value that was set, and the chain before it. The first link has none. */
+  /** The last value that was set, and the chain before it. Undefined in an empty chain. */
   readonly last?: { readonly column: string; readonly value: Value; readonly earlier: Change };
   /** The chains that are one link longer, by the column and the value of that link. */
   readonly longer: Record<string, Map<Value, Change>>;
@@ -85,10 +86,11 @@ export class BufferedPartitionRows implements PartitionRows {
   flush(): void {
     if (this.waiting.size === 0) return;
     for (const [topic, ofTopic] of this.waiting) {
-      const groups = new Map<Change, number[]>();
+      const partitionsByChange = new Map<Change, number[]>();
+      // Adds each partition to the list of its change, or starts that list.
       for (const [partition, change] of ofTopic)
-        if (!groups.get(change)?.push(partition)) groups.set(change, [partition]);
-      for (const [change, partitions] of groups) this.run(change, topic, partitions);
+        if (!partitionsByChange.get(change)?.push(partition)) partitionsByChange.set(change, [partition]);
+      for (const [change, partitions] of partitionsByChange) this.run(change, topic, partitions);
     }
     this.waiting.clear();
     this.empty = emptyChanges();

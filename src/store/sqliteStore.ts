@@ -49,6 +49,7 @@ export function newStoreBytes(
 export class SqliteStore implements ClusterStore {
   readonly view: StoredView;
   private readonly replay: Replay;
+  /** The data with which `undo` takes back the latest commands. */
   private readonly commands: LatestCommands;
   /** The `dataVersion` at the start of the last transaction. It changes when another process commits. */
   private seenVersion = -1;
@@ -58,9 +59,9 @@ export class SqliteStore implements ClusterStore {
     readonly db: Connection,
     private readonly path: string,
   ) {
-    const identity = `SELECT (SELECT value FROM meta WHERE name = 'profile'),
+    const identityQuery = `SELECT (SELECT value FROM meta WHERE name = 'profile'),
       (SELECT value FROM meta WHERE name = 'clusterId'), (SELECT phase FROM migration)`;
-    const [id, clusterId, phase] = this.withUserErrors(() => db.prepare(identity).raw().get()) as [
+    const [id, clusterId, phase] = this.withUserErrors(() => db.prepare(identityQuery).raw().get()) as [
       ProfileId,
       string | null,
       MigrationPhase | null,
@@ -105,6 +106,7 @@ export class SqliteStore implements ClusterStore {
 
   rollBack(): void {
     this.db.exec('ROLLBACK');
+    // Forgets the records that are not written yet, and the row of this process's command, which may be gone now.
     this.view.newRecords.drop();
     this.commands.forgetOwnCommand();
     this.dropCaches();

@@ -13,6 +13,7 @@ export function* replicaLogEvents(record: RecordOf<'ReplicaLogsRecord'>, facts: 
     ...basicEvent(kind, `${topic}-${partitionId}`, what, groupKey),
     topic,
   });
+  // A truncation has the kind 'loss'. Retention, DeleteRecords and compaction have the kind 'deletion'.
   for (const { broker, fromOffset, endOffset } of truncations)
     yield logEvent('loss', `truncation on ${broker}`, [
       'broker {0} truncates its log to match the leader: {1} from offset {2} on deleted',

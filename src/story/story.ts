@@ -19,7 +19,7 @@ interface AddedPartitions {
   lastOffset: number;
 }
 
-/** Receives an event. It describes the history's records from `fromOffset` to `offset`. */
+/** Receives an event. The event describes the history's records from `fromOffset` to `offset`. */
 export type StoryListener = (event: StoryEvent, offset: number, fromOffset: number) => void;
 
 /**
@@ -30,8 +30,9 @@ export class Story {
   private readonly added = new Map<string, AddedPartitions>();
   /** The current cause creates the cluster. */
   private isCreation = false;
+  /** Collects the requests, such as LeaderAndIsr, in which a ZooKeeper-mode controller sends its decisions. */
   private requests: ControlRequests | undefined;
-  /** Caches `facts.hasControlRequests()`. It is reset after the few records that can change it. */
+  /** Whether the controller sends such requests. This cache is reset after the few records that can change it. */
   private hasRequests: boolean | undefined;
 
   constructor(
@@ -39,12 +40,13 @@ export class Story {
     private readonly onEvent: StoryListener,
   ) {}
 
-  /** @param before the changed partition's state before a PartitionChangeRecord */
+  /** @param before only for a PartitionChangeRecord: the partition's state before the change */
   addRecord(record: ClusterRecord, offset: number, before?: PartitionState): void {
     this.trackRequests(record, offset, before);
     if (record.type === 'PartitionChangeRecord') {
       if (before) {
         const event = new PartitionChangeEvent(this.facts.topicName(record.topicId), before, record);
+        // A change is invisible if a user would not notice it.
         if (!event.isInvisible) this.onEvent(event, offset, offset);
       }
       return;
@@ -99,8 +101,8 @@ export class Story {
   }
 
   /**
-   * Collects the requests that a ZooKeeper-mode controller sends because of this record. If the record ends the
-   * controller's term, the requests collected so far are reported before the record's own event.
+   * Collects the requests that a ZooKeeper-mode controller sends because of this record. If the broker stops being the
+   * controller with this record, the requests collected so far are reported before the record's own event.
    */
   private trackRequests(record: ClusterRecord, offset: number, before: PartitionState | undefined): void {
     this.hasRequests ??= this.facts.hasControlRequests();

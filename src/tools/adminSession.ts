@@ -5,6 +5,8 @@ import { loadProperties } from './inputFiles';
 import { orThrow } from './thrown';
 import type { ToolContext } from './tool';
 
+// `Thrown` is the error class for an exception of the simulated Java tool.
+
 /** One run of a tool with its admin client. */
 export interface Session {
   readonly context: ToolContext;
@@ -49,5 +51,11 @@ export function openAdminFor(
   { bootstrapServer, bootstrapController, commandConfig }: BootstrapOptions,
 ): AdminClient {
   const endpointType = bootstrapServer === undefined ? 'controller' : 'broker';
-  return openAdmin(context, bootstrapServer ?? bootstrapController ?? '', commandConfig, undefined, endpointType);
+  return openAdmin(
+    context,
+    bootstrapServer ?? bootstrapController ?? '',
+    commandConfig,
+    /* clientId */ undefined,
+    endpointType,
+  );
 }

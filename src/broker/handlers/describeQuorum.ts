@@ -3,11 +3,13 @@ import { failure } from '../../protocol/errors';
 import type { Handler } from '../handler';
 
 const metadataTopic = '__cluster_metadata';
+/** Kafka's timestamp for a replica that has not fetched yet, or has not caught up yet. */
+const noTimestamp = -1;
 
 /** DescribeQuorum: the quorum's leader reports how far each voter and observer has copied the metadata log. */
 export const describeQuorumHandler: Handler<'DescribeQuorum'> = {
   by: 'controller',
-  changesMetadata: false,
+  changesMetadata: false, // So a leader without a majority does not refuse this request.
   // The response if no controller answers in time.
   errorResponse: (_view, _request, failed) => ({ ...failed, topics: [], nodes: [] }),
   answer: (view) => {
@@ -35,7 +37,7 @@ function toReplicaState({ replicaId, directoryId, logEndOffset, lastFetchMs, las
     replicaId,
     replicaDirectoryId: directoryId,
     logEndOffset,
-    lastFetchTimestamp: lastFetchMs ?? -1,
-    lastCaughtUpTimestamp: lastCaughtUpMs ?? -1,
+    lastFetchTimestamp: lastFetchMs ?? noTimestamp,
+    lastCaughtUpTimestamp: lastCaughtUpMs ?? noTimestamp,
   };
 }

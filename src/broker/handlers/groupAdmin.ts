@@ -54,6 +54,7 @@ function describe(view: ClusterView, groupId: string, nodeId: number, apiVersion
   const emptyGroup = { groupId, protocolType: '', protocolData: '', members: [] };
   if (problem !== 'NONE') return { ...emptyGroup, groupState: '', ...failure(problem) };
   const deadGroup = { ...emptyGroup, groupState: 'Dead' };
+  // `group` comes from the visible records of __consumer_offsets. `state` below comes from the coordinator's memory.
   const group = readableGroup(view, groupId);
   if (group?.consumer) {
     const message = `Group ${groupId} is not a classic group.`;
@@ -99,10 +100,10 @@ export const deleteGroupsHandler: Handler<'DeleteGroups'> = {
     });
     const deleted = results.flatMap(({ groupId, errorCode }) => (errorCode === 'NONE' ? groupId : []));
     // Only the new group coordinator (CoordinatorRuntime) waits until the deletions are replicated.
-    return answerWhenAllReplicated(turn, hasCoordinatorRuntime(turn) ? deleted : [], (errorOf, view) => ({
+    return answerWhenAllReplicated(turn, hasCoordinatorRuntime(turn) ? deleted : [], (writeErrorOf, view) => ({
       results: results.map(({ groupId, errorCode }) => ({
         groupId,
-        errorCode: errorCode === 'NONE' ? errorForFailedWrite(view, errorOf(groupId)) : errorCode,
+        errorCode: errorCode === 'NONE' ? errorForFailedWrite(view, writeErrorOf(groupId)) : errorCode,
       })),
     }));
   },

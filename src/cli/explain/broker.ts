@@ -91,7 +91,8 @@ function* linkAdvice(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
   const unreachableIds = others.filter((each) => !isLinked(view, id, each.id)).map((each) => each.id);
   if (unreachableIds.length > 0)
     yield ['It cannot connect to these nodes, because links are cut: {0}.', unreachableIds.join(', ')];
-  // These two times are set while cut links block the broker's heartbeats, or its metadata updates.
+  // `sessionCutSinceMs` is set while cut links block the broker's heartbeats. `metadataCutSinceMs` is set while they
+  // block its metadata updates.
   if (broker.sessionCutSinceMs !== undefined)
     yield ['Its heartbeats do not arrive, so the cluster takes it for dead when its session ends.'];
   if (broker.metadataCutSinceMs !== undefined)

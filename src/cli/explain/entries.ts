@@ -93,16 +93,16 @@ export function entryForProfile<T extends ProfileFilter>(entries: readonly T[], 
  * Finds a term by any of its names. `spelling` is what the user typed. A term has several entries if its explanation
  * differs between profiles.
  */
-export function findTerms(words: readonly Term[], spelling: string): readonly Term[] {
+export function findTerms(terms: readonly Term[], spelling: string): readonly Term[] {
   const searchKey = keyOf(spelling);
   const found =
-    words.find(({ word }) => keyOf(word) === searchKey) ?? words.find((word) => keysOf(word).includes(searchKey));
-  return found ? words.filter(({ word }) => word === found.word) : [];
+    terms.find(({ word }) => keyOf(word) === searchKey) ?? terms.find((term) => keysOf(term).includes(searchKey));
+  return found ? terms.filter(({ word }) => word === found.word) : [];
 }
 
 /** Returns a function that checks whether a spelling means this term. */
-export function termMatcher(word: Term): (spelling: string) => boolean {
-  const keys = new Set(keysOf(word));
+export function termMatcher(term: Term): (spelling: string) => boolean {
+  const keys = new Set(keysOf(term));
   return (spelling) => keys.has(keyOf(spelling));
 }
 
@@ -118,13 +118,13 @@ const maxSuggestions = 6;
 const maxDistance = 0.3;
 
 /**
- * The names that are most similar to an unknown one: first those that contain it, then those with few different
- * characters.
+ * The names that contain an unknown name, or differ from it in few characters. The name with the smallest `distance`
+ * comes first.
  */
-export function similarNames(words: readonly Term[], configs: Iterable<string>, spelling: string): readonly string[] {
+export function similarNames(terms: readonly Term[], configs: Iterable<string>, spelling: string): readonly string[] {
   const searchKey = keyOf(spelling);
   const candidates = [
-    ...words.map((word) => ({ name: word.word, keys: keysOf(word) })),
+    ...terms.map((term) => ({ name: term.word, keys: keysOf(term) })),
     ...[...configs].map((name) => ({ name, keys: [keyOf(name)] })),
   ];
   const best = new Map<string, number>();
@@ -137,9 +137,10 @@ export function similarNames(words: readonly Term[], configs: Iterable<string>, 
     .map(([name]) => name);
 }
 
-/** Returns a number from 0 (equal) to 1 (nothing in common). */
+/** Returns a number from 0 to 1. Similar keys get a small number, and keys with nothing in common get 1. */
 function distance(key: string, searchKey: string): number {
-  // A key that contains the search key is always close enough. It is closer if the search key is a larger part of it.
+  // A key that contains a search key of three or more characters is always close enough. It is closer if the search key
+  // is a larger part of it.
   if (searchKey.length > 2 && key.includes(searchKey)) return maxDistance - 0.2 * (searchKey.length / key.length);
   let differences = 0;
   for (const { added, removed, value } of diffChars(key, searchKey)) if (added || removed) differences += value.length;

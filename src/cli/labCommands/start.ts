@@ -111,7 +111,7 @@ export async function overview(context: CliContext, options: FormatOption): Prom
 
 /**
  * `kafka-lab lab start`: starts a lab, or continues it.
- * @param name a number of the list, an id, or a file
+ * @param name the lab's number in `kafka-lab lab list`, its id, or the path of its file
  */
 export async function start(context: CliContext, name: string, options: StartOptions): Promise<void> {
   const { home } = context;
@@ -144,8 +144,10 @@ export async function start(context: CliContext, name: string, options: StartOpt
     const setups = [...variants[variant]!, ...labFile.lab.steps.flatMap((step) => step.setup)];
     await requireConsent(context, labFile.path, setups, options);
     const labOptions = { profile: profile as ProfileId, variant, language };
+    // With --shell, the set-up may run other programs than Kafka Lab's tools.
+    const allowShell = options.shell === true;
     try {
-      attempt = await LabAttempt.begin(context, home, labFile.path, labFile.lab, labOptions, options.shell === true);
+      attempt = await LabAttempt.begin(context, home, labFile.path, labFile.lab, labOptions, allowShell);
     } catch (error) {
       throw error instanceof LabError ? refuse(error.phrase) : error;
     }

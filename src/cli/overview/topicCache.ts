@@ -2,8 +2,8 @@ import type { Topic } from '../../model/cluster';
 import type { ClusterRecord, RecordType } from '../../model/records';
 
 /**
- * Types of history records that change no partition. This includes the end of a node's process (NodeProcessRecord),
- * because the controller elects new leaders later, in separate records.
+ * Records of these types change no partition, so they do not clear the cache. That is true even if a node's process
+ * ends (NodeProcessRecord), because the controller elects new leaders later, in separate records.
  */
 const ignoredTypes: ReadonlySet<RecordType> = new Set<RecordType>([
   'NodeProcessRecord',

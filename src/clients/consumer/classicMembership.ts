@@ -19,6 +19,8 @@ const maxJoinAttempts = 100;
  * A consumer's membership in a group of the classic protocol
  * (org.apache.kafka.clients.consumer.internals.ConsumerCoordinator). It finds the coordinator, joins, and assigns
  * partitions if it is the leader. Requests that wait for other members stay open between polls.
+ * The base class has `owned` (the member's current partitions), `generation` (-1 while the consumer is no member), and
+ * `cluster.identity` (the client's id and environment).
  */
 export class ClassicMembership extends GroupCoordinatorClient {
   private mustJoin = true;
@@ -54,10 +56,10 @@ export class ClassicMembership extends GroupCoordinatorClient {
     for (let round = 0; this.mustJoin && round < maxJoinAttempts; round++) {
       const keptPartitions = this.owned.length > 0 ? this.owned : undefined;
       // A member that has kept partitions does not wait for the rebalance, because it continues to read them.
-      const limit = () => (keptPartitions ? 0 : remainingMs());
+      const waitMs = () => (keptPartitions ? 0 : remainingMs());
       if (!this.pendingJoin && !this.pendingSync) this.sendJoin(topics);
-      if (this.pendingJoin && !this.handleJoinResponse(connection, limit())) return keptPartitions;
-      if (this.pendingSync && !this.handleSyncResponse(limit())) return keptPartitions;
+      if (this.pendingJoin && !this.handleJoinResponse(connection, waitMs())) return keptPartitions;
+      if (this.pendingSync && !this.handleSyncResponse(waitMs())) return keptPartitions;
     }
     return this.mustJoin ? undefined : this.owned;
   }

@@ -12,7 +12,7 @@ export interface RecordMetadata {
   readonly offset: number;
 }
 
-/** Called once for each record. Without an exception, the producer assumes that the record is written. */
+/** Called once for each record. `thrown` is undefined if the producer considers the record written. */
 export type SendCallback = (thrown: JavaException | undefined, written?: RecordMetadata) => void;
 
 /** A full or flushed batch. */
@@ -37,6 +37,7 @@ const estimationFactor = Math.fround(1.05);
  * @param compression the codec's number; 0 means no compression
  */
 export function newBatch(batchSize: number, compression: number): BatchBuilder {
+  // Without `fixedBaseMs`, the batch's base timestamp is that of its first record.
   return new BatchBuilder(batchSize, /* fixedBaseMs */ undefined, compression === 0 ? 1 : estimationFactor);
 }
 

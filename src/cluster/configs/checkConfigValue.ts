@@ -37,19 +37,20 @@ export function checkConfigValue(
       if (typeof value === 'string' && isOneOf(value.toUpperCase(), validator.values)) return undefined;
       return invalid(`String must be one of (case insensitive): ${validator.values.join(', ')}`);
     case 'listOf': {
-      const wrong = listOf(value).find((item) => !isOneOf(item, validator.values));
+      const wrong = itemsOf(value).find((item) => !isOneOf(item, validator.values));
       return wrong === undefined ? undefined : invalidValue(name, wrong, mustBeOneOf(validator.values));
     }
     case 'distinctList':
       return checkDistinctList(name, value, validator);
     case 'throttledReplicas': {
-      const items = listOf(value).map((item) => item.trim());
+      const items = itemsOf(value).map((item) => item.trim());
       if (items.every((item) => /^(?:[0-9]+:[0-9]+)?$/.test(item)) || items.join('') === '*') return undefined;
       return invalid(
         `${name} must be the literal '*' or a list of replicas in the following format: ` +
           '[partitionId]:[brokerId],[partitionId]:[brokerId],...',
       );
     }
+    // `quote` is the text that this release prints before and after an invalid version.
     case 'kafkaVersion':
       return findKafkaVersion(String(value), validator.versions)
         ? undefined
@@ -74,7 +75,7 @@ function checkDistinctList(
 ): ConfigFailure | undefined {
   if (value === null)
     return isNullAllowed ? undefined : configException(`Configuration '${name}' values must not be null.`);
-  const items = listOf(value);
+  const items = itemsOf(value);
   if (!isEmptyAllowed && items.length === 0) {
     const valid = values.length === 0 ? 'any non-empty value' : `[${values.join(', ')}]`;
     return configException(`Configuration '${name}' must not be empty. Valid values include: ${valid}`);
@@ -106,7 +107,7 @@ function isOneOf(value: ConfigValue, values: readonly string[]): boolean {
   return typeof value === 'string' && values.includes(value);
 }
 
-function listOf(value: ConfigValue): readonly string[] {
+function itemsOf(value: ConfigValue): readonly string[] {
   return typeof value === 'object' && value !== null ? value : [];
 }
 

@@ -115,7 +115,10 @@ export function hasReassignment(view: ClusterView): boolean {
   return false;
 }
 
-/** ReassignPartitionLeaderElectionStrategy. The epoch grows even if the leader does not change. */
+/**
+ * Makes a target replica the leader (ReassignPartitionLeaderElectionStrategy). If the leader is already an online
+ * target replica, only the leader epoch grows. Otherwise the first online target replica in the ISR leads, if any.
+ */
 function moveLeader(stateWriter: PartitionWriter, partition: Partition, target: readonly number[]): void {
   if (target.includes(partition.leader) && stateWriter.isReplicaOnline(partition, partition.leader))
     return stateWriter.write(partition, {});
@@ -175,6 +178,7 @@ function targetProblem(
   if (target.length === 0) return refuse('Empty replica list specified in partition reassignment.');
   if (new Set(target).size !== target.length)
     return refuse(`Duplicate replica ids in partition reassignment replica list: ${list}`);
+  // `noLeader` is -1, so this refuses negative ids.
   if (target.some((id) => id <= noLeader)) return refuse(`Invalid broker id in replica list: ${list}`);
   const { addingReplicas } = assignmentTo(partition, target);
   if (addingReplicas.every((id) => stateWriter.alive.has(id))) return undefined;

@@ -44,9 +44,9 @@ export async function writeRecords(
 export function writeToolWrappers({ bin }: KafkaHome, folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   for (const name of readdirSync(bin).filter((each) => each.endsWith('.sh')))
-    for (const link of [name, name.slice(0, -'.sh'.length)]) {
+    for (const wrapperName of [name, name.slice(0, -'.sh'.length)]) {
       // Symlinks do not work: the tools look for each other in the folder of $0, which would be the link's folder.
-      writeFileSync(join(folder, link), `#!/bin/sh\nexec ${shellQuote(join(bin, name))} "$@"\n`);
-      chmodSync(join(folder, link), 0o700);
+      writeFileSync(join(folder, wrapperName), `#!/bin/sh\nexec ${shellQuote(join(bin, name))} "$@"\n`);
+      chmodSync(join(folder, wrapperName), 0o700);
     }
 }

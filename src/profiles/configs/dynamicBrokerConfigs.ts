@@ -1,8 +1,8 @@
 import { atLeast, type ConfigRow } from './configDefinition';
 
 /**
- * The configurations that a release can change while a broker runs (KIP-226), from its `DynamicBrokerConfig` and
- * `DynamicConfig`.
+ * The configurations that can be changed while a broker runs (KIP-226). The lists come from each release's classes
+ * `DynamicBrokerConfig` and `DynamicConfig`.
  */
 export interface DynamicBrokerConfigs {
   readonly names: readonly string[];
@@ -15,7 +15,7 @@ export interface DynamicBrokerConfigs {
   readonly perBroker: ReadonlySet<string>;
 }
 
-/** Configurations that can only be set dynamically. */
+/** Configurations that can only be set dynamically. A row has the name, type, default value and validator. */
 export const throttleRows: readonly ConfigRow[] = [
   ['leader.replication.throttled.rate', 'LONG', '9223372036854775807', atLeast(0)],
   ['follower.replication.throttled.rate', 'LONG', '9223372036854775807', atLeast(0)],

@@ -1,6 +1,7 @@
 import { type Definitions, list, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts. `key` is a request's number in
+// Kafka's ApiKeys. `flexibleFrom` is its first version with varint lengths and tagged fields (KIP-482).
 const replicaState = {
   replicaId: 'int32',
   replicaDirectoryId: 'uuid!@2+',
@@ -27,12 +28,12 @@ export type Listener = ValuesOf<typeof listener>;
 
 /** Requests about the KRaft quorum, feature levels and broker registrations. */
 export const quorumMessages = {
-  /** The quorum's leader answers. */
+  /** Asks the quorum's leader how far each voter and observer has copied the metadata log. */
   DescribeQuorum: {
     key: 55,
     flexibleFrom: 0,
     request: { topics: list({ topicName: 'string', partitions: list({ partitionIndex: 'int32' }) }) },
-    /** Offsets of __cluster_metadata, times in ms. */
+    /** The offsets are those of __cluster_metadata. The timestamps are in ms. */
     response: {
       errorCode: 'error',
       errorMessage: 'string!@2+?',

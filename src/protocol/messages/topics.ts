@@ -1,6 +1,7 @@
 import { type Definitions, list, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts. `key` is a request's number in
+// Kafka's ApiKeys. `flexibleFrom` is its first version with varint lengths and tagged fields (KIP-482).
 const creatableTopic = {
   name: 'string',
   numPartitions: 'int32',

@@ -4,7 +4,7 @@ import { byRelease, factsByRelease } from '../../profiles/releases';
 const addresses = 'HOST1:PORT1,...,HOST3:PORT3';
 const servers = text('bootstrap-server', addresses, 'REQUIRED: brokers to connect to.');
 
-const earlyOptions = [
+const scalaToolOptions = [
   text('broker-list', 'hostname:port,...,hostname:port', 'REQUIRED: brokers to connect to.'),
   integer('max-wait-ms', 'ms', 'DEPRECATED AND IGNORED.', { defaultValue: 1000 }),
   integer('offsets', 'count', 'DEPRECATED AND IGNORED.', { defaultValue: 1 }),
@@ -15,7 +15,7 @@ const earlyOptions = [
   text('topic', 'topic', 'REQUIRED: the topic.'),
 ] as const;
 
-const laterOptions = [
+const javaToolOptions = [
   ...defaultOptions,
   text('command-config', 'config file', 'Properties file for the admin client.'),
   flag('exclude-internal-topics', 'Exclude internal topics.'),
@@ -30,8 +30,8 @@ const laterOptions = [
 
 const fiveSpecialOffsets =
   '-1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered';
-const earlyTimeSyntax = `<timestamp> / ${fiveSpecialOffsets}` as const;
-const laterTimeSyntax = `${earlyTimeSyntax} / -6 or earliest-pending-upload`;
+const timeSyntax39 = `<timestamp> / ${fiveSpecialOffsets}` as const;
+const timeSyntax43 = `${timeSyntax39} / -6 or earliest-pending-upload`;
 const timeOption = [
   'Which offset: a named one, or the first one at or after a timestamp.',
   { defaultValue: 'latest' },
@@ -39,15 +39,15 @@ const timeOption = [
 
 /** Options of kafka-get-offsets by release. */
 export const getOffsetsOptions = byRelease({
-  '2.8': earlyOptions,
+  '2.8': scalaToolOptions,
   '3.9': [
-    ...laterOptions,
+    ...javaToolOptions,
     withConditions({ requiredUnless: 'broker-list' }, servers),
     text('broker-list', addresses, 'DEPRECATED: use --bootstrap-server.'),
-    text('time', earlyTimeSyntax, ...timeOption),
+    text('time', timeSyntax39, ...timeOption),
   ],
-  '4.1': [...laterOptions, servers, text('time', earlyTimeSyntax, ...timeOption)],
-  '4.3': [...laterOptions, servers, text('time', laterTimeSyntax, ...timeOption)],
+  '4.1': [...javaToolOptions, servers, text('time', timeSyntax39, ...timeOption)],
+  '4.3': [...javaToolOptions, servers, text('time', timeSyntax43, ...timeOption)],
 });
 
 /** Differences between the releases of kafka-get-offsets. */

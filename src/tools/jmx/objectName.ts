@@ -28,33 +28,35 @@ export function parseObjectName(text: string): ObjectQuery | { readonly problem:
       const isLast = index > 0 && index === pieces.length - 1;
       return { problem: isLast ? 'Invalid ending comma' : "Invalid character ',' in key part of property" };
     }
-    const at = property.indexOf('=');
-    const key = at < 0 ? property : property.slice(0, at);
+    const equalsIndex = property.indexOf('=');
+    const key = equalsIndex < 0 ? property : property.slice(0, equalsIndex);
     const badKeyChar = /[*?,:\n]/.exec(key);
     if (badKeyChar) return { problem: `Invalid character '${badKeyChar[0]}' in key part of property` };
-    if (at < 0) return { problem: 'Unterminated key property part' };
+    if (equalsIndex < 0) return { problem: 'Unterminated key property part' };
     if (key === '') return { problem: 'Invalid key (empty)' };
-    const value = property.slice(at + 1);
+    const value = property.slice(equalsIndex + 1);
     const badValueChar = value.startsWith('"') ? null : /[=:"\n]/.exec(value);
     if (badValueChar) return { problem: `Invalid character '${badValueChar[0]}' in value part of property` };
     if (keyPatterns.has(key)) return { problem: `key \`${key}' already defined` };
     keyPatterns.set(key, value);
   }
-  const matchesDomain = wildcard(domain);
-  const values = [...keyPatterns].map(([key, value]) => [key, wildcard(value)] as const);
+  const matchesDomain = wildcardMatcher(domain);
+  const valueMatchers = [...keyPatterns].map(([key, value]) => [key, wildcardMatcher(value)] as const);
   return {
     text,
     isPattern: allowsMoreKeys || /[*?]/.test(domain) || [...keyPatterns.values()].some((value) => /[*?]/.test(value)),
     matches: ({ domain: nameDomain, keys }) => {
       const properties = new Map(keys);
-      const hasAll = values.every(([key, matchesValue]) => properties.has(key) && matchesValue(properties.get(key)!));
+      const hasAll = valueMatchers.every(
+        ([key, matchesValue]) => properties.has(key) && matchesValue(properties.get(key)!),
+      );
       return matchesDomain(nameDomain) && hasAll && (allowsMoreKeys || properties.size === keyPatterns.size);
     },
   };
 }
 
-/** Tests a text against a pattern in which * and ? are wildcards. */
-function wildcard(pattern: string): (text: string) => boolean {
+/** Returns a function that tests a text against a pattern in which * and ? are wildcards. */
+function wildcardMatcher(pattern: string): (text: string) => boolean {
   const source = pattern
     .replaceAll(/[\\^$.|+()[\]{}]/g, '\\$&')
     .replaceAll('*', '.*')

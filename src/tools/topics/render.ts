@@ -59,9 +59,9 @@ function elrColumns(profile: Profile, { elr, lastKnownElr }: Partition): string 
 
 /** A topic's replication factor, without the replicas that a running reassignment adds. */
 export function replicationFactorOf(partition: Partition, reassignment: OngoingReassignment | undefined): number {
-  const replicas = countIds(partition.replicas);
+  const replicaCount = countIds(partition.replicas);
   const isReassigning = reassignment && (reassignment.adding.length > 0 || reassignment.removing.length > 0);
-  return isReassigning ? reassignment.replicas.length - reassignment.adding.length : replicas;
+  return isReassigning ? reassignment.replicas.length - reassignment.adding.length : replicaCount;
 }
 
 interface PartitionContext {
@@ -76,13 +76,13 @@ export function isPartitionShown(
   partition: Partition,
   { minIsr, liveBrokers, reassignment }: PartitionContext,
 ): boolean {
-  const isr = countIds(partition.isr);
+  const isrSize = countIds(partition.isr);
   const hasLeader = partition.leader >= 0;
   return (
-    (options.underReplicated && replicationFactorOf(partition, reassignment) - isr > 0) ||
+    (options.underReplicated && replicationFactorOf(partition, reassignment) - isrSize > 0) ||
     (options.unavailable && (!hasLeader || !liveBrokers.has(partition.leader))) ||
-    (options.underMinIsr && (!hasLeader || isr < minIsr)) ||
-    (options.atMinIsr && isr === minIsr)
+    (options.underMinIsr && (!hasLeader || isrSize < minIsr)) ||
+    (options.atMinIsr && isrSize === minIsr)
   );
 }
 

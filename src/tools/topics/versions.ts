@@ -36,9 +36,9 @@ const commonOptions = [
   flag('under-replicated-partitions', 'Describe only partitions with replicas out of sync.'),
 ] as const;
 
-const laterOptions = [...commonOptions, text('topic-id', 'topic-id', 'Id of the topic to describe.')] as const;
+const javaToolOptions = [...commonOptions, text('topic-id', 'topic-id', 'Id of the topic to describe.')] as const;
 
-const zookeeperOptions = [
+const scalaToolOptions = [
   ...commonOptions,
   flag('disable-rack-aware', 'Ignore racks when placing replicas.'),
   flag('force', 'Does nothing; kept for old scripts.'),
@@ -50,16 +50,18 @@ const responseLimitHelp = 'Maximum number of partitions in one response.';
 export const responseLimitOption = 'partition-size-limit-per-response';
 
 /** Names of the options of any release. */
-export type OptionName = (typeof laterOptions | typeof zookeeperOptions)[number]['name'] | typeof responseLimitOption;
+export type OptionName =
+  | (typeof javaToolOptions | typeof scalaToolOptions)[number]['name']
+  | typeof responseLimitOption;
 /** Options of kafka-topics by release. */
 export const topicsOptions = byRelease({
-  '2.8': zookeeperOptions,
+  '2.8': scalaToolOptions,
   '3.9': [
-    ...laterOptions,
+    ...javaToolOptions,
     integer(responseLimitOption, 'maximum number of partitions in one response.', responseLimitHelp),
   ],
   '4.1': [
-    ...laterOptions,
+    ...javaToolOptions,
     integer(responseLimitOption, 'maximum number of partitions per response', responseLimitHelp),
   ],
 });
@@ -72,7 +74,10 @@ export interface TopicsVersion {
   readonly deletesConfigs: boolean;
   /** The hint to use kafka-configs, in the error about --alter with --config. */
   readonly configHint: string;
-  /** A --replica-assignment of only commas requests a topic without partitions. If false, the tool ignores it. */
+  /**
+   * If --replica-assignment has only commas, the tool requests a topic without partitions. If false, the tool ignores
+   * such a value.
+   */
   readonly keepsEmptyAssignment: boolean;
   /** The class name in the tool's log lines. */
   readonly logger: string;

@@ -57,7 +57,7 @@ export function parseIntOption(text: string): number {
   return parsed.value;
 }
 
-/** The znode version that -v requires, or undefined without that option. @throws ShellCrash */
+/** The value of -v: the version that the znode must have. Undefined without -v. @throws ShellCrash */
 export function expectedVersion(options: ReadonlyMap<string, string>): number | undefined {
   return options.has('v') ? parseIntOption(options.get('v')!) : undefined;
 }
