@@ -13,7 +13,7 @@ export function addAssertCommand(program: Command, context: CliContext): void {
   program
     .command('assert')
     .argument('<check...>', "such as 'orders-0 leader 1', 'orders-0 isr at least 2', 'no record lost'")
-    .description('check the cluster: exit with 0 if all checks hold, else with 1 and the reason')
+    .description('check the cluster: exit with 0 if all checks pass, else with 1 and the reason')
     .addOption(formatOption())
     .addHelpText('after', example("kafka-lab assert 'orders-0 leader 1' 'orders-0 isr 1,2,3' 'no record lost'"))
     .action(async (texts: readonly string[], options: FormatOption) => {

@@ -136,7 +136,7 @@ export async function cli(context: CliContext): Promise<number> {
     context.err(localized(context, message));
     return exitCode;
   };
-  const failUsage = (problem: Phrase) => fail(['error: {0} (--help shows how)', problem], usageExitCode);
+  const failUsage = (problem: Phrase) => fail(['error: {0} (see --help)', problem], usageExitCode);
   const program = new Command('kafka-lab')
     .description("Learn how Kafka keeps data safe, on a simulated cluster with Kafka's own commands.")
     .exitOverride()

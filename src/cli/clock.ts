@@ -56,7 +56,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
         // Stepwise replication is stored as a fault. Its target is '', because it applies to the whole cluster.
         if (turn.faultSinceMs('stepwise', '') === undefined)
           throw new CliRefusal([
-            'Followers fetch at once now. To fetch step by step, run first: kafka-lab replication stepwise',
+            'There is no step to take, because followers fetch immediately. To change that: kafka-lab replication stepwise',
           ]);
         return runFetchStep(turn);
       });
@@ -80,7 +80,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
   }
   program
     .command('settle')
-    .description('move the clock until nothing more happens without a command')
+    .description('move the clock forward until all pending changes are complete')
     .addHelpText('after', example('kafka-lab broker kill 1 && kafka-lab settle'))
     .action(() => {
       const session = context.open();
@@ -100,6 +100,6 @@ function parseDurationMs(text: string): number {
         : ['Write a duration such as 500ms, 22s, 5m or 2h.'],
     );
   if (ms > maxDurationMs)
-    throw invalidValue(['The clock moves by a hundred years at most: {0}h.', maxDurationMs / 3_600_000]);
+    throw invalidValue(['The clock can move by 100 years at most ({0}h).', maxDurationMs / 3_600_000]);
   return ms;
 }

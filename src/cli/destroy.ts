@@ -31,9 +31,9 @@ export function addDestroyCommand(program: Command, context: CliContext): void {
         snapshotCount === 0 ? path : ['{0} with its {1}', path, countPhrase(snapshotCount, 'snapshot')];
       if (!options.yes) {
         if (!context.isInteractive)
-          throw new CliRefusal(['This removes {0} permanently. To do so: kafka-lab destroy --yes', description]);
-        if (!(await confirm(context, ['Remove {0} permanently?', description])))
-          throw new CliRefusal(['Nothing was removed.']);
+          throw new CliRefusal(['This deletes {0} permanently. To confirm: kafka-lab destroy --yes', description]);
+        if (!(await confirm(context, ['Delete {0} permanently?', description])))
+          throw new CliRefusal(['Nothing was deleted.']);
       }
       removeCluster(path);
       removeSnapshots(path);
@@ -41,6 +41,6 @@ export function addDestroyCommand(program: Command, context: CliContext): void {
       withFileErrors(path, 'written', () => new ShellHistory(home).remove());
       withFileErrors(path, 'written', () => removeLinks(join(dirname(path), linkFolderName), context));
       removeEmptyHome(path); // Removes the folder .kafka-lab if it is empty now.
-      context.out(localized(context, ['Removed {0}', description]));
+      context.out(localized(context, ['Deleted {0}', description]));
     });
 }

@@ -60,7 +60,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .command('slow-follower')
     .argument('<id...>', 'ids of brokers', nodeIds)
     .description(
-      "stop a broker's fetching until kafka-lab fault clear; its followers leave the ISR after replica.lag.time.max.ms",
+      'make a broker stop fetching until kafka-lab fault clear; it leaves ISRs after replica.lag.time.max.ms',
     )
     .addHelpText('after', example('kafka-lab fault slow-follower 3', 'kafka-lab fault clear'))
     .action((ids: readonly number[]) => {
@@ -108,9 +108,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
   fault
     .command('clear')
     .argument('[id...]', 'end only the faults of these nodes; default: all faults', nodeIds)
-    .description(
-      'end slow followers, cut and slow links, pending lost responses, full disks and failures of log directories',
-    )
+    .description('end these faults: slow-follower, cut, delay, lose-ack, fill-disk and lose-disk --dir')
     .addHelpText('after', example('kafka-lab fault clear'))
     .action((ids: readonly number[] | undefined) => {
       context.open().change(causeOf(context), (turn) => {

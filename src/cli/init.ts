@@ -9,6 +9,7 @@ import { defaultProfileId, profiles } from '../profiles/profiles';
 import { type ClockMode, seededStartMs } from '../runtime/clock';
 import { createCluster, requireUsablePath } from '../runtime/createCluster';
 import { countPhrase, type Phrase } from '../text/phrase';
+import { shellText } from '../text/shell';
 import { askForCluster } from './ask';
 import { newClusterPath } from './clusterPath';
 import { type CliContext, CliUsageError, causeOf } from './context';
@@ -52,7 +53,12 @@ export function addInitCommand(program: Command, context: CliContext): void {
         .choices(Object.keys(profiles))
         .default(defaultProfileId),
     )
-    .option('--brokers <n>', 'number of brokers; their ids start at 1 and skip 101 to 199', wholeNumber(1, 1000), 3)
+    .option(
+      '--brokers <n>',
+      'number of brokers; ids start at 1, and 101 to 199 are reserved for controllers',
+      wholeNumber(1, 1000),
+      3,
+    )
     .option(
       '--controllers <n>',
       'number of KRaft controllers; their ids start at 101 (default: 3)',
@@ -60,11 +66,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
     )
     .option('--combined', 'KRaft: every broker is also a controller (process.roles=broker,controller)')
     .option('--dynamic-quorum', 'KRaft: you can add and remove voters (kraft.version 1, KIP-853)')
-    .option(
-      '--seed <n>',
-      'get the same output from the same commands; starts a manual clock at a fixed time',
-      seedNumber,
-    )
+    .option('--seed <n>', 'make the output repeatable; the clock is then manual and starts at a fixed time', seedNumber)
     .addOption(
       new Option('--clock <mode>', 'live follows the wall clock; manual moves only when a command moves it').choices([
         'live',
@@ -113,7 +115,8 @@ export function addInitCommand(program: Command, context: CliContext): void {
       if (options.commandConfig && !options.like)
         throw new CliUsageError(["option '{0}' needs '{1}'", '--command-config', '--like']);
       // Reading a big cluster takes a while, so check first that the copy can be saved.
-      if (options.like) requireUsablePath(newClusterPath(context), options.force === true);
+      const forceCommand = shellText(['kafka-lab', ...context.argv, '--force']);
+      if (options.like) requireUsablePath(newClusterPath(context), options.force === true, forceCommand);
       const original = options.like && (await readOriginal(context, options.like, options.commandConfig));
       const toCopy = original && options.anonymous ? anonymize(original) : original;
       if (toCopy && command.getOptionValueSource('profile') === 'default') options.profile = likelyProfile(toCopy);
@@ -132,7 +135,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
       }
       const path = newClusterPath(context);
       const hasFlags = context.argv.length > 1;
-      requireUsablePath(path, options.force === true);
+      requireUsablePath(path, options.force === true, forceCommand);
       const answers = hasFlags || !context.isInteractive ? {} : await askForCluster(context);
       init(context, path, { ...options, ...answers }, toCopy);
       return undefined;

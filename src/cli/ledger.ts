@@ -199,7 +199,7 @@ function summaryText(summary: TopicSummary, { paint, translate }: Canvas): strin
   const causes = joinPhrases(lostBy.map(lossPhrase));
   const text =
     lost === 0
-      ? translate(['{0}: {1} written, {2} acknowledged, none lost', topic, written, acknowledged])
+      ? translate(['{0}: {1} written, {2} acknowledged, none of these lost', topic, written, acknowledged])
       : paint.bad(
           translate([
             '{0}: {1}',

@@ -91,8 +91,8 @@ function addConfigCommand(command: Command, role: Role, context: CliContext): vo
     .argument('<id>', `id of a ${role}`, nodeId)
     .description(
       role === 'broker'
-        ? 'print server.properties of a broker for kafka-storage'
-        : 'print server.properties of a controller for kafka-metadata-quorum add-controller',
+        ? "print a broker's server.properties; kafka-storage needs this file"
+        : "print a controller's server.properties; kafka-metadata-quorum add-controller needs this file",
     )
     .addHelpText('after', example(`kafka-lab ${role} config ${exampleId}`))
     .action((id: number) => {
@@ -112,7 +112,7 @@ function addConfigCommand(command: Command, role: Role, context: CliContext): vo
 export function addQuorumCommands(controller: Command, context: CliContext): void {
   controller
     .command('add')
-    .description('start a new controller; it votes after kafka-metadata-quorum add-controller')
+    .description('start a new controller; kafka-metadata-quorum add-controller then makes it a voter')
     .addHelpText(
       'after',
       example(

@@ -65,7 +65,9 @@ function requireQuorum(view: ClusterView): void {
   if (view.controller.quorum.holdsMetadata) return;
   // In this phase of a migration, a KRaft controller is already active and also writes each change to ZooKeeper.
   if (kraftHasTakenOver(view))
-    throw new CliRefusal(["The quorum's log can be read when the brokers run with KRaft too: kafka-lab migrate next"]);
+    throw new CliRefusal([
+      "You can read the quorum's log only after the brokers have moved to KRaft: kafka-lab migrate next",
+    ]);
   throw new CliRefusal(['This cluster keeps its metadata in ZooKeeper: zookeeper-shell localhost:2181']);
 }
 

@@ -16,7 +16,7 @@ export function addMetricsCommand(program: Command, context: CliContext): void {
   program
     .command('metrics')
     .argument('[node...]', 'ids of brokers and controllers; default: all', nodeIds)
-    .description("show the nodes' metrics by their JMX names, problems first, and the lag of groups")
+    .description('show the JMX metrics of the nodes and the lag of groups; problems come first')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab metrics', 'kafka-lab metrics 1 2', 'kafka-lab metrics --format json'))
     .action(async (ids: readonly number[], { format }: FormatOption) => {

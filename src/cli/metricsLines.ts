@@ -21,7 +21,7 @@ export function* metricsLines(
   if (downNodes.length > 0) yield '';
   const problems = problemRows(nodes, canvas);
   if (problems.length > 0) {
-    const head: readonly Phrase[] = [['Not healthy'], ['Value by node'], ['What it counts']];
+    const head: readonly Phrase[] = [['Not healthy'], ['Node: value'], ['What it counts']];
     yield* tableLines(paint, head.map(translate), () => problems, canvas.columns);
     yield '';
   } else if (downNodes.length === 0) {

@@ -37,8 +37,12 @@ const phaseDescriptions: Readonly<Record<MigrationPhase, Phrase>> = {
   'controllers-provisioned': [
     'KRaft controllers run with zookeeper.metadata.migration.enable and wait for the brokers',
   ],
-  'brokers-in-migration-mode': ['the brokers restarted with the migration enabled and know the quorum'],
-  'dual-write': ['a KRaft controller took over /controller, copied the metadata and writes every change to both sides'],
+  'brokers-in-migration-mode': [
+    'the brokers restarted with the migration enabled, and with the addresses of the KRaft controllers',
+  ],
+  'dual-write': [
+    'a KRaft controller is active. It has copied the metadata, and writes every change to KRaft and to ZooKeeper',
+  ],
   'brokers-in-kraft': ['the brokers restarted in KRaft mode. ZooKeeper still gets every change, so you can go back'],
   finalised: ['the controllers no longer use ZooKeeper. You cannot go back'],
 };
@@ -110,7 +114,7 @@ const enterPhaseActions: Readonly<Record<MigrationPhase, (context: CliContext) =
       const firstRunning = turn.nodes().find((node) => isController(node) && node.process === 'running');
       if (!firstRunning)
         throw new CliRefusal([
-          'No KRaft controller runs. Start one: kafka-lab controller start {0}',
+          'No KRaft controller is running. Start one: kafka-lab controller start {0}',
           firstControllerId,
         ]);
       takeOver(turn, firstRunning.id); // It becomes the active controller, and copies the metadata from ZooKeeper.
@@ -174,7 +178,7 @@ function openForMigration(context: CliContext): ClusterSession {
   const migratableProfile = Object.values(profiles).find((profile) => profile.migration?.from === profile.id)!.id;
   if (!hasMigration)
     throw new CliRefusal([
-      'Kafka {0} ({1}) has no migration. Create a cluster that supports it: kafka-lab init --profile {2}',
+      'Kafka {0} ({1}) has no migration. To try one, run this in an empty folder: kafka-lab init --profile {2}',
       kafkaVersion,
       id,
       migratableProfile,
@@ -237,7 +241,7 @@ function requireAllRunning(session: ClusterSession): void {
   );
   if (down.length > 0)
     throw new CliRefusal([
-      'A rolling restart needs all brokers and controllers. These do not run: {0}',
+      'This step restarts nodes one by one, so all nodes must be running. Ids of nodes that are not running: {0}',
       down.join(', '),
     ]);
 }

@@ -120,6 +120,6 @@ export function unknownNode(id: number, nodes: readonly ClusterNode[], role: Rol
   return new CliRefusal(
     nodes.length === 0
       ? ['There is no {0}: with ZooKeeper, a broker is the controller', node]
-      : ['There is no {0}: there are {1}', node, nodes.map((each) => each.id).join(', ')],
+      : ['There is no {0}. Valid ids: {1}', node, nodes.map((each) => each.id).join(', ')],
   );
 }

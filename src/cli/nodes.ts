@@ -103,8 +103,8 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
         context.err(
           localized(context, [
             role === 'broker'
-              ? 'no majority of controllers runs, so the broker cannot register yet'
-              : 'no majority of controllers runs, so no controller is active yet',
+              ? 'too few controllers are running for a majority, so the broker cannot register yet'
+              : 'too few controllers are running for a majority, so no controller is active yet',
           ]),
         );
     });
@@ -140,7 +140,10 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
       ]);
       if (role === 'controller' && rows.length === 0)
         context.out(
-          translate(['None: with ZooKeeper a broker is the controller, now {0}.', status.controller.id ?? ['none']]),
+          translate([
+            'This cluster has no KRaft controllers. With ZooKeeper, a broker is the controller. Current controller: {0}.',
+            status.controller.id ?? ['none'],
+          ]),
         );
       else
         for (const line of role === 'broker'

@@ -37,7 +37,13 @@ export function addProduceCommand(program: Command, context: CliContext): void {
     .argument('<topic>', 'topic to write to')
     .argument('<value...>', 'one record for each value')
     .description('write records; with --transactional-id, write them in one transaction')
-    .addOption(new Option('--acks <acks>', 'how many replicas must have a record').choices(['0', '1', 'all']))
+    .addOption(
+      new Option('--acks <acks>', 'how many replicas must have a record before the leader acknowledges it').choices([
+        '0',
+        '1',
+        'all',
+      ]),
+    )
     .option('--key <key>', 'key of all records')
     .option('--partition <number>', 'partition of all records', wholeNumber(0, maxPartition))
     .option('--transactional-id <id>', 'write one transaction under this id')
@@ -144,7 +150,7 @@ function waitPhrase({ writtenMs, waitedMs, isr, fetchedBy, leftIsr }: Acknowledg
   if (waitedMs === 0 && !isLongWait) return ['Acknowledged at once: every replica in the ISR ({0}) has it', isr.join()];
   const duration: Phrase = ['Acknowledged after {0} s of cluster time', (isLongWait ? totalMs : waitedMs) / 1000];
   const durationAndLeaderWait: Phrase = isLongWait
-    ? ['{0}. The producer waited {1} s for a leader', duration, leaderlessMs / 1000]
+    ? ['{0}. The producer waited {1} s before the attempt that succeeded', duration, leaderlessMs / 1000]
     : duration;
   const waits = joinPhrases(
     [

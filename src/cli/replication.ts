@@ -107,15 +107,15 @@ function* replicaLines(
     const offsets: Phrase =
       knownToLeader === null
         ? ['LEO {0}, HW {1}', endOffset, highWatermark]
-        : ['LEO {0}, HW {1}, leader knows {2}', endOffset, highWatermark, knownToLeader];
+        : ['LEO {0}, HW {1}, leader knows LEO {2}', endOffset, highWatermark, knownToLeader];
     const label = `${String(broker).padStart(3)} ${padEnd(role, roleWidth)}`;
     yield `  ${label} ${drawLog(replica, from, maxEndOffset)}  ${translate(offsets)}`;
   }
   if (maxEndOffset === 0) return;
   yield paint.faint(
     [
-      translate(['Each character is a record and shows its leader epoch.']),
-      translate(['| is the high watermark that the replica knows, . is a deleted record.']),
+      translate(['Each character is one record and shows its leader epoch.']),
+      translate(['"|" marks the high watermark of the replica. "." marks a deleted record.']),
     ].join(' '),
   );
   if (from > 0) yield paint.faint(translate(['Only the last {0} records are shown.', maxDrawnRecords]));
@@ -132,7 +132,8 @@ export function stepPhrase({ partition, before, after }: FetchStep): Phrase {
     fetched === 0 ? ['nothing new'] : countPhrase(fetched, 'record'),
   ];
   const truncatedCount = before.endOffset - after.fetchedOffset;
-  if (truncatedCount > 0) phrase = ['{0}. First it cut off {1}', phrase, countPhrase(truncatedCount, 'record')];
+  if (truncatedCount > 0)
+    phrase = ['{0}. Before that, it truncated {1}', phrase, countPhrase(truncatedCount, 'record')];
   if (after.highWatermark !== before.highWatermark)
     phrase = ['{0}. It learned the high watermark {1}', phrase, after.highWatermark];
   return phrase;

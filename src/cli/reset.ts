@@ -17,7 +17,7 @@ export function addResetCommand(program: Command, context: CliContext): void {
       if (!yes) {
         if (!context.isInteractive)
           throw new CliRefusal([
-            'This discards all changes to {0} since init or import. To do so: kafka-lab reset --yes',
+            'This discards all changes to {0} since init or import. To confirm: kafka-lab reset --yes',
             path,
           ]);
         if (!(await confirm(context, ['Reset {0} to its initial state?', path])))

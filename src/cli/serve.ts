@@ -43,7 +43,10 @@ export function addServeCommand(program: Command, context: CliContext): void {
     .option('--advertise <host>', 'host name that clients connect to, in place of those in advertised.listeners')
     .option('--port-offset <n>', 'add this number to every port', portNumber, 0)
     .addOption(
-      new Option('--clock <mode>', 'with manual, a request that waits for time to pass needs kafka-lab clock advance')
+      new Option(
+        '--clock <mode>',
+        "the clock's mode; with manual, timeouts expire only when you run kafka-lab clock advance",
+      )
         .choices(['live', 'manual'])
         .default('live'),
     )
@@ -68,7 +71,7 @@ async function serve(context: CliContext, options: ServeOptions): Promise<void> 
     if (options.clock === 'live')
       context.out(translate(["The cluster's clock follows the wall clock now (--clock manual keeps it still)"]));
   }
-  if (!/^(?:127\.|::1$|localhost$)/.test(options.listen))
+  if (!/^(?:127\.[\d.]+|::1|localhost)$/.test(options.listen))
     context.err(
       translate(['kafka-lab: {0} can be reached from other machines, and clients need no password', options.listen]),
     );
@@ -140,7 +143,11 @@ function* addressWarnings(view: ClusterView, givenHost: string | undefined): Ite
       if (addresses.listenerOnThisComputer(address.port)?.node.id !== broker.id)
         yield ['{0} Clients cannot reach it there: this listener is at port {1} of this computer', intro, port];
       else if (givenHost === undefined && hostKind(address.host) !== 'loopback')
-        yield ['{0} Clients cannot reach it there, unless {1} leads to the address of --listen', intro, address.host];
+        yield [
+          '{0} Clients cannot reach it there, unless {1} resolves to the address of --listen',
+          intro,
+          address.host,
+        ];
     }
 }
 

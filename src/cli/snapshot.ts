@@ -30,7 +30,7 @@ export function addSnapshotCommand(program: Command, context: CliContext): void 
     .addHelpText('after', example('kafka-lab snapshot save before-the-failure'));
   snapshot
     .command('save')
-    .argument('<name>', 'letters, digits, dots and dashes', snapshotName)
+    .argument('<name>', 'letters, digits, dots, dashes and underscores', snapshotName)
     .description('save the cluster as it is now')
     .option('--force', 'replace a snapshot with this name')
     .addHelpText('after', example('kafka-lab snapshot save healthy'))
@@ -38,13 +38,11 @@ export function addSnapshotCommand(program: Command, context: CliContext): void 
       // `kafka-lab import` saves the first state under this name, so that `kafka-lab reset` can return to it.
       if (name === importedSnapshotName)
         throw new CliRefusal(['The name {0} is reserved for kafka-lab reset. Choose another name', name]);
+      const forceCommand = `kafka-lab snapshot save --force ${name}`;
+      if (!force && snapshotsOf(context.path).some((each) => each.name === name))
+        throw new CliRefusal(['Snapshot {0} already exists. Replace it with: {1}', name, forceCommand]);
       // The last argument is the command to suggest if the snapshot exists. Undefined allows replacing the snapshot.
-      saveSnapshot(
-        context.path,
-        name,
-        context.wallClock,
-        force ? undefined : `kafka-lab snapshot save --force ${name}`,
-      );
+      saveSnapshot(context.path, name, context.wallClock, force ? undefined : forceCommand);
       context.out(localized(context, ['Saved snapshot {0}. To return to it: kafka-lab snapshot restore {0}', name]));
     });
   snapshot
@@ -85,7 +83,7 @@ export function addSnapshotCommand(program: Command, context: CliContext): void 
     .addHelpText('after', example('kafka-lab snapshot save healthy', 'kafka-lab snapshot delete healthy'))
     .action((name: string) => {
       deleteSnapshot(context.path, name);
-      context.out(localized(context, ['Removed snapshot {0}', name]));
+      context.out(localized(context, ['Deleted snapshot {0}', name]));
     });
 }
 

@@ -28,7 +28,7 @@ export function startWithConfigs(
   const { id } = broker;
   if (broker.process === 'running')
     throw new CliRefusal([
-      'broker {0} reads server.properties only when it starts. First: kafka-lab broker stop {0}',
+      'broker {0} reads server.properties only when it starts. Stop it first: kafka-lab broker stop {0}',
       id,
     ]);
   const catalog = catalogOf(turn);

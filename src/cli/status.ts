@@ -57,7 +57,7 @@ export function addStatusCommand(program: Command, context: CliContext): void {
             partitions: overview.partitions.values(),
             file: context.path,
           });
-        else for (const line of overviewLines(overview, canvas)) context.out(line);
+        else for (const line of overviewLines(overview, canvas, problems)) context.out(line);
       });
     });
 }

@@ -23,7 +23,7 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
     .description('show leaders and ISRs over time, as text, as a picture, or as a web page')
     .option('--topic <pattern>', 'only these topics: a name, a list with commas, or a regular expression', topicPattern)
     .option('--svg <file>', 'write an SVG picture to this file')
-    .option('--html <file>', 'write a web page that works without a server to this file')
+    .option('--html <file>', 'write a web page to this file; the page needs no server')
     .addHelpText(
       'after',
       example('kafka-lab timeline --topic orders', 'kafka-lab timeline --svg story.svg --html story.html'),

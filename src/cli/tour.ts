@@ -31,7 +31,9 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
     {
       notes: [
         ['A topic with a replica on each broker. The first replica is the preferred leader.'],
-        ['Isr lists the in-sync replicas. They have every record. Writes with acks=all need two of them.'],
+        [
+          'Isr lists the in-sync replicas (ISR). This topic accepts writes with acks=all only if the ISR has two or more.',
+        ],
       ],
       commands: [
         'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3 ' +
@@ -40,19 +42,19 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
       ],
     },
     {
-      notes: [['Two records. With acks=all the producer gets its answer when every in-sync replica has them.']],
+      notes: [['Write two records. With acks=all, the leader acknowledges them when every in-sync replica has them.']],
       commands: ['kafka-lab produce orders paid shipped --acks all', 'kafka-lab ledger orders'],
     },
     {
       notes: [
         ['Broker 1 shuts down cleanly. Before it stops, its leadership moves to the next in-sync replica.'],
-        ['Any living broker can answer. Here broker 2 answers, on port 9093.'],
+        ['Any running broker can answer. This command asks broker 2, on port 9093.'],
       ],
       commands: ['kafka-lab broker stop 1', describeCommand(9093)],
     },
     {
       notes: [
-        ['Broker 1 comes back and catches up. It is in the Isr again, but it leads nothing.'],
+        ['Broker 1 comes back and catches up. It is in the ISR again, but it leads nothing.'],
         ['A preferred election makes it the leader again. The controller also does so every few minutes.'],
       ],
       commands: [
@@ -68,7 +70,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
         ...(hasElr
           ? [
               [
-                'Elr lists the eligible leader replicas: they left the Isr, but they have every committed record.',
+                'Elr lists the eligible leader replicas. They left the ISR, but they have every committed record.',
               ] as const,
             ]
           : []),
@@ -88,7 +90,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
     },
     {
       notes: [
-        ['If broker 1 never returns, you can give up records to get the topic back: an unclean election.'],
+        ['If you cannot wait for broker 1, run an unclean election. The topic works again, but it loses records.'],
         ['Records that only broker 1 had are lost. The other brokers now follow broker 2.'],
       ],
       commands: [
@@ -98,7 +100,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
       ],
     },
     {
-      notes: [['kafka-lab remembers what became of every record, what happened, and why.']],
+      notes: [['kafka-lab remembers what happened to every record and to the cluster, and why.']],
       commands: ['kafka-lab ledger orders', 'kafka-lab events --topic orders --last 6'],
     },
   ];

@@ -1,13 +1,14 @@
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { mayBePackedLab, packLab, unpackLab } from '../labs/packedLab';
 import { activeLab, setActiveLab } from '../runtime/clusterPaths';
 import { restoreCluster, saveCluster } from '../runtime/savedClusters';
 import { importedSnapshotName, saveSnapshot } from '../runtime/snapshots';
-import { requireCluster } from '../store/clusterFile';
+import { isClusterFile, pathExists, requireCluster } from '../store/clusterFile';
 import { shellText } from '../text/shell';
 import { newClusterPath } from './clusterPath';
-import type { CliContext } from './context';
+import { type CliContext, CliRefusal } from './context';
 import { printWrapped } from './format';
 import { example } from './help';
 
@@ -21,7 +22,7 @@ export function addExportCommand(program: Command, context: CliContext): void {
     .command('export')
     .argument('<file>', 'the new file')
     .description('write the whole cluster, or the active lab, into a file')
-    .option('--force', 'replace the file if it contains a cluster')
+    .option('--force', 'replace an earlier export; other files are never replaced')
     .addHelpText('after', example('kafka-lab export broken.klab'))
     .action((file: string, options: ForceOption) => {
       const path = resolve(file);
@@ -37,6 +38,8 @@ export function addExportCommand(program: Command, context: CliContext): void {
         ]);
       }
       requireCluster(context.path);
+      if (pathExists(path) && !(statSync(path).isFile() && isClusterFile(path)))
+        throw new CliRefusal(['{0} exists and is not an exported cluster. Choose another file name', path]);
       saveCluster(context.path, path, context.wallClock, forceHint(['export'], file, options));
       return printWrapped(context, [
         'Wrote the cluster to {0}. Another user can load it with: {1}',

@@ -20,7 +20,11 @@ export function addUndoCommand(program: Command, context: CliContext): void {
       const nowMs = session.currentTimeMs;
       const result = session.undo(count);
       for (const { words, startMs } of requireCommands(result, 'take back', 'undo'))
-        printWrapped(context, ['Took back: {0}, {1}', shellText(words), agePhrase(nowMs - startMs)]);
+        printWrapped(context, [
+          'Took back: {0} (it ran {1}, cluster time)',
+          shellText(words),
+          agePhrase(nowMs - startMs),
+        ]);
     });
 }
 
@@ -32,8 +36,8 @@ export function addRedoCommand(program: Command, context: CliContext): void {
     .description('repeat the command that undo took back last')
     .addHelpText('after', example('kafka-lab broker kill 1', 'kafka-lab undo', 'kafka-lab redo'))
     .action((count: number) => {
-      for (const { words } of requireCommands(context.open().redo(count), 'bring back', 'redo'))
-        printWrapped(context, ['Brought back: {0}', shellText(words)]);
+      for (const { words } of requireCommands(context.open().redo(count), 'repeat', 'redo'))
+        printWrapped(context, ['Repeated: {0}', shellText(words)]);
     });
 }
 
@@ -41,7 +45,7 @@ export function addRedoCommand(program: Command, context: CliContext): void {
  * Returns the commands that were undone or redone. The kind 'taken' means that the undo or redo succeeded.
  * @throws CliRefusal if fewer commands are available than the user requested
  */
-function requireCommands(result: UndoRedoResult, verb: 'take back' | 'bring back', subcommand: string) {
+function requireCommands(result: UndoRedoResult, verb: 'take back' | 'repeat', subcommand: string) {
   if (result.kind === 'taken') return result.commands;
   const { available } = result;
   if (available === 0) throw new CliRefusal([`There is nothing to ${verb}`]);
@@ -55,7 +59,7 @@ function requireCommands(result: UndoRedoResult, verb: 'take back' | 'bring back
 
 const units = [
   ['{0} h ago', 3_600_000],
-  ['{0} m ago', 60_000],
+  ['{0} min ago', 60_000],
   ['{0} s ago', 1000],
 ] as const;
 

@@ -26,7 +26,13 @@ const simpleErrors: readonly (readonly [pattern: RegExp, sentence: Sentence])[] 
 export function usageError(text: string, program: Command, argv: readonly string[]): Phrase {
   const message = text.trim().replace(/^error: /, '');
   const argument = /^command-argument value '(.*)' is invalid for argument '(.*)'\. (.*)$/s.exec(message);
-  if (argument) return valueError("'{0}' is not a valid {1}. {2}", argument[1]!, argument[2]!, argument[3]!);
+  if (argument)
+    return valueError(
+      "'{0}' is not a valid value of the argument <{1}>. {2}",
+      argument[1]!,
+      argument[2]!,
+      argument[3]!,
+    );
   const option = /^option '(?:-\w, )?(--[\w-]+).*' argument '(.*)' is invalid\. (.*)$/s.exec(message);
   if (option) return valueError("'{0}' is not a valid value of {1}. {2}", option[2]!, option[1]!, option[3]!);
   for (const [pattern, sentence] of simpleErrors) {

@@ -15,6 +15,19 @@ const maxListedPerRule = 3;
 /** Width of the result at the start of a line, such as "holds". */
 const labelColumns = 6;
 
+/** Scripts find a rule in the JSON output by its sentence. So JSON keeps the first wording of these rules. */
+const sentencesInJson: Readonly<Partial<Record<Sentence, string>>> = {
+  'The file is not damaged': 'The file is sound',
+  'No batch of records changed after it was written, and no log has a gap':
+    'Every batch of records is what was written, and no log has a hole',
+  "A replay of the cluster's history gives the current state": 'Replaying all records gives the same state',
+  [invariants.isrOfReplicas]: 'The ISR is a part of the replicas',
+  [invariants.isrNotEmpty]: 'Without ELR the ISR is never empty once the partition had a leader',
+  [invariants.elrApart]: 'The ELR is apart from the ISR',
+  [invariants.leaderEpochGrows]: 'Leader epochs never fall, and grow with every new leader',
+  [invariants.controllerEpochGrows]: 'Controller epochs never fall, and grow with every new controller',
+};
+
 /** The result of checking one rule. `--format json` prints these fields. */
 interface Check {
   /** The rule, as an English sentence. */
@@ -41,13 +54,17 @@ export function addVerifyCommand(program: Command, context: CliContext): void {
           ? 0
           : session.read((view) => [...view.ledger.lostCounts().values()].reduce((sum, count) => sum + count, 0));
       if (options.format === 'json')
-        printEnvelope(context.print, 'verify', { holds: failedCount === 0, checks, lostRecords });
+        printEnvelope(context.print, 'verify', {
+          holds: failedCount === 0,
+          checks: checks.map(({ says, broken }) => ({ says: sentencesInJson[says] ?? says, broken })),
+          lostRecords,
+        });
       else for (const line of checkLines(checks, lostRecords, await terminalCanvas(context))) context.out(line);
       const [fileCheck] = checks;
       if (fileCheck!.broken.length > 0) throw damagedFileError(context.path);
       if (failedCount > 0)
         throw new CliRefusal([
-          '{0} of {1} do not hold: the file is damaged, or kafka-lab has a bug. Report it with the output of: {2}',
+          'Failed checks: {0} of {1}. The file is damaged, or kafka-lab has a bug. Report it with the output of: {2}',
           failedCount,
           checks.length,
           'kafka-lab events --format json',
@@ -65,7 +82,7 @@ function* checkLines(checks: readonly Check[], lostRecords: number, { paint, tra
   }
   if (lostRecords === 0) return;
   const text = translate([
-    '{0} that had been acknowledged (kafka-lab ledger --problems)',
+    '{0} after an acknowledgement (kafka-lab ledger --problems)',
     countPhrase(lostRecords, 'record'),
   ]);
   yield `${paint.warning(label('lost'))}  ${text}`;
@@ -85,9 +102,9 @@ function verify(view: StoredCluster): Check[] {
     else latestMs = timeMs;
   });
   return [
-    { says: 'The file is sound', broken: damage },
+    { says: 'The file is not damaged', broken: damage },
     {
-      says: 'Every batch of records is what was written, and no log has a hole',
+      says: 'No batch of records changed after it was written, and no log has a gap',
       broken: Array.from(view.audit.batchDamage(), ({ where, found }) => `${where}: ${found}`),
     },
     { says: 'Time never goes back, and nothing happened later than the clock shows', broken: timeViolations },
@@ -96,7 +113,7 @@ function verify(view: StoredCluster): Check[] {
       broken: violations.filter(({ invariant }) => invariant === name).map(({ where, found }) => `${where}: ${found}`),
     })),
     {
-      says: 'Replaying all records gives the same state',
+      says: "A replay of the cluster's history gives the current state",
       broken: differingTables.map((table) => `table ${table}`),
     },
   ];

@@ -5,7 +5,7 @@ export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER): (text: 
   return (text) => {
     const value = Number(text);
     if (/^\d+$/.test(text) && value >= min && value <= max) return value;
-    if (max === Number.MAX_SAFE_INTEGER) throw invalidValue(['Write a whole number from {0}.', min]);
+    if (max === Number.MAX_SAFE_INTEGER) throw invalidValue(['Write a whole number, {0} or greater.', min]);
     throw invalidValue(['Write a whole number from {0} to {1}.', min, max]);
   };
 }

@@ -12,15 +12,15 @@ import type { ClusterView } from '../model/turn';
 
 /** Conditions that must be true in every cluster after every turn. */
 export const invariants = {
-  isrOfReplicas: 'The ISR is a part of the replicas',
-  isrNotEmpty: 'Without ELR the ISR is never empty once the partition had a leader',
+  isrOfReplicas: 'Every broker in the ISR is in the list of replicas',
+  isrNotEmpty: 'If ELR is turned off, a partition that has had a leader never has an empty ISR',
   leaderInIsr: 'A leader is in the ISR',
   leaderAlive: 'A leader is alive as far as the cluster knows',
-  elrApart: 'The ELR is apart from the ISR',
+  elrApart: 'No replica is in both the ELR and the ISR',
   replicasDiffer: 'Replicas of a partition are on different brokers',
-  leaderEpochGrows: 'Leader epochs never fall, and grow with every new leader',
+  leaderEpochGrows: 'A leader epoch never decreases. It increases with every new leader',
   partitionEpochGrows: 'Partition epochs grow by one with every change',
-  controllerEpochGrows: 'Controller epochs never fall, and grow with every new controller',
+  controllerEpochGrows: 'The controller epoch never decreases. It increases with every new controller',
 } as const;
 
 /** Names of the invariants. */

@@ -32,14 +32,16 @@ export const refused = (message: Message, failure?: StartFailure): Refusal => ({
   ...(failure && { failure }),
 });
 
-const wrongState = (node: ClusterNode, state: 'running already' | 'not running' | 'not frozen'): Refusal =>
-  refused([`{0} is ${state}`, nodePhrase(node.role, node.id)]);
+const wrongState = (
+  node: ClusterNode,
+  state: 'already running' | 'already frozen' | 'not running' | 'not frozen',
+): Refusal => refused([`{0} is ${state}`, nodePhrase(node.role, node.id)]);
 
 /** Starts a node's process. A broker registers later, in a due event. */
 export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
     return refused(['{0} is frozen, not stopped: kafka-lab fault resume {1}', nodePhrase(node.role, node.id), node.id]);
-  if (node.process === 'running') return wrongState(node, 'running already');
+  if (node.process === 'running') return wrongState(node, 'already running');
   const cannotStart = (reason: Message, failure?: StartFailure) =>
     refused(['{0} cannot start: {1}', nodePhrase(node.role, node.id), reason], failure);
   const diskError = fullDiskProblem(turn, node);
@@ -97,7 +99,7 @@ export function killNode(turn: Turn, node: ClusterNode): Refusal | undefined {
 
 /** SIGSTOP: the process still exists but does not answer. */
 export function pauseNode(turn: Turn, node: ClusterNode): Refusal | undefined {
-  if (node.process !== 'running') return wrongState(node, 'not running');
+  if (node.process !== 'running') return wrongState(node, node.process === 'paused' ? 'already frozen' : 'not running');
   setProcess(turn, node, 'paused');
   return undefined;
 }

@@ -165,7 +165,7 @@ export class LabAttempt {
   goTo(number: number): void {
     if (!this.lab.steps.some((step) => step.number === number)) throw new LabError(['There is no step {0}', number]);
     if (!this.folder.hasStepStart(number))
-      throw new LabError(['Step {0} was not reached yet. Go on with: kafka-lab lab next', number]);
+      throw new LabError(['You have not reached step {0} yet. Go on with: kafka-lab lab next', number]);
     this.folder.restoreStep(number);
     this.save({ step: number });
   }

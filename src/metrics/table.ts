@@ -21,7 +21,7 @@ export const metrics: readonly Metric[] = [
   {
     ...controller,
     name: 'OfflinePartitionsCount',
-    description: 'partitions without a leader: nobody can read or write them',
+    description: 'partitions without a leader: clients cannot read or write them',
     healthyUpTo: 0,
     read: (cluster, node) => cluster.totalsOf(node)?.offline ?? 0,
   },
@@ -84,7 +84,7 @@ export const metrics: readonly Metric[] = [
   {
     ...controller,
     name: 'PreferredReplicaImbalanceCount',
-    description: 'partitions that their preferred replica does not lead',
+    description: 'partitions whose leader is not the preferred leader',
     healthyUpTo: 0,
     read: (cluster, node) => cluster.totalsOf(node)?.withoutPreferredLeader ?? 0,
   },
@@ -93,7 +93,7 @@ export const metrics: readonly Metric[] = [
     type: 'ReplicaFetcherManager',
     name: 'MaxLag',
     tags: [['clientId', 'Replica']],
-    description: 'records that a follower lacks in the partition where it lacks most',
+    description: 'the largest lag among the follower replicas of the broker, in records',
     owner: 'broker',
     profiles: all,
     healthyUpTo: 0,

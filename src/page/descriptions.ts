@@ -16,7 +16,7 @@ export function isCutOff({ process, state }: Broker): boolean {
 /** Describes a broker: its process, and its state in the cluster. */
 export function describeBroker(broker: Broker): string {
   const { id, address, process, state, sessionLeftMs, leaders, replicas } = broker;
-  if (isCutOff(broker)) return translate(['{0} runs, but a cut link blocks its heartbeats', ['broker {0}', id]]);
+  if (isCutOff(broker)) return translate(['{0} is running, but a cut link blocks its heartbeats', ['broker {0}', id]]);
   // A phrase is a sentence, followed by the values for its placeholders. A value in brackets is translated too.
   const notNoticed: Phrase = [
     'Broker {0} is {1}, but the cluster has not noticed yet. Clients get no answer from it.',

@@ -23,7 +23,7 @@ export class ShellHistory {
 
   /** Oldest first. */
   get lines(): readonly string[] {
-    return this.entries;
+    return this.entries.slice(-maxLines);
   }
 
   add(line: string): void {
@@ -35,7 +35,7 @@ export class ShellHistory {
       if (!this.isOurs()) return;
       appendFileSync(this.file, `${line}\n`);
       if (this.entries.length <= 2 * maxLines) return;
-      this.entries.splice(0, maxLines);
+      this.entries.splice(0, this.entries.length - maxLines);
       writeFileSync(this.file, `${[header, ...this.entries].join('\n')}\n`);
     } catch {
       // If the file cannot be written, the history only lasts for this run.
@@ -56,6 +56,6 @@ export class ShellHistory {
   }
 
   private read(): string[] {
-    return this.isOurs() ? readFileSync(this.file, 'utf8').split('\n').slice(1, -1).slice(-maxLines) : [];
+    return this.isOurs() ? readFileSync(this.file, 'utf8').split('\n').slice(1, -1) : [];
   }
 }

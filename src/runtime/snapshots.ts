@@ -86,7 +86,7 @@ function requireSnapshot(clusterPath: string, name: string): string {
     throw new ClusterFileError(
       names.length === 0
         ? ['There is no snapshot {0}. The cluster has no snapshots. Create one with: kafka-lab snapshot save {0}', name]
-        : ['There is no snapshot {0}: there are {1}', name, names.join(', ')],
+        : ['There is no snapshot {0}. Saved snapshots: {1}', name, names.join(', ')],
     );
   }
   requireOwnFile(path);

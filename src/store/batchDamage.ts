@@ -17,7 +17,7 @@ export function* batchDamage(view: StateView): Iterable<BatchDamage> {
   for (const row of rows) {
     const batch = batchFromRow(row);
     const copies = wasCompacted ? cleanedCopies(view, { topicKey: row.topic, partition: row.partition }, batch) : [];
-    const topic = row.topicName ?? `topic ${row.topic}, which is deleted,`;
+    const topic = row.topicName ?? `(deleted topic ${row.topic})`;
     const where = `${topic}-${row.partition} at offset ${row.base_offset}`;
     const damage = damageOf({ ...batch, bytes: row.bytes });
     if (damage !== undefined) yield { where, found: damage };

@@ -44,13 +44,15 @@ const migrations: Readonly<Record<number, Migration>> = {
   6: addMissingTables,
   7: (db) => {
     addMissingTables(db);
-    // Delete the events, because their sentences have changed.
-    db.exec('DELETE FROM event; DELETE FROM undone_event');
-    rebuildEvents(db);
     // For undo, `start.next` of a command has the next free id of each table when the command began. The table
     // `failed_action` is new, so 0 is right for all commands.
     for (const table of ['command', 'undone_command'])
       db.exec(`UPDATE ${table} SET start = json_set(start, '$.next.failed_action', 0)`);
+  },
+  8: (db) => {
+    // Delete the events, because their sentences have changed.
+    db.exec('DELETE FROM event; DELETE FROM undone_event');
+    rebuildEvents(db);
   },
 };
 

@@ -124,7 +124,7 @@ export function prepareCopy(path: string, from: string, action: (db: Connection)
 
 /** The error for a copy whose content is not a valid cluster. */
 export function damagedCopyError(path: string): ClusterFileError {
-  return new ClusterFileError(['{0} is damaged, or was changed by hand: it is not used', path]);
+  return new ClusterFileError(['{0} is damaged, or was changed by hand. kafka-lab does not use it', path]);
 }
 
 function requireFile(path: string): void {

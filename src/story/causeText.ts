@@ -9,7 +9,10 @@ export function causePhrase(cause: Cause): Phrase {
     return ['by {0}', commandOrReason(cause)];
   const reason = commandOrReason(cause);
   // The reason of 'leader-imbalance-check' and 'unclean-election-check' is one word: the name of the interval setting.
-  return [typeof reason === 'string' && !reason.includes(' ') ? 'because {0} passed' : 'because {0}', reason];
+  return [
+    typeof reason === 'string' && !reason.includes(' ') ? 'because the periodic check ran ({0})' : 'because {0}',
+    reason,
+  ];
 }
 
 /** Caches the text of the last cause, because one cause may lead to a hundred thousand events. */
@@ -31,12 +34,12 @@ type Reasons = { readonly [Rule in DueCause['rule']]: (cause: Extract<DueCause, 
 
 /** The reason for each kind of timer (`rule`). `config` is the setting that defines the timer's duration. */
 const reasons: Reasons = {
-  'session-expired': ({ node, config }) => ['session of {0} expired ({1})', nodeName(node), config.name],
+  'session-expired': ({ node, config }) => ['the session of {0} expired ({1})', nodeName(node), config.name],
   'stopped-fetching': ({ node, config }) => ['{0} did not fetch for {1}', nodeName(node), config.name],
   'fell-behind': ({ node, config }) => ['{0} was behind the leader for longer than {1}', nodeName(node), config.name],
   'came-up': ({ node, wasRunning }) => [wasRunning ? '{0} got a new session' : '{0} started', nodeName(node)],
   'caught-up': ({ node, throttled }) => [
-    throttled ? '{0} caught up with its leaders under a throttle' : '{0} caught up with its leaders',
+    throttled ? '{0} caught up under a throttle' : '{0} caught up',
     nodeName(node),
   ],
   'disk-full': ({ node, dir }) => ['{0} could not write to {1} (No space left on device)', nodeName(node), dir],
@@ -48,7 +51,7 @@ const reasons: Reasons = {
     fromOffset,
   ],
   'fetched-slowly': ({ node }) => ['{0} fetched over a slow link', nodeName(node)],
-  'controller-lost': ({ config }) => ['the leader was silent for {0}', config.name],
+  'controller-lost': ({ config }) => ['the leader did not answer for {0}', config.name],
   'leader-imbalance-check': ({ config }) => config.name,
   'unclean-election-check': ({ config }) => config.name,
   retention: ({ node, config }) => ['{0} looked for old segments ({1})', nodeName(node), config.name],
@@ -59,20 +62,23 @@ const reasons: Reasons = {
     nodeName(node),
     config.name,
   ],
-  'shell-session-expired': () => ['session of a zookeeper-shell expired'],
+  'shell-session-expired': () => ['the session of a zookeeper-shell expired'],
   'transaction-overdue': ({ transactionalId, config }) => [
-    'transaction of {0} is open for longer than {1}',
+    'the transaction of {0} was open for longer than {1}',
     transactionalId,
     config.name,
   ],
-  'transaction-markers': ({ transactionalId }) => ['markers of {0} can be written', transactionalId],
-  'transaction-ended': ({ transactionalId }) => ['the end of the transaction of {0} can be stored', transactionalId],
-  'transaction-replicated': ({ transactionalId }) => [
-    'the replicas of the coordinator have the state of {0}',
+  'transaction-markers': ({ transactionalId }) => [
+    'the coordinator could write the transaction markers of {0}',
     transactionalId,
   ],
+  'transaction-ended': ({ transactionalId }) => [
+    'the coordinator could store the end of the transaction of {0}',
+    transactionalId,
+  ],
+  'transaction-replicated': ({ transactionalId }) => ['the transaction state of {0} was replicated', transactionalId],
   'transaction-not-replicated': ({ transactionalId }) => [
-    'the replicas of the coordinator did not get the state of {0} in time',
+    'the transaction state of {0} was not replicated in time',
     transactionalId,
   ],
   'transaction-loaded': ({ transactionalId }) => ['the new coordinator of {0} read its log', transactionalId],
@@ -87,7 +93,7 @@ const reasons: Reasons = {
     group,
     sessionTimeoutMs,
   ],
-  'assignments-missing': ({ group }) => ['the leader of group {0} did not assign in time', group],
+  'assignments-missing': ({ group }) => ['the leader of group {0} did not send its assignment in time', group],
   'assignments-unreplicated': ({ group }) => ['the assignments of group {0} were not replicated in time', group],
   'group-loaded': ({ group }) => ['the new coordinator loaded group {0}', group],
   'partitions-unreleased': ({ group }) => ['a member of group {0} did not release its partitions in time', group],

@@ -181,7 +181,9 @@ export class ControlRequests {
       requests.filter((request) => request !== undefined),
       '{0}, {1}',
     );
-    return requestsText && ['as controller of epoch {0} sends {1}', this.facts.activeController().epoch, requestsText];
+    return (
+      requestsText && ['as the controller (epoch {0}), sends {1}', this.facts.activeController().epoch, requestsText]
+    );
   }
 
   private leaderAndIsrText(): Phrase | undefined {
@@ -192,7 +194,9 @@ export class ControlRequests {
 
   private newBrokersText(): Phrase | undefined {
     const newBrokers = this.aliveIds(this.newBrokerIds);
-    return newBrokers.length === 0 ? undefined : ['LeaderAndIsr for all it hosts to {0}', brokersPhrase(newBrokers)];
+    return newBrokers.length === 0
+      ? undefined
+      : ['LeaderAndIsr to {0} for all replicas there', brokersPhrase(newBrokers)];
   }
 
   private stopReplicaText(): Phrase | undefined {

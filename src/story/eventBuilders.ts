@@ -51,11 +51,11 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
         'session',
         facts,
         brokerId,
-        ['shuts down cleanly: its leaders move to other brokers'],
+        ['shuts down cleanly: other brokers take over the partitions that it leads'],
         'shutdown',
       );
     else if (fenced) yield nodeEvent('session', facts, brokerId, ["fenced: it can't lead"], 'fenced');
-    else yield nodeEvent('session', facts, brokerId, ['unfenced: it can lead where it is in sync'], 'unfenced');
+    else yield nodeEvent('session', facts, brokerId, ['unfenced: it can lead partitions again'], 'unfenced');
   },
   *ControllerChangeRecord({ controllerId, epoch, lostSinceMs }, facts) {
     if (controllerId < 0) yield basicEvent('controller', ['controller'], ['none (epoch {0} ended)', epoch], 'none');
@@ -70,12 +70,12 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
   },
   *ControllerFencedRecord({ brokerId, epoch, currentEpoch }, facts) {
     const refusal: Phrase = [
-      'brokers refuse its {0} requests ({1}, they know epoch {2}). It resigns',
+      'the brokers know epoch {2} and refuse its {0} requests ({1}). It stops acting as the controller',
       ['{0} and {1}', 'LeaderAndIsr, UpdateMetadata', 'StopReplica'],
       'STALE_CONTROLLER_EPOCH',
       currentEpoch,
     ];
-    const what: Phrase = ['wakes up and still believes that it is the controller of epoch {0}: {1}', epoch, refusal];
+    const what: Phrase = ['still acts as the controller of epoch {0}: {1}', epoch, refusal];
     yield nodeEvent('controller', facts, brokerId, what, 'resigns');
   },
   *TopicDeletionRecord({ topicId, mark }, facts) {
@@ -129,7 +129,7 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
     // The flags describe a move between log directories: it is complete (`moved`), cancelled (`kept`), or it `begins`.
     const names = partitions.map((partition) => `${facts.topicName(topicId)}-${partition}`).join(', ');
     const dirEvent = (what: Phrase, groupKey: string) => nodeEvent('config', facts, brokerId, what, groupKey);
-    if (moved) yield dirEvent(['has its replica of {0} in {1} now', names, dir], 'replica moved to directory');
+    if (moved) yield dirEvent(['its replica of {0} is now in {1}', names, dir], 'replica moved to directory');
     else if (kept) yield dirEvent(['cancels a move: its replica of {0} stays in {1}', names, dir], 'replica stays');
     else if (begins)
       yield dirEvent(['begins to move its replica of {0} to {1}', names, dir], 'replica moves to directory');

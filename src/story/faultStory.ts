@@ -55,7 +55,7 @@ const faultEventBuilders: {
     faultEventBuilders['failed-dir']({ ...fault, kind: 'failed-dir' }, record, facts),
   // With this fault, a learner can watch the replication step by step.
   stepwise: (_, { sinceMs }) => {
-    const what = sinceMs === null ? 'fetch at once again' : 'now fetch one at a time';
+    const what = sinceMs === null ? 'fetch immediately again' : 'now fetch step by step';
     return basicEvent('fault', ['followers'], [what], what);
   },
   cut: ({ node, other, isOutgoing }, { sinceMs }, facts) => {
@@ -73,9 +73,9 @@ const faultEventBuilders: {
   },
   'lose-ack': ({ topic, partition }, { sinceMs, struck: wasTriggered }) => {
     const endText = wasTriggered
-      ? 'the answer to a write is lost: the producer does not get it'
-      : 'no more answers will be lost';
-    const what = sinceMs === null ? endText : 'the answer to its next write will be lost';
+      ? 'the response to a write is lost: the producer does not get it'
+      : 'no more responses will be lost';
+    const what = sinceMs === null ? endText : 'the response to its next write will be lost';
     return { ...basicEvent('fault', `${topic}-${partition}`, [what], what), topic };
   },
 };

@@ -16,7 +16,7 @@ export function* replicaLogEvents(record: RecordOf<'ReplicaLogsRecord'>, facts: 
   // A truncation has the kind 'loss'. Retention, DeleteRecords and compaction have the kind 'deletion'.
   for (const { broker, fromOffset, endOffset } of truncations)
     yield logEvent('loss', `truncation on ${broker}`, [
-      'broker {0} truncates its log to match the leader: {1} from offset {2} on deleted',
+      'broker {0} truncates its log to match the leader: it deletes {1}, starting at offset {2}',
       broker,
       countPhrase(endOffset - fromOffset, 'record'),
       fromOffset,
@@ -25,7 +25,7 @@ export function* replicaLogEvents(record: RecordOf<'ReplicaLogsRecord'>, facts: 
   if (deletion) yield logEvent('deletion', deletion.config?.name ?? 'by hand', deletionText(deletion));
   if (compaction)
     yield logEvent('deletion', 'compaction', [
-      'compacted up to offset {0}: {1} removed, because their keys have newer records or they were tombstones',
+      'compacted up to offset {0}: {1} removed (old values of a key, or tombstones)',
       compaction.endOffset,
       countPhrase(compaction.records, 'record'),
     ]);

@@ -29,7 +29,7 @@ export class Reachability {
   /** Returns the first reason found: the process does not run, the link is cut, or the address is wrong. */
   whyUnreachable(origin: Origin, broker: ClusterNode): Phrase | undefined {
     if (broker.process !== 'running')
-      return [broker.process === 'paused' ? 'its process is frozen' : 'its process does not run'];
+      return [broker.process === 'paused' ? 'its process is frozen' : 'its process is not running'];
     const isOpen =
       typeof origin === 'object' ? isLinked(this.view, origin.id, broker.id) : isOpenToClients(this.view, broker.id);
     return isOpen ? this.wrongAddress(origin, broker) : ['the link is cut'];
@@ -47,10 +47,10 @@ export class Reachability {
     const reasons = {
       'unknown-host': ['this name does not resolve there'],
       'other-network': ['this address is in another network'],
-      'own-localhost': ['this leads to their own container or computer'],
+      'own-localhost': ['for these clients, this address is their own container or computer'],
       'closed-port': ['no listener accepts connections at this address'],
     } as const;
-    const reason: Phrase = typeof end === 'string' ? reasons[end] : ['this leads to node {0}', end.node.id];
+    const reason: Phrase = typeof end === 'string' ? reasons[end] : ['this address belongs to node {0}', end.node.id];
     return ['it advertises {0} for {1}, and {2}', addressText(address), name, reason];
   }
 

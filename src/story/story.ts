@@ -66,7 +66,12 @@ export class Story {
       const brokers = countPhrase(roles.length - controllers, 'broker');
       const nodes: Phrase =
         controllers > 0 ? ['{0} and {1}', brokers, countPhrase(controllers, 'controller')] : brokers;
-      const event = basicEvent('cluster', /* subject */ ['cluster'], ['made with {0}', nodes], /* groupKey */ 'made');
+      const event = basicEvent(
+        'cluster',
+        /* subject */ ['cluster'],
+        ['created with {0}', nodes],
+        /* groupKey */ 'made',
+      );
       this.onEvent(event, lastOffset, lastOffset);
       this.isCreation = false;
     }

@@ -49,7 +49,7 @@ export function checkRequest(message: Message, context: RequestContext): PartlyR
         const outcome = refuses(value, current);
         if (outcome === false) continue;
         const valueText = typeof outcome === 'string' ? outcome : String(value);
-        const text = template?.replace('{value}', valueText).replace('{node}', String(context.nodeId));
+        const text = template?.replace('{node}', String(context.nodeId)).replace('{value}', () => valueText);
         failures.set(current.element, { ...failure(error, text), ...(typeof outcome === 'object' && outcome) });
         break;
       }

@@ -33,7 +33,7 @@ it("explain names the node of an event's cause", () => {
   sandbox.run('kafka-lab broker kill 2');
   sandbox.run('kafka-lab clock advance 20s');
   const { stdout } = sandbox.run('kafka-lab explain a-0');
-  expect(stdout).toContain('because session of broker 2 expired (broker.session.timeout.ms)');
+  expect(stdout).toContain('because the session of broker 2 expired (broker.session.timeout.ms)');
   expect(stdout).toContain('broker 2: process killed');
   expect(stdout).toContain('by kafka-lab broker kill 2');
 });

@@ -68,7 +68,7 @@ test('an acknowledgement shows how long it took and which broker it waited for',
 test('an acknowledgement names the wait for a dead leader', async () => {
   await lastOutputOf('kafka-lab init --seed 7', `${create} a --replica-assignment 1:2:3`, 'kafka-lab broker kill 1');
   expect(await lastOutputOf('kafka-lab produce a x --acks all')).toContain(
-    'Acknowledged after 9 s of cluster time. The producer waited 9 s for a leader',
+    'Acknowledged after 9 s of cluster time. The producer waited 9 s before the attempt that succeeded',
   );
 });
 
@@ -82,7 +82,7 @@ test('status shows what clients wait for, and until when', async () => {
   expect(dead).not.toContain('no problems');
   expect(dead).toContain(
     'Broker 1 does not answer. Clients of 1 partition wait for a new leader. ' +
-      'The cluster notices at 2026-01-01 00:00:09,000 UTC, in 9.0 s.',
+      'The cluster will notice it at 2026-01-01 00:00:09,000 UTC (in 9).0 s.',
   );
   expect(dead).toContain('is in the ISR of 1 partition. Writes with acks=all wait there.');
   await lastOutputOf('kafka-lab clock advance 9s');

@@ -130,7 +130,7 @@ describe('kafka-lab rehearse lose', () => {
     sandbox.run('kafka-lab init --seed 7');
     expect(sandbox.run('kafka-lab rehearse lose 9')).toEqual({
       stdout: '',
-      stderr: 'There is no broker 9: there are 1, 2, 3\n',
+      stderr: 'There is no broker 9. Valid ids: 1, 2, 3\n',
       exitCode: 1,
     });
   });

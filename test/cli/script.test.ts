@@ -27,7 +27,7 @@ test('kafka-lab shell runs the commands of a file in one process, and returns th
     ].join('\n'),
   );
   const { stdout, stderr, exitCode } = sandbox.shell('kafka-lab shell < commands.txt');
-  expect(stdout).toBe('Created topic orders.\n1\n2\norders: 1 record written, 1 acknowledged, none lost\n');
+  expect(stdout).toBe('Created topic orders.\n1\n2\norders: 1 record written, 1 acknowledged, none of these lost\n');
   expect(stderr).toContain('broker 9');
   expect(exitCode).toBe(1);
 });

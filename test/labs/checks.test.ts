@@ -143,7 +143,7 @@ describe('a failed check prints the actual value, the expected one, and the reas
     ],
     [
       'orders-* isr at least 2',
-      'ISR of orders-0 is 2, but should have at least 2 brokers (2 partitions have this result)',
+      'ISR of orders-0 is 2, but should have at least 2 brokers (the check passes for 2 partitions)',
       expect.arrayContaining(['broker 3 was stopped by kafka-lab broker stop 3']),
     ],
     [

@@ -174,7 +174,7 @@ ${second}
   writeFileSync(file, solved('$ kafka-lab broker start 1'));
   const { stdout } = sandbox.run(`kafka-lab lab lint ${file} --yes`);
   expect(stdout).toContain('4.3-kraft, variant 2: after this step a check fails');
-  expect(stdout).toContain('+ broker 1 is running already');
+  expect(stdout).toContain('+ broker 1 is already running');
 });
 
 test('with --shell a file can call tools from other programs, and can end its shell', () => {

@@ -33,7 +33,7 @@ test("after a migration, the metadata log starts with the quorum, which has copi
   for (const isSecond of [false, true]) {
     migrate(3);
     expect(sandbox.run('kafka-lab metadata files 101').stderr).toBe(
-      "The quorum's log can be read when the brokers run with KRaft too: kafka-lab migrate next\n",
+      "You can read the quorum's log only after the brokers have moved to KRaft: kafka-lab migrate next\n",
     );
     migrate(1);
     const { data } = JSON.parse(sandbox.run('kafka-lab metadata log --format json').stdout) as { data: Entry[] };

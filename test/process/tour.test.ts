@@ -16,7 +16,7 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('the tour runs to its 
   const text = answer.stdout.replace(/\s+/g, ' ');
   expect(text).toContain('3 records written, 3 acknowledged, 1 lost: unclean election of broker 2');
   expect(text).toContain('unclean election: leader none -> 2');
-  expect(text).toContain('broker 1 truncates its log to match the leader: 1 record from offset 2 on deleted');
+  expect(text).toContain('broker 1 truncates its log to match the leader: it deletes 1 record, starting at offset 2');
   expect(text.includes('the eligible leader replicas')).toBe(profile === '4.3-kraft');
   expect(text).toContain('Your turn. Put the commands on your PATH and start the first lab: eval');
   expect(answer.stdout.split('\n').filter((line) => line.length > 100)).toEqual([]);

@@ -46,7 +46,7 @@ describe('a bug of kafka-lab that repeats an event for ever', () => {
       const answer = await console.run(command);
       expect(answer.err).toMatch(/^bug in kafka-lab: .*2026-01-01T00:00:30.000Z/);
       expect(answer.err).toContain(
-        '"the leader of group g did not assign in time", "members of group g did not join in time"',
+        '"the leader of group g did not send its assignment in time", "members of group g did not join in time"',
       );
       expect(answer.exitCode).toBe(1);
       expect(await time()).toBe(before);

@@ -22,6 +22,8 @@ const earlier = [
   [6, 'version6.zookeeper'],
   [7, 'version7.kraft'],
   [7, 'version7.zookeeper'],
+  [8, 'version8.kraft'],
+  [8, 'version8.zookeeper'],
 ] as const;
 
 /** Replaces the wording of earlier releases by today's. All values must still be the same. */

@@ -67,7 +67,7 @@ describe('kafka-lab timeline', () => {
       ['pay-1', '2', '2,1'],
       ['', '2', '2'],
     ]);
-    expect(rows[2]![4]).toBe('because session of broker 1 expired (broker.session.timeout.ms)');
+    expect(rows[2]![4]).toBe('because the session of broker 1 expired (broker.session.timeout.ms)');
   });
 
   test('writes a picture, and a page that loads nothing from the network', () => {

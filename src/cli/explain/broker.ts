@@ -94,7 +94,7 @@ function* linkAdvice(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
   // `sessionCutSinceMs` is set while cut links block the broker's heartbeats. `metadataCutSinceMs` is set while they
   // block its metadata updates.
   if (broker.sessionCutSinceMs !== undefined)
-    yield ['Its heartbeats do not arrive, so the cluster takes it for dead when its session ends.'];
+    yield ['Its heartbeats do not arrive. The cluster treats a broker as dead once its session has expired.'];
   if (broker.metadataCutSinceMs !== undefined)
     yield ["It does not get the controller's decisions, so its metadata is old or empty."];
   const isCut = !isOpenToClients(view, id) || others.some((each) => !isLinked(view, each.id, id));

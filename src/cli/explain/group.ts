@@ -45,7 +45,7 @@ function* linesOf(
   if (coordinator !== null) yield ['Its coordinator is broker {0}, because that broker leads {1}.', coordinator, place];
   else {
     yield [
-      'It has no coordinator: {0} has no leader that answers. The partition keeps the offsets of this group.',
+      'It has no coordinator, because {0} has no leader that answers. This partition stores the offsets of the group.',
       place,
     ];
     yield [

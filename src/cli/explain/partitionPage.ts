@@ -53,7 +53,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
     const { could: canLead, election: electionCommand } = preferred;
     if (canLead) printer.printCommands([shellText(electionCommand)], indent);
   }
-  if (solutions.length > 0) printer.printHeading(['Solutions, tried in a copy of this cluster:']);
+  if (solutions.length > 0) printer.printHeading(['Fixes, tested on a copy of this cluster:']);
   for (const solution of solutions) {
     const { command, then: laterCommands } = solution;
     printer.printCommands([command, ...(laterCommands ?? [])].map(shellText), indent);
@@ -81,7 +81,7 @@ function* offlineLines({ partition, next }: PartitionAnswer, offline: OfflineSta
       ? ["It does not get the controller's decisions, so its metadata is old or empty."]
       : ['The cluster has not noticed yet, because the session of the broker has not expired.'];
     if (next) yield nextLeaderText(next);
-    else if (next === null) yield ['No other broker takes over without a command.'];
+    else if (next === null) yield ['No other broker takes over automatically.'];
     return;
   }
   if (!hasController) yield ['No controller is active, and only a controller can elect leaders.'];
@@ -115,14 +115,14 @@ function* preferredLines(
   next: NextLeader | null | undefined,
 ): Iterable<Phrase> {
   if (!canLead) for (const why of because) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
-  if (next) yield ['It becomes the leader at {0} without a command, {1}.', timeText(next.atMs), electionCause(next)];
+  if (next) yield ['It automatically becomes the leader at {0}, {1}.', timeText(next.atMs), electionCause(next)];
   else if (next === null) yield ['In the present state, waiting does not make it the leader.'];
   if (canLead) yield ['It is in sync. This command makes it the leader now:'];
 }
 
 function nextLeaderText(next: NextLeader): Phrase {
   const { leader, atMs } = next;
-  return ['Broker {0} becomes the leader at {1} without a command, {2}.', leader, timeText(atMs), electionCause(next)];
+  return ['Broker {0} automatically becomes the leader at {1}, {2}.', leader, timeText(atMs), electionCause(next)];
 }
 
 function electionCause({ cause }: NextLeader): Phrase {
@@ -159,7 +159,7 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
     const rest = isr.length - waitFor.length;
     yield rest < Math.min(minIsr, replicas.length)
       ? [
-          'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.',
+          'They fail when the size of the ISR falls to {0}, because min.insync.replicas is {1}.',
           countPhrase(rest, 'broker'),
           minIsr,
         ]
@@ -168,8 +168,8 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
   }
   yield [
     areRefusedWithAll
-      ? 'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): {0} in the ISR, but min.insync.replicas is {1} ({2}).'
-      : 'They succeed, also with acks=all: {0} in the ISR, and min.insync.replicas is {1} ({2}).',
+      ? 'The leader refuses acks=all (NOT_ENOUGH_REPLICAS). The size of the ISR is {0}, but min.insync.replicas is {1} ({2}).'
+      : 'They succeed, even with acks=all. The size of the ISR is {0}, and min.insync.replicas is {1} ({2}).',
     isr.length,
     minIsr,
     configSourceText(isSetForTopic),
@@ -189,10 +189,12 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
     if (frozen!.length > 0) yield ['Resume {0}: kafka-lab fault resume {1}', brokersPhrase(frozen!), frozen!.join(' ')];
     if (blocked!.length > 0)
       yield ['A fault keeps {0} from fetching. End it: kafka-lab fault clear', brokersPhrase(blocked!)];
-    yield ['Or lower min.insync.replicas. Writes with acks=1 succeed. Both raise the risk of losing records.'];
+    yield [
+      'You can also lower min.insync.replicas or write with acks=1. These two choices make lost records more likely.',
+    ];
   }
 }
 
 function configSourceText(isSetForTopic: boolean): Phrase {
-  return [isSetForTopic ? 'set for the topic' : 'from the brokers'];
+  return [isSetForTopic ? 'set for the topic' : 'set for the brokers'];
 }

@@ -65,7 +65,7 @@ export function printTerm(
     printer.printHeading(['See it:']);
     printer.printCommands(see);
   }
-  if (lab) printer.printMarkdown(['A lab about it, "{0}": {1}', lab.title, `kafka-lab lab start ${lab.id}`]);
+  if (lab) printer.printMarkdown(['Practise it in the lab "{0}": {1}', lab.title, `kafka-lab lab start ${lab.id}`]);
   if (more.length > 0) printer.printMarkdown(['More: {0}', more.join(', ')]);
 }
 
@@ -85,9 +85,9 @@ const scopeTexts = {
   ip: "an address's quota",
 } as const satisfies Readonly<Record<Scope, string>>;
 const updateModeTexts = {
-  dynamic: 'changeable without a restart, for all brokers or for one',
-  'dynamic-per-broker': 'changeable without a restart, for one broker at a time',
-  restart: 'in server.properties, read at the start',
+  dynamic: 'you can change it without a restart, for all brokers or for one',
+  'dynamic-per-broker': 'you can change it without a restart, for one broker at a time',
+  restart: 'in server.properties; the node reads it when it starts',
 } as const satisfies Readonly<Record<UpdateMode, string>>;
 /** The explanation of a setting that is stored but has no effect. */
 export const noEffectText = 'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.';

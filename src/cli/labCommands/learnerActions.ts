@@ -95,7 +95,7 @@ export function skip(context: CliContext, { format, shell }: FormatOption & Cons
     );
     const fileCommands = commands.filter((command) => writesFileFor(command, laterCommands));
     const others = commands.filter((command) => !fileCommands.includes(command));
-    printer.printCommands(['These commands were run for you:'], others);
+    printer.printCommands(['kafka-lab ran this for you:'], others);
     printer.printCommands(['Later steps need these files. Write them yourself:'], fileCommands);
     if (attempt.isFinished) return printer.printEnd();
     printer.printStep();
@@ -139,7 +139,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     const remaining = printer.hasSeenSolution
       ? await attempt.advisor.remainingCommands(attempt.folder, attempt.step)
       : undefined;
-    if (remaining?.length) return printer.printCommands(['These commands finish the step from here:'], remaining);
+    if (remaining?.length) return printer.printCommands(['To finish the step from here, run:'], remaining);
     // There is no new hint. Repeat the last shown hint that still applies.
     const earlier = attempt.read((view) => earlierHint(view, attempt.step, attempt.stepProgress.hints));
     if (earlier) printer.printHint(earlier);
@@ -191,7 +191,7 @@ export function quit(context: CliContext, { format }: FormatOption): void {
     translate([
       pathExists(clusterFileIn(home))
         ? 'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}'
-        : 'The lab is paused. Continue it: kafka-lab lab start {0}',
+        : 'You left the lab. To continue it: kafka-lab lab start {0}',
       id,
     ]),
   );

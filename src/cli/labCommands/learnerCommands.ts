@@ -25,7 +25,9 @@ export function addLearnerCommands(lab: Command, context: CliContext): void {
   add('start', "begin or continue a lab; all commands then use the lab's cluster", 'kafka-lab lab start 1')
     .argument('<lab>', 'number or id from kafka-lab lab list, or a file')
     .addOption(
-      new Option('--profile <profile>', "Kafka's version, if the lab has several").choices(Object.keys(profiles)),
+      new Option('--profile <profile>', "Kafka's version and mode, if the lab supports several").choices(
+        Object.keys(profiles),
+      ),
     )
     .addOption(language())
     .option('--seed <n>', 'select a scenario of the lab; the same seed gives the same scenario', wholeNumber(1))

@@ -90,7 +90,7 @@ export async function list(context: CliContext, options: FormatOption & Language
   const nextLab =
     labs.find(({ active, id }) => active && isInProgress(id)) ?? labs.find(({ state }) => state !== 'done') ?? labs[0];
   context.out('');
-  context.out(translate(['Take the labs from top to bottom. Their numbers are only names.']));
+  context.out(translate(['Take the labs from top to bottom. Their numbers do not show the order.']));
   if (nextLab?.active) context.out(translate(['Go on: kafka-lab lab']));
   else if (nextLab) context.out(translate(['Begin with: kafka-lab lab start {0}', nextLab.number || nextLab.id]));
   return undefined;
@@ -123,7 +123,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
   const refuse = (phrase: Phrase) => new CliRefusal(verbatim(translatorFor(language)(phrase)));
   const profile = options.profile ?? profiles[0]!;
   if (!(profiles as readonly string[]).includes(profile))
-    throw refuse(['This lab is for {0}, not for {1}', profiles.join(', '), profile]);
+    throw refuse(['This lab does not support {1}. Its profiles: {0}', profiles.join(', '), profile]);
   if (options.seed !== undefined && variants.length === 1)
     throw refuse(['This lab has only one scenario. Start it without --seed']);
   const variant = variantFor(options.seed, lastAttempt?.progress.variant, variants.length);

@@ -17,14 +17,14 @@ import { areClientsBlocked, waitingTexts } from './waiting';
  * An overview as lines for a terminal: cluster, clock, controller and problems, then brokers, partitions, groups and
  * the latest events. Empty parts are left out.
  */
-export function* overviewLines(overview: ClusterOverview, canvas: Canvas): Iterable<string> {
+export function* overviewLines(overview: ClusterOverview, canvas: Canvas, onlyProblems = false): Iterable<string> {
   const { brokers, groups, events } = overview;
   const { paint, translate, columns } = canvas;
   for (const text of headerTexts(overview, canvas)) yield* columns === undefined ? [text] : wrapWords(text, columns);
   yield '';
   yield* brokerTable(brokers, canvas);
   yield '';
-  yield* partitionLines(overview, canvas);
+  yield* partitionLines(overview, canvas, onlyProblems);
   if (groups.length > 0) {
     yield '';
     yield* groupTable(groups, canvas);
@@ -124,9 +124,12 @@ function problemText(
   const texts = [
     offline > 0 && paint.bad(translate(['{0} offline', offline])),
     underMinIsr > 0 && paint.bad(translate(['{0} under min ISR', underMinIsr])),
-    lostRecords > 0 && paint.bad(translate(['acknowledged records lost: {0} (kafka-lab ledger)', lostRecords])),
+    lostRecords > 0 &&
+      paint.bad(
+        translate(['{0} lost after an acknowledgement (kafka-lab ledger)', countPhrase(lostRecords, 'record')]),
+      ),
     underReplicated > 0 && paint.warning(translate(['{0} under-replicated', underReplicated])),
-    notPreferred > 0 && paint.warning(translate(['{0} not led by the preferred replica', notPreferred])),
+    notPreferred > 0 && paint.warning(translate(['{0} not led by the preferred leader', notPreferred])),
   ].filter((text) => text !== false);
   return texts.length === 0 ? undefined : texts.join(', ');
 }
@@ -164,7 +167,7 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
       // The broker sends no heartbeats. Null means that its session cannot expire, because KRaft has no quorum.
       if (sessionLeftMs === null) return paint.warning(translate(['silent, session held']));
       const remaining = secondsText(sessionLeftMs);
-      return paint.warning(translate([isNarrow ? 'alive, {0} left' : 'alive, session ends in {0}', remaining]));
+      return paint.warning(translate([isNarrow ? 'alive, {0} left' : 'alive, session expires in {0}', remaining]));
     }
     case 'joining':
       return paint.warning(translate(['joining']));
@@ -194,7 +197,8 @@ export function groupTable(groups: readonly GroupOverview[], { paint, translate,
   return tableLines(paint, head.map(translate), () => rows, columns);
 }
 
-function* partitionLines({ brokers, partitions, partitionCount }: ClusterOverview, canvas: Canvas): Iterable<string> {
+function* partitionLines(overview: ClusterOverview, canvas: Canvas, onlyProblems: boolean): Iterable<string> {
+  const { brokers, partitions, partitionCount } = overview;
   const { translate } = canvas;
   if (partitionCount === 0) {
     yield translate(['No topics yet. Create one with:']);
@@ -204,9 +208,9 @@ function* partitionLines({ brokers, partitions, partitionCount }: ClusterOvervie
   }
   if (partitions.length > 0) yield* partitionTable(partitions, brokers, canvas);
   const remaining = partitionCount - partitions.length;
-  if (remaining > 0)
-    yield translate([
-      partitions.length > 0 ? '... and {0} more (--all lists them)' : '{0} more (--all lists them)',
-      countPhrase(remaining, 'partition'),
-    ]);
+  if (remaining === 0) return;
+  const count = countPhrase(remaining, 'partition');
+  yield translate(
+    onlyProblems ? ['Not listed: {0} (use --all without --problems)', count] : ['Not listed: {0} (use --all)', count],
+  );
 }

@@ -1,4 +1,4 @@
-import type { Phrase } from '../../text/phrase';
+import { countPhrase, type Phrase } from '../../text/phrase';
 import { tableLines } from '../../text/table';
 import type { BrokerOverview } from './brokers';
 import type { Canvas } from './canvas';
@@ -52,12 +52,12 @@ function problemsText(partition: PartitionOverview, silentIds: ReadonlySet<numbe
     ...(offline ? [leader === null ? (['offline'] as const) : (['offline: {0} is gone', leader] as const)] : []),
     ...(isSilent ? [['leader {0} does not answer', leader] as const] : []),
     ...(underMinIsr && isr.length < minIsr ? [['under min ISR: {0} < {1}', isr.length, minIsr] as const] : []),
-    ...(lostRecords > 0 ? [['acknowledged records lost: {0}', lostRecords] as const] : []),
+    ...(lostRecords > 0 ? [['{0} lost after an acknowledgement', countPhrase(lostRecords, 'record')] as const] : []),
     ...(underReplicated ? [['{0} of {1} in sync', isr.length, replicas.length] as const] : []),
     ...(notPreferred && leader !== null ? [['led by {0}, not {1}', leader, replicas[0]!] as const] : []),
   ];
   if (texts.length === 0) return '-';
   const isBad = offline || isSilent || underMinIsr || lostRecords > 0;
   const colour = isBad ? paint.bad : underReplicated ? paint.warning : paint.faint;
-  return colour((isNarrow ? texts.slice(0, 1) : texts).map(translate).join(', '));
+  return colour((isNarrow ? texts.slice(0, 1) : texts).map(translate).join('; '));
 }

@@ -45,6 +45,6 @@ export function staleLeaderTexts(leaders: readonly StaleLeader[]): readonly Phra
     const nameList = names.slice(0, maxListedPartitions).join(', ');
     const more = names.length - maxListedPartitions;
     const all: Phrase = more > 0 ? ['{0} and {1} more', nameList, more] : nameList;
-    return ['Two leaders: broker {0} still leads {1}, because it has not heard of the election', id, all];
+    return ['Two leaders: broker {0} still leads {1}, because it does not know about the election', id, all];
   });
 }

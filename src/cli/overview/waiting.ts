@@ -66,7 +66,7 @@ function* brokerTexts({ id, leaders, inSync, sessionLeftMs }: BrokerOverview, no
     sessionLeftMs === null
       ? ['No controller is active that could replace it.']
       : [
-          'The cluster notices at {0}, in {1}.',
+          'The cluster will notice it at {0} (in {1}).',
           timeText(nowMs + sessionLeftMs),
           `${(sessionLeftMs / 1000).toFixed(1)} s`,
         ];
@@ -80,7 +80,7 @@ function* brokerTexts({ id, leaders, inSync, sessionLeftMs }: BrokerOverview, no
   const followerCount = inSync - leaders;
   if (followerCount > 0)
     yield [
-      'Broker {0} does not answer, but is in the ISR of {1}. Writes with acks=all wait there. {2}',
+      'Broker {0} does not answer, but is in the ISR of {1}. So writes with acks=all wait. {2}',
       id,
       partitionsPhrase(followerCount),
       endOfWait,

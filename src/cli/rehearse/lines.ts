@@ -31,7 +31,9 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
     ...(offline > 0
       ? [paint.bad(translate(['{0} offline until a broker returns', countPhrase(offline, 'partition')]))]
       : []),
-    ...(lostRecords > 0 ? [paint.bad(translate(['acknowledged records lost: {0}', lostRecords]))] : []),
+    ...(lostRecords > 0
+      ? [paint.bad(translate(['{0} lost after an acknowledgement', countPhrase(lostRecords, 'record')]))]
+      : []),
     ...uncleanElectionWarnings(outages, canvas),
     ...(belowMinIsr > 0
       ? [
@@ -54,14 +56,14 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
         ]
       : []),
     ...(interrupted > 0
-      ? [paint.warning(translate(['{0} interrupted only for a time', countPhrase(interrupted, 'partition')]))]
+      ? [paint.warning(translate(['{0} interrupted only temporarily', countPhrase(interrupted, 'partition')]))]
       : []),
     ...(outages.length === 0 ? [paint.good(translate(['No partition is interrupted']))] : []),
   ];
   for (const text of texts) yield* wrapText(text, canvas);
   if (outages.length === 0) return;
   yield '';
-  const head: readonly Phrase[] = [['Topic'], ['Partitions'], ['Without a leader'], ['Next leader'], ['Problem']];
+  const head: readonly Phrase[] = [['Topic'], ['Partition ids'], ['Without a leader'], ['Next leader'], ['Problem']];
   const rows = groupOutages(outages).map((group) => [
     group[0].topic,
     partitionRangesText(group, canvas),
@@ -88,7 +90,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   const harmlessIds = restarts.filter(({ outages }) => outages.length === 0).map(({ broker }) => broker);
   if (harmlessIds.length > 0)
     yield* wrapText(
-      paint.good(translate(['Nothing is interrupted by the restart of: {0}', harmlessIds.join(', ')])),
+      paint.good(translate(['Brokers that restart without an interruption: {0}', harmlessIds.join(', ')])),
       canvas,
     );
   for (const { broker, outages } of restarts)
@@ -116,7 +118,12 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
       canvas,
     ),
     ...(deadBrokerIds.length > 0
-      ? [translate(['Partitions lack replicas on dead brokers. Start these first: {0}', deadBrokerIds.join(', ')])]
+      ? [
+          translate([
+            'Some replicas are on brokers that are down. Brokers to start before the rolling restart: {0}',
+            deadBrokerIds.join(', '),
+          ]),
+        ]
       : []),
     ...(hasBetterOrder
       ? [translate(['Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order'])]
@@ -126,7 +133,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   const longestMs = Math.max(...restarts.map(({ durationMs }) => durationMs));
   yield* wrapText(
     translate([
-      'A restart takes up to {0} here. If yours takes longer, so do the interruptions.',
+      'A simulated restart takes up to {0}. If your real brokers restart more slowly, the interruptions are longer.',
       secondsText(longestMs),
     ]),
     canvas,
@@ -145,7 +152,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   const head: readonly Phrase[] = [
     ['Broker'],
     ['Topic'],
-    ['Partitions'],
+    ['Partition ids'],
     ['Without a leader'],
     ['Below min.insync.replicas'],
   ];
@@ -168,10 +175,7 @@ export function* limitedTable(
   yield* tableLines(paint, head.map(translate), () => shownRows, columns);
   const omittedCount = rows.length - shownRows.length;
   if (omittedCount > 0)
-    yield translate([
-      '... and {0} more (--all lists them)',
-      omittedCount === 1 ? ['1 line'] : ['{0} lines', omittedCount],
-    ]);
+    yield translate(['Not listed: {0} (use --all)', omittedCount === 1 ? ['1 line'] : ['{0} lines', omittedCount]]);
 }
 
 /** Groups the partitions of a topic that have the same outage. The groups keep the order of the input. */
@@ -212,7 +216,7 @@ function problemText(group: OutageGroup, { paint, translate }: Canvas): string {
   const lost = group.reduce((sum, { lostRecords }) => sum + lostRecords, 0);
   const texts: readonly Phrase[] = [
     ...(withoutLeaderMs === null ? [['offline'] as const] : []),
-    ...(lost > 0 ? [['acknowledged records lost: {0}', lost] as const] : []),
+    ...(lost > 0 ? [['{0} lost after an acknowledgement', countPhrase(lost, 'record')] as const] : []),
     ...(withoutLeaderMs !== null && belowMinIsrMs === null
       ? [['under min ISR: {0} < {1}', isrSize, minIsr] as const]
       : []),
@@ -236,7 +240,10 @@ export function orderLines({ restarts }: RollingRestart, canvas: Canvas): Iterab
   const isSafe = restarts.every(({ outages, staysBehind }) => outages.length === 0 && !staysBehind);
   return wrapText(
     canvas.paint.heading(
-      canvas.translate([isSafe ? 'A safe order: {0}' : 'No safe order was found. The best one: {0}', ids]),
+      canvas.translate([
+        isSafe ? 'A safe order: {0}' : 'kafka-lab found no order without an interruption. The best order: {0}',
+        ids,
+      ]),
     ),
     canvas,
   );

@@ -57,7 +57,7 @@ function durationOrHint({ brokers: [busiest], throttle, durationMs }: Reassignme
     return ['If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe'];
   if (throttle === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
   return [
-    'At {0}/s it takes about {1}, because of broker {2}. New records make it longer',
+    'At {0}/s the reassignment takes about {1}. Broker {2} needs the most time. New records make it longer',
     sizeText(throttle),
     longDurationText(durationMs!),
     busiest.broker,

@@ -96,12 +96,13 @@ function mergeResults(check: Check, results: readonly CheckResult[]): CheckResul
     return {
       check: check.text,
       passed: false,
-      message: ['{0}: there is nothing of that name', check.text],
+      message: ['{0}: the cluster has nothing with this name', check.text],
       reasons: [],
     };
-  return reported.length > 1
-    ? { ...first, message: ['{0} ({1} partitions have this result)', first.message, reported.length] }
-    : first;
+  const sentence = first.passed
+    ? '{0} (the check passes for {1} partitions)'
+    : '{0} (the check fails for {1} partitions)';
+  return reported.length > 1 ? { ...first, message: [sentence, first.message, reported.length] } : first;
 }
 
 /** The value of a query, as text. Undefined if its subject does not exist. */

@@ -57,7 +57,8 @@ export const eventAspect: Aspect<EventFilter> = {
   // The message of a check that expects "some" or "none" instead of a number.
   someOrNoneMessage({ name, subjectName }, value) {
     // As a Phrase, `[name]` is translated. A plain string is not.
-    const what: Phrase = subjectName === '' ? [name] : ['{0} of {1}', [name], subjectName];
+    const event: Phrase = ['the event "{0}"', [name]];
+    const what: Phrase = subjectName === '' ? event : ['{0} of {1}', event, subjectName];
     return value === 0 ? ['{0} has not happened yet', what] : ['{0} has happened', what];
   },
   read(view, { name, subjectName }) {

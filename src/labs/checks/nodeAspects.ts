@@ -29,7 +29,7 @@ function explainBrokerState(view: StoredCluster, id: number): readonly Phrase[] 
   if (problem !== undefined) return [problem];
   const cause = view.events.lastOfNode(id)?.cause;
   // `causePhrase` completes the sentence with the command or timer that made the change.
-  return cause ? [['the last change came {0}', causePhrase(cause)]] : [];
+  return cause ? [['it last changed {0}', causePhrase(cause)]] : [];
 }
 
 /** `silent`: the broker sends no heartbeats, but its session has not expired yet. `gone`: it is not registered. */
@@ -117,7 +117,7 @@ export const brokerChecks: SubjectKind<number> = {
       read: (view, id, name) => {
         const state = brokerConfigState(view, brokerOf(view, id));
         const found = describeBrokerConfigs(catalogOf(view), state).find((each) => each.name === name);
-        if (!found) throw new NotFoundError(['there is no configuration {0} of brokers', name]);
+        if (!found) throw new NotFoundError(['brokers have no setting {0}', name]);
         return found.value ?? '';
       },
       readReal: (cluster, id, name) => realConfig(cluster, 'broker', String(id), name),
@@ -185,7 +185,7 @@ export const controllerChecks: SubjectKind<undefined> = {
     },
     epoch: {
       kind: 'number',
-      label: () => ['epoch of the controller'],
+      label: () => ['controller epoch'],
       read: (view) => view.activeController().epoch,
     },
     // Whether the controller answers requests.

@@ -67,6 +67,6 @@ export async function realConfig(
   config: string,
 ): Promise<string> {
   const value = await cluster.config(kind, resource, config);
-  if (value === undefined) throw new NotFoundError([`there is no configuration {0} of ${kind}s`, config]);
+  if (value === undefined) throw new NotFoundError([`${kind}s have no setting {0}`, config]);
   return value;
 }

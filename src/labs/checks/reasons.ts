@@ -36,8 +36,8 @@ export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined
       ? [`{0} was ${node.process} by {1}`, subject, commandOrReason(cause)]
       : [`{0} is ${node.process}`, subject];
   if (node.role === 'controller' || (isAlive(node) && isHeartbeating(node))) return undefined;
-  if (node.sessionCutSinceMs !== undefined) return ['{0} runs, but a cut link blocks its heartbeats', subject];
-  return ['{0} runs, but the cluster does not see it yet', subject];
+  if (node.sessionCutSinceMs !== undefined) return ['{0} is running, but a cut link blocks its heartbeats', subject];
+  return ['{0} is running, but has not joined the cluster yet', subject];
 }
 
 /** The `nodeProblem` of each node that has one. `ids` defaults to all nodes. */
@@ -69,7 +69,7 @@ export function whyInSync(view: StoredCluster, ids: readonly number[]): readonly
   return ids.map(
     (id) =>
       undetectedFailure(view, id) ??
-      nodeProblem(view, id) ?? ['broker {0} runs, and the leader has not removed it from the ISR', id],
+      nodeProblem(view, id) ?? ['broker {0} is running, and the leader has not removed it from the ISR', id],
   );
 }
 

@@ -92,7 +92,7 @@ function parseAspect<S>(kind: SubjectKind<S>, subject: S, words: readonly string
   if (!aspect) {
     if (Object.hasOwn(kind.states, name)) return { problem: ['no other word may follow "{0}"', name] };
     const validNames = [...Object.keys(kind.states), ...Object.keys(aspects)].join(', ');
-    return { problem: ['"{0}" cannot be checked there: write one of {1}', name, validNames] };
+    return { problem: ['"{0}" is not something that this check can test. Write one of {1}', name, validNames] };
   }
   let rest = words.slice(hasTwoWords ? 2 : 1);
   let argument = '';

@@ -104,7 +104,7 @@ export const topicChecks: SubjectKind<string> = {
         const overrides = view.configs('topic', topicOf(view, name).name);
         const describe = topicConfigDescriber(catalogOf(view), brokerConfigState(view, firstLiveBroker(view)));
         const found = describe(overrides).find((each) => each.name === config);
-        if (!found) throw new NotFoundError(['there is no configuration {0} of topics', config]);
+        if (!found) throw new NotFoundError(['topics have no setting {0}', config]);
         return found.value ?? '';
       },
       readReal: async (cluster, name, config) => {

@@ -7,15 +7,16 @@ export const addressSentences = {
   "Clients in the brokers' network": '브로커 네트워크 안의 클라이언트',
   'Clients on another computer': '다른 컴퓨터의 클라이언트',
   'its process is frozen': '프로세스가 일시 정지 상태입니다',
-  'its process does not run': '프로세스가 실행 중이 아닙니다',
+  'its process is not running': '프로세스가 실행 중이 아닙니다',
   'the link is cut': '네트워크 연결이 끊겼습니다',
   'it advertises no address for the listener {0}': '{0} 리스너의 주소를 알리지 않습니다',
   'it advertises {0} for {1}, and {2}': '{1} 주소로 {0}{을/를} 알리는데, {2}',
   'this name does not resolve there': '그곳에서는 이 호스트 이름을 찾을 수 없습니다',
   'this address is in another network': '다른 네트워크의 주소입니다',
-  'this leads to their own container or computer': '이 주소는 접속하는 쪽의 컨테이너나 컴퓨터를 가리킵니다',
+  'for these clients, this address is their own container or computer':
+    '이 주소는 접속하는 쪽의 컨테이너나 컴퓨터를 가리킵니다',
   'no listener accepts connections at this address': '이 주소에서 연결을 받는 리스너가 없습니다',
-  'this leads to node {0}': '이 주소는 노드 {0}{을/를} 가리킵니다',
+  'this address belongs to node {0}': '이 주소는 노드 {0}{을/를} 가리킵니다',
   '{0} get a wrong address for broker {1}: {2} (kafka-lab explain broker {1})':
     '{0}{이/가} 받는 브로커 {1}의 주소가 잘못되었습니다: {2} (kafka-lab explain broker {1})',
   'More wrong addresses: {0}': '그 밖의 잘못된 주소: {0}개',
@@ -26,7 +27,7 @@ export const addressSentences = {
   'no, {0}': '불가. {0}',
   'yes, at {0}': '가능({0})',
   'It cannot connect to these nodes, because links are cut: {0}.': '연결이 끊겨 이 브로커가 접속할 수 없는 노드: {0}',
-  'Its heartbeats do not arrive, so the cluster takes it for dead when its session ends.':
+  'Its heartbeats do not arrive. The cluster treats a broker as dead once its session has expired.':
     '하트비트가 전달되지 않으므로, 세션이 만료되면 클러스터는 이 브로커가 죽었다고 판단합니다.',
   "It does not get the controller's decisions, so its metadata is old or empty.":
     '컨트롤러의 결정을 받지 못하므로 메타데이터가 오래되었거나 비어 있습니다.',

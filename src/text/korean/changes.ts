@@ -21,13 +21,13 @@ export const changeSentences = {
     '여러 노드가 한 디렉터리를 함께 쓸 수 없으므로 {0}에는 {id}가 들어가야 합니다',
 
   // Brokers and controllers.
-  'broker {0} reads server.properties only when it starts. First: kafka-lab broker stop {0}':
+  'broker {0} reads server.properties only when it starts. Stop it first: kafka-lab broker stop {0}':
     '브로커 {0}{은/는} 시작할 때만 server.properties를 읽습니다. 먼저 종료하세요: kafka-lab broker stop {0}',
   'kafka-lab cannot change {0} of an existing broker': 'kafka-lab에서는 기존 브로커의 {0} 설정을 바꿀 수 없습니다',
   '{0} is not a setting of brokers. Look for it with: kafka-lab explain {0}':
     '{0}{은/는} 브로커 설정이 아닙니다. 찾아보기: kafka-lab explain {0}',
   'broker {0} cannot start: {1}': '브로커 {0}{을/를} 시작할 수 없습니다: {1}',
-  "The quorum's log can be read when the brokers run with KRaft too: kafka-lab migrate next":
+  "You can read the quorum's log only after the brokers have moved to KRaft: kafka-lab migrate next":
     '쿼럼의 로그는 브로커까지 KRaft 모드가 된 뒤에 읽을 수 있습니다: kafka-lab migrate next',
   'This cluster keeps its metadata in ZooKeeper: zookeeper-shell localhost:2181':
     '이 클러스터의 메타데이터는 ZooKeeper에 있습니다: zookeeper-shell localhost:2181',
@@ -40,9 +40,9 @@ export const changeSentences = {
     '컨트롤러 {0}{이/가} 옵저버로 쿼럼을 따릅니다. 투표 노드로 만들려면 차례로 실행하세요: {1}, {2}',
   'Write a name.': '이름을 입력하세요.',
   'broker {0} started, but its first write failed: {1}': '브로커 {0}{이/가} 시작되었지만 첫 쓰기에 실패했습니다: {1}',
-  'no majority of controllers runs, so the broker cannot register yet':
+  'too few controllers are running for a majority, so the broker cannot register yet':
     '컨트롤러의 과반수가 실행 중이 아니어서 브로커가 아직 등록할 수 없습니다',
-  'no majority of controllers runs, so no controller is active yet':
+  'too few controllers are running for a majority, so no controller is active yet':
     '컨트롤러의 과반수가 실행 중이 아니어서 아직 활성 컨트롤러가 없습니다',
 
   // Faults.
@@ -77,7 +77,7 @@ export const changeSentences = {
   '1 command': '명령 1개',
   '{0} commands': '명령 {0}개',
   'You can take back only {0}: kafka-lab {1} {2}': '되돌릴 수 있는 것은 {0}뿐입니다: kafka-lab {1} {2}',
-  'You can bring back only {0}: kafka-lab {1} {2}': '다시 실행할 수 있는 것은 {0}뿐입니다: kafka-lab {1} {2}',
+  'You can repeat only {0}: kafka-lab {1} {2}': '다시 실행할 수 있는 것은 {0}뿐입니다: kafka-lab {1} {2}',
 
   // serve and web.
   "Port {0} for metrics can't be opened: {1}. Choose another one":
@@ -90,7 +90,7 @@ export const changeSentences = {
   'kafka-lab: broker {0} advertises {1}.': 'kafka-lab: 브로커 {0}{이/가} 알리는 주소는 {1}입니다.',
   '{0} Clients cannot reach it there: this listener is at port {1} of this computer':
     '{0} 이 리스너는 이 컴퓨터의 포트 {1}에 있으므로 클라이언트가 그 주소로 접속할 수 없습니다',
-  '{0} Clients cannot reach it there, unless {1} leads to the address of --listen':
+  '{0} Clients cannot reach it there, unless {1} resolves to the address of --listen':
     '{0} {1}{이/가} --listen 주소를 가리키지 않으면 클라이언트가 접속할 수 없습니다',
   'Port {0} of node {1} is taken, probably by another kafka-lab serve or a real broker. Use other ports: {2}':
     '노드 {1}의 포트 {0}{을/를} 다른 kafka-lab serve나 실제 브로커 등이 사용 중입니다. 다른 포트 사용하기: {2}',

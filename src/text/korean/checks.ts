@@ -22,8 +22,10 @@ export const checkSentences = {
   '{0} has happened': '{0}: 발생함',
   '{0} has not happened yet': '{0}: 아직 발생하지 않음',
   '{0} of {1}': '{1}의 {0}',
-  '{0} ({1} partitions have this result)': '{0} (파티션 {1}개 동일)',
-  '{0}: there is nothing of that name': '{0}: 그런 이름은 없음',
+  '{0} (the check passes for {1} partitions)': '{0} (파티션 {1}개 통과)',
+  '{0} (the check fails for {1} partitions)': '{0} (파티션 {1}개 실패)',
+  'the event "{0}"': '{0}',
+  '{0}: the cluster has nothing with this name': '{0}: 그런 이름은 없음',
   '{0}: {1}': '{0}: {1}',
   '{0} or {1}': '{0} 또는 {1}',
   'Failed checks: {0} of {1}': '조건 {1}개 중 {0}개가 맞지 않습니다',
@@ -62,7 +64,7 @@ export const checkSentences = {
   'topic {0} has {1}': '토픽 {0}에는 {1}{이/가} 있음',
   'broker {0} has no replica of {1}': '{1}의 레플리카는 브로커 {0}에 없음',
   'broker {0} became the leader {1}': '브로커 {0}{이/가} 리더가 됨({1})',
-  'the last change came {0}': '마지막 변경({0})',
+  'it last changed {0}': '마지막 변경({0})',
   'broker {0} leads it': '리더는 브로커 {0}',
   'only {0} may lead it': '리더가 될 수 있는 브로커: {0}',
 
@@ -73,7 +75,7 @@ export const checkSentences = {
   'number of under-replicated partitions of topic {0}': '토픽 {0}에서 복제가 부족한 파티션 수',
   'number of partitions under min ISR of topic {0}': '토픽 {0}에서 min.insync.replicas에 못 미치는 파티션 수',
   '{0} of topic {1}': '토픽 {1}의 {0}',
-  'there is no configuration {0} of topics': '토픽에는 {0} 설정이 없음',
+  'topics have no setting {0}': '토픽에는 {0} 설정이 없음',
   'there is no topic {0}': '토픽 {0}{이/가} 없음',
   'it was deleted {0}': '삭제됨({0})',
 
@@ -84,12 +86,12 @@ export const checkSentences = {
   'number of partitions that broker {0} leads': '브로커 {0}{이/가} 리더인 파티션 수',
   'epoch of broker {0}': '브로커 {0}의 에포크',
   '{0} of broker {1}': '브로커 {1}의 {0}',
-  'there is no configuration {0} of brokers': '브로커에는 {0} 설정이 없음',
+  'brokers have no setting {0}': '브로커에는 {0} 설정이 없음',
   'there is no broker {0}': '브로커 {0}{이/가} 없음',
   'there is no node {0}': '노드 {0}{이/가} 없음',
   'running brokers': '프로세스가 실행 중인 브로커',
   'brokers with an active session': '클러스터가 살아 있다고 보는 브로커',
-  'epoch of the controller': '컨트롤러의 에포크',
+  'controller epoch': '컨트롤러의 에포크',
   'the controller': '컨트롤러',
 
   // Groups, znodes and records.
@@ -149,11 +151,11 @@ export const checkSentences = {
   '{0} is stopped': '{0} 정상 종료됨',
   '{0} is killed': '{0} 강제 종료됨',
   '{0} is paused': '{0} 일시 정지됨',
-  '{0} runs, but the cluster does not see it yet': '{0}{은/는} 실행 중이지만 클러스터가 아직 인식하지 못함',
+  '{0} is running, but has not joined the cluster yet': '{0}{은/는} 실행 중이지만 클러스터가 아직 인식하지 못함',
   'broker {0} has no replica (the replicas are {1})': '브로커 {0}에는 레플리카가 없음(레플리카: {1})',
   '{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)':
     '{0}, 클러스터는 아직 감지하지 못함(kafka-lab clock advance 20s)',
-  'broker {0} runs, and the leader has not removed it from the ISR':
+  'broker {0} is running, and the leader has not removed it from the ISR':
     '브로커 {0}{은/는} 실행 중이고 아직 ISR에서 빠지지 않음',
   'broker {0} left the ISR {1}': '브로커 {0}{이/가} ISR에서 빠짐({1})',
   'broker {0} has not joined the ISR': '브로커 {0}{이/가} 아직 ISR에 들어오지 않음',

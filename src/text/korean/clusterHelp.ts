@@ -23,16 +23,17 @@ export const clusterHelpSentences = {
     'ID, 포트, 랙, log.dirs를 이 server.properties에서 읽습니다. KRaft에서는 kafka-storage format을 먼저 실행하세요',
   'do not wait until the broker has joined': '브로커가 클러스터에 참여할 때까지 기다리지 않습니다',
   'remove these brokers; they must have no replicas': '브로커를 제거합니다. 남은 레플리카가 없어야 합니다',
-  'print server.properties of a broker for kafka-storage': 'kafka-storage에 쓸 브로커의 server.properties를 출력합니다',
+  "print a broker's server.properties; kafka-storage needs this file":
+    'kafka-storage에 쓸 브로커의 server.properties를 출력합니다',
   'id of a broker': '브로커 ID',
   'stop, kill, start, list and add KRaft controllers': 'KRaft 컨트롤러를 종료, 강제 종료, 시작, 조회, 추가합니다',
   'shut down cleanly (SIGTERM)': '정상 종료합니다(SIGTERM)',
   'ids of controllers': '컨트롤러 ID(여러 개 가능)',
   'start the process': '프로세스를 시작합니다',
   'list controllers': '컨트롤러 목록을 보여 줍니다',
-  'start a new controller; it votes after kafka-metadata-quorum add-controller':
+  'start a new controller; kafka-metadata-quorum add-controller then makes it a voter':
     '새 컨트롤러를 시작합니다. kafka-metadata-quorum add-controller를 실행하면 투표 노드가 됩니다',
-  'print server.properties of a controller for kafka-metadata-quorum add-controller':
+  "print a controller's server.properties; kafka-metadata-quorum add-controller needs this file":
     'kafka-metadata-quorum add-controller에 쓸 컨트롤러의 server.properties를 출력합니다',
   'id of a controller': '컨트롤러 ID',
   'with KRaft': 'KRaft일 때',
@@ -42,7 +43,8 @@ export const clusterHelpSentences = {
     '레코드를 씁니다. --transactional-id를 주면 트랜잭션 하나로 씁니다',
   'topic to write to': '레코드를 쓸 토픽',
   'one record for each value': '레코드 값. 값 하나가 레코드 하나입니다',
-  'how many replicas must have a record': '응답하기 전에 레코드를 받아야 하는 레플리카 수',
+  'how many replicas must have a record before the leader acknowledges it':
+    '응답하기 전에 레코드를 받아야 하는 레플리카 수',
   'key of all records': '모든 레코드에 쓸 키',
   'partition of all records': '모든 레코드를 쓸 파티션',
   'write one transaction under this id': '이 트랜잭션 ID로 트랜잭션 하나를 씁니다',
@@ -57,7 +59,7 @@ export const clusterHelpSentences = {
     '프로세스를 일시 정지합니다(SIGSTOP). 프로세스는 남아 있지만 응답하지 않습니다',
   'ids of brokers or controllers': '브로커 또는 컨트롤러 ID(여러 개 가능)',
   'resume a frozen process (SIGCONT)': '일시 정지한 프로세스를 재개합니다(SIGCONT)',
-  "stop a broker's fetching until kafka-lab fault clear; its followers leave the ISR after replica.lag.time.max.ms":
+  'make a broker stop fetching until kafka-lab fault clear; it leaves ISRs after replica.lag.time.max.ms':
     'kafka-lab fault clear까지 브로커의 복제를 멈춥니다. 그 브로커의 팔로워는 replica.lag.time.max.ms 뒤에 ISR에서 빠집니다',
   'lose the response to the next write; the record is still written':
     '다음 쓰기의 응답을 유실시킵니다. 레코드는 기록됩니다',
@@ -83,8 +85,8 @@ export const clusterHelpSentences = {
     '브로커와 상대 사이의 연결을 지연시킵니다. kafka-lab fault clear로 복구합니다',
   'id of another broker, or clients; default: all': '다른 브로커의 ID 또는 clients. 생략하면 전부',
   'the delay in each direction, such as 200ms; 0ms ends it': '한 방향의 지연 시간(예: 200ms). 0ms는 지연을 없앱니다',
-  'end slow followers, cut and slow links, pending lost responses, full disks and failures of log directories':
-    '장애를 해제합니다: 느린 팔로워, 연결 끊김과 지연, 예정된 응답 유실, 가득 찬 디스크, 로그 디렉터리 고장',
+  'end these faults: slow-follower, cut, delay, lose-ack, fill-disk and lose-disk --dir':
+    '다음 장애를 해제합니다: slow-follower, cut, delay, lose-ack, fill-disk, lose-disk --dir',
   'end only the faults of these nodes; default: all faults': '이 노드의 장애만 해제합니다. 생략하면 모든 장애',
 
   // clock, settle, migrate and serve.
@@ -97,7 +99,8 @@ export const clusterHelpSentences = {
     '팔로워 하나가 한 번 복제하게 합니다(kafka-lab replication stepwise 실행 후)',
   'stop the clock; it then moves only when a command moves it': '시계를 멈춥니다. 이후에는 명령으로만 진행합니다',
   'let the clock follow the wall clock': '시계가 실제 시계를 따르게 합니다',
-  'move the clock until nothing more happens without a command': '저절로 일어날 일이 더 없을 때까지 시계를 진행합니다',
+  'move the clock forward until all pending changes are complete':
+    '저절로 일어날 일이 더 없을 때까지 시계를 진행합니다',
   'move a ZooKeeper cluster to KRaft, one phase at a time (profile 3.9-zk)':
     'ZooKeeper 클러스터를 한 단계씩 KRaft로 마이그레이션합니다(3.9-zk 프로필)',
   'show the phases and which one the cluster is in': '전체 단계와 클러스터의 현재 단계를 보여 줍니다',
@@ -110,7 +113,7 @@ export const clusterHelpSentences = {
   'host name that clients connect to, in place of those in advertised.listeners':
     'advertised.listeners의 호스트 대신 클라이언트에 알릴 호스트 이름',
   'add this number to every port': '모든 포트 번호에 더할 값',
-  'with manual, a request that waits for time to pass needs kafka-lab clock advance':
+  "the clock's mode; with manual, timeouts expire only when you run kafka-lab clock advance":
     'manual이면 시간이 지나야 끝나는 요청에 kafka-lab clock advance가 필요합니다',
   'print a line for every request': '요청마다 한 줄씩 출력합니다',
   'also offer the metrics of all nodes to Prometheus, at this port':
@@ -128,8 +131,8 @@ export const clusterHelpSentences = {
   'show the cluster as a web page that follows every change': '클러스터를 웹 페이지로 보여 주고 바뀔 때마다 갱신합니다',
   'port on this computer; 0 selects a free one': '이 컴퓨터에서 열 포트. 0이면 빈 포트를 고릅니다',
   'show no buttons that change the cluster': '클러스터를 바꾸는 버튼을 숨깁니다',
-  "show the nodes' metrics by their JMX names, problems first, and the lag of groups":
-    '노드의 메트릭(JMX 이름, 문제 있는 것부터)과 그룹의 랙(lag)을 보여 줍니다',
+  'show the JMX metrics of the nodes and the lag of groups; problems come first':
+    '노드의 JMX 메트릭(문제 있는 것부터)과 그룹의 랙(lag)을 보여 줍니다',
   'ids of brokers and controllers; default: all': '브로커와 컨트롤러의 ID. 생략하면 전부',
   "print a node's server.log; for a KRaft controller also its controller.log":
     '노드의 server.log를 출력합니다. KRaft 컨트롤러는 controller.log도 출력합니다',
@@ -143,7 +146,7 @@ export const clusterHelpSentences = {
   'show leaders and ISRs over time, as text, as a picture, or as a web page':
     '시간에 따른 리더와 ISR의 변화를 텍스트, 그림, 웹 페이지로 보여 줍니다',
   'write an SVG picture to this file': '이 파일에 SVG 그림을 저장합니다',
-  'write a web page that works without a server to this file': '이 파일에 서버 없이 열리는 웹 페이지를 저장합니다',
+  'write a web page to this file; the page needs no server': '이 파일에 서버 없이 열리는 웹 페이지를 저장합니다',
 
   // replication, ledger, events and explain.
   'show the logs of replicas, and choose how followers fetch':
@@ -199,7 +202,7 @@ export const clusterHelpSentences = {
   'list the metadata files of a node for kafka-dump-log and kafka-metadata-shell, newest last':
     'kafka-dump-log와 kafka-metadata-shell에 쓸 노드의 메타데이터 파일을 오래된 것부터 보여 줍니다',
   "check that the cluster's state is consistent": '클러스터 상태에 모순이 없는지 검사합니다',
-  'check the cluster: exit with 0 if all checks hold, else with 1 and the reason':
+  'check the cluster: exit with 0 if all checks pass, else with 1 and the reason':
     '클러스터가 조건에 맞는지 검사합니다. 모두 맞으면 종료 코드 0, 아니면 이유와 함께 1',
   "such as 'orders-0 leader 1', 'orders-0 isr at least 2', 'no record lost'":
     "검사할 조건(예: 'orders-0 leader 1', 'orders-0 isr at least 2', 'no record lost')",

@@ -9,10 +9,10 @@ export const commandSentences = {
     '살펴보기: kafka-lab status    첫 실습: kafka-lab lab start 1',
 
   // undo and redo.
-  'Took back: {0}, {1}': '명령을 되돌렸습니다(실행 시점: 클러스터 시간으로 {1}): {0}',
-  'Brought back: {0}': '다시 실행함: {0}',
+  'Took back: {0} (it ran {1}, cluster time)': '명령을 되돌렸습니다(실행 시점: 클러스터 시간으로 {1}): {0}',
+  'Repeated: {0}': '다시 실행함: {0}',
   '{0} h ago': '{0}시간 전',
-  '{0} m ago': '{0}분 전',
+  '{0} min ago': '{0}분 전',
   '{0} s ago': '{0}초 전',
   'just now': '방금',
 
@@ -22,9 +22,9 @@ export const commandSentences = {
     '메타데이터는 ZooKeeper에 있고 브로커 하나가 컨트롤러입니다',
   'KRaft controllers run with zookeeper.metadata.migration.enable and wait for the brokers':
     'KRaft 컨트롤러가 zookeeper.metadata.migration.enable로 실행되어 브로커를 기다립니다',
-  'the brokers restarted with the migration enabled and know the quorum':
+  'the brokers restarted with the migration enabled, and with the addresses of the KRaft controllers':
     '브로커가 마이그레이션 설정으로 재시작되어 쿼럼에 연결되었습니다',
-  'a KRaft controller took over /controller, copied the metadata and writes every change to both sides':
+  'a KRaft controller is active. It has copied the metadata, and writes every change to KRaft and to ZooKeeper':
     'KRaft 컨트롤러가 /controller를 넘겨받아 메타데이터를 복사했고, 모든 변경을 양쪽에 씁니다',
   'the brokers restarted in KRaft mode. ZooKeeper still gets every change, so you can go back':
     '브로커가 KRaft 모드로 재시작되었습니다. ZooKeeper에도 계속 쓰므로 되돌릴 수 있습니다',
@@ -34,18 +34,18 @@ export const commandSentences = {
   'The migration is finished: you cannot go back to ZooKeeper':
     '마이그레이션이 끝났습니다. ZooKeeper로 되돌릴 수 없습니다',
   'Nothing to roll back: the migration has not started': '되돌릴 것이 없습니다. 마이그레이션을 시작하지 않았습니다',
-  'No KRaft controller runs. Start one: kafka-lab controller start {0}':
+  'No KRaft controller is running. Start one: kafka-lab controller start {0}':
     '실행 중인 KRaft 컨트롤러가 없습니다. 시작하세요: kafka-lab controller start {0}',
-  'Kafka {0} ({1}) has no migration. Create a cluster that supports it: kafka-lab init --profile {2}':
-    'Kafka {0}({1})에는 마이그레이션이 없습니다. 가능한 클러스터 만들기: kafka-lab init --profile {2}',
-  'A rolling restart needs all brokers and controllers. These do not run: {0}':
-    '롤링 재시작에는 모든 브로커와 컨트롤러가 필요합니다. 실행 중이 아닌 노드: {0}',
+  'Kafka {0} ({1}) has no migration. To try one, run this in an empty folder: kafka-lab init --profile {2}':
+    'Kafka {0}({1})에는 마이그레이션이 없습니다. 해 보려면 빈 폴더에서 실행하세요: kafka-lab init --profile {2}',
+  'This step restarts nodes one by one, so all nodes must be running. Ids of nodes that are not running: {0}':
+    '이 단계에서는 노드를 차례로 재시작하므로 모든 노드가 실행 중이어야 합니다. 실행 중이 아닌 노드: {0}',
 
   // The timeline.
   From: '시작',
   Why: '원인',
   'Leaders and ISRs over time': '시간에 따른 리더와 ISR의 변화',
-  'Dark: leads. Light: in sync. Grey: out of sync. Red: leads, and nobody reaches it.':
+  'Dark: leader. Light: in sync. Grey: out of sync. Red: a leader that does not answer.':
     '진한 파랑: 리더. 연한 파랑: 동기화됨. 회색: 동기화 안 됨. 빨강: 리더이지만 접속할 수 없음.',
   '{0}, gone': '{0}, 없음',
   'Wrote {0}': '{0}{을/를} 저장했습니다',

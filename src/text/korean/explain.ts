@@ -3,7 +3,7 @@ export const explainSentences = {
   // Terms and configurations.
   'See it:': '직접 보기:',
   'More: {0}': '더 보기: {0}',
-  'A lab about it, "{0}": {1}': '관련 실습 "{0}": {1}',
+  'Practise it in the lab "{0}": {1}': '관련 실습 "{0}": {1}',
   'This cluster runs Kafka {0}, which does not have this. To see it: {1}':
     '이 클러스터의 Kafka {0}에는 없습니다. 보려면: {1}',
   Default: '기본값',
@@ -30,9 +30,9 @@ export const explainSentences = {
   "a user's quota": '사용자 쿼터',
   "a client's quota": '클라이언트 쿼터',
   "an address's quota": '주소 쿼터',
-  'changeable without a restart, for all brokers or for one': '실행 중에 전체 또는 하나씩 변경',
-  'changeable without a restart, for one broker at a time': '실행 중에 하나씩 변경',
-  'in server.properties, read at the start': 'server.properties, 시작할 때 읽음',
+  'you can change it without a restart, for all brokers or for one': '실행 중에 전체 또는 하나씩 변경',
+  'you can change it without a restart, for one broker at a time': '실행 중에 하나씩 변경',
+  'in server.properties; the node reads it when it starts': 'server.properties, 시작할 때 읽음',
   "if it is not set, the brokers' {0} applies": '값이 없으면 브로커의 {0}',
   'for topics that have no {0} of their own': '{0} 값이 없는 토픽에 적용',
   'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.':
@@ -53,7 +53,7 @@ export const explainSentences = {
   'Group {0}': '그룹 {0}',
   'Its coordinator is broker {0}, because that broker leads {1}.':
     '코디네이터는 브로커 {0}입니다. 이 브로커가 {1}의 리더이기 때문입니다.',
-  'It has no coordinator: {0} has no leader that answers. The partition keeps the offsets of this group.':
+  'It has no coordinator, because {0} has no leader that answers. This partition stores the offsets of the group.':
     '코디네이터가 없습니다. 이 그룹의 오프셋을 보관하는 {0}에 응답하는 리더가 없습니다.',
   'Its members wait. They cannot join, commit or read their offsets. They go on when {0} has a leader.':
     '멤버는 참여하거나 오프셋을 커밋하거나 읽지 못하고 기다립니다. {0}에 리더가 생기면 계속합니다.',
@@ -86,10 +86,9 @@ export const explainSentences = {
     '브로커 {0}{은/는} 아직 리더로 표시되지만 응답하지 않습니다:',
   'The cluster has not noticed yet, because the session of the broker has not expired.':
     '브로커의 세션이 아직 만료되지 않아서 클러스터가 감지하지 못했습니다.',
-  'It becomes the leader at {0} without a command, {1}.': '그대로 두면 {0}에 리더가 됩니다({1}).',
-  'Broker {0} becomes the leader at {1} without a command, {2}.':
-    '그대로 두면 {1}에 브로커 {0}{이/가} 리더가 됩니다({2}).',
-  'No other broker takes over without a command.': '그대로 두면 다른 브로커가 이어받지 않습니다.',
+  'It automatically becomes the leader at {0}, {1}.': '그대로 두면 {0}에 리더가 됩니다({1}).',
+  'Broker {0} automatically becomes the leader at {1}, {2}.': '그대로 두면 {1}에 브로커 {0}{이/가} 리더가 됩니다({2}).',
+  'No other broker takes over automatically.': '그대로 두면 다른 브로커가 이어받지 않습니다.',
   'No controller is active, and only a controller can elect leaders.':
     '활성 컨트롤러가 없습니다. 리더는 컨트롤러만 선출할 수 있습니다.',
   'Last in the ISR: {0}. Only {1} can lead without losing committed records.':
@@ -101,7 +100,7 @@ export const explainSentences = {
     '{0}({1})이므로 컨트롤러가 다음에 확인할 때 리더가 됩니다.',
   'It is not elected because of {0} ({1}).': '{0}({1}) 때문에 리더로 선출되지 않습니다.',
   'set for the topic': '토픽에 설정한 값',
-  'from the brokers': '브로커 설정',
+  'set for the brokers': '브로커 설정',
   'The partition stays offline until you act.': '그대로 두면 복구되지 않습니다.',
 
   // Why the preferred leader does not lead.
@@ -112,7 +111,7 @@ export const explainSentences = {
   'It is in sync. This command makes it the leader now:': 'ISR에 있으므로 이 명령으로 바로 리더가 될 수 있습니다:',
 
   // Solutions.
-  'Solutions, tried in a copy of this cluster:': '해결 방법(클러스터 사본에서 실행해 본 결과):',
+  'Fixes, tested on a copy of this cluster:': '해결 방법(클러스터 사본에서 실행해 본 결과):',
   'Broker {0} becomes the leader. No record is lost.': '브로커 {0}{이/가} 리더가 됩니다. 유실되는 레코드는 없습니다.',
   'Broker {0} becomes the leader. You lose {1} ({2} acknowledged): {3}.':
     '브로커 {0}{이/가} 리더가 됩니다. {1}{이/가} 유실됩니다. 유실 대상: {3}. 성공 응답을 받은 레코드는 {2}개입니다.',
@@ -122,13 +121,13 @@ export const explainSentences = {
   'Writes:': '쓰기:',
   'Producers wait for a leader. They fail if none answers in time.':
     '프로듀서는 리더를 기다립니다. 제때 응답하는 리더가 없으면 쓰기가 실패합니다.',
-  'They succeed, also with acks=all: {0} in the ISR, and min.insync.replicas is {1} ({2}).':
+  'They succeed, even with acks=all. The size of the ISR is {0}, and min.insync.replicas is {1} ({2}).':
     'acks=all 쓰기도 성공합니다. ISR에 {0}개가 있고 min.insync.replicas는 {1}입니다({2}).',
-  'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): {0} in the ISR, but min.insync.replicas is {1} ({2}).':
+  'The leader refuses acks=all (NOT_ENOUGH_REPLICAS). The size of the ISR is {0}, but min.insync.replicas is {1} ({2}).':
     '리더가 acks=all 쓰기를 거부합니다(NOT_ENOUGH_REPLICAS). ISR에는 {0}개뿐인데 min.insync.replicas는 {1}입니다({2}).',
   'Writes with acks=all wait. Still in the ISR, but not fetching: {0}.':
     'acks=all 쓰기는 대기합니다. {0}{이/가} 복제하지 않는데 아직 ISR에 있기 때문입니다.',
-  'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.':
+  'They fail when the size of the ISR falls to {0}, because min.insync.replicas is {1}.':
     'min.insync.replicas가 {1}이므로 ISR에 {0}만 남으면 쓰기가 실패합니다.',
   'They succeed when the ISR has shrunk. Writes with acks=1 do not wait.':
     'ISR이 줄어든 뒤에 성공합니다. acks=1 쓰기는 대기하지 않습니다.',
@@ -136,7 +135,7 @@ export const explainSentences = {
   'Resume {0}: kafka-lab fault resume {1}': '{0}{을/를} 재개하세요: kafka-lab fault resume {1}',
   'A fault keeps {0} from fetching. End it: kafka-lab fault clear':
     '장애 때문에 {0}{이/가} 복제하지 못합니다. 장애를 해제하세요: kafka-lab fault clear',
-  'Or lower min.insync.replicas. Writes with acks=1 succeed. Both raise the risk of losing records.':
+  'You can also lower min.insync.replicas or write with acks=1. These two choices make lost records more likely.':
     '또는 min.insync.replicas를 낮추거나 acks=1로 쓸 수 있습니다. 둘 다 유실 위험이 커집니다.',
 
   // Lost records.

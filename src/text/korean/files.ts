@@ -8,12 +8,12 @@ export const fileSentences = {
   'A lab is active and needs its cluster. Leave the lab first: kafka-lab lab quit':
     '진행 중인 실습이 클러스터를 사용하고 있습니다. 먼저 실습에서 나가세요: kafka-lab lab quit',
   '{0} with its {1}': '{0} 및 {1}',
-  'This removes {0} permanently. To do so: kafka-lab destroy --yes':
+  'This deletes {0} permanently. To confirm: kafka-lab destroy --yes':
     '{0}{을/를} 영구히 삭제합니다. 계속하려면: kafka-lab destroy --yes',
-  'Remove {0} permanently?': '{0}{을/를} 영구히 삭제할까요?',
-  'Nothing was removed.': '아무것도 삭제하지 않았습니다.',
-  'Removed {0}': '{0}{을/를} 삭제했습니다',
-  'This discards all changes to {0} since init or import. To do so: kafka-lab reset --yes':
+  'Delete {0} permanently?': '{0}{을/를} 영구히 삭제할까요?',
+  'Nothing was deleted.': '아무것도 삭제하지 않았습니다.',
+  'Deleted {0}': '{0}{을/를} 삭제했습니다',
+  'This discards all changes to {0} since init or import. To confirm: kafka-lab reset --yes':
     'init 또는 import 이후 {0}에 생긴 변경을 모두 버립니다. 계속하려면: kafka-lab reset --yes',
   'Reset {0} to its initial state?': '{0}{을/를} 처음 상태로 되돌릴까요?',
   'Nothing was changed.': '아무것도 바꾸지 않았습니다.',
@@ -24,9 +24,13 @@ export const fileSentences = {
   'There is a cluster already: {0}. Replace it with: {1}': '클러스터가 이미 있습니다: {0}. 교체하려면: {1}',
   'There is no snapshot {0}. The cluster has no snapshots. Create one with: kafka-lab snapshot save {0}':
     '스냅샷 {0}{이/가} 없습니다. 이 클러스터에는 저장된 스냅샷이 없습니다. 만들려면: kafka-lab snapshot save {0}',
-  'There is no snapshot {0}: there are {1}': '스냅샷 {0}{이/가} 없습니다. 저장된 스냅샷: {1}',
+  'There is no snapshot {0}. Saved snapshots: {1}': '스냅샷 {0}{이/가} 없습니다. 저장된 스냅샷: {1}',
+  'Snapshot {0} already exists. Replace it with: {1}': '스냅샷 {0}{이/가} 이미 있습니다. 교체하려면: {1}',
+  '{0} exists and is not an exported cluster. Choose another file name':
+    '{0}{이/가} 이미 있고, 내보낸 클러스터 파일이 아닙니다. 다른 파일 이름을 지정하세요',
   'There is no file {0}': '파일이 없습니다: {0}',
-  '{0} is damaged, or was changed by hand: it is not used': '파일이 손상되었거나 직접 수정되어 사용할 수 없습니다: {0}',
+  '{0} is damaged, or was changed by hand. kafka-lab does not use it':
+    '파일이 손상되었거나 직접 수정되어 사용할 수 없습니다: {0}',
   '{0} is not a regular file, so it cannot contain a cluster': '일반 파일이 아니어서 클러스터를 읽을 수 없습니다: {0}',
   '{0} is not a cluster of kafka-lab, or it is badly damaged':
     'kafka-lab의 클러스터 파일이 아니거나 심하게 손상되었습니다: {0}',
@@ -51,7 +55,7 @@ export const fileSentences = {
   'Cluster time': '클러스터 시간',
   Size: '크기',
   'Last change': '마지막 변경',
-  'Removed snapshot {0}': '스냅샷 {0}{을/를} 삭제했습니다',
+  'Deleted snapshot {0}': '스냅샷 {0}{을/를} 삭제했습니다',
   'Use letters, digits, dots, dashes and underscores, 100 at most.':
     '영문자, 숫자, 점, 하이픈, 밑줄로 100자까지 쓸 수 있습니다.',
 
@@ -125,26 +129,27 @@ export const fileSentences = {
     '{0}{을/를} 만들었습니다. 내용을 고친 뒤 검사하세요: kafka-lab lab lint {0} --yes',
 
   // verify.
-  '{0} of {1} do not hold: the file is damaged, or kafka-lab has a bug. Report it with the output of: {2}':
+  'Failed checks: {0} of {1}. The file is damaged, or kafka-lab has a bug. Report it with the output of: {2}':
     '규칙 {1}개 중 {0}개를 위반했습니다. 파일이 손상되었거나 kafka-lab의 버그입니다. 다음 명령의 출력과 함께 제보해 주세요: {2}',
   broken: '위반',
   holds: '정상',
-  '{0} that had been acknowledged (kafka-lab ledger --problems)': '성공 응답을 받은 {0}(kafka-lab ledger --problems)',
-  'The file is sound': '파일이 손상되지 않았습니다',
-  'Every batch of records is what was written, and no log has a hole':
+  '{0} after an acknowledgement (kafka-lab ledger --problems)': '성공 응답을 받은 {0}(kafka-lab ledger --problems)',
+  'The file is not damaged': '파일이 손상되지 않았습니다',
+  'No batch of records changed after it was written, and no log has a gap':
     '모든 레코드 배치가 기록된 그대로이고, 로그에 빈 구간이 없습니다',
   'Time never goes back, and nothing happened later than the clock shows':
     '시간이 거꾸로 가지 않았고, 현재 시각보다 나중에 일어난 일이 없습니다',
-  'Replaying all records gives the same state': '이력을 처음부터 재생해도 같은 상태가 됩니다',
-  'The ISR is a part of the replicas': 'ISR은 레플리카 목록에 포함됩니다',
-  'Without ELR the ISR is never empty once the partition had a leader':
+  "A replay of the cluster's history gives the current state": '이력을 처음부터 재생해도 같은 상태가 됩니다',
+  'Every broker in the ISR is in the list of replicas': 'ISR은 레플리카 목록에 포함됩니다',
+  'If ELR is turned off, a partition that has had a leader never has an empty ISR':
     'ELR을 쓰지 않으면, 리더가 있었던 파티션의 ISR은 비지 않습니다',
   'A leader is in the ISR': '리더는 ISR에 있습니다',
   'A leader is alive as far as the cluster knows': '리더는 클러스터가 살아 있다고 보는 브로커입니다',
-  'The ELR is apart from the ISR': 'ELR과 ISR은 겹치지 않습니다',
+  'No replica is in both the ELR and the ISR': 'ELR과 ISR은 겹치지 않습니다',
   'Replicas of a partition are on different brokers': '한 파티션의 레플리카는 서로 다른 브로커에 있습니다',
-  'Leader epochs never fall, and grow with every new leader': '리더 에포크는 줄지 않고, 리더가 바뀔 때마다 커집니다',
+  'A leader epoch never decreases. It increases with every new leader':
+    '리더 에포크는 줄지 않고, 리더가 바뀔 때마다 커집니다',
   'Partition epochs grow by one with every change': '파티션 에포크는 변경될 때마다 1씩 커집니다',
-  'Controller epochs never fall, and grow with every new controller':
+  'The controller epoch never decreases. It increases with every new controller':
     '컨트롤러 에포크는 줄지 않고, 컨트롤러가 바뀔 때마다 커집니다',
 } as const;

@@ -39,7 +39,7 @@ export const helpSentences = {
   "begin or continue a lab; all commands then use the lab's cluster":
     '실습을 시작하거나 이어서 합니다. 이후 모든 명령은 실습의 클러스터를 사용합니다',
   'number or id from kafka-lab lab list, or a file': 'kafka-lab lab list에 나오는 번호나 ID, 또는 실습 파일',
-  "Kafka's version, if the lab has several": '실습이 여러 버전을 지원할 때 사용할 Kafka 버전',
+  "Kafka's version and mode, if the lab supports several": '실습이 여러 버전을 지원할 때 사용할 Kafka 버전',
   'select a scenario of the lab; the same seed gives the same scenario':
     '실습 시나리오를 고릅니다. 시드가 같으면 시나리오도 같습니다',
   'begin again, even if you are in the middle of the lab': '진행 중인 실습이어도 처음부터 다시 시작합니다',
@@ -96,13 +96,14 @@ export const helpSentences = {
 
   // init, env, completion, compact and destroy.
   'create a new cluster': '새 클러스터를 만듭니다',
-  'number of brokers; their ids start at 1 and skip 101 to 199': '브로커 수. ID는 1부터 매기며 101~199는 건너뜁니다',
+  'number of brokers; ids start at 1, and 101 to 199 are reserved for controllers':
+    '브로커 수. ID는 1부터 매기며 101~199는 건너뜁니다',
   'number of KRaft controllers; their ids start at 101': 'KRaft 컨트롤러 수. ID는 101부터 매깁니다',
   'KRaft: every broker is also a controller (process.roles=broker,controller)':
     'KRaft: 모든 브로커가 컨트롤러도 맡습니다 (process.roles=broker,controller)',
   'KRaft: you can add and remove voters (kraft.version 1, KIP-853)':
     'KRaft: 투표 노드를 추가하고 제거할 수 있습니다 (kraft.version 1, KIP-853)',
-  'get the same output from the same commands; starts a manual clock at a fixed time':
+  'make the output repeatable; the clock is then manual and starts at a fixed time':
     '같은 명령이 항상 같은 출력을 내게 합니다. 시계는 고정된 시각에서 수동으로 시작합니다',
   'live follows the wall clock; manual moves only when a command moves it':
     'live는 실제 시계를 따르고, manual은 명령으로만 진행합니다',
@@ -142,7 +143,7 @@ export const helpSentences = {
     'init 또는 import 직후의 상태로 되돌립니다. 이후의 변경은 모두 사라집니다',
   'save the cluster under a name, and return to it later': '클러스터를 이름 붙여 저장하고 나중에 복원합니다',
   'save the cluster as it is now': '현재 클러스터를 저장합니다',
-  'letters, digits, dots and dashes': '영문자, 숫자, 점, 하이픈으로 된 이름',
+  'letters, digits, dots, dashes and underscores': '영문자, 숫자, 점, 하이픈, 밑줄로 된 이름',
   'replace a snapshot with this name': '이름이 같은 스냅샷을 덮어씁니다',
   'return to a snapshot; all later changes are lost': '스냅샷을 복원합니다. 이후의 변경은 모두 사라집니다',
   'a name from kafka-lab snapshot list': 'kafka-lab snapshot list에 나오는 이름',
@@ -150,7 +151,8 @@ export const helpSentences = {
   'delete a snapshot': '스냅샷을 삭제합니다',
   'write the whole cluster, or the active lab, into a file': '클러스터 전체 또는 진행 중인 실습을 파일로 내보냅니다',
   'the new file': '새로 만들 파일',
-  'replace the file if it contains a cluster': '파일에 이미 클러스터가 들어 있으면 덮어씁니다',
+  'replace an earlier export; other files are never replaced':
+    '이전에 내보낸 파일을 덮어씁니다. 다른 파일은 덮어쓰지 않습니다',
   'load an exported cluster into this folder, or continue an exported lab':
     '내보낸 클러스터를 이 폴더에 불러오거나, 내보낸 실습을 이어서 합니다',
   'a file that kafka-lab export wrote': 'kafka-lab export로 만든 파일',

@@ -34,7 +34,7 @@ export const labSentences = {
     '조건은 모두 맞지만, 지금 클러스터 상태로는 {0}단계를 진행할 수 없습니다.',
   'Step {0} is skipped.': '{0}단계를 건너뛰었습니다.',
   'Later steps need these files. Write them yourself:': '다음 단계에 필요한 파일입니다. 아래 명령으로 직접 만드세요:',
-  'These commands were run for you:': '대신 실행한 명령:',
+  'kafka-lab ran this for you:': '대신 실행한 명령:',
   'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset':
     '지금은 다른 힌트가 없습니다. 해답 보기: kafka-lab lab solution    단계 다시 시작: kafka-lab lab reset',
   'Still stuck? kafka-lab lab hint': '아직 막혀 있으면: kafka-lab lab hint',
@@ -49,12 +49,12 @@ export const labSentences = {
   'To go on, run:': '계속하려면 다음 명령을 실행하세요:',
   'Then finish the step:': '이어서 남은 명령을 실행하세요:',
   'Or start the step again: {0}': '이 단계를 처음부터 다시 하려면: {0}',
-  'These commands finish the step from here:': '지금 상태에서 다음 명령을 실행하면 이 단계가 끝납니다:',
+  'To finish the step from here, run:': '지금 상태에서 다음 명령을 실행하면 이 단계가 끝납니다:',
   'You have reached the goal of this step. Go on: kafka-lab lab next':
     '이 단계의 목표를 이미 달성했습니다. 다음으로: kafka-lab lab next',
   'The labs follow the order of kafka-lab lab list, not their numbers.':
     '실습은 번호가 아니라 kafka-lab lab list의 순서대로 이어집니다.',
-  'Take the labs from top to bottom. Their numbers are only names.':
+  'Take the labs from top to bottom. Their numbers do not show the order.':
     '위에서부터 차례로 하세요. 번호는 이름일 뿐 순서가 아닙니다.',
   'You have finished this lab. It begins again.': '이미 마친 실습입니다. 처음부터 다시 시작합니다.',
   'You said "{0}".': '내 답: "{0}".',
@@ -79,7 +79,7 @@ export const labSentences = {
   'Begin with: kafka-lab lab start {0}': '시작하기: kafka-lab lab start {0}',
   'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}':
     '내 클러스터로 돌아왔습니다. 실습 이어서 하기: kafka-lab lab start {0}',
-  'The lab is paused. Continue it: kafka-lab lab start {0}':
+  'You left the lab. To continue it: kafka-lab lab start {0}':
     '실습을 잠시 중단했습니다. 이어서 하기: kafka-lab lab start {0}',
 
   // Errors.
@@ -87,14 +87,14 @@ export const labSentences = {
     '이 폴더에서 진행 중인 실습이 없습니다. 목록 보기: kafka-lab lab list, 시작하기: kafka-lab lab start 1',
   'No lab is active here': '이 폴더에서 진행 중인 실습이 없습니다',
   'There is no lab {0}. See the labs: kafka-lab lab list': '실습 {0}{이/가} 없습니다. 목록 보기: kafka-lab lab list',
-  'This lab is for {0}, not for {1}': '이 실습은 {0}에서 합니다. {1}에서는 할 수 없습니다',
+  'This lab does not support {1}. Its profiles: {0}': '이 실습은 {0}에서 합니다. {1}에서는 할 수 없습니다',
   'This lab has only one scenario. Start it without --seed':
     '이 실습은 시나리오가 하나뿐입니다. --seed 없이 시작하세요',
   'You started this lab with other options. Add --again to restart it, or leave out {0} to continue':
     '이 실습은 다른 옵션으로 이미 진행 중입니다. 새로 시작하려면 --again을 함께 쓰고, 이어서 하려면 {0} 없이 실행하세요',
   'There is a question to answer first: kafka-lab lab answer': '먼저 답할 질문이 있습니다: kafka-lab lab answer',
   'There is no step {0}': '{0}단계는 없습니다',
-  'Step {0} was not reached yet. Go on with: kafka-lab lab next':
+  'You have not reached step {0} yet. Go on with: kafka-lab lab next':
     '{0}단계는 아직 시작하지 않았습니다. 계속하기: kafka-lab lab next',
   'This is the first step': '첫 단계입니다',
   'There is no question to answer now': '지금은 답할 질문이 없습니다',

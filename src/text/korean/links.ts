@@ -1,6 +1,6 @@
 /** Events about cut and slow links. */
 export const linkSentences = {
-  'Two leaders: broker {0} still leads {1}, because it has not heard of the election':
+  'Two leaders: broker {0} still leads {1}, because it does not know about the election':
     '리더가 둘: 브로커 {0}{은/는} 새 리더 선출을 모르고 {1}의 리더로 계속 동작합니다',
   'two leaders of {0}': '{0} 리더 둘',
   'lost the link to {0}': '{0}{과/와} 연결이 끊김',
@@ -15,7 +15,7 @@ export const linkSentences = {
   '{0} got a new session': '{0}{이/가} 세션을 새로 맺음',
   '{0}, still leads': '{0}, 아직 리더로 동작',
   '{0}, link cut': '{0}, 연결 끊김',
-  '{0} runs, but a cut link blocks its heartbeats': '{0}{은/는} 실행 중이지만 연결이 끊겨 하트비트를 보내지 못함',
+  '{0} is running, but a cut link blocks its heartbeats': '{0}{은/는} 실행 중이지만 연결이 끊겨 하트비트를 보내지 못함',
   'the controllers': '컨트롤러',
   'the clients': '클라이언트',
   'all nodes and clients': '모든 노드 및 클라이언트',

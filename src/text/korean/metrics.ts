@@ -2,13 +2,13 @@
 export const metricSentences = {
   'Node {0} does not answer. State of its process: {1}': '노드 {0}{이/가} 응답하지 않습니다. 프로세스: {1}',
   'Not healthy': '문제 있음',
-  'Value by node': '노드별 값',
+  'Node: value': '노드: 값',
   'What it counts': '의미',
   'All metrics are healthy': '모든 메트릭이 정상입니다',
   'The JMX name of each metric: kafka-lab metrics --format json': '메트릭의 JMX 이름: kafka-lab metrics --format json',
 
   // What each metric counts, the most urgent first.
-  'partitions without a leader: nobody can read or write them': '리더가 없어 읽거나 쓸 수 없는 파티션',
+  'partitions without a leader: clients cannot read or write them': '리더가 없어 읽거나 쓸 수 없는 파티션',
   'partitions whose ISR is below min.insync.replicas: writes with acks=all fail':
     'ISR이 min.insync.replicas보다 작아 acks=all 쓰기가 실패하는 파티션',
   'partitions with a replica outside the ISR': 'ISR에서 빠진 레플리카가 있는 파티션',
@@ -18,8 +18,8 @@ export const metricSentences = {
     'ISR 밖의 레플리카를 리더로 선출한 횟수(레코드가 유실될 수 있음)',
   'registered brokers that the controller has fenced': '컨트롤러가 차단한(fenced) 브로커',
   'registered brokers that are not fenced': '차단되지 않은 브로커',
-  'partitions that their preferred replica does not lead': '현재 리더가 선호 리더가 아닌 파티션',
-  'records that a follower lacks in the partition where it lacks most':
+  'partitions whose leader is not the preferred leader': '현재 리더가 선호 리더가 아닌 파티션',
+  'the largest lag among the follower replicas of the broker, in records':
     '가장 뒤처진 파티션에서 팔로워에 없는 레코드 수',
   '1 at the active controller, 0 at the others': '활성 컨트롤러는 1, 나머지는 0',
   'partitions whose ISR is exactly min.insync.replicas': 'ISR이 정확히 min.insync.replicas개인 파티션',

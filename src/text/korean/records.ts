@@ -16,7 +16,7 @@ export const recordSentences = {
   aborted: '중단됨',
   'the frozen leader never read it': '일시 정지된 리더가 읽지 못함',
   '{0} at {1} ({2})': '{1} {0}({2})',
-  '{0}: {1} written, {2} acknowledged, none lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 없음',
+  '{0}: {1} written, {2} acknowledged, none of these lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 없음',
   '{0}: {1} written, {2} acknowledged, {3} lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 {3}개',
   '{0}; {1} refused': '{0}, 거부 {1}개',
   'There are no topics yet.': '아직 토픽이 없습니다.',
@@ -32,7 +32,8 @@ export const recordSentences = {
   'Acknowledged at once: every replica in the ISR ({0}) has it':
     'ISR의 모든 레플리카({0})에 복제되어 바로 성공 응답을 받았습니다',
   'Acknowledged after {0} s of cluster time': '클러스터 시간으로 {0}초 뒤에 성공 응답을 받았습니다',
-  '{0}. The producer waited {1} s for a leader': '{0}. 프로듀서가 리더를 {1}초 동안 기다렸습니다',
+  '{0}. The producer waited {1} s before the attempt that succeeded':
+    '{0}. 프로듀서는 성공한 시도 전까지 {1}초를 기다렸습니다',
   '{0}. The leader waited until {1}': '{0}. 리더는 {1} 기다렸습니다',
   'broker {0} fetched it': '브로커 {0}{이/가} 복제할 때까지',
   'broker {0} left the ISR': '브로커 {0}{이/가} ISR에서 빠질 때까지',
@@ -43,7 +44,7 @@ export const recordSentences = {
   '{0}: leader {1}, leader epoch {2}, ISR {3}': '{0}: 리더 {1}, 리더 에포크 {2}, ISR {3}',
   'No records yet.': '아직 레코드가 없습니다.',
   'LEO {0}, HW {1}': 'LEO {0}, HW {1}',
-  'LEO {0}, HW {1}, leader knows {2}': 'LEO {0}, HW {1}, 리더가 아는 LEO {2}',
+  'LEO {0}, HW {1}, leader knows LEO {2}': 'LEO {0}, HW {1}, 리더가 아는 LEO {2}',
   leader: '리더',
   'leader, silent': '리더, 응답 없음',
   'in sync': '동기화됨',
@@ -51,20 +52,20 @@ export const recordSentences = {
   'out of sync': '동기화 안 됨',
   '{0}, down': '{0}, 꺼짐',
   '{0}, slow': '{0}, 느림',
-  'Each character is a record and shows its leader epoch.': '글자 하나가 레코드 하나이며 리더 에포크를 나타냅니다.',
-  '| is the high watermark that the replica knows, . is a deleted record.':
+  'Each character is one record and shows its leader epoch.': '글자 하나가 레코드 하나이며 리더 에포크를 나타냅니다.',
+  '"|" marks the high watermark of the replica. "." marks a deleted record.':
     '|는 그 레플리카가 아는 하이 워터마크, .은 삭제된 레코드입니다.',
   'Only the last {0} records are shown.': '마지막 레코드 {0}개만 보여 줍니다.',
   'Broker {0} fetched {1} from offset {2}: {3}': '브로커 {0}{이/가} {1}{을/를} 오프셋 {2}부터 가져감: {3}',
   'nothing new': '새 레코드 없음',
-  '{0}. First it cut off {1}': '{0}. 먼저 {1}{을/를} 잘라 냄',
+  '{0}. Before that, it truncated {1}': '{0}. 먼저 {1}{을/를} 잘라 냄',
   '{0}. It learned the high watermark {1}': '{0}. 하이 워터마크 {1}{을/를} 전달받음',
 
   // The clock.
   '{0} (manual: it stands still between commands)': '{0}(수동: 명령 사이에는 멈춰 있음)',
   '{0} (live: it follows the wall clock)': '{0}(실시간: 실제 시계를 따름)',
-  'Followers fetch at once now. To fetch step by step, run first: kafka-lab replication stepwise':
-    '지금은 팔로워가 바로 복제합니다. 한 단계씩 복제하려면 먼저 실행하세요: kafka-lab replication stepwise',
+  'There is no step to take, because followers fetch immediately. To change that: kafka-lab replication stepwise':
+    '팔로워가 즉시 복제하고 있어 진행할 단계가 없습니다. 한 단계씩 복제하려면: kafka-lab replication stepwise',
   'Nothing to fetch: every follower has all records and knows the high watermark':
     '가져갈 것이 없습니다. 모든 팔로워의 레코드와 하이 워터마크가 최신입니다',
 } as const;

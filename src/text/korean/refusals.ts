@@ -2,11 +2,12 @@
 export const refusalSentences = {
   // Nodes, topics and partitions.
   'node {0}': '노드 {0}',
-  'There is no {0}: there are {1}': '{0}{이/가} 없습니다. 사용할 수 있는 번호: {1}',
+  'There is no {0}. Valid ids: {1}': '{0}{이/가} 없습니다. 사용할 수 있는 번호: {1}',
   'There is no {0}: with ZooKeeper, a broker is the controller':
     '{0}{이/가} 없습니다. ZooKeeper 모드에서는 브로커가 컨트롤러를 맡습니다',
   'There is no broker {0}. See: kafka-lab broker list': '브로커 {0}{이/가} 없습니다. 목록 보기: kafka-lab broker list',
-  '{0} is running already': '{0}{은/는} 이미 실행 중입니다',
+  '{0} is already running': '{0}{은/는} 이미 실행 중입니다',
+  '{0} is already frozen': '{0}{은/는} 이미 일시 정지 상태입니다',
   '{0} is not running': '{0}{은/는} 실행 중이 아닙니다',
   '{0} is not frozen': '{0}{은/는} 일시 정지 상태가 아닙니다',
   '{0} is frozen, not stopped: kafka-lab fault resume {1}':
@@ -24,19 +25,19 @@ export const refusalSentences = {
     '{0}. 마지막으로 사용한 클러스터는 {1}에 있습니다. 이동하기: cd {2}',
   '{0}. Others are in: {1}': '{0}. 다른 클러스터: {1}',
   'There is nothing to take back': '되돌릴 명령이 없습니다',
-  'There is nothing to bring back': '다시 실행할 명령이 없습니다',
+  'There is nothing to repeat': '다시 실행할 명령이 없습니다',
   'watch needs a terminal. To print the state once: kafka-lab status':
     'watch는 터미널에서만 실행할 수 있습니다. 상태를 한 번만 출력하기: kafka-lab status',
 
   // The command line.
-  'error: {0} (--help shows how)': '오류: {0} (사용법: --help)',
+  'error: {0} (see --help)': '오류: {0} (사용법: --help)',
   "unknown command '{0}'": "알 수 없는 명령 '{0}'",
   "unknown option '{0}'": "알 수 없는 옵션 '{0}'",
   "missing required argument '{0}'": "'{0}' 인자가 필요합니다",
   '{0} (Did you mean {1}?)': '{0} (혹시 {1}인가요?)',
   '{0}, or {1}': '{0} 또는 {1}',
   '{0}. Choose one of: {1}': '{0}. 사용할 수 있는 명령: {1}',
-  "'{0}' is not a valid {1}. {2}": "'{0}'{은/는} {1} 인자로 쓸 수 없습니다. {2}",
+  "'{0}' is not a valid value of the argument <{1}>. {2}": "'{0}'{은/는} {1} 인자로 쓸 수 없습니다. {2}",
   "'{0}' is not a valid value of {1}. {2}": "'{0}'{은/는} {1} 값으로 쓸 수 없습니다. {2}",
   '{0} what? Write {0}s, {0}m or {0}h.': '단위가 없습니다. {0}s, {0}m, {0}h처럼 입력하세요.',
   'Write a duration such as 500ms, 22s, 5m or 2h.': '500ms, 22s, 5m, 2h처럼 입력하세요.',
@@ -45,8 +46,8 @@ export const refusalSentences = {
   'Write a name such as UTC or Asia/Seoul.': 'UTC, Asia/Seoul처럼 시간대 이름을 입력하세요.',
   'Write a whole number.': '정수를 입력하세요.',
   'Write KEY=VALUE.': 'KEY=VALUE 형식으로 입력하세요.',
-  'The clock moves by a hundred years at most: {0}h.': '시계는 한 번에 100년({0}h)까지만 진행할 수 있습니다.',
-  'Write a whole number from {0}.': '{0} 이상의 정수를 입력하세요.',
+  'The clock can move by 100 years at most ({0}h).': '시계는 한 번에 100년({0}h)까지만 진행할 수 있습니다.',
+  'Write a whole number, {0} or greater.': '{0} 이상의 정수를 입력하세요.',
   "option '{0}' needs a value": "'{0}' 옵션에는 값이 필요합니다",
   "option '{0}' cannot be used with option '{1}'": "'{0}' 옵션과 '{1}' 옵션은 함께 쓸 수 없습니다",
   "too many arguments for '{0}': it takes {1}, but got {2}":

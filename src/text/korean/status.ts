@@ -27,24 +27,24 @@ export const statusSentences = {
   // Problems of partitions.
   '{0} offline': '오프라인 {0}개',
   '{0} under min ISR': 'min ISR 미달 {0}개',
-  'acknowledged records lost: {0} (kafka-lab ledger)': '성공 응답을 받고 유실된 레코드: {0}개(kafka-lab ledger)',
+  '{0} lost after an acknowledgement (kafka-lab ledger)': '성공 응답을 받은 {0} 유실(kafka-lab ledger)',
   '{0} under-replicated': '복제 부족 {0}개',
-  '{0} not led by the preferred replica': '선호 리더가 아닌 파티션 {0}개',
+  '{0} not led by the preferred leader': '선호 리더가 아닌 파티션 {0}개',
   'offline: {0} is gone': '오프라인: 브로커 {0} 없음',
   'leader {0} does not answer': '리더 {0}{이/가} 응답하지 않음',
   'under min ISR: {0} < {1}': 'min ISR 미달: {0} < {1}',
-  'acknowledged records lost: {0}': '성공 응답을 받고 유실된 레코드: {0}개',
+  '{0} lost after an acknowledgement': '성공 응답을 받은 {0} 유실',
   '{0} of {1} in sync': '{1}개 중 {0}개 동기화',
   'led by {0}, not {1}': '리더가 {1}{이/가} 아니라 {0}',
 
   // What clients experience before the cluster notices.
   'Broker {0} does not answer. Clients of {1} wait for a new leader. {2}':
     '브로커 {0}{이/가} 응답하지 않습니다. {1}의 클라이언트가 새 리더를 기다립니다. {2}',
-  'Broker {0} does not answer, but is in the ISR of {1}. Writes with acks=all wait there. {2}':
+  'Broker {0} does not answer, but is in the ISR of {1}. So writes with acks=all wait. {2}':
     '브로커 {0}{이/가} 응답하지 않지만 아직 {1}의 ISR에 있습니다. 해당 파티션의 acks=all 쓰기는 대기합니다. {2}',
   'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.':
     '브로커 {0}{이/가} 복제하지 않지만 아직 {1}의 ISR에 있습니다. acks=all 쓰기는 ISR에서 빠질 때까지 대기합니다.',
-  'The cluster notices at {0}, in {1}.': '클러스터는 {1} 뒤({0})에 장애를 감지합니다.',
+  'The cluster will notice it at {0} (in {1}).': '클러스터는 {1} 뒤({0})에 장애를 감지합니다.',
   'No controller is active that could replace it.': '대신할 브로커를 정할 활성 컨트롤러가 없습니다.',
   'Group {0} has no coordinator: {1} has no leader that answers (kafka-lab explain {0})':
     '그룹 {0}에 코디네이터가 없습니다. {1}에 응답하는 리더가 없습니다(kafka-lab explain {0})',
@@ -57,7 +57,7 @@ export const statusSentences = {
   'The cluster sees it': '클러스터가 보는 상태',
   Leads: '리더',
   Replicas: '레플리카',
-  'alive, session ends in {0}': '아직 살아 있음: 세션 만료까지 {0}',
+  'alive, session expires in {0}': '아직 살아 있음: 세션 만료까지 {0}',
   'alive, {0} left': '{0} 동안 살아 있음',
   'silent, session held': '응답 없음, 세션 유지됨',
   joining: '참여하는 중',
@@ -80,14 +80,14 @@ export const statusSentences = {
   Active: '활성',
   yes: '예',
   'yes, epoch {0}': '예, 에포크 {0}',
-  'None: with ZooKeeper a broker is the controller, now {0}.':
+  'This cluster has no KRaft controllers. With ZooKeeper, a broker is the controller. Current controller: {0}.':
     '없음: ZooKeeper 모드에서는 브로커가 컨트롤러입니다. 지금은 {0}.',
 
   // Lists.
   'No topics yet. Create one with:': '아직 토픽이 없습니다. 이렇게 만드세요:',
   'No topics yet.': '아직 토픽이 없습니다.',
-  '... and {0} more (--all lists them)': '... 그 밖에 {0}(--all로 모두 표시)',
-  '{0} more (--all lists them)': '그 밖에 {0}(--all로 모두 표시)',
+  'Not listed: {0} (use --all)': '{0} 생략(모두 보려면 --all)',
+  'Not listed: {0} (use --all without --problems)': '{0} 생략(모두 보려면 --problems 없이 --all)',
   '... {0} more': '... 그 밖에 {0}개',
   'What happened last': '최근 이벤트',
   '{0} similar events, such as {1}': '비슷한 이벤트 {0}건, 예: {1}',

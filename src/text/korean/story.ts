@@ -34,7 +34,7 @@ export const storySentences = {
   '(default)': '(기본값)',
 
   // Nodes and their sessions.
-  'made with {0}': '{0}{으로/로} 생성됨',
+  'created with {0}': '{0}{으로/로} 생성됨',
   '{0} and {1}': '{0}{과/와} {1}',
   added: '추가됨',
   'added in rack {0}': '랙 {0}에 추가됨',
@@ -48,11 +48,12 @@ export const storySentences = {
   'no longer registered': '등록 해제됨',
   'no longer registered: its znode was deleted by hand': '등록 해제됨: znode가 수동으로 삭제됨',
   'no longer registered: its session expired': '등록 해제됨: 세션 만료',
-  'shuts down cleanly: its leaders move to other brokers': '정상 종료 중: 리더 역할을 다른 브로커로 넘김',
+  'shuts down cleanly: other brokers take over the partitions that it leads':
+    '정상 종료 중: 리더 역할을 다른 브로커로 넘김',
   "fenced: it can't lead": '차단됨(fenced): 리더가 될 수 없음',
-  'unfenced: it can lead where it is in sync': '차단 해제됨: ISR에 있는 파티션의 리더가 될 수 있음',
+  'unfenced: it can lead partitions again': '차단 해제됨: ISR에 있는 파티션의 리더가 될 수 있음',
   'its voters are {0}': '투표 노드: {0}',
-  'has its replica of {0} in {1} now': '이제 {0} 레플리카가 {1}에 있음',
+  'its replica of {0} is now in {1}': '이제 {0} 레플리카가 {1}에 있음',
   'begins to move its replica of {0} to {1}': '{0} 레플리카를 {1}{으로/로} 옮기기 시작함',
   'cancels a move: its replica of {0} stays in {1}': '이동 취소: {0} 레플리카는 {1}에 남음',
   'every log in {0} is gone': '{0}에 있던 로그가 모두 사라짐',
@@ -66,13 +67,12 @@ export const storySentences = {
   'none (epoch {0} ended)': '없음(에포크 {0} 종료)',
   "lost its majority (epoch {0}): metadata can't change": '과반수를 잃음(에포크 {0}): 메타데이터를 바꿀 수 없음',
   'is the active controller (epoch {0})': '활성 컨트롤러가 됨(에포크 {0})',
-  'wakes up and still believes that it is the controller of epoch {0}: {1}':
-    '재개된 뒤에도 에포크 {0}의 컨트롤러로 동작함: {1}',
-  'brokers refuse its {0} requests ({1}, they know epoch {2}). It resigns':
+  'still acts as the controller of epoch {0}: {1}': '여전히 에포크 {0}의 컨트롤러로 동작함: {1}',
+  'the brokers know epoch {2} and refuse its {0} requests ({1}). It stops acting as the controller':
     '브로커들이 {0} 요청을 거부함({1}, 현재 에포크는 {2}). 컨트롤러에서 물러남',
-  'as controller of epoch {0} sends {1}': '컨트롤러(에포크 {0})가 보냄: {1}',
+  'as the controller (epoch {0}), sends {1}': '컨트롤러(에포크 {0})가 보냄: {1}',
   'LeaderAndIsr for {0} to {1}': '{1}에 {0}의 LeaderAndIsr',
-  'LeaderAndIsr for all it hosts to {0}': '{0}에 LeaderAndIsr(담당 파티션 전체)',
+  'LeaderAndIsr to {0} for all replicas there': '{0}에 LeaderAndIsr(담당 파티션 전체)',
   'StopReplica for {0} to {1}': '{1}에 {0}의 StopReplica',
   'StopReplica with deletion for {0} to {1}': '{1}에 {0}의 StopReplica(삭제 포함)',
   'UpdateMetadata to {0}': '{0}에 UpdateMetadata',
@@ -109,11 +109,11 @@ export const storySentences = {
   'write of {0} refused, {1}': '{0} 쓰기 거부됨, {1}',
   'write of {0} refused, {1}: {2} in sync, min.insync.replicas is {3}':
     '{0} 쓰기 거부됨, {1}: ISR {2}개, min.insync.replicas는 {3}',
-  'broker {0} truncates its log to match the leader: {1} from offset {2} on deleted':
+  'broker {0} truncates its log to match the leader: it deletes {1}, starting at offset {2}':
     '브로커 {0}{이/가} 리더와 맞추려고 로그를 잘라 냄: 오프셋 {2}부터 {1} 삭제',
   'records below offset {0} deleted': '오프셋 {0} 앞의 레코드 삭제됨',
   'records below offset {0} deleted ({1})': '오프셋 {0} 앞의 레코드 삭제됨({1})',
-  'compacted up to offset {0}: {1} removed, because their keys have newer records or they were tombstones':
+  'compacted up to offset {0}: {1} removed (old values of a key, or tombstones)':
     '오프셋 {0}까지 컴팩션됨: 같은 키의 새 레코드가 있거나 툼스톤인 {1} 삭제',
 
   // Features, users, quotas and access control lists.
@@ -128,43 +128,42 @@ export const storySentences = {
   // Faults.
   'stops fetching from the leaders (slow follower)': '리더에서 복제하지 않음(느린 팔로워)',
   'fetches from the leaders again': '복제를 재개함',
-  'now fetch one at a time': '이제 한 단계씩 복제함',
-  'fetch at once again': '다시 즉시 복제함',
-  'the answer to its next write will be lost': '다음 쓰기의 응답이 유실될 예정',
-  'the answer to a write is lost: the producer does not get it': '쓰기 응답이 유실됨: 프로듀서가 받지 못함',
-  'no more answers will be lost': '이제 응답이 유실되지 않음',
+  'now fetch step by step': '이제 한 단계씩 복제함',
+  'fetch immediately again': '다시 즉시 복제함',
+  'the response to its next write will be lost': '다음 쓰기의 응답이 유실될 예정',
+  'the response to a write is lost: the producer does not get it': '쓰기 응답이 유실됨: 프로듀서가 받지 못함',
+  'no more responses will be lost': '이제 응답이 유실되지 않음',
 
   // Causes: a command or an expired timeout.
   'by {0}': '명령: {0}',
   'because {0}': '원인: {0}',
-  'because {0} passed': '원인: {0} 주기로 실행되는 점검',
-  'session of {0} expired ({1})': '{0}의 세션 만료({1})',
+  'because the periodic check ran ({0})': '원인: {0} 주기로 실행되는 점검',
+  'the session of {0} expired ({1})': '{0}의 세션 만료({1})',
   '{0} did not fetch for {1}': '{0}{이/가} {1} 동안 fetch 요청을 보내지 않음',
   '{0} was behind the leader for longer than {1}': '{0}{이/가} {1} 넘게 리더를 따라잡지 못함',
   '{0} started': '{0}{이/가} 시작됨',
-  '{0} caught up with its leaders': '{0}{이/가} 리더를 따라잡음',
-  '{0} caught up with its leaders under a throttle': '{0}{이/가} 스로틀이 걸린 채 리더를 따라잡음',
+  '{0} caught up': '{0}{이/가} 리더를 따라잡음',
+  '{0} caught up under a throttle': '{0}{이/가} 스로틀이 걸린 채 리더를 따라잡음',
   '{0} copied replicas into other directories': '{0}{이/가} 레플리카를 다른 디렉터리로 복사함',
   '{0} fetched {1} from offset {2}': '{0}{이/가} {1}{을/를} 오프셋 {2}부터 가져감',
-  'the leader was silent for {0}': '리더가 {0} 동안 응답하지 않음',
+  'the leader did not answer for {0}': '리더가 {0} 동안 응답하지 않음',
   '{0} looked for old segments ({1})': '{0}{이/가} 오래된 세그먼트를 찾음({1})',
   '{0} looked for logs that are too large ({1})': '{0}{이/가} 너무 큰 로그를 찾음({1})',
   'the cleaner of {0} looked for dirty logs ({1})': '{0}의 로그 클리너가 정리할 로그를 찾음({1})',
   '{0} looked for offsets older than offsets.retention.minutes ({1})':
     '{0}{이/가} offsets.retention.minutes보다 오래된 오프셋을 찾음({1})',
-  'session of a zookeeper-shell expired': 'zookeeper-shell의 세션 만료',
-  'transaction of {0} is open for longer than {1}': '{0}의 트랜잭션이 {1}보다 오래 열려 있음',
-  'markers of {0} can be written': '{0}의 마커를 쓸 수 있게 됨',
-  'the end of the transaction of {0} can be stored': '{0}의 트랜잭션 종료를 기록할 수 있게 됨',
-  'the replicas of the coordinator have the state of {0}': '코디네이터의 레플리카가 {0}의 상태를 복제함',
-  'the replicas of the coordinator did not get the state of {0} in time':
-    '코디네이터의 레플리카가 {0}의 상태를 제때 복제하지 못함',
+  'the session of a zookeeper-shell expired': 'zookeeper-shell의 세션 만료',
+  'the transaction of {0} was open for longer than {1}': '{0}의 트랜잭션이 {1}보다 오래 열려 있음',
+  'the coordinator could write the transaction markers of {0}': '{0}의 마커를 쓸 수 있게 됨',
+  'the coordinator could store the end of the transaction of {0}': '{0}의 트랜잭션 종료를 기록할 수 있게 됨',
+  'the transaction state of {0} was replicated': '코디네이터의 레플리카가 {0}의 상태를 복제함',
+  'the transaction state of {0} was not replicated in time': '코디네이터의 레플리카가 {0}의 상태를 제때 복제하지 못함',
   'the new coordinator of {0} read its log': '{0}의 새 코디네이터가 로그를 읽음',
   'a transactional id was not used for {0} ({1})': '트랜잭션 ID를 {0}({1}) 동안 사용하지 않음',
   'members of group {0} did not join in time': '그룹 {0}의 멤버가 제때 참여하지 않음',
   'a member of group {0} sent no heartbeat for its session.timeout.ms ({1})':
     '그룹 {0}의 멤버가 session.timeout.ms({1}) 동안 하트비트를 보내지 않음',
-  'the leader of group {0} did not assign in time': '그룹 {0}의 리더가 제때 할당하지 않음',
+  'the leader of group {0} did not send its assignment in time': '그룹 {0}의 리더가 제때 할당하지 않음',
   'the assignments of group {0} were not replicated in time': '그룹 {0}의 파티션 할당이 제때 복제되지 않음',
   'the new coordinator loaded group {0}': '새 코디네이터가 그룹 {0}{을/를} 로드함',
   'a member of group {0} did not release its partitions in time': '그룹 {0}의 멤버가 제때 파티션을 반납하지 않음',

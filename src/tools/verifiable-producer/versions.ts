@@ -30,7 +30,7 @@ function parser({ hasBrokerList = false, hasNewOptionNames = false }): ArgparseP
         type: 'Integer',
         choices: [0, 1, -1],
         defaultValue: -1,
-        help: 'how many replicas must have a record',
+        help: 'how many replicas must have a record before the leader acknowledges it',
       },
       { flags: ['--producer.config'], metavar: file, help: 'properties file for the producer' },
       {
