@@ -10,8 +10,9 @@ export interface ClusterHost {
   /** Runs a change in one transaction, which is rolled back after an exception. */
   change<T>(cause: CommandCause, action: (turn: Turn) => T): T;
   /**
-   * Whether the command keeps running while other processes work. If so, each request waits briefly in real time and is
-   * polled again later. Otherwise the cluster's clock jumps forward.
+   * Whether the command keeps running while other processes use the cluster. This decides how the command waits for a
+   * delayed response. If true, it waits briefly in real time and polls again later. If false, the cluster's clock jumps
+   * forward.
    */
   readonly isLongRunning: boolean;
   /** Moves the cluster's clock forward by `ms`. All due events (timers) in that period run. */

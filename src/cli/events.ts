@@ -32,6 +32,7 @@ export function addEventsCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab events --last 10', 'kafka-lab events --topic orders --oneline'))
     .action(async (options: EventsOptions) => {
+      // The canvas has the terminal's colours, language and width.
       const canvas = await terminalCanvas(context);
       context.open().read((view) => {
         const events = selectedEvents(view, options, options.format === 'json' ? english : canvas.translate);
@@ -43,7 +44,7 @@ export function addEventsCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** Without --all, similar events with the same cause form one group (one entry). */
+/** The entries that the options select. Without --all, similar events with the same cause are one entry. */
 function* selectedEvents(
   view: StoredCluster,
   { all, last, topic, problems }: EventsOptions,

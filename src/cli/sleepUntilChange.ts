@@ -23,9 +23,10 @@ export async function sleepUntilChange(
   maxSleepMs = watchedPollMs,
 ): Promise<boolean> {
   if (path === undefined) wakeUp.stop();
+  // `listenTo` returns false if the folder cannot be watched.
   const isWatched = path !== undefined && wakeUp.listenTo(dirname(path));
-  const woken = wakeUp.next();
-  if ((await context.pause(minSleepMs)) !== 'slept') return false;
+  const nextWakeUp = wakeUp.next();
+  if ((await context.pause(minSleepMs)) === 'interrupted') return false;
   const leftMs = Math.max(0, Math.min(isWatched ? watchedPollMs : pollMs, maxSleepMs) - minSleepMs);
-  return (await Promise.race([woken, context.pause(leftMs)])) !== 'interrupted';
+  return (await Promise.race([nextWakeUp, context.pause(leftMs)])) !== 'interrupted';
 }

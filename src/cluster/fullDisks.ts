@@ -31,14 +31,15 @@ export function hasLogs(view: ClusterView, broker: ClusterNode, dir: string): bo
   if (dir === metadataDirOf(broker)) return true;
   if (view.futureReplicas().some((copy) => copy.brokerId === broker.id && copy.dir === dir)) return true;
   if (logDirsOf(broker).length > 1) return (view.replicasByDir(broker.id).get(dir) ?? 0) > 0;
-  for (const page of view.partitionsOnBroker(broker.id)) if (page.length > 0) return true;
+  // The broker has only one log directory, so all its replicas are there.
+  for (const partitions of view.partitionsOnBroker(broker.id)) if (partitions.length > 0) return true;
   return false;
 }
 
 /**
- * Returns an error message if a full disk prevents the start of a broker. After an unclean shutdown the broker must
- * rebuild the indexes of its logs. On a full disk this fails and the process exits, even if other directories have
- * space.
+ * Returns an error message if a full disk prevents the start of a broker. After an unclean shutdown, and in a
+ * directory that has failed, the broker must rebuild the indexes of its logs. On a full disk this fails and the process
+ * exits, even if other directories have space.
  */
 export function fullDiskProblem(view: ClusterView, broker: ClusterNode): Message | undefined {
   const needsRecovery = (dir: string) => broker.process === 'killed' || view.failedDirs(broker.id).has(dir);

@@ -15,8 +15,8 @@ export interface AcceptedJoin {
   readonly memberId: string;
   readonly generation: number;
   /**
-   * The member id of the group's leader before this request; null if the group had no leader. It is set only if a
-   * static member rejoined without a rebalance.
+   * Present only if a static member rejoined without a rebalance. It is the member id that the group's leader had
+   * before this request, or null if the group had no leader.
    */
   readonly replacedLeader?: string | null;
 }

@@ -56,7 +56,8 @@ function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: 
       cause: { kind: 'due', rule: 'transaction-loaded', transactionalId },
       run: (turn) => load(turn, stored),
     };
-  // `pending` is the next state, which is in the log (at `place`) but has not taken effect yet.
+  // `pending` is the next state, which is in the log (at `place`) but has not taken effect yet. The coordinator
+  // waits for its replication until `untilMs`.
   const pending = stored.memory?.pending;
   if (pending) {
     const isWaiting = replicationStatus(view, transactionalId, pending.place) === 'waiting';
@@ -73,9 +74,10 @@ function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: 
     };
   }
   if (stored.state === 'Ongoing') {
-    const hasTimeout = stored.timeoutMs !== noTimeoutMs && acceptsAcksAll(view, coordinator);
-    // An abort that the log refuses would be due again at once, without end.
-    return hasTimeout && fitsIntoLog(view, coordinator, stored) ? timeoutEvent(view, stored, coordinator) : undefined;
+    if (stored.timeoutMs === noTimeoutMs) return undefined;
+    // If the coordinator's log would refuse the abort, there is no event. It would fail and repeat without end.
+    const canWriteAbort = acceptsAcksAll(view, coordinator) && fitsIntoLog(view, coordinator, stored);
+    return canWriteAbort ? timeoutEvent(view, stored, coordinator) : undefined;
   }
   const atMs = nextMarkerMs(view, stored, coordinator);
   return atMs === undefined
@@ -84,6 +86,7 @@ function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: 
         atMs: Math.max(atMs, view.nowMs),
         cause: {
           kind: 'due',
+          // `partitions` has only the partitions that still need an end marker.
           rule: stored.partitions.length === 0 ? 'transaction-ended' : 'transaction-markers',
           transactionalId,
         },
@@ -125,10 +128,10 @@ function nextExpiry(view: ClusterView, broker: ClusterNode): DueEvent | undefine
     .transactionsUntouchedSince(view.nowMs - Number(expirationMsText))
     .some((each) => canExpire(view, each, broker));
   // The time of the oldest last change among the transactional ids that have not expired yet.
-  const nextMs = view.transactionUpdateAfter(view.nowMs - Number(expirationMsText));
-  if (!hasExpiredIds && nextMs === undefined) return undefined;
+  const oldestUpdateMs = view.transactionUpdateAfter(view.nowMs - Number(expirationMsText));
+  if (!hasExpiredIds && oldestUpdateMs === undefined) return undefined;
   const checkIntervalMs = brokerConfigMs(view, broker, checkIntervalConfig);
-  const atMs = hasExpiredIds ? view.nowMs + 1 : nextMs! + Number(expirationMsText);
+  const atMs = hasExpiredIds ? view.nowMs + 1 : oldestUpdateMs! + Number(expirationMsText);
   return {
     atMs: Math.ceil(atMs / checkIntervalMs) * checkIntervalMs,
     cause: { kind: 'due', rule: 'transaction-id-expired', config: { name: expirationConfig, value: expirationMsText } },

@@ -27,7 +27,7 @@ function withPrompts(command: string): string {
   return `$ ${command.split('\n').join('\n> ')}`.replace(/^> $/gm, '>');
 }
 
-/** Whether a shell would wait for more lines. */
+/** Whether a command needs more lines: it ends in a backslash, or a here-document or a quote is not closed. */
 export function isIncomplete(command: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(command)) return true;
   const hereDocument = /(?<!<)<<-?\s*(['"]?)(\w+)\1/.exec(command);

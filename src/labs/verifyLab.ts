@@ -15,9 +15,11 @@ interface RunResult {
 }
 
 /**
- * Runs the commands of a lab twice on a new cluster, in each of its profiles and variants. The output must match the
- * file. Before a step, one of its checks must fail. After it, all must pass. The condition of each hint must become
- * true at some point.
+ * Runs the commands of a lab twice on a new cluster, in each of its profiles and variants. Both are listed in
+ * `lab.front`, the front matter of the lab's file. A variant is a list of commands that prepare the cluster.
+ *
+ * The output must match the output that the lab's file shows. Before a step, at least one of its checks must fail.
+ * After the step, all must pass. The condition of each hint must become true at some point.
  *
  * A third run makes typical mistakes of learners, to find dead ends. A dead end is a mistake that passes the checks of
  * its own step, but makes a later step impossible.
@@ -62,6 +64,7 @@ class LabRun {
     await this.runWithoutComparing(lab.front.variants[this.scenario.variant]!, /* line */ 1);
     for (const block of blocksIn(lab.intro, this.scenario)) await this.checkBlock(block, []);
     for (const step of lab.steps) await this.runStep(step);
+    // `lab.after` is the text after the last step.
     for (const block of blocksIn(lab.after, this.scenario)) await this.checkBlock(block, []);
     const records = sandbox.read((view) => Array.from(view.past.records(), (entry) => JSON.stringify(entry)));
     return { findings: this.findings, transcript: [...this.printed, ...records].join('\n') };
@@ -134,6 +137,7 @@ class LabRun {
     }
   }
 
+  /** @param lines details to print below the message: a diff, or the output of a failed command */
   private report(line: number, message: Message, lines: readonly string[] = []): void {
     this.findings.push({ line, message, lines });
   }

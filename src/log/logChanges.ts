@@ -28,6 +28,7 @@ export function writeLogs(
   });
 }
 
+/** A list with one truncation if `after` lacks records from the end of `before`. Otherwise the list is empty. */
 function truncationOf(before: ReplicaLog | undefined, after: ReplicaLog): Truncation[] {
   if (!before) return [];
   const commonEnd = commonEndOffset(after, before);
@@ -36,8 +37,11 @@ function truncationOf(before: ReplicaLog | undefined, after: ReplicaLog): Trunca
 }
 
 /**
- * Whether two states of a replica's log are equal. `cleaning` identifies the last run of the log cleaner, and `lineage`
- * lists the leader epochs with their start offsets.
+ * Whether two states of a replica's log are equal. The fields that are not named after Kafka's terms:
+ * - `fetchedOffset`: a follower's log end offset, as the leader knows it from the last fetch
+ * - `firstSegment`: the base offset of the oldest segment
+ * - `cleaning`: identifies the last run of the log cleaner
+ * - `lineage`: the leader epochs with their start offsets
  */
 export function sameLog(a: ReplicaLog, b: ReplicaLog): boolean {
   return (

@@ -11,18 +11,23 @@ import { partitionBeans } from './partitionBeans';
 const brokerStateRunning = 3;
 
 /** The JMX objects of a node: those of the node itself first, then those of its replicas. */
-export function* nodeBeans(cluster: Measurements, node: ClusterNode): Iterable<MetricBean> {
-  const { view } = cluster;
+export function* nodeBeans(measurements: Measurements, node: ClusterNode): Iterable<MetricBean> {
+  const { view } = measurements;
   for (const metric of metricsOf(view, node))
-    yield { ...jmxNameOf(metric), attributes: () => attributesOf(cluster, node, metric) };
+    yield { ...jmxNameOf(metric), attributes: () => attributesOf(measurements, node, metric) };
   if (isBroker(node)) {
     yield serverBean('KafkaServer', 'BrokerState', brokerStateRunning);
     yield serverBean('KafkaServer', 'ClusterId', view.clusterId);
   }
   if (isController(node)) yield serverBean('ControllerServer', 'ClusterId', view.clusterId);
   // In a KRaft cluster, brokers have Raft metrics too, because they follow the metadata log as observers.
-  if (isController(node) || view.controller.quorum.holdsMetadata)
-    yield { domain: 'kafka.server', keys: [['type', 'raft-metrics']], attributes: () => raftAttributes(cluster, node) };
+  const isKraftCluster = view.controller.quorum.holdsMetadata;
+  if (isController(node) || isKraftCluster)
+    yield {
+      domain: 'kafka.server',
+      keys: [['type', 'raft-metrics']],
+      attributes: () => raftAttributes(measurements, node),
+    };
   if (isBroker(node)) yield* partitionBeans(view, node);
 }
 
@@ -37,8 +42,8 @@ function serverBean(type: string, name: string, value: MetricValue): MetricBean 
   };
 }
 
-function attributesOf(cluster: Measurements, node: ClusterNode, metric: Metric): MetricAttributes {
-  const value = metric.read(cluster, node);
+function attributesOf(measurements: Measurements, node: ClusterNode, metric: Metric): MetricAttributes {
+  const value = metric.read(measurements, node);
   return value instanceof Meter ? meterAttributes(value) : [['Value', value]];
 }
 

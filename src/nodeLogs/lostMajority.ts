@@ -2,20 +2,24 @@ import type { LoggedCluster } from './loggedCluster';
 import { enterRaftState } from './quorum';
 import type { LoggedNode } from './state';
 
-// What KRaft voters log when they reach no majority, and when a leader resigns.
+// What KRaft voters log when they cannot reach a majority, and when a leader resigns. `cluster.write` writes a named
+// group of lines from fixtures/logs. `hasWatermark` says whether a node knows the high watermark of the metadata log.
 
-// Kafka's default timing.
+/** How often the active controller writes a NoOpRecord by default. */
 const noOpIntervalMs = 500;
+/** By default, the controller logs an event as slow if it takes at least this long. */
 const slowEventMs = 2000;
+/** How often the controller looks for brokers to fence during one broker.session.timeout.ms. */
+const fenceChecksPerSession = 8;
 /** The default of broker.heartbeat.interval.ms. */
 export const heartbeatIntervalMs = 2000;
-/** Limits the lines about one kind of failed event, in case the fetch timeout is very long. */
+/** The most failed events of one kind that are logged. The limit matters if the fetch timeout is very long. */
 const maxEvents = 60;
 
 /** A leader without a majority resigns after one and a half fetch timeouts. */
 export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void {
   const { epoch } = cluster;
-  const { knownController } = node.memory;
+  const { knownController } = node.memory; // The controller that this node considers active.
   const connectedNodes = () => cluster.filterNodes((each) => each.isRunning && !cluster.isCut(each, node));
   const timeoutMs = 1.5 * cluster.numberSetting(node, 'controller.quorum.fetch.timeout.ms');
   cluster.schedule(node, timeoutMs, () => {
@@ -33,7 +37,7 @@ export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void 
     node.memory.knownController = undefined;
   });
   // The leader still writes records, and the nodes that reach it fetch them. If the voters behind the cut link elect a
-  // new leader, it lacks these records.
+  // new leader, it lacks these records. So each node remembers from which leader it has uncommitted records.
   if (node.isRunning && cluster.voters.some((each) => each.isRunning && cluster.isCut(each, node)))
     for (const each of connectedNodes()) each.memory.uncommittedFrom = node;
 }
@@ -45,7 +49,10 @@ export function resignFromQuorum(cluster: LoggedCluster, node: LoggedNode, epoch
   enterRaftState(cluster, node, { epoch, isResigned: true, others: cluster.voters.filter((each) => each !== node) });
 }
 
-/** A voter without a majority alternates between `prospective` (a pre-vote, KIP-996) and its last state, `resting`. */
+/**
+ * The values for the log lines of a voter without a majority. It alternates between two Raft states: `prospective`
+ * during a pre-vote (KIP-996), and `resting`, the state that it had before the pre-vote.
+ */
 export function preVoteValues(cluster: LoggedCluster, node: LoggedNode): object {
   const resting = node.memory.lastRaftState ?? { epoch: cluster.epoch, hasWatermark: false };
   const votes = cluster.voters.map((each) => ({ id: each.id, isGranted: each === node }));
@@ -57,13 +64,16 @@ export function preVoteValues(cluster: LoggedCluster, node: LoggedNode): object 
   };
 }
 
-/** When the leader resigns, all events fail that have waited for a commit since it lost its majority. */
+/** Without a majority, the controller's events wait for their commit. When the leader resigns, all of them fail. */
 function logFailedEvents(cluster: LoggedCluster, node: LoggedNode, waitedMs: number, brokers: readonly object[]): void {
   const agesEvery = (intervalMs: number, oldestMs: number) =>
     Array.from({ length: Math.min(Math.ceil(oldestMs / intervalMs), maxEvents) }, (_, n) => oldestMs - n * intervalMs);
   const agesByName = {
     writeNoOpRecord: agesEvery(noOpIntervalMs, waitedMs + noOpIntervalMs),
-    maybeFenceStaleBroker: agesEvery(cluster.numberSetting(node, 'broker.session.timeout.ms') / 8, waitedMs),
+    maybeFenceStaleBroker: agesEvery(
+      cluster.numberSetting(node, 'broker.session.timeout.ms') / fenceChecksPerSession,
+      waitedMs,
+    ),
     // A broker sends no heartbeat while its last one is unanswered.
     processBrokerHeartbeat: brokers.map((_, index) => waitedMs - (index * heartbeatIntervalMs) / brokers.length),
   };

@@ -15,7 +15,8 @@ import {
 } from './stateMachines';
 
 // The events of kafka.controller.KafkaController that concern topics and their assignments. A name such as
-// 'partitions-added' selects a passage, which is a group of log lines in fixtures/logs.
+// 'partitions-added' selects a passage, which is a group of log lines in fixtures/logs. The objects after that name in
+// `cluster.write` have the values for the placeholders in those lines.
 
 /** The controller brings new partitions online (KafkaController.onNewPartitionCreation). */
 export function logNewPartitions(cluster: LoggedCluster): void {
@@ -38,6 +39,7 @@ export function logNewPartitions(cluster: LoggedCluster): void {
     for (const each of added) cluster.write(controller, 'partition-new', each, each.state);
     logEmptySteps(cluster, 2);
     for (const each of added) cluster.write(controller, 'partition-online', each, each.state);
+    // A broker handles its first partitions slowly, so a follower's first fetch reaches it too early.
     const slowBrokers = new Set(cluster.aliveBrokers.filter(({ memory }) => !memory.hasPartitionMetadata));
     sendLeaderAndIsr(cluster, added);
     logEarlyFetches(cluster, added, slowBrokers);
@@ -50,7 +52,11 @@ function logEmptySteps(cluster: LoggedCluster, count: number): void {
   for (let step = 0; step < count; step++) sendUpdateMetadata(cluster);
 }
 
-/** Logs the partition's pending changes if they belong to a reassignment (KafkaController.onPartitionReassignment). */
+/**
+ * Logs the partition's pending changes if they belong to a reassignment (KafkaController.onPartitionReassignment).
+ * A pending change was read from the history, but is not logged yet. `applyChangeIf` applies the next one to
+ * `partition.state` if it matches the condition, and returns whether it did.
+ */
 export function logReassignment(cluster: LoggedCluster, partition: LoggedPartition): void {
   const write = (passage: string, values: object = {}): void =>
     cluster.write(cluster.controller, passage, values, partition, partition.state);
@@ -143,7 +149,7 @@ function partitionsOn(broker: LoggedNode, { partitions }: LoggedTopic): readonly
 
 /** The deletion of a topic ends. Brokers that were down at its start delete their replicas now. */
 export function logDeletionEnd(cluster: LoggedCluster, topic: LoggedTopic): void {
-  logDeletionStart(cluster, topic);
+  logDeletionStart(cluster, topic); // Logs nothing if the start is already logged.
   for (const peer of cluster.aliveBrokers)
     if (topic.brokersDownAtDeletion?.has(peer.id))
       sendStopReplica(cluster, peer, partitionsOn(peer, topic), { deletePartitions: true });

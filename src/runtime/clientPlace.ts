@@ -14,7 +14,10 @@ export function clientPlace(): ClientPlace {
   return place;
 }
 
-/** Runs an action as if the process had been started with this KAFKA_LAB_FROM. Calls must not overlap. */
+/**
+ * Runs an action as if the process had been started with this KAFKA_LAB_FROM. Two calls must not run at the same time,
+ * because the variable applies to the whole process.
+ */
 export async function withClientPlace<T>(placeName: string | undefined, action: () => Promise<T>): Promise<T> {
   const before = process.env.KAFKA_LAB_FROM;
   process.env.KAFKA_LAB_FROM = placeName ?? '';

@@ -3,8 +3,9 @@ import type { Readable } from 'node:stream';
 import { interruptedExitCode, notFoundExitCode } from './signals';
 
 /**
- * Runs the line, then writes the new working directory and environment to descriptor 3. For each tool in the first
- * folder of PATH it defines a function ./NAME, so that commands written for Kafka's bin folder work.
+ * The bash script that runs the user's line (KAFKA_LAB_LINE). First it defines a function ./NAME for each tool in the
+ * first folder of PATH, so that commands written for Kafka's bin folder work. After the line has run, it writes the new
+ * working directory and environment to file descriptor 3.
  */
 const script = `for KAFKA_LAB_TOOL in "\${PATH%%:*}"/*; do
   KAFKA_LAB_TOOL=\${KAFKA_LAB_TOOL##*/}
@@ -51,8 +52,9 @@ export function isOpenInBash(text: string): boolean {
   return /unexpected EOF|end[ -]of[ -]file/.test(stderr);
 }
 
-function applyShellState(report: string): void {
-  const [folder, ...variables] = report.split('\0').slice(0, -1);
+/** Copies bash's working directory and variables to this process. `state` is what `script` wrote to descriptor 3. */
+function applyShellState(state: string): void {
+  const [folder, ...variables] = state.split('\0').slice(0, -1);
   if (folder === undefined) return;
   const shellEnv = new Map(
     variables.map((each) => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)]),

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { rootCertificates } from 'node:tls';
 
 /**
- * Node's root certificates, plus those in the file NODE_EXTRA_CA_CERTS. Node has not loaded that file, because
- * bin/kafka-lab.cjs clears the variable while Node starts.
+ * Node's root certificates, plus those in the file that the variable NODE_EXTRA_CA_CERTS names. Node has not loaded
+ * that file, because bin/kafka-lab.cjs clears the variable while Node starts. A missing or unreadable file is ignored.
  */
 export function trustedCertificates(): readonly string[] {
   try {

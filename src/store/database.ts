@@ -23,7 +23,8 @@ const retryMs = 20;
 const maxReplacements = 10;
 
 /**
- * Opens a cluster's file, and migrates it if its schema is older. The caller must call `requireCluster` first.
+ * Opens a cluster's file, and migrates it if its schema is older. The caller must first check the file's header with
+ * `requireCluster`.
  * @throws ClusterFileError when it is missing, damaged, made by a newer release, or not readable
  */
 export function openDatabase(path: string): Connection {
@@ -86,6 +87,7 @@ export function withExclusiveLock(
       tryExclusiveLock(path, action);
       return;
     } catch (error) {
+      // A TransientFileError means that the file is in use or was just replaced, so a later attempt may work.
       if (waitedMs >= waitMs || !(error instanceof TransientFileError)) throw error;
       // Sleep without returning to the event loop.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryMs);
@@ -121,7 +123,7 @@ function tryExclusiveLock(path: string, action: (db: Connection | undefined) => 
  */
 function switchToWal(path: string): void {
   try {
-    withExclusiveLock(path, (db) => db?.pragma('journal_mode = WAL'), 0);
+    withExclusiveLock(path, (db) => db?.pragma('journal_mode = WAL'), /* waitMs */ 0);
   } catch (error) {
     // Another process uses the file, or it is read-only. The file also works with a rollback journal.
     if (!(error instanceof ClusterFileError)) throw error;

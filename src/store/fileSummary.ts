@@ -33,7 +33,7 @@ export function readFileSummary(path: string): FileSummary {
       const cause = last === undefined ? undefined : (JSON.parse(last) as Cause);
       return {
         profile: meta('profile') ?? '',
-        planJson: meta('made'),
+        planJson: meta('made'), // The row 'made' stores how the cluster was made.
         origin: meta('origin'),
         nowMs: Number(meta('nowMs')),
         lastCommand: cause?.kind === 'command' ? cause.words : [],

@@ -13,8 +13,8 @@ import { selectTransactions, type TransactionRow, transactionFromRow } from './t
 /** Reads replicas' logs and the coordinators' state from the cluster's file. */
 export class LogsView extends BatchReader implements LogView {
   /**
-   * Caches whether there are no logs at all; undefined if not known. A Turn has this view as its prototype. The value
-   * is in an object, so that an assignment through a Turn changes the view's cache too.
+   * `none` caches the result of `hasNoLogs`; undefined if not known. It is inside an object, because a Turn has this
+   * view as its prototype. An assignment to a plain field through a Turn would change only the Turn, not the view.
    */
   private readonly logs: { none: boolean | undefined } = { none: undefined };
   readonly logCache = new LogCache();
@@ -46,6 +46,7 @@ export class LogsView extends BatchReader implements LogView {
     this.logCache.markChanged(topic, partition);
   }
 
+  /** Each partition with records, and the result of `derive` for it. The results are cached. */
   cachedPerLog<T>(derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
     return this.logCache.cachedPerLog(this, derive);
   }
@@ -58,6 +59,7 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   partitionsWithLogsOn(brokerId: number): readonly Partition[] {
+    // In SQLite, CROSS JOIN is a normal join that fixes the order of the tables.
     const rows = this.sql(
       `SELECT ${partitionColumns} FROM replica r CROSS JOIN partition p ON p.topic = r.topic
        AND p.partition = r.partition WHERE r.broker = ?
@@ -69,7 +71,10 @@ export class LogsView extends BatchReader implements LogView {
     return rows.map((row) => partitionFromRow(row, this.topicByKey(row[0])));
   }
 
-  /** A follower's `fetched_offset` is -1 until its first fetch from the current leader. */
+  /**
+   * The followers that have not fetched from the current leader yet, as pairs of partition and broker id. Their
+   * `fetched_offset` is -1.
+   */
   followersBeforeFirstFetch(): readonly (readonly [Partition, number])[] {
     const rows = this.sql(
       `SELECT ${partitionColumns}, l.broker FROM log l JOIN partition p ON p.topic = l.topic AND p.partition = ` +
@@ -113,6 +118,7 @@ export class LogsView extends BatchReader implements LogView {
     return (rows.all(timeMs) as TransactionRow[]).map(transactionFromRow);
   }
 
+  /** The earliest time after `timeMs` at which a transaction had its last change. */
   transactionUpdateAfter(timeMs: number): number | undefined {
     const first = this.sql('SELECT min(updated_ms) AS ms FROM txn_memory WHERE updated_ms > ?').get(timeMs);
     return (first as { ms: number | null }).ms ?? undefined;
@@ -130,11 +136,13 @@ export class LogsView extends BatchReader implements LogView {
     return this.sql('SELECT kind, target, since_ms AS sinceMs FROM fault ORDER BY kind, target').all() as ActiveFault[];
   }
 
+  /** Whether a leader of the partition has refused a batch with this checksum. */
   wasRefused({ topicKey, partition }: Pick<Partition, 'topicKey' | 'partition'>, checksum: number): boolean {
     const refused = 'SELECT 1 FROM refused WHERE topic = ? AND partition = ? AND checksum = ?';
     return this.sql(refused).get(topicKey, partition, checksum) !== undefined;
   }
 
+  /** Partitions for which some replica has a stored log, with or without batches. */
   partitionsHoldingRecords(): readonly Partition[] {
     const rows = this.sql(
       `SELECT ${partitionColumns} FROM (SELECT DISTINCT topic, partition FROM log) l JOIN partition p ON p.topic = ` +

@@ -14,7 +14,7 @@ interface Election {
   readonly leaderEpoch: number;
   readonly event: LossEvent;
   readonly log: ReplicaLog | undefined;
-  /** The last loss of a disk that deleted this log before the election, if any. */
+  /** The last time before the election that this broker lost the disk with its replica, if it ever did. */
   readonly diskLoss: LossEvent | undefined;
 }
 
@@ -59,6 +59,7 @@ export class LossCauses {
     };
     for (const { event, log, diskLoss } of partitionHistory.elections) {
       if (event.record < record) continue;
+      // If this leader has the batch, an earlier loss was only temporary.
       if (log && containsRecord(log, leaderEpoch, baseOffset)) loss = undefined;
       else loss ??= diskLoss && diskLoss.record > record ? diskLoss : event;
     }
@@ -67,9 +68,9 @@ export class LossCauses {
   }
 
   private apply(record: ClusterRecord, { offset, timeMs, cause }: HistoryEntry): void {
-    const event = (what: Phrase): LossEvent => ({ record: offset, timeMs, what, cause });
+    const event = (description: Phrase): LossEvent => ({ record: offset, timeMs, what: description, cause });
     if (record.type === 'LogDirsLostRecord') {
-      const { brokerId, dir } = record;
+      const { brokerId, dir } = record; // Without `dir`, the broker has lost all its directories.
       for (const partitionHistory of this.partitions.values()) {
         if (dir !== undefined && partitionHistory.dirs.get(brokerId) !== dir) continue;
         if (partitionHistory.logs.delete(brokerId))

@@ -3,13 +3,13 @@ export interface TypedWords {
   readonly words: readonly string[];
   /** The user is still typing the last word: no space follows it, or a quote is not closed. */
   readonly isOpen: boolean;
-  /** The line has an unclosed quote or uses a shell feature, such as a pipe, a redirection, a variable or a pattern. */
+  /** The line has an unclosed quote or uses a shell feature, such as a pipe, a redirection, a variable or a glob. */
   readonly needsShell: boolean;
 }
 
 const shellCharacters = /[|&;<>()$`*?[\]{}~#!\n]/;
 
-/** Whether a shell reads the text as one word without quotes. */
+/** Whether the text has no character that needs quotes in a shell. This is also true for the empty text. */
 export const isPlainWord = (text: string): boolean => !/[\s\\'"|&;<>()$`*?[\]{}~#!\p{C}]/u.test(text);
 
 /** Whether the line ends in an unescaped backslash, so that the command continues on the next line. */

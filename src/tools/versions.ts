@@ -10,7 +10,7 @@ interface ToolsVersion {
   readonly missingTools: Readonly<Record<string, MissingTool>>;
   /** Tools that the release has, but without a script in Kafka's bin folder. The value is the command that runs one. */
   readonly toolsWithoutScript: Readonly<Record<string, string>>;
-  /** Whether the JVM or the tool itself prints an exception that leaves the tool's main method. */
+  /** Who prints an exception that the tool's command does not catch: the JVM, or the tool itself. */
   readonly uncaughtPrintedBy: 'jvm' | 'tool';
   /** The warning about message.format.version. Undefined if the release has none. */
   readonly messageFormatWarning: ((value: string) => string) | undefined;
@@ -19,10 +19,13 @@ interface ToolsVersion {
    * with level 1. The entry is the level of metadata.version from which that feature level is the default.
    */
   readonly featureDefaults: readonly (readonly [name: string, levels: readonly number[]])[];
-  /** The highest level of metadata.version that `unknownMetadataVersion` lists as supported. */
+  /** The highest level of metadata.version that `unknownMetadataVersion` lists as supported. Level 21 is 3.9-IV0. */
   readonly maxListedMetadataVersion: number;
   readonly unknownMetadataVersion: (name: string, known: string) => string;
-  /** The error of version-mapping for an unknown release. If undefined, the tool uses `unknownMetadataVersion`. */
+  /**
+   * The error message for an unknown release in the command version-mapping (of kafka-features and kafka-storage). If
+   * undefined, the tool uses `unknownMetadataVersion`.
+   */
   readonly unknownRelease?: ((name: string, latest: string) => string) | undefined;
 }
 
@@ -44,7 +47,7 @@ const messageFormatIgnored = (value: string) =>
 const removedWithZooKeeper: MissingTool = { reason: 'was removed together with ZooKeeper' };
 const preferredElection: MissingTool = { reason: 'was removed in Kafka 3.0', replacement: 'kafka-leader-election' };
 
-/** Differences between releases that concern several tools. */
+/** Differences between releases that concern several tools. Each release lists only the fields that it changes. */
 export const toolsVersions = factsByRelease<ToolsVersion>({
   '2.8': {
     missingTools: {

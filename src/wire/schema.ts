@@ -18,6 +18,7 @@ export interface Field {
   readonly versions: Versions;
   /** Versions in which the field may be null. */
   readonly nullable: Versions | undefined;
+  /** The number of a tagged field (KIP-482). Undefined for other fields. */
   readonly tag: number | undefined;
   /** The default value as text: the part after "=" in the field's definition. */
   readonly defaultValue: string | undefined;
@@ -35,7 +36,7 @@ export interface Message {
 
 const allVersions: Versions = { first: 0, last: Number.POSITIVE_INFINITY };
 
-/** All messages between clients and nodes, by key. */
+/** All messages between clients and nodes, by API key. Each value is a function that parses its message only once. */
 export const messages: ReadonlyMap<number, () => Message> = new Map(
   Object.entries({ ...handledMessages, ...refusedMessages }).map(([name, definition]) => [
     definition.key,
@@ -52,14 +53,17 @@ function parse(name: string, { key, flexibleFrom = allVersions.last, request, re
   return { name, key, flexibleFrom, request: parseFields(request), response: parseFields(response) };
 }
 
-/** Matches a field's definition, such as "int32@3+=-1". protocol/definition explains the notation. */
+/**
+ * Matches a field's definition, such as "int32@3+=-1": the type, then `!` (matters only for the TypeScript type),
+ * `@versions`, `?nullable versions`, `#tag` and `=default`. protocol/definition explains the notation.
+ */
 const notation = /^(\[\])?(\w+)?!?(?:@([\d+-]+))?(?:\?([\d+-]*))?(?:#(\d+))?(?:=(.*))?$/;
 
 function parseFields(fields: Fields): readonly Field[] {
   return Object.entries(fields).map(([name, field]) => {
-    const isScalar = typeof field === 'string';
+    const isStructure = typeof field !== 'string';
     // A structure or a list of structures has its notation in `marks`.
-    const parts = notation.exec(isScalar ? field : field.marks);
+    const parts = notation.exec(isStructure ? field.marks : field);
     if (!parts) throw new Error(`the marks of the field ${name} are invalid`);
     const [, array, type, range, nullRange, tag, defaultValue] = parts;
     const versions = range === undefined ? allVersions : versionsOf(range);
@@ -67,8 +71,8 @@ function parseFields(fields: Fields): readonly Field[] {
       name,
       // 'acks' is a separate type only for TypeScript. On the wire it is an int16.
       type: type === 'acks' ? 'int16' : type,
-      fields: isScalar ? [] : parseFields(field.fields),
-      isArray: isScalar ? array !== undefined : field.nesting !== 'struct',
+      fields: isStructure ? parseFields(field.fields) : [],
+      isArray: isStructure ? field.nesting !== 'struct' : array !== undefined,
       versions,
       nullable: nullRange === undefined ? undefined : nullRange === '' ? versions : versionsOf(nullRange),
       tag: tag === undefined ? undefined : Number(tag),

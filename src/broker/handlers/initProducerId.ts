@@ -6,6 +6,8 @@ import { errorForVersion, respondTo } from '../transactionAnswers';
 
 /** From this version on, clients know the error PRODUCER_FENCED. */
 const firstVersionWithFenced = 4;
+/** Kafka's value for a missing producer id or epoch. */
+const none = -1;
 
 /**
  * InitProducerId: any broker can assign producer ids. For a transactional id, its coordinator fences the previous
@@ -15,12 +17,13 @@ export const initProducerIdHandler: Handler<'InitProducerId'> = {
   by: 'receiving-node',
   answer: (turn, request, { connection, header }) => {
     const expected = expectedProducer(request);
-    if (expected === 'invalid') return { errorCode: 'INVALID_REQUEST', producerEpoch: -1 };
+    if (expected === 'invalid') return { errorCode: 'INVALID_REQUEST', producerEpoch: none };
     const { transactionalId, transactionTimeoutMs: timeoutMs, enable2Pc, keepPreparedTxn } = request;
     if (transactionalId === null) {
+      // Undefined if the broker needs a new block of ids and no controller is available.
       const producerId = allocateProducerId(turn, connection.nodeId);
       return producerId === undefined
-        ? { errorCode: 'COORDINATOR_LOAD_IN_PROGRESS', producerEpoch: -1 }
+        ? { errorCode: 'COORDINATOR_LOAD_IN_PROGRESS', producerEpoch: none }
         : { errorCode: 'NONE', producerId, producerEpoch: 0 };
     }
     const start = { transactionalId, timeoutMs, expected, enable2Pc, keepPreparedTxn };
@@ -28,7 +31,7 @@ export const initProducerIdHandler: Handler<'InitProducerId'> = {
       'errorCode' in outcome
         ? {
             errorCode: errorForVersion(outcome.errorCode, header.apiVersion, firstVersionWithFenced),
-            producerEpoch: -1,
+            producerEpoch: none,
           }
         : { errorCode: 'NONE', ...outcome },
     );
@@ -36,10 +39,10 @@ export const initProducerIdHandler: Handler<'InitProducerId'> = {
 };
 
 /**
- * The id and epoch that the producer already has. The request must have both or neither
- * (KafkaApis.handleInitProducerIdRequest).
+ * The id and epoch that the producer already has. Undefined if the request has neither, and 'invalid' if it has only
+ * one of them (KafkaApis.handleInitProducerIdRequest).
  */
-function expectedProducer({ producerId = -1, producerEpoch = -1 }: InitProducerIdRequest) {
-  if (producerId === -1 && producerEpoch === -1) return undefined;
-  return producerId === -1 || producerEpoch === -1 ? ('invalid' as const) : { producerId, producerEpoch };
+function expectedProducer({ producerId = none, producerEpoch = none }: InitProducerIdRequest) {
+  if (producerId === none && producerEpoch === none) return undefined;
+  return producerId === none || producerEpoch === none ? ('invalid' as const) : { producerId, producerEpoch };
 }

@@ -15,7 +15,8 @@ import { areClientsBlocked, waitingTexts } from './waiting';
 
 /**
  * An overview as lines for a terminal: cluster, clock, controller and problems, then brokers, partitions, groups and
- * the latest events. Empty parts are left out.
+ * the latest events. The parts for groups and events are left out if they are empty.
+ * @param canvas the terminal's colours (`paint`), language and width (`columns`; undefined for no limit)
  */
 export function* overviewLines(overview: ClusterOverview, canvas: Canvas, onlyProblems = false): Iterable<string> {
   const { brokers, groups, events } = overview;
@@ -57,6 +58,7 @@ export function headerTexts(
     controllerText(overview, { paint, translate }),
     ...countTexts(overview, { paint, translate }),
     ...waitingTexts(overview).map((text) => paint.bad(translate(text))),
+    // A stale leader does not know yet that another broker was elected.
     ...staleLeaderTexts(overview.staleLeaders ?? []).map((text) => paint.bad(translate(text))),
     ...faults.map(({ kind, target }) => paint.warning(translate(['Fault: {0}', `${kind} ${target}`.trimEnd()]))),
   ];
@@ -72,8 +74,8 @@ function controllerText(
     );
     return names.length === 0 ? '' : `; ${translate([title, names.join(', ')])}`;
   };
-  const voters = controllers.filter(({ votes }) => votes);
-  const observers = controllers.filter(({ votes }) => !votes);
+  const voters = controllers.filter(({ votes: isVoter }) => isVoter);
+  const observers = controllers.filter(({ votes: isVoter }) => !isVoter);
   const quorum = nodeList('quorum {0}', voters) + nodeList('observers {0}', observers);
   if (controller.id === null) return paint.bad(translate(['Controller: none']) + quorum);
   const isInQuorum = controllers.some(({ id }) => id === controller.id);

@@ -20,7 +20,7 @@ export function describeCluster(admin: AdminClient, includeFencedBrokers = false
 }
 
 /**
- * Admin.unregisterBroker: removes the registration of a lost broker. If this fails, the client also logs the error.
+ * Admin.unregisterBroker: removes a broker's registration. The client logs errors, except `unloggedErrors`.
  * @throws CallFailed
  */
 export function unregisterBroker(admin: AdminClient, brokerId: number): void {

@@ -12,7 +12,7 @@ export interface ReplicaInfo extends TopicPartition {
   readonly isFuture: boolean;
   /** In bytes. */
   readonly size: number;
-  /** How many offsets the replica's log end is behind the high watermark. */
+  /** How many offsets the log end is behind the high watermark. For a future replica: behind the current replica. */
   readonly offsetLag: number;
 }
 
@@ -70,7 +70,11 @@ function requestLogDirs(
   }));
 }
 
-/** Admin.alterReplicaLogDirs on the broker `options.nodeId`. Results have the order of `moves`. @throws CallFailed */
+/**
+ * Admin.alterReplicaLogDirs on the broker `options.nodeId`.
+ * @returns one result for each move, in the order of `moves`. Its error code is NONE if the broker accepted the move
+ * @throws CallFailed
+ */
 export function alterReplicaLogDirs(
   admin: AdminClient,
   moves: readonly ReplicaMove[],

@@ -24,7 +24,7 @@ export type Subscription =
 /** A consumer's metadata about topics (org.apache.kafka.clients.consumer.internals.ConsumerMetadata). */
 export class TopicMetadata {
   private lastLoggedErrors = '';
-  /** The correlation id for the next warning about topic errors. It is only printed, and not sent. */
+  /** The correlation id for the next warning about topic errors. It starts at 2, and is printed but never sent. */
   private correlationId = 2;
   private topics = new Map<string, MetadataResponseTopic>();
   /** The cluster time (ms) of the last complete metadata; undefined if it must be read again. */
@@ -76,6 +76,7 @@ export class TopicMetadata {
     }
   }
 
+  /** Marks the metadata as old, so that the next call of `subscribedTopics` reads it again. */
   expire(): void {
     this.lastRefreshMs = undefined;
   }
@@ -157,11 +158,11 @@ export class TopicMetadata {
     const inFlight = this.cluster.sendAndWait(
       connection,
       'Metadata',
-      { topics: null },
+      { topics: null }, // Null requests all topics.
       this.settings.requestTimeoutMs,
       ({ topics }) => Array.from(topics, ({ name, isInternal = false }) => ({ name: name ?? '', isInternal })),
     );
-    const names = inFlight.value ?? [];
+    const names = inFlight.value ?? []; // `value` is undefined if no response came.
     const { excludesInternalTopics } = this.settings;
     return names
       .filter(({ name, isInternal }) => !(excludesInternalTopics && isInternal) && matches(name))

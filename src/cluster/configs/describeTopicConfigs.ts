@@ -15,7 +15,7 @@ export function topicConfigDescriber(
   catalog: ConfigCatalog,
   state: BrokerConfigState,
 ): (overrides: ConfigTexts) => readonly DescribedConfig[] {
-  const fromBroker = topicDefaults(catalog, effectiveConfigs(state));
+  const defaultsFromBroker = topicDefaults(catalog, effectiveConfigs(state));
   const inherited = new Map<string, DescribedConfig>();
   for (const definition of catalog.topic.values()) inherited.set(definition.name, describeInherited(definition));
   const publicNames = [...catalog.topic.values()].filter(({ isInternal }) => !isInternal).map(({ name }) => name);
@@ -23,8 +23,9 @@ export function topicConfigDescriber(
   const defaultEntries = orderedNames.map((name) => inherited.get(name)!);
 
   function describeInherited(definition: ConfigDefinition): DescribedConfig {
+    // `brokerName` is the name of the broker configuration that supplies the default.
     const { name, brokerName } = definition;
-    const parsed = parseConfig(definition, fromBroker.get(name));
+    const parsed = parseConfig(definition, defaultsFromBroker.get(name));
     const synonyms =
       brokerName === undefined
         ? []

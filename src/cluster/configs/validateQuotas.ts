@@ -49,7 +49,7 @@ export function validateQuotas(
   if (ip != null && !isResolvableIp(ip))
     return failure('INVALID_REQUEST', `${ip} is not a valid IP or resolvable host.`);
   const table = tableFor(catalog, entity);
-  // In both modes, an INT or LONG quota must be an integer. With 'positive' (KRaft), every quota must also be above 0.
+  // 'whole' (ZooKeeper): an INT or LONG quota must be an integer. 'positive' (KRaft): every quota must also be above 0.
   switch (catalog.rules.quotaValues) {
     case 'whole':
       return validateIntegers(table, changes);
@@ -75,6 +75,7 @@ function validateIntegers(table: ConfigTable, changes: ReadonlyMap<string, numbe
     if (value === null) continue;
     const definition = table.get(name);
     if (definition === undefined) return unknownKey(name);
+    // The STRING entries are a user's SCRAM credentials, which cannot be set as quotas.
     if (definition.type === 'STRING') return failure('UNKNOWN_SERVER_ERROR');
     if (definition.type === 'DOUBLE') continue;
     const max = definition.type === 'INT' ? javaIntMax : Number(javaLongMax);

@@ -6,7 +6,7 @@ import { reassignUnchecked } from './reassignment';
 import { dropReassignments, parsePartitionList, reassignmentZnode, znodeReassignments } from './reassignmentZnode';
 
 /**
- * Processes the requests under /admin that were written while there was no controller. A new controller checks for them
+ * Processes the znodes that users created under /admin while there was no controller. A new controller checks for them
  * (KafkaController.onControllerFailover).
  */
 export function processAdminZnodes(turn: Turn): void {
@@ -30,7 +30,10 @@ export function electPreferredByZnode(turn: Turn, data: string | null): void {
   turn.emit({ type: 'ZnodeRecord', change: 'delete', path: '/admin/preferred_replica_election' });
 }
 
-/** Processes /admin/reassign_partitions. Partitions that do not exist or are being deleted are removed from it. */
+/**
+ * Starts the reassignments in /admin/reassign_partitions, without the checks that an admin request gets. An entry is
+ * removed from the znode if it has no replicas, or if its partition does not exist or is being deleted.
+ */
 export function reassignByZnode(turn: Turn): void {
   if (!turn.controller.isAvailable(turn)) return;
   for (const { replicas, ...name } of znodeReassignments(turn) ?? []) {
@@ -41,7 +44,7 @@ export function reassignByZnode(turn: Turn): void {
 }
 
 /**
- * /admin/delete_topics/T: the controller deletes the topic. If the topic does not exist or delete.topic.enable is
+ * /admin/delete_topics/TOPIC: the controller deletes the topic. If the topic does not exist or delete.topic.enable is
  * false, it only deletes the znode.
  */
 export function deleteTopicByZnode(turn: Turn, path: string): void {

@@ -6,7 +6,7 @@ const defaultEntity = '<default>';
 
 /**
  * The path of a configuration below /config: "topics/orders", "brokers/1", "brokers/<default>". Undefined if ZooKeeper
- * does not store this type.
+ * does not store this type. For a broker, the empty name means the default of all brokers.
  */
 export function configEntityPath(type: ConfigResourceType, name: string): string | undefined {
   if (type === 'topic') return `topics/${name}`;
@@ -15,7 +15,8 @@ export function configEntityPath(type: ConfigResourceType, name: string): string
 
 /**
  * The path of a quota below /config: "users/ann/clients/app", "clients/app", "ips/10.0.0.1"
- * (ZkAdminManager.alterClientQuotas). In `entity`, the name null means the default of that type.
+ * (ZkAdminManager.alterClientQuotas). In `entity`, the name null means the default of that type. Other names are
+ * URL-encoded (`sanitize`). Undefined if the entity has no user, client id or IP address.
  */
 export function quotaEntityPath(entity: Readonly<Record<string, string | null>>): string | undefined {
   const name = (type: string) => {

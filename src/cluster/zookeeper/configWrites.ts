@@ -13,11 +13,13 @@ export type ConfigChange = Extract<
 export class ConfigWrites {
   /** Entities that have a znode. */
   private readonly entities = new Set<string>();
+  /** The cause and the entity of the last write. */
   private lastWriteKey = '';
   private readonly notifications = new Notifications('/config/changes/config_change_');
 
   /**
    * The writes for a record. Consecutive changes of an entity by one command are one write and one notification.
+   * @param causeId identifies the command or timer that caused the record
    * @param zxid the zxid of the entity's write. Parent znodes get `zxid - 1`, and the notification gets `zxid + 1`
    */
   *writes(record: ConfigChange, causeId: number, zxid: number, timeMs: number): Iterable<ZnodeWrite> {

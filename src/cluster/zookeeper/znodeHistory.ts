@@ -4,7 +4,7 @@ import { authorizerPaths } from './aclZnodes';
 import type { ZnodeWrite } from './znodeWrite';
 import { ZnodeWriteConverter } from './znodeWriteConverter';
 
-/** All writes to ZooKeeper so far. The many writes of partition changes are included only `withPartitions`. */
+/** All writes to ZooKeeper so far. The many writes for partitions are included only if `withPartitions` is true. */
 export function* znodeWrites(view: ClusterView, withPartitions = false): Iterable<ZnodeWrite> {
   const converter = new ZnodeWriteConverter(authorizerPaths(view));
   const types = handledTypes(converter.readers);
@@ -29,6 +29,7 @@ export function configZnodes(view: ClusterView): {
   for (const { kind, path } of znodeWrites(view)) {
     if (!path.startsWith('/config/') || kind === 'setAcl') continue;
     if (path.startsWith('/config/changes/')) {
+      // A notification directly follows the write of its entity.
       if (kind === 'create') notifications.set(path, lastEntity);
       else notifications.delete(path);
     } else if (kind === 'delete') {

@@ -10,13 +10,16 @@ export type Permission = 'c' | 'd' | 'r' | 'w' | 'a';
 const openAcl: readonly ZnodeAcl[] = [{ scheme: 'world', id: 'anyone', permissions: 'cdrwa' }];
 const readOnlyAcl: readonly ZnodeAcl[] = [{ scheme: 'world', id: 'anyone', permissions: 'r' }];
 
-/** A znode's access control list, and how often it was set. The default allows everything to everyone. */
+/**
+ * A znode's access control list, and how often it was set (`version`). By default everyone may do everything, except
+ * that /zookeeper/config is read-only.
+ */
 export function znodeAcl(
   view: ClusterView,
   path: string,
 ): { readonly acl: readonly ZnodeAcl[]; readonly version: number } {
   const storedAcl = view.znodeAcl(path);
-  // An ACL with another czxid belongs to an earlier znode with the same path.
+  // The czxid identifies the creation of a znode. An ACL with another czxid belongs to an earlier znode at this path.
   if (storedAcl && storedAcl.czxid === znodeStat(view, path, znodeAt(view, path)!).czxid) return storedAcl;
   return { acl: path === '/zookeeper/config' ? readOnlyAcl : openAcl, version: 0 };
 }
@@ -47,6 +50,7 @@ export function normalizeAcl(
   identities: readonly Identity[],
 ): readonly ZnodeAcl[] | undefined {
   const unique = acl.filter((entry, index) => acl.findIndex((other) => isSame(entry, other)) === index);
+  // Null marks an invalid entry.
   const entries = unique.flatMap((entry) => {
     if (entry.scheme !== 'auth') return isValid(entry) ? [entry] : [null];
     const authenticated = identities.filter(({ scheme }) => scheme !== 'ip');

@@ -11,7 +11,11 @@ import { type CheckTarget, type EachPartition, parseSubject } from './subjects';
 export interface ValueQuery {
   /** As the author wrote it. */
   readonly text: string;
-  /** The values that the query reads. It is an EachPartition, which has the field `topic`, for "orders-*". */
+  /**
+   * The values that the query reads. A target has a `subject` (a partition), an `aspect` (its leader), and an
+   * `argument` for aspects that need one (the name of a configuration).
+   * For "orders-*" this is an EachPartition instead of a list. The code recognizes it by its field `topic`.
+   */
   readonly targets: readonly CheckTarget[] | EachPartition;
 }
 
@@ -77,7 +81,8 @@ export async function evaluateOnRealCluster(
       const value = await aspect.readReal(cluster, subject, argument);
       const result = compareValue(check, value, aspect, subject, argument);
       // The aspect `existence` has the value 'gone' if the subject does not exist.
-      if (!result.passed && value === 'gone' && aspect.notFoundError) throw aspect.notFoundError(undefined, subject);
+      if (!result.passed && value === 'gone' && aspect.notFoundError)
+        throw aspect.notFoundError(/* view: none for a real cluster */ undefined, subject);
       results.push(result);
     } catch (error) {
       if (error instanceof ValueUnavailable) return { skipReason: error.phrase };
@@ -117,7 +122,10 @@ export function queryValue(view: StoredCluster, query: ValueQuery): string | und
   }
 }
 
-/** A hint if an answer has the wrong format, such as "Answer with a number". Undefined if the format is right. */
+/**
+ * A hint if an answer has the wrong format, such as "Answer with a number". Undefined if the format is right. If the
+ * query asks for a text or a state, every answer has the right format.
+ */
 export function answerFormatError({ targets }: ValueQuery, answer: string): Message | undefined {
   const { kind } = ('topic' in targets ? targets.targetFor(0) : targets[0]!).aspect;
   const pattern = parsePattern(normalizeAnswer(answer), kind);

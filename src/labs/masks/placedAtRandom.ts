@@ -5,7 +5,10 @@ interface CommandOutput {
   readonly out: readonly string[];
 }
 
-/** Topics whose replicas Kafka placed at random: they were created without an assignment, or by Kafka itself. */
+/**
+ * Topics whose replicas Kafka may have placed at random. A command created them or added partitions to them without
+ * --replica-assignment, or Kafka created them automatically.
+ */
 export function topicsPlacedAtRandom(commands: readonly CommandOutput[]): ReadonlySet<string> {
   const topicsIn = (pattern: RegExp, matches: (text: string) => boolean) =>
     commands.filter(({ text }) => matches(text)).flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);

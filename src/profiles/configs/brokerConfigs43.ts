@@ -3,7 +3,8 @@ import { atLeast, between, type ConfigRow, changeRows, distinctList, nonEmptyLis
 
 /**
  * Broker configurations of 4.3. The new settings are listed at the end, so the order differs from Kafka's. A row has
- * the name, type, default (null for none), validator and options. A list validator without values allows any item.
+ * the name, type, default (null for none), validator and options. The arguments of `distinctList` and `nonEmptyList`,
+ * and the field `values`, are the items that a list may contain. If none are given, any item is allowed.
  */
 export const brokerConfigs43 = (): readonly ConfigRow[] =>
   changeRows(brokerConfigs41(), {

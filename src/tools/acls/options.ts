@@ -17,7 +17,10 @@ export interface ResourceAcls extends AclResource {
   readonly entries: readonly AclEntry[];
 }
 
-/** A resource with its ACL entries from the command line. --producer and --consumer each add their own set. */
+/**
+ * A resource with its ACL entries from the command line. `sets` has one list of entries for --operation, or one each
+ * for --producer and --consumer.
+ */
 export interface RequestedAcls extends AclResource {
   readonly sets: readonly (readonly AclEntry[])[];
 }
@@ -131,7 +134,7 @@ const consumerOperations: RoleOperations = { TOPIC: ['READ', 'DESCRIBE'], GROUP:
 /** The entries for --producer and --consumer. If both are given, a topic has the consumer's entries first. */
 function readRoleAcls(line: Line, resources: readonly AclResource[]): readonly RequestedAcls[] {
   const found: { readonly resource: AclResource; readonly sets: (readonly AclEntry[])[] }[] = [];
-  const read = (operations: RoleOperations): void => {
+  const addRole = (operations: RoleOperations): void => {
     for (const resourceType of Object.keys(operations) as AclResourceType[]) {
       if (resourceType === 'CLUSTER' && !line.has('idempotent')) continue;
       const set = entriesFor(line, operations[resourceType]!);
@@ -142,8 +145,8 @@ function readRoleAcls(line: Line, resources: readonly AclResource[]): readonly R
       }
     }
   };
-  if (line.has('producer')) read(producerOperations);
-  if (line.has('consumer')) read(consumerOperations);
+  if (line.has('producer')) addRole(producerOperations);
+  if (line.has('consumer')) addRole(consumerOperations);
   return found.map(({ resource, sets }) => ({ ...resource, sets }));
 }
 
@@ -178,8 +181,8 @@ function checkActions(line: Line): void {
   if (line.has('producer') && !line.has('topic')) line.usage('With --producer you must specify a --topic');
   if (line.has('idempotent') && !line.has('producer'))
     line.usage('The --idempotent option is only available if --producer is set');
-  const hasProducerResource = !line.has('producer') && line.count('cluster', 'transactional-id') > 0;
-  if (line.has('consumer') && (line.count('topic', 'group') < 2 || hasProducerResource))
+  const hasResourceThatNeedsProducer = !line.has('producer') && line.count('cluster', 'transactional-id') > 0;
+  if (line.has('consumer') && (line.count('topic', 'group') < 2 || hasResourceThatNeedsProducer))
     line.usage(
       'With --consumer you must specify a --topic and a --group and no --cluster or --transactional-id option should ' +
         'be specified.',
@@ -191,6 +194,7 @@ export function parseAclsOptions(argv: readonly string[], profile: ToolProfile):
   const version = versions[profile.toolVersion];
   return parseCommandLine<OptionName, AclsOptions>(argv, profile, {
     options: version.options,
+    // Releases without the option --authorizer catch the parser's exceptions and print the usage text.
     ...(version.hasLocalAuthorizer ? {} : { onParserException: 'usage' as const }),
     read: (line) => {
       line.helpOrVersion('This tool helps to manage acls on kafka.');

@@ -2,6 +2,8 @@ import type { CommandLine } from '../../parsing/commandLine';
 import { defaultOptions, flag, text } from '../../parsing/joptOption';
 import { factsByRelease } from '../../profiles/releases';
 
+// `text` defines an option with a value. Its arguments are the name, the value's placeholder in the help text ('' for
+// none), and the description.
 const commonOptions = [
   ...defaultOptions,
   text('add-config', '', 'Configurations to set: k1=v1,k2=[v1,v2],k3=v3.'),
@@ -36,14 +38,14 @@ const zookeeperOptions = [
 
 const controllerOption = text('bootstrap-controller', 'controller to connect to', 'Controllers to connect to.');
 
-const laterOptions = [
+const optionsWithoutZooKeeper = [
   ...commonOptions,
   controllerOption,
   text('client-metrics', '', 'Name of a subscription to client metrics.'),
   text('group', '', 'Id of a group.'),
 ] as const;
 
-export type OptionName = (typeof zookeeperOptions | typeof laterOptions)[number]['name'];
+export type OptionName = (typeof zookeeperOptions | typeof optionsWithoutZooKeeper)[number]['name'];
 export type Line = CommandLine<OptionName>;
 
 /**
@@ -51,7 +53,7 @@ export type Line = CommandLine<OptionName>;
  * and messages.
  */
 export interface ConfigsVersion {
-  readonly options: readonly (typeof zookeeperOptions | typeof laterOptions)[number][];
+  readonly options: readonly (typeof zookeeperOptions | typeof optionsWithoutZooKeeper)[number][];
   /** The first line of the help text. */
   readonly about: string;
   readonly checkConnection: (line: Line) => void;
@@ -68,7 +70,7 @@ export interface ConfigsVersion {
   readonly entityOptions: readonly (readonly [OptionName, string])[];
   /** The tool prints configurations sorted by name. If false, it uses the order of a hash map. */
   readonly sortsEntries: boolean;
-  /** --alter sends all dynamic configurations of a broker, not only the changes (up to 3.9). */
+  /** --alter sends all dynamic configurations of a broker, not only the changes (older releases). */
   readonly replacesAllBrokerConfigs: boolean;
   /** The tool refuses to delete a configuration that is not set. */
   readonly checksDeletions: boolean;
@@ -104,13 +106,13 @@ function requireTypes(
   types: readonly string[],
   allowed: readonly string[],
   separator: string,
-  connection: string,
+  connectionOptionText: string,
 ): void {
   for (const type of types) {
     if (allowed.includes(type)) continue;
     line.illegalArgument(
-      `Invalid entity type ${type}, the entity type must be one of ${allowed.join(separator)} with ${connection} ` +
-        'argument',
+      `Invalid entity type ${type}, the entity type must be one of ${allowed.join(separator)} with ` +
+        `${connectionOptionText} argument`,
     );
   }
 }
@@ -179,7 +181,7 @@ export const versions = factsByRelease<ConfigsVersion>({
   },
   '4.0': { printsInvalidTopicInOneLine: true, checksEntityExists: true },
   '4.1': {
-    options: laterOptions,
+    options: optionsWithoutZooKeeper,
     about:
       'This tool helps to manipulate and describe entity config for a topic, client, user, broker, ip, ' +
       'client-metrics or group',

@@ -32,10 +32,12 @@ export const consumerGroups: Tool = (context) =>
       if (options.action === 'validate-regex') return validateRegex(context, options.regex ?? '');
       const rules = outputRules[context.profile.toolVersion];
       const open = () => openAdmin(context, options.bootstrapServer ?? '', options.commandConfig);
-      // An exception inside `beforeCommand` reaches `fail` as thrown in 'options', so it counts as uncaught.
+      // Some releases create the client before their try block, so they do not catch its exceptions. `beforeCommand`
+      // simulates this: `fail` gets such an exception with `thrownIn` set to 'options'.
       const admin = rules.createsClientBeforeTry ? beforeCommand(open) : wrapFileErrors(open);
       admin.timeoutMs = options.timeoutMs;
-      // How the exception of an admin call is printed. 'execution' means inside an ExecutionException.
+      // The outer exception around the failure of an admin call (a Java future): 'execution' (ExecutionException),
+      // 'runtime' (RuntimeException) or 'bare' (none).
       const wrapping = options.action === 'reset-offsets' ? rules.resetExceptionWrapping.future : 'execution';
       wrapFailures(wrapping, () => runAction({ context, admin }, rules, options));
       return 0;
@@ -53,7 +55,10 @@ function wrapFileErrors<T>(open: () => T): T {
   }
 }
 
-/** As in the real tool, the exit code is 0 if the command itself fails. */
+/**
+ * Prints an exception and returns the exit code. The JVM prints an exception from the options. If the command itself
+ * fails, the exit code is 0, as in the real tool.
+ */
 function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
   if (thrownIn === 'options') return failInJvm(context, thrown);
   printError(context, `Executing consumer group command failed due to ${thrown.message}`, thrown);

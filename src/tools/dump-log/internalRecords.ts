@@ -54,7 +54,8 @@ export function coordinatorContent(
 ): Content | undefined {
   if (!key) throw new Thrown(rules.missingKey(offset));
   const skipped = (reason: string) => ({ key: `Error at offset ${offset}, skipping. ${reason}` });
-  // An error names the part that is being read. Its first two bytes are the type for a key, the version for a value.
+  // `part` and `version` are for error messages. `version` is the number in the first two bytes of that part. In a key
+  // this number is the record type, but Kafka's messages call it the version too.
   let part = 'key';
   let version: number | undefined;
   try {
@@ -81,8 +82,8 @@ export function coordinatorContent(
 }
 
 /**
- * Why a record is not metadata of a remote log segment (RemoteMetadataLogMessageParser). Undefined if it begins like
- * such metadata. The simulation has no remote storage, so it reads no further.
+ * The error to print for a record that is not metadata of a remote log segment (RemoteMetadataLogMessageParser).
+ * Undefined if the record begins like such metadata. The rest is not read: the simulation has no remote storage.
  */
 export function remoteLogContent({ offset, value }: LogRecord, rules: DumpRules): Content | undefined {
   const reason = value

@@ -29,7 +29,8 @@ async function report(context: ToolContext, options: JmxOptions): Promise<number
   const found = findObjects(context, options, queries, readAgain);
   const expected = expectedValueCount(context, options, queries, found);
   const keys = ['time', ...[...found.values.keys()].sort()];
-  // As in the real tool, nothing is printed if an object lacks a requested attribute. The + 1 is the time.
+  // As in the real tool, nothing is printed if the number of values is not the expected one. In some releases this
+  // happens if an object lacks a requested attribute. The + 1 is for the column "time".
   if (format === 'original' && keys.length === expected + 1) context.out(keys.map((key) => `"${key}"`).join());
   for (let { values: read } = found; ; read = readAgain().values) {
     const values = new Map(read).set('time', timeText(context.environment.clock.nowMs));
@@ -70,7 +71,10 @@ function queryOf({ profile }: ToolContext, text: string): ObjectQuery {
   return query;
 }
 
-/** Finds the objects. With `--wait` it tries again until all of them exist. */
+/**
+ * Finds the objects. With --wait (`waits`) and names without wildcards, it tries again until all of them exist.
+ * @throws ToolExit if the wait times out
+ */
 function findObjects(
   context: ToolContext,
   { attributes, waits }: JmxOptions,
@@ -113,8 +117,8 @@ function expectedValueCount(
 ): number {
   const rules = jmxRules[profile.toolVersion];
   const hasPattern = queries?.some(({ isPattern }) => isPattern) === true;
-  const countsRequested = attributes !== undefined && !hasPattern && rules.expectsAllAttributes;
-  if (countsRequested && names.size > 0) return names.size * attributes.length;
+  const expectsEveryAttribute = attributes !== undefined && !hasPattern && rules.expectsAllAttributes;
+  if (expectsEveryAttribute && names.size > 0) return names.size * attributes.length;
   if (values.size > 0) return values.size;
   const message = `No matched attributes for the queried objects ${rules.listText(objectNames)}.`;
   if (!rules.nothingFoundShowsUsage) throw exitError(message);

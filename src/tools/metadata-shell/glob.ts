@@ -1,8 +1,8 @@
 import { compileJavaPattern } from '../../jvm/pattern';
 
 /**
- * An entry in the shell's tree. A string is a file's text. A function is a folder, and returns its
- * content by name. Null is a name that a folder lists but that has no content, as for a default quota.
+ * An entry in the shell's tree. A string is a file's text. A function is a folder, and returns its content by name.
+ * Null is an entry that its folder lists, but that has no content. An example is the entry of a default quota.
  */
 export type ShellNode = string | ShellFolder | null;
 export type ShellFolder = () => ReadonlyMap<string, ShellNode>;

@@ -42,8 +42,8 @@ function runAction(context: ToolContext, kind: GroupKind, options: OtherGroupsOp
       if (options.showsStates) context.out(`${'GROUP'.padEnd(15)} STATE`);
       return 0;
     case 'describe': {
-      // No such group exists, so the tool fails at the first one. But some releases describe only the groups that
-      // ListGroups returns. They print nothing.
+      // The cluster has no group of this kind, so the tool fails at the first group that the user named. If
+      // `asksForUnknownGroup` is false, the tool describes only groups that ListGroups returns, so it prints nothing.
       const [group] = javaHashMapOrder(options.groups);
       if (group === undefined || !groupKinds[context.profile.toolVersion][kind].asksForUnknownGroup) return 0;
       const reason = groupIds.includes(group) ? `Group ${group} is not a ${kind} group.` : `Group ${group} not found.`;

@@ -76,12 +76,13 @@ export function startMoves(session: AdminSession, moves: readonly LogDirMove[], 
     pending = pending.filter((move) => !started.has(replicaText(move)));
     if (pending.length === 0) return;
     if (deadline.leftMs === 0) {
+      // Like Kafka's TerseException: the tool prints the message without a stack trace.
       throw terseError(
         `Timed out before log directory move${pending.length === 1 ? '' : 's'} could be started for: ` +
           `${sortedReplicas(pending).map(replicaText).join()}`,
       );
     }
-    deadline.pauseFullBackoff(retryMs);
+    deadline.pauseFullBackoff(retryMs); // Waits at least `retryMs`, even if the deadline passes.
   }
 }
 
@@ -105,6 +106,7 @@ function byBroker<T extends Replica>(replicas: readonly T[]) {
   return groupByKey(replicas, brokerOf, (replica) => replica);
 }
 
+/** Prints the started moves. Depending on the release, they are together in one line, or each has its own line. */
 function printStarted(session: AdminSession, started: readonly LogDirMove[]): void {
   if (started.length === 0) return;
   if (session.version.reportsMoves === 'together') {

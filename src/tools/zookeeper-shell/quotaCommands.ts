@@ -6,6 +6,8 @@ import { resultOf, ShellCrash, ShellFailure } from './failures';
 import { readZnode, subtree, validPath } from './paths';
 
 const quotaRoot = '/zookeeper/quota';
+/** As the expected version of a znode: the change does not check the version. */
+const anyVersion = undefined;
 
 /** A quota's limits or usage, by the names in its znodes (org.apache.zookeeper.StatsTrack). -1 means no limit. */
 type StatsTrack = ReadonlyMap<string, number>;
@@ -36,7 +38,7 @@ const setQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => ({
   usage: hasHardLimits ? '-n|-b|-N|-B val path' : '-n|-b val path',
   options: Object.fromEntries(Object.keys(options).map((letter) => [letter, /* takesValue */ true])),
   optionGroup: { options, isRequired: true },
-  minArgs: 2,
+  minArgs: 2, // `args` has the command's name, then the path.
   run(shell, { options: givenOptions, args }) {
     const path = args[1]!;
     const [[letter, text]] = [...givenOptions] as [[string, string]];
@@ -61,7 +63,10 @@ const setQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => ({
   },
 });
 
-/** An error if the znode is missing, or if a path above or below it has a quota (SetQuotaCommand.createQuota). */
+/**
+ * An error if the znode is missing, or if a path above or below it has a quota (SetQuotaCommand.createQuota). Without
+ * `hasHardLimits`, an existing quota of the path itself is an error too.
+ */
 function quotaProblem(shell: Shell, client: ZooKeeperClient, path: string, hasHardLimits: boolean): string | undefined {
   if (!client.stat(path)) return `${path} does not exist.`;
   const quotaPath = quotaRoot + path;
@@ -103,7 +108,7 @@ function writeLimit(
   const before = client.read(limits);
   const all = before ? parseStatsTrack(before.data ?? '') : new Map(names.map((each) => [each, -1]));
   const track = new Map([...all, [name, value]]);
-  if (before) client.set(limits, statsTrackText(track), undefined);
+  if (before) client.set(limits, statsTrackText(track), anyVersion);
   else {
     createZnode(limits, statsTrackText(track));
     createZnode(stats, 'count=0,bytes=0');
@@ -155,11 +160,11 @@ const deleteQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => 
       client.set(
         limits,
         statsTrackText(new Map([...parseStatsTrack(before.data ?? ''), [limitNames[letter]!, -1]])),
-        undefined,
+        anyVersion,
       );
       return;
     }
-    const remove = (each: string) => resultOf(shell, each, client.delete(each, undefined));
+    const remove = (each: string) => resultOf(shell, each, client.delete(each, anyVersion));
     for (const child of client.read(quotaPath)!.children) remove(`${quotaPath}/${child}`);
     for (let each = quotaPath; each !== quotaRoot && client.read(each)!.children.length === 0; ) {
       remove(each);
@@ -182,7 +187,10 @@ function parseStatsTrack(text: string): StatsTrack {
   );
 }
 
-/** Hard limits follow a "=", because older ZooKeeper releases ignore that part. */
+/**
+ * A text such as "count=5,bytes=-1=;byteHardLimit=-1;countHardLimit=9". The hard limits follow an extra "=", because
+ * older ZooKeeper releases ignore the text after it.
+ */
 function statsTrackText(track: StatsTrack): string {
   const hardLimits = [...track].filter(([name]) => name !== 'count' && name !== 'bytes');
   const softLimitsText = `count=${track.get('count') ?? -1},bytes=${track.get('bytes') ?? -1}`;

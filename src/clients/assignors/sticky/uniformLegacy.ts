@@ -5,9 +5,13 @@ import { type PartitionPool, removeFrom } from './partitions';
 import type { StickyAssignment } from './uniform';
 
 /**
- * AbstractStickyAssignor.constrainedAssign of 2.8. Members keep partitions up to the maximum quota. Members below the
- * minimum quota get free partitions first, then partitions from members at the maximum quota. `owned` has each member's
- * current partitions. `contested` has those that several members claim, which nobody keeps.
+ * AbstractStickyAssignor.constrainedAssign of 2.8. The quota is the number of partitions per member, rounded down
+ * (minimum) or up (maximum). Members keep partitions up to the maximum quota. Members below the minimum quota get free
+ * partitions first, then partitions from members at the maximum quota.
+ *
+ * `owned` has each member's current partitions. `contested` has those that several members claim, which nobody keeps.
+ * @param pool has one object for each partition, so that partitions can be keys of sets and maps
+ * @returns the assignment, and in `moved` the new owner of each partition that changes its owner
  */
 export function assignUniformlyLegacy(
   { owned, contested }: Ownership,
