@@ -16,7 +16,7 @@ teaches: []
 
 Write in two sentences what the learner will see, and why it matters.
 
-## 1. Make a topic
+## 1. Create a topic
 
 Write what to do. A console block shows the command and its output.
 

@@ -39,9 +39,9 @@ test.each([...savings, ['with blanks behind ---', (text: string) => text.replace
     const file = join(sandbox.folder, 'saved.md');
     writeFileSync(file, save(own));
     runs(`kafka-lab lab lint ${file} --yes`);
-    expect(runs('kafka-lab lab start saved.md')).toContain('1. Make a topic');
+    expect(runs('kafka-lab lab start saved.md')).toContain('1. Create a topic');
     runs('kafka-lab lab start saved.md --again');
-    expect(runs('kafka-lab lab')).toContain('Make a topic with the name `orders`');
+    expect(runs('kafka-lab lab')).toContain('Create a topic with the name `orders`');
     const before = readFileSync(file);
     runs(`kafka-lab lab run ${file} --yes --update`);
     expect(readFileSync(file)).toEqual(before);

@@ -108,7 +108,7 @@ describe('a lab', () => {
     rmSync(join(sandbox.folder, 'copy.md'));
     expect(all('kafka-lab lab start copied')).toContain('2. Read the line');
     expect(all(describeOrders)).toContain('PartitionCount: 3');
-    expect(all('kafka-lab lab start copied --again')).toContain('1. Make a topic');
+    expect(all('kafka-lab lab start copied --again')).toContain('1. Create a topic');
     expect(sandbox.run(describeOrders).exitCode).toBe(1);
   });
 
@@ -129,7 +129,7 @@ describe('a lab', () => {
 
   test('gives hints in order, and conditional ones only while their condition holds', () => {
     all(...toStep3, 'kafka-lab lab answer 1');
-    expect(all('kafka-lab lab hint')).toContain('Broker 2 is still up');
+    expect(all('kafka-lab lab hint')).toContain('Broker 2 is still running');
     // It still applies, so it is shown again.
     expect(all('kafka-lab lab hint')).toMatch(/finish the step from here.*broker stop 2/s);
     all('kafka-lab lab reset', 'kafka-lab broker stop 2', 'kafka-lab lab next');
@@ -231,7 +231,7 @@ describe('a lab', () => {
 });
 
 test.runIf(hasScript)('on a terminal, the user selects a lab from a menu, and answers questions there', async () => {
-  expect(await sandbox.onTerminal('kafka-lab lab', [['Which', '\r']])).toContain('Make a topic');
+  expect(await sandbox.onTerminal('kafka-lab lab', [['Which', '\r']])).toContain('Create a topic');
   all(create);
   const asked = await sandbox.onTerminal('kafka-lab lab next', [['Your answer', '2\r']]);
   // The question is printed before the lab waits for an answer.
