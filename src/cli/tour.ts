@@ -7,6 +7,7 @@ import type { Phrase } from '../text/phrase';
 import { withoutTabs } from '../text/tabs';
 import { type CliContext, CliRefusal } from './context';
 import { example } from './help';
+import { userLanguage } from './language';
 
 import { terminalCanvas } from './overview/canvas';
 
@@ -157,7 +158,7 @@ async function runCommand(
   for (const [index, line] of wrapCommand(command, maxColumns - continuationColumns).entries())
     context.out(`${index === 0 ? paintPrompt('$') : '   '} ${line}`);
   const [name, ...argv] = command.split(' ');
-  const call = { folder, home: folder, name: name!, argv, input: Buffer.alloc(0) };
+  const call = { folder, home: folder, name: name!, argv, input: Buffer.alloc(0), language: userLanguage(context) };
   const { texts, exitCode } = await context.runCall(call);
   const printed = texts.map(({ text }) => text).join('');
   if (printed !== '')

@@ -91,13 +91,13 @@ export function checkPartitioner(properties: Properties): void {
 
 /**
  * The exception of `new KafkaProducer` or `new KafkaConsumer` if a setting such as interceptor.classes names a custom
- * Java class (AbstractConfig.getConfiguredInstances). The simulator cannot load such classes. Only the first class in
- * each setting's list is checked.
+ * Java class (AbstractConfig.getConfiguredInstances). The simulator cannot load such classes.
  */
 export function missingClassError(properties: Properties, client: 'producer' | 'consumer'): JavaException | undefined {
   for (const setting of ['metric.reporters', 'interceptor.classes']) {
-    const [name] = (properties.get(setting) ?? '').split(',').map((each) => each.trim());
-    if (name === '' || name === undefined || name === 'org.apache.kafka.common.metrics.JmxReporter') continue;
+    const names = (properties.get(setting) ?? '').split(',').map((each) => each.trim());
+    const name = names.find((each) => each !== '' && each !== 'org.apache.kafka.common.metrics.JmxReporter');
+    if (name === undefined) continue;
     return {
       exception: 'org.apache.kafka.common.KafkaException',
       message:

@@ -61,7 +61,8 @@ function completeOptionValue(option: HelpOption, line: TypedLine, sources: Compl
   return fileOption.test(name) && !(name === '--config' && tool.includes('topics')) ? 'files' : [];
 }
 
-const optionValue = ({ before }: TypedLine, option: string): string => before[before.lastIndexOf(option) + 1] ?? '';
+const optionValue = ({ before }: TypedLine, option: string): string =>
+  before.includes(option) ? (before[before.lastIndexOf(option) + 1] ?? '') : '';
 
 /** The value of --entity-type, or the type that an option implies, such as 'topics' for --topic. Otherwise ''. */
 function entityType(line: TypedLine): string {

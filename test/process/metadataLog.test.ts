@@ -14,6 +14,14 @@ test('kafka-dump-log reports no gap if NoOpRecords are omitted', () => {
   expect(stderr).toBe('');
 });
 
+test('kafka-dump-log finds the listed files if metadata.log.dir is outside log.dirs', () => {
+  sandbox.run('kafka-lab init --force --seed 7 --broker-config metadata.log.dir=/var/meta-{id}');
+  const paths = sandbox.run('kafka-lab metadata files 1').stdout.trim().split('\n');
+  expect(paths).toContain('/var/meta-1/bootstrap.checkpoint');
+  for (const path of paths)
+    expect(sandbox.run(`kafka-dump-log --cluster-metadata-decoder --files ${path}`).stderr, path).toBe('');
+});
+
 interface Entry {
   readonly offset: number;
   readonly type: string;

@@ -1,4 +1,5 @@
 import type { CliContext } from '../context';
+import { userLanguage } from '../language';
 
 /** A button's action, as the page sends it. */
 export interface PageAction {
@@ -50,7 +51,8 @@ export async function runAction(
   const command = commands[name]!(id, bootstrap);
   const [tool, ...argv] = command.split(' ');
   const { home } = context;
-  const { texts, exitCode } = await context.runCall({ folder: home, home, name: tool!, argv, input: new Uint8Array() });
+  const call = { folder: home, home, name: tool!, argv, input: new Uint8Array(), language: userLanguage(context) };
+  const { texts, exitCode } = await context.runCall(call);
   return {
     command,
     text: texts

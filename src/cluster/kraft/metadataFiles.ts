@@ -19,13 +19,13 @@ export function metadataPaths(view: ClusterView, node: ClusterNode): readonly st
 }
 
 /**
- * The batches of the metadata file at `path`; undefined if there is no such file. The bootstrap file is found in each
- * directory of log.dirs. The log and the snapshots are found in the metadata directory. The log of a stopped node has
- * only the records from before its stop.
+ * The batches of the metadata file at `path`; undefined if there is no such file. All files are in the metadata
+ * directory. Each directory of log.dirs has the bootstrap file too. The log of a stopped node has only the records from
+ * before its stop.
  */
 export function metadataFile(view: ClusterView, path: string): Iterable<MetadataBatch> | undefined {
   const [, dir = '', folder, name = ''] = /^(.*?)\/(__cluster_metadata-0\/)?([^/]+)$/.exec(path) ?? [];
-  const ownsDir = (node: ClusterNode) => (folder ? metadataDirOf(node) === dir : logDirsOf(node).includes(dir));
+  const ownsDir = (node: ClusterNode) => metadataDirOf(node) === dir || (!folder && logDirsOf(node).includes(dir));
   const node = view.nodes().find(ownsDir);
   // `holdsMetadata` is false in ZooKeeper mode. A directory without meta.properties is not formatted, so it is empty.
   if (!node || !view.controller.quorum.holdsMetadata || !metaPropertiesOf(view, dir)) return undefined;
