@@ -19,6 +19,7 @@ delete process.env.KAFKA_LAB_CA_CERTS;
 const root = dirname(__dirname);
 const dist = join(root, 'dist');
 const launcher = fs.statSync(__filename);
+// Undefined on Windows, which has no user ids.
 const user = process.geteuid?.();
 const ownIds = user === 0 && SUDO_UID ? [user, Number(SUDO_UID)] : [user];
 
@@ -47,6 +48,7 @@ function trustProblem(path, launcherMode = launcher.mode) {
   // 0o002 is the write permission for all users. 0o022 adds the write permission for the group.
   const unsafeWriteBits = ownIds.includes(target.gid) ? 0o002 : 0o022;
   const acceptedWriteBits = launcherMode & (launcher.gid === target.gid ? 0o022 : 0o002);
+  // In a folder with the sticky bit, such as /tmp, other users can add files but not change ours.
   const isSticky = target.isDirectory() && (target.mode & 0o1000) !== 0;
   if (isSticky || (target.mode & unsafeWriteBits & ~acceptedWriteBits) === 0) return undefined;
   // WSL shows Windows drives with all permissions for everyone.
@@ -62,6 +64,7 @@ function requireTrusted(path) {
   if (path !== dist && !['node_modules', ''].includes(basename(path))) requireTrusted(dirname(path));
 }
 
+// The module table is one file that contains the built code of all modules.
 const tablePath = join(dist, 'modules.js');
 const notBuilt = `kafka-lab is not built yet. Build it: cd ${root} && npm run build`;
 if (!fs.existsSync(tablePath)) fail(notBuilt);
@@ -69,7 +72,9 @@ requireTrusted(tablePath);
 // The file stays open, so that an update does not change the modules of a running command.
 const tableFile = fs.openSync(tablePath, 'r');
 // The file begins with src/runtime/loader, which loads only the modules that this command needs, and runs the command.
-const start = Buffer.alloc(8192);
+// scripts/moduleTable.mjs limits the loader to this size.
+const maxLoaderBytes = 8192;
+const start = Buffer.alloc(maxLoaderBytes);
 fs.readSync(tableFile, start, 0, start.length, 0);
 /** @type {{ exports: Partial<typeof import('../src/runtime/loader/loader')> }} */
 const loader = { exports: {} };

@@ -7,21 +7,21 @@ import { isLong } from './long';
 import { answeringFile } from './process/oneProcess';
 
 const projectFolder = resolve(import.meta.dirname, '..');
-/** A file system in memory on Linux, and the free bytes that the tests need there. */
+/** A file system in memory on Linux. */
 const memoryDisk = '/dev/shm';
-const roomBytes = (isLong ? 8 : 1) * 2 ** 30;
-/** The start of the name of a run's folder. The process id follows. */
-const ourName = 'kafka-lab-tests-';
+const neededFreeBytes = (isLong ? 8 : 1) * 2 ** 30;
+/** The folder of a test run has this prefix, followed by the process id. */
+const folderPrefix = 'kafka-lab-tests-';
 
 /**
  * Runs before all tests: builds the bundles and creates a folder for the tests' files. Returns a function that deletes
- * it.
+ * the folder.
  */
 export default function setup(): () => void {
   if (!isBuilt()) build();
-  const place = quickFolder();
-  removeForgotten(place);
-  const folder = join(place, `${ourName}${process.pid}`);
+  const parentFolder = fastestTempFolder();
+  removeStaleFolders(parentFolder);
+  const folder = join(parentFolder, `${folderPrefix}${process.pid}`);
   mkdirSync(folder);
   // Some tests run commands as another user.
   chmodSync(folder, 0o755);
@@ -31,6 +31,7 @@ export default function setup(): () => void {
 
 function build(): void {
   execFileSync('npm', ['run', '--silent', 'build'], { stdio: 'inherit' });
+  // answering.ts is a helper program that runs many commands in one process. `answeringFile` is its bundle.
   buildSync({
     entryPoints: [join(import.meta.dirname, 'process', 'answering.ts')],
     outfile: answeringFile,
@@ -63,25 +64,26 @@ function changedMs(path: string): number {
 }
 
 /** Deletes the folders of runs that were killed. */
-function removeForgotten(place: string): void {
-  for (const name of readdirSync(place)) {
-    const id = name.startsWith(ourName) ? Number(name.slice(ourName.length)) : Number.NaN;
-    if (!Number.isInteger(id) || statSync(join(place, name)).uid !== process.getuid?.()) continue;
+function removeStaleFolders(parentFolder: string): void {
+  for (const name of readdirSync(parentFolder)) {
+    const id = name.startsWith(folderPrefix) ? Number(name.slice(folderPrefix.length)) : Number.NaN;
+    if (!Number.isInteger(id) || statSync(join(parentFolder, name)).uid !== process.getuid?.()) continue;
     try {
+      // Signal 0 does nothing, but the call throws if the process does not exist.
       process.kill(id, 0);
     } catch {
-      rmSync(join(place, name), { recursive: true, force: true });
+      rmSync(join(parentFolder, name), { recursive: true, force: true });
     }
   }
 }
 
 /** A folder in memory if possible, because thousands of small clusters would wait for a disk. */
-function quickFolder(): string {
+function fastestTempFolder(): string {
   const program = join(memoryDisk, `kafka-lab-${process.pid}`);
   try {
     accessSync(memoryDisk);
     const { bavail, bsize } = statfsSync(memoryDisk);
-    if (Math.min(bavail * bsize, freemem()) < roomBytes) return tmpdir();
+    if (Math.min(bavail * bsize, freemem()) < neededFreeBytes) return tmpdir();
     // Tests copy the package there and run it, so programs must be allowed to run.
     writeFileSync(program, '#!/bin/sh\n', { mode: 0o755 });
     return spawnSync(program).status === 0 ? memoryDisk : tmpdir();

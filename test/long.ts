@@ -1,4 +1,4 @@
-/** Whether `npm run test:long` runs the tests in full. `npm test` runs them with smaller numbers. */
+/** True in `npm run test:long`, which runs the tests at full size. `npm test` runs them with smaller numbers. */
 export const isLong = process.env.KAFKA_LAB_LONG === '1';
 
 /** Prints a measured figure for docs/RELIABILITY.md: `npm run test:long | grep figure:`. */

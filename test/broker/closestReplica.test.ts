@@ -18,9 +18,9 @@ let lab: TestCluster;
 let brokers: Brokers;
 afterEach(() => lab.remove());
 
-/** Creates topic t with one partition. Broker 1 leads, brokers 2 and 3 follow. Each broker has its own rack. */
-function begin(profile: ProfileId, configs: Readonly<Record<string, string>> = byRack): void {
-  lab = new TestCluster(profile, 3, 1n, configs);
+/** Creates topic t with one partition. Broker 1 leads, brokers 2 and 3 follow. By default each has its own rack. */
+function startCluster(profile: ProfileId, configs: Readonly<Record<string, string>> = byRack): void {
+  lab = new TestCluster(profile, /* brokers */ 3, /* seed */ 1n, configs);
   brokers = new Brokers(lab.session, cause);
   lab.create('t', [1, 2, 3]);
 }
@@ -35,7 +35,13 @@ function ask<A extends ApiName>(broker: number, apiKey: A, request: Request<A>, 
   return answer.value;
 }
 
-const produce = (value: string) => ask(1, 'Produce', produceTo(batchOf([value], lab.session.view.nowMs), 1, 30_000), 9);
+const produce = (value: string) =>
+  ask(
+    1,
+    'Produce',
+    produceTo(batchOf([value], lab.session.view.nowMs), /* acks */ 1, /* timeoutMs */ 30_000),
+    /* apiVersion */ 9,
+  );
 
 function fetch(broker: number, rackId: string, { fetchOffset = 0, apiVersion = 11 } = {}): PartitionData {
   const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1 << 20 }];
@@ -55,11 +61,11 @@ function fault(kind: FaultKind, target: string): void {
 
 describe.each(allProfiles)('%s', (profile) => {
   test('the leader sends a consumer to the follower in its rack, which answers', () => {
-    begin(profile);
+    startCluster(profile);
     produce('tea');
-    const told = fetch(1, 'rack-3');
-    expect(told).toMatchObject({ errorCode: 'NONE', highWatermark: 1, preferredReadReplica: 3 });
-    expect(told.records).toHaveLength(0);
+    const redirect = fetch(1, 'rack-3');
+    expect(redirect).toMatchObject({ errorCode: 'NONE', highWatermark: 1, preferredReadReplica: 3 });
+    expect(redirect.records).toHaveLength(0);
     const read = fetch(3, 'rack-3');
     expect(read).toMatchObject({ errorCode: 'NONE', highWatermark: 1 });
     expect(read.preferredReadReplica).toBeUndefined();
@@ -72,20 +78,21 @@ describe.each(allProfiles)('%s', (profile) => {
     ['it has no rack', '', byRack],
     ['the brokers have no selector', 'rack-3', { 'broker.rack': 'rack-{id}' }],
   ])('a consumer reads from the leader if %s', (_, rack, configs) => {
-    begin(profile, configs);
+    startCluster(profile, configs);
     produce('tea');
     expect(valuesOf(fetch(1, rack))).toEqual(['tea']);
   });
 
   test('followers refuse versions of Fetch that have no rack', () => {
-    begin(profile);
+    startCluster(profile);
     expect(fetch(3, 'rack-3', { apiVersion: 10 }).errorCode).toBe('NOT_LEADER_OR_FOLLOWER');
     expect(fetch(1, 'rack-3', { apiVersion: 10 }).preferredReadReplica).toBeUndefined();
   });
 
   test('a follower answers up to its own high watermark', () => {
-    begin(profile);
+    startCluster(profile);
     produce('tea');
+    // With this fault, followers no longer fetch automatically. The fault has no target.
     fault('stepwise', '');
     produce('milk');
     expect(fetch(3, 'rack-3')).toMatchObject({ errorCode: 'NONE', highWatermark: 1 });
@@ -93,7 +100,7 @@ describe.each(allProfiles)('%s', (profile) => {
   });
 
   test('the leader sends nobody to a follower that lacks the offset', () => {
-    begin(profile);
+    startCluster(profile);
     fault('slow-follower', '3');
     produce('tea');
     expect(fetch(1, 'rack-3', { fetchOffset: 1 }).preferredReadReplica).toBeUndefined();
@@ -104,11 +111,14 @@ test.each([
   ['2.8-zk', 3],
   ['3.9-zk', undefined],
   ['4.3-kraft', undefined],
-] as const)('%s: a follower outside the ISR is preferred: %s', (profile, expected) => {
-  begin(profile);
-  fault('slow-follower', '3');
-  produce('tea');
-  lab.session.advance(60_000);
-  expect(lab.partition('t').isr).toEqual([1, 2]);
-  expect(fetch(1, 'rack-3').preferredReadReplica).toBe(expected);
-});
+] as const)(
+  '%s: if the follower in the rack is outside the ISR, the preferred read replica is %s',
+  (profile, expected) => {
+    startCluster(profile);
+    fault('slow-follower', '3');
+    produce('tea');
+    lab.session.advance(60_000);
+    expect(lab.partition('t').isr).toEqual([1, 2]);
+    expect(fetch(1, 'rack-3').preferredReadReplica).toBe(expected);
+  },
+);

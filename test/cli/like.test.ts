@@ -11,8 +11,8 @@ const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());
 
 const server = '--bootstrap-server localhost:9092';
-/** Everything that describes a cluster, by the file that a user saves it in. */
-const describing = {
+/** The commands that describe a cluster, by the name of the file for their output. `init --like` reads the files. */
+const describeCommands = {
   'topics.txt': `kafka-topics ${server} --describe`,
   'topic-configs.txt': `kafka-configs ${server} --describe --all --entity-type topics`,
   'broker-configs.txt': `kafka-configs ${server} --describe --all --entity-type brokers`,
@@ -28,11 +28,14 @@ const save = (name: string, text: string) => {
   writeFileSync(join(sandbox.folder, name), text);
 };
 const descriptions = (home: 'original' | 'copy') =>
-  Object.fromEntries(Object.entries(describing).map(([name, command]) => [name, runOn(home, command).stdout]));
-const copy = (files: string, options = ''): Answer =>
+  Object.fromEntries(Object.entries(describeCommands).map(([name, command]) => [name, runOn(home, command).stdout]));
+const createCopy = (files: string, options = ''): Answer =>
   runOn('copy', `kafka-lab init --force --seed 3 --like ${files}${options}`);
 
-/** Uneven leaders, a dead broker with an offline partition, settings, a group with lag and a reassignment. */
+/**
+ * Creates the cluster to copy. It has unbalanced leaders, a dead broker with an offline partition, changed settings, a
+ * group with lag, and a running reassignment.
+ */
 function makeOriginal(profile: ProfileId): void {
   const run = (command: string) => expect(runOn('original', command)).toMatchObject({ exitCode: 0 });
   const create = `kafka-topics ${server} --create --topic`;
@@ -63,7 +66,7 @@ describe.each(testedProfiles)('a copy of a cluster of %s', (profile) => {
     expect(before['reassignments.txt']).toContain('move-0: replicas: 1,5,2. adding: 5. removing: 2.');
     expect(before['groups.txt']).toMatch(/readers +orders +0 +3 +5 +2 /);
     for (const [name, text] of Object.entries(before)) save(name, text);
-    const made = copy(Object.keys(before).reverse().join(' '));
+    const made = createCopy(Object.keys(before).reverse().join(' '));
     expect(made.stdout).toContain(`Made a cluster of Kafka ${profiles[profile].kafkaVersion} `);
     expect(descriptions('copy')).toEqual(before);
     expect(runOn('copy', 'kafka-lab verify')).toMatchObject({ exitCode: 0 });
@@ -95,29 +98,29 @@ test.each(testedProfiles)('a copy of a real cluster of %s prints the same', (pro
   expect(texts.length).toBeGreaterThan(0);
   for (const text of texts) {
     save('topics.txt', text);
-    expect(copy('topics.txt', ` --profile ${profile}`)).toMatchObject({ exitCode: 0 });
+    expect(createCopy('topics.txt', ` --profile ${profile}`)).toMatchObject({ exitCode: 0 });
     const ports = [9092, 9093, 9094].map((port) => `kafka-topics --bootstrap-server localhost:${port} --describe`);
     const lines = (printed: string) => printed.split('\n').sort();
     expect(ports.map((command) => lines(runOn('copy', command).stdout))).toContainEqual(lines(text));
   }
 });
 
-const plain = [
+const topicLines = [
   'Topic: orders\tTopicId: u6O_All9Rb61kVrzHkDZsg\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: retention.ms=5',
   '\tTopic: orders\tPartition: 0\tLeader: 11\tReplicas: 11,12,13\tIsr: 11,12',
   '\tTopic: orders\tPartition: 1\tLeader: none\tReplicas: 13\tIsr: 13',
 ];
 const widths = [16, 16, 11, 16, 16, 16, 16, 16, 0];
 const row = (...cells: readonly string[]) => cells.map((cell, at) => cell.padEnd(widths[at]!)).join('');
-const offsets = [
+const offsetLines = [
   row(...'GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID'.split(' ')),
   row('readers', 'orders', '0', '5', '7', '2', '-', '-', '-'),
 ];
 
-/** The copy's topics without what the release adds, and its groups. */
-function copied(lines: readonly string[] | string): readonly string[] {
+/** Creates a copy from this text. Returns the lines that describe the copy's topic "orders" and group "readers". */
+function describeCopyOf(lines: readonly string[] | string): readonly string[] {
   save('saved.txt', typeof lines === 'string' ? lines : `${lines.join('\n')}\n`);
-  const made = copy('saved.txt', ' --profile 2.8-zk');
+  const made = createCopy('saved.txt', ' --profile 2.8-zk');
   expect(made.stderr).toBe('');
   const topics = runOn('copy', `kafka-topics ${server} --describe --topic orders`).stdout;
   const groups = runOn('copy', `kafka-consumer-groups ${server} --describe --all-groups`).stdout;
@@ -125,56 +128,66 @@ function copied(lines: readonly string[] | string): readonly string[] {
 }
 
 describe('saved text', () => {
-  const cut = (width: number) =>
-    [...plain, '', ...offsets]
+  const wrappedAt = (width: number) =>
+    [...topicLines, '', ...offsetLines]
       .flatMap((line) => line.match(new RegExp(`.{1,${width}}`, 'g')) ?? [''])
       .map((line) => line.trimEnd());
 
   test.each([
-    ['in one file', [...plain, '', ...offsets]],
-    ['in another order', [...offsets, '', ...plain]],
+    ['in one file', [...topicLines, '', ...offsetLines]],
+    ['in another order', [...offsetLines, '', ...topicLines]],
     [
       'with prompts, commands and log lines',
       [
         '[kafka@prod-1 ~]$ kafka-topics.sh --bootstrap-server prod-1:9092 \\',
         '    --describe',
         '[2026-12-18 17:34:45,972] WARN [AdminClient clientId=adminclient-1] Connection to node -1 could not be made',
-        ...plain,
+        ...topicLines,
         '[kafka@prod-1 ~]$ kafka-consumer-groups.sh --bootstrap-server prod-1:9092 --describe --all-groups',
         '',
         "Consumer group 'readers' has no active members.",
         '',
-        ...offsets,
+        ...offsetLines,
         '[kafka@prod-1 ~]$ exit',
       ],
     ],
-    ['with spaces for tabs', [...plain, '', ...offsets].map((line) => line.replaceAll('\t', '  '))],
-    ['quoted in a mail', [...plain, '', ...offsets].map((line) => `> ${line}`)],
-    ['wrapped after 80 columns', cut(80)],
-    ['wrapped after 72 columns', cut(72)],
-    ['with a byte order mark and CRLF', `\ufeff${[...plain, '', ...offsets].join('\r\n')}`],
+    ['with spaces for tabs', [...topicLines, '', ...offsetLines].map((line) => line.replaceAll('\t', '  '))],
+    ['quoted in a mail', [...topicLines, '', ...offsetLines].map((line) => `> ${line}`)],
+    ['wrapped after 80 columns', wrappedAt(80)],
+    ['wrapped after 72 columns', wrappedAt(72)],
+    ['with a byte order mark and CRLF', `\ufeff${[...topicLines, '', ...offsetLines].join('\r\n')}`],
   ])('is read %s', (_, lines) => {
-    expect(copied(lines)).toEqual([...plain, ...offsets].map((line) => expect.stringContaining(line.trimEnd())));
+    expect(describeCopyOf(lines)).toEqual(
+      [...topicLines, ...offsetLines].map((line) => expect.stringContaining(line.trimEnd())),
+    );
   });
 
   test.each([
-    [1, ['hello world', ...plain], 'hello world'],
-    [2, [plain[0]!, plain[1]!.replace('Leader: 11', 'Leader: x'), plain[2]!], 'Leader: 1  Replicas: 1,2'],
-    [4, [...plain, 'and this'], 'kafka-topics --describe'],
-    [3, [...plain.slice(0, 2), '\tTopic: orders\tPartition: 1\tLead'], 'a topic or a partition'],
-    [6, [...plain, '', offsets[0]!, offsets[1]!.replace(' 5 ', ' five ')], 'an offset of kafka-consumer-groups'],
+    [1, ['hello world', ...topicLines], 'hello world'],
+    [
+      2,
+      [topicLines[0]!, topicLines[1]!.replace('Leader: 11', 'Leader: x'), topicLines[2]!],
+      'Leader: 1  Replicas: 1,2',
+    ],
+    [4, [...topicLines, 'and this'], 'kafka-topics --describe'],
+    [3, [...topicLines.slice(0, 2), '\tTopic: orders\tPartition: 1\tLead'], 'a topic or a partition'],
+    [
+      6,
+      [...topicLines, '', offsetLines[0]!, offsetLines[1]!.replace(' 5 ', ' five ')],
+      'an offset of kafka-consumer-groups',
+    ],
   ])('names line %i if it cannot be read', (line, lines, expected) => {
     save('saved.txt', lines.join('\n'));
-    const { stderr, exitCode } = copy('saved.txt');
+    const { stderr, exitCode } = createCopy('saved.txt');
     expect(exitCode).toBe(1);
     expect(stderr).toContain(`saved.txt, line ${line} cannot be read: `);
     expect(stderr).toContain(expected);
   });
 
   test('becomes a copy with other names of the same length, always the same for the same name', () => {
-    const secret = [...plain, '', ...offsets, offsets[1]!.replace('readers', 'billing')];
+    const secret = [...topicLines, '', ...offsetLines, offsetLines[1]!.replace('readers', 'billing')];
     save('saved.txt', [...secret, '', 'orders-0: replicas: 11,12,13. adding: 13.'].join('\n'));
-    expect(copy('saved.txt', ' --profile 2.8-zk --anonymous')).toMatchObject({ exitCode: 0, stderr: '' });
+    expect(createCopy('saved.txt', ' --profile 2.8-zk --anonymous')).toMatchObject({ exitCode: 0, stderr: '' });
     const { 'topics.txt': topics, 'groups.txt': groups, 'reassignments.txt': moves } = descriptions('copy');
     const topic = /Topic: ([a-z]{6})\t/.exec(topics!)![1]!;
     expect(moves).toContain(`${topic}-0: replicas: 11,12,13. adding: 13.`);
@@ -186,10 +199,10 @@ describe('saved text', () => {
   });
 
   test('without a partition, or without topics, is refused', () => {
-    save('saved.txt', plain.slice(0, 2).join('\n'));
-    expect(copy('saved.txt').stderr).toContain('no line for partition 1');
-    save('saved.txt', offsets.join('\n'));
-    expect(copy('saved.txt').stderr).toContain('kafka-topics --describe');
-    expect(copy('missing.txt').stderr).toContain('There is no file missing.txt');
+    save('saved.txt', topicLines.slice(0, 2).join('\n'));
+    expect(createCopy('saved.txt').stderr).toContain('no line for partition 1');
+    save('saved.txt', offsetLines.join('\n'));
+    expect(createCopy('saved.txt').stderr).toContain('kafka-topics --describe');
+    expect(createCopy('missing.txt').stderr).toContain('There is no file missing.txt');
   });
 });

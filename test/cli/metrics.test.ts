@@ -31,7 +31,7 @@ function valuesOf(name: string): Readonly<Record<number, number>> {
 }
 
 describe('kafka-lab metrics', () => {
-  test('follows a killed broker, in KRaft', () => {
+  test('shows the failure and the return of a broker, in KRaft', () => {
     sandbox.run('kafka-lab init --seed 7 --profile 4.3-kraft');
     sandbox.run(`${create} orders --replica-assignment 1:2:3,2:3:1,3:1:2 --config min.insync.replicas=3`);
     expect(valuesOf('LeaderCount')).toEqual({ 1: 1, 2: 1, 3: 1 });
@@ -43,7 +43,7 @@ describe('kafka-lab metrics', () => {
     expect(valuesOf('UnderMinIsrPartitionCount')).toEqual({ 1: 2, 2: 1 });
     expect(valuesOf('FencedBrokerCount')).toEqual({ 101: 1, 102: 1, 103: 1 });
     expect(valuesOf('PreferredReplicaImbalanceCount')).toEqual({ 101: 1, 102: 1, 103: 1 });
-    // The controller removed the broker from the ISRs, so no leader counts it.
+    // The controller removed the broker from the ISRs, so no leader counts an ISR shrink.
     expect(valuesOf('IsrShrinksPerSec')).toEqual({ 1: 0, 2: 0 });
     const [first, , problem] = sandbox.run('kafka-lab metrics').stdout.split('\n');
     expect(first).toBe('Node 3 does not answer. State of its process: killed');
@@ -53,7 +53,7 @@ describe('kafka-lab metrics', () => {
     expect(valuesOf('UnderReplicatedPartitions')).toEqual({ 1: 0, 2: 0, 3: 0 });
   });
 
-  test('counts partitions at the active controller alone, with ZooKeeper', () => {
+  test('with ZooKeeper, only the active controller counts partitions', () => {
     sandbox.run('kafka-lab init --seed 7 --profile 2.8-zk');
     sandbox.run(`${create} orders --replica-assignment 3,1`);
     sandbox.run('kafka-lab broker kill 3');
@@ -64,7 +64,7 @@ describe('kafka-lab metrics', () => {
     expect(valuesOf('FencedBrokerCount')).toEqual({});
   });
 
-  test('counts what leaders do with a slow follower, and forgets it when they restart', () => {
+  test('counts the ISR shrink for a slow follower, and resets the count when the leader restarts', () => {
     sandbox.run('kafka-lab init --seed 7 --profile 3.9-kraft');
     sandbox.run(`${create} orders --replica-assignment 1:2`);
     sandbox.run('kafka-lab fault slow-follower 2');

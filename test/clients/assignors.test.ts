@@ -7,12 +7,14 @@ import { clientVersions } from '../../src/clients/versions';
 import type { Profile } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
 import { decodeSubscription, encodeSubscription } from '../../src/protocol/consumerProtocol';
-// Answers of the three releases' assignors for random groups over several rebalances, and of consumers with unusual
-// lists of assignors (npm run facts -- assignors). An answer is omitted if it equals the one of the release before.
+// Answers of Kafka's real assignors for random groups over several rebalances, and of real consumers with unusual
+// lists of assignors (npm run facts -- assignors). An answer is omitted if it equals that of the previous release.
 import facts from './facts/assignors.json';
 
+/** One rebalance: the subscribed topics by member. A member's name up to ":" is its group.instance.id. */
 type Round = Readonly<Record<string, readonly string[]>>;
 
+/** A question (`in`), and its answers by Kafka version (`out`). */
 interface Case<Q, A> {
   readonly in: Q;
   readonly out: Readonly<Partial<Record<string, A>>>;
@@ -25,8 +27,8 @@ const releases = Object.values({
   '4.3.1': profiles['4.3-kraft'],
 });
 
-const same = (answers: unknown) => answers;
-const sorted = (_: string, value: unknown) =>
+const unchanged = (answers: unknown) => answers;
+const sortPartitionLists = (_: string, value: unknown) =>
   Array.isArray(value) && typeof value[0] === 'string' ? [...value].sort() : value;
 
 /** The answer of a release, or that of the release before if it is omitted. */
@@ -37,7 +39,7 @@ function answerOf<A>({ out }: Case<unknown, A>, { kafkaVersion }: Profile): A {
 
 function playRounds(
   assignor: Assignor,
-  counts: ReadonlyMap<string, number>,
+  partitionCounts: ReadonlyMap<string, number>,
   rounds: readonly Round[],
   version: number,
 ) {
@@ -47,20 +49,20 @@ function playRounds(
       Object.entries(round).map(([member, topics]) => {
         const before = last.get(member);
         const kept = assignor.isCooperative ? (before?.partitions ?? []) : [];
-        const said = {
+        const subscription = {
           topics,
           userData: assignor.userData(before),
           ownedPartitions: kept.filter(({ topic }) => topics.includes(topic)),
           generation: before?.generation ?? null,
         };
         const groupInstanceId = member.includes(':') ? member.slice(0, member.indexOf(':')) : null;
-        return [member, { ...decodeSubscription(encodeSubscription(said, version)), groupInstanceId }];
+        return [member, { ...decodeSubscription(encodeSubscription(subscription, version)), groupInstanceId }];
       }),
     );
-    const read = new Map(
-      [...counts].filter(([topic]) => Object.values(round).some((topics) => topics.includes(topic))),
+    const subscribedCounts = new Map(
+      [...partitionCounts].filter(([topic]) => Object.values(round).some((topics) => topics.includes(topic))),
     );
-    const assignment = assignor.assign(subscriptions, read);
+    const assignment = assignor.assign(subscriptions, subscribedCounts);
     for (const [member, partitions] of assignment) last.set(member, { partitions, generation: index + 1 });
     return Object.fromEntries(
       [...assignment].map(([member, given]) => [member, given.map(({ topic, partition }) => `${topic}-${partition}`)]),
@@ -68,32 +70,36 @@ function playRounds(
   });
 }
 
-type Asked = [string, Readonly<Record<string, number>>, Round[]];
-const assignments = facts.assignments as unknown as Case<Asked, unknown>[];
+type AssignmentQuestion = [assignorName: string, partitionCounts: Readonly<Record<string, number>>, rounds: Round[]];
+const assignments = facts.assignments as unknown as Case<AssignmentQuestion, unknown>[];
 
 describe.each(releases)('$kafkaVersion', (profile) => {
   test.each(['RangeAssignor', 'RoundRobinAssignor', 'StickyAssignor', 'CooperativeStickyAssignor'])('%s', (name) => {
     const assignor = assignorClasses(profile).get(`org.apache.kafka.clients.consumer.${name}`)!;
     const cases = assignments.filter((each) => each.in[0] === name);
     expect(cases.length).toBeGreaterThan(50);
-    // 2.8 fills its map with computeIfAbsent, which puts the later of two colliding topics first. Clients sort them.
-    const shown = name === 'RangeAssignor' ? (answers: unknown) => JSON.parse(JSON.stringify(answers, sorted)) : same;
+    // RangeAssignor of 2.8 fills a HashMap with computeIfAbsent, which puts the later of two colliding topics first.
+    // Clients sort the partitions, so this test ignores their order.
+    const normalize =
+      name === 'RangeAssignor'
+        ? (answers: unknown) => JSON.parse(JSON.stringify(answers, sortPartitionLists))
+        : unchanged;
     for (const each of cases) {
-      const [, counts, rounds] = each.in;
+      const [, partitionCounts, rounds] = each.in;
       const played = playRounds(
         assignor,
-        new Map(Object.entries(counts)),
+        new Map(Object.entries(partitionCounts)),
         rounds,
         clientVersions[profile.toolVersion].subscriptionVersion,
       );
-      expect(shown(played), JSON.stringify(each.in)).toEqual(shown(answerOf(each, profile)));
+      expect(normalize(played), JSON.stringify(each.in)).toEqual(normalize(answerOf(each, profile)));
     }
   });
 
   test.each(facts.strategies as unknown as Case<string, string[]>[])('partition.assignment.strategy=$in', (each) => {
     const settings = readConsumerSettings(new Map([['partition.assignment.strategy', each.in]]), profile);
-    const [outermost] = answerOf(each, profile);
+    const [outermostException] = answerOf(each, profile);
     const thrown = 'thrown' in settings ? settings.thrown : subscriptionProblem(settings);
-    expect(thrown && throwableText(thrown)).toBe(outermost);
+    expect(thrown && throwableText(thrown)).toBe(outermostException);
   });
 });

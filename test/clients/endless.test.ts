@@ -5,9 +5,9 @@ import { Console } from '../property/console';
 import { expectSoon } from '../soon';
 
 const servers = '--bootstrap-server localhost:9092,localhost:9093,localhost:9094';
-const int = '2147483647';
-const long = '9223372036854775807';
-const year = 365.25 * 86_400_000;
+const maxInt = '2147483647';
+const maxLong = '9223372036854775807';
+const yearMs = 365.25 * 86_400_000;
 
 let console: Console;
 beforeEach(async () => {
@@ -20,8 +20,11 @@ afterEach(() => {
 
 const nowMs = () => console.look((session) => session.read((view) => view.nowMs));
 
-/** Runs a command that waits. Checks that it ends soon and that it moves the clock by `forMs`. Returns its output. */
-async function waits(line: string, forMs: number, input = ''): Promise<string> {
+/**
+ * Runs a command that waits. Checks that it ends within seconds, and that it moves the cluster's clock by `forMs` or a
+ * little more. Returns its output.
+ */
+async function expectWait(line: string, forMs: number, input = ''): Promise<string> {
   const before = nowMs();
   const { out, err, tookMs } = await console.run(line, input);
   expect(err).not.toContain('bug in kafka-lab');
@@ -33,7 +36,7 @@ async function waits(line: string, forMs: number, input = ''): Promise<string> {
 }
 
 /** Writes a file with client settings. Returns the option that uses it. */
-function settings(option: string, ...lines: readonly string[]): string {
+function settingsFileOption(option: string, ...lines: readonly string[]): string {
   const path = join(console.home, 'client.properties');
   writeFileSync(path, lines.join('\n'));
   return `${option} ${path}`;
@@ -47,13 +50,13 @@ describe('a waiting client moves the clock or ends', () => {
     await console.run('kafka-configs --alter');
     const producer =
       `kafka-console-producer ${servers} --topic a ` +
-      `${settings('--command-config', 'retry.backoff.ms=0', 'retries=2147483647')}`;
+      `${settingsFileOption('--command-config', 'retry.backoff.ms=0', 'retries=2147483647')}`;
     await console.run('kafka-lab broker kill 2');
     await console.run('kafka-lab settle');
     await console.run(
       `kafka-configs ${servers} --alter --entity-type topics --entity-name a --add-config min.insync.replicas=2`,
     );
-    expect(await waits(producer, 120_000, 'x\n')).toContain('Expiring 1 record(s) for a-0:120000 ms');
+    expect(await expectWait(producer, 120_000, 'x\n')).toContain('Expiring 1 record(s) for a-0:120000 ms');
   });
 
   test('a producer with the largest delivery.timeout.ms ends', async () => {
@@ -62,14 +65,14 @@ describe('a waiting client moves the clock or ends', () => {
     );
     await console.run('kafka-lab broker kill 2');
     await console.run('kafka-lab settle');
-    const config = settings('--command-config', `delivery.timeout.ms=${int}`, `retries=${int}`);
-    await waits(`kafka-console-producer ${servers} --topic a ${config}`, Number(int), 'x\n');
+    const config = settingsFileOption('--command-config', `delivery.timeout.ms=${maxInt}`, `retries=${maxInt}`);
+    await expectWait(`kafka-console-producer ${servers} --topic a ${config}`, Number(maxInt), 'x\n');
   });
 
   test('a producer with the largest max.block.ms ends', async () => {
     await console.run('kafka-lab init --force --seed 7 --broker-config auto.create.topics.enable=false');
-    const config = settings('--command-config', `max.block.ms=${long}`);
-    await waits(`kafka-console-producer ${servers} --topic a ${config}`, 100 * year, 'x\n');
+    const config = settingsFileOption('--command-config', `max.block.ms=${maxLong}`);
+    await expectWait(`kafka-console-producer ${servers} --topic a ${config}`, 100 * yearMs, 'x\n');
   });
 
   test('a transactional producer with retry.backoff.ms=0 ends without a coordinator', async () => {
@@ -77,21 +80,25 @@ describe('a waiting client moves the clock or ends', () => {
     const perf =
       'kafka-producer-perf-test --topic a --num-records 1 --record-size 1 --throughput -1 --transactional-id t';
     expect(
-      await waits(`${perf} --producer-props bootstrap.servers=localhost:9092 retry.backoff.ms=0`, 60_000),
+      await expectWait(`${perf} --producer-props bootstrap.servers=localhost:9092 retry.backoff.ms=0`, 60_000),
     ).toContain('TimeoutException');
   });
 
   test('an admin client ends if there is no broker or the broker is dead', async () => {
-    const config = settings('--command-config', `default.api.timeout.ms=${int}`, `request.timeout.ms=${int}`);
+    const config = settingsFileOption(
+      '--command-config',
+      `default.api.timeout.ms=${maxInt}`,
+      `request.timeout.ms=${maxInt}`,
+    );
     await console.run('kafka-lab broker kill 1 2 3');
-    await waits(`kafka-topics ${servers} --list ${config}`, Number(int));
-    await waits(`kafka-log-dirs ${servers} --describe --broker-list 2 ${config}`, Number(int));
+    await expectWait(`kafka-topics ${servers} --list ${config}`, Number(maxInt));
+    await expectWait(`kafka-log-dirs ${servers} --describe --broker-list 2 ${config}`, Number(maxInt));
   });
 
   test('a tool with its own timeout ends', async () => {
     await console.run('kafka-lab init --force --seed 7 --broker-config offsets.topic.replication.factor=5');
-    await waits(`kafka-consumer-groups ${servers} --describe --group g --timeout ${long}`, 100 * year);
+    await expectWait(`kafka-consumer-groups ${servers} --describe --group g --timeout ${maxLong}`, 100 * yearMs);
     await console.run('kafka-lab broker kill 1 2 3');
-    await waits(`kafka-console-consumer ${servers} --topic a --timeout-ms ${int}`, Number(int));
+    await expectWait(`kafka-console-consumer ${servers} --topic a --timeout-ms ${maxInt}`, Number(maxInt));
   });
 });

@@ -2,17 +2,18 @@ import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { ReplayShell } from '../conformance/replayShell';
 
 const shell = new ReplayShell();
-afterEach(() => lab('verify'));
+afterEach(() => runKafkaLab('verify'));
 afterAll(() => shell.remove());
 
-/** Runs a command and returns both of its streams in one line. */
+/** Runs a command and checks its exit code. Returns its standard output and standard error as one line. */
 async function run(line: string, exitCode = 0): Promise<string> {
   const answer = await shell.run(line);
   expect(answer.exitCode, `${line}: ${answer.out}${answer.err}`).toBe(exitCode);
   return [...answer.out, ...answer.err].join(' ').replaceAll(/\s+/g, ' ');
 }
 
-async function lab(...lines: readonly string[]): Promise<string> {
+/** Runs several commands of kafka-lab. Returns the output of the last one. */
+async function runKafkaLab(...lines: readonly string[]): Promise<string> {
   let printed = '';
   for (const line of lines) printed = await run(`kafka-lab ${line}`);
   return printed;
@@ -29,14 +30,16 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s', (profile) => {
   const initWithDirs = `${init} --broker-config log.dirs=/a-{id},/b-{id}`;
 
   test('a broker with one full disk stops, and starts with its records after space was freed', async () => {
-    await lab(init);
+    await runKafkaLab(init);
     await create('t', '2');
-    await lab('produce t x', 'fault fill-disk 2', 'clock advance 20s');
-    expect(await lab('status')).toContain('Fault: full-disk 2 /var/kafka/data-2');
-    expect(await lab('events')).toContain('broker 2 could not write to /var/kafka/data-2 (No space left on device)');
-    expect(await lab('explain t-0')).toMatch(/No space left.*fault clear 2.*broker start 2/);
+    await runKafkaLab('produce t x', 'fault fill-disk 2', 'clock advance 20s');
+    expect(await runKafkaLab('status')).toContain('Fault: full-disk 2 /var/kafka/data-2');
+    expect(await runKafkaLab('events')).toContain(
+      'broker 2 could not write to /var/kafka/data-2 (No space left on device)',
+    );
+    expect(await runKafkaLab('explain t-0')).toMatch(/No space left.*fault clear 2.*broker start 2/);
     expect(await run('kafka-lab broker start 2', 1)).toContain('is full. Free some space: kafka-lab fault clear 2');
-    expect(await lab('fault clear', 'broker start 2', 'status')).not.toContain('Fault');
+    expect(await runKafkaLab('fault clear', 'broker start 2', 'status')).not.toContain('Fault');
     expect(
       await run(
         `kafka-get-offsets --${profile === '2.8-zk' ? 'broker-list' : 'bootstrap-server'} localhost:9092 --topic t`,
@@ -45,53 +48,59 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s', (profile) => {
   });
 
   test('after a clean stop a broker starts on a full disk, and stops at its first write', async () => {
-    await lab(init);
+    await runKafkaLab(init);
     await create('t', '2:1');
-    expect(await lab('broker stop 2', 'fault fill-disk 2', 'broker start 2')).toContain('its first write failed');
-    expect(await lab('broker list')).toContain('killed');
+    expect(await runKafkaLab('broker stop 2', 'fault fill-disk 2', 'broker start 2')).toContain(
+      'its first write failed',
+    );
+    expect(await runKafkaLab('broker list')).toContain('killed');
   });
 
   test('a full directory stays offline until the broker restarts', async () => {
-    await lab(initWithDirs);
+    await runKafkaLab(initWithDirs);
     await create('t', '2:1');
     await create('u', '2:1');
-    await lab('fault fill-disk 2 --dir /b-2');
+    await runKafkaLab('fault fill-disk 2 --dir /b-2');
     expect(await run(`kafka-topics ${servers} --describe --topic t`)).toContain('Leader: 2');
-    expect(await lab('explain u-0')).toMatch(/broker stop 2; kafka-lab fault clear 2; kafka-lab broker start 2/);
-    expect(await lab('fault clear 2')).toContain('uses /b-2 again after a restart');
+    expect(await runKafkaLab('explain u-0')).toMatch(
+      /broker stop 2; kafka-lab fault clear 2; kafka-lab broker start 2/,
+    );
+    expect(await runKafkaLab('fault clear 2')).toContain('uses /b-2 again after a restart');
     expect(await isDirOffline()).toBe(true);
-    await lab('broker stop 2', 'broker start 2');
+    await runKafkaLab('broker stop 2', 'broker start 2');
     expect(await isDirOffline()).toBe(false);
   });
 
   test('an empty directory fails at its next checkpoint, or when it gets a replica', async () => {
-    await lab(initWithDirs, 'fault fill-disk 2 --dir /b-2');
+    await runKafkaLab(initWithDirs, 'fault fill-disk 2 --dir /b-2');
     expect(await isDirOffline()).toBe(false);
-    await lab('clock advance 1m');
+    await runKafkaLab('clock advance 1m');
     expect(await isDirOffline()).toBe(true);
-    await lab('broker stop 2', 'broker start 2');
+    await runKafkaLab('broker stop 2', 'broker start 2');
     expect(await isDirOffline()).toBe(false);
     await create('t', '2:1,2:1');
     expect(await isDirOffline()).toBe(true);
   });
 
   test('undo and a new disk end the fault, and wrong arguments are refused', async () => {
-    await lab(init);
+    await runKafkaLab(init);
     await create('t', '2:1');
-    const before = await lab('status');
-    expect(await lab('fault fill-disk 2', 'status', 'undo', 'status')).toBe(before);
+    const before = await runKafkaLab('status');
+    expect(await runKafkaLab('fault fill-disk 2', 'status', 'undo', 'status')).toBe(before);
     expect(await run('kafka-lab fault fill-disk 2 9', 1)).toContain('There is no broker 9');
     expect(await run('kafka-lab fault fill-disk 2 --dir /x', 1)).toContain('it has /var/kafka/data-2');
-    await lab('fault fill-disk 2');
+    await runKafkaLab('fault fill-disk 2');
     expect(await run('kafka-lab fault fill-disk 2', 1)).toContain('full already');
-    expect(await lab('fault lose-disk 2', 'clock advance 20s', 'broker start 2', 'status')).not.toContain('Fault');
+    expect(await runKafkaLab('fault lose-disk 2', 'clock advance 20s', 'broker start 2', 'status')).not.toContain(
+      'Fault',
+    );
   });
 });
 
 test('a controller that returns learns of a directory that became full meanwhile', async () => {
-  await lab('init --force --seed 7 --controllers 1 --broker-config log.dirs=/a-{id},/b-{id}');
+  await runKafkaLab('init --force --seed 7 --controllers 1 --broker-config log.dirs=/a-{id},/b-{id}');
   await create('t', '2:1');
   await create('u', '2:1');
-  await lab('controller kill 101', 'fault fill-disk 2 --dir /b-2', 'controller start 101', 'clock advance 5s');
+  await runKafkaLab('controller kill 101', 'fault fill-disk 2 --dir /b-2', 'controller start 101', 'clock advance 5s');
   expect(await run(`kafka-topics ${servers} --describe --topic u`)).toContain('Leader: 1');
 });

@@ -7,7 +7,7 @@ import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import type { JoinGroupRequest, JoinGroupResponse } from '../../src/protocol/messages/groups';
 import { TestCluster } from '../cluster/testCluster';
 
-/** Larger than every version of a request. */
+/** An API version that is higher than every real one, so the broker behaves as for the newest version. */
 const latest = 99;
 
 /** A request, with its answer once it exists. */
@@ -34,13 +34,14 @@ export class GroupCluster {
   readonly lab: TestCluster;
 
   constructor(profile: ProfileId, configs: Readonly<Record<string, string>> = {}) {
-    this.lab = new TestCluster(profile, 3, 1n, configs);
+    this.lab = new TestCluster(profile, /* brokers */ 3, /* seed */ 1n, configs);
     this.lab.create('t', [1, 2, 3]);
+    // The first request creates the topic __consumer_offsets. The second one finds the coordinator.
     for (let round = 0; round < 2; round++)
       this.lab.ask('FindCoordinator', { keyType: 'group', coordinatorKeys: ['g'] });
   }
 
-  /** The id of a group's coordinator. */
+  /** The broker id of a group's coordinator, or -1 if there is none. */
   coordinator(group = 'g'): number {
     return this.lab.session.read((view) => coordinatorPartitionOf(view, 'group', group)?.leader ?? -1);
   }
@@ -80,8 +81,8 @@ export class GroupCluster {
   }
 
   /**
-   * Lets `count` members join one after the other, the leader first. The generation then equals their number. Returns
-   * their ids.
+   * Lets `count` members join and sync one after the other. The first one is the group's leader. Afterwards the
+   * generation is `count`. Returns the member ids.
    */
   settle(count = 1, changes: Partial<JoinGroupRequest> = {}): readonly string[] {
     const names: string[] = [];
@@ -97,6 +98,7 @@ export class GroupCluster {
 
   sync(memberId: string, generationId: number, { protocolType = 'consumer', protocols = protocolsOf(['range']) } = {}) {
     const [protocol] = protocols;
+    // An empty ConsumerProtocolAssignment: version 3, no partitions, null as user data.
     const assignment = Uint8Array.of(0, 3, 0, 0, 0, 0, 255, 255, 255, 255);
     return this.send('SyncGroup', {
       groupId: 'g',
@@ -139,7 +141,7 @@ export class GroupCluster {
     this.lab.ask('AlterPartitionReassignments', { timeoutMs: 1000, topics: [{ name: topic, partitions }] });
   }
 
-  /** Stops or resumes the fetches of the coordinator's followers. */
+  /** Stops or resumes the fetches of the two brokers that are not the coordinator. */
   slowDown(isSlow = true): void {
     const sinceMs = isSlow ? this.lab.session.view.nowMs : null;
     this.lab.session.change({ kind: 'command', words: ['test'] }, (turn) => {
@@ -155,8 +157,8 @@ export class GroupCluster {
 
 /** The protocols that consumers of topic t send. */
 export function protocolsOf(names: readonly string[], topics = ['t']): JoinGroupRequest['protocols'] {
-  const said = { topics, userData: null, ownedPartitions: [], generation: null };
-  return names.map((name) => ({ name, metadata: encodeSubscription(said, 3) }));
+  const subscription = { topics, userData: null, ownedPartitions: [], generation: null };
+  return names.map((name) => ({ name, metadata: encodeSubscription(subscription, /* version */ 3) }));
 }
 
 /** The error of the only partition in an answer to OffsetCommit. */

@@ -7,7 +7,10 @@ afterEach(() => group.remove());
 
 test.each(['2.8-zk', '4.3-kraft'] as const)('%s: groups of Kafka Connect are not consumer groups', (profile) => {
   group = new GroupCluster(profile);
-  group.settle(1, { protocolType: 'connect', protocols: [{ name: 'sessioned', metadata: Uint8Array.of(1) }] });
+  group.settle(/* member count */ 1, {
+    protocolType: 'connect',
+    protocols: [{ name: 'sessioned', metadata: Uint8Array.of(1) }],
+  });
   const { admin } = group.lab;
   expect(listGroups(admin)).toMatchObject([{ group: 'g', protocol: 'connect', state: 'Stable' }]);
   expect(listConsumerGroups(admin)).toEqual([]);

@@ -9,24 +9,26 @@ import { BatchBuilder } from '../../src/protocol/records';
 import { TestCluster } from '../cluster/testCluster';
 import { Sent } from './groupCluster';
 
-/** Sends requests for the transactional id x, in versions that a client uses. */
+/** A test cluster that sends the requests of a producer with the transactional id "x". */
 export class TransactionCluster extends TestCluster {
   private readonly brokers = new Brokers(this.session, { kind: 'command', words: ['test'] });
 
-  /** The latest request, for an answer that waits. */
+  /** The last request that was sent. If its result was 'waiting', a test can read the response here later. */
   last: Sent<ApiName> | undefined;
 
   constructor(profile: ProfileId, brokers = 3, configs: Readonly<Record<string, string>> = {}) {
-    super(profile, brokers, 1n, configs);
+    super(profile, brokers, /* seed */ 1n, configs);
+    // The first request creates the topic __transaction_state. The second one finds the coordinator.
     for (let round = 0; round < 2; round++)
       this.ask('FindCoordinator', { keyType: 'transaction', coordinatorKeys: ['x'] });
   }
 
+  /** The broker id of the transaction coordinator. */
   get coordinator(): number {
     return this.session.read((view) => coordinatorPartitionOf(view, 'transaction', 'x')!.leader);
   }
 
-  /** A node's answer, or 'waiting' if there is none yet. */
+  /** Sends a request to a broker. Returns its response, or 'waiting' if there is none yet. */
   send<A extends ApiName>(nodeId: number, apiKey: A, request: Request<A>, apiVersion = 9): Response<A> | 'waiting' {
     const connection = this.brokers.connect({ host: 'localhost', port: 9091 + nodeId })!;
     const header = { apiKey, apiVersion, clientId: 'c', correlationId: 1, deadlineMs: this.session.view.nowMs };
@@ -35,14 +37,16 @@ export class TransactionCluster extends TestCluster {
     return answer.kind === 'response' ? answer.value : 'waiting';
   }
 
-  init(expected?: ProducerIdentity, apiVersion = 5): ProducerIdentity | string {
-    const request = { transactionalId: 'x', transactionTimeoutMs: 60_000, ...expected };
+  /** Sends InitProducerId, with the producer's current id and epoch if given. Returns the new ones, or the error. */
+  init(currentProducer?: ProducerIdentity, apiVersion = 5): ProducerIdentity | string {
+    const request = { transactionalId: 'x', transactionTimeoutMs: 60_000, ...currentProducer };
     const answer = this.send(this.coordinator, 'InitProducerId', request, apiVersion);
     if (answer === 'waiting') return answer;
     const { errorCode, producerId = -1, producerEpoch } = answer;
     return errorCode === 'NONE' ? { producerId, producerEpoch } : errorCode;
   }
 
+  /** Adds partition 0 of a topic to the transaction. Returns the error code, or 'waiting'. */
   add(producer: ProducerIdentity, topic: string, apiVersion = 3): string {
     const transaction = { transactionalId: 'x', ...producer, topics: [{ name: topic, partitions: [0] }] };
     const answer = this.send(this.coordinator, 'AddPartitionsToTxn', { transactions: [transaction] }, apiVersion);
@@ -58,7 +62,7 @@ export class TransactionCluster extends TestCluster {
     return errorCode === 'NONE' ? { producerId, producerEpoch } : errorCode;
   }
 
-  /** Writes a record to partition 0 of a topic. Returns the error or the record's place. */
+  /** Writes a record to partition 0 of a topic. Returns the record's offset, the error code, or 'waiting'. */
   write(
     topic: string,
     producer: ProducerIdentity,
@@ -80,7 +84,7 @@ export class TransactionCluster extends TestCluster {
     return errorCode === 'NONE' ? baseOffset : errorCode;
   }
 
-  /** The transaction's state with the partitions that wait for markers, as "PrepareAbort a,b". */
+  /** The transaction's state, followed by the topics that still need a marker. Example: "PrepareAbort a b". */
   override state(): string {
     const answer = this.send(this.coordinator, 'DescribeTransactions', { transactionalIds: ['x'] });
     if (answer === 'waiting') return answer;
@@ -88,13 +92,14 @@ export class TransactionCluster extends TestCluster {
     return [transactionState, ...topics.map(({ topic }) => topic)].join(' ');
   }
 
-  /** Writes another state of the transaction into the coordinator's log. */
+  /** Changes the stored state of the transaction directly, without a request. */
   force(change: Partial<TransactionMetadata>): void {
     this.session.change({ kind: 'command', words: ['test'] }, (turn) =>
       turn.emit({ type: 'TransactionStateRecord', ...turn.transaction('x')!, ...change }),
     );
   }
 
+  /** Stops or resumes the fetches of a broker as a follower. */
   slow(id: number, isSlow: boolean): void {
     this.session.change({ kind: 'command', words: ['test'] }, (turn) =>
       turn.emit({

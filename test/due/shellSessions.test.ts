@@ -7,7 +7,7 @@ import { TestCluster } from '../cluster/testCluster';
 let lab: TestCluster;
 afterEach(() => lab.remove());
 
-/** Creates an ephemeral znode with a zookeeper-shell that then stops sending pings. */
+/** Creates an ephemeral znode in a new session of zookeeper-shell. The session gets no pings and expires in 30 s. */
 function leaveEphemeral(): void {
   lab.session.change({ kind: 'command', words: ['test'] }, (turn) =>
     createZnode(
@@ -19,7 +19,7 @@ function leaveEphemeral(): void {
         acl: null,
         session: { id: undefined, expiresMs: turn.nowMs + 30_000 },
       },
-      [],
+      /* identities */ [],
     ),
   );
 }

@@ -10,8 +10,8 @@ import { displayWidth, wrapCommand } from '../../src/text/columns';
 import { markdownLines } from '../../src/text/markdownLines';
 import { english } from '../../src/text/phrase';
 
-const seed = { seed: 7, numRuns: 300 };
-const front = '---\nid: tried\ntitle: Tried\nminutes: 1\nprofiles: [4.3-kraft]\n---\n\n';
+const runOptions = { seed: 7, numRuns: 300 };
+const frontMatter = '---\nid: tried\ntitle: Tried\nminutes: 1\nprofiles: [4.3-kraft]\n---\n\n';
 const plain = (text: string) => text;
 const unpainted = { heading: plain, good: plain, warning: plain, bad: plain, faint: plain };
 
@@ -26,7 +26,7 @@ describe('a console block', () => {
     ]);
   });
 
-  test('has no further lines after a here-string', () => {
+  test('treats a line with ">" after a here-string as output', () => {
     expect(parseConsoleEntries('$ cat <<< tea\n> a\n')).toEqual([{ command: 'cat <<< tea', expectedOutput: '> a\n' }]);
   });
 
@@ -42,7 +42,7 @@ describe('a console block', () => {
       fc.property(fc.array(entry), (entries) => {
         expect(parseConsoleEntries(consoleText(entries))).toEqual(entries);
       }),
-      seed,
+      runOptions,
     );
   });
 });
@@ -70,17 +70,17 @@ describe('for any content of a file', () => {
   test('the parser returns a lab or an error message', () => {
     fc.assert(
       fc.property(text, fc.boolean(), (body, hasFront) => {
-        const whole = (hasFront ? front : '') + body;
+        const whole = (hasFront ? frontMatter : '') + body;
         const { lab, problems } = readLab(whole);
         expect(lab !== undefined || problems.length > 0).toBe(true);
         const lines = whole.split('\n').length;
         for (const { line } of problems) expect(line).toBeLessThanOrEqual(lines + 1);
-        const groups = lab?.steps.flatMap(({ parts }) => parts) ?? [];
-        for (const part of groups)
+        const allParts = lab?.steps.flatMap(({ parts }) => parts) ?? [];
+        for (const part of allParts)
           if (part.kind === 'console')
             for (const block of part.blocks) expect(whole.slice(block.start, block.end)).not.toContain('\n```\n');
       }),
-      seed,
+      runOptions,
     );
   });
 
@@ -89,7 +89,7 @@ describe('for any content of a file', () => {
       fc.property(text, fc.integer({ min: 20, max: 120 }), (markdown, columns) => {
         for (const line of markdownLines(markdown, columns, unpainted)) expect(line).not.toContain('\n');
       }),
-      seed,
+      runOptions,
     );
     const words = fc.array(fc.stringMatching(/^[a-z가-힣]{1,8}$/), { minLength: 1 });
     fc.assert(
@@ -98,7 +98,7 @@ describe('for any content of a file', () => {
         expect(lines.join(' ')).toBe(each.join(' '));
         for (const line of lines) expect(displayWidth(line)).toBeLessThanOrEqual(columns);
       }),
-      seed,
+      runOptions,
     );
   });
 
@@ -116,7 +116,7 @@ describe('for any content of a file', () => {
         const { lab, problems } = readLab(`---\n${yaml}\n---\n## 1. A\n`);
         expect(lab === undefined).toBe(problems.length > 0);
       }),
-      seed,
+      runOptions,
     );
   });
 
@@ -141,7 +141,7 @@ describe('for any content of a file', () => {
           if ('problem' in read) expect(english(read.problem)).not.toBe('');
           else expect(read.text).toBe(words.join(' ').trim());
       }),
-      seed,
+      runOptions,
     );
   });
 
@@ -176,7 +176,7 @@ describe('for any content of a file', () => {
 });
 
 describe('a translation', () => {
-  const original = `${front}Intro.
+  const original = `${frontMatter}Intro.
 
 ## 1. Stop
 
@@ -207,18 +207,18 @@ More.
 
   test('differs from the original only in its prose', () => {
     expect(translationProblems(lab, readLab(korean).lab!)).toEqual([]);
-    const both = applyTranslation(lab, readLab(korean).lab!);
-    expect(both.steps[0]).toMatchObject({ title: '멈춤', checks: [{ text: 'broker 1 stopped' }] });
-    expect(both.steps[0]!.parts[0]).toEqual({ kind: 'prose', markdown: '글.\n\n' });
+    const translated = applyTranslation(lab, readLab(korean).lab!);
+    expect(translated.steps[0]).toMatchObject({ title: '멈춤', checks: [{ text: 'broker 1 stopped' }] });
+    expect(translated.steps[0]!.parts[0]).toEqual({ kind: 'prose', markdown: '글.\n\n' });
   });
 
   test.each([
     ['its own output', 'stop 1\n멈춤', '멈춤\n'],
-    ['no command of its own', 'stop 2\n멈춤', ''],
+    ["the original's block if its command differs", 'stop 2\n멈춤', ''],
   ])('shows %s', (_name, block, answer) => {
-    const both = applyTranslation(lab, readLab(korean.replace('stop 1', block)).lab!);
+    const translated = applyTranslation(lab, readLab(korean.replace('stop 1', block)).lab!);
     const entries: ConsoleEntry[] = [{ command: 'kafka-lab broker stop 1', expectedOutput: answer }];
-    expect(both.steps[0]!.parts[1]).toMatchObject({ blocks: [{ entries }] });
+    expect(translated.steps[0]!.parts[1]).toMatchObject({ blocks: [{ entries }] });
   });
 
   test.each([
@@ -234,8 +234,8 @@ More.
     ]);
   });
 
-  test('is shown in English if a step is missing', () => {
-    const both = applyTranslation(lab, readLab(korean.slice(0, korean.indexOf('## 2.'))).lab!);
-    expect(both.steps.map(({ title }) => title)).toEqual(['멈춤', 'Start']);
+  test('shows a missing step in English', () => {
+    const translated = applyTranslation(lab, readLab(korean.slice(0, korean.indexOf('## 2.'))).lab!);
+    expect(translated.steps.map(({ title }) => title)).toEqual(['멈춤', 'Start']);
   });
 });

@@ -6,10 +6,10 @@ afterEach(() => sandbox.remove());
 
 const run = (command: string) =>
   /["'|>\n]/.test(command) ? sandbox.shell(command) : sandbox.run(command.replace(/ +/g, ' '));
-const data = (command: string) => JSON.parse(run(`${command} --format json`).stdout).data;
+const jsonDataOf = (command: string) => JSON.parse(run(`${command} --format json`).stdout).data;
 
 /** Random commands of a learner who does not read the lab. */
-const attempts = [1, 2, 3].flatMap((id) => [
+const randomCommands = [1, 2, 3].flatMap((id) => [
   `kafka-lab broker stop ${id}`,
   `kafka-lab broker kill ${id}`,
   `kafka-lab broker start ${id}`,
@@ -25,16 +25,17 @@ const attempts = [1, 2, 3].flatMap((id) => [
 function walk(lab: string, seed: number): void {
   sandbox = new Sandbox();
   let state = seed;
-  const chosen = <T>(from: readonly T[]): T => {
+  const pickRandom = <T>(from: readonly T[]): T => {
+    // A linear congruential generator, so that the same seed gives the same commands.
     state = (state * 1_103_515_245 + 12_345) % 2 ** 31;
     return from[(state >> 8) % from.length]!;
   };
-  const solve = () => data('kafka-lab lab solution').commands.forEach(run);
+  const solve = () => jsonDataOf('kafka-lab lab solution').commands.forEach(run);
   expect(run(`kafka-lab lab start ${lab}`).exitCode).toBe(0);
-  const { steps } = data('kafka-lab lab status');
+  const { steps } = jsonDataOf('kafka-lab lab status');
   for (let step = 1; step <= steps; step++) {
-    while (data('kafka-lab lab status').step.question) run('kafka-lab lab answer 1');
-    const before = [chosen(attempts), chosen(attempts)];
+    while (jsonDataOf('kafka-lab lab status').step.question) run('kafka-lab lab answer 1');
+    const before = [pickRandom(randomCommands), pickRandom(randomCommands)];
     for (const command of before) run(command);
     solve();
     if (run('kafka-lab lab check').exitCode !== 0) {
@@ -46,10 +47,10 @@ function walk(lab: string, seed: number): void {
     }
     if (step < steps) expect(run('kafka-lab lab next')).toMatchObject({ stderr: '', exitCode: 0 });
   }
-  expect(data('kafka-lab lab status').finished).toBe(true);
+  expect(jsonDataOf('kafka-lab lab status').finished).toBe(true);
 }
 
-test.each([
+test.each<[lab: string, seed: number]>([
   ['a-broker-stops', 1],
   ['falling-behind', 2],
   ['acks', 3],

@@ -6,7 +6,7 @@ afterEach(() => sandbox.remove());
 
 const run = (command: string) => (/["'|]/.test(command) ? sandbox.shell(command) : sandbox.run(command));
 
-/** Begins a lab, skips the steps before a step, and answers the questions of that step. */
+/** Starts a lab (fixtures/labs has them by number), skips to a step, and answers the questions of that step. */
 function goToStep(lab: number, step: number): void {
   sandbox = new Sandbox();
   run(`kafka-lab lab start ${lab}`);
@@ -17,7 +17,7 @@ function goToStep(lab: number, step: number): void {
 const setRetention =
   'kafka-configs --bootstrap-server localhost:9092 --alter --entity-type topics --add-config retention.ms=3600000';
 
-/** The commands that a page shows, without their line breaks. */
+/** The commands that a lab's output shows, without their line breaks. */
 const commandsIn = (page: string) =>
   Array.from(page.replace(/ \\\n\s+/g, ' ').matchAll(/^ {4}\$ (.*)$/gm), ([, command]) => command!);
 
@@ -44,7 +44,7 @@ test.each([
   },
 );
 
-test("a hint gives the lab's reason for a mistake, then the commands that lead on", () => {
+test("a hint gives the lab's reason for a mistake, then the commands to continue with", () => {
   goToStep(6, 1);
   run('kafka-lab produce orders one two --acks 1');
   const { stdout } = run('kafka-lab lab hint');
@@ -52,7 +52,7 @@ test("a hint gives the lab's reason for a mistake, then the commands that lead o
   expect(commandsIn(stdout)[0]).toBe('kafka-lab undo');
 });
 
-test('after the last hint come the commands that remain, and at the goal no more hints', () => {
+test('after the last hint, lab hint shows the remaining commands, and at the goal it shows no hint', () => {
   goToStep(6, 1);
   run('kafka-lab fault slow-follower 3');
   run('kafka-lab lab hint');
@@ -81,7 +81,7 @@ test('a hint names a command that helps, also after a mistake that the lab does 
   expect(run('kafka-lab lab hint').stdout).toContain('kafka-lab broker kill 2');
 });
 
-test('a leader that was killed in place of stopped also finishes step 3 of lab 4', () => {
+test('a leader that was killed instead of stopped also finishes step 3 of lab 4', () => {
   goToStep(4, 3);
   run('kafka-lab broker kill 3');
   run('kafka-lab clock advance 20s');
@@ -98,11 +98,12 @@ test('a failed check names mistyped topics and settings that Kafka accepted', ()
   ]);
   for (const command of commandsIn(run('kafka-lab lab solution').stdout)) run(command);
   run('kafka-lab lab next');
+  // "3번" is Korean for "number 3".
   expect(run('kafka-lab lab answer 3번').stdout).toContain('✓ Right.');
   expect(run('kafka-lab lab check').stdout).not.toContain('Note:');
 });
 
-test('in lab 5 the leader does not return after the ten seconds of the wrong answer', () => {
+test('in lab 5 the answer "10 seconds" is really wrong: the preferred leader is not back after a minute', () => {
   goToStep(5, 4);
   run('kafka-lab clock advance 1m');
   expect(run('kafka-lab lab check').stdout).toContain('✗ leader of payments-0 is 2');

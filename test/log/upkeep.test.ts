@@ -11,8 +11,8 @@ import { expectSoon } from '../soon';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 const hourMs = 3_600_000;
-/** CPU time for a simulated year, ms. On a quiet machine it takes 2 s. */
-const mostMs = 5000;
+/** The limit of the CPU time for a simulated year, ms. A machine without other load needs 2 s. */
+const maxCpuMs = 5000;
 
 let lab: TestCluster;
 afterEach(() => lab.remove());
@@ -33,7 +33,7 @@ function write(
       const producer = { producerId: -1, producerEpoch: -1, baseSequence: -1, isTransactional: false } as const;
       const records = builder.records();
       const written = { recordCount, baseTimestampMs, maxTimestampMs, ...producer, control: 'none', records } as const;
-      expect(appendBatch(turn, partition, -1, written)).toMatchObject({ status: 'written' });
+      expect(appendBatch(turn, partition, /* acks */ -1, written)).toMatchObject({ status: 'written' });
     }
   });
 }
@@ -50,12 +50,12 @@ function segments(topic: string): readonly (readonly [baseOffset: number, bytes:
   );
 }
 
-/** The outcome of each record of a topic, and the cause. */
+/** What happened to each record of a topic, and what removed it, if it was removed. */
 function fates(topic: string): readonly (readonly [fate: string, by: string | undefined])[] {
   return lab.session.read((view) =>
     Array.from(
       recordFates(view, view.topic(topic)!),
-      ({ fate, removedBy: takenBy }) => [fate, takenBy && english(takenBy.what)] as const,
+      ({ fate, removedBy }) => [fate, removedBy && english(removedBy.what)] as const,
     ),
   );
 }
@@ -105,7 +105,7 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
   });
 });
 
-test('a year with 10,000 segments takes only the time for its events', () => {
+test('a simulated year in which retention deletes 10,000 segments needs only seconds of CPU time', () => {
   lab = new TestCluster('4.3-kraft', 3);
   lab.createWith('long', { 'segment.ms': '1000', 'retention.ms': String(24 * hourMs) }, [[1, 2, 3]]);
   const startMs = lab.session.view.nowMs;
@@ -117,10 +117,10 @@ test('a year with 10,000 segments takes only the time for its events', () => {
   lab.session.advance(8760 * hourMs);
   const { user, system } = process.cpuUsage(before);
   expect(segments('long')).toEqual([[count, 0]]);
-  expectSoon((user + system) / 1000, mostMs);
+  expectSoon((user + system) / 1000, maxCpuMs);
 });
 
-test('segment.jitter.ms ends segments earlier, at random but the same times for the same seed', () => {
+test('segment.jitter.ms ends segments earlier, at random times that the seed determines', () => {
   const lengths = () => {
     lab = new TestCluster('4.3-kraft', 1);
     lab.createWith('even', { 'segment.ms': '10000' }, [[1]]);

@@ -1,25 +1,30 @@
 import { diffArrays } from 'diff';
 
-/** The texts of log files by names such as "2/server.log". */
+// Compares the log files of real Kafka nodes (recorded) with those of kafka-lab (simulated, "ours").
+
+/** The texts of log files by node id and file name, such as "2/server.log". */
 export type LogFolder = ReadonlyMap<string, string>;
 
-/** A line without its time, and with its exception. */
+/** A log line without its timestamp. It includes the lines of its exception, if it has one. */
 export interface Line {
   readonly file: string;
   readonly level: string;
   readonly logger: string;
-  /** The whole line, without values that differ between two runs of Kafka. */
+  /** The whole line. Values that differ between two runs of Kafka are replaced by "#". */
   readonly text: string;
-  /** The number of the scenario's step. Only recordings have it. */
+  /** The number of "% step" marks before the line. The recorder writes one for each step. 0 in simulated logs. */
   readonly step: number;
-  /** The other side has an equal line in the same file of the same node. */
+  /** The other cluster (real or simulated) has an equal line in the same file of the same node. */
   isFound: boolean;
-  /** It also has the same place among the lines of its logger. */
+  /** The equal line also has the same position among the lines of its logger. */
   isInOrder: boolean;
 }
 
-/** INFO lines about threads, metrics and other machinery. docs/FIDELITY.md lists them. */
-const otherSubjects = new RegExp(
+/**
+ * Loggers whose INFO lines the simulation does not cover: threads, metrics and other internals. docs/FIDELITY.md lists
+ * them. `isOfSubjects` appends ")" to a logger's name, so `\)` matches the end of the name.
+ */
+const uncoveredLoggers = new RegExp(
   [
     'Reaper|[mM]etrics|TopicStats|Quota|X509|Log4j|SignalHandler|Config\\)$|EventQueue|RequestHandler|EventProcess',
     'MarkerChannel|AddPartitionsToTxn|TransactionStateManager|ProducerIdManager|ProducerStateManager|SnapshotFile',
@@ -31,9 +36,9 @@ const otherSubjects = new RegExp(
 );
 
 /** Whether a line belongs to a subject that the simulated logs cover. */
-export const isOfSubjects = ({ logger }: Line): boolean => !otherSubjects.test(`${logger})`);
+export const isOfSubjects = ({ logger }: Line): boolean => !uncoveredLoggers.test(`${logger})`);
 
-/** Values that chance or the speed of the machine decides. */
+/** Values that are random or depend on the speed of the machine. */
 const masks: readonly RegExp[] = [
   /[0-9a-f]{8}-[0-9a-f-]{27}|[0-9a-f]{32}|0x[0-9a-f]+|@[0-9a-f]+/g,
   /(?<![\w.$-])(?=[\w-]*[A-Z])[\w-]{21}[AQgw](?![\w(=-])/g,
@@ -56,47 +61,55 @@ const masks: readonly RegExp[] = [
   /\(\d+(?=\/\d+ (?:loaded|completed))|BrokerFeature\([^)]*\)/g,
 ];
 
-/** Lines that a node repeats as long as something lasts. Each of them counts once in a file. */
+/** Lines that a node repeats as long as a condition lasts. Each of them counts once in a file. */
 const repeated = new RegExp(
   'NetworkClient\\)|FetchSessionHandler\\)|Error in response|was unsuccessful|processing append|broker role|' +
     'broker is in |Unable to send a heartbeat|Client session timed out|INCONSISTENT_CLUSTER_ID',
 );
 
-/** The recorder starts one node after the other. The nodes of a new simulated cluster do not wait for each other. */
+/**
+ * Lines of a node that waits for other nodes. They are ignored before the first step of a recording: the recorder
+ * starts one node after the other, but the nodes of a new simulated cluster do not wait for each other.
+ */
 const waitsForOthers = /NetworkClient\)|was unsuccessful|Election (?:has )?timed out|to Unattached.* from Prospective/;
 
-function linesOf(file: string, content: string, more: (text: string) => string): Line[] {
+function linesOf(file: string, content: string, maskMore: (text: string) => string): Line[] {
   const seen = new Set<string>();
   let step = 0;
   return content.split(/^\[\d{4}-[^\]]*\] /m).flatMap((entry) => {
     const parts = entry.split('% step\n');
     const whole = parts.join('').trimEnd();
-    const at = step;
+    const entryStep = step;
     step += parts.length - 1;
     const [, level, logger] = /^(INFO|WARN|ERROR) [\s\S]*? \(([a-z]+\.[\w.$]+)\)$/m.exec(whole) ?? [];
     if (!level || !logger) return [];
-    if (at === 0 && waitsForOthers.test(whole) && content.includes('% step')) return [];
-    const text = more(masks.reduce((masked, mask) => masked.replace(mask, '#'), whole));
+    if (entryStep === 0 && waitsForOthers.test(whole) && content.includes('% step')) return [];
+    const text = maskMore(masks.reduce((masked, mask) => masked.replace(mask, '#'), whole));
     if (repeated.test(text) && seen.has(text)) return [];
     seen.add(text);
-    return [{ file, level, logger, text, step: at, isFound: false, isInOrder: false }];
+    return [{ file, level, logger, text, step: entryStep, isFound: false, isInOrder: false }];
   });
 }
 
+/** Sets `isFound` of `lines`. Each line of `others` matches at most one of them. Call `markOrder` first. */
 function markFound(lines: readonly Line[], others: readonly Line[]): void {
-  const left = new Map<string, number>();
-  for (const { text, isInOrder } of others) if (!isInOrder) left.set(text, (left.get(text) ?? 0) + 1);
+  const unmatchedCounts = new Map<string, number>();
+  for (const { text, isInOrder } of others)
+    if (!isInOrder) unmatchedCounts.set(text, (unmatchedCounts.get(text) ?? 0) + 1);
   for (const line of lines) {
-    line.isFound = line.isInOrder || (left.get(line.text) ?? 0) > 0;
-    if (line.isFound && !line.isInOrder) left.set(line.text, left.get(line.text)! - 1);
+    line.isFound = line.isInOrder || (unmatchedCounts.get(line.text) ?? 0) > 0;
+    if (line.isFound && !line.isInOrder) unmatchedCounts.set(line.text, unmatchedCounts.get(line.text)! - 1);
   }
 }
 
-/** Threads mix their lines by chance, so the order is compared for each logger. */
+/**
+ * Sets `isInOrder`. The lines of different threads mix randomly, so the order is compared for each logger. The lines
+ * that start with "[Broker id" are compared separately from the other lines of their logger.
+ */
 function markOrder(real: readonly Line[], ours: readonly Line[]): void {
-  const thread = ({ logger, text }: Line) => `${logger} ${/^\w+ \[Broker id/.test(text)}`;
-  for (const name of new Set(real.map(thread))) {
-    const [theirs = [], mine = []] = [real, ours].map((lines) => lines.filter((line) => thread(line) === name));
+  const orderGroupOf = ({ logger, text }: Line) => `${logger} ${/^\w+ \[Broker id/.test(text)}`;
+  for (const name of new Set(real.map(orderGroupOf))) {
+    const [theirs = [], mine = []] = [real, ours].map((lines) => lines.filter((line) => orderGroupOf(line) === name));
     for (const { added, removed, count } of diffArrays(
       theirs.map(({ text }) => text),
       mine.map(({ text }) => text),
@@ -114,18 +127,24 @@ function share(lines: readonly Line[], test = ({ isFound }: Line) => isFound) {
 }
 
 /**
- * Races decide some WARN and ERROR lines, so two runs of Kafka differ too. Both arguments are the lines of the first
- * run: compared with the simulation, and compared with a second run.
+ * The WARN and ERROR lines that two runs of real Kafka both have, and the share of them that the simulation has. Some
+ * lines depend on races, so two real runs differ too.
+ * @param againstOurs the lines of the first real run, after a comparison with the simulation
+ * @param againstSecondRun the same lines, after a comparison with the second real run
  */
 export function repeatableProblems(againstOurs: readonly Line[], againstSecondRun: readonly Line[]) {
   const inBothRuns = againstOurs.filter((line, index) => isProblem(line) && againstSecondRun[index]!.isFound);
   return { secondRun: share(againstSecondRun.filter(isProblem)), ours: share(inBothRuns), lines: inBothRuns };
 }
 
-/** Compares logger, level, text, values and order in each file. @param more masks further values */
-export function compareLogs(recorded: LogFolder, simulated: LogFolder, more = (text: string) => text) {
+/**
+ * Compares logger, level, text, values and order in each file. In `rates`, `wrongProblems` and `onlyOurs` count the
+ * simulated lines that the real logs lack. The other rates count the real lines that the simulated logs have.
+ * @param maskMore masks more values in the text of a line
+ */
+export function compareLogs(recorded: LogFolder, simulated: LogFolder, maskMore = (text: string) => text) {
   const files = [...recorded].map(([file, content]) => {
-    const [real, ours] = [linesOf(file, content, more), linesOf(file, simulated.get(file) ?? '', more)];
+    const [real, ours] = [linesOf(file, content, maskMore), linesOf(file, simulated.get(file) ?? '', maskMore)];
     markOrder(real, ours);
     markFound(real, ours);
     markFound(ours, real);

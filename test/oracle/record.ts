@@ -34,7 +34,7 @@ machine: where milliseconds decide, a busy one gives another answer. Releases ar
 
 const project = join(import.meta.dirname, '..', '..');
 
-/** Formats an answer for the recording. */
+/** Formats a command, its input, its output and its exit code for the recording. */
 function answerLines(command: string, stdin: readonly string[], { out, err, exitCode }: Answer): string[] {
   const stream = (tag: string, text: string): string[] => {
     if (text === '') return [];
@@ -46,7 +46,8 @@ function answerLines(command: string, stdin: readonly string[], { out, err, exit
   return [...typed, ...stream('>', out), ...stream('!', err), `= ${exitCode}`, ''];
 }
 
-async function carryOut(cluster: RealCluster, release: Release, verb: string, words: readonly string[]) {
+/** Runs a fault step of a scenario, such as `% kill 2`. `words` are its arguments: mostly node ids or a directory. */
+async function runFault(cluster: RealCluster, release: Release, verb: string, words: readonly string[]) {
   const ids = words.map(Number);
   switch (verb) {
     case 'sleep':
@@ -95,7 +96,7 @@ function openTransaction({ home }: Release, words: readonly string[]): void {
   if (status !== 0) throw new Error(`no transaction was opened: ${stderr}`);
 }
 
-/** The words of the scenario's faults with one of these verbs. */
+/** The arguments of each fault step that has one of these verbs. */
 function faultWords({ steps }: Scenario, verbs: readonly string[]): (readonly string[])[] {
   return steps.flatMap((step) => (step.kind === 'fault' && verbs.includes(step.verb) ? [step.words] : []));
 }
@@ -117,51 +118,55 @@ async function record(
   const folder = mkdtempSync(join(tmpdir(), 'kafka-oracle-'));
   const slowNodes = faultWords(scenario, ['delay']).map(([id]) => id!);
   const network = breaksLinks(scenario) ? new NodeNetwork(slowNodes) : undefined;
-  const times: string[] = [];
+  const stepTimes: string[] = [];
   const fileText = (_: string, name: string): string => readFileSync(join(folder, 'cwd', name), 'utf8').trim();
-  const bin = hasPlaces(scenario) ? layOutPlaces(release, scenario.brokers, folder) : undefined;
-  const own = new BrokerLines(properties);
+  // With `# network: places`, tools can run in other networks than the brokers. Scripts in this folder start them.
+  const placesBin = hasPlaces(scenario) ? layOutPlaces(release, scenario.brokers, folder) : undefined;
+  const brokerLines = new BrokerLines(properties);
   const cluster = new RealCluster(
     logs?.release ?? release,
-    { mode, properties: own.common, ofBroker: own.of, network, ...scenario },
+    { mode, properties: brokerLines.common, ofBroker: brokerLines.of, network, ...scenario },
     folder,
   );
   const unmount = mountSmallDisks(scenario, folder);
   let tools: ToolHost | undefined;
   const lines = [`# Apache Kafka ${release.version} (${mode}), ${scenario.brokers} brokers`];
-  const take = async (step: ScenarioStep): Promise<void> => {
-    times.push(`${new Date().toISOString()} ${'text' in step ? step.text : [step.verb, ...step.words].join(' ')}\n`);
+  const runStep = async (step: ScenarioStep): Promise<void> => {
+    stepTimes.push(
+      `${new Date().toISOString()} ${'text' in step ? step.text : [step.verb, ...step.words].join(' ')}\n`,
+    );
     if (step.kind === 'command' || step.kind === 'fault') logs?.markStep();
     if (step.kind === 'comment') lines.push(`# ${step.text}`);
     else if (step.kind === 'property') lines.push(`^ ${step.text}`);
     else if (step.kind === 'fault') {
       lines.push(`% ${[step.verb, ...step.words].join(' ')}`, '');
+      // As in bash, $(<FILE) stands for the content of the file.
       const words = step.words.map((word) => word.replace(/^\$\(<(.+)\)$/, fileText));
       if (linkVerbs.includes(step.verb)) network!.change(step.verb, words);
-      else if (step.verb === 'start-with') await carryOut(cluster, release, 'start', [own.change(words)]);
-      else await carryOut(cluster, release, step.verb, words);
+      else if (step.verb === 'start-with') await runFault(cluster, release, 'start', [brokerLines.change(words)]);
+      else await runFault(cluster, release, step.verb, words);
     } else {
       const stdin = step.stdin.map((line) => `${line}\n`).join('');
-      // Scenarios use the path that the cluster's folder has in the simulation.
+      // Scenarios use the path /var/kafka, as the simulation does. The real cluster is in a temporary folder.
       const command = step.text.replaceAll('/var/kafka/', `${folder}/`);
       const answer = await runCommand(command, stdin, join(folder, 'cwd'), [
-        bin ?? tools?.binFor(command) ?? release.bin,
+        placesBin ?? tools?.binFor(command) ?? release.bin,
       ]);
       lines.push(...answerLines(step.text, step.stdin, answer));
-      // A JVM needs this time to start, in which brokers learn of the last change. A hosted tool has to wait instead.
+      // Normally the brokers learn of the last change while the next tool's JVM starts. With --hosted, no JVM starts.
       if (isHosted) await wait(500);
     }
   };
   try {
     await cluster.start();
     if (isHosted) tools = new ToolHost(release, join(folder, 'tools'), join(folder, 'cwd'));
-    for (const step of scenario.steps) await take(step);
+    for (const step of scenario.steps) await runStep(step);
   } finally {
     tools?.close();
     unmount();
     if (logFolder !== undefined) {
       cluster.keepLogs(logFolder);
-      writeFileSync(join(logFolder, 'steps.log'), times.join(''));
+      writeFileSync(join(logFolder, 'steps.log'), stepTimes.join(''));
     }
     await cluster.close();
   }
@@ -189,7 +194,7 @@ const target = join(resolve(values.out ?? join(project, 'fixtures', 'transcripts
 const paths = names.map((name) => (existsSync(name) ? name : join(import.meta.dirname, 'scenarios', `${name}.scn`)));
 if (paths.map((path) => readScenario(path, id)).some((each) => breaksLinks(each) || hasPlaces(each)))
   enterOwnNetwork('record.ts');
-let wrong = 0;
+let differenceCount = 0;
 for (const path of paths) {
   const scenario = basename(path, '.scn');
   const file = join(target, `${scenario}.trn`);
@@ -204,10 +209,11 @@ for (const path of paths) {
   );
   if (values.compare) {
     const differences = differencesBetween(readTranscript(file), parseTranscript(text), `${id}/${scenario}`);
+    // Both sides are real here: `real` is the stored recording, and `simulator` is the new run.
     for (const { command, stream, real, simulator } of differences)
       console.log(`$ ${command}\n${stream} stood\n${real}\nnow\n${simulator}\n`);
     console.log(`${id}/${scenario}: ${differences.length} answers differ from the recording`);
-    wrong += differences.length;
+    differenceCount += differences.length;
   } else {
     mkdirSync(target, { recursive: true });
     writeFileSync(file, text);
@@ -215,4 +221,4 @@ for (const path of paths) {
     console.log(file);
   }
 }
-process.exit(wrong > 0 ? 1 : 0);
+process.exit(differenceCount > 0 ? 1 : 0);

@@ -3,12 +3,14 @@ import type { OutputLine } from '../../src/parsing/parseOutcome';
 import { type RecordedCommand, recordedCommands } from './recordings';
 import { parsers, toolProfiles } from './tools';
 
-/** Shortens a usage text like the recordings: `<usage>` with the names of its options. */
+// Runs the argument parsers on the recorded commands, and compares the results with the output of Kafka's real tools.
+
+/** Shortens a usage text as the recordings do: to `<usage>`, followed by the option names for joptsimple. */
 function condense(lines: readonly string[]): readonly string[] {
   const usage = lines.findIndex((line) => line.startsWith('usage: '));
   if (usage !== -1) {
     const error = lines.slice(usage).findIndex((line) => / error: /.test(line));
-    // The recordings contain the sentences of argparse4j's help, but ours are different.
+    // This is argparse4j's format. kafka-lab words the help differently, so "..." replaces it.
     return [...lines.slice(0, usage), '<usage> ', ...(error === -1 ? ['...'] : lines.slice(usage + error))];
   }
   const start = lines.findIndex((line) => /^Option +Description/.test(line));
@@ -21,11 +23,11 @@ const streamOf = (lines: readonly OutputLine[], stream: OutputLine['stream']): r
   return condense(lines.filter((line) => line.stream === stream).flatMap((line) => line.text.split('\n')));
 };
 
-/** Removes argparse4j's help text, because the recordings contain its sentences. */
+/** Replaces argparse4j's help text in a recording by "...", because kafka-lab words the help differently. */
 const withoutHelp = (lines: readonly string[]): readonly string[] =>
   lines[0] === '<usage> ' ? ['<usage> ', '...'] : lines;
 
-/** Sorts the states of groups, because a Java set of constants has a random order. */
+/** Sorts the states of groups, because a Java HashSet of enum constants has a random order. */
 const statesInOrder = (text: string): string =>
   text.replace(/(?<=Valid states are: ).*/, (states) => states.split(', ').sort().join());
 
@@ -34,8 +36,8 @@ const withoutHashes = (text: string): string => text.replaceAll(/\[I@[0-9a-f]+/g
 
 const wrongArguments = /<usage>|joptsimple\.|^usage: /;
 /**
- * Errors that a tool reports later, when its command runs: kafka-consumer-groups with its usage text, and the console
- * consumer of 4.3. Properties files are empty in this test.
+ * Errors that the parser does not find in this test. kafka-consumer-groups (with its usage text) and the console
+ * consumer of 4.3 report some errors only when the command runs. Others need a properties file, which is empty here.
  */
 const foundLater = new RegExp(
   [
@@ -47,7 +49,7 @@ const foundLater = new RegExp(
 );
 
 function check(command: RecordedCommand): void {
-  const outcome = parsers[command.tool]!(command.argv, toolProfiles[command.version], () => '');
+  const outcome = parsers[command.tool]!(command.argv, toolProfiles[command.version], /* readFile */ () => '');
   const everything = [...command.stdout, ...command.stderr].join('\n');
   // kafka-consumer-groups of 2.8 prints an exception but returns 0.
   const failsWithExitCode0 = everything.includes('Error: Executing consumer group command failed');
@@ -76,7 +78,8 @@ function check(command: RecordedCommand): void {
     expect(outcome.kind).toBe('ok');
 }
 
-const commands = recordedCommands().filter(({ tool, exitCode }) => tool in parsers && exitCode !== 127);
+const commandNotFound = 127;
+const commands = recordedCommands().filter(({ tool, exitCode }) => tool in parsers && exitCode !== commandNotFound);
 const distinctCommands = new Map(
   commands.map((command) => [`${command.tool} ${command.version} ${command.argv.join(' ')}`, command]),
 );

@@ -8,6 +8,7 @@ const lastLine = (text: string) => text.trimEnd().split('\n').at(-1);
 const znode = (path: string) => lastLine(sandbox.run(`zookeeper-shell localhost:2181 get ${path}`).stdout);
 const describeTopic = () =>
   sandbox.run('kafka-topics --bootstrap-server localhost:9092 --describe --topic orders').stdout;
+/** The lines of `kafka-lab verify`, except those for invariants that hold. */
 const violations = () =>
   sandbox
     .run('kafka-lab verify')
@@ -58,7 +59,7 @@ describe('the migration from ZooKeeper to KRaft', () => {
   });
 });
 
-test('in dual-write the KRaft controller refuses topics in its words and elects at its next check', () => {
+test("in dual-write, a refused topic gets KRaft's message, and unclean elections wait for the periodic check", () => {
   const servers = '--bootstrap-server localhost:9092';
   sandbox.run('kafka-lab init --force --profile 3.9-zk --seed 1 --clock manual');
   sandbox.run(`kafka-topics ${servers} --create --topic orders --replica-assignment 2:3`);

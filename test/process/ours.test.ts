@@ -15,7 +15,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { expectRefusal } from './refusal';
 import { canRunWithoutRights, isRoot, projectFolder, Sandbox } from './sandbox';
 
-/** The files that kafka-lab may delete and replace, and whose clusters it uses. */
+// Tests which files kafka-lab may delete or replace, and which users' clusters it agrees to use.
+// `sandbox.home` is KAFKA_LAB_HOME, and `sandbox.file` is the cluster.db in it. Commands run in `sandbox.folder`.
 
 const list = 'kafka-topics --bootstrap-server localhost:9092 --list';
 const create = 'kafka-topics --bootstrap-server localhost:9092 --create --topic';
@@ -39,7 +40,7 @@ describe('kafka-lab destroy', () => {
     expect(readdirSync(sandbox.home, { recursive: true }).sort()).toEqual(['notes.txt', 'path', 'path/thesis.txt']);
   });
 
-  test("deletes env's links to this installation, and no other links", () => {
+  test('deletes the links to this installation that `kafka-lab env` creates, and no other links', () => {
     sandbox.run('kafka-lab init');
     const folder = join(sandbox.home, 'path');
     const launcher = join(projectFolder, 'bin', 'kafka-lab.cjs');
@@ -68,7 +69,7 @@ describe('kafka-lab destroy', () => {
 });
 
 describe('a file that has the name of a cluster but is not one', () => {
-  const strange: Readonly<Record<string, () => void>> = {
+  const createOtherFile: Readonly<Record<string, () => void>> = {
     'a text': () => writeFileSync(sandbox.file, 'dear diary, '.repeat(1000)),
     'an empty file': () => writeFileSync(sandbox.file, ''),
     'a link to a cluster': () => {
@@ -81,9 +82,9 @@ describe('a file that has the name of a cluster but is not one', () => {
       db.close();
     },
   };
-  test.each(Object.keys(strange))('is neither replaced nor deleted: %s', (what) => {
+  test.each(Object.keys(createOtherFile))('is neither replaced nor deleted: %s', (what) => {
     mkdirSync(sandbox.home);
-    strange[what]!();
+    createOtherFile[what]!();
     const before = readFileSync(sandbox.file);
     for (const command of ['kafka-lab destroy --yes', 'kafka-lab init --force', 'kafka-lab init'])
       expectRefusal(
@@ -116,33 +117,36 @@ describe('a damaged cluster', () => {
 });
 
 describe('a cluster in a folder above', () => {
-  const below = (line: string) => sandbox.shell(`unset KAFKA_LAB_HOME; mkdir -p sub; cd sub; ${line}`);
-  const above = (line: string) => sandbox.shell(`unset KAFKA_LAB_HOME; ${line}`);
+  const inSubfolder = (line: string) => sandbox.shell(`unset KAFKA_LAB_HOME; mkdir -p sub; cd sub; ${line}`);
+  const inParentFolder = (line: string) => sandbox.shell(`unset KAFKA_LAB_HOME; ${line}`);
 
   test.each(['kafka-lab init', 'kafka-lab init --force', 'kafka-lab init --force --seed 1'])(
     'is not replaced: %s',
     (command) => {
-      above('kafka-lab init --seed 1 --brokers 4');
-      above(`${create} kept`);
+      inParentFolder('kafka-lab init --seed 1 --brokers 4');
+      inParentFolder(`${create} kept`);
       expectRefusal(
-        below(command),
+        inSubfolder(command),
         /parent folder.*\.kafka-lab\/cluster\.db.*KAFKA_LAB_HOME=\.kafka-lab kafka-lab init/,
       );
-      expect(above(list).stdout).toBe('kept\n');
-      expect(below(list).stdout).toBe('kept\n');
+      expect(inParentFolder(list).stdout).toBe('kept\n');
+      expect(inSubfolder(list).stdout).toBe('kept\n');
     },
   );
 
   test('is not deleted', () => {
-    above('kafka-lab init --seed 1');
-    above(`${create} kept`);
-    expectRefusal(below('kafka-lab destroy --yes'), /parent folder.*\.kafka-lab\/cluster\.db\. Remove it from there/);
-    expect(above(list).stdout).toBe('kept\n');
-    expect(above('kafka-lab destroy --yes').exitCode).toBe(0);
+    inParentFolder('kafka-lab init --seed 1');
+    inParentFolder(`${create} kept`);
+    expectRefusal(
+      inSubfolder('kafka-lab destroy --yes'),
+      /parent folder.*\.kafka-lab\/cluster\.db\. Remove it from there/,
+    );
+    expect(inParentFolder(list).stdout).toBe('kept\n');
+    expect(inParentFolder('kafka-lab destroy --yes').exitCode).toBe(0);
   });
 
-  test("is found even if there is a file with the folder's name on the way", () => {
-    above('kafka-lab init --seed 1');
+  test('is found even if a folder in between has a file named .kafka-lab', () => {
+    inParentFolder('kafka-lab init --seed 1');
     expect(
       sandbox.shell('unset KAFKA_LAB_HOME; mkdir -p one/two; touch one/.kafka-lab; cd one/two; kafka-lab status')
         .exitCode,
@@ -150,12 +154,12 @@ describe('a cluster in a folder above', () => {
   });
 
   test('does not prevent a new one', () => {
-    above('kafka-lab init --seed 1 --brokers 4');
-    above(`${create} kept`);
-    expect(below('KAFKA_LAB_HOME=.kafka-lab kafka-lab init --seed 1').exitCode).toBe(0);
-    expect(below(list).stdout).toBe('\n');
-    expect(below('kafka-lab init --force').exitCode).toBe(0);
-    expect(above(list).stdout).toBe('kept\n');
+    inParentFolder('kafka-lab init --seed 1 --brokers 4');
+    inParentFolder(`${create} kept`);
+    expect(inSubfolder('KAFKA_LAB_HOME=.kafka-lab kafka-lab init --seed 1').exitCode).toBe(0);
+    expect(inSubfolder(list).stdout).toBe('\n');
+    expect(inSubfolder('kafka-lab init --force').exitCode).toBe(0);
+    expect(inParentFolder(list).stdout).toBe('kept\n');
   });
 });
 
@@ -188,9 +192,11 @@ describe('a folder that other users can write to', () => {
   });
 });
 
+// `giveAway(uid)` makes that user the owner of all files in the sandbox. `runWithoutRights` and `asNobody` run a
+// command as the user nobody. `runWithoutRights` first makes that user the owner.
 describe.runIf(isRoot && canRunWithoutRights())("another user's cluster", () => {
   const stranger = 4321;
-  const hidden = () => join(sandbox.folder, '.kafka-lab');
+  const defaultHome = () => join(sandbox.folder, '.kafka-lab');
 
   test('is refused everywhere until the user trusts it', () => {
     sandbox.run('kafka-lab init');
@@ -230,15 +236,15 @@ describe.runIf(isRoot && canRunWithoutRights())("another user's cluster", () => 
     expectRefusal(sandbox.run(list), /other belongs to another user/);
   });
 
-  test('in a folder above does not prevent an own cluster', () => {
+  test('in a folder above does not prevent a user from creating a new cluster', () => {
     sandbox.shell('unset KAFKA_LAB_HOME; kafka-lab init; mkdir mine');
     sandbox.giveAway(stranger);
     const inMine = (line: string) => sandbox.shell(`unset KAFKA_LAB_HOME; cd mine; ${line}`);
     expectRefusal(inMine(list), /another user/);
-    const before = readFileSync(join(hidden(), 'cluster.db'));
+    const before = readFileSync(join(defaultHome(), 'cluster.db'));
     expect(inMine('kafka-lab init').exitCode).toBe(0);
     expect(inMine(list).exitCode).toBe(0);
-    expect(readFileSync(join(hidden(), 'cluster.db'))).toEqual(before);
+    expect(readFileSync(join(defaultHome(), 'cluster.db'))).toEqual(before);
   });
 });
 
@@ -248,9 +254,9 @@ describe('files of a killed init', () => {
     (command) => {
       if (command !== 'kafka-lab init') sandbox.run('kafka-lab init');
       else mkdirSync(sandbox.home);
-      // No process has this number, because it is above Linux's limit.
-      const left = join(sandbox.home, '.new-99999999');
-      writeFileSync(left, '');
+      // init first writes a temporary file .new-PID. No process has this id, because it is above Linux's limit.
+      const leftover = join(sandbox.home, '.new-99999999');
+      writeFileSync(leftover, '');
       writeFileSync(join(sandbox.home, '.new-1234x'), '');
       writeFileSync(join(sandbox.home, '.new-88888888'), 'dear diary, '.repeat(100));
       expect(sandbox.run(command).exitCode).toBe(0);
@@ -259,7 +265,7 @@ describe('files of a killed init', () => {
     },
   );
 
-  test("do not include a user's file that has the name of a draft", () => {
+  test("do not include a user's file that has the name of init's temporary file", () => {
     const answer = sandbox.shell('mkdir home; echo hi > home/.new-$$; exec kafka-lab init');
     expectRefusal(answer, /\.new-\d+ is in the way\. Move it away/);
     const [name] = readdirSync(sandbox.home);
@@ -272,6 +278,7 @@ describe('files of a killed init', () => {
     db.pragma('journal_mode = DELETE');
     db.close();
     expect(sandbox.run(`${create} a`).exitCode).toBe(0);
+    // Bytes 18 and 19 of SQLite's header are 2 if the file uses the write-ahead log.
     expect(readFileSync(sandbox.file).subarray(18, 20)).toEqual(Buffer.from([2, 2]));
     expect(sandbox.run('kafka-lab verify').exitCode).toBe(0);
   });

@@ -16,8 +16,8 @@ afterEach(() => {
 });
 
 /** Starts a command that keeps running, and collects its output. */
-function stay(line: string) {
-  const { child, answer } = sandbox.start(line, null);
+function startInteractive(line: string) {
+  const { child, answer } = sandbox.start(line, /* input: stays open */ null);
   started.push(child);
   let printed = '';
   child.stdout!.on('data', (bytes: Buffer) => (printed += bytes.toString()));
@@ -33,12 +33,12 @@ function stay(line: string) {
 }
 
 test.each(['manual', 'live'])(
-  'a typed line is written also if the leader changes before: %s clock',
+  'a line that is typed while the leader is dead is written after the election: %s clock',
   async (clock) => {
     sandbox.run(`kafka-lab init --seed 1 --clock ${clock}`);
     sandbox.run(`kafka-topics ${servers} --create --topic t --replica-assignment 1:2`);
-    const consumer = stay(`kafka-console-consumer ${servers} --topic t --group g --from-beginning`);
-    const producer = stay(`kafka-console-producer ${servers} --topic t --request-required-acks all`);
+    const consumer = startInteractive(`kafka-console-consumer ${servers} --topic t --group g --from-beginning`);
+    const producer = startInteractive(`kafka-console-producer ${servers} --topic t --request-required-acks all`);
     producer.type('one\n');
     await consumer.until('one\n');
     sandbox.run('kafka-lab broker kill 1');

@@ -13,7 +13,10 @@ import { createCluster } from '../../src/runtime/createCluster';
 import { openStore } from '../../src/store/sqliteStore';
 import { ask } from '../ask';
 
-/** An action of a user, a fault, or a move of the clock. Numbers are taken modulo the number of existing items. */
+/**
+ * An action of a user, a fault, or a move of the clock. `topic: 2` means the topic "t2". `node` is an index into the
+ * list of nodes, modulo its length. `replicas: null` cancels a reassignment.
+ */
 export type Action =
   | { readonly kind: 'create'; readonly topic: number; readonly partitions: number; readonly replicationFactor: number }
   | { readonly kind: 'grow'; readonly topic: number; readonly by: number }
@@ -29,29 +32,34 @@ export type Action =
   | { readonly kind: 'stop' | 'kill' | 'start' | 'pause' | 'resume'; readonly node: number }
   | { readonly kind: 'advance'; readonly ms: number };
 
-const small = fc.nat({ max: 5 });
+const topicNumber = fc.nat({ max: 5 });
 
+/** Random sequences of actions. */
 export const actions: fc.Arbitrary<readonly Action[]> = fc.array(
   fc.oneof(
     {
       weight: 3,
       arbitrary: fc.record({
         kind: fc.constant('create' as const),
-        topic: small,
+        topic: topicNumber,
         partitions: fc.integer({ min: 1, max: 4 }),
         replicationFactor: fc.integer({ min: 1, max: 4 }),
       }),
     },
     {
       weight: 1,
-      arbitrary: fc.record({ kind: fc.constant('grow' as const), topic: small, by: fc.integer({ min: 1, max: 3 }) }),
+      arbitrary: fc.record({
+        kind: fc.constant('grow' as const),
+        topic: topicNumber,
+        by: fc.integer({ min: 1, max: 3 }),
+      }),
     },
-    { weight: 1, arbitrary: fc.record({ kind: fc.constant('delete' as const), topic: small }) },
+    { weight: 1, arbitrary: fc.record({ kind: fc.constant('delete' as const), topic: topicNumber }) },
     {
       weight: 2,
       arbitrary: fc.record({
         kind: fc.constant('config' as const),
-        topic: small,
+        topic: topicNumber,
         name: fc.constantFrom('min.insync.replicas' as const, 'unclean.leader.election.enable' as const),
         on: fc.boolean(),
       }),
@@ -67,7 +75,7 @@ export const actions: fc.Arbitrary<readonly Action[]> = fc.array(
       weight: 2,
       arbitrary: fc.record({
         kind: fc.constant('reassign' as const),
-        topic: small,
+        topic: topicNumber,
         replicas: fc.option(fc.uniqueArray(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 4 })),
       }),
     },
@@ -89,6 +97,7 @@ export const actions: fc.Arbitrary<readonly Action[]> = fc.array(
   { minLength: 5, maxLength: 40 },
 );
 
+/** Random arguments for `withCluster`. */
 export const clusters = fc.record({
   profile: fc.constantFrom(...(Object.keys(profiles) as ProfileId[])),
   brokers: fc.integer({ min: 1, max: 5 }),
@@ -103,7 +112,7 @@ const nodeActions: Readonly<Record<string, (turn: Turn, node: ClusterNode) => un
   resume: resumeNode,
 };
 
-/** Creates a cluster, runs `use` with it, and deletes its file afterwards. If `use` returns a promise, waits for it. */
+/** Creates a cluster and calls `use`. Deletes the cluster when `use` returns, or when its promise settles. */
 export function withCluster<T>(
   cluster: { readonly profile: ProfileId; readonly brokers: number; readonly seed: number },
   use: (session: ClusterSession) => T,
@@ -144,7 +153,7 @@ export function withCluster<T>(
   return result;
 }
 
-/** Runs one step. The cluster may refuse it. Requests for the controller are not sent without one. */
+/** Runs one action. The cluster may refuse it. If no controller is available, no request is sent. */
 export function take(session: ClusterSession, action: Action): void {
   if (action.kind === 'advance') return session.advance(action.ms);
   if ('node' in action) {

@@ -4,17 +4,17 @@ import { tableLines } from '../../src/text/table';
 import { ColourCodes } from '../../src/text/visible';
 
 test('a long table is printed row by row, with the same columns as a short one', async () => {
-  const paint = await loadPaint(new ColourCodes('8154711904172350'));
+  const paint = await loadPaint(new ColourCodes(/* any digits */ '8154711904172350'));
   const head = ['Partition', 'Leader', 'State'];
   const rowOf = (n: number) => [
     `orders-${n % 100}`,
     n % 7 === 0 ? paint.bad('none') : String(n % 3),
     paint.good('in sync'),
   ];
-  let asked = 0;
+  let passesOverRows = 0;
   const rows = (count: number) =>
     function* () {
-      asked++;
+      passesOverRows++;
       for (let n = 0; n < count; n++) yield rowOf(n);
     };
   const few = [...tableLines(paint, head, rows(400))];
@@ -22,5 +22,6 @@ test('a long table is printed row by row, with the same columns as a short one',
   const many = [...tableLines(paint, head, rows(100_000))];
   expect(many).toHaveLength(100_001);
   expect(many.slice(0, few.length)).toEqual(few);
-  expect(asked).toBeGreaterThan(2);
+  // There are two tables. More passes show that the rows are read again instead of being kept in memory.
+  expect(passesOverRows).toBeGreaterThan(2);
 });

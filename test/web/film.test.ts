@@ -7,8 +7,17 @@ import { type Scene, type ScenePartition, sceneOf } from '../../src/cli/picture/
 import { Sandbox } from '../process/sandbox';
 import { actions, clusters, take, withCluster } from '../property/walk';
 
-/** The parts of a scene that do not depend on the moment of the request. */
-const lasting = ({ partitions, problems, lostRecords, controller, faults, brokers }: Omit<Scene, 'nowMs'>) => ({
+// A scene is the data that the web page draws for one state of the cluster. The film has a scene for each change.
+
+/** The parts of a scene that do not depend on the time at which it is created. */
+const timeIndependentParts = ({
+  partitions,
+  problems,
+  lostRecords,
+  controller,
+  faults,
+  brokers,
+}: Omit<Scene, 'nowMs'>) => ({
   partitions,
   problems,
   lostRecords,
@@ -17,28 +26,30 @@ const lasting = ({ partitions, problems, lostRecords, controller, faults, broker
   brokers: brokers.map(({ id, process, leaders, replicas }) => ({ id, process, leaders, replicas })),
 });
 
-test('the last moment of the story is the present, however often the story was updated', () => {
+test('the last frame of the film shows the current state, no matter how often the film was updated', () => {
   fc.assert(
-    fc.property(clusters, actions, fc.nat(5), (cluster, steps, pace) => {
+    fc.property(clusters, actions, fc.nat(5), (cluster, steps, stepsWithoutUpdate) => {
       withCluster(cluster, (session) => {
         const film = new Film();
-        const known: ScenePartition[] = [];
+        // The film sends each state of a partition only once. Frames refer to the states by index.
+        const partitionStates: ScenePartition[] = [];
         let last: Scene | undefined;
-        const look = () =>
+        const updateAndCheck = () =>
           session.read((view) => {
             const { isFirst, partitions, frames } = film.next(view);
             expect(isFirst).toBe(last === undefined);
-            known.push(...partitions);
+            partitionStates.push(...partitions);
             const frame = frames.at(-1);
-            if (frame) last = { ...frame.scene, partitions: frame.partitions.map((number) => known[number]!) };
-            expect(lasting(last!)).toEqual(lasting(sceneOf(view)));
+            if (frame)
+              last = { ...frame.scene, partitions: frame.partitions.map((number) => partitionStates[number]!) };
+            expect(timeIndependentParts(last!)).toEqual(timeIndependentParts(sceneOf(view)));
           });
-        look();
+        updateAndCheck();
         for (const [index, step] of steps.entries()) {
           take(session, step);
-          if (index % (pace + 1) === 0) look();
+          if (index % (stepsWithoutUpdate + 1) === 0) updateAndCheck();
         }
-        look();
+        updateAndCheck();
         film.close();
       });
     }),

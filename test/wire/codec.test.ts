@@ -42,13 +42,13 @@ describe('a message', () => {
   );
 
   test('with wrong lengths, counts or tags, or with missing bytes, causes only a MalformedMessage', () => {
-    const lies = fc.record({
+    const randomInputs = fc.record({
       message: fc.constantFrom(...everyMessage),
       bytes: fc.uint8Array({ maxLength: 200 }),
-      high: fc.boolean(),
+      high: fc.boolean(), // whether to decode in the newest version instead of version 0
     });
     fc.assert(
-      fc.property(lies, ({ message, bytes, high }) => {
+      fc.property(randomInputs, ({ message, bytes, high }) => {
         const version = high ? newestVersion(message) : 0;
         try {
           const codec = codecOf(message.request, version, version >= message.flexibleFrom);
@@ -62,8 +62,9 @@ describe('a message', () => {
   });
 });
 
-test('an array that declares more elements than its bytes allow needs no memory', () => {
-  const metadata = messages.get(3)!();
+test('an array that declares more elements than its bytes allow is refused before it is allocated', () => {
+  const metadataApiKey = 3;
+  const metadata = messages.get(metadataApiKey)!();
   const to = new MessageWriter();
   to.int32(2 ** 31 - 1);
   expect(() => codecOf(metadata.request, 1, false).read(new MessageReader(to.toBuffer()))).toThrow(MalformedMessage);

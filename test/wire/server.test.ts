@@ -8,35 +8,41 @@ import { expectSoon } from '../soon';
 import { batchOf, produceTo } from './requests';
 import { type RawClient, Served } from './served';
 
-/** Timeouts for events that the server notices by itself, long enough for a busy machine. */
-const patient = { timeout: 60_000, interval: 10 };
+/** Options of `expect.poll` for changes that the server notices later. The timeout is enough for a busy machine. */
+const pollOptions = { timeout: 60_000, interval: 10 };
 
 const open: Served[] = [];
 afterEach(async () => {
   for (const each of open.splice(0)) await each.close();
 });
 
-function serve(profile: ProfileId = '4.3-kraft', ...rest: [number?, object?]): Served {
+/** Creates a cluster and serves it on TCP ports. `client(nodeId)` of the result opens a connection to a node. */
+function serve(profile: ProfileId = '4.3-kraft', ...rest: [brokerCount?: number, serverOptions?: object]): Served {
   const served = new Served(profile, ...rest);
   open.push(served);
   return served;
 }
 
-function command(served: Served, act: (turn: Turn) => unknown): void {
+/** Changes the cluster through a second session, as another process would. */
+function changeCluster(served: Served, act: (turn: Turn) => unknown): void {
   served.others.change({ kind: 'command', words: ['test'] }, act);
 }
 
 /** Creates topic t with one partition on these brokers. */
-async function topic(client: RawClient, brokerIds: readonly number[], configs: readonly object[] = []): Promise<void> {
+async function createTopic(
+  client: RawClient,
+  brokerIds: readonly number[],
+  configs: readonly object[] = [],
+): Promise<void> {
   const assignments = [{ partitionIndex: 0, brokerIds }];
   const asked = { name: 't', numPartitions: -1, replicationFactor: -1, assignments, configs };
   const { topics } = await client.ask('CreateTopics', 5, { topics: [asked], timeoutMs: 10_000 });
   expect(topics).toMatchObject([{ name: 't', errorCode: 'NONE' }]);
 }
 
-const produce = (value: string, acks: -1 | 0 | 1) => produceTo(batchOf([value]), acks);
+const produceRequest = (value: string, acks: -1 | 0 | 1) => produceTo(batchOf([value]), acks);
 
-const fetchFrom = (fetchOffset: number, maxWaitMs: number) => ({
+const fetchRequest = (fetchOffset: number, maxWaitMs: number) => ({
   replicaId: -1,
   maxWaitMs,
   minBytes: 1,
@@ -95,32 +101,32 @@ describe('a port', () => {
   test('is open while its node runs, no matter which process starts or kills the node', async () => {
     const served = serve();
     const client = await served.client(1);
-    command(served, (turn) => killNode(turn, turn.node(1)!));
+    changeCluster(served, (turn) => killNode(turn, turn.node(1)!));
     const before = Date.now();
     await client.closed;
-    expectSoon(Date.now() - before, 1000, undefined, 'wall');
+    expectSoon(Date.now() - before, 1000, /* description */ undefined, /* clock */ 'wall');
     const port = (nodeId: number) =>
       served.client(nodeId).then(
         () => 'open',
         (error: Error) => error.message,
       );
     expect(await port(1)).toContain('ECONNREFUSED');
-    command(served, (turn) => stopNode(turn, turn.node(2)!));
-    await expect.poll(() => port(2), patient).toContain('ECONNREFUSED');
-    command(served, (turn) => startNode(turn, turn.node(2)!));
-    await expect.poll(() => port(2), patient).toBe('open');
+    changeCluster(served, (turn) => stopNode(turn, turn.node(2)!));
+    await expect.poll(() => port(2), pollOptions).toContain('ECONNREFUSED');
+    changeCluster(served, (turn) => startNode(turn, turn.node(2)!));
+    await expect.poll(() => port(2), pollOptions).toBe('open');
     expect(await (await served.client(2)).ask('Metadata', 9, { topics: [] })).toMatchObject({ errorCode: 'NONE' });
   });
 
   test('of a frozen node accepts connections, and answers after the node resumes', async () => {
     const served = serve();
-    command(served, (turn) => pauseNode(turn, turn.node(1)!));
+    changeCluster(served, (turn) => pauseNode(turn, turn.node(1)!));
     await sleep(100);
     const client = await served.client(1);
     client.send('Metadata', 9, { topics: [] });
     await sleep(200);
     expect(client.isQuiet).toBe(true);
-    command(served, (turn) => resumeNode(turn, turn.node(1)!));
+    changeCluster(served, (turn) => resumeNode(turn, turn.node(1)!));
     expect(await client.next('Metadata', 9)).toMatchObject({ errorCode: 'NONE' });
   });
 });
@@ -129,11 +135,11 @@ describe('a fetch', () => {
   test('waits for records, and is answered at once when they arrive', async () => {
     const served = serve();
     const [reader, writer] = [await served.client(1), await served.client(1)];
-    await topic(writer, [1, 2, 3]);
-    reader.send('Fetch', 11, fetchFrom(0, 30_000));
+    await createTopic(writer, [1, 2, 3]);
+    reader.send('Fetch', 11, fetchRequest(0, 30_000));
     await sleep(100);
     expect(reader.isQuiet).toBe(true);
-    writer.send('Produce', 8, produce('one', -1));
+    writer.send('Produce', 8, produceRequest('one', -1));
     const { responses } = await reader.next('Fetch', 11);
     expect(responses).toMatchObject([{ topic: 't', partitions: [{ errorCode: 'NONE', highWatermark: 1 }] }]);
     expect(await writer.next('Produce', 8)).toMatchObject({
@@ -144,16 +150,16 @@ describe('a fetch', () => {
   test('without records is answered after its maximum wait', async () => {
     const served = serve();
     const client = await served.client(1);
-    await topic(client, [1]);
+    await createTopic(client, [1]);
     const before = Date.now();
-    expect(await client.ask('Fetch', 11, fetchFrom(0, 300))).toMatchObject({ errorCode: 'NONE' });
+    expect(await client.ask('Fetch', 11, fetchRequest(0, 300))).toMatchObject({ errorCode: 'NONE' });
     expect(Date.now() - before).toBeGreaterThanOrEqual(295);
   });
 
   test('with another leader epoch, or after a record that the leader lacks, gets an error (KIP-320)', async () => {
     const client = await serve().client(1);
-    await topic(client, [1]);
-    await client.ask('Produce', 8, produce('one', -1));
+    await createTopic(client, [1]);
+    await client.ask('Produce', 8, produceRequest('one', -1));
     const ask = async (partition: object) => {
       const partitions = [{ partition: 0, fetchOffset: 1, partitionMaxBytes: 1 << 20, ...partition }];
       const asked = { replicaId: -1, maxWaitMs: 0, minBytes: 1, topics: [{ topic: 't', partitions }] };
@@ -170,7 +176,7 @@ describe('a fetch', () => {
     async (profile) => {
       const served = serve(profile);
       const client = await served.client(1);
-      await topic(client, [1, 2]);
+      await createTopic(client, [1, 2]);
       const ask = async (asking: RawClient, partition: number, fetchOffset: number) => {
         const partitions = [{ partition, fetchOffset, partitionMaxBytes: 1 << 20 }];
         const asked = { replicaId: -1, maxWaitMs: 0, minBytes: 1, topics: [{ topic: 't', partitions }] };
@@ -189,7 +195,7 @@ describe('a fetch', () => {
   test('identifies topics by id in newer versions, and an unknown id gets an error', async () => {
     const served = serve();
     const client = await served.client(1);
-    await topic(client, [1]);
+    await createTopic(client, [1]);
     const { topics } = await client.ask('Metadata', 12, { topics: [{ name: 't' }] });
     const { topicId } = (topics as { topicId: string }[])[0]!;
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 << 20 }];
@@ -205,12 +211,12 @@ describe('a fetch', () => {
 test('with acks=0 there is no answer, and an error closes the connection', async () => {
   const served = serve();
   const client = await served.client(1);
-  await topic(client, [1]);
-  client.send('Produce', 8, produce('one', 0));
+  await createTopic(client, [1]);
+  client.send('Produce', 8, produceRequest('one', 0));
   expect(await client.ask('Metadata', 9, { topics: [] })).toMatchObject({ errorCode: 'NONE' });
-  const stranger = await served.client(2);
-  stranger.send('Produce', 8, produce('two', 0));
-  await stranger.closed;
+  const nonLeader = await served.client(2);
+  nonLeader.send('Produce', 8, produceRequest('two', 0));
+  await nonLeader.closed;
   expect(served.log.join()).toContain('NOT_LEADER_OR_FOLLOWER');
 });
 
@@ -219,11 +225,11 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
   async (profile) => {
     const served = serve(profile);
     const client = await served.client(1);
-    await topic(client, [1, 2]);
+    await createTopic(client, [1, 2]);
     const find = async (version: number, request: object) => client.ask('FindCoordinator', version, { ...request });
     let found: Awaited<ReturnType<typeof find>> = {};
     await expect
-      .poll(async () => (found = await find(0, { key: 'g' })), patient)
+      .poll(async () => (found = await find(0, { key: 'g' })), pollOptions)
       .toMatchObject({ errorCode: 'NONE', host: 'localhost' });
     const coordinator = await served.client(found.nodeId as number);
     const partitions = [{ partitionIndex: 0, committedOffset: 5, committedMetadata: 'm' }];
@@ -248,6 +254,7 @@ test.each([
 ] as const)('%s, UpdateFeatures %i: an error is in the field of that version', async (profile, version, answer) => {
   const client = await serve(profile).client(1);
   const update = (feature: string, maxVersionLevel: number) => ({ feature, maxVersionLevel, upgradeType: 'upgrade' });
+  // 21 and 30 are the current levels of metadata.version in the two releases, so only the first update is invalid.
   const featureUpdates = [update('no.such', 1), update('metadata.version', profile === '3.9-kraft' ? 21 : 30)];
   expect(await client.ask('UpdateFeatures', version, { featureUpdates })).toMatchObject(answer);
 });
@@ -259,7 +266,7 @@ test('a read-only server answers reads and refuses changes', async () => {
   expect(await client.ask('CreateTopics', 5, { topics: [asked], timeoutMs: 1000 })).toMatchObject({
     topics: [{ name: 't', errorCode: 'CLUSTER_AUTHORIZATION_FAILED' }],
   });
-  expect(await client.ask('Produce', 8, produce('one', 1))).toMatchObject({
+  expect(await client.ask('Produce', 8, produceRequest('one', 1))).toMatchObject({
     responses: [{ name: 't', partitionResponses: [{ index: 0, errorCode: 'TOPIC_AUTHORIZATION_FAILED' }] }],
   });
   expect(await client.ask('Metadata', 9, { topics: [{ name: 't' }] })).toMatchObject({

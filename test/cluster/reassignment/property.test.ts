@@ -28,47 +28,53 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('%s', (profile) => {
   test('after random failures the last target is reached as soon as all brokers are back', () => {
     fc.assert(
-      fc.property(fc.shuffledSubarray(brokers, { minLength: 1 }), fc.array(step, { maxLength: 12 }), (first, steps) => {
-        const lab = new TestCluster(profile);
-        try {
-          lab.create('t', first);
-          let target: readonly number[] = first;
-          for (const each of steps) {
-            run(lab, each, (reached) => (target = reached));
-            expect(lab.session.read((view) => [...clusterViolations(view)])).toEqual([]);
+      fc.property(
+        fc.shuffledSubarray(brokers, { minLength: 1 }),
+        fc.array(step, { maxLength: 12 }),
+        (firstReplicas, steps) => {
+          const lab = new TestCluster(profile);
+          try {
+            lab.create('t', firstReplicas);
+            let target: readonly number[] = firstReplicas;
+            for (const each of steps) {
+              run(lab, each, (newTarget) => (target = newTarget));
+              expect(lab.session.read((view) => [...clusterViolations(view)])).toEqual([]);
+            }
+            for (const id of brokers) for (const fault of ['resume', 'start'] as const) lab.node(id, faults[fault]);
+            lab.session.settle();
+            for (const id of brokers) lab.node(id, startNode); // some had to wait until their old session expired
+            lab.session.settle();
+            const { addingReplicas, removingReplicas, replicas, isr } = lab.partition('t');
+            expect({ addingReplicas, removingReplicas, replicas }).toEqual({
+              addingReplicas: [],
+              removingReplicas: [],
+              replicas: target,
+            });
+            expect([...isr].sort()).toEqual([...target].sort());
+          } finally {
+            lab.remove();
           }
-          for (const id of brokers) for (const fault of ['resume', 'start'] as const) lab.node(id, faults[fault]);
-          lab.session.settle();
-          for (const id of brokers) lab.node(id, startNode); // start those that waited for their old session
-          lab.session.settle();
-          const { addingReplicas, removingReplicas, replicas, isr } = lab.partition('t');
-          expect({ addingReplicas, removingReplicas, replicas }).toEqual({
-            addingReplicas: [],
-            removingReplicas: [],
-            replicas: target,
-          });
-          expect([...isr].sort()).toEqual([...target].sort());
-        } finally {
-          lab.remove();
-        }
-      }),
+        },
+      ),
       { numRuns: 25, seed: 7 },
     );
   });
 });
 
-function run(lab: TestCluster, step: Step, reach: (target: readonly number[]) => void): void {
+/** Runs a step. If the step changes the target replicas, calls `setTarget`. `lab.reassign` returns '' on success. */
+function run(lab: TestCluster, step: Step, setTarget: (target: readonly number[]) => void): void {
   switch (step.kind) {
     case 'reassign': {
       const isUnderWay = lab.partition('t').addingReplicas.length + lab.partition('t').removingReplicas.length > 0;
-      // KRaft stores lists for a replaced reassignment. Another test covers that.
+      // In KRaft, a reassignment that replaces a running one may keep old adding and removing replicas.
+      // reassignment.test.ts covers that.
       if (isUnderWay && lab.session.view.profile.mode === 'kraft') return;
-      if (lab.reassign('t', step.replicas) === '') reach(step.replicas);
+      if (lab.reassign('t', step.replicas) === '') setTarget(step.replicas);
       return;
     }
     case 'cancel': {
       const { replicas, addingReplicas } = lab.partition('t');
-      if (lab.reassign('t', null) === '') reach(replicas.filter((id) => !addingReplicas.includes(id)));
+      if (lab.reassign('t', null) === '') setTarget(replicas.filter((id) => !addingReplicas.includes(id)));
       return;
     }
     case 'fault':

@@ -1,6 +1,10 @@
 import java.util.List;
 
-/** ["integers", text], ["doubles", text] -> the results of Java's parsers. ["texts", bits] -> Double.toString. */
+/**
+ * Answers questions about Java's numbers. ["integers", text] and ["doubles", text] return the results of Java's
+ * parsers: `textOr` gives the number as text, or {"error": message}. ["texts", bits] returns Double.toString of the
+ * double with these bits, which are hexadecimal.
+ */
 final class Numbers {
   public static void main(String[] args) throws Exception {
     Answers.give(question -> {

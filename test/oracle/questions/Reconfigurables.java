@@ -16,24 +16,25 @@ import scala.collection.immutable.Nil$;
  * read only its configuration.
  */
 final class Reconfigurables {
-  private final KafkaConfig server;
+  private final KafkaConfig config;
   private final Time time = Time.SYSTEM;
   private final Metrics metrics = new Metrics();
 
-  static void register(KafkaConfig server) throws Exception {
-    Reconfigurables parts = new Reconfigurables(server);
+  /** Creates the parts, and registers them with the configuration's DynamicBrokerConfig. */
+  static void register(KafkaConfig config) throws Exception {
+    Reconfigurables parts = new Reconfigurables(config);
     for (String name : List.of("ThreadPool", "LogConfig", "ListenerConfig", "RemoteLogConfig"))
       parts.add(parts.part("kafka.server.BrokerDynamic" + name, "kafka.server.Dynamic" + name));
     parts.add(parts.part("org.apache.kafka.storage.internals.log.LogCleaner", "kafka.log.LogCleaner"));
     // These parts register themselves.
     Object quotas = parts.part("kafka.network.ConnectionQuotas");
     Class<?>[] types = {KafkaConfig.class, ListenerName.class};
-    quotas.getClass().getMethod("addListener", types).invoke(quotas, server, new ListenerName("PLAINTEXT"));
+    quotas.getClass().getMethod("addListener", types).invoke(quotas, config, new ListenerName("PLAINTEXT"));
     parts.part("kafka.network.SocketServer");
   }
 
-  private Reconfigurables(KafkaConfig server) {
-    this.server = server;
+  private Reconfigurables(KafkaConfig config) {
+    this.config = config;
   }
 
   /** Creates an object of the first of these classes that the release has. Null if there is none. */
@@ -55,8 +56,9 @@ final class Reconfigurables {
     return null;
   }
 
+  /** A value for a constructor parameter of this type. Most values are stubs or null. */
   private Object argument(Class<?> type) throws Exception {
-    if (type == KafkaConfig.class) return server;
+    if (type == KafkaConfig.class) return config;
     if (type == Time.class) return time;
     if (type == Metrics.class) return metrics;
     if (type == int.class) return 1;
@@ -67,7 +69,7 @@ final class Reconfigurables {
     if (type == ConcurrentMap.class) return new ConcurrentHashMap<>();
     if (type.isInterface())
       return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-        if (method.getReturnType() == KafkaConfig.class) return server;
+        if (method.getReturnType() == KafkaConfig.class) return config;
         return method.getReturnType().isEnum() ? method.getReturnType().getEnumConstants()[0] : null;
       });
     if (type.getSimpleName().equals("CredentialProvider")) return part(type.getName());
@@ -77,15 +79,15 @@ final class Reconfigurables {
 
   private Object cleanerConfig(Class<?> type) throws Exception {
     for (Constructor<?> constructor : type.getConstructors())
-      if (constructor.getParameterCount() == 1 && constructor.getParameterTypes()[0].isInstance(server))
-        return constructor.newInstance(server);
+      if (constructor.getParameterCount() == 1 && constructor.getParameterTypes()[0].isInstance(config))
+        return constructor.newInstance(config);
     Class<?> cleaner = Class.forName("kafka.log.LogCleaner");
-    return cleaner.getMethod("cleanerConfig", KafkaConfig.class).invoke(null, server);
+    return cleaner.getMethod("cleanerConfig", KafkaConfig.class).invoke(null, config);
   }
 
   private void add(Object part) throws Exception {
     if (part == null) return;
-    Object dynamic = server.dynamicConfig();
+    Object dynamic = config.dynamicConfig();
     var method =
         Stream.of(dynamic.getClass().getMethods())
             .filter(each -> each.getName().equals("addBrokerReconfigurable"))

@@ -1,15 +1,15 @@
-/** A file with answers of real classes or tools, and the function that asks again. */
+/** A file with questions, and with the answers of Kafka's real classes or tools. Tests compare kafka-lab with it. */
 export interface Fact {
   readonly name: string;
   /** Path below the project's folder. */
   readonly file: string;
-  /** @param standing the current content of the file, whose questions are asked again @returns the new content */
-  ask(standing: string): string;
+  /** Asks Kafka the questions in the file again. Returns the new content of the file. */
+  ask(currentContent: string): string;
 }
 
 /** A fact in a JSON file. */
-export function jsonFact<T>(name: string, file: string, ask: (standing: T) => unknown): Fact {
-  return { name, file, ask: (standing) => jsonText(ask(JSON.parse(standing) as T)) };
+export function jsonFact<T>(name: string, file: string, ask: (currentContent: T) => unknown): Fact {
+  return { name, file, ask: (currentContent) => jsonText(ask(JSON.parse(currentContent) as T)) };
 }
 
 /** Formats JSON with one line for each case, so that a changed answer changes one line. */
@@ -25,7 +25,7 @@ function linesOf(cases: readonly unknown[]): string {
   return `[\n${cases.map(asciiText).join(',\n')}\n]`;
 }
 
-/** Formats JSON in ASCII, so that every character can be identified. */
+/** Formats JSON in ASCII, with \u escapes, so that invisible and similar characters can be told apart. */
 function asciiText(value: unknown): string {
   return JSON.stringify(value).replaceAll(
     /[^\x20-\x7e]/g,

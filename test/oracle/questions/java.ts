@@ -4,29 +4,35 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fetchRelease, type Release } from '../release';
 
-/** The releases that answer questions, oldest first. */
+/** The Kafka releases whose Java classes can be asked, oldest first. */
 export const versions = ['2.8.2', '3.9.2', '4.1.1', '4.3.1'] as const;
 export type Version = (typeof versions)[number];
 
-const opened = ['java.util', 'java.util.concurrent'].flatMap((name) => [
+/** Options of the JVM that allow reflection on these packages. */
+const addOpensOptions = ['java.util', 'java.util.concurrent'].flatMap((name) => [
   '--add-opens',
   `java.base/${name}=ALL-UNNAMED`,
 ]);
 
 /**
- * Compiles a Java file of this folder with a release's jars and runs it. It reads one question per line in JSON, and
- * writes one answer per line. @throws Error with the output of javac or java if one fails
+ * Compiles a Java file of this folder with a release's jars and runs it. The program reads one question per line in
+ * JSON, and writes one answer per line.
+ * @throws Error with the error output of javac or java if one of them fails
  */
 export function askJava(version: Version, program: string, questions: readonly unknown[]): unknown[] {
   const release: Release = fetchRelease(version);
   const classes = mkdtempSync(join(tmpdir(), 'kafka-facts-'));
   const jars = join(release.home, 'libs', '*');
   try {
-    // This also compiles the other classes of this folder that it uses.
+    // With -sourcepath, javac also compiles the other classes of this folder that the program uses.
     const source = join(import.meta.dirname, `${program}.java`);
     run('javac', ['-nowarn', '-cp', jars, '-sourcepath', import.meta.dirname, '-d', classes, source], '');
     const input = questions.map((question) => `${JSON.stringify(question)}\n`).join('');
-    const output = run('java', [...opened, `-Drelease=${version}`, '-cp', `${classes}:${jars}`, program], input);
+    const output = run(
+      'java',
+      [...addOpensOptions, `-Drelease=${version}`, '-cp', `${classes}:${jars}`, program],
+      input,
+    );
     const answers = output
       .trimEnd()
       .split('\n')

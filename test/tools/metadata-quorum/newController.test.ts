@@ -8,22 +8,26 @@ const disks = {
       ? { clusterId: 'c', directoryId: 'DwrnKl80gj82EjXJ4hyMvw', nodeId: 101, version: 1 }
       : undefined,
 } as Disks;
-const file = {
+const defaultProperties = {
   'node.id': '101',
   'process.roles': 'broker,controller',
   'log.dirs': '/data,/more',
   listeners: 'PLAINTEXT://localhost:9092,CONTROLLER://:19092,EXTRA://[::1]:19093',
   'controller.listener.names': 'CONTROLLER,extra',
 };
-const read = (changed: Readonly<Record<string, string | undefined>> = {}) =>
+const readWithChanges = (changed: Readonly<Record<string, string | undefined>> = {}) =>
   readNewController(
-    new Map(Object.entries({ ...file, ...changed }).filter((each): each is [string, string] => each[1] !== undefined)),
+    new Map(
+      Object.entries({ ...defaultProperties, ...changed }).filter(
+        (each): each is [string, string] => each[1] !== undefined,
+      ),
+    ),
     disks,
   );
 
 describe('a controller from a properties file', () => {
   test("has its directory's id, and the advertised listeners for controllers", () => {
-    expect(read()).toEqual({
+    expect(readWithChanges()).toEqual({
       id: 101,
       directoryId: 'DwrnKl80gj82EjXJ4hyMvw',
       listeners: [
@@ -31,7 +35,7 @@ describe('a controller from a properties file', () => {
         { name: 'EXTRA', host: '::1', port: 19093 },
       ],
     });
-    expect(read({ 'advertised.listeners': 'CONTROLLER://here:1' }).listeners[0]).toEqual({
+    expect(readWithChanges({ 'advertised.listeners': 'CONTROLLER://here:1' }).listeners[0]).toEqual({
       name: 'CONTROLLER',
       host: 'here',
       port: 1,
@@ -47,6 +51,6 @@ describe('a controller from a properties file', () => {
     [{ 'controller.listener.names': undefined }, /^controller\.listener\.names was not found/],
     [{ 'controller.listener.names': 'OTHER' }, /listener name: OTHER$/],
   ])('is refused: %j', (changed, message) => {
-    expect(() => read(changed)).toThrow(message);
+    expect(() => readWithChanges(changed)).toThrow(message);
   });
 });
