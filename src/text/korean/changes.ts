@@ -41,9 +41,9 @@ export const changeSentences = {
   'Write a name.': '이름을 입력하세요.',
   'broker {0} started, but its first write failed: {1}': '브로커 {0}{이/가} 시작되었지만 첫 쓰기에 실패했습니다: {1}',
   'too few controllers are running for a majority, so the broker cannot register yet':
-    '컨트롤러의 과반수가 실행 중이 아니어서 브로커가 아직 등록할 수 없습니다',
+    '실행 중인 컨트롤러가 과반수에 못 미쳐 브로커를 아직 등록할 수 없습니다',
   'too few controllers are running for a majority, so no controller is active yet':
-    '컨트롤러의 과반수가 실행 중이 아니어서 아직 활성 컨트롤러가 없습니다',
+    '실행 중인 컨트롤러가 과반수에 못 미쳐 아직 활성 컨트롤러가 없습니다',
 
   // Faults.
   'write a delay with its unit, at most 1h: kafka-lab fault delay {0} 200ms':
@@ -55,7 +55,7 @@ export const changeSentences = {
   'node {0} has no link to itself': '노드 {0}에는 자기 자신과의 연결이 없습니다',
   'no broker is the controller now': '지금은 컨트롤러를 맡은 브로커가 없습니다',
   'broker {0} is the controller itself. Try: kafka-lab fault cut {0} zookeeper':
-    '브로커 {0}{이/가} 바로 컨트롤러입니다. 이렇게 해 보세요: kafka-lab fault cut {0} zookeeper',
+    '브로커 {0} 자신이 컨트롤러입니다. 이렇게 해 보세요: kafka-lab fault cut {0} zookeeper',
   'links cannot be cut while the cluster migrates': '마이그레이션 중에는 연결을 끊을 수 없습니다',
   'this cluster has no ZooKeeper': '이 클러스터에는 ZooKeeper가 없습니다',
   'node {0} opens no connections to clients': '노드 {0}{은/는} 클라이언트에 먼저 연결하지 않습니다',

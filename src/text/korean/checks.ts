@@ -25,7 +25,7 @@ export const checkSentences = {
   '{0} (the check passes for {1} partitions)': '{0} (파티션 {1}개 통과)',
   '{0} (the check fails for {1} partitions)': '{0} (파티션 {1}개 실패)',
   'the event "{0}"': '{0}',
-  '{0}: the cluster has nothing with this name': '{0}: 그런 이름은 없음',
+  '{0}: the cluster has nothing with this name': '{0}: 클러스터에 없는 이름',
   '{0}: {1}': '{0}: {1}',
   '{0} or {1}': '{0} 또는 {1}',
   'Failed checks: {0} of {1}': '조건 {1}개 중 {0}개가 맞지 않습니다',
@@ -51,7 +51,7 @@ export const checkSentences = {
   'replicas of {0}': '{0}의 레플리카',
   'ISR of {0}': '{0}의 ISR',
   'ELR of {0}': '{0}의 ELR',
-  'last known ELR of {0}': '{0}의 마지막 ELR',
+  'last known ELR of {0}': '{0}의 LastKnownElr',
   'leader epoch of {0}': '{0}의 리더 에포크',
   'partition epoch of {0}': '{0}의 파티션 에포크',
   'adding replicas of {0}': '{0}에 추가 중인 레플리카',
@@ -82,7 +82,7 @@ export const checkSentences = {
   // Nodes and the controller.
   'the process of node {0}': '노드 {0}의 프로세스',
   'the process of broker {0}': '브로커 {0}의 프로세스',
-  'as the cluster sees it, broker {0}': '컨트롤러 기준 브로커 {0} 상태',
+  'as the cluster sees it, broker {0}': '클러스터가 보는 브로커 {0}의 상태',
   'number of partitions that broker {0} leads': '브로커 {0}{이/가} 리더인 파티션 수',
   'epoch of broker {0}': '브로커 {0}의 에포크',
   '{0} of broker {1}': '브로커 {1}의 {0}',
@@ -91,7 +91,7 @@ export const checkSentences = {
   'there is no node {0}': '노드 {0}{이/가} 없음',
   'running brokers': '프로세스가 실행 중인 브로커',
   'brokers with an active session': '클러스터가 살아 있다고 보는 브로커',
-  'controller epoch': '컨트롤러의 에포크',
+  'controller epoch': '컨트롤러 에포크',
   'the controller': '컨트롤러',
 
   // Groups, znodes and records.
@@ -134,8 +134,8 @@ export const checkSentences = {
   'isr growth': 'ISR 확대',
   outage: '리더 없음',
   'controller change': '컨트롤러 교체',
-  'fenced controller': '차단된 컨트롤러',
-  'fenced broker': '차단된 브로커',
+  'fenced controller': '컨트롤러 차단',
+  'fenced broker': '브로커 차단',
   'expired session': '세션 만료',
   truncation: '로그 잘라 내기(truncation)',
   'lost disk': '디스크 유실',
@@ -151,7 +151,7 @@ export const checkSentences = {
   '{0} is stopped': '{0} 정상 종료됨',
   '{0} is killed': '{0} 강제 종료됨',
   '{0} is paused': '{0} 일시 정지됨',
-  '{0} is running, but has not joined the cluster yet': '{0}{은/는} 실행 중이지만 클러스터가 아직 인식하지 못함',
+  '{0} is running, but has not joined the cluster yet': '{0}{은/는} 실행 중이지만 아직 클러스터에 참여하지 않음',
   'broker {0} has no replica (the replicas are {1})': '브로커 {0}에는 레플리카가 없음(레플리카: {1})',
   '{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)':
     '{0}, 클러스터는 아직 감지하지 못함(kafka-lab clock advance 20s)',
@@ -160,5 +160,5 @@ export const checkSentences = {
   'broker {0} left the ISR {1}': '브로커 {0}{이/가} ISR에서 빠짐({1})',
   'broker {0} has not joined the ISR': '브로커 {0}{이/가} 아직 ISR에 들어오지 않음',
   '{0}, and is catching up (kafka-lab settle)': '{0}, 따라잡는 중(kafka-lab settle)',
-  '{0}, so a clean election cannot choose it': '{0}. ISR에 없으므로 리더 후보가 아님',
+  '{0}, so a clean election cannot choose it': '{0}. 따라서 클린 선출로는 리더가 될 수 없음',
 } as const;

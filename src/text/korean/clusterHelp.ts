@@ -49,7 +49,7 @@ export const clusterHelpSentences = {
   'partition of all records': '모든 레코드를 쓸 파티션',
   'write one transaction under this id': '이 트랜잭션 ID로 트랜잭션 하나를 씁니다',
   'use this producer epoch; an old epoch simulates a zombie producer':
-    '이 프로듀서 에포크를 사용합니다. 지난 에포크를 주면 좀비 프로듀서가 됩니다',
+    '이 프로듀서 에포크를 사용합니다. 이전 에포크를 주면 좀비 프로듀서가 됩니다',
   'how to end the transaction; none leaves it open': '트랜잭션을 끝내는 방법. none은 열어 둡니다',
 
   // fault.
@@ -60,7 +60,7 @@ export const clusterHelpSentences = {
   'ids of brokers or controllers': '브로커 또는 컨트롤러 ID(여러 개 가능)',
   'resume a frozen process (SIGCONT)': '일시 정지한 프로세스를 재개합니다(SIGCONT)',
   'make a broker stop fetching until kafka-lab fault clear; it leaves ISRs after replica.lag.time.max.ms':
-    'kafka-lab fault clear까지 브로커의 복제를 멈춥니다. 그 브로커의 팔로워는 replica.lag.time.max.ms 뒤에 ISR에서 빠집니다',
+    'kafka-lab fault clear를 실행할 때까지 브로커의 복제를 멈춥니다. replica.lag.time.max.ms 뒤에 ISR에서 빠집니다',
   'lose the response to the next write; the record is still written':
     '다음 쓰기의 응답을 유실시킵니다. 레코드는 기록됩니다',
   'such as orders-0': '토픽과 파티션 번호(예: orders-0)',
@@ -69,7 +69,7 @@ export const clusterHelpSentences = {
   'ids of stopped brokers; with --dir also of running brokers':
     '종료된 브로커의 ID. --dir를 쓰면 실행 중인 브로커도 됩니다',
   'lose only this directory of log.dirs; a running broker goes on without it':
-    'log.dirs 중 이 디렉터리만 잃습니다. 실행 중인 브로커는 나머지 디렉터리로 계속 동작합니다',
+    'log.dirs 중 이 디렉터리만 고장 냅니다. 실행 중인 브로커는 나머지 디렉터리로 계속 동작합니다',
   'KRaft: leave the new disk unformatted; run kafka-storage format before the start':
     'KRaft: 새 디스크를 포맷하지 않습니다. 시작하기 전에 kafka-storage format을 실행하세요',
   "fill a broker's disks; a full directory goes offline, and a broker without directories stops":
@@ -84,7 +84,7 @@ export const clusterHelpSentences = {
   'slow down the link between a broker and others; kafka-lab fault clear repairs it':
     '브로커와 상대 사이의 연결을 지연시킵니다. kafka-lab fault clear로 복구합니다',
   'id of another broker, or clients; default: all': '다른 브로커의 ID 또는 clients. 생략하면 전부',
-  'the delay in each direction, such as 200ms; 0ms ends it': '한 방향의 지연 시간(예: 200ms). 0ms는 지연을 없앱니다',
+  'the delay in each direction, such as 200ms; 0ms ends it': '단방향 지연 시간(예: 200ms). 0ms는 지연을 없앱니다',
   'end these faults: slow-follower, cut, delay, lose-ack, fill-disk and lose-disk --dir':
     '다음 장애를 해제합니다: slow-follower, cut, delay, lose-ack, fill-disk, lose-disk --dir',
   'end only the faults of these nodes; default: all faults': '이 노드의 장애만 해제합니다. 생략하면 모든 장애',
@@ -100,7 +100,7 @@ export const clusterHelpSentences = {
   'stop the clock; it then moves only when a command moves it': '시계를 멈춥니다. 이후에는 명령으로만 진행합니다',
   'let the clock follow the wall clock': '시계가 실제 시계를 따르게 합니다',
   'move the clock forward until all pending changes are complete':
-    '저절로 일어날 일이 더 없을 때까지 시계를 진행합니다',
+    '대기 중인 변경이 모두 끝날 때까지 시계를 진행합니다',
   'move a ZooKeeper cluster to KRaft, one phase at a time (profile 3.9-zk)':
     'ZooKeeper 클러스터를 한 단계씩 KRaft로 마이그레이션합니다(3.9-zk 프로필)',
   'show the phases and which one the cluster is in': '전체 단계와 클러스터의 현재 단계를 보여 줍니다',
@@ -114,7 +114,7 @@ export const clusterHelpSentences = {
     'advertised.listeners의 호스트 대신 클라이언트에 알릴 호스트 이름',
   'add this number to every port': '모든 포트 번호에 더할 값',
   "the clock's mode; with manual, timeouts expire only when you run kafka-lab clock advance":
-    'manual이면 시간이 지나야 끝나는 요청에 kafka-lab clock advance가 필요합니다',
+    '시계 모드. manual이면 kafka-lab clock advance를 실행해야만 타임아웃이 만료됩니다',
   'print a line for every request': '요청마다 한 줄씩 출력합니다',
   'also offer the metrics of all nodes to Prometheus, at this port':
     '이 포트에서 모든 노드의 메트릭을 Prometheus 형식으로 제공합니다',

@@ -10,7 +10,7 @@ export const commandSentences = {
 
   // undo and redo.
   'Took back: {0} (it ran {1}, cluster time)': '명령을 되돌렸습니다(실행 시점: 클러스터 시간으로 {1}): {0}',
-  'Repeated: {0}': '다시 실행함: {0}',
+  'Repeated: {0}': '명령을 다시 실행했습니다: {0}',
   '{0} h ago': '{0}시간 전',
   '{0} min ago': '{0}분 전',
   '{0} s ago': '{0}초 전',
@@ -21,11 +21,11 @@ export const commandSentences = {
   'ZooKeeper has the metadata, and a broker is the controller':
     '메타데이터는 ZooKeeper에 있고 브로커 하나가 컨트롤러입니다',
   'KRaft controllers run with zookeeper.metadata.migration.enable and wait for the brokers':
-    'KRaft 컨트롤러가 zookeeper.metadata.migration.enable로 실행되어 브로커를 기다립니다',
+    'KRaft 컨트롤러가 zookeeper.metadata.migration.enable을 켠 채 실행되어 브로커를 기다립니다',
   'the brokers restarted with the migration enabled, and with the addresses of the KRaft controllers':
-    '브로커가 마이그레이션 설정으로 재시작되어 쿼럼에 연결되었습니다',
+    '브로커가 마이그레이션을 켜고 KRaft 컨트롤러 주소를 설정한 상태로 재시작되었습니다',
   'a KRaft controller is active. It has copied the metadata, and writes every change to KRaft and to ZooKeeper':
-    'KRaft 컨트롤러가 /controller를 넘겨받아 메타데이터를 복사했고, 모든 변경을 양쪽에 씁니다',
+    'KRaft 컨트롤러가 활성 상태입니다. 메타데이터를 복사했고, 모든 변경을 KRaft와 ZooKeeper 양쪽에 씁니다',
   'the brokers restarted in KRaft mode. ZooKeeper still gets every change, so you can go back':
     '브로커가 KRaft 모드로 재시작되었습니다. ZooKeeper에도 계속 쓰므로 되돌릴 수 있습니다',
   'the controllers no longer use ZooKeeper. You cannot go back':
@@ -46,7 +46,7 @@ export const commandSentences = {
   Why: '원인',
   'Leaders and ISRs over time': '시간에 따른 리더와 ISR의 변화',
   'Dark: leader. Light: in sync. Grey: out of sync. Red: a leader that does not answer.':
-    '진한 파랑: 리더. 연한 파랑: 동기화됨. 회색: 동기화 안 됨. 빨강: 리더이지만 접속할 수 없음.',
+    '진한 파랑: 리더. 연한 파랑: 동기화됨. 회색: 동기화 안 됨. 빨강: 응답하지 않는 리더.',
   '{0}, gone': '{0}, 없음',
   'Wrote {0}': '{0}{을/를} 저장했습니다',
 } as const;

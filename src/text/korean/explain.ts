@@ -5,7 +5,7 @@ export const explainSentences = {
   'More: {0}': '더 보기: {0}',
   'Practise it in the lab "{0}": {1}': '관련 실습 "{0}": {1}',
   'This cluster runs Kafka {0}, which does not have this. To see it: {1}':
-    '이 클러스터의 Kafka {0}에는 없습니다. 보려면: {1}',
+    '이 클러스터의 버전인 Kafka {0}에는 없습니다. 직접 보려면: {1}',
   Default: '기본값',
   Here: '현재 값',
   Scope: '범위',
@@ -30,16 +30,16 @@ export const explainSentences = {
   "a user's quota": '사용자 쿼터',
   "a client's quota": '클라이언트 쿼터',
   "an address's quota": '주소 쿼터',
-  'you can change it without a restart, for all brokers or for one': '실행 중에 전체 또는 하나씩 변경',
-  'you can change it without a restart, for one broker at a time': '실행 중에 하나씩 변경',
+  'you can change it without a restart, for all brokers or for one': '재시작 없이 전체 또는 브로커별로 변경 가능',
+  'you can change it without a restart, for one broker at a time': '재시작 없이 브로커별로 변경 가능',
   'in server.properties; the node reads it when it starts': 'server.properties, 시작할 때 읽음',
-  "if it is not set, the brokers' {0} applies": '값이 없으면 브로커의 {0}',
-  'for topics that have no {0} of their own': '{0} 값이 없는 토픽에 적용',
+  "if it is not set, the brokers' {0} applies": '설정하지 않으면 브로커의 {0} 적용',
+  'for topics that have no {0} of their own': '{0} 설정이 따로 없는 토픽에 적용',
   'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.':
     '이 시뮬레이션의 동작에는 영향이 없습니다. 값의 검증, 저장, 조회만 지원합니다.',
   'Look at it:': '살펴보기:',
   'kafka-lab does not know this line. Paste a line of --describe output, or an error message of a tool':
-    '설명할 수 없는 내용입니다. --describe가 출력한 줄이나 도구의 메시지를 넣으세요',
+    '설명할 수 없는 내용입니다. --describe 출력의 한 줄이나 도구의 오류 메시지를 붙여 넣으세요',
   '{0} is a topic: ask for a partition of it, such as {0}-0': '{0}{은/는} 토픽입니다. {0}-0처럼 파티션을 지정하세요',
   '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows':
     '{0}: 모르는 용어입니다. orders-0 같은 파티션이나 그룹, 설정, 오류, 용어를 입력하세요',
@@ -47,7 +47,7 @@ export const explainSentences = {
 
   "Kafka's message: {0}": 'Kafka의 메시지: {0}',
   'Java clients throw {0}. Its number in the protocol is {1}.':
-    'Java 클라이언트에서는 {0} 예외입니다. 프로토콜 번호는 {1}입니다.',
+    'Java 클라이언트에서는 {0} 예외입니다. 프로토콜의 오류 코드는 {1}입니다.',
 
   // A group.
   'Group {0}': '그룹 {0}',
@@ -56,8 +56,8 @@ export const explainSentences = {
   'It has no coordinator, because {0} has no leader that answers. This partition stores the offsets of the group.':
     '코디네이터가 없습니다. 이 그룹의 오프셋을 보관하는 {0}에 응답하는 리더가 없습니다.',
   'Its members wait. They cannot join, commit or read their offsets. They go on when {0} has a leader.':
-    '멤버는 참여하거나 오프셋을 커밋하거나 읽지 못하고 기다립니다. {0}에 리더가 생기면 계속합니다.',
-  'State {0}, {1}, lag {2}.': '상태 {0}, {1}, 랙 {2}.',
+    '멤버는 그룹 참여도, 오프셋 커밋과 조회도 하지 못하고 기다립니다. {0}에 리더가 생기면 다시 동작합니다.',
+  'State {0}, {1}, lag {2}.': '상태 {0}, {1}, 랙(lag) {2}.',
 
   // The last command.
   'No command has changed anything yet. Explain a word: kafka-lab explain isr':
@@ -108,7 +108,7 @@ export const explainSentences = {
     '선호 리더는 브로커 {0}인데 지금은 브로커 {1}{이/가} 리더입니다:',
   '{0}.': '{0}.',
   'In the present state, waiting does not make it the leader.': '지금 상태에서는 기다려도 리더가 되지 않습니다.',
-  'It is in sync. This command makes it the leader now:': 'ISR에 있으므로 이 명령으로 바로 리더가 될 수 있습니다:',
+  'It is in sync. This command makes it the leader now:': 'ISR에 있으므로 다음 명령을 실행하면 바로 리더가 됩니다:',
 
   // Solutions.
   'Fixes, tested on a copy of this cluster:': '해결 방법(클러스터 사본에서 실행해 본 결과):',

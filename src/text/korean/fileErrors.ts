@@ -26,7 +26,7 @@ export const fileErrorSentences = {
   'The lab {0} was already started here. Replace it with: {1}':
     '실습 {0}{은/는} 이 폴더에서 이미 시작했습니다. 덮어쓰려면: {1}',
   '{0} was made by a newer kafka-lab: update kafka-lab':
-    '{0}{은/는} 더 새로운 kafka-lab으로 만든 파일입니다. kafka-lab을 업데이트하세요',
+    '{0}{은/는} 상위 버전의 kafka-lab으로 만든 파일입니다. kafka-lab을 업데이트하세요',
   '{0} is not an exported lab, or it is damaged. It is not used':
     '내보낸 실습 파일이 아니거나 손상되어 사용할 수 없습니다: {0}',
 
@@ -64,7 +64,7 @@ export const fileErrorSentences = {
   '{0} has the name of a SQLite journal, but other content. Move it away, then try again':
     '{0}{은/는} SQLite 저널과 이름만 같은 파일입니다. 다른 곳으로 옮긴 뒤 다시 시도하세요',
   '{0} was made by a newer kafka-lab (file version {1}, this one knows {2})':
-    '{0}{은/는} 더 새로운 kafka-lab으로 만든 파일입니다(파일 버전 {1}, 지원하는 버전 {2})',
+    '{0}{은/는} 상위 버전의 kafka-lab으로 만든 파일입니다(파일 버전 {1}, 지원하는 버전 {2})',
   'Update kafka-lab, or make a new cluster with: kafka-lab init --force':
     'kafka-lab을 업데이트하거나 새 클러스터를 만드세요: kafka-lab init --force',
   '{0} is in use, or its last command was killed: a part of it is in {0}-wal':
@@ -72,7 +72,7 @@ export const fileErrorSentences = {
   'Let a kafka-lab command finish there, or ask for a file that kafka-lab export has written':
     '그 폴더에서 kafka-lab 명령을 끝까지 실행하거나, kafka-lab export로 만든 파일을 받으세요',
   '{0} was made by a newer kafka-lab (file version {1}, this one knows {2}): update kafka-lab':
-    '{0}{은/는} 더 새로운 kafka-lab으로 만든 파일입니다(파일 버전 {1}, 지원하는 버전 {2}). kafka-lab을 업데이트하세요',
+    '{0}{은/는} 상위 버전의 kafka-lab으로 만든 파일입니다(파일 버전 {1}, 지원하는 버전 {2}). kafka-lab을 업데이트하세요',
 
   // What a failed command has changed.
   'kafka-lab: this is a bug in kafka-lab itself, {0}: {1}': 'kafka-lab: kafka-lab 자체의 버그입니다. {0}: {1}',

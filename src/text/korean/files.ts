@@ -39,7 +39,7 @@ export const fileSentences = {
   'Wrote the lab {0} with your progress to {1}. Continue it elsewhere with: {2}':
     '실습 {0}{과/와} 진행 상황을 {1}에 저장했습니다. 다른 곳에서 이어서 하기: {2}',
   'Wrote the cluster to {0}. Another user can load it with: {1}':
-    '클러스터를 {0}에 저장했습니다. 다른 곳에서 불러오기: {1}',
+    '클러스터를 {0}에 저장했습니다. 다른 사용자가 불러오려면: {1}',
   'Loaded the lab {0} with its progress. Continue it with: kafka-lab lab':
     '실습 {0}{과/와} 진행 상황을 불러왔습니다. 이어서 하기: kafka-lab lab',
   'Loaded the cluster from {0} into {1}': '{0}의 클러스터를 {1}에 불러왔습니다',
@@ -64,7 +64,7 @@ export const fileSentences = {
     'Tab으로 명령을 자동 완성합니다. 종료는 exit 또는 Ctrl-D입니다. 시작하기: {0}',
   'no cluster yet: kafka-lab init': '클러스터 없음: kafka-lab init',
   '{0} exists, and was not written by this command. Move it away, or name another file':
-    '{0}{은/는} 이 명령이 만든 파일이 아닙니다. 다른 곳으로 옮기거나 다른 파일을 지정하세요',
+    '{0}{이/가} 이미 있는데 이 명령이 만든 파일이 아닙니다. 다른 곳으로 옮기거나 다른 파일을 지정하세요',
   "{0} has all commands now, like Kafka's bin folder. Try: cd {1} && ./kafka-topics.sh":
     'Kafka의 bin 폴더처럼 {0}에 모든 명령을 넣었습니다. 실행해 보기: cd {1} && ./kafka-topics.sh',
   '{0} contains a colon, so it cannot be on the PATH': '{0}에 콜론이 있어 PATH에 넣을 수 없습니다',
@@ -102,7 +102,7 @@ export const fileSentences = {
     '파일 {0}{이/가} 없습니다. 실습 목록 보기: kafka-lab lab list',
   '{0} cannot be read: {1}': '{0}{을/를} 읽을 수 없습니다: {1}',
   "{0} runs more than Kafka Lab's tools: it {1}, in: {2}. If you trust it, add --shell":
-    '{0}{은/는} Kafka Lab의 도구가 아닌 것을 실행합니다({1}): {2}. 신뢰할 수 있으면 --shell을 붙이세요',
+    '{0}{은/는} Kafka Lab 도구 이외의 작업을 실행합니다({1}): {2}. 신뢰할 수 있으면 --shell을 붙이세요',
   '{0} would run {1}. Read it, then agree with --yes':
     '{0}{은/는} {1}{을/를} 실행합니다. 파일을 읽어 보고 동의하면 --yes를 붙이세요',
   '{0} would run these commands in a temporary folder:': '{0}{이/가} 임시 폴더에서 실행할 명령:',
@@ -140,7 +140,7 @@ export const fileSentences = {
   'Time never goes back, and nothing happened later than the clock shows':
     '시간이 거꾸로 가지 않았고, 현재 시각보다 나중에 일어난 일이 없습니다',
   "A replay of the cluster's history gives the current state": '이력을 처음부터 재생해도 같은 상태가 됩니다',
-  'Every broker in the ISR is in the list of replicas': 'ISR은 레플리카 목록에 포함됩니다',
+  'Every broker in the ISR is in the list of replicas': 'ISR의 모든 브로커는 레플리카 목록에 있습니다',
   'If ELR is turned off, a partition that has had a leader never has an empty ISR':
     'ELR을 쓰지 않으면, 리더가 있었던 파티션의 ISR은 비지 않습니다',
   'A leader is in the ISR': '리더는 ISR에 있습니다',

@@ -39,7 +39,7 @@ export const helpSentences = {
   "begin or continue a lab; all commands then use the lab's cluster":
     '실습을 시작하거나 이어서 합니다. 이후 모든 명령은 실습의 클러스터를 사용합니다',
   'number or id from kafka-lab lab list, or a file': 'kafka-lab lab list에 나오는 번호나 ID, 또는 실습 파일',
-  "Kafka's version and mode, if the lab supports several": '실습이 여러 버전을 지원할 때 사용할 Kafka 버전',
+  "Kafka's version and mode, if the lab supports several": '실습이 여러 버전을 지원할 때 사용할 Kafka 버전과 모드',
   'select a scenario of the lab; the same seed gives the same scenario':
     '실습 시나리오를 고릅니다. 시드가 같으면 시나리오도 같습니다',
   'begin again, even if you are in the middle of the lab': '진행 중인 실습이어도 처음부터 다시 시작합니다',
@@ -97,14 +97,14 @@ export const helpSentences = {
   // init, env, completion, compact and destroy.
   'create a new cluster': '새 클러스터를 만듭니다',
   'number of brokers; ids start at 1, and 101 to 199 are reserved for controllers':
-    '브로커 수. ID는 1부터 매기며 101~199는 건너뜁니다',
+    '브로커 수. ID는 1부터 매기며 101~199는 컨트롤러용입니다',
   'number of KRaft controllers; their ids start at 101': 'KRaft 컨트롤러 수. ID는 101부터 매깁니다',
   'KRaft: every broker is also a controller (process.roles=broker,controller)':
     'KRaft: 모든 브로커가 컨트롤러도 맡습니다 (process.roles=broker,controller)',
   'KRaft: you can add and remove voters (kraft.version 1, KIP-853)':
     'KRaft: 투표 노드를 추가하고 제거할 수 있습니다 (kraft.version 1, KIP-853)',
   'make the output repeatable; the clock is then manual and starts at a fixed time':
-    '같은 명령이 항상 같은 출력을 내게 합니다. 시계는 고정된 시각에서 수동으로 시작합니다',
+    '같은 명령이 항상 같은 출력을 내게 합니다. 시계는 manual 모드가 되고 고정된 시각에서 시작합니다',
   'live follows the wall clock; manual moves only when a command moves it':
     'live는 실제 시계를 따르고, manual은 명령으로만 진행합니다',
   'time zone of the output, such as Asia/Seoul; default: UTC with --seed, else your own':

@@ -5,14 +5,14 @@ export const labSentences = {
   ...refusalSentences,
   'step {0} of {1}': '{1}단계 중 {0}단계',
   'about {0} minutes': '약 {0}분',
-  'about {0} minutes. To get the same scenario again: --seed {1}': '약 {0}분. 똑같은 실습을 다시 하려면: --seed {1}',
+  'about {0} minutes. To get the same scenario again: --seed {1}': '약 {0}분. 같은 시나리오로 다시 하려면: --seed {1}',
   'Before you go on:': '계속하기 전에:',
   'Now try it:': '직접 실행해 보세요:',
   Hint: '힌트',
   Solution: '해답',
   'Answer: kafka-lab lab answer {0}': '답하기: kafka-lab lab answer {0}',
   'Your answer': '내 답',
-  'Your answer (press Enter to answer later)': '내 답 (먼저 살펴보려면 그냥 Enter)',
+  'Your answer (press Enter to answer later)': '내 답 (나중에 답하려면 Enter)',
   'The question stays open. Answer it when you like: kafka-lab lab answer':
     '질문은 그대로 남아 있습니다. 나중에 답하기: kafka-lab lab answer',
   'Done? kafka-lab lab check    Stuck? kafka-lab lab hint':
@@ -33,7 +33,7 @@ export const labSentences = {
   'All checks pass, but step {0} would not work with the cluster as it is now.':
     '조건은 모두 맞지만, 지금 클러스터 상태로는 {0}단계를 진행할 수 없습니다.',
   'Step {0} is skipped.': '{0}단계를 건너뛰었습니다.',
-  'Later steps need these files. Write them yourself:': '다음 단계에 필요한 파일입니다. 아래 명령으로 직접 만드세요:',
+  'Later steps need these files. Write them yourself:': '이후 단계에 필요한 파일입니다. 아래 명령으로 직접 만드세요:',
   'kafka-lab ran this for you:': '대신 실행한 명령:',
   'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset':
     '지금은 다른 힌트가 없습니다. 해답 보기: kafka-lab lab solution    단계 다시 시작: kafka-lab lab reset',
@@ -80,14 +80,14 @@ export const labSentences = {
   'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}':
     '내 클러스터로 돌아왔습니다. 실습 이어서 하기: kafka-lab lab start {0}',
   'You left the lab. To continue it: kafka-lab lab start {0}':
-    '실습을 잠시 중단했습니다. 이어서 하기: kafka-lab lab start {0}',
+    '실습에서 나왔습니다. 이어서 하기: kafka-lab lab start {0}',
 
   // Errors.
   'No lab is active here. See them: kafka-lab lab list, then: kafka-lab lab start 1':
     '이 폴더에서 진행 중인 실습이 없습니다. 목록 보기: kafka-lab lab list, 시작하기: kafka-lab lab start 1',
   'No lab is active here': '이 폴더에서 진행 중인 실습이 없습니다',
   'There is no lab {0}. See the labs: kafka-lab lab list': '실습 {0}{이/가} 없습니다. 목록 보기: kafka-lab lab list',
-  'This lab does not support {1}. Its profiles: {0}': '이 실습은 {0}에서 합니다. {1}에서는 할 수 없습니다',
+  'This lab does not support {1}. Its profiles: {0}': '이 실습은 {1} 프로필을 지원하지 않습니다. 지원하는 프로필: {0}',
   'This lab has only one scenario. Start it without --seed':
     '이 실습은 시나리오가 하나뿐입니다. --seed 없이 시작하세요',
   'You started this lab with other options. Add --again to restart it, or leave out {0} to continue':
@@ -99,11 +99,11 @@ export const labSentences = {
   'This is the first step': '첫 단계입니다',
   'There is no question to answer now': '지금은 답할 질문이 없습니다',
   'Answer with a number': '숫자만 입력하세요',
-  'Answer with ids such as 1,2,3': '1,2,3처럼 번호를 나열해 답하세요',
+  'Answer with ids such as 1,2,3': '1,2,3처럼 ID를 나열해 답하세요',
   'Answer with a number from 1 to {0}': '1부터 {0}까지의 번호로 답하세요',
-  'Add your answer: kafka-lab lab answer {0}': '답을 함께 쓰세요: kafka-lab lab answer {0}',
+  'Add your answer: kafka-lab lab answer {0}': '답을 함께 입력하세요: kafka-lab lab answer {0}',
   "The set-up runs more than Kafka Lab's tools: it {0}. If you trust it, add --shell":
-    '준비 과정에서 Kafka Lab의 도구가 아닌 것을 실행합니다({0}). 신뢰할 수 있으면 --shell을 붙이세요',
+    '준비 과정에서 Kafka Lab 도구 이외의 작업을 실행합니다({0}). 신뢰할 수 있으면 --shell을 붙이세요',
   'The lab cannot be prepared: {0}': '실습을 준비할 수 없습니다: {0}',
 
   // The prompt of `kafka-lab shell`, and the table of `kafka-lab lab report`.

@@ -2,13 +2,13 @@
 export const linkSentences = {
   'Two leaders: broker {0} still leads {1}, because it does not know about the election':
     '리더가 둘: 브로커 {0}{은/는} 새 리더 선출을 모르고 {1}의 리더로 계속 동작합니다',
-  'two leaders of {0}': '{0} 리더 둘',
+  'two leaders of {0}': '{0}의 리더가 둘',
   'lost the link to {0}': '{0}{과/와} 연결이 끊김',
   'cannot connect to {0}': '{0}에 연결할 수 없음',
   'can reach {0} again': '{0}{과/와} 다시 연결됨',
   '{0} and {1} more': '{0} 외 {1}개',
-  'has a delay of {1} ms to {0}': '{0}{과/와}의 통신이 {1} ms 지연됨',
-  'its delay of {1} ms to {0} ends': '{0}{과/와}의 통신 지연({1} ms)이 해소됨',
+  'has a delay of {1} ms to {0}': '{0}{과/와}의 연결이 {1} ms 지연됨',
+  'its delay of {1} ms to {0} ends': '{0}{과/와}의 연결 지연({1} ms)이 해소됨',
   '{0} fetched over a slow link': '{0}{이/가} 지연된 연결로 복제함',
   'all brokers and clients': '모든 브로커 및 클라이언트',
   '{0} (unknown to the old leader)': '이전 리더가 알지 못한 {0}',

@@ -103,7 +103,7 @@ export const lintSentences = {
   'redirects to {0}, which is not a plain file name': '단순한 파일 이름이 아닌 {0}에 리다이렉션',
   'sets a variable of the shell': '셸 변수 설정',
   'reads {0}, which is not a plain file name': '단순한 파일 이름이 아닌 {0} 읽기',
-  'calls {0}, which is not one of these tools': '{0} 호출',
+  'calls {0}, which is not one of these tools': '허용된 도구가 아닌 {0} 호출',
   'calls kafka-lab {0}, which only the user may call': '사용자만 쓸 수 있는 kafka-lab {0} 호출',
   'connects to a real cluster': '실제 클러스터에 접속',
   'gives kafka-lab the path {0}': 'kafka-lab에 경로 {0} 전달',

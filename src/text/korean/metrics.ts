@@ -17,12 +17,12 @@ export const metricSentences = {
   'elections of a replica outside the ISR: records may be lost':
     'ISR 밖의 레플리카를 리더로 선출한 횟수(레코드가 유실될 수 있음)',
   'registered brokers that the controller has fenced': '컨트롤러가 차단한(fenced) 브로커',
-  'registered brokers that are not fenced': '차단되지 않은 브로커',
+  'registered brokers that are not fenced': '등록된 브로커 중 차단되지 않은 브로커',
   'partitions whose leader is not the preferred leader': '현재 리더가 선호 리더가 아닌 파티션',
   'the largest lag among the follower replicas of the broker, in records':
-    '가장 뒤처진 파티션에서 팔로워에 없는 레코드 수',
+    '브로커의 팔로워 레플리카 중 가장 큰 랙(lag, 레코드 수)',
   '1 at the active controller, 0 at the others': '활성 컨트롤러는 1, 나머지는 0',
-  'partitions whose ISR is exactly min.insync.replicas': 'ISR이 정확히 min.insync.replicas개인 파티션',
+  'partitions whose ISR is exactly min.insync.replicas': 'ISR 크기가 min.insync.replicas와 같은 파티션',
   'partitions that are being reassigned': '재할당 중인 파티션',
   'followers that a leader removed from an ISR': '리더가 ISR에서 뺀 팔로워 수',
   'followers that a leader added to an ISR': '리더가 ISR에 넣은 팔로워 수',

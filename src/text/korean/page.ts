@@ -35,7 +35,7 @@ export const pageSentences = {
   'A follower of {0} in sync. It can become the leader without losing acknowledged records.':
     '{0}의 동기화된 팔로워입니다. 성공 응답을 받은 레코드의 유실 없이 리더가 될 수 있습니다.',
   'An eligible leader replica of {0}. It left the ISR, but it has every record up to the high watermark.':
-    '{0}의 리더 자격이 있는 레플리카입니다. ISR에서 빠졌지만 하이 워터마크까지의 레코드를 모두 가지고 있습니다.',
+    '{0}의 레플리카이며 리더 자격이 있습니다(ELR). ISR에서 빠졌지만 하이 워터마크까지의 레코드를 모두 가지고 있습니다.',
   'A follower of {0} out of sync. If it became the leader, acknowledged records could be lost.':
     '{0}의 동기화되지 않은 팔로워입니다. 리더가 되면 성공 응답을 받은 레코드가 유실될 수 있습니다.',
   '{0} Its log ends at offset {1}. The high watermark that it knows is {2}.':
@@ -48,7 +48,7 @@ export const pageSentences = {
     '브로커 {1}{이/가} {0}의 리더입니다. 레플리카 {3}개 중 {2}개가 동기화되어 있습니다.',
   '{0} That is fewer than min.insync.replicas ({1}), so writes with acks=all are refused.':
     '{0} min.insync.replicas({1})보다 적어서 acks=all 쓰기는 거부됩니다.',
-  '{0} Acknowledged records lost: {1}.': '{0} 성공 응답을 받고 유실된 레코드: {1}개.',
+  '{0} Acknowledged records lost: {1}.': '{0} 성공 응답 후 유실된 레코드: {1}개.',
   '{0} lost': '유실 {0}개',
   '★ still leads': '★ 아직 리더로 동작',
   'cut off': '연결 끊김',
@@ -57,14 +57,14 @@ export const pageSentences = {
 
   // Records.
   'Record {0}, acknowledged: {1}': '레코드 {0}, 성공 응답 받음: {1}',
-  'Record {0}, not acknowledged: {1}': '레코드 {0}, 응답 못 받음: {1}',
+  'Record {0}, not acknowledged: {1}': '레코드 {0}, 성공 응답 못 받음: {1}',
   '{0} It is on {1}.': '{0} 위치: {1}.',
   'It is on all in-sync replicas, so consumers can read it.':
     'ISR의 모든 레플리카에 복제되어 컨슈머가 읽을 수 있습니다.',
   'It is not yet on all in-sync replicas, so consumers do not see it.':
     'ISR의 일부 레플리카에 아직 복제되지 않아 컨슈머에 보이지 않습니다.',
   'It is gone. Its producer got no confirmation.': '사라진 레코드입니다. 프로듀서는 성공 응답을 받지 못했습니다.',
-  'It is LOST, although its producer got a confirmation.': '유실되었습니다. 프로듀서는 성공 응답을 받았습니다.',
+  'It is LOST, although its producer got a confirmation.': '프로듀서가 성공 응답을 받았는데도 유실되었습니다.',
   'It was deleted by the settings of the topic.': '토픽 설정에 따라 삭제되었습니다.',
   'It is gone, because a later record has the same key.': '같은 키의 새 레코드가 있어서 삭제되었습니다.',
   'Its transaction was aborted.': '트랜잭션이 중단되었습니다.',
@@ -130,7 +130,7 @@ export const pageSentences = {
   'and {0} more': '그 밖에 {0}건',
   safe: '안전함',
   'on its way': '복제 중',
-  'not acknowledged': '응답 못 받음',
+  'not acknowledged': '성공 응답 못 받음',
   'a group': '그룹',
   'high watermark': '하이 워터마크',
   'The record is committed: all in-sync replicas have it, and consumers can read it.':
@@ -155,7 +155,7 @@ export const pageSentences = {
     '마우스를 올리면 설명이 나옵니다. 아래 타임라인을 끌면 이전 상태를 볼 수 있습니다.',
   'Nothing visible happened': '표시할 이벤트 없음',
   'Last: {0}, {1}.': '최근: {0}, {1}.',
-  'event at {0}': '이벤트 {0}',
+  'event at {0}': '이벤트 시각 {0}',
   'The time of this event. The clock at the top shows the time of the cluster now.':
     '이 이벤트의 시각입니다. 맨 위의 시계는 클러스터의 현재 시각입니다.',
   Pause: '일시 정지',

@@ -16,7 +16,7 @@ export const recordSentences = {
   aborted: '중단됨',
   'the frozen leader never read it': '일시 정지된 리더가 읽지 못함',
   '{0} at {1} ({2})': '{1} {0}({2})',
-  '{0}: {1} written, {2} acknowledged, none of these lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 없음',
+  '{0}: {1} written, {2} acknowledged, none of these lost': '{0}: {1} 기록, 성공 응답 {2}개, 그중 유실 없음',
   '{0}: {1} written, {2} acknowledged, {3} lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 {3}개',
   '{0}; {1} refused': '{0}, 거부 {1}개',
   'There are no topics yet.': '아직 토픽이 없습니다.',
@@ -33,7 +33,7 @@ export const recordSentences = {
     'ISR의 모든 레플리카({0})에 복제되어 바로 성공 응답을 받았습니다',
   'Acknowledged after {0} s of cluster time': '클러스터 시간으로 {0}초 뒤에 성공 응답을 받았습니다',
   '{0}. The producer waited {1} s before the attempt that succeeded':
-    '{0}. 프로듀서는 성공한 시도 전까지 {1}초를 기다렸습니다',
+    '{0}. 프로듀서는 {1}초를 기다린 뒤 시도해 성공했습니다',
   '{0}. The leader waited until {1}': '{0}. 리더는 {1} 기다렸습니다',
   'broker {0} fetched it': '브로커 {0}{이/가} 복제할 때까지',
   'broker {0} left the ISR': '브로커 {0}{이/가} ISR에서 빠질 때까지',

@@ -15,7 +15,7 @@ export const rehearsalSentences = {
   'Brokers that restart without an interruption: {0}': '재시작해도 중단이 없는 브로커: {0}',
   'Restart of broker {0}: {1} interrupted': '브로커 {0} 재시작: {1} 중단',
   'A simulated restart takes up to {0}. If your real brokers restart more slowly, the interruptions are longer.':
-    '여기서는 재시작에 최대 {0}{이/가} 걸립니다. 실제 재시작이 더 오래 걸리면 중단도 그만큼 길어집니다.',
+    '시뮬레이션에서는 재시작에 최대 {0}{이/가} 걸립니다. 실제 재시작이 더 오래 걸리면 중단도 그만큼 길어집니다.',
   Topic: '토픽',
   'Partition ids': '파티션 번호',
   'Without a leader': '리더 없는 시간',
@@ -28,23 +28,23 @@ export const rehearsalSentences = {
   '{0} with an unclean election: records may be lost': '언클린 선출: {0}(레코드 유실 가능)',
   'under min ISR for {0}': '{0} 동안 min ISR 미달',
   'The restarts begin after {0}, when the throttled replicas have caught up':
-    '스로틀이 걸린 레플리카가 모두 따라잡는 {0} 뒤에 재시작을 시작합니다',
+    '{0} 뒤, 스로틀이 걸린 레플리카가 모두 따라잡으면 재시작합니다',
   'Some replicas are on brokers that are down. Brokers to start before the rolling restart: {0}':
-    '죽은 브로커 때문에 레플리카가 부족합니다. 먼저 시작할 브로커: {0}',
+    '일부 레플리카가 죽은 브로커에 있습니다. 롤링 재시작 전에 시작할 브로커: {0}',
   'Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order':
     '뒤처진 브로커를 먼저 재시작하는 편이 좋습니다. 순서 찾기: kafka-lab rehearse restart --safe-order',
   'A safe order: {0}': '안전한 순서: {0}',
   'kafka-lab found no order without an interruption. The best order: {0}':
-    '안전한 순서를 찾지 못했습니다. 그나마 나은 순서: {0}',
+    '중단이 없는 순서를 찾지 못했습니다. 가장 나은 순서: {0}',
   'The plan completes: {0}, {1} to copy': '계획을 완료할 수 있습니다: {0}, 복사할 데이터 {1}',
   'The plan does not complete: {0} stuck': '계획이 완료되지 않습니다: {0} 멈춤',
   '{0} less safe afterwards': '재할당 뒤 장애에 더 취약해짐: {0}',
   'If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe':
-    '로그가 비어 있지 않다면 kafka-log-dirs --describe 출력을 넣어 사본을 다시 만드세요',
+    '실제 파티션에 데이터가 있다면 kafka-log-dirs --describe 출력을 넣어 사본을 다시 만드세요',
   'Add --throttle BYTES_PER_SECOND to see how long it takes':
     '걸리는 시간을 보려면 --throttle에 초당 바이트 수를 지정하세요',
   'At {0}/s the reassignment takes about {1}. Broker {2} needs the most time. New records make it longer':
-    '{0}/s에서 약 {1} 걸립니다(병목: 브로커 {2}). 새 레코드가 들어오면 더 오래 걸립니다',
+    '{0}/s로 재할당하면 약 {1} 걸립니다(병목: 브로커 {2}). 새 레코드가 들어오면 더 오래 걸립니다',
   stuck: '멈춤',
   'stuck until broker {0} is in sync': '브로커 {0}{이/가} 동기화될 때까지 멈춤',
   'fewer replicas than min.insync.replicas': '레플리카 수가 min.insync.replicas보다 적음',

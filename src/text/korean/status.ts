@@ -7,7 +7,7 @@ export const statusSentences = {
   ...linkSentences,
   // The cluster as a whole.
   '{0} ({1}), cluster {2}': '{0}({1}), 클러스터 {2}',
-  'Clock: {0}, live': '시계: {0}, 실제 시간대로 진행',
+  'Clock: {0}, live': '시계: {0}, 실시간',
   'Clock: {0}. It stands still until a command moves it (kafka-lab clock advance 10s)':
     '시계: {0}. 명령으로 진행할 때까지 멈춰 있음(kafka-lab clock advance 10s)',
   'Clock: {0}, as it was then': '시계: {0}(당시 시각)',
@@ -43,7 +43,7 @@ export const statusSentences = {
   'Broker {0} does not answer, but is in the ISR of {1}. So writes with acks=all wait. {2}':
     '브로커 {0}{이/가} 응답하지 않지만 아직 {1}의 ISR에 있습니다. 해당 파티션의 acks=all 쓰기는 대기합니다. {2}',
   'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.':
-    '브로커 {0}{이/가} 복제하지 않지만 아직 {1}의 ISR에 있습니다. acks=all 쓰기는 ISR에서 빠질 때까지 대기합니다.',
+    '브로커 {0}{이/가} 복제하지 않지만 아직 {1}의 ISR에 있습니다. 이 브로커가 ISR에서 빠질 때까지 acks=all 쓰기는 대기합니다.',
   'The cluster will notice it at {0} (in {1}).': '클러스터는 {1} 뒤({0})에 장애를 감지합니다.',
   'No controller is active that could replace it.': '대신할 브로커를 정할 활성 컨트롤러가 없습니다.',
   'Group {0} has no coordinator: {1} has no leader that answers (kafka-lab explain {0})':
@@ -58,7 +58,7 @@ export const statusSentences = {
   Leads: '리더',
   Replicas: '레플리카',
   'alive, session expires in {0}': '아직 살아 있음: 세션 만료까지 {0}',
-  'alive, {0} left': '{0} 동안 살아 있음',
+  'alive, {0} left': '살아 있음, {0} 남음',
   'silent, session held': '응답 없음, 세션 유지됨',
   joining: '참여하는 중',
   Partition: '파티션',
@@ -81,7 +81,7 @@ export const statusSentences = {
   yes: '예',
   'yes, epoch {0}': '예, 에포크 {0}',
   'This cluster has no KRaft controllers. With ZooKeeper, a broker is the controller. Current controller: {0}.':
-    '없음: ZooKeeper 모드에서는 브로커가 컨트롤러입니다. 지금은 {0}.',
+    '이 클러스터에는 KRaft 컨트롤러가 없습니다. ZooKeeper 모드에서는 브로커가 컨트롤러를 맡습니다. 현재 컨트롤러: {0}.',
 
   // Lists.
   'No topics yet. Create one with:': '아직 토픽이 없습니다. 이렇게 만드세요:',
@@ -96,7 +96,7 @@ export const statusSentences = {
   'q quit  ←→ in time  p pause  t / topic  s sort  ↑↓ scroll':
     'q 종료  ←→ 시간 이동  p 일시 정지  t / 토픽  s 정렬  ↑↓ 스크롤',
   'q quit': 'q 종료',
-  'Topics with: {0}_': '토픽 이름에 포함: {0}_',
+  'Topics with: {0}_': '토픽 검색: {0}_',
   'THE PAST: step {0} of {1} (p: the present)': '과거: {1}단계 중 {0}단계(p: 현재로)',
   'by name': '이름순',
   'from {0}': '{0}번째부터',

@@ -51,7 +51,7 @@ export const storySentences = {
   'shuts down cleanly: other brokers take over the partitions that it leads':
     '정상 종료 중: 리더 역할을 다른 브로커로 넘김',
   "fenced: it can't lead": '차단됨(fenced): 리더가 될 수 없음',
-  'unfenced: it can lead partitions again': '차단 해제됨: ISR에 있는 파티션의 리더가 될 수 있음',
+  'unfenced: it can lead partitions again': '차단 해제됨: 다시 파티션의 리더가 될 수 있음',
   'its voters are {0}': '투표 노드: {0}',
   'its replica of {0} is now in {1}': '이제 {0} 레플리카가 {1}에 있음',
   'begins to move its replica of {0} to {1}': '{0} 레플리카를 {1}{으로/로} 옮기기 시작함',
@@ -100,7 +100,7 @@ export const storySentences = {
   'marked for deletion': '삭제 예정으로 표시됨',
   'deletion mark removed by hand. This controller does not notice it':
     '삭제 표시가 수동으로 지워짐. 현재 컨트롤러는 감지하지 못함',
-  'stays: the new controller finds no deletion mark': '남음: 새 컨트롤러가 삭제 표시를 찾지 못함',
+  'stays: the new controller finds no deletion mark': '삭제되지 않음: 새 컨트롤러가 삭제 표시를 찾지 못함',
   deleted: '삭제됨',
   '{0} reset to its default': '{0} 기본값으로 되돌림',
   'ELR cleared: min.insync.replicas was set': 'ELR 비워짐: min.insync.replicas 설정됨',
@@ -114,16 +114,16 @@ export const storySentences = {
   'records below offset {0} deleted': '오프셋 {0} 앞의 레코드 삭제됨',
   'records below offset {0} deleted ({1})': '오프셋 {0} 앞의 레코드 삭제됨({1})',
   'compacted up to offset {0}: {1} removed (old values of a key, or tombstones)':
-    '오프셋 {0}까지 컴팩션됨: 같은 키의 새 레코드가 있거나 툼스톤인 {1} 삭제',
+    '오프셋 {0}까지 컴팩션됨: {1} 삭제(같은 키의 이전 값 또는 툼스톤)',
 
   // Features, users, quotas and access control lists.
   'level {0}': '레벨 {0}',
   '{0} removed': '{0} 삭제됨',
   'new password for {0}': '{0} 비밀번호 변경됨',
   'password for {0} removed': '{0} 비밀번호 삭제됨',
-  '{0} {1} to {2}': '{1}의 {2} {0}',
-  '{0} {1} to {2} from {3}': '{3}에서 오는 {1}의 {2} {0}',
-  'an access control entry removed': '접근 제어 항목 제거됨',
+  '{0} {1} to {2}': '{1}의 {2} 작업: {0}',
+  '{0} {1} to {2} from {3}': '{1}의 {2} 작업(호스트 {3}): {0}',
+  'an access control entry removed': 'ACL 항목 제거됨',
 
   // Faults.
   'stops fetching from the leaders (slow follower)': '리더에서 복제하지 않음(느린 팔로워)',
@@ -154,16 +154,17 @@ export const storySentences = {
     '{0}{이/가} offsets.retention.minutes보다 오래된 오프셋을 찾음({1})',
   'the session of a zookeeper-shell expired': 'zookeeper-shell의 세션 만료',
   'the transaction of {0} was open for longer than {1}': '{0}의 트랜잭션이 {1}보다 오래 열려 있음',
-  'the coordinator could write the transaction markers of {0}': '{0}의 마커를 쓸 수 있게 됨',
-  'the coordinator could store the end of the transaction of {0}': '{0}의 트랜잭션 종료를 기록할 수 있게 됨',
-  'the transaction state of {0} was replicated': '코디네이터의 레플리카가 {0}의 상태를 복제함',
-  'the transaction state of {0} was not replicated in time': '코디네이터의 레플리카가 {0}의 상태를 제때 복제하지 못함',
+  'the coordinator could write the transaction markers of {0}': '코디네이터가 {0}의 트랜잭션 마커를 쓸 수 있게 됨',
+  'the coordinator could store the end of the transaction of {0}':
+    '코디네이터가 {0}의 트랜잭션 종료를 기록할 수 있게 됨',
+  'the transaction state of {0} was replicated': '{0}의 트랜잭션 상태가 복제됨',
+  'the transaction state of {0} was not replicated in time': '{0}의 트랜잭션 상태가 제때 복제되지 않음',
   'the new coordinator of {0} read its log': '{0}의 새 코디네이터가 로그를 읽음',
   'a transactional id was not used for {0} ({1})': '트랜잭션 ID를 {0}({1}) 동안 사용하지 않음',
   'members of group {0} did not join in time': '그룹 {0}의 멤버가 제때 참여하지 않음',
   'a member of group {0} sent no heartbeat for its session.timeout.ms ({1})':
     '그룹 {0}의 멤버가 session.timeout.ms({1}) 동안 하트비트를 보내지 않음',
-  'the leader of group {0} did not send its assignment in time': '그룹 {0}의 리더가 제때 할당하지 않음',
+  'the leader of group {0} did not send its assignment in time': '그룹 {0}의 리더가 파티션 할당을 제때 보내지 않음',
   'the assignments of group {0} were not replicated in time': '그룹 {0}의 파티션 할당이 제때 복제되지 않음',
   'the new coordinator loaded group {0}': '새 코디네이터가 그룹 {0}{을/를} 로드함',
   'a member of group {0} did not release its partitions in time': '그룹 {0}의 멤버가 제때 파티션을 반납하지 않음',

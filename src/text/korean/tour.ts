@@ -7,19 +7,19 @@ export const tourSentences = {
   'Isr lists the in-sync replicas (ISR). This topic accepts writes with acks=all only if the ISR has two or more.':
     'Isr은 동기화된 레플리카 목록(ISR)입니다. 이 토픽은 ISR에 레플리카가 두 개 이상일 때만 acks=all 쓰기를 받습니다.',
   'Write two records. With acks=all, the leader acknowledges them when every in-sync replica has them.':
-    '레코드 2개를 씁니다. acks=all이면 ISR의 모든 레플리카에 복제된 뒤에 프로듀서가 응답을 받습니다.',
+    '레코드 2개를 씁니다. acks=all이면 ISR의 모든 레플리카에 복제된 뒤에 리더가 성공 응답을 보냅니다.',
   'Broker 1 shuts down cleanly. Before it stops, its leadership moves to the next in-sync replica.':
     '브로커 1을 정상 종료합니다. 종료하기 전에 리더 역할을 ISR의 다음 레플리카로 넘깁니다.',
   'Any running broker can answer. This command asks broker 2, on port 9093.':
-    '살아 있는 브로커라면 어디에 요청해도 됩니다. 여기서는 포트 9093의 브로커 2가 응답합니다.',
+    '살아 있는 브로커라면 어디에 요청해도 됩니다. 이 명령은 브로커 2(포트 9093)에 요청합니다.',
   'Broker 1 comes back and catches up. It is in the ISR again, but it leads nothing.':
-    '브로커 1이 돌아와 따라잡습니다. Isr에는 다시 들어왔지만 리더는 아닙니다.',
+    '브로커 1이 돌아와 따라잡습니다. ISR에는 다시 들어왔지만 리더는 아닙니다.',
   'A preferred election makes it the leader again. The controller also does so every few minutes.':
-    '선호 리더 선출로 다시 리더가 됩니다. 명령이 없어도 몇 분 안에 컨트롤러가 자동으로 선출합니다.',
+    '선호 리더 선출로 다시 리더가 됩니다. 컨트롤러도 몇 분마다 이 선출을 자동으로 실행합니다.',
   'Now things go wrong. Brokers 2 and 3 are killed. Only broker 1 stays in sync.':
-    '이제 장애가 납니다. 브로커 2와 3이 강제 종료되고 세션이 만료됩니다. ISR에는 브로커 1만 남습니다.',
+    '이제 장애가 납니다. 브로커 2와 3이 강제 종료됩니다. ISR에는 브로커 1만 남습니다.',
   'Elr lists the eligible leader replicas. They left the ISR, but they have every committed record.':
-    'Elr은 리더 자격이 있는 레플리카입니다. Isr에서 빠졌지만 커밋된 레코드를 모두 가지고 있습니다.',
+    'Elr은 리더 자격이 있는 레플리카 목록입니다. ISR에서 빠졌지만 커밋된 레코드를 모두 가지고 있습니다.',
   'The leader now refuses writes with acks=all. With acks=1 it still accepts them.':
     '이제 리더는 acks=all 쓰기를 거부합니다. acks=1 쓰기는 아직 받습니다.',
   'Such a record is on one disk only. Then broker 1 dies, too.':
