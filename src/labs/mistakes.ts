@@ -94,7 +94,7 @@ function findingOf(step: Step, description: Message, blockedStep: Step, check: s
   const message: Message = [
     '{0}. {1}',
     [
-      'step {0} can be passed {1}. Step {2} cannot be done then: "{3}" never holds',
+      'a learner can pass step {0} {1}. Then step {2} is impossible: "{3}" never passes',
       step.number,
       description,
       blockedStep.number,

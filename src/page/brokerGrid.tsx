@@ -143,7 +143,7 @@ function BrokerColumn({ broker, column, rows, isController, lastEvent, onAction 
 }
 
 const actionHints = {
-  stop: 'Shut broker {0} down cleanly. Its leaders move first (kafka-lab broker stop {0}).',
+  stop: 'Shut broker {0} down cleanly. Other brokers take over its partitions first (kafka-lab broker stop {0}).',
   kill: 'Kill broker {0}. The cluster notices later (kafka-lab broker kill {0}).',
   pause: 'Freeze broker {0}, like a long garbage collection (kafka-lab fault pause {0}).',
   start: 'Start broker {0}. It joins and catches up (kafka-lab broker start {0}).',

@@ -37,7 +37,7 @@ export function describeBroker(broker: Broker): string {
         ? notNoticed
         : ['{0} Its session expires in {1} s.', notNoticed, Math.ceil(sessionLeftMs / 1000)],
     joining: ['Broker {0} has started. It registers and fetches the records that it missed.', id],
-    fenced: ['Broker {0} is {1}. The cluster knows it, but it leads nothing.', id, [process]],
+    fenced: ['Broker {0} is {1}. It is still registered, but it leads nothing.', id, [process]],
     gone: ['Broker {0} is {1}. Its records are on its disk, where clients cannot read them.', id, [process]],
   };
   return translate(textByState[state]);
@@ -52,13 +52,13 @@ export function describeReplica(partition: ScenePartition, broker: Broker): stri
     leader === broker.id
       ? ['Broker {0} leads {1}. Producers write here, and the followers copy from it.', broker.id, name]
       : isr.includes(broker.id)
-        ? ['A follower of {0} in sync. It can become the leader without losing acknowledged records.', name]
+        ? ['An in-sync follower of {0}. It can become the leader without losing committed records.', name]
         : elr.includes(broker.id)
           ? [
               'An eligible leader replica of {0}. It left the ISR, but it has every record up to the high watermark.',
               name,
             ]
-          : ['A follower of {0} out of sync. If it became the leader, acknowledged records could be lost.', name];
+          : ['An out-of-sync follower of {0}. If it became the leader, acknowledged records could be lost.', name];
   if (!log) return translate(role);
   return translate([
     '{0} Its log ends at offset {1}. The high watermark that it knows is {2}.',
@@ -100,8 +100,8 @@ export function describePartition({
 const statusTexts: Readonly<Record<SceneRecord['fate'], Phrase>> = {
   committed: ['It is on all in-sync replicas, so consumers can read it.'],
   waiting: ['It is not yet on all in-sync replicas, so consumers do not see it.'],
-  'never acknowledged': ['It is gone. Its producer got no confirmation.'],
-  lost: ['It is LOST, although its producer got a confirmation.'],
+  'never acknowledged': ['It is gone. Its producer got no acknowledgement.'],
+  lost: ['It is LOST, although its producer got an acknowledgement.'],
   deleted: ['It was deleted by the settings of the topic.'],
   compacted: ['It is gone, because a later record has the same key.'],
   aborted: ['Its transaction was aborted.'],

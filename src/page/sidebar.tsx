@@ -45,13 +45,13 @@ export function Sidebar({ scene, story, frameIndex, onAction }: SidebarProps) {
           <i />
           {translate(['on its way'])}
         </span>
-        <span class="lost" data-hint={translate(['The producer got a confirmation, but the record is lost.'])}>
+        <span class="lost" data-hint={translate(['The producer got an acknowledgement, but the record is lost.'])}>
           <i />
           {translate(['lost'])}
         </span>
         <span
           class="unacknowledged"
-          data-hint={translate(['Outlined: the producer got no confirmation, or did not ask for one (acks=0).'])}
+          data-hint={translate(['Outlined: the producer got no acknowledgement, or did not ask for one (acks=0).'])}
         >
           <i />
           {translate(['not acknowledged'])}

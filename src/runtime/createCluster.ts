@@ -94,7 +94,7 @@ export function installClusterFile(
     const newFolders = makeFolder(clusterFolder);
     removeDrafts(clusterFolder);
     const draft = join(clusterFolder, draftName());
-    if (pathExists(draft)) throw new ClusterFileError(['{0} is in the way. Move it away, then try again', draft]);
+    if (pathExists(draft)) throw new ClusterFileError(['{0} already exists. Move it away, then try again', draft]);
     try {
       write(draft);
       moveIntoPlace(draft, path, mayReplace, forceCommand);

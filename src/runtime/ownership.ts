@@ -73,7 +73,7 @@ function checkPath(
       return ['{0} belongs to another user (uid {1}) and is not used; {2}', path, uid, trustHint];
   if (!isWriteAccessHarmless(target) && isWritableByOthers(target, user))
     return [
-      '{0} may be written by other users and is not used; remove that permission: chmod go-w {1}, or {2}',
+      '{0} is not used, because other users can write to it; remove that permission: chmod go-w {1}, or {2}',
       path,
       shellQuote(path),
       trustHint,

@@ -58,7 +58,7 @@ export class SessionTime {
     const laterMs = this.store.view.nowMs + Math.min(ms, maxDurationMs);
     if (laterMs > lastInstantMs)
       throw new TranslatedLimit([
-        "the cluster's time ends with {0}. Make a new cluster with: kafka-lab init --force",
+        "the cluster's clock cannot move past {0}. Create a new cluster with: kafka-lab init --force",
         new Date(lastInstantMs).toISOString(),
       ]);
     return laterMs;

@@ -26,7 +26,7 @@ export class ChunkCollector {
   add(piece: Uint8Array): void {
     this.pieces.push(piece);
     this.size += piece.length;
-    if (this.size > this.maxBytes) throw new TranslatedLimit(['{0} has more than 200 MB, or no end', this.name]);
+    if (this.size > this.maxBytes) throw new TranslatedLimit(['{0} is larger than 200 MB, or never ends', this.name]);
   }
 
   toBuffer(): Buffer {

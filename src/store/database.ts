@@ -64,7 +64,7 @@ function requireVersion(path: string, version: number): void {
     throw new ClusterFileError([
       '{0}. {1}',
       ['{0} was made by a newer kafka-lab (file version {1}, this one knows {2})', path, version, schemaVersion],
-      ['Update kafka-lab, or make a new cluster with: kafka-lab init --force'],
+      ['Update kafka-lab, or create a new cluster with: kafka-lab init --force'],
     ]);
   if (version < 1) throw damagedFileError(path);
 }

@@ -28,7 +28,7 @@ export class DamagedFileError extends ClusterFileError {}
 /** The error for a cluster's file that was truncated, overwritten or edited. */
 export function damagedFileError(path: string): DamagedFileError {
   return new DamagedFileError([
-    '{0} is damaged and cannot be read. Make a new cluster with: kafka-lab init --force',
+    '{0} is damaged and cannot be read. Create a new cluster with: kafka-lab init --force',
     path,
   ]);
 }
@@ -135,7 +135,7 @@ function accessError(access: 'read' | 'written', path: string, why: Message): Cl
 }
 
 function diskFullError(path: string): ClusterFileError {
-  return new DiskFullError(['No room on the disk, or a disk error, while writing {0}', path]);
+  return new DiskFullError(['The disk is full or has an error, so kafka-lab cannot write {0}', path]);
 }
 
 function codeOf(error: unknown): string | undefined {

@@ -95,7 +95,7 @@ test.each([
     runOn('home', command);
   const { port, stop } = await serve();
   const initOutput = runOn('copy', `kafka-lab init --seed 3 --like localhost:${port}`);
-  expect(initOutput).toContain('Dead, as in the original: 5\n');
+  expect(initOutput).toContain('These brokers are dead, as in the original: 5\n');
   expect(initOutput).not.toMatch(/Not copied|another release/);
   const requests = [...(await stop()).matchAll(/ kafka-lab (\w+) v\d/g)].map(([, name]) => name!);
   expect(new Set(requests.filter((name) => !/^(?:Describe|List)/.test(name)))).toEqual(
@@ -119,7 +119,7 @@ test('copying changes nothing, and an anonymous copy keeps quorum and features, 
   const history = runOn('home', 'kafka-lab events --format json');
   const { port } = await serve();
   const initOutput = runOn('copy', `kafka-lab init --seed 3 --anonymous --like 127.0.0.1:${port}`);
-  expect(initOutput).toContain('Dead, as in the original: 101\n');
+  expect(initOutput).toContain('These brokers are dead, as in the original: 101\n');
   expect(runOn('home', 'kafka-lab events --format json')).toBe(history);
   expect(runOn('home', `kafka-topics ${server} --list`)).toBe('private-topic\n');
   expect(runOn('copy', `kafka-get-offsets ${server}`)).toBe('aaaaaaaaaaaaa:0:1\n');

@@ -119,6 +119,6 @@ test('a Korean lab shows Korean output, and refuses in Korean', () => {
   run('kafka-lab lab start 6 --lang ko');
   expect(run('kafka-lab lab answer 1').stdout).toContain('orders에 레코드 2개를 썼습니다');
   expect(run('kafka-lab broker start 1')).toMatchObject({ stderr: '브로커 1은 이미 실행 중입니다\n', exitCode: 1 });
-  expect(run('kafka-lab broker stop 7').stderr).toBe('브로커 7이 없습니다. 사용할 수 있는 번호: 1, 2, 3\n');
+  expect(run('kafka-lab broker stop 7').stderr).toBe('브로커 7이 없습니다. 사용할 수 있는 ID: 1, 2, 3\n');
   expect(run('kafka-lab clock advance 20').stderr).toContain('단위가 없습니다. 20s, 20m, 20h처럼');
 });

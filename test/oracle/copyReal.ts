@@ -264,7 +264,7 @@ try {
   for (const command of describing) await real(`${command} >> saved.txt 2>&1`);
   await makeCopy('saved text is copied', new RegExp(`Kafka ${release.version} [^]*ISR: 4`), 'saved.txt');
   await compare('from text', describing);
-  await makeCopy('a damaged cluster is copied', /Dead, as in the original: 4/, 'localhost:9092');
+  await makeCopy('a damaged cluster is copied', /These brokers are dead, as in the original: 4/, 'localhost:9092');
   if (values.secure) await copySecurely();
   const moving = await real(`${reassign} --list`);
   check('the reassignment is unfinished', moving.includes('adding: 4'), moving);

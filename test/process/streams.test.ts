@@ -113,7 +113,7 @@ describe('standard input', () => {
       'kafka-lab lab report /dev/zero',
     ]) {
       const { stderr, exitCode } = runPipeline(line);
-      expect(stderr, line).toMatch(/^kafka-lab: (Standard input|\/dev\/zero) has more than 200 MB, or no end\n$/);
+      expect(stderr, line).toMatch(/^kafka-lab: (Standard input|\/dev\/zero) is larger than 200 MB, or never ends\n$/);
       expect(exitCode, line).toBe(1);
     }
   });

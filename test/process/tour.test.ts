@@ -23,6 +23,12 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('the tour runs to its 
   expect(answer.exitCode).toBe(0);
 });
 
+test('with a Korean locale, the output of kafka-lab inside the tour is Korean too', () => {
+  const { stdout } = sandbox.run('kafka-lab tour', { TMPDIR: sandbox.folder, LC_ALL: 'ko_KR.UTF-8' });
+  expect(stdout).toContain('언클린 선출: 리더 없음 -> 2');
+  expect(stdout).not.toMatch(/acknowledged|Made a cluster/);
+});
+
 test('the same seed and commands print the same bytes', () => {
   const play = () =>
     sandbox.run('kafka-lab tour', { TMPDIR: sandbox.folder }).stdout.replace(/kafka-lab-tour-\w+/g, '');

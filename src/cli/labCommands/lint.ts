@@ -113,7 +113,7 @@ function unknownLabels(lab: Lab): readonly Problem[] {
       const unknownLabel = labels.find((label) => !isKnown(label));
       return unknownLabel === undefined
         ? []
-        : [{ line, message: ['"console {0}": {0} is no profile or variant of the lab', unknownLabel] }];
+        : [{ line, message: ['"console {0}": {0} is not a profile or a variant of the lab', unknownLabel] }];
     }),
   );
 }

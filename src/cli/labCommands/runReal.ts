@@ -73,7 +73,7 @@ export async function runReal(
     // The lab's front matter lists the profiles for which the lab has expected output ("answers").
     const profile = nearestProfile(lab.front.profiles, home.version, mode)!;
     const releaseAndMode: Message = ['Kafka {0} with {1}', home.version, modeNames[mode]];
-    printLine(['{0} on {1}, against the answers for {2}', file, releaseAndMode, profile]);
+    printLine(['{0} on {1}, compared with the expected output for {2}', file, releaseAndMode, profile]);
     const result = await runOnRealCluster(
       {
         cluster,
@@ -118,6 +118,6 @@ async function printResult(context: CliContext, file: string, result: RealRunRes
   const count: Message = ['{0} answers, {1} checks', result.answers, result.checks];
   if (result.differences.length === 0)
     context.out(
-      localized(context, ['{0} {1}: the real cluster does what it says ({2})', paint.good('ok'), file, count]),
+      localized(context, ['{0} {1}: the real cluster behaves as the lab says ({2})', paint.good('ok'), file, count]),
     );
 }

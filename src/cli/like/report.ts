@@ -36,7 +36,9 @@ export function* reportOf(
     ];
   if (deadIds.length > 0)
     yield [
-      apiVersions ? 'Dead, as in the original: {0}' : 'Dead, because no online partition has them in its ISR: {0}',
+      apiVersions
+        ? 'These brokers are dead, as in the original: {0}'
+        : 'These brokers count as dead, because no online partition has them in its ISR: {0}',
       deadIds.join(', '),
     ];
   const staticConfigs = [...brokers.values()].map((broker) => broker.staticConfigs);

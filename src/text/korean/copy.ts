@@ -3,11 +3,11 @@ export const copySentences = {
   '1 group': '그룹 1개',
   '{0} groups': '그룹 {0}개',
   'It is a copy with {0}, {1} and {2}': '복사한 내용: {0}, {1}, {2}',
-  'Dead, because no online partition has them in its ISR: {0}':
+  'These brokers count as dead, because no online partition has them in its ISR: {0}':
     '리더가 있는 어떤 파티션의 ISR에도 없어 죽은 것으로 본 브로커: {0}',
   'Left out, because this release does not have these settings: {0}': '이 버전에 없어 복사하지 않은 설정: {0}',
   'Left out, because their offsets could not be written: {0}': '오프셋을 쓸 수 없어 복사하지 않은 그룹: {0}',
-  'Dead, as in the original: {0}': '원본에서도 죽어 있는 노드: {0}',
+  'These brokers are dead, as in the original: {0}': '원본에서도 죽어 있는 노드: {0}',
   'The original runs another release. The copy follows the rules of {0} (--profile selects others)':
     '원본은 다른 버전입니다. 사본은 {0}의 규칙을 따릅니다(--profile로 변경 가능)',
   'The rack of these dead brokers is not known: {0}': '죽어 있어 랙을 알 수 없는 브로커: {0}',
@@ -70,7 +70,7 @@ export const copySentences = {
   'no answer to {0} within {1} ms': '{1} ms 안에 {0} 응답이 오지 않았습니다',
   'the broker is older than Kafka 2.4. {0}': 'Kafka 2.4보다 오래된 브로커입니다. {0}',
   'Use a host name that the certificate has': '인증서에 있는 호스트 이름으로 접속하세요',
-  "ssl.truststore.location must have the broker's authority":
+  "ssl.truststore.location must contain the CA of the broker's certificate":
     'ssl.truststore.location에 브로커의 CA 인증서가 있어야 합니다',
   'The broker needs a client certificate: ssl.keystore.location':
     '브로커가 클라이언트 인증서를 요구합니다: ssl.keystore.location',

@@ -4,11 +4,11 @@ export const fileErrorSentences = {
   'if you trust it: export KAFKA_LAB_TRUST={0}': '신뢰할 수 있으면: export KAFKA_LAB_TRUST={0}',
   '{0} belongs to another user (uid {1}) and is not used; {2}':
     '{0}{은/는} 다른 사용자(uid {1})의 소유여서 사용하지 않습니다. {2}',
-  '{0} may be written by other users and is not used; remove that permission: chmod go-w {1}, or {2}':
+  '{0} is not used, because other users can write to it; remove that permission: chmod go-w {1}, or {2}':
     '{0}{은/는} 다른 사용자도 쓸 수 있어 사용하지 않습니다. 쓰기 권한 제거: chmod go-w {1}, 또는 {2}',
 
   // Files and folders that are missing or in the way.
-  '{0} is in the way. Move it away, then try again': '{0}{이/가} 이미 있습니다. 다른 곳으로 옮긴 뒤 다시 시도하세요',
+  '{0} already exists. Move it away, then try again': '{0}{이/가} 이미 있습니다. 다른 곳으로 옮긴 뒤 다시 시도하세요',
   '{0} is not a file of kafka-lab. Move it away, then try again':
     '{0}{은/는} kafka-lab의 파일이 아닙니다. 다른 곳으로 옮긴 뒤 다시 시도하세요',
   'The working directory was removed. Change to a folder that exists':
@@ -31,7 +31,7 @@ export const fileErrorSentences = {
     '내보낸 실습 파일이 아니거나 손상되어 사용할 수 없습니다: {0}',
 
   // The cluster's file.
-  '{0} is damaged and cannot be read. Make a new cluster with: kafka-lab init --force':
+  '{0} is damaged and cannot be read. Create a new cluster with: kafka-lab init --force':
     '{0}{이/가} 손상되어 읽을 수 없습니다. 새 클러스터 만들기: kafka-lab init --force',
   '{0} was replaced by another kafka-lab command just now: try again':
     '방금 다른 kafka-lab 명령이 {0}{을/를} 교체했습니다. 다시 시도하세요',
@@ -46,7 +46,7 @@ export const fileErrorSentences = {
     '경로 중간에 폴더가 아닌 파일이 있습니다. KAFKA_LAB_HOME에 다른 폴더를 지정하세요',
   'a folder in its path cannot be created. Set KAFKA_LAB_HOME to a folder':
     '경로에 필요한 폴더를 만들 수 없습니다. KAFKA_LAB_HOME에 다른 폴더를 지정하세요',
-  'No room on the disk, or a disk error, while writing {0}':
+  'The disk is full or has an error, so kafka-lab cannot write {0}':
     '{0}에 쓰는 중 디스크 공간이 부족하거나 디스크 오류가 발생했습니다',
   '{0} may not be read: check the permissions of the file and of its folder':
     '{0}{을/를} 읽을 권한이 없습니다. 파일과 폴더의 권한을 확인하세요',
@@ -65,7 +65,7 @@ export const fileErrorSentences = {
     '{0}{은/는} SQLite 저널과 이름만 같은 파일입니다. 다른 곳으로 옮긴 뒤 다시 시도하세요',
   '{0} was made by a newer kafka-lab (file version {1}, this one knows {2})':
     '{0}{은/는} 상위 버전의 kafka-lab으로 만든 파일입니다(파일 버전 {1}, 지원하는 버전 {2})',
-  'Update kafka-lab, or make a new cluster with: kafka-lab init --force':
+  'Update kafka-lab, or create a new cluster with: kafka-lab init --force':
     'kafka-lab을 업데이트하거나 새 클러스터를 만드세요: kafka-lab init --force',
   '{0} is in use, or its last command was killed: a part of it is in {0}-wal':
     '{0}{이/가} 사용 중이거나 마지막 명령이 강제 종료되어 내용 일부가 {0}-wal에 있습니다',
@@ -84,8 +84,8 @@ export const fileErrorSentences = {
 
   // Limits.
   'Standard input': '표준 입력',
-  '{0} has more than 200 MB, or no end': '{0}의 크기가 200 MB를 넘거나 끝이 없습니다',
-  "the cluster's time ends with {0}. Make a new cluster with: kafka-lab init --force":
+  '{0} is larger than 200 MB, or never ends': '{0}의 크기가 200 MB를 넘거나 끝이 없습니다',
+  "the cluster's clock cannot move past {0}. Create a new cluster with: kafka-lab init --force":
     '클러스터 시간은 {0}까지입니다. 새 클러스터 만들기: kafka-lab init --force',
   'KAFKA_LAB_FROM must be here, inside or outside, not {0}':
     'KAFKA_LAB_FROM은 here, inside, outside 중 하나여야 합니다(현재 {0})',

@@ -32,7 +32,7 @@ export const lintSentences = {
     '질문에는 보기("- [ ] 내용", 정답은 "- [x] 내용")나 "answer" 블록이 필요합니다',
   'no choice is marked as right: use "- [x]"': '정답으로 표시한 보기가 없습니다. "- [x]"로 표시하세요',
   'it requires {0}, and there is no such lab': '선행 실습 {0}{이/가} 없습니다',
-  '"console {0}": {0} is no profile or variant of the lab':
+  '"console {0}": {0} is not a profile or a variant of the lab':
     '"console {0}": {0}{은/는} 이 실습의 프로필이나 시나리오가 아닙니다',
   'its original, {0}, cannot be read as a lab': '원본 {0}{을/를} 실습 파일로 읽을 수 없습니다',
   '"{0}" is used before it was taught: by "{1}"': '아직 배우지 않은 용어입니다: "{0}" ("{1}" 실습에서 다룸)',
@@ -67,7 +67,7 @@ export const lintSentences = {
   'without this command: {0}': '"{0}" 명령을 생략',
   'with "{0}" in place of "{1}"': '"{1}" 대신 "{0}" 실행',
   '{0}; then the whole step again': '{0}한 뒤 단계 전체를 다시 실행',
-  'step {0} can be passed {1}. Step {2} cannot be done then: "{3}" never holds':
+  'a learner can pass step {0} {1}. Then step {2} is impossible: "{3}" never passes':
     '{1}해도 {0}단계를 통과합니다. 그러면 "{3}" 조건을 맞출 수 없어 {2}단계를 마칠 수 없습니다',
   'Add a check for this mistake to step {0}, or allow the mistake in step {1}':
     '{0}단계에 이 실수를 잡는 조건을 추가하거나 {1}단계에서 이 실수를 허용하세요',

@@ -9,12 +9,12 @@ export const pageSentences = {
   '{0} Its session expires in {1} s.': '{0} 세션은 {1}초 뒤에 만료됩니다.',
   'Broker {0} has started. It registers and fetches the records that it missed.':
     '브로커 {0}{이/가} 시작되었습니다. 등록한 뒤 밀린 레코드를 복제합니다.',
-  'Broker {0} is {1}. The cluster knows it, but it leads nothing.':
+  'Broker {0} is {1}. It is still registered, but it leads nothing.':
     '브로커 {0}: {1}. 클러스터에 등록되어 있지만 리더를 맡은 파티션은 없습니다.',
   'Broker {0} is {1}. Its records are on its disk, where clients cannot read them.':
     '브로커 {0}: {1}. 레코드는 디스크에 있지만 클라이언트가 읽을 수 없습니다.',
   '{0}, not noticed for {1} s': '{0}, {1}초 동안 감지 안 됨',
-  'Shut broker {0} down cleanly. Its leaders move first (kafka-lab broker stop {0}).':
+  'Shut broker {0} down cleanly. Other brokers take over its partitions first (kafka-lab broker stop {0}).':
     '브로커 {0}{을/를} 정상 종료합니다. 리더 역할을 먼저 넘깁니다(kafka-lab broker stop {0}).',
   'Kill broker {0}. The cluster notices later (kafka-lab broker kill {0}).':
     '브로커 {0}{을/를} 강제 종료합니다. 클러스터는 나중에야 감지합니다(kafka-lab broker kill {0}).',
@@ -32,11 +32,11 @@ export const pageSentences = {
   // Replicas and partitions.
   'Broker {0} leads {1}. Producers write here, and the followers copy from it.':
     '브로커 {0}{이/가} {1}의 리더입니다. 프로듀서는 여기에 쓰고 팔로워는 여기서 복제합니다.',
-  'A follower of {0} in sync. It can become the leader without losing acknowledged records.':
-    '{0}의 동기화된 팔로워입니다. 성공 응답을 받은 레코드의 유실 없이 리더가 될 수 있습니다.',
+  'An in-sync follower of {0}. It can become the leader without losing committed records.':
+    '{0}의 동기화된 팔로워입니다. 커밋된 레코드를 잃지 않고 리더가 될 수 있습니다.',
   'An eligible leader replica of {0}. It left the ISR, but it has every record up to the high watermark.':
     '{0}의 레플리카이며 리더 자격이 있습니다(ELR). ISR에서 빠졌지만 하이 워터마크까지의 레코드를 모두 가지고 있습니다.',
-  'A follower of {0} out of sync. If it became the leader, acknowledged records could be lost.':
+  'An out-of-sync follower of {0}. If it became the leader, acknowledged records could be lost.':
     '{0}의 동기화되지 않은 팔로워입니다. 리더가 되면 성공 응답을 받은 레코드가 유실될 수 있습니다.',
   '{0} Its log ends at offset {1}. The high watermark that it knows is {2}.':
     '{0} 로그는 오프셋 {1}에서 끝납니다. 알고 있는 하이 워터마크는 {2}입니다.',
@@ -63,8 +63,8 @@ export const pageSentences = {
     'ISR의 모든 레플리카에 복제되어 컨슈머가 읽을 수 있습니다.',
   'It is not yet on all in-sync replicas, so consumers do not see it.':
     'ISR의 일부 레플리카에 아직 복제되지 않아 컨슈머에 보이지 않습니다.',
-  'It is gone. Its producer got no confirmation.': '사라진 레코드입니다. 프로듀서는 성공 응답을 받지 못했습니다.',
-  'It is LOST, although its producer got a confirmation.': '프로듀서가 성공 응답을 받았는데도 유실되었습니다.',
+  'It is gone. Its producer got no acknowledgement.': '사라진 레코드입니다. 프로듀서는 성공 응답을 받지 못했습니다.',
+  'It is LOST, although its producer got an acknowledgement.': '프로듀서가 성공 응답을 받았는데도 유실되었습니다.',
   'It was deleted by the settings of the topic.': '토픽 설정에 따라 삭제되었습니다.',
   'It is gone, because a later record has the same key.': '같은 키의 새 레코드가 있어서 삭제되었습니다.',
   'Its transaction was aborted.': '트랜잭션이 중단되었습니다.',
@@ -137,9 +137,9 @@ export const pageSentences = {
     '커밋된 레코드입니다. ISR의 모든 레플리카에 복제되어 컨슈머가 읽을 수 있습니다.',
   'The leader has the record, but some in-sync replicas do not.':
     '리더에는 있지만 ISR의 일부 레플리카에는 아직 복제되지 않았습니다.',
-  'The producer got a confirmation, but the record is lost.':
+  'The producer got an acknowledgement, but the record is lost.':
     '프로듀서는 성공 응답을 받았지만 레코드가 유실되었습니다.',
-  'Outlined: the producer got no confirmation, or did not ask for one (acks=0).':
+  'Outlined: the producer got no acknowledgement, or did not ask for one (acks=0).':
     '테두리: 프로듀서가 성공 응답을 받지 못했거나 요청하지 않았습니다(acks=0).',
   'The place where a consumer group continues to read.': '컨슈머 그룹이 이어서 읽을 위치입니다.',
   'The high watermark: consumers can read up to here.': '하이 워터마크입니다. 컨슈머는 여기까지 읽을 수 있습니다.',

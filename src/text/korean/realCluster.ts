@@ -2,10 +2,10 @@
 export const realClusterSentences = {
   // Progress and result.
   'Kafka {0} with {1}': 'Kafka {0}({1})',
-  '{0} on {1}, against the answers for {2}': '{1}에서 {0}{을/를} 실행하고 {2}의 출력과 비교합니다',
+  '{0} on {1}, compared with the expected output for {2}': '{1}에서 {0}{을/를} 실행하고 {2}의 출력과 비교합니다',
   'skipped  {0}': '건너뜀  {0}',
   '{0} answers, {1} checks': '출력 {0}개, 조건 {1}개',
-  '{0} {1}: the real cluster does what it says ({2})': '{0} {1}: 실제 클러스터의 동작이 파일과 같습니다({2})',
+  '{0} {1}: the real cluster behaves as the lab says ({2})': '{0} {1}: 실제 클러스터의 동작이 파일과 같습니다({2})',
   'The lab ended before this was done: {0} {1}': '이 조작을 하기 전에 실습을 끝냈습니다: {0} {1}',
 
   // What the user must do to a broker.

@@ -2,7 +2,7 @@
 export const refusalSentences = {
   // Nodes, topics and partitions.
   'node {0}': '노드 {0}',
-  'There is no {0}. Valid ids: {1}': '{0}{이/가} 없습니다. 사용할 수 있는 번호: {1}',
+  'There is no {0}. Valid ids: {1}': '{0}{이/가} 없습니다. 사용할 수 있는 ID: {1}',
   'There is no {0}: with ZooKeeper, a broker is the controller':
     '{0}{이/가} 없습니다. ZooKeeper 모드에서는 브로커가 컨트롤러를 맡습니다',
   'There is no broker {0}. See: kafka-lab broker list': '브로커 {0}{이/가} 없습니다. 목록 보기: kafka-lab broker list',

@@ -126,7 +126,10 @@ export class ReadOnlyConnection {
 /** What the user can do, by the codes and messages of an error and its causes. The first match is used. */
 const advice: readonly (readonly [RegExp, Message])[] = [
   [/ALTNAME_INVALID/, ['Use a host name that the certificate has']],
-  [/SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/, ["ssl.truststore.location must have the broker's authority"]],
+  [
+    /SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/,
+    ["ssl.truststore.location must contain the CA of the broker's certificate"],
+  ],
   [
     /ALERT_(?:BAD_CERTIFICATE|CERTIFICATE|UNKNOWN_CA)/,
     ['The broker needs a client certificate: ssl.keystore.location'],
