@@ -87,7 +87,7 @@ export const storySentences = {
     '언클린 선출: 리더 {0} -> {1}, 에포크 {2}. 새 리더에 없는 레코드는 유실될 수 있음',
   'ISR shrinks {0} -> {1}': 'ISR 축소 {0} -> {1}',
   'ISR grows {0} -> {1}': 'ISR 확대 {0} -> {1}',
-  'ISR changes {0} -> {1}': 'ISR 변경 {0} -> {1}',
+  'ISR changes {0} -> {1}': 'ISR {0} -> {1}',
   'ELR {0} -> {1}': 'ELR {0} -> {1}',
   'reassignment starts: adds {0}, removes {1}': '재할당 시작: 추가 {0}, 제거 {1}',
   'reassignment ends: replicas {0} -> {1}': '재할당 완료: 레플리카 {0} -> {1}',
