@@ -3,12 +3,12 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
-    // Tests of whole processes run what users run: the bundle.
+    // Builds the bundle. Tests that start processes run it, as users do.
     globalSetup: ['test/build.ts'],
-    // Only for what would never end: how fast a machine is fails no test.
+    // These timeouts are long, so that they stop only tests that hang, and not tests on a slow machine.
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    // Left to itself it keeps a core for itself, which on two cores is half of what there is.
+    // By default, Vitest leaves one core unused. On a machine with two cores, that is half of them.
     maxWorkers: '100%',
     // Keeps compiled files on disk: a second run of one test file starts in a fraction of the time.
     experimental: { fsModuleCache: true },

@@ -3,7 +3,13 @@ import { isBroker } from '../src/model/liveness';
 import type { ApiName, Request, Response } from '../src/protocol/messages';
 import type { ClusterSession } from '../src/runtime/clusterSession';
 
-/** Sends a request to the first running broker. Undefined if there is none or it does not answer at once. */
+/** Higher than every real version of a request. */
+const newestVersion = 99;
+
+/**
+ * Sends a request to the first running broker. Returns undefined if there is none or it does not answer at once.
+ * @param command the command line that the history stores as the cause
+ */
 export function ask<A extends ApiName>(
   session: ClusterSession,
   apiKey: A,
@@ -14,7 +20,13 @@ export function ask<A extends ApiName>(
   const node = session.read((view) => view.nodes().find((each) => isBroker(each) && each.process === 'running'));
   const connection = node && brokers.connect(node);
   if (!connection) return undefined;
-  const header = { apiKey, apiVersion: 99, clientId: 'test', correlationId: 1, deadlineMs: session.view.nowMs };
+  const header = {
+    apiKey,
+    apiVersion: newestVersion,
+    clientId: 'test',
+    correlationId: 1,
+    deadlineMs: session.view.nowMs,
+  };
   const answer = brokers.answer(connection, header, request, (response) => response);
   return answer.kind === 'response' ? answer.value : undefined;
 }

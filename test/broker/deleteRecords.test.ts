@@ -7,16 +7,21 @@ import { batchOf, produceTo } from '../wire/requests';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 
+const acksAll = -1;
+/** In DeleteRecords, this offset means the high watermark. */
+const highWatermark = -1;
+
 let lab: TestCluster;
 let brokers: Brokers;
 beforeEach(() => {
   lab = new TestCluster('2.8-zk', 3);
   brokers = new Brokers(lab.session, cause);
   lab.create('t', [1, 2, 3]);
-  lab.ask('Produce', produceTo(batchOf(['a', 'b'], lab.session.view.nowMs), -1, 30_000));
+  lab.ask('Produce', produceTo(batchOf(['a', 'b'], lab.session.view.nowMs), acksAll, 30_000));
 });
 afterEach(() => lab.remove());
 
+/** Stops or resumes the fetches of the follower on broker 3. */
 const setSlow = (isSlow: boolean) =>
   lab.session.change(cause, (turn) =>
     turn.emit({ type: 'FaultRecord', kind: 'slow-follower', target: '3', sinceMs: isSlow ? turn.nowMs : null }),
@@ -26,7 +31,7 @@ function deleteAll(timeoutMs = 30_000): Answer<Response<'DeleteRecords'>> {
   const connection = brokers.connect({ host: 'localhost', port: 9092 })!;
   const deadlineMs = lab.session.view.nowMs + 60_000;
   const header = { apiKey: 'DeleteRecords', apiVersion: 2, clientId: 'c', correlationId: 1, deadlineMs } as const;
-  const topics = [{ name: 't', partitions: [{ partitionIndex: 0, offset: -1 }] }];
+  const topics = [{ name: 't', partitions: [{ partitionIndex: 0, offset: highWatermark }] }];
   return brokers.answer(connection, header, { topics, timeoutMs }, (response) => response);
 }
 

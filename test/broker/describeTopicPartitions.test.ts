@@ -8,20 +8,20 @@ beforeEach(() => {
 });
 afterEach(() => lab.remove());
 
-/** The partitions of a page, as "a-0 a-1", and the start of the next page. */
+/** The partitions of a page, as "a-0 a-1", and the start of the next page. Empty `names` means all topics. */
 function page(names: readonly string[], responsePartitionLimit: number, cursor?: readonly [string, number]) {
   const { topics, nextCursor } = lab.admin.call('test', 'DescribeTopicPartitions', {
     topics: names.map((name) => ({ name })),
     responsePartitionLimit,
     cursor: cursor ? { topicName: cursor[0], partitionIndex: cursor[1] } : null,
   });
-  const held = Array.from(topics, ({ name, errorCode, partitions }) =>
+  const partitionNames = Array.from(topics, ({ name, errorCode, partitions }) =>
     errorCode === 'NONE' ? partitions.map((each) => `${name}-${each.partitionIndex}`) : [`${name}: ${errorCode}`],
   );
-  return [held.flat().join(' '), nextCursor && `${nextCursor.topicName}-${nextCursor.partitionIndex}`];
+  return [partitionNames.flat().join(' '), nextCursor && `${nextCursor.topicName}-${nextCursor.partitionIndex}`];
 }
 
-test('DescribeTopicPartitions returns topics by name, with the requested number of partitions and a cursor', () => {
+test('DescribeTopicPartitions returns topics sorted by name, the requested number of partitions and a cursor', () => {
   expect(page([], 2)).toEqual(['a-0 a-1', 'a-2']);
   expect(page([], 2, ['a', 2])).toEqual(['a-2 b-0', 'b-1']);
   expect(page(['b', 'a'], 3)).toEqual(['a-0 a-1 a-2', 'b-0']);

@@ -6,27 +6,29 @@ import { ReplayShell } from '../conformance/replayShell';
 const shell = new ReplayShell();
 afterAll(() => shell.remove());
 
-/** Both streams of the commands as one line, because pages break their lines. */
+/** Runs commands. Returns standard output and standard error as one line, because kafka-lab wraps long lines. */
 async function outputOf(...commands: readonly string[]): Promise<string> {
   const { out, err } = await shell.run(commands.join(' && '));
   return [...out, ...err].join(' ').replace(/\s+/g, ' ');
 }
 
-const lines = (...configs: readonly string[]) => configs.map((each) => `--broker-config '${each}'`).join(' ');
+const configOptions = (...configs: readonly string[]) => configs.map((each) => `--broker-config '${each}'`).join(' ');
 const init = (profile: string, rest = '') => `kafka-lab init --force --quiet --seed 7 --profile ${profile} ${rest}`;
 const twoListeners = (internal: string, external: string, port = '{port}') =>
-  lines(
+  configOptions(
     `listeners=INTERNAL://:29092,EXTERNAL://:${port}`,
     `advertised.listeners=INTERNAL://${internal}:29092,EXTERNAL://${external}`,
     'listener.security.protocol.map=INTERNAL:PLAINTEXT,EXTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT',
     'inter.broker.listener.name=INTERNAL',
   );
+/** The usual listeners with Docker Compose: a container name for brokers, and localhost for clients on the host. */
 const compose = twoListeners('kafka-{id}', 'localhost:{port}');
 const topics = (server = 'localhost:9092') => `kafka-topics --bootstrap-server ${server}`;
 const create = (server?: string) => `${topics(server)} --create --topic orders --replica-assignment 3:1:2`;
 const restart = (...configs: readonly string[]) =>
-  `kafka-lab broker stop 3 && kafka-lab broker start 3 ${lines(...configs)}`;
+  `kafka-lab broker stop 3 && kafka-lab broker start 3 ${configOptions(...configs)}`;
 
+// KAFKA_LAB_FROM says where a client runs: here (on the brokers' host, the default), inside their network, or outside.
 describe('two listeners', () => {
   it.each(['2.8-zk', '4.3-kraft --combined'])('%s: clients here and inside use the same brokers', async (profile) => {
     const read = 'kafka-console-consumer --topic orders --from-beginning --max-messages 1 --bootstrap-server';
@@ -44,7 +46,7 @@ describe('two listeners', () => {
     expect(await outputOf('kafka-lab status')).toContain('1 partition: no problems');
   });
 
-  it('pods with equal ports are reached through their node ports', async () => {
+  it('Kubernetes pods with equal ports are reached through their NodePorts', async () => {
     await outputOf(init('3.9-kraft', twoListeners('k-{id}.brokers.kafka.svc', 'kafka.example.com:3000{id}', '9094')));
     expect(await outputOf(`KAFKA_LAB_FROM=outside ${create('kafka.example.com:30002')}`)).toBe('Created topic orders.');
     expect(await outputOf('KAFKA_LAB_FROM=outside kafka-lab produce orders tea')).toBe('Wrote 1 record to orders');
@@ -59,7 +61,7 @@ describe('two listeners', () => {
 });
 
 describe('a wrong address', () => {
-  it('for brokers shrinks the ISR until it is corrected, whatever fault clear does', async () => {
+  it('of the inter-broker listener shrinks the ISR until it is corrected, also after fault clear', async () => {
     const advertise = (host: string) => `advertised.listeners=INTERNAL://${host}:29092,EXTERNAL://localhost:9094`;
     await outputOf(init('4.3-kraft', compose), restart(advertise('kafak-3')), create());
     await outputOf('kafka-lab produce orders tea --acks 1', 'kafka-lab fault clear; kafka-lab clock advance 1m');
@@ -103,9 +105,9 @@ describe('a wrong address', () => {
   });
 });
 
-it('mistakes get one line and change nothing', async () => {
+it('each mistake prints one error line and changes nothing', async () => {
   const before = await outputOf(init('3.9-zk'), 'kafka-lab broker stop 3', 'kafka-lab broker config 3');
-  const start = (line: string) => `kafka-lab broker start 3 ${lines(line)}`;
+  const start = (line: string) => `kafka-lab broker start 3 ${configOptions(line)}`;
   for (const [command, message] of [
     [`KAFKA_LAB_FROM=moon ${topics()} --list`, 'KAFKA_LAB_FROM must be here, inside or outside'],
     [start('listeners=PLAINTEXT://:9093'), 'port 9093 is taken by node 2'],
@@ -114,7 +116,7 @@ it('mistakes get one line and change nothing', async () => {
     [start('advertised.listeners=PLAINTEXT://localhost:9092'), 'already registered by broker 1'],
     [start('advertised.listener=x'), 'is not a setting of brokers'],
     [start('broker.id=9'), 'cannot change broker.id'],
-    [init('3.9-zk', lines('listeners=PLAINTEXT://:9092')), '{id} and {port}'],
+    [init('3.9-zk', configOptions('listeners=PLAINTEXT://:9092')), '{id} and {port}'],
     ['kafka-lab explain broker 9', 'There is no broker 9'],
   ] as const)
     expect(await shell.run(command), command).toMatchObject({ exitCode: 1, err: [expect.stringContaining(message)] });

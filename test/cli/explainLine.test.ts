@@ -24,6 +24,7 @@ describe.each(testedProfiles)('%s', (profile) => {
     async (error) => {
       await begin();
       let lines: readonly string[] = [];
+      // The commands in `provoke` reproduce the error. The last one prints it.
       for (const command of error.provoke) {
         const { out, err } = await shell.run(command);
         lines = [...out, ...err];
@@ -32,6 +33,7 @@ describe.each(testedProfiles)('%s', (profile) => {
         lines.map((line) => errorIn(errors, line)?.title),
         lines.join('\n'),
       ).toContain(error.title);
+      // The commands in `way` help users to find the cause. They may fail, but not with a usage error (exit code 2).
       for (const command of error.way ?? []) expect((await shell.run(command)).exitCode, command).toBeLessThan(2);
     },
   );

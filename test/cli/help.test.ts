@@ -11,11 +11,11 @@ const readme = readFileSync(join(projectFolder, 'README.md'), 'utf8');
 const docs = readdirSync(join(projectFolder, 'docs')).filter((name) => name.endsWith('.md') && name !== 'commands.md');
 const texts = [readme, ...docs.map((name) => readFileSync(join(projectFolder, 'docs', name), 'utf8'))];
 
-/** The first commands of lab 1. */
+/** The command that solves the first step of lab 1. */
 const makeOrders =
   'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2';
-/** Commands that prepare the cluster for an example. */
-const before: Readonly<Record<string, string>> = {
+/** The command line that prepares the cluster for the examples of a command, by the command's name. */
+const setupLines: Readonly<Record<string, string>> = {
   'broker start': 'kafka-lab broker kill 1',
   'controller start': 'kafka-lab controller kill 101',
   'fault resume': 'kafka-lab fault pause 2',
@@ -68,18 +68,19 @@ describe('kafka-lab --help', () => {
     return shell.run(`(${[begin, ...lines].join('\n').replaceAll('npx kafka-lab', 'kafka-lab')}\n)`);
   };
 
-  const born = new Map<string, Sandbox>();
+  /** One prepared cluster for each profile. Each test gets a copy. */
+  const templates = new Map<string, Sandbox>();
   /** Creates a cluster of the profile with the topics that the examples use. */
   const withTopics = async (profile: string): Promise<Sandbox> => {
-    if (!born.has(profile)) {
+    if (!templates.has(profile)) {
       const first = sandbox();
       const create = 'kafka-topics --bootstrap-server localhost:9092 --create --replica-assignment 1:2:3 --topic';
       const lines = [`kafka-lab init --seed 7 --profile ${profile}`, `${create} orders`, `${create} payments`];
       expect(await run(lines, first)).toMatchObject({ err: [], exitCode: 0 });
-      born.set(profile, first);
+      templates.set(profile, first);
     }
     const copy = sandbox();
-    cpSync(born.get(profile)!.home, copy.home, { recursive: true });
+    cpSync(templates.get(profile)!.home, copy.home, { recursive: true });
     return copy;
   };
 
@@ -96,24 +97,23 @@ describe('kafka-lab --help', () => {
     expect(where.run(`kafka-lab${name}`)).toEqual({ stdout: '', stderr: text, exitCode: 2 });
   });
 
-  test('has a first lesson that works, and so has the start of the README', async () => {
+  test('has a first lesson that works, and the first commands of the README work too', async () => {
     const lesson = sections(helps.get('')!).get('A first lesson:')!;
-    const typed = lesson.map((line) => line.trim().split('  ')[0]!);
-    expect(typed.length).toBeGreaterThan(4);
-    // Users read a lesson on a terminal. There a new cluster has a live clock.
-    expect(await run(typed)).toMatchObject({ exitCode: 0 });
-    const tryIt = /## First commands\n\n((?: {4}.*\n)+)/.exec(readme)![1]!.split('\n');
-    expect(await run(tryIt)).toMatchObject({ err: [], exitCode: 0 });
+    const lessonCommands = lesson.map((line) => line.trim().split('  ')[0]!);
+    expect(lessonCommands.length).toBeGreaterThan(4);
+    expect(await run(lessonCommands)).toMatchObject({ exitCode: 0 });
+    const readmeCommands = /## First commands\n\n((?: {4}.*\n)+)/.exec(readme)![1]!.split('\n');
+    expect(await run(readmeCommands)).toMatchObject({ err: [], exitCode: 0 });
   });
 
   test.each(commands.filter((name) => !longRunning.includes(name)))('%s: its examples work', async (name) => {
     const [, shown = []] = [...sections(helps.get(name)!)].find(([heading]) => /^Examples?:/.test(heading)) ?? [];
-    // Only `npm run labs:real` has a real cluster.
+    // Examples with --real need a real Kafka cluster, which only `npm run labs:real` has.
     const examples = shown.filter((line) => !line.includes(' --real '));
     expect(examples.filter((line) => line.includes(`kafka-lab ${name}`) || name === 'env')).not.toEqual([]);
     // Each example of init needs its own folder.
     for (const lines of name === 'init' ? examples.map((line) => [line]) : [examples]) {
-      const { err, exitCode } = await run([before[name] ?? '', ...lines], await withTopics(profileOf(name)));
+      const { err, exitCode } = await run([setupLines[name] ?? '', ...lines], await withTopics(profileOf(name)));
       expect(exitCode, [...lines, ...err].join('\n')).toBe(0);
       // An example that shows a refusal contains "||".
       if (!lines.some((line) => line.includes('||'))) expect(err, lines.join('\n')).toEqual([]);
@@ -136,7 +136,8 @@ describe('help in Korean', () => {
     const examples = lists.pop()!.split('\n');
     const entries = lists.flatMap((list) => list.replaceAll(/\n {5,}/g, ' ').split('\n'));
     const headingsAndComments = examples.filter((line) => !line.startsWith(' ') || line.includes(' # '));
-    // The note about choices and the default is Korean even if the description before it is not.
+    // Ignore the parts that are always Korean: the notes "(choices: ...)" and "(default: ...)", and the placeholders
+    // "[options]" and "[command]". They would hide an untranslated text in the same line.
     const untranslated = [usage!, description!, ...entries, ...headingsAndComments].filter(
       (line) => !/\p{Script=Hangul}/u.test(line.replace(/\((?:선택지|기본값):.*|\[(?:옵션|명령)\]/g, '')),
     );
@@ -147,17 +148,20 @@ describe('help in Korean', () => {
 });
 
 describe('the options in README and docs', () => {
-  const known = (name: string) => [...(helps.get(name) ?? '').matchAll(/--[a-z-]+/g)].map(([option]) => option);
-  const named = texts.flatMap((text) =>
+  const optionsInHelp = (name: string) => [...(helps.get(name) ?? '').matchAll(/--[a-z-]+/g)].map(([option]) => option);
+  const documentedOptions = texts.flatMap((text) =>
     [...text.matchAll(/kafka-lab ([a-z]+)((?: [^\n`&|#]*)?)/g)].flatMap(([, name, words]) =>
       [...words!.matchAll(/--[a-z-]+/g)].map(([option]) => [name!, option] as const),
     ),
   );
 
-  test.each([...new Map(named.map((each) => [each.join(' '), each])).values()])('%s %s exists', (name, option) => {
-    const inner = [...helps.keys()].filter((command) => command === name || command.startsWith(`${name} `));
-    expect(inner.flatMap(known)).toContain(option);
-  });
+  test.each([...new Map(documentedOptions.map((each) => [each.join(' '), each])).values()])(
+    '%s %s exists',
+    (name, option) => {
+      const inner = [...helps.keys()].filter((command) => command === name || command.startsWith(`${name} `));
+      expect(inner.flatMap(optionsInHelp)).toContain(option);
+    },
+  );
 
-  test('are found in the texts', () => expect(named.length).toBeGreaterThan(8));
+  test('are found in the texts', () => expect(documentedOptions.length).toBeGreaterThan(8));
 });

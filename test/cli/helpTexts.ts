@@ -34,7 +34,7 @@ function commandsIn(text: string): readonly string[] {
   return names.filter((name) => name !== undefined && name !== 'help') as string[];
 }
 
-/** The help texts of kafka-lab and all its commands, by name. */
+/** The help texts of kafka-lab and all its commands, by the command's name. kafka-lab itself has the name ''. */
 export const helps: ReadonlyMap<string, string> = await allHelps();
 
 /** All commands of kafka-lab, such as "broker" and "broker stop". */

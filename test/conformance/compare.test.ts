@@ -16,8 +16,8 @@ const groups = parseTranscript(
   ].join('\n'),
 );
 
-/** The recording with an answer changed, against itself. */
-function found(transcript: Transcript, command: Command, other: Partial<Command>) {
+/** Compares a recording with a copy in which `command` has the fields of `other`. */
+function differencesAfter(transcript: Transcript, command: Command, other: Partial<Command>) {
   const steps = transcript.steps.map((step) => (step === command ? { ...command, ...other } : step));
   return differencesBetween(transcript, { ...transcript, steps });
 }
@@ -26,25 +26,27 @@ describe('compare', () => {
   const [command] = commandsOf(groups) as [Command];
   const row = command.out[3]!;
 
-  test('accepts an equal answer', () => expect(found(groups, command, {})).toEqual([]));
+  test('accepts an equal answer', () => expect(differencesAfter(groups, command, {})).toEqual([]));
 
   test('finds one different number in LAG', () => {
     const out = command.out.with(3, row.replace(/1( +-)$/, '2$1'));
-    expect(found(groups, command, { out })).toMatchObject([{ stream: 'stdout' }]);
+    expect(differencesAfter(groups, command, { out })).toMatchObject([{ stream: 'stdout' }]);
   });
 
   test('finds a different order of rows', () => {
     const out = command.out.with(2, row).with(3, command.out[2]!);
-    expect(found(groups, command, { out })).toMatchObject([{ stream: 'stdout' }]);
+    expect(differencesAfter(groups, command, { out })).toMatchObject([{ stream: 'stdout' }]);
   });
 
   test('finds a different exit code, last line end or standard error', () => {
-    expect(found(groups, command, { exitCode: 1 })).toMatchObject([{ stream: 'exit code', real: '0', simulator: '1' }]);
-    expect(found(groups, command, { endsLine: false })).toMatchObject([{ stream: 'line end' }]);
-    expect(found(groups, command, { err: [] })).toMatchObject([{ stream: 'stderr' }]);
+    expect(differencesAfter(groups, command, { exitCode: 1 })).toMatchObject([
+      { stream: 'exit code', real: '0', simulator: '1' },
+    ]);
+    expect(differencesAfter(groups, command, { endsLine: false })).toMatchObject([{ stream: 'line end' }]);
+    expect(differencesAfter(groups, command, { err: [] })).toMatchObject([{ stream: 'stderr' }]);
   });
 
-  test('finds an id that replaces two different ones', () => {
+  test('finds one real id for which the simulator prints two different ids', () => {
     const describe = (id: string) => ({ ...command, out: [`Topic: t\tTopicId: ${id}\tPartitionCount: 1`] });
     const comparison = new Comparison(groups);
     const [one, two] = ['urTgJdSBTFSaKWKUIYKQVQ', 'WhyUZQmIRdGyaMBiAvLBiA'];
@@ -53,17 +55,20 @@ describe('compare', () => {
   });
 });
 
-/** What a real cluster may answer otherwise each time; every other number of the recordings counts. */
-const chanceNumbers: Readonly<Record<string, RegExp>> = {
-  // __consumer_offsets is placed at random, and so are the coordinators of its groups; a member's id is drawn.
+/**
+ * The numbers that differ between runs of a real cluster, by tool. The comparison may ignore only these numbers and
+ * those in `timing`. In each pattern, «» encloses the number that the test has changed.
+ */
+const randomNumbers: Readonly<Record<string, RegExp>> = {
+  // __consumer_offsets is placed at random, and so are the coordinators of its groups; a member's id is random.
   'kafka-consumer-groups': /localhost:«\d+»|localhost:\d+ +\(«\d»\)|^team +[\w«»-]{24} +\/127/,
-  // chance.ts gives the reasons for w-0 and jobs.
+  // chance.ts explains why the sizes of partition w-0 and of topic jobs are random.
   'kafka-log-dirs': /"words-2","size":«1(?:59|60)»|"w-0","size":«0»|"jobs-[^}]*«[01]»/,
-  // An array is shown with its identity hash; a directory's id is drawn.
+  // An array is shown with its identity hash; a directory's id is random.
   'kafka-dump-log': /(?:CreateTime|time): ?«\d{13}»|\[B@[\da-f]*«\d+»|DirectoryId":"[\w-]*«\d+»/i,
   // Chance decides which partition gets the records without a key.
   'kafka-get-offsets': /^m:(?:«[01]»:[03]|[01]:«[03]»)$|^jobs:(?:«\d»:[05]|\d:«[05]»)$/,
-  // A coordinator, the time of a transaction's start, for how long it has been there, and a producer's last time.
+  // A coordinator's id, a transaction's start time and duration, and a producer's last timestamp.
   'kafka-transactions': /^«\d+»|^[\w-]+ *\t«\d»|«\d{13}»|\t\d{13} *\t«\d+»/,
 };
 
@@ -71,12 +76,12 @@ const chanceNumbers: Readonly<Record<string, RegExp>> = {
 const timing = /^\[[\d :,-]*«|(?:deadlineMs=|nextAllowedTryMs=|timed out at |tries=)«|after «\d+» attempt/;
 
 describe('every number of the recordings', () => {
-  const walks = recordings().map((recording) => ({ ...recording, transcript: readTranscript(recording.path) }));
+  const allRecordings = recordings().map((recording) => ({ ...recording, transcript: readTranscript(recording.path) }));
 
-  test.each(Object.entries(chanceNumbers))('is compared for %s, except random ones', (tool, allowed) => {
+  test.each(Object.entries(randomNumbers))('is compared for %s, except random ones', (tool, allowed) => {
     const missed = new Set<string>();
     let changed = 0;
-    for (const { profile, name, transcript } of walks)
+    for (const { profile, name, transcript } of allRecordings)
       for (const [index, step] of transcript.steps.entries()) {
         if (step.kind !== 'command' || !step.text.includes(`${tool}.sh`) || step.flags.has('skip')) continue;
         const comparison = () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { condense } from '../../src/labs/masks/condense';
 import { commandsOf, readTranscript, recordings } from './transcript';
 
-test('condensing removes stack frames, sentences of usage texts and repeated warnings', () => {
+test('condensing removes stack frames, the descriptions in usage texts, and repeated warnings', () => {
   const warning = (time: string, attempt: number) =>
     `[${time}] WARN [Producer] no ack, correlation id ${attempt} (a.B)`;
   expect(
@@ -32,7 +32,7 @@ test('condensing removes stack frames, sentences of usage texts and repeated war
   ]);
 });
 
-test.each(recordings())('$profile/$name is condensed', ({ path }) => {
+test.each(recordings())('$profile/$name is already condensed', ({ path }) => {
   for (const { out, err } of commandsOf(readTranscript(path)))
     expect([condense(out), condense(err)]).toEqual([out, err]);
 });

@@ -15,8 +15,9 @@ export type Answer = Pick<Command, 'out' | 'err' | 'endsLine'> & { readonly exit
 const readers: readonly string[] = ['kafka-acls', 'kafka-console-producer', 'kafka-metadata-shell', 'zookeeper-shell'];
 
 /**
- * A bash with its own cluster. This process runs the commands, because a Node process for each of them would take most
- * of a test's time. The tests in test/process check the behaviour of real processes: streams, signals and the bundle.
+ * A bash with its own cluster. It passes calls of kafka-lab and of Kafka's tools to the test's process, because
+ * starting a Node process for each call would take most of a test's time. The tests in test/process check the
+ * behaviour of real processes: streams, signals and the bundle.
  */
 export class ReplayShell {
   private readonly folder = mkdtempSync(join(tmpdir(), 'kafka-lab-replay-'));
@@ -24,10 +25,10 @@ export class ReplayShell {
     this.folder,
     new Map(['kafka-lab', ...toolNames].map((name) => [name, { readsInput: readers.includes(name) }])),
     answerCall,
-    this.links(),
+    this.createBinFolder(),
   );
 
-  /** Runs a command line with a standard input. @throws ShellGone */
+  /** Runs a command line with a standard input. @throws ShellEndedError if bash has ended */
   async run(command: string, stdin = ''): Promise<Answer> {
     const [input, out, err] = ['in', 'out', 'err'].map((name) => join(this.folder, name));
     writeFileSync(input!, stdin);
@@ -37,8 +38,8 @@ export class ReplayShell {
     return { ...answerLines(readFileSync(out!, 'utf8'), readFileSync(err!, 'utf8')), exitCode };
   }
 
-  /** Creates a folder with the commands as programs, for programs such as timeout. */
-  private links(): string {
+  /** Creates a folder with a link to each command. Programs such as `timeout` cannot call a shell function. */
+  private createBinFolder(): string {
     const folder = join(this.folder, 'bin');
     mkdirSync(folder);
     const { bin } = JSON.parse(readFileSync(join(projectFolder, 'package.json'), 'utf8')) as {

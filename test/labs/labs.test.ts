@@ -59,13 +59,13 @@ describe('a lab is refused', () => {
     return sandbox.run(`kafka-lab lab lint ${file} ${options}`);
   };
 
-  test('if it has mistakes', () => {
+  test('only if it has mistakes: the unchanged lab passes', () => {
     expect(lint(lab({}))).toMatchObject({ stderr: '', exitCode: 0 });
   });
 
   test.each([
     [
-      'an answer that is not printed',
+      'an expected output that the command does not print',
       { block: '$ kafka-lab broker stop 1\nBye.\n' },
       /tried\.md:11: .*broker stop 1\n.*- Bye\./,
     ],
@@ -74,8 +74,16 @@ describe('a lab is refused', () => {
       { check: 'broker 2 stopped' },
       /a check fails: "broker 2 stopped": .*is running, but should be stopped/,
     ],
-    ['a check that held before', { check: 'broker 2 running' }, /already pass before its commands run/],
-    ['a check of nothing', { check: 'orders-0 leeder 1' }, /tried\.md:15: "leeder" cannot be checked there: .*leader/],
+    [
+      'a check that passes before the commands run',
+      { check: 'broker 2 running' },
+      /already pass before its commands run/,
+    ],
+    [
+      'a check of an unknown property',
+      { check: 'orders-0 leeder 1' },
+      /tried\.md:15: "leeder" cannot be checked there: .*leader/,
+    ],
     [
       'a hint that is never shown',
       { more: '### Hint if broker 3 stopped\n\nStart it.' },
@@ -88,27 +96,27 @@ describe('a lab is refused', () => {
     ],
     ['a term before it was taught', { more: 'The replicas.' }, /"replica" is used before it was taught: by/],
     [
-      'a lab that is not there',
+      'a required lab that does not exist',
       { front: 'profiles: [4.3-kraft]\nrequires: [nothing]' },
       /it requires nothing, and there is no such lab/,
     ],
-    ['a profile that is not there', { front: 'profiles: [1.0]' }, /profiles takes a list of/],
-    ['a field that is not there', { front: 'profiles: [4.3-kraft]\nlevel: 1' }, /the front matter has no field level/],
-    ['a heading that is no section', { more: '### Hints\n' }, /"### Hints" is not one of/],
+    ['an unknown profile', { front: 'profiles: [1.0]' }, /profiles takes a list of/],
+    ['an unknown field', { front: 'profiles: [4.3-kraft]\nlevel: 1' }, /the front matter has no field level/],
+    ['an unknown heading', { more: '### Hints\n' }, /"### Hints" is not one of/],
     [
       'a question without a right answer',
       { more: '### Question\n\nWhich?\n\n- [ ] this\n' },
       /no choice is marked as right/,
     ],
     [
-      'a block for a profile that it does not claim',
+      'a block for a profile that the lab does not list',
       { more: '```console 2.8-zk\n$ kafka-lab status\n```\n' },
       /2\.8-zk is no profile or variant of the lab/,
     ],
-  ])('for %s', (_name, wrong, says) => {
+  ])('for %s', (_name, wrong, message) => {
     const answer = lint(lab(wrong));
     expect(answer.exitCode).toBe(1);
-    expect(answer.stdout).toMatch(says);
+    expect(answer.stdout).toMatch(message);
   });
 
   test('until the user agrees to its commands', () => {

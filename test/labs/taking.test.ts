@@ -17,20 +17,23 @@ const create =
   'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2';
 const describeOrders = 'kafka-topics --bootstrap-server localhost:9092 --describe --topic orders';
 
-/** Runs commands one after the other. Each must exit with 0. */
-const all = (...commands: readonly string[]) => {
+/** Runs commands one after the other, and returns their joined standard output. Each must exit with 0. */
+const runAll = (...commands: readonly string[]) => {
   const printed = commands.map((command) => {
+    // A command needs a shell if it is not one of kafka-lab's, or has double quotes or a redirection.
     const answer = /^kafka[^">]*$/.test(command) ? sandbox.run(command) : sandbox.shell(command);
     expect(answer.exitCode, answer.stderr + answer.stdout).toBe(0);
     return answer.stdout;
   });
   return printed.join('');
 };
-const data = (command: string) => {
+/** The field `data` of a command's JSON output. */
+const jsonOf = (command: string) => {
   const { stdout, stderr } = sandbox.run(`${command} --format json`);
   expect(stdout, stderr).not.toBe('');
   return JSON.parse(stdout).data;
 };
+// The commands that take a learner through lab 1, up to a step.
 const toStep2 = ['kafka-lab lab start 1', create, 'kafka-lab lab next'];
 const toStep3 = [...toStep2, 'kafka-lab lab answer 2', 'kafka-lab lab next'];
 const toEnd = [
@@ -43,68 +46,68 @@ const toEnd = [
 
 describe('a lab', () => {
   test('can be finished by a script', () => {
-    const text = all(...toEnd, 'kafka-lab lab check');
+    const text = runAll(...toEnd, 'kafka-lab lab check');
     expect(text).toContain('Before you go on');
     expect(text).toContain('You said "2". That is right.');
     expect(text).toContain(
       'You said "It has no leader until broker 2 is back". The right answer is "Broker 3 leads it',
     );
     expect(text).toContain('Remember:');
-    expect(data('kafka-lab lab status')).toMatchObject({
+    expect(jsonOf('kafka-lab lab status')).toMatchObject({
       lab: 'a-topic',
       finished: true,
       step: { number: 4, done: true },
     });
-    expect(data('kafka-lab lab list')[0]).toMatchObject({ state: 'done' });
+    expect(jsonOf('kafka-lab lab list')[0]).toMatchObject({ state: 'done' });
   });
 
   test('shows the text after a question only when it is answered', () => {
-    all(...toStep3);
-    expect(all('kafka-lab lab')).not.toContain('kafka-lab broker stop 2');
-    expect(data('kafka-lab lab status').step).toMatchObject({ commands: [], question: { choices: { length: 3 } } });
+    runAll(...toStep3);
+    expect(runAll('kafka-lab lab')).not.toContain('kafka-lab broker stop 2');
+    expect(jsonOf('kafka-lab lab status').step).toMatchObject({ commands: [], question: { choices: { length: 3 } } });
     expect(sandbox.run('kafka-lab lab check')).toMatchObject({ exitCode: 1, stdout: '' });
-    expect(all('kafka-lab lab answer 2')).toContain('kafka-lab broker stop 2');
+    expect(runAll('kafka-lab lab answer 2')).toContain('kafka-lab broker stop 2');
     expect(sandbox.run('kafka-lab lab answer 2').stderr).toMatch(/There is no question to answer now/);
   });
 
   test('accepts only possible answers', () => {
-    all(...toStep2);
+    runAll(...toStep2);
     for (const said of ['leader 2', 'at least 1', 'some', '1 or 2', 'kafka-lab lab next'])
       expect(sandbox.run(`kafka-lab lab answer ${said}`)).toMatchObject({
         stderr: 'Answer with a number\n',
         exitCode: 1,
       });
-    expect(all('kafka-lab lab answer broker 2')).toContain('Your answer: 2');
+    expect(runAll('kafka-lab lab answer broker 2')).toContain('Your answer: 2');
   });
 
   test('does not continue before the step is done, and names the reason', () => {
-    all('kafka-lab lab start 1');
+    runAll('kafka-lab lab start 1');
     for (const command of ['kafka-lab lab check', 'kafka-lab lab next']) {
       const answer = sandbox.run(command);
       expect(answer).toMatchObject({ stderr: '', exitCode: 1 });
       expect(answer.stdout).toContain('✗ there is no topic orders\n');
     }
-    expect(data('kafka-lab lab status').step).toMatchObject({ number: 1, done: false, failedChecks: 2 });
-    expect(data('kafka-lab lab check').checks[0]).toMatchObject({ check: 'topic orders exists', holds: false });
+    expect(jsonOf('kafka-lab lab status').step).toMatchObject({ number: 1, done: false, failedChecks: 2 });
+    expect(jsonOf('kafka-lab lab check').checks[0]).toMatchObject({ check: 'topic orders exists', holds: false });
   });
 
   test("has its own cluster, and quitting returns to the learner's cluster", () => {
-    all('kafka-lab init --seed 7', 'kafka-topics --bootstrap-server localhost:9092 --create --topic mine');
+    runAll('kafka-lab init --seed 7', 'kafka-topics --bootstrap-server localhost:9092 --create --topic mine');
     const before = readFileSync(sandbox.file);
-    all(...toStep3, 'kafka-lab lab answer 1', 'kafka-lab broker stop 2');
-    expect(all('kafka-topics --bootstrap-server localhost:9092 --list')).toBe('orders\n');
-    expect(all('kafka-lab lab quit')).toContain('Your own cluster is back');
+    runAll(...toStep3, 'kafka-lab lab answer 1', 'kafka-lab broker stop 2');
+    expect(runAll('kafka-topics --bootstrap-server localhost:9092 --list')).toBe('orders\n');
+    expect(runAll('kafka-lab lab quit')).toContain('Your own cluster is back');
     expect(readFileSync(sandbox.file)).toEqual(before);
-    expect(all('kafka-topics --bootstrap-server localhost:9092 --list')).toBe('mine\n');
+    expect(runAll('kafka-topics --bootstrap-server localhost:9092 --list')).toBe('mine\n');
     expect(sandbox.run('kafka-lab lab quit').exitCode).toBe(1);
-    all('kafka-lab lab start 1');
+    runAll('kafka-lab lab start 1');
     expect(sandbox.run('kafka-lab destroy --yes').stderr).toMatch(/A lab is active.*kafka-lab lab quit/);
   });
 
   test('continues at the current step, also if its file is deleted', () => {
     const own = readFileSync(new URL('../../fixtures/labs/01-a-topic.md', import.meta.url), 'utf8');
     writeFileSync(join(sandbox.folder, 'copy.md'), own.replace('id: a-topic', 'id: copied'));
-    all('kafka-lab lab start copy.md', create, 'kafka-lab lab next', 'kafka-lab lab quit');
+    runAll('kafka-lab lab start copy.md', create, 'kafka-lab lab next', 'kafka-lab lab quit');
     rmSync(join(sandbox.folder, 'copy.md'));
     expect(all('kafka-lab lab start copied')).toContain('2. Read the line');
     expect(all(describeOrders)).toContain('PartitionCount: 3');
@@ -113,18 +116,18 @@ describe('a lab', () => {
   });
 
   test('can return to the start of each step', () => {
-    all(...toStep3);
-    const begun = all(describeOrders);
-    all('kafka-lab lab answer 1', 'kafka-lab broker stop 2', 'kafka-lab broker kill 3', 'kafka-lab lab reset');
-    expect(all(describeOrders)).toBe(begun);
-    all('kafka-lab lab goto 1');
+    runAll(...toStep3);
+    const atStepStart = runAll(describeOrders);
+    runAll('kafka-lab lab answer 1', 'kafka-lab broker stop 2', 'kafka-lab broker kill 3', 'kafka-lab lab reset');
+    expect(runAll(describeOrders)).toBe(atStepStart);
+    runAll('kafka-lab lab goto 1');
     expect(sandbox.run(describeOrders).exitCode).toBe(1);
     expect(sandbox.run('kafka-lab lab goto 4').stderr).toMatch(/Step 4 was not reached yet/);
     // Going back does not lose any progress.
-    all('kafka-lab lab next', 'kafka-lab lab next');
-    expect(all(describeOrders)).toBe(begun);
+    runAll('kafka-lab lab next', 'kafka-lab lab next');
+    expect(runAll(describeOrders)).toBe(atStepStart);
     expect(sandbox.run('kafka-lab lab back').stdout).toContain('2. Read the line');
-    expect(all('kafka-lab verify')).not.toContain('broken');
+    expect(runAll('kafka-lab verify')).not.toContain('broken');
   });
 
   test('gives hints in order, and conditional ones only while their condition holds', () => {
@@ -139,39 +142,39 @@ describe('a lab', () => {
   });
 
   test('stays done in the list when it begins again', () => {
-    all('kafka-lab lab start 1', ...[1, 2, 3, 4].map(() => 'kafka-lab lab skip'));
-    expect(all('kafka-lab lab start 1')).toMatch(/^You have finished this lab. It begins again.\n/);
-    expect(data('kafka-lab lab list')[0]).toMatchObject({ state: 'done', active: true });
-    expect(all('kafka-lab lab list')).toContain('Go on: kafka-lab lab\n');
-    expect(all(create, 'kafka-lab lab next')).toContain('Answer: kafka-lab lab answer ...');
-    expect(all('kafka-lab lab answer 2', 'kafka-lab lab next')).toContain('Answer: kafka-lab lab answer NUMBER');
+    runAll('kafka-lab lab start 1', ...[1, 2, 3, 4].map(() => 'kafka-lab lab skip'));
+    expect(runAll('kafka-lab lab start 1')).toMatch(/^You have finished this lab. It begins again.\n/);
+    expect(jsonOf('kafka-lab lab list')[0]).toMatchObject({ state: 'done', active: true });
+    expect(runAll('kafka-lab lab list')).toContain('Go on: kafka-lab lab\n');
+    expect(runAll(create, 'kafka-lab lab next')).toContain('Answer: kafka-lab lab answer ...');
+    expect(runAll('kafka-lab lab answer 2', 'kafka-lab lab next')).toContain('Answer: kafka-lab lab answer NUMBER');
   });
 
   test('can skip a step, and reports that', () => {
-    all(...toStep3);
-    const text = all('kafka-lab lab skip');
+    runAll(...toStep3);
+    const text = runAll('kafka-lab lab skip');
     expect(text).toContain('Step 3 is skipped.');
     expect(text).toContain('$ kafka-lab broker stop 2\n');
     expect(text).toContain('4. And back again');
-    all('kafka-lab assert "orders-1 leader 3"', 'kafka-lab broker start 2', 'kafka-lab lab check');
-    expect(data('kafka-lab lab status')).toMatchObject({ finished: true });
-    all('kafka-lab lab hand-in --name kim');
-    expect(all('kafka-lab lab report . --format csv')).toMatch(/,Skipped steps\nkim,a-topic,3,yes,.*,1\n$/);
-    all('kafka-lab lab start 1 --again', 'kafka-lab lab skip', 'kafka-lab lab skip', 'kafka-lab lab skip');
-    expect(all('kafka-lab lab skip')).toContain('is done');
+    runAll('kafka-lab assert "orders-1 leader 3"', 'kafka-lab broker start 2', 'kafka-lab lab check');
+    expect(jsonOf('kafka-lab lab status')).toMatchObject({ finished: true });
+    runAll('kafka-lab lab hand-in --name kim');
+    expect(runAll('kafka-lab lab report . --format csv')).toMatch(/,Skipped steps\nkim,a-topic,3,yes,.*,1\n$/);
+    runAll('kafka-lab lab start 1 --again', 'kafka-lab lab skip', 'kafka-lab lab skip', 'kafka-lab lab skip');
+    expect(runAll('kafka-lab lab skip')).toContain('is done');
   });
 
   test('marks a wrong choice with a cross, and a right one with a tick', () => {
-    all(...toStep3);
-    expect(all('kafka-lab lab answer 1')).toMatch(/^✗ Not right. You said: It has no leader/);
-    all('kafka-lab lab reset', 'kafka-lab lab start 1 --again', create, 'kafka-lab lab next');
-    expect(all('kafka-lab lab answer 2')).toMatch(/^Your answer: 2\n/);
-    all('kafka-lab lab next');
-    expect(all('kafka-lab lab answer 2')).toMatch(/^✓ Right. Broker 3/);
+    runAll(...toStep3);
+    expect(runAll('kafka-lab lab answer 1')).toMatch(/^✗ Not right. You said: It has no leader/);
+    runAll('kafka-lab lab reset', 'kafka-lab lab start 1 --again', create, 'kafka-lab lab next');
+    expect(runAll('kafka-lab lab answer 2')).toMatch(/^Your answer: 2\n/);
+    runAll('kafka-lab lab next');
+    expect(runAll('kafka-lab lab answer 2')).toMatch(/^✓ Right. Broker 3/);
   });
 
   test('is listed after the lab that it follows, with its own number', () => {
-    const ids = data('kafka-lab lab list').map(({ id, number }: { id: string; number: string }) => [id, number]);
+    const ids = jsonOf('kafka-lab lab list').map(({ id, number }: { id: string; number: string }) => [id, number]);
     expect(ids.slice(8, 12)).toEqual([
       ['the-last-one', '9'],
       ['two-brokers-fail', '21'],
@@ -189,33 +192,33 @@ describe('a lab', () => {
   });
 
   test('shows a here-document that still works when it is pasted', () => {
-    const text = all('kafka-lab lab start 18');
+    const text = runAll('kafka-lab lab start 18');
     const block = /^cat > shop\.mjs <<'EOF'\n[\s\S]*?^EOF\n/m.exec(text)?.[0] ?? '';
-    all(block);
+    runAll(block);
     expect(readFileSync(join(sandbox.folder, 'shop.mjs'), 'utf8')).toMatch(/^import [\s\S]*write\(\)\);\n$/);
   });
 
   test('is shown in Korean with an option or a Korean locale', () => {
-    expect(all('kafka-lab lab start 1 --lang ko')).toContain('1. 토픽 만들기');
+    expect(runAll('kafka-lab lab start 1 --lang ko')).toContain('1. 토픽 만들기');
     expect(sandbox.run('kafka-lab lab list', { LC_ALL: 'ko_KR.UTF-8' }).stdout).toContain('토픽 하나');
-    all('kafka-lab lab quit');
+    runAll('kafka-lab lab quit');
     expect(sandbox.shell('kafka-lab lab start 1 --again', { LC_ALL: 'ko_KR.UTF-8' }).stdout).toContain('약 10분');
   });
 
   test('has the same variant for the same seed, and the next one for a learner who repeats it', () => {
-    const isSecond = 'kafka-lab assert "payments-0 leader 2" "node 101 killed"';
-    all('kafka-lab lab start night-shift --seed 2', isSecond);
+    const assertSecondVariant = 'kafka-lab assert "payments-0 leader 2" "node 101 killed"';
+    runAll('kafka-lab lab start night-shift --seed 2', assertSecondVariant);
     expect(sandbox.run('kafka-lab lab start night-shift --seed 1').stderr).toMatch(/other options.*--again/);
-    all('kafka-lab lab start night-shift --again --seed 5', isSecond);
-    all('kafka-lab lab start night-shift --again', 'kafka-lab assert "node 101 running" "broker 2 paused"');
+    runAll('kafka-lab lab start night-shift --again --seed 5', assertSecondVariant);
+    runAll('kafka-lab lab start night-shift --again', 'kafka-lab assert "node 101 running" "broker 2 paused"');
     expect(sandbox.run('kafka-lab lab start 1 --seed 2').stderr).toMatch(/only one scenario/);
   });
 
   test('can change its language while it runs', () => {
-    all('kafka-lab lab start 1');
-    expect(all('kafka-lab lab start 1 --lang ko')).toContain('1. 토픽 만들기');
+    runAll('kafka-lab lab start 1');
+    expect(runAll('kafka-lab lab start 1 --lang ko')).toContain('1. 토픽 만들기');
     expect(sandbox.run('kafka-lab lab check').stdout).toContain('토픽 orders가 없음');
-    expect(all('kafka-lab explain isr')).toContain('직접 보기:');
+    expect(runAll('kafka-lab explain isr')).toContain('직접 보기:');
   });
 
   test('prints the same bytes for the same commands', () => {
@@ -238,7 +241,7 @@ test.runIf(hasScript)('on a terminal, the user selects a lab from a menu, and an
   expect(asked.indexOf('Before you go on')).toBeGreaterThanOrEqual(0);
   expect(asked.indexOf('Before you go on')).toBeLessThan(asked.indexOf('Your answer'));
   expect(asked).not.toContain('kafka-lab lab answer');
-  expect(data('kafka-lab lab status').step).toMatchObject({ number: 2, answers: [{ text: '2' }] });
+  expect(jsonOf('kafka-lab lab status').step).toMatchObject({ number: 2, answers: [{ text: '2' }] });
 });
 
 describe('a lab from another person', () => {
@@ -256,7 +259,7 @@ describe('a lab from another person', () => {
     expect(sandbox.run('kafka-lab lab start strange.md')).toMatchObject({ exitCode: 1, stdout: '' });
     expect(existsSync(join(sandbox.home, 'labs'))).toBe(false);
     expect(sandbox.run('kafka-lab lab start strange.md --yes').exitCode).toBe(0);
-    expect(all('kafka-lab assert "broker 1 stopped"')).toBe('');
+    expect(runAll('kafka-lab assert "broker 1 stopped"')).toBe('');
     write(`touch ${sandbox.folder}/here`);
     expect(sandbox.run('kafka-lab lab start strange.md --yes --again').stderr).toMatch(/it calls touch/);
     expect(readdirSync(sandbox.folder)).not.toContain('here');
@@ -272,9 +275,9 @@ describe('a lab from another person', () => {
   });
 });
 
-describe('a class', () => {
+describe('a class of learners', () => {
   test('hands in results, and the trainer gets one table', () => {
-    all(...toStep3, 'kafka-lab lab answer 2', 'kafka-lab lab hand-in --name kim');
+    runAll(...toStep3, 'kafka-lab lab answer 2', 'kafka-lab lab hand-in --name kim');
     writeFileSync(join(sandbox.folder, 'other.json'), '{"kind":"lab-hand-in","data":{}}');
     const handedIn = JSON.parse(readFileSync(join(sandbox.folder, 'kim-a-topic.json'), 'utf8')).data;
     expect(handedIn.commands.map(({ text }: { text: string }) => text)).toContain(create);
@@ -293,7 +296,7 @@ describe('a class', () => {
       'Name,Lab,Steps done,Finished,Right answers,Hints,Solutions,Failed checks,Minutes\n' +
         "'=cmd|\\x1b[31m,a-topic,2,no,1 of 2,0,0,0,0\nkim,a-topic,2,no,1 of 2,0,0,0,0\n",
     );
-    expect(data('kafka-lab lab report .')[1]).toMatchObject({
+    expect(jsonOf('kafka-lab lab report .')[1]).toMatchObject({
       name: 'kim',
       stepsDone: 2,
       stepsBegun: 3,
@@ -304,10 +307,10 @@ describe('a class', () => {
 });
 
 describe('an exported lab', () => {
-  test('keeps the beginning of a step 0, here and in the other folder', () => {
+  test('can return to the start of a step with number 0, in the old folder and in the new one', () => {
     const front = '---\nid: zero\ntitle: Zero\nminutes: 5\nprofiles: [4.3-kraft]\n---\n';
     writeFileSync(join(sandbox.folder, 'zero.md'), `${front}## 0. First\n\nText.\n\n## 1. Second\n\nText.\n`);
-    all('kafka-lab lab start zero.md --yes', create, 'kafka-lab lab next', 'kafka-lab export zero.klab');
+    runAll('kafka-lab lab start zero.md --yes', create, 'kafka-lab lab next', 'kafka-lab export zero.klab');
     const there = (command: string) => sandbox.shell(command, { KAFKA_LAB_HOME: join(sandbox.folder, 'elsewhere') });
     expect(there('kafka-lab import zero.klab').exitCode).toBe(0);
     for (const run of [there, (command: string) => sandbox.run(command)]) {
@@ -318,8 +321,8 @@ describe('an exported lab', () => {
   });
 
   test("continues in another folder with all progress, beside that folder's own cluster", () => {
-    all(...toStep3, 'kafka-lab lab hint', 'kafka-lab export half.klab');
-    const here = [data('kafka-lab lab status'), sandbox.run(describeOrders).stdout];
+    runAll(...toStep3, 'kafka-lab lab hint', 'kafka-lab export half.klab');
+    const here = [jsonOf('kafka-lab lab status'), sandbox.run(describeOrders).stdout];
     const elsewhere = { KAFKA_LAB_HOME: join(sandbox.folder, 'elsewhere') };
     const there = (command: string) => sandbox.shell(command, elsewhere);
     const own = there('kafka-lab init --seed 3 >own && kafka-lab status').stdout;
@@ -334,11 +337,11 @@ describe('an exported lab', () => {
   });
 
   test('is refused if it is damaged, and replaces another lab only with --force', () => {
-    all(...toStep2, 'kafka-lab export half.klab', 'head -c 3000 half.klab > cut.klab', 'echo mine > mine.klab');
+    runAll(...toStep2, 'kafka-lab export half.klab', 'head -c 3000 half.klab > cut.klab', 'echo mine > mine.klab');
     expect(sandbox.run('kafka-lab import --force cut.klab')).toMatchObject({ exitCode: 1, stdout: '' });
-    all(`gunzip < half.klab | sed 's/}$/,"files":null}/' | gzip > empty.klab`);
+    runAll(`gunzip < half.klab | sed 's/}$/,"files":null}/' | gzip > empty.klab`);
     expect(sandbox.run('kafka-lab import --force empty.klab').stderr).toContain('or it is damaged');
-    expect(data('kafka-lab lab status')).toMatchObject({ step: { number: 2 } });
+    expect(jsonOf('kafka-lab lab status')).toMatchObject({ step: { number: 2 } });
     expect(sandbox.run('kafka-lab export half.klab').stderr).toContain('kafka-lab export half.klab --force');
     expect(sandbox.run('kafka-lab export --force half.klab').exitCode).toBe(0);
     expect(sandbox.run('kafka-lab export --force mine.klab').stderr).toContain('is not an exported lab');

@@ -7,6 +7,8 @@ import { TestCluster } from '../cluster/testCluster';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 
+const acksAll = -1;
+
 let lab: TestCluster;
 beforeEach(() => {
   lab = new TestCluster('4.3-kraft', 3);
@@ -19,7 +21,7 @@ function write(control: 'none' | 'commit'): void {
   lab.session.change(cause, (turn) => {
     const builder = new BatchBuilder(1000);
     builder.add(turn.nowMs, null, Buffer.from('a'));
-    appendBatch(turn, turn.partition(turn.topic('t')!, 0)!, -1, {
+    appendBatch(turn, turn.partition(turn.topic('t')!, 0)!, acksAll, {
       recordCount: 1,
       baseTimestampMs: turn.nowMs,
       maxTimestampMs: turn.nowMs,
@@ -33,10 +35,12 @@ function write(control: 'none' | 'commit'): void {
   });
 }
 
+/** Stops or resumes the fetches of the follower on broker 3. */
 const setSlow = (isSlow: boolean) =>
   lab.session.change(cause, (turn) =>
     turn.emit({ type: 'FaultRecord', kind: 'slow-follower', target: '3', sinceMs: isSlow ? turn.nowMs : null }),
   );
+/** The high watermark and the last stable offset. */
 const ends = () =>
   lab.session.read((view) => {
     const partition = view.partition(view.topic('t')!, 0)!;

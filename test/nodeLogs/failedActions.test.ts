@@ -10,13 +10,13 @@ beforeEach(() => {
 afterEach(() => sandbox.remove());
 
 const servers = '--bootstrap-server localhost:9092';
-const lab = (command: string) => sandbox.run(`kafka-lab ${command}`);
-const errorsOf = (id: number) => lab(`log ${id} --level ERROR`).stdout;
+const kafkaLab = (command: string) => sandbox.run(`kafka-lab ${command}`);
+const errorsOf = (id: number) => kafkaLab(`log ${id} --level ERROR`).stdout;
 
 function prepare(profile: string, ...commands: readonly string[]): void {
-  lab(`init --seed 7 --clock manual --profile ${profile}`);
+  kafkaLab(`init --seed 7 --clock manual --profile ${profile}`);
   sandbox.run(`kafka-topics ${servers} --create --topic orders --replica-assignment 3:1,2:1`);
-  for (const command of commands) expect(lab(command).stderr, command).toBe('');
+  for (const command of commands) expect(kafkaLab(command).stderr, command).toBe('');
 }
 
 test.each([
@@ -34,45 +34,48 @@ test.each([
   ['2.8-zk', 'broker stop 3', '--broker-config listeners=PLAINTEXT://:9092', 'failed to bind to 0.0.0.0:9092'],
 ])('%s: after "%s", a refused start %s changes only the log', (profile, steps, options, error) => {
   prepare(profile, ...steps.split('; '));
-  const state = () => ['events --all', 'status --format json', 'clock show', 'log 2'].map((each) => lab(each).stdout);
+  const state = () =>
+    ['events --all', 'status --format json', 'clock show', 'log 2'].map((each) => kafkaLab(each).stdout);
   const before = state();
   expect(errorsOf(3)).not.toContain(error);
-  expect(lab(`broker start 3 ${options}`.trim()).exitCode).toBe(1);
+  expect(kafkaLab(`broker start 3 ${options}`.trim()).exitCode).toBe(1);
   expect(errorsOf(3)).toContain(error);
-  expect(lab('log 3').stdout).not.toMatch(/(?<!<)undefined|NaN|\[object/);
+  expect(kafkaLab('log 3').stdout).not.toMatch(/(?<!<)undefined|NaN|\[object/);
   expect(state()).toEqual(before);
-  expect(lab('undo').stdout).toContain(steps.split('; ').at(-1));
+  expect(kafkaLab('undo').stdout).toContain(steps.split('; ').at(-1));
   expect(errorsOf(3)).not.toContain(error);
 });
 
-test('a start that Kafka would not begin leaves no line', () => {
+test('starting a broker that already runs adds no log line', () => {
   prepare('4.3-kraft');
-  const before = lab('log 3').stdout;
-  expect(lab('broker start 3').stderr).toContain('running already');
-  expect(lab('log 3').stdout).toBe(before);
+  const before = kafkaLab('log 3').stdout;
+  expect(kafkaLab('broker start 3').stderr).toContain('running already');
+  expect(kafkaLab('log 3').stdout).toBe(before);
 });
 
 describe('a failed start', () => {
   const failureCount = () => errorsOf(3).split('node already exists').length - 1;
   beforeEach(() => {
     prepare('3.9-zk', 'broker kill 3');
-    lab('broker start 3');
+    kafkaLab('broker start 3');
   });
 
-  test('stays if a later command is undone, and returns with redo', () => {
-    lab('clock advance 1s');
-    lab('broker start 3');
-    expect(['undo', 'undo', 'redo', 'redo'].map((command) => lab(command) && failureCount())).toEqual([1, 0, 1, 2]);
+  test('is undone and redone together with the command before it', () => {
+    kafkaLab('clock advance 1s');
+    kafkaLab('broker start 3');
+    expect(['undo', 'undo', 'redo', 'redo'].map((command) => kafkaLab(command) && failureCount())).toEqual([
+      1, 0, 1, 2,
+    ]);
   });
 
   test('does not prevent a redo, which restores the earlier log', () => {
-    lab('clock advance 1s');
-    lab('broker start 3');
+    kafkaLab('clock advance 1s');
+    kafkaLab('broker start 3');
     const before = errorsOf(3);
-    lab('undo');
-    for (const _ of [1, 2]) lab('broker start 3');
+    kafkaLab('undo');
+    for (const _ of [1, 2]) kafkaLab('broker start 3');
     expect(failureCount()).toBe(3);
-    expect(lab('redo').stderr).toBe('');
+    expect(kafkaLab('redo').stderr).toBe('');
     expect(errorsOf(3)).toBe(before);
   });
 
@@ -80,15 +83,15 @@ describe('a failed start', () => {
     const db = new Database(sandbox.file);
     db.prepare('UPDATE failed_action SET data = ?').run(data);
     db.close();
-    expect(lab('verify').stdout).toContain('a row of table failed_action is damaged');
-    expect(lab('log 3').stderr).toContain('damaged');
+    expect(kafkaLab('verify').stdout).toContain('a row of table failed_action is damaged');
+    expect(kafkaLab('log 3').stderr).toContain('damaged');
   });
 
   test('survives compact, a snapshot, export and import', () => {
     const [before, file] = [errorsOf(3), join(sandbox.folder, 'cluster.klab')];
     const copies = ['snapshot save s', 'snapshot restore s', `export ${file}`, `import --force ${file}`];
     for (const command of ['compact', ...copies, 'verify']) {
-      expect(lab(command).exitCode, command).toBe(0);
+      expect(kafkaLab(command).exitCode, command).toBe(0);
       expect(errorsOf(3), command).toBe(before);
     }
   });
@@ -98,11 +101,14 @@ test('with ZooKeeper, the controller logs the failed and the successful election
   prepare('3.9-zk', 'broker stop 2', 'broker stop 3', 'broker start 2');
   const elect = () => sandbox.run(`kafka-leader-election ${servers} --election-type preferred --all-topic-partitions`);
   for (const _ of [1, 2]) elect();
-  const requests = lab('log 1 --file controller.log --grep AdminClientTriggered').stdout.match(/(?<=partitions )\S+/g);
+  const requests = kafkaLab('log 1 --file controller.log --grep AdminClientTriggered').stdout.match(
+    /(?<=partitions )\S+/g,
+  );
   expect(requests?.map((names) => names.split(',').sort())).toEqual([['orders-0', 'orders-1'], ['orders-0']]);
-  const failures = () => lab('log 1 --file state-change.log --grep PreferredReplicaPartition').stdout.match(/ERROR/g);
+  const failures = () =>
+    kafkaLab('log 1 --file state-change.log --grep PreferredReplicaPartition').stdout.match(/ERROR/g);
   expect(failures()).toHaveLength(2);
-  // The second request changed nothing, so it is no step for undo.
-  lab('undo');
+  // The second request changed nothing, so `undo` takes back the first request too.
+  kafkaLab('undo');
   expect(failures()).toBeNull();
 });

@@ -6,8 +6,8 @@ const electionLine =
   /Controller id=(\d+)\] (?:Becoming the active controller at epoch|\d+ successfully elected.*?incremented to) (\d+)/g;
 
 /**
- * Chance decides which node wins a controller election in Kafka, and how many epochs the election takes. While `action`
- * runs, each simulated election gets the next winner and epoch of the real logs, if that node is running.
+ * Runs `action`, and gives each simulated controller election the next winner and epoch of the `real` logs, if that
+ * node is running. This is needed because in Kafka the winner and the number of epochs of an election are random.
  */
 export async function withRealWinners<T>(real: LogFolder, action: () => Promise<T>): Promise<T> {
   const winners = [...[...real.values()].join('').matchAll(electionLine)]
@@ -18,6 +18,7 @@ export async function withRealWinners<T>(real: LogFolder, action: () => Promise<
     const next = simulatedEpoch > lastEpoch ? winners.find(({ epoch }) => epoch > lastEpoch) : undefined;
     return next && view.node(next.controllerId)?.process === 'running' ? next : undefined;
   };
+  // Patch the writer, so that it changes each ControllerChangeRecord before it stores the record.
   const { turn: runTurn } = TransactionWriter.prototype;
   TransactionWriter.prototype.turn = function (cause, decide) {
     return runTurn.call(this, cause, (turn) => {

@@ -14,19 +14,23 @@ export const logRecordings = join(import.meta.dirname, 'recordings');
 /** The real nodes' logs of a recording. NAME.again.log.br has the logs of a second run of the same scenario. */
 export function recordedLogs({ path }: Recording, ending = '.log.br'): LogFolder {
   const text = brotliDecompressSync(readFileSync(path.replace(/\.trn$/, ending))).toString();
-  // The znode of a recorded broker contains its JMX port. Without JMX, the port is "-1".
+  // The znode of a recorded broker contains its JMX port, but a simulated one has "-1" there. Correct the data length
+  // in the znode's logged Stat by this difference.
   const withoutJmx = (_: string, start: string, id: string, length: string) =>
     start + (Number(length) - String(jmxPort(Number(id))).length + '-1'.length);
   const files = text
     .replace(/(znode at \/brokers\/ids\/(\d+) is: (?:\d+,){8})(\d+)/g, withoutJmx)
-    // For broken links, each node runs in a network of its own and has another address there.
+    // In recordings with broken links, each node ran in its own network, with an address 10.99.x.x.
     .replaceAll(/(?<=client(?:Address|Host)=\/)10\.99\.[\d.]+/g, '127.0.0.1')
     .split(/^% file /m)
     .slice(1);
   return new Map(files.map((each) => [each.slice(0, each.indexOf('\n')), each.slice(each.indexOf('\n') + 1)]));
 }
 
-/** A consumer in the background runs to its end here, so its part of the logs differs. */
+/**
+ * Rewrites a recorded command line: a background command runs in the foreground, its `kill` is removed, and `sleep`
+ * moves the cluster's clock. A background consumer thus runs to its end, so its log lines differ from the real ones.
+ */
 function withoutWaiting(command: string): string {
   return command.replace(/ & echo \$!.*?;|; kill .*/, ';').replaceAll(/sleep (\d+)/g, 'kafka-lab clock advance $1s');
 }
@@ -58,13 +62,16 @@ function maskOf({ profile, path }: Recording): (text: string) => string {
   const hasSeveralDirs = readTranscript(path).properties.some((line) => /^log\.dirs=.*,/.test(line));
   const assignsDirs = profile.endsWith('kraft') && hasSeveralDirs;
   const partitionEpochs = /(?<=partition ?[eE]poch(?:=|:? )|version updated to )\d+(?: -> \d+)?/g;
-  // Where the ISR is a set of Java, each JVM prints it in its own order.
+  // In some releases the ISR is a Java Set. Each JVM prints it in its own order.
   const isr = /(?<=ISR (?:updated to |from |from \S+ to |\[))[\d,]+/g;
   const sorted = (ids: string) => (profiles[profile].isrOrder === 'java-hash-set' ? ids.split(',').sort().join() : ids);
   return (text) => (assignsDirs ? text.replace(partitionEpochs, '#') : text).replace(isr, sorted);
 }
 
-/** Compares the logs of a recording with those of the simulation, and with a second real run if there is one. */
+/**
+ * Compares the logs of a recording with those of the simulation, and with a second real run if there is one. In the
+ * result, `repeatable` describes the WARN and ERROR lines that both real runs have.
+ */
 export async function replayLogs(recording: Recording) {
   const [recorded, mask] = [recordedLogs(recording), maskOf(recording)];
   const simulated = await withRealWinners(recorded, () => simulatedLogs(recording, [...recorded.keys()]));

@@ -1,5 +1,5 @@
-// node forwarder.mjs PORT=HOST:PORT...: forwards the connections of each port. A line "PORT MS" on standard input lets
-// all bytes of this port wait, in each direction.
+// node forwarder.mjs PORT=HOST:PORT...: forwards the connections of each port. A line "PORT MS" on standard input
+// delays all bytes of this port by MS milliseconds, in each direction.
 import { connect, createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';

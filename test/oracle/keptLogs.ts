@@ -14,6 +14,7 @@ import { brotliCompressSync } from 'node:zlib';
 import type { Release } from './release';
 
 const pattern = '[%d] %p %m (%c)%n';
+/** The log files that a recording saves. The lines in other.log are discarded. */
 const keptFiles = ['server', 'controller', 'state-change'];
 const files = [...keptFiles, 'other'];
 
@@ -70,7 +71,7 @@ function log4j2(version: string): string {
 export class KeptLogs {
   private readonly folder = mkdtempSync(join(tmpdir(), 'kafka-oracle-logs-'));
   private readonly nodes = join(this.folder, 'nodes');
-  /** The release to start the cluster with. */
+  /** The release to start the cluster with. Its start script makes the nodes write their logs into `folder`. */
   readonly release: Release;
 
   constructor(release: Release) {
@@ -83,11 +84,13 @@ export class KeptLogs {
     const config = join(this.folder, hasLog4j2 ? 'log4j2.json' : 'log4j.properties');
     writeFileSync(config, (hasLog4j2 ? log4j2 : log4j1)(release.version));
     const option = hasLog4j2 ? `-Dlog4j2.configurationFile=${config}` : `-Dlog4j.configuration=file:${config}`;
-    // The first controller should win the first election, as in the simulation. With pre-vote (4.x) it starts first.
-    // Without pre-vote its epoch would grow while it is alone, so it starts last and the others are patient.
+    // Controller 101 should win the first election, as in the simulation. With pre-vote (4.x), it starts first.
+    // Without pre-vote, its epoch would grow while it is alone. So it starts last, and the others get long timeouts.
     const quorum = '--override controller.quorum';
-    const patience = `${quorum}.election.timeout.ms=15000 ${quorum}.fetch.timeout.ms=$((2000 + 600 * (id - 102)))`;
-    const controllers = hasLog4j2 ? '101) ;; 10?) sleep 10;;' : `101) sleep 6;; 10?) set -- "$@" ${patience};;`;
+    const timeouts = `${quorum}.election.timeout.ms=15000 ${quorum}.fetch.timeout.ms=$((2000 + 600 * (id - 102)))`;
+    const controllers = hasLog4j2 ? '101) ;; 10?) sleep 10;;' : `101) sleep 6;; 10?) set -- "$@" ${timeouts};;`;
+    // This script replaces kafka-server-start.sh. It delays each node's first start, so that the nodes start in a fixed
+    // order. The system property `kept` is the folder of the node's log files.
     const script = `#!/bin/bash
 id=$(basename "$1" .properties | cut -d- -f2)
 if mkdir '${this.nodes}'/$id 2>/dev/null; then

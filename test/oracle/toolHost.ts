@@ -8,8 +8,8 @@ const readers: readonly string[] = ['kafka-console-producer.sh'];
 
 /**
  * Commands that need their own process. They run in the background, have their own environment, read commands or
- * answers, or continue after their main method has returned. Some also count how often a new client tried to connect to
- * a controller.
+ * answers, or continue after their main method has returned. Commands for a controller's port (19xxx) need one too,
+ * because their output depends on how often a new client tried to connect.
  */
 const needsProcess = new RegExp(
   [
@@ -49,7 +49,8 @@ export class ToolHost {
       if (main !== undefined)
         writeFileSync(join(this.bin, name), launcher(folder, join(release.bin, name), main), { mode: 0o755 });
     }
-    // The start script's class becomes the first argument.
+    // The script starts Java with Kafka's usual options. KAFKA_OPTS ends with "ToolHost", so Java takes that as the
+    // main class. The class that the script names becomes ToolHost's first argument.
     this.java = spawn(join(release.bin, 'kafka-topics.sh'), [folder], {
       cwd: workingFolder,
       env: { ...process.env, KAFKA_OPTS: `-cp ${classes}:${jars} ToolHost` },

@@ -11,7 +11,7 @@ import { type Field, type Message, messages, type Versions } from '../../src/wir
  */
 
 /** A field in Kafka's definitions. */
-interface Defined {
+interface DefinedField {
   readonly name: string;
   readonly type: string;
   readonly versions: string;
@@ -19,7 +19,7 @@ interface Defined {
   readonly taggedVersions?: string;
   readonly tag?: number;
   readonly default?: string | number | boolean;
-  readonly fields?: readonly Defined[];
+  readonly fields?: readonly DefinedField[];
 }
 
 interface Definition {
@@ -28,11 +28,11 @@ interface Definition {
   readonly name: string;
   readonly validVersions?: string;
   readonly flexibleVersions?: string;
-  readonly fields?: readonly Defined[];
-  readonly commonStructs?: readonly { readonly name: string; readonly fields: readonly Defined[] }[];
+  readonly fields?: readonly DefinedField[];
+  readonly commonStructs?: readonly { readonly name: string; readonly fields: readonly DefinedField[] }[];
 }
 
-/** Types that have names in memory, with their types on the wire. */
+/** kafka-lab's own field types, such as enumerations, with the type that Kafka's definitions use for each. */
 const wireTypes: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.keys(enumerations).map((name) => [name, 'int8'])),
   error: 'int16',
@@ -83,17 +83,19 @@ function parse(text: string): Definition {
   }
 }
 
+/** Prints and counts each version that differs. Returns 1 if the message was compared, or 0 if it has no versions. */
 function compare(message: Message, fields: readonly Field[], definition: Definition, isNewest: boolean): number {
   const valid = versionsOf(definition.validVersions);
   if (!valid) return 0;
   const flexible = versionsOf(definition.flexibleVersions)?.first ?? Number.POSITIVE_INFINITY;
   const structs = new Map((definition.commonStructs ?? []).map(({ name, fields: inner }) => [name, inner]));
   for (let version = valid.first; version <= valid.last; version++) {
+    // A layout starts with "true" if both sides agree on the first flexible version.
     const ours = [flexible === message.flexibleFrom, ...fields.flatMap((field) => ourLayout(field, version))].join(' ');
-    const theirLayout = (definition.fields ?? []).flatMap((field) => layout(field, version, structs));
+    const theirLayout = (definition.fields ?? []).flatMap((field) => kafkaLayout(field, version, structs));
     const theirs = [true, ...theirLayout].join(' ');
-    // Use the newest release's names. Some fields had other names before, with the same encoding.
-    if (isNewest ? ours === theirs : isOlder(nameless(theirs), nameless(ours))) continue;
+    // Compare field names only for the newest release. Some fields had other names before, with the same encoding.
+    if (isNewest ? ours === theirs : isCompatible(withoutNames(theirs), withoutNames(ours))) continue;
     differences++;
     console.log(`${definition.name} ${version}\n  here  ${ours}\n  there ${theirs}`);
   }
@@ -101,14 +103,15 @@ function compare(message: Message, fields: readonly Field[], definition: Definit
 }
 
 /** Whether two layouts are equal, or the older one only lacks tagged fields at its end, which it ignores. */
-function isOlder(older: string, newer: string): boolean {
+function isCompatible(older: string, newer: string): boolean {
   return newer.startsWith(older) && /^(?: \S+#\d+)*$/.test(newer.slice(older.length));
 }
 
-function nameless(layout: string): string {
+function withoutNames(layout: string): string {
   return layout.replace(/\w+:/g, '');
 }
 
+/** A field as text, such as "name:string?#0". "?" marks a nullable field, and "#" starts the tag of a tagged field. */
 function ourLayout(field: Field, version: number): readonly string[] {
   if (!has(field.versions, version)) return [];
   const mark = `${has(field.nullable, version) ? '?' : ''}${field.tag === undefined ? '' : `#${field.tag}`}`;
@@ -117,7 +120,11 @@ function ourLayout(field: Field, version: number): readonly string[] {
   return [`${field.name}:${array}{`, ...field.fields.flatMap((each) => ourLayout(each, version)), `}${mark}`];
 }
 
-function layout(field: Defined, version: number, structs: ReadonlyMap<string, readonly Defined[]>): readonly string[] {
+function kafkaLayout(
+  field: DefinedField,
+  version: number,
+  structs: ReadonlyMap<string, readonly DefinedField[]>,
+): readonly string[] {
   if (!has(versionsOf(field.versions), version)) return [];
   const isTagged = field.tag !== undefined && has(versionsOf(field.taggedVersions), version);
   const mark = `${has(versionsOf(field.nullableVersions), version) ? '?' : ''}${isTagged ? `#${field.tag}` : ''}`;
@@ -126,7 +133,7 @@ function layout(field: Defined, version: number, structs: ReadonlyMap<string, re
   const type = field.type.replace('[]', '');
   if (!/^[A-Z]/.test(type)) return [`${name}:${array}${type}${mark}`];
   const inner = field.fields ?? structs.get(type) ?? [];
-  return [`${name}:${array}{`, ...inner.flatMap((each) => layout(each, version, structs)), `}${mark}`];
+  return [`${name}:${array}{`, ...inner.flatMap((each) => kafkaLayout(each, version, structs)), `}${mark}`];
 }
 
 function versionsOf(text: string | undefined): Versions | undefined {

@@ -20,6 +20,7 @@ const answers = readFileSync(new URL('./facts/wrongArguments.jsonl', import.meta
   .split('\n')
   .map((line) => JSON.parse(line) as Answer);
 
+/** The lines of one stream, with `<usage>` instead of a usage text. */
 function condense(lines: readonly OutputLine[], stream: OutputLine['stream']): readonly string[] {
   return withoutUsage(lines.filter((line) => line.stream === stream).map((line) => line.text));
 }
@@ -27,7 +28,8 @@ function condense(lines: readonly OutputLine[], stream: OutputLine['stream']): r
 test.each(answers.map((answer) => [`${answer.tool} ${answer.version} ${answer.argv.join(' ')}`, answer] as const))(
   '%s',
   (_, answer) => {
-    const outcome = parsers[answer.tool]!(answer.argv, toolProfiles[answer.version], () => undefined);
+    const readNoFile = () => undefined;
+    const outcome = parsers[answer.tool]!(answer.argv, toolProfiles[answer.version], readNoFile);
     if (outcome.kind === 'usage') {
       expect(condense(outcome.lines, 'stdout')).toEqual(answer.stdout);
       expect(condense(outcome.lines, 'stderr')).toEqual(answer.stderr);

@@ -19,10 +19,11 @@ import { Sandbox } from './sandbox';
 
 /** Snapshots, export and import save a whole cluster at one moment. */
 
-const brokers = '--bootstrap-server localhost:9092';
-const create = `kafka-topics ${brokers} --create --topic`;
-const looks = [
-  `kafka-topics ${brokers} --describe`,
+const bootstrap = '--bootstrap-server localhost:9092';
+const create = `kafka-topics ${bootstrap} --create --topic`;
+/** Commands that print the cluster's state and do not change it. */
+const stateCommands = [
+  `kafka-topics ${bootstrap} --describe`,
   'kafka-lab status --all --format json',
   'kafka-lab events --format json',
   'kafka-lab ledger --format json',
@@ -43,12 +44,12 @@ afterEach(() => {
   sandbox.remove();
 });
 
-/** The output of a command, for the cluster in a given folder. */
-const ask = (command: string, { KAFKA_LAB_HOME = sandbox.home } = {}) => {
+/** Runs a command on the cluster in a given folder. Returns the command, its output and its exit code. */
+const resultOf = (command: string, { KAFKA_LAB_HOME = sandbox.home } = {}) => {
   const { stdout, stderr, exitCode } = sandbox.run(command, { KAFKA_LAB_HOME });
   return [command, stdout.replaceAll(KAFKA_LAB_HOME, 'HOME'), stderr, exitCode];
 };
-const look = (environment = {}) => looks.map((command) => ask(command, environment));
+const printedState = (environment = {}) => stateCommands.map((command) => resultOf(command, environment));
 const expectDone = (command: string, environment = {}) =>
   expect(sandbox.run(command, environment), command).toMatchObject({ stderr: '', exitCode: 0 });
 
@@ -56,11 +57,11 @@ describe('kafka-lab snapshot', () => {
   test('restore returns to the saved state and time, and the same commands then give the same results', () => {
     const after = ['kafka-lab broker kill 1', 'kafka-lab settle', `${create} c --partitions 4`];
     expectDone('kafka-lab snapshot save s');
-    const before = look();
-    const first = [...after.map((command) => sandbox.run(command)), ...look()];
+    const before = printedState();
+    const first = [...after.map((command) => sandbox.run(command)), ...printedState()];
     expectDone('kafka-lab snapshot restore s');
-    expect(look()).toEqual(before);
-    expect([...after.map((command) => sandbox.run(command)), ...look()]).toEqual(first);
+    expect(printedState()).toEqual(before);
+    expect([...after.map((command) => sandbox.run(command)), ...printedState()]).toEqual(first);
   });
 
   test('list shows the content of each snapshot, also if another one is damaged', () => {
@@ -82,9 +83,9 @@ describe('kafka-lab snapshot', () => {
     sandbox.run(`${create} b`);
     expectRefusal(sandbox.run('kafka-lab snapshot save s'), /already.*snapshot save --force s/);
     expectDone('kafka-lab snapshot save --force s');
-    sandbox.run(`kafka-topics ${brokers} --delete --topic b`);
+    sandbox.run(`kafka-topics ${bootstrap} --delete --topic b`);
     expectDone('kafka-lab snapshot restore s');
-    expect(sandbox.run(`kafka-topics ${brokers} --list`).stdout).toBe('a\nb\n');
+    expect(sandbox.run(`kafka-topics ${bootstrap} --list`).stdout).toBe('a\nb\n');
   });
 
   test('an unknown name lists the existing snapshots, a path is refused, and other files are kept', () => {
@@ -113,7 +114,7 @@ describe('kafka-lab snapshot', () => {
 
   test('a snapshot is complete while other processes write, and does not block them', async () => {
     const words = Array.from({ length: 3000 }, (_, index) => `w${index}`).join('\n');
-    const { answer } = sandbox.start(`kafka-console-producer ${brokers} --topic a --batch-size 100`, `${words}\n`);
+    const { answer } = sandbox.start(`kafka-console-producer ${bootstrap} --topic a --batch-size 100`, `${words}\n`);
     const names = ['n1', 'n2'];
     for (const name of names) expect((await sandbox.start(`kafka-lab snapshot save ${name}`).answer).exitCode).toBe(0);
     expect((await answer).exitCode).toBe(0);
@@ -156,27 +157,27 @@ describe('kafka-lab reset', () => {
     'returns %s to its first state',
     (options) => {
       expectDone(`kafka-lab init --force --seed 5 --profile ${options}`);
-      const before = look();
+      const before = printedState();
       sandbox.run(`${create} b`);
       sandbox.run('kafka-lab clock advance 1m');
       if (options.startsWith('3.9-zk')) expectDone('kafka-lab migrate next');
       expectRefusal(sandbox.run('kafka-lab reset'), /kafka-lab reset --yes/);
       expectDone('kafka-lab reset --yes');
-      expect(look()).toEqual(before);
+      expect(printedState()).toEqual(before);
     },
   );
 
-  test('returns to the imported cluster, and reports if that is not saved', () => {
+  test('returns to the imported cluster, and is refused if its snapshot was deleted', () => {
     expectDone(`kafka-lab export ${file()}`);
     expectDone(`kafka-lab import --force ${file()}`);
-    const before = look();
+    const before = printedState();
     sandbox.run(`${create} b`);
     expectRefusal(sandbox.run('kafka-lab snapshot save --force imported'), /is reserved for kafka-lab reset/);
     expectDone('kafka-lab reset --yes');
-    expect(look()).toEqual(before);
+    expect(printedState()).toEqual(before);
     expectDone('kafka-lab snapshot delete imported');
     expectRefusal(sandbox.run('kafka-lab reset --yes'), /was imported.*no longer exists/);
-    expect(look()).toEqual(before);
+    expect(printedState()).toEqual(before);
   });
 });
 
@@ -192,9 +193,10 @@ describe('kafka-lab export and import', () => {
     const imports = homes.map((student) => sandbox.start(`kafka-lab import ${file()}`, '', student).answer);
     for (const { exitCode } of await Promise.all(imports)) expect(exitCode).toBe(0);
     const later = ['kafka-lab produce a x', 'kafka-lab broker start 1', `${create} made-later --partitions 5`];
-    const answers = (student = {}) => [...looks, ...later, ...looks].map((command) => ask(command, student));
+    const answers = (student = {}) =>
+      [...stateCommands, ...later, ...stateCommands].map((command) => resultOf(command, student));
     const expected = answers();
-    // Check only the first and the last one, because all imports are equal.
+    // Run the commands only for the first and the last student. For the others, compare the sizes of their files.
     const asked = [0, students - 1];
     for (const index of asked) expect(answers(homes[index]!)).toEqual(expected);
     const sizes = homes.map(({ KAFKA_LAB_HOME }) => statSync(join(KAFKA_LAB_HOME, 'cluster.db')).size);
@@ -204,7 +206,7 @@ describe('kafka-lab export and import', () => {
   test('init --from does the same, and refuses other options of init', () => {
     expectDone(`kafka-lab export ${file()}`);
     expectDone(`kafka-lab init --from ${file()}`, homeOf(1));
-    expect(look(homeOf(1))).toEqual(look());
+    expect(printedState(homeOf(1))).toEqual(printedState());
     expect(sandbox.run(`kafka-lab init --from ${file()} --brokers 5`, homeOf(2)).exitCode).toBe(2);
     expectRefusal(sandbox.run(`kafka-lab init --from ${file()}`), /already.*kafka-lab init --from .*klab --force$/m);
   });
@@ -215,9 +217,9 @@ describe('kafka-lab export and import', () => {
     expectRefusal(sandbox.run(`kafka-lab import ${file()}`), /already.*kafka-lab import .*klab --force$/m);
     sandbox.run(`${create} b`);
     expectDone(`kafka-lab export --force ${file()}`);
-    sandbox.run(`kafka-topics ${brokers} --delete --topic b`);
+    sandbox.run(`kafka-topics ${bootstrap} --delete --topic b`);
     expectDone(`kafka-lab import --force ${file()}`);
-    expect(sandbox.run(`kafka-topics ${brokers} --list`).stdout).toBe('a\nb\n');
+    expect(sandbox.run(`kafka-topics ${bootstrap} --list`).stdout).toBe('a\nb\n');
     const letter = join(sandbox.folder, 'letter.txt');
     writeFileSync(letter, 'Dear Kafka');
     for (const force of ['', ' --force'])
@@ -233,7 +235,8 @@ describe('kafka-lab export and import', () => {
     expectDone('kafka-lab status', homeOf(1));
   });
 
-  const spoil: Readonly<Record<string, [RegExp, (path: string) => void]>> = {
+  /** For each kind of invalid file: the expected message, and a function that makes an exported file invalid. */
+  const invalidFiles: Readonly<Record<string, [RegExp, (path: string) => void]>> = {
     missing: [/no file/, () => undefined],
     'no cluster': [/not a cluster/, (path) => writeFileSync(path, 'something else')],
     'another database': [
@@ -281,15 +284,15 @@ describe('kafka-lab export and import', () => {
     'in use': [/in use.*export/, (path) => appendFileSync(`${path}-wal`, 'x')],
   };
 
-  test.each(Object.keys(spoil))('a file that is %s is refused in one line, and nothing changes', (what) => {
-    const [says, change] = spoil[what]!;
+  test.each(Object.keys(invalidFiles))('an invalid file (%s) is refused, and nothing changes', (what) => {
+    const [message, change] = invalidFiles[what]!;
     expectDone(`kafka-lab export ${file()}`);
     change(file());
-    const before = look();
+    const before = printedState();
     const name = what === 'missing' ? join(sandbox.folder, 'nowhere') : file();
     for (const command of [`kafka-lab import --force ${name}`, `kafka-lab init --force --from ${name}`])
-      expectRefusal(sandbox.run(command), says);
-    expect(look()).toEqual(before);
+      expectRefusal(sandbox.run(command), message);
+    expect(printedState()).toEqual(before);
     expect(readdirSync(sandbox.home)).toEqual(['cluster.db']);
   });
 
@@ -303,6 +306,6 @@ describe('kafka-lab export and import', () => {
   test('a plain copy of the file can be imported too', () => {
     copyFileSync(sandbox.file, file());
     expectDone(`kafka-lab import ${file()}`, homeOf(1));
-    expect(look(homeOf(1))).toEqual(look());
+    expect(printedState(homeOf(1))).toEqual(printedState());
   });
 });

@@ -28,7 +28,7 @@ interface Entry {
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-test("after a migration, the metadata log starts with the quorum, which has copied ZooKeeper's data", () => {
+test("after a migration, the metadata log starts at the quorum's first election, and has ZooKeeper's data", () => {
   const migrate = (steps: number) => {
     for (let step = 0; step < steps; step++) sandbox.run('kafka-lab migrate next');
   };
@@ -39,6 +39,7 @@ test("after a migration, the metadata log starts with the quorum, which has copi
   sandbox.run(`${create} kept --partitions 2`);
   // The second migration starts a new log, without the records of the abandoned quorum.
   for (const isSecond of [false, true]) {
+    // Phase 3 is dual write. In phase 4 the brokers run with KRaft too.
     migrate(3);
     expect(sandbox.run('kafka-lab metadata files 101').stderr).toBe(
       "You can read the quorum's log only after the brokers have moved to KRaft: kafka-lab migrate next\n",

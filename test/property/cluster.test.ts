@@ -7,7 +7,7 @@ import { history } from '../../src/store/history';
 import { tablesOtherThanReplayed } from '../../src/store/rebuild';
 import { singleEvents } from '../../src/store/topicHistory';
 import { figure, isLong } from '../long';
-import { actions, clusters, take, withCluster } from './walk';
+import { actions as randomActions, clusters as randomClusters, take as runStep, withCluster } from './walk';
 
 const numRuns = isLong ? 1000 : 100;
 
@@ -23,14 +23,14 @@ describe('after random changes of a cluster', () => {
   it('the invariants hold after every step, epochs grow as they have to, and replaying the records gives the same ' +
     'tables', () => {
     fc.assert(
-      fc.property(clusters, actions, (cluster, steps) =>
+      fc.property(randomClusters, randomActions, (cluster, steps) =>
         withCluster(cluster, (session) => {
           for (const step of steps) {
-            take(session, step);
+            runStep(session, step);
             expect(session.read((view) => [...clusterViolations(view)])).toEqual([]);
           }
-          const watch = new EpochChecker();
-          const violations = session.read((view) => [...history(view)].flatMap(({ record }) => watch.check(record)));
+          const checker = new EpochChecker();
+          const violations = session.read((view) => [...history(view)].flatMap(({ record }) => checker.check(record)));
           expect(violations).toEqual([]);
           expect(session.read(tablesOtherThanReplayed)).toEqual([]);
         }),
@@ -40,11 +40,11 @@ describe('after random changes of a cluster', () => {
     figure(`${numRuns} stories of random faults: the invariants after each step, replaying gives the same tables`);
   }, 600_000);
 
-  it('the events are the same in every order of reading and for each topic', () => {
+  it('single events, grouped events, the last groups and the events of each topic agree', () => {
     fc.assert(
-      fc.property(clusters, actions, (cluster, steps) =>
+      fc.property(randomClusters, randomActions, (cluster, steps) =>
         withCluster(cluster, (session) => {
-          for (const step of steps) take(session, step);
+          for (const step of steps) runStep(session, step);
           session.read((view) => {
             const singles = [...singleEvents(view)];
             const groups = [...eventGroups(view)];
@@ -71,10 +71,10 @@ describe('after random changes of a cluster', () => {
 
   it('the same seed and steps give the same records', () => {
     fc.assert(
-      fc.property(clusters, actions, (cluster, steps) => {
+      fc.property(randomClusters, randomActions, (cluster, steps) => {
         const walk = () =>
           withCluster(cluster, (session) => {
-            for (const step of steps) take(session, step);
+            for (const step of steps) runStep(session, step);
             return session.read((view) => JSON.stringify([...history(view)]));
           });
         expect(walk()).toBe(walk());

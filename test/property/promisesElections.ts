@@ -4,15 +4,19 @@ import { history } from '../../src/store/history';
 import { topic } from './promisesClients';
 import type { Promises } from './promisesModel';
 
-/** Finds elections that end promises, in the controller's records. */
+/**
+ * Searches the controller's records for leader changes after which one of Kafka's guarantees no longer applies, and
+ * reports them to `promises`, the model of these guarantees. For example, an unclean election may lose records.
+ */
 export class ElectionWatch {
   private nextRecord = 0;
+  /** The latest in-sync replicas and eligible leader replicas (ELR), by partition. */
   private readonly eligible = new Map<number, { isr: readonly number[]; elr: readonly number[] }>();
 
   constructor(
     private readonly session: ClusterSession,
     private readonly promises: Promises,
-    /** Whether a coordinator omits the end marker of a partition without a leader (4.3). */
+    /** Whether a transaction's coordinator omits the end marker of a partition without a leader, as in Kafka 4.3. */
     private readonly losesMarkers: boolean,
   ) {}
 

@@ -5,25 +5,27 @@ import { apiVersions } from '../../src/profiles/apiVersions';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import type { ClusterSession } from '../../src/runtime/clusterSession';
 
-/** What a client waits for: a time (ms) or an answer. */
-type Wish =
+/** What a client does next: it sleeps, or it sends a request and waits for the answer. */
+type Action =
   | { readonly kind: 'sleep'; readonly ms: number }
   | { readonly kind: 'ask'; readonly nodeId: number; readonly apiKey: ApiName; readonly request: unknown };
 
 /** The work of a client, which sends one request after the other. */
-export type Work<T = void> = Generator<Wish, T, unknown>;
+export type Work<T = void> = Generator<Action, T, unknown>;
 
 /** How long a client waits for an answer, ms (request.timeout.ms). */
 const requestTimeoutMs = 30_000;
+/** How long a client waits after a connection has failed or was closed, ms (reconnect.backoff.ms). */
+const reconnectBackoffMs = 50;
 /** How often clients may continue without moving the clock. More means an endless loop. */
-const mostRounds = 10_000;
+const maxRounds = 10_000;
 
 /** Sends a request to a node. Returns undefined if the connection broke or no answer came in time. */
 export function* ask<A extends ApiName>(
   nodeId: number,
   apiKey: A,
   request: Request<A>,
-): Generator<Wish, Response<A> | undefined, unknown> {
+): Generator<Action, Response<A> | undefined, unknown> {
   return (yield { kind: 'ask', nodeId, apiKey, request }) as Response<A> | undefined;
 }
 
@@ -38,11 +40,11 @@ interface Task {
   readonly work: Work;
   /** Cluster time (ms) at which the client stops waiting. */
   wakeMs: number;
-  /** The expected answer, and the node that has to send it. */
-  owed?: { readonly nodeId: number; readonly answer: Waiting } | undefined;
+  /** The delayed answer that the client waits for, and the node that has to send it. */
+  pending?: { readonly nodeId: number; readonly answer: Waiting } | undefined;
 }
 
-/** Clients that work at the same time, in the cluster's time. */
+/** Runs several clients concurrently. They use the cluster's clock, not the real time. */
 export class ClientNetwork {
   private tasks: Task[] = [];
   private readonly brokers: Brokers;
@@ -68,75 +70,77 @@ export class ClientNetwork {
   start(work: Work): void {
     const task: Task = { work, wakeMs: 0 };
     this.tasks.push(task);
-    this.goOn(task, undefined);
+    this.resume(task, undefined);
   }
 
   /** Continues all clients until each one waits. Called after each fault, so that they notice broken connections. */
   goOnAll(): void {
     for (let round = 0; ; round++) {
-      if (round > mostRounds) throw new Error('clients ask again and again while no time passes');
+      if (round > maxRounds) throw new Error('clients ask again and again while no time passes');
       const ready = this.session.read((view) => this.tasks.filter((task) => this.isReady(view, task)));
       if (ready.length === 0) return;
       for (const task of ready) this.wake(task);
     }
   }
 
-  /** Moves the clock (ms) while clients work, or until a condition is true. */
-  pass(ms: number, isEnough: (view: ClusterView) => boolean = () => false): void {
+  /** Moves the clock by `ms` and lets the clients work meanwhile. Stops early when `shouldStop` is true. */
+  pass(ms: number, shouldStop: (view: ClusterView) => boolean = () => false): void {
     const endMs = this.nowMs + ms;
     for (;;) {
       this.goOnAll();
       const leftMs = endMs - this.nowMs;
-      if (leftMs <= 0 || this.session.read(isEnough)) return;
+      if (leftMs <= 0 || this.session.read(shouldStop)) return;
       const wakeMs = Math.min(endMs, ...this.tasks.map((task) => this.wakeMs(task)));
-      const isNews = (view: ClusterView) => isEnough(view) || this.tasks.some((task) => this.isReady(view, task));
-      this.session.advanceUntil(isNews, Math.max(1, wakeMs - this.nowMs));
+      const needsAttention = (view: ClusterView) =>
+        shouldStop(view) || this.tasks.some((task) => this.isReady(view, task));
+      this.session.advanceUntil(needsAttention, Math.max(1, wakeMs - this.nowMs));
     }
   }
 
-  private wakeMs({ wakeMs, owed }: Task): number {
-    return Math.min(wakeMs, owed ? Math.max(owed.answer.untilMs, this.nowMs + 1) : wakeMs);
+  private wakeMs({ wakeMs, pending }: Task): number {
+    return Math.min(wakeMs, pending ? Math.max(pending.answer.untilMs, this.nowMs + 1) : wakeMs);
   }
 
-  private isReady(view: ClusterView, { wakeMs, owed }: Task): boolean {
+  private isReady(view: ClusterView, { wakeMs, pending }: Task): boolean {
     if (view.nowMs >= wakeMs) return true;
-    if (!owed) return false;
-    const process = view.node(owed.nodeId)?.process;
+    if (!pending) return false;
+    const process = view.node(pending.nodeId)?.process;
     // A frozen process sends no answer.
     if (process === 'paused') return false;
     if (process !== 'running') return true;
-    return view.nowMs >= owed.answer.untilMs || owed.answer.isReady(view);
+    return view.nowMs >= pending.answer.untilMs || pending.answer.isReady(view);
   }
 
   private wake(task: Task): void {
-    const { owed, wakeMs } = task;
-    task.owed = undefined;
-    if (!owed || this.nowMs >= wakeMs) return this.goOn(task, undefined);
-    const lives = this.session.read((view) => view.node(owed.nodeId)?.process === 'running');
-    if (lives) this.take(task, owed.nodeId, owed.answer.resume());
-    else this.goOn(task, undefined);
+    const { pending, wakeMs } = task;
+    task.pending = undefined;
+    if (!pending || this.nowMs >= wakeMs) return this.resume(task, undefined);
+    const isRunning = this.session.read((view) => view.node(pending.nodeId)?.process === 'running');
+    if (isRunning) this.handleAnswer(task, pending.nodeId, pending.answer.resume());
+    else this.resume(task, undefined);
   }
 
-  /** Gives the client its answer. It works until it waits again. */
-  private goOn(task: Task, got: unknown): void {
-    const { value, done } = task.work.next(got);
+  /** Continues a client until it waits again. `response` is undefined after a sleep or a failed request. */
+  private resume(task: Task, response: unknown): void {
+    const { value, done } = task.work.next(response);
     if (done) {
       this.tasks = this.tasks.filter((each) => each !== task);
       return;
     }
-    const wish = value as Wish;
-    task.wakeMs = this.nowMs + (wish.kind === 'sleep' ? wish.ms : requestTimeoutMs);
-    if (wish.kind === 'sleep') return;
-    const connection = this.connect(wish.nodeId);
-    // A client that cannot connect waits briefly (reconnect.backoff.ms).
-    if (!connection) task.wakeMs = this.nowMs + 50;
-    else this.take(task, wish.nodeId, this.send(connection, wish.apiKey, wish.request as Request<ApiName>));
+    const action = value as Action;
+    task.wakeMs = this.nowMs + (action.kind === 'sleep' ? action.ms : requestTimeoutMs);
+    if (action.kind === 'sleep') return;
+    const connection = this.connect(action.nodeId);
+    if (!connection) task.wakeMs = this.nowMs + reconnectBackoffMs;
+    else
+      this.handleAnswer(task, action.nodeId, this.send(connection, action.apiKey, action.request as Request<ApiName>));
   }
 
-  private take(task: Task, nodeId: number, answer: Answer<unknown>): void {
-    if (answer.kind === 'waiting') task.owed = { nodeId, answer };
-    else if (answer.kind === 'response') this.goOn(task, answer.value);
-    else task.wakeMs = this.nowMs + 50;
+  /** Handles a broker's answer: a delayed answer, a response, or no response at all. */
+  private handleAnswer(task: Task, nodeId: number, answer: Answer<unknown>): void {
+    if (answer.kind === 'waiting') task.pending = { nodeId, answer };
+    else if (answer.kind === 'response') this.resume(task, answer.value);
+    else task.wakeMs = this.nowMs + reconnectBackoffMs;
   }
 
   private connect(nodeId: number): BrokerConnection | undefined {
@@ -153,8 +157,8 @@ export class ClientNetwork {
       deadlineMs: this.nowMs + requestTimeoutMs,
     };
     // The topics of a response are lazy, so copy them now.
-    const take = (response: object) =>
+    const copyTopics = (response: object) =>
       'topics' in response ? { ...response, topics: [...(response.topics as Iterable<unknown>)] } : response;
-    return this.brokers.answer(connection, header, request, take);
+    return this.brokers.answer(connection, header, request, copyTopics);
   }
 }

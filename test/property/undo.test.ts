@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { figure, isLong } from '../long';
-import { planText, type Step, walks } from './commands';
+import { planText, walks as randomCommandLists, type Step } from './commands';
 import { Console } from './console';
 import { dumpOf } from './dump';
 
@@ -14,22 +14,28 @@ const seed = process.env.KAFKA_LAB_SEED === undefined ? (isLong ? undefined : 7)
  */
 const wallTickMs = 100;
 /** Replaces live clocks and long waits in a command, because everything runs twice and must give the same result. */
-const standing = (text: string) =>
+const repeatable = (text: string) =>
   text
     .replace(' --clock live', '')
     .replace('clock live', 'clock manual')
     .replace('timeout-ms 2147483647', 'timeout-ms 9');
 
-class Walker {
-  readonly console = new Console(planText, Number.POSITIVE_INFINITY, wallTickMs);
+const noTimeLimit = Number.POSITIVE_INFINITY;
+const usageErrorCode = 2;
 
+/** Runs commands on one cluster, and reads its database. */
+class Walker {
+  // `planText` provides the content of the reassignment files that the random commands name.
+  readonly console = new Console(planText, noTimeLimit, wallTickMs);
+
+  /** The content of the database, in a form that can be compared. */
   dump(): Readonly<Record<string, string>> {
     return this.console.look((session) => session.read(({ db }) => dumpOf(db)));
   }
 
   /**
-   * The first records of the commands that can be undone. A very large change cannot be undone, nor can the commands
-   * before it.
+   * For each command that can be undone: the stored state before it, which the test uses as the command's id. A very
+   * large change cannot be undone, nor can the commands before it.
    */
   starts(): readonly string[] {
     return this.console.look((session) =>
@@ -39,12 +45,14 @@ class Walker {
     );
   }
 
+  /** Runs a command, which may fail. Returns its output and exit code as one text. */
   async take({ line, input }: Step): Promise<string> {
     const { out, err, exitCode } = await this.console.run(line, input);
     expect(err, line).not.toContain('bug in kafka-lab');
     return `${out}${err}= ${exitCode}`;
   }
 
+  /** Runs a command, and expects that it succeeds. */
   async done(line: string): Promise<void> {
     expect(await this.console.run(line), line).toMatchObject({ err: '', exitCode: 0 });
   }
@@ -52,19 +60,20 @@ class Walker {
 
 interface Change {
   readonly start: string;
-  /** The step that made the change. */
+  /** The index of the step that made the change. */
   readonly step: number;
+  /** The content of the database before the change. */
   readonly before: Readonly<Record<string, string>>;
 }
 
 describe('random commands', () => {
   it('can be undone, redone and repeated with the same bytes', async () => {
     await fc.assert(
-      fc.asyncProperty(walks(length), fc.nat(), async ({ init, steps: typed }, choice) => {
-        const steps = typed.map((step) => ({ ...step, line: standing(step.line) }));
+      fc.asyncProperty(randomCommandLists(length), fc.nat(), async ({ init, steps: typed }, choice) => {
+        const steps = typed.map((step) => ({ ...step, line: repeatable(step.line) }));
         const walker = new Walker();
         try {
-          if ((await walker.console.run(standing(init))).exitCode === 2) return;
+          if ((await walker.console.run(repeatable(init))).exitCode === usageErrorCode) return;
           let changes: Change[] = [];
           const answers: string[] = [];
           for (const [index, step] of steps.entries()) {

@@ -29,7 +29,7 @@ const consume = `kafka-console-consumer ${server} --topic w --from-beginning`;
 const produce = `kafka-console-producer ${server} --topic w`;
 
 test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'])(
-  'an error is printed for a record that cannot be printed, and for a timeout of 0: %s',
+  'a record that cannot be deserialized ends the consumer or is skipped, and a timeout of 0 reads nothing: %s',
   async (profile) => {
     const longs = `--value-deserializer ${serialization}.LongDeserializer`;
     const [ended, skipped, zeroTimeout] = await outputsOf(
@@ -41,6 +41,7 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'])(
     expect(ended).toMatch(
       /Processed a total of 1 messages\n.*Unknown error when running consumer: .*\n.*LongDeserializer is not 8/,
     );
+    // This number is the eight bytes "12345678", read as a long.
     expect(skipped).toMatch(/^3544952156018063160\n/);
     expect(skipped).toMatch(/skipping this message: [\s\S]*Processed a total of 2 messages\n$/);
     expect(zeroTimeout).toContain('Processed a total of 0 messages');

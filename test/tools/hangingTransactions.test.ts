@@ -11,6 +11,7 @@ let lab: TransactionCluster;
 beforeEach(() => {
   lab = new TransactionCluster('4.3-kraft');
   lab.create('t', [1]);
+  // Leave a transaction open: InitProducerId, AddPartitionsToTxn, and one record with sequence number 0.
   const producer = lab.init() as unknown as ProducerIdentity;
   lab.add(producer, 't');
   lab.write('t', producer, 0);
@@ -27,7 +28,9 @@ function hangingTopics(errorCode?: ErrorCode): readonly string[] {
     errorCode && args[1] === 'DescribeTransactions' ? { transactionStates: [{ errorCode }] } : call(...args),
   );
   const options = { topic: 't', maxTransactionTimeoutMinutes: 15 } as CommandOf<'find-hanging'>;
-  return hangingTransactions(admin, options, Number.MAX_SAFE_INTEGER).map(({ topic }) => topic);
+  // The time is far in the future, so that the transaction is older than the timeout.
+  const nowMs = Number.MAX_SAFE_INTEGER;
+  return hangingTransactions(admin, options, nowMs).map(({ topic }) => topic);
 }
 
 test('an old transaction hangs only if its coordinator does not know it', () => {

@@ -10,13 +10,13 @@ afterEach(() => {
   console.remove();
 });
 
-async function cluster(profile: string): Promise<void> {
+async function createCluster(profile: string): Promise<void> {
   console = new Console();
   await console.run(`kafka-lab init --seed 7 --profile ${profile}`);
   await console.run(`kafka-topics ${server} --create --topic t --replica-assignment 3`);
 }
 
-/** The output of a command, and how far it moves the cluster's clock, ms. */
+/** Runs a command. Returns its output, and how far it moved the cluster's clock. */
 async function timed(line: string): Promise<{ text: string; elapsedMs: number }> {
   const now = () => console.look((session) => session.read((view) => view.nowMs));
   const before = now();
@@ -25,7 +25,7 @@ async function timed(line: string): Promise<{ text: string; elapsedMs: number }>
 }
 
 test('kafka-run-class runs a tool by its class name in the release, and no other name', async () => {
-  await cluster('2.8-zk');
+  await createCluster('2.8-zk');
   const result = await console.run('kafka-run-class kafka.tools.GetOffsetShell --broker-list localhost:9092 --topic t');
   expect(result).toMatchObject({ out: 't:0:0\n', exitCode: 0 });
   const later = await console.run(`kafka-run-class org.apache.kafka.tools.GetOffsetShell ${server}`);
@@ -34,15 +34,16 @@ test('kafka-run-class runs a tool by its class name in the release, and no other
 });
 
 test("groups are reset in the order of the admin client's map", async () => {
-  await cluster('2.8-zk');
+  await createCluster('2.8-zk');
   const reset = `kafka-consumer-groups ${server} --group billing --group newgroup --topic t --reset-offsets`;
-  // As recorded: both groups share a bucket in the copied map, and keep the order of the first map.
+  // The real tool of 2.8 puts the groups into a HashMap, and copies that map. In the copy, these two groups share a
+  // bucket, so they keep the order of the first map. A recording shows the same order.
   const { out } = await console.run(`${reset} --to-latest --dry-run`);
   expect(out.match(/^\w+(?= +t )/gm)).toEqual(['newgroup', 'billing']);
 });
 
 test('every tool that is not simulated prints one line that starts with its name', async () => {
-  await cluster('3.9-zk');
+  await createCluster('3.9-zk');
   for (const name of Object.keys(notSimulated)) {
     const { out, err, exitCode } = await console.run(`${name} --help`);
     expect({ out, lines: err.split('\n').length, exitCode }, name).toEqual({ out: '', lines: 2, exitCode: 1 });
@@ -54,7 +55,7 @@ test.each([
   ['2.8-zk', 0, 'LeaderNotAvailableException'],
   ['4.3-kraft', 60_000, 'Call(callName=deleteRecords(api=METADATA)'],
 ])('%s: tools report a partition without a leader', async (profile, timeoutMs, message) => {
-  await cluster(profile);
+  await createCluster(profile);
   const file = join(console.home, 'delete.json');
   writeFileSync(file, '{"partitions":[{"topic":"t","partition":0,"offset":0}],"version":1}');
   const remove = `kafka-delete-records ${server} --offset-json-file ${file}`;
@@ -68,24 +69,26 @@ test.each([
 });
 
 test('kafka-delete-records shows a value of the wrong type as Jackson prints it', async () => {
-  await cluster('4.3-kraft');
+  await createCluster('4.3-kraft');
   const file = join(console.home, 'delete.json');
   writeFileSync(file, '{"partitions":[{"topic":"t","partition":0,"offset":1.0}]}');
   const { err } = await console.run(`kafka-delete-records ${server} --offset-json-file ${file}`);
   expect(err).toContain('Expected `Long` value, received 1.0\n');
 });
 
-test('kafka-storage format refuses an invalid quorum, as recorded', async () => {
+test('kafka-storage format refuses an invalid quorum, like the real tool', async () => {
   const files = new Map<string, string>();
   console = new Console((name) => files.get(name) ?? '');
   await console.run('kafka-lab init --seed 7 --profile 4.3-kraft');
-  const format = async (more: string, ...lines: readonly string[]) => {
+  const format = async (options: string, ...lines: readonly string[]) => {
     const path = join(console.home, 'node.properties');
     const names = ['controller.listener.names=CONTROLLER', 'listeners=CONTROLLER://localhost:9093'];
     const text = ['process.roles=controller', 'log.dirs=new', ...names, ...lines].join('\n');
     writeFileSync(path, text);
     files.set(path, text);
-    const { out, err } = await console.run(`kafka-storage format -t MkU3OEVBNTcwNTJENDM2Qk -c ${path} ${more}`.trim());
+    const { out, err } = await console.run(
+      `kafka-storage format -t MkU3OEVBNTcwNTJENDM2Qk -c ${path} ${options}`.trim(),
+    );
     return out + err;
   };
   const servers = 'controller.quorum.bootstrap.servers=localhost:9093';

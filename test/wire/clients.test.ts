@@ -4,7 +4,7 @@ import { CompressionTypes, type Producer as KafkaJsProducer } from 'kafkajs';
 import { describe, expect, test } from 'vitest';
 import { killNode } from '../../src/cluster/nodes';
 import type { ProfileId } from '../../src/profiles/profile';
-import { closeAtEnd, connected, consume, kafkaJs, serve } from './kafkaJs';
+import { closeAtEnd, connected, consume as consumeValues, kafkaJs, serve } from './kafkaJs';
 
 const profiles: readonly ProfileId[] = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'];
 
@@ -17,17 +17,18 @@ describe.each(profiles)('%s and kafkajs', (profile) => {
     for (const acks of [-1, 1, 0]) await producer.send({ topic: 't', acks, messages: [{ value: `acks ${acks}` }] });
     const messages = [{ value: 'packed '.repeat(50) }];
     await producer.send({ topic: 't', compression: CompressionTypes.GZIP, messages });
-    const values = await consume(kafka, 't', 'g', 4);
+    const values = await consumeValues(kafka, 't', 'g', 4);
     expect(values).toEqual(['acks -1', 'acks 1', 'acks 0', 'packed '.repeat(50)]);
     const { groups } = await admin.describeGroups(['g']);
     expect(groups).toMatchObject([{ groupId: 'g', state: 'Stable', members: [{ clientId: 'kafkajs' }] }]);
   });
 });
 
-async function sendAll(producer: KafkaJsProducer, count: number, meanwhile: (sent: number) => void): Promise<void> {
+/** Writes the numbers from 0 to `count` - 1 to topic t, one after the other. */
+async function sendAll(producer: KafkaJsProducer, count: number, afterSend: (index: number) => void): Promise<void> {
   for (let index = 0; index < count; index++) {
     await producer.send({ topic: 't', acks: -1, messages: [{ value: String(index) }] });
-    meanwhile(index);
+    afterSend(index);
   }
 }
 
@@ -38,14 +39,14 @@ test('if a leader is killed under load, no acknowledged record is lost or repeat
   const replicaAssignment = [{ partition: 0, replicas: [1, 2, 3] }];
   await admin.createTopics({ topics: [{ topic: 't', replicaAssignment }] });
   const producer = await connected(kafka.producer({ idempotent: true, maxInFlightRequests: 1 }));
-  await sendAll(producer, 60, (sent) => {
-    if (sent === 30) {
+  await sendAll(producer, 60, (index) => {
+    if (index === 30) {
       served.others.change({ kind: 'command', words: ['test'] }, (turn) => killNode(turn, turn.node(1)!));
-      // Move the clock, so that the test does not wait for the end of the session.
+      // Move the clock, so that the test does not wait until the broker's session expires.
       served.others.advance(20_000);
     }
   });
-  const values = await consume(kafka, 't', 'g', 60);
+  const values = await consumeValues(kafka, 't', 'g', 60);
   expect(values).toEqual(Array.from({ length: 60 }, (_, index) => String(index)));
 });
 

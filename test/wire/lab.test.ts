@@ -20,14 +20,17 @@ test("the lab's program continues after its leader dies, and each order exists o
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-shop-'));
   symlinkSync(join(projectFolder, 'node_modules'), join(folder, 'node_modules'));
   const ports = served.bootstrap.map((address) => `'${address}'`).join();
-  // Send orders more often than every second.
+  // Use the test's ports, and send an order every 20 ms instead of every second.
   const text = programOfLab()
     .replace(/brokers = \[.*\]/, `brokers = [${ports}]`)
     .replace('1000', '20');
   writeFileSync(join(folder, 'shop.mjs'), text);
-  /** Runs the program until it has printed this many lines. Then runs `act`, and waits for more lines. */
-  const run = async (word: string, pattern: RegExp, count: number, act: () => void = () => undefined) => {
-    const child = spawn(process.execPath, ['shop.mjs', word], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
+  /**
+   * Runs the program until `pattern` has matched its output `count` times. Then calls `act`, waits for three more
+   * matches, and stops the program. Returns the order numbers of all matches.
+   */
+  const run = async (mode: string, pattern: RegExp, count: number, act: () => void = () => undefined) => {
+    const child = spawn(process.execPath, ['shop.mjs', mode], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
     let out = '';
     child.stdout.on('data', (chunk) => (out += String(chunk)));
     const found = () => [...out.matchAll(pattern)].map(([, number]) => Number(number));
@@ -49,6 +52,7 @@ test("the lab's program continues after its leader dies, and each order exists o
       served.others.advance(20_000);
     });
     expect(written.length).toBeGreaterThanOrEqual(8);
+    // Subtract the three additional matches that `run` waits for.
     const read = await run('read', /read: order (\d+)/g, written.length - 3);
     expect(read.slice(0, written.length)).toEqual(written);
   } finally {

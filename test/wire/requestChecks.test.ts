@@ -8,8 +8,11 @@ import { questions } from './questions';
 import { errorsIn, fieldsIn, recordedAnswers } from './recordedAnswers';
 import { Served } from './served';
 
-/** Questions for which kafka-lab returns another error than a real broker, or another number of errors. */
-const others: readonly RegExp[] = [
+// A question is a test request with a title, such as "Produce 9, a torn batch". The answers of real brokers to all
+// questions are recorded. `requestChecks` is kafka-lab's table of checks for requests, with one row for each check.
+
+/** Questions for which kafka-lab returns a different error than a real broker, or a different number of errors. */
+const knownDifferences: readonly RegExp[] = [
   // A repeated item is answered once or twice.
   /^DeleteTopics .*by name and by id/,
   /^CreateTopics .*the same topic twice/,
@@ -41,14 +44,15 @@ const onlyErrors: readonly RegExp[] = [
   /^ListOffsets .*timestamp -3/,
   // Kafka adds the beginning of the next batch, or topics without partitions.
   /^(Fetch .*[12]00 bytes|ElectLeaders .*all|DescribeLogDirs )/,
-  // Other fields of answers to requests that no client sends.
+  // No real client sends these requests, so the other fields of their answers may differ.
   /^(Fetch .*a follower that is none|DescribeQuorum .*another topic|IncrementalAlterConfigs .*a resource twice)/,
   /^DescribeTopicPartitions .*(a negative cursor|no name)/,
 ];
 
-/** The rows that refused a request, by profile. */
+/** For each row of the table that refused a request: the profiles in which it did so. */
 const refused = new Map<string, Set<ProfileId>>();
 
+/** Wraps each check, so that it notes its refusals in `refused`. Returns a function that restores the checks. */
 function watch(profile: ProfileId): () => void {
   const checks = requestChecks as (RequestCheck & { refuses: RequestCheck['refuses'] })[];
   const before = checks.map(({ refuses }) => refuses);
@@ -83,7 +87,7 @@ test('the table has only existing errors, requests and fields', () => {
 
 describe('requests over a socket', () => {
   test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
-    '%s answers as a real broker',
+    '%s answers like a real broker',
     { timeout: 120_000 },
     async (profile) => {
       const served = new Served(profile);
@@ -94,13 +98,17 @@ describe('requests over a socket', () => {
         for (const { question, answer } of await converse(profile, questions, (nodeId) => served.client(nodeId))) {
           const real = recorded.get(question)?.shift();
           // The real broker may have been loading its state.
-          if (!real || real.includes('COORDINATOR_LOAD_IN_PROGRESS') || others.some((each) => each.test(question)))
+          if (
+            !real ||
+            real.includes('COORDINATOR_LOAD_IN_PROGRESS') ||
+            knownDifferences.some((each) => each.test(question))
+          )
             continue;
           const read = onlyErrors.some((each) => each.test(question)) ? errorsIn : fieldsIn;
           const [wanted, found] = [read(real), read(answer)];
-          const only = (a: readonly string[], b: readonly string[]) => a.filter((each) => !b.includes(each));
+          const without = (a: readonly string[], b: readonly string[]) => a.filter((each) => !b.includes(each));
           if (wanted.join() !== found.join())
-            wrong.push(`${question}: ${only(found, wanted)} instead of ${only(wanted, found)}`);
+            wrong.push(`${question}: ${without(found, wanted)} instead of ${without(wanted, found)}`);
         }
         expect(wrong).toEqual([]);
       } finally {
@@ -111,7 +119,7 @@ describe('requests over a socket', () => {
   );
 
   test('each row of the table refused at least one request', () => {
-    const silent = requestChecks.filter(({ request, row }) => !refused.has(`${request}: ${row}`));
-    expect(silent.map(({ request, row }) => `${request}: ${row}`)).toEqual([]);
+    const unusedRows = requestChecks.filter(({ request, row }) => !refused.has(`${request}: ${row}`));
+    expect(unusedRows.map(({ request, row }) => `${request}: ${row}`)).toEqual([]);
   });
 });

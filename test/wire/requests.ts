@@ -1,7 +1,8 @@
 import { encodeBatch, type RecordBatch } from '../../src/protocol/recordBatch';
 import { BatchBuilder } from '../../src/protocol/records';
 
-const nobody = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
+/** The header fields of a producer without idempotence. */
+const noProducerId = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
 
 /** Creates a batch of records with these values, like a producer. */
 export function batchOf(values: readonly string[], timeMs = Date.now(), header: Partial<RecordBatch> = {}): Uint8Array {
@@ -17,7 +18,7 @@ export function batchOf(values: readonly string[], timeMs = Date.now(), header: 
     isControl: false,
     baseTimestampMs,
     maxTimestampMs,
-    ...nobody,
+    ...noProducerId,
     recordCount: values.length,
     records: builder.records(),
     ...header,

@@ -14,6 +14,7 @@ function labOf(profile: '3.9-kraft' | '4.3-kraft'): TestCluster {
 
 const topicT = { resourceType: 'topic', resourceName: 't' } as const;
 const log = ({ session }: TestCluster) => session.read((view) => [...readMetadataLog(view)]);
+/** How often broker 1 has registered. */
 const registrations = (lab: TestCluster) =>
   log(lab).filter(({ type, fields }) => type === 'RegisterBrokerRecord' && fields.brokerId === 1).length;
 
@@ -24,6 +25,7 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
     lab.node(1, killNode);
     lab.session.advance(2000);
     lab.node(1, startNode);
+    // The session expires 9000 ms after the kill (broker.session.timeout.ms).
     lab.session.advance(6999);
     expect([lab.partition('t').leader, registrations(lab)]).toEqual([1, 1]);
     lab.session.advance(1);
@@ -40,11 +42,12 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
     expect([[...lab.partition('t').isr].sort(), registrations(lab)]).toEqual([[1, 2, 3], 1]);
   });
 
-  test('a stopping broker announces its shutdown, loses its leaders, and is then fenced', () => {
+  test('a stopping broker announces its shutdown, loses the leadership of its partitions, and is then fenced', () => {
     const lab = labOf(profile);
     lab.create('t', [1, 2, 3]);
     const before = log(lab).length;
     lab.node(1, stopNode);
+    // In the field `fenced`, 0 means "no change" and 1 means "fenced".
     expect(
       log(lab)
         .slice(before)
@@ -52,7 +55,7 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
     ).toEqual(['BrokerRegistrationChangeRecord 0', 'PartitionChangeRecord', 'BrokerRegistrationChangeRecord 1']);
   });
 
-  test('a stopping broker without leaders is fenced at once', () => {
+  test('a stopping broker that leads no partition is fenced at once', () => {
     const lab = labOf(profile);
     lab.create('t', [1, 2, 3]);
     const before = log(lab).length;
@@ -127,15 +130,15 @@ test('after a clean stop in 4.3-kraft, another controller accepts the broker at 
   expect(registrations(lab)).toBe(2);
 });
 
-test('a shutdown waits for new leaders on brokers that the controller considers alive', () => {
+test('a shutdown waits until each broker that the controller considers alive knows the new leaders', () => {
   const lab = labOf('3.9-kraft');
-  const endMs = () => lab.session.read((view) => view.controller.sessions.shutdownEndMs(view) - view.nowMs);
-  expect(endMs()).toBe(0);
+  const shutdownWaitMs = () => lab.session.read((view) => view.controller.sessions.shutdownEndMs(view) - view.nowMs);
+  expect(shutdownWaitMs()).toBe(0);
   lab.node(3, killNode);
   lab.session.advance(2000);
-  expect(endMs()).toBe(7000);
+  expect(shutdownWaitMs()).toBe(7000);
   lab.session.advance(7000);
-  expect(endMs()).toBe(0);
+  expect(shutdownWaitMs()).toBe(0);
 });
 
 test('with ELR the last replica is eligible after a clean stop, and only the last known leader after a crash', () => {
@@ -164,7 +167,7 @@ test('a change of min.insync.replicas clears the ELR', () => {
   expect(lab.partition('t').elr).toEqual([]);
 });
 
-test("min.insync.replicas counts at most the topic's replicas", () => {
+test("the effective min.insync.replicas is at most the number of the topic's replicas", () => {
   const lab = labOf('4.3-kraft');
   lab.create('t', [1]);
   incrementalAlterConfigs(lab.admin, topicT, [['min.insync.replicas', '3']]);
@@ -176,6 +179,7 @@ test("min.insync.replicas counts at most the topic's replicas", () => {
 
 test('a controller registers after each start of its process, once there is an active controller', () => {
   const lab = labOf('3.9-kraft');
+  // The ids of the controllers that registered after the three registrations at the cluster's start.
   const registered = () =>
     log(lab)
       .filter(({ type }) => type === 'RegisterControllerRecord')

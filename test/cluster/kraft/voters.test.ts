@@ -8,15 +8,17 @@ import { tablesOtherThanReplayed } from '../../../src/store/rebuild';
 import { TestCluster } from '../testCluster';
 
 let lab: TestCluster;
-const begins = (profile: '3.9-kraft' | '4.3-kraft') => {
+const recreateWithDynamicQuorum = (profile: '3.9-kraft' | '4.3-kraft') => {
   lab.remove();
-  lab = new TestCluster(profile, 1, 1n, {}, true);
+  const [brokerCount, seed, brokerConfigs, dynamicQuorum] = [1, 1n, {}, true];
+  lab = new TestCluster(profile, brokerCount, seed, brokerConfigs, dynamicQuorum);
 };
 beforeEach(() => {
   lab = new TestCluster('4.3-kraft', 1);
 });
 afterEach(() => lab.remove());
 
+/** Adds a controller node. Returns its id, or a refusal. */
 const add = () => lab.session.change({ kind: 'command', words: ['test'] }, addController);
 const directoryOf = (id: number) => lab.session.read((view) => view.node(id)!.directoryId);
 const quorum = () =>
@@ -32,7 +34,8 @@ describe('voters of a dynamic quorum (KIP-853)', () => {
   });
 
   it('can be added and removed, also the leader, and count for majorities', () => {
-    updateFeatures(lab.admin, [{ name: 'kraft.version', level: 1, type: 'upgrade' }], false);
+    const validateOnly = false;
+    updateFeatures(lab.admin, [{ name: 'kraft.version', level: 1, type: 'upgrade' }], validateOnly);
     expect(add()).toBe(104);
     expect(quorum()).toBe('leader 101, voters 101,102,103, observers 1,104');
     addRaftVoter(lab.admin, 104, directoryOf(104), [{ name: 'CONTROLLER', host: 'localhost', port: 19095 }]);
@@ -47,15 +50,18 @@ describe('voters of a dynamic quorum (KIP-853)', () => {
     expect(lab.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
   });
 
-  it.each(['3.9-kraft', '4.3-kraft'] as const)('can change from the start (%s)', (profile) => {
-    begins(profile);
-    expect(add()).toBe(104);
-    removeRaftVoter(lab.admin, 103, directoryOf(103));
-    expect(quorum()).toBe('leader 101, voters 101,102, observers 1,103,104');
-    const properties = [1, 101, 104].map((id) => lab.session.read((view) => view.node(id)!.properties));
-    for (const each of properties) expect(each['controller.quorum.voters']).toBeUndefined();
-    expect(properties[0]!['controller.quorum.bootstrap.servers']).toBe(
-      'localhost:19092,localhost:19093,localhost:19094',
-    );
-  });
+  it.each(['3.9-kraft', '4.3-kraft'] as const)(
+    'can change without an upgrade if the cluster was created with a dynamic quorum (%s)',
+    (profile) => {
+      recreateWithDynamicQuorum(profile);
+      expect(add()).toBe(104);
+      removeRaftVoter(lab.admin, 103, directoryOf(103));
+      expect(quorum()).toBe('leader 101, voters 101,102, observers 1,103,104');
+      const properties = [1, 101, 104].map((id) => lab.session.read((view) => view.node(id)!.properties));
+      for (const each of properties) expect(each['controller.quorum.voters']).toBeUndefined();
+      expect(properties[0]!['controller.quorum.bootstrap.servers']).toBe(
+        'localhost:19092,localhost:19093,localhost:19094',
+      );
+    },
+  );
 });

@@ -8,6 +8,7 @@ beforeEach(async () => {
   console = new Console();
   await run('kafka-lab init --profile 3.9-zk --seed 1');
   await run(`kafka-topics ${server} --create --topic a --replica-assignment 1:2:3`);
+  // The third phase of the migration is dual write: a KRaft controller decides, and also writes to ZooKeeper.
   for (let phase = 1; phase <= 3; phase++) await run('kafka-lab migrate next');
 });
 afterEach(() => console.remove());
@@ -46,6 +47,7 @@ test('topics can be created on stopped brokers, and deleted without them', async
   await run(`kafka-topics ${server} --delete --topic a`);
   expect(await znode('ls /brokers/topics')).toBe('[b]');
   expect(await znode('ls /admin/delete_topics')).toBe('[]');
+  // Each line reports one invariant, and must start with "holds".
   expect(await run('kafka-lab verify')).not.toMatch(/^(?!holds)./m);
 });
 

@@ -4,7 +4,7 @@ import { createdChildCount, znodeStat } from '../../../src/cluster/zookeeper/zno
 import type { ClusterRecord, LoggedRecord, RecordType } from '../../../src/model/records';
 import type { ClusterView } from '../../../src/model/turn';
 
-/** A view that has only its log. Each inner list has the records of one cause. */
+/** A view that has only a history. Each argument has the records of one cause. The causes are one second apart. */
 function viewOf(...causes: readonly (readonly ClusterRecord[])[]): ClusterView {
   const log: LoggedRecord[] = causes
     .flatMap((records, cause) => records.map((record) => ({ record, cause, offset: 0, timeMs: cause * 1000 })))
@@ -44,12 +44,13 @@ const config = (name: string, value: string | null): ClusterRecord => ({
   name,
   value,
 });
-const born = [node(1), up(1), registered(1), controller(1, 1)];
+const firstRecords = [node(1), up(1), registered(1), controller(1, 1)];
+/** A znode without children. */
 const leaf = { data: 'x', children: () => [] };
 
 describe('the history of znodes, from the log of records', () => {
   test('the first broker registers with zxid 0x19 and is elected with 0x1b, as in a real cluster', () => {
-    const view = viewOf(born);
+    const view = viewOf(firstRecords);
     expect(znodeStat(view, '/brokers/ids/1', leaf)).toMatchObject({
       czxid: 0x19,
       mzxid: 0x19,
@@ -71,8 +72,15 @@ describe('the history of znodes, from the log of records', () => {
   });
 
   test('an ephemeral znode is deleted with its session, and the next one has another owner', () => {
-    const view = viewOf(born, [{ type: 'UnregisterBrokerRecord', brokerId: 1 }], [registered(1), controller(1, 2)]);
-    const writes = [...znodeWrites(view, false)].filter(({ path }) => path === '/controller').map(({ kind }) => kind);
+    const view = viewOf(
+      firstRecords,
+      [{ type: 'UnregisterBrokerRecord', brokerId: 1 }],
+      [registered(1), controller(1, 2)],
+    );
+    const withPartitions = false;
+    const writes = [...znodeWrites(view, withPartitions)]
+      .filter(({ path }) => path === '/controller')
+      .map(({ kind }) => kind);
     expect(writes).toEqual(['create', 'delete', 'create']);
     expect(znodeStat(view, '/controller', leaf).ephemeralOwner).toBe('100003ab49e0001');
   });
@@ -81,23 +89,23 @@ describe('the history of znodes, from the log of records', () => {
     'configurations of a new topic are part of its creation; later ones of one request are one write and one ' +
       'notification',
     () => {
-      const view = viewOf(born, [topic, config('a', '1')], [config('a', '2'), config('b', '3')]);
+      const view = viewOf(firstRecords, [topic, config('a', '1')], [config('a', '2'), config('b', '3')]);
       expect(znodeStat(view, '/config/topics/t', leaf).version).toBe(1);
       expect([...configZnodes(view).notifications]).toEqual([['/config/changes/config_change_0000000000', 'topics/t']]);
     },
   );
 
   test('the next notification deletes those that are older than 15 minutes', () => {
-    const quarterMs = 15 * 60;
-    const causes = Array.from({ length: quarterMs + 2 }, () => [] as ClusterRecord[]);
-    causes[0] = [...born, topic];
+    const quarterHourSeconds = 15 * 60;
+    const causes = Array.from({ length: quarterHourSeconds + 2 }, () => [] as ClusterRecord[]);
+    causes[0] = [...firstRecords, topic];
     const view = viewOf(...causes, [config('a', '2')], ...causes.slice(1).map(() => []), [config('a', '3')]);
     expect([...configZnodes(view).notifications.keys()]).toEqual(['/config/changes/config_change_0000000001']);
   });
 
   test(
-    "a parent's child version counts children that came and went; the next sequential one is numbered by those " +
-      'that came',
+    "a parent's child version counts created and deleted children; the number of the next sequential child " +
+      'counts only created ones',
     () => {
       const create = (path: string): ClusterRecord => ({
         type: 'ZnodeRecord',
@@ -107,7 +115,7 @@ describe('the history of znodes, from the log of records', () => {
         session: null,
       });
       const view = viewOf(
-        born,
+        firstRecords,
         [create('/a')],
         [create('/a/b')],
         [create('/a/c')],

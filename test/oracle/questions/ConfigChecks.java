@@ -35,7 +35,7 @@ final class ConfigChecks {
 
   private static String start(JsonNode question) {
     try {
-      server(question.get(1));
+      kafkaConfig(question.get(1));
       return "ok";
     } catch (RuntimeException thrown) {
       return thrown.getClass().getName() + ": " + thrown.getMessage();
@@ -48,24 +48,26 @@ final class ConfigChecks {
       call(logConfig(), "validate", configs);
       return;
     }
-    KafkaConfig server = server(question.get(3));
+    KafkaConfig server = kafkaConfig(question.get(3));
     Map<String, String> existing = new HashMap<>();
     properties(question.get(2)).forEach((name, text) -> existing.put((String) name, (String) text));
-    Object remote = ask(server, "remoteLogManagerConfig");
-    Object hasRemoteStorage = ask(remote, "isRemoteStorageSystemEnabled");
-    Object configured = ask(server, "extractLogConfigMap");
+    Object remote = callGetter(server, "remoteLogManagerConfig");
+    Object hasRemoteStorage = callGetter(remote, "isRemoteStorageSystemEnabled");
+    Object configured = callGetter(server, "extractLogConfigMap");
     boolean isWithZooKeeper = question.get(4).booleanValue();
     call(logConfig(), "validate", existing, configs, configured, hasRemoteStorage, isWithZooKeeper);
   }
 
   private static void checkBroker(JsonNode question) throws Exception {
-    KafkaConfig server = server(question.get(3));
+    KafkaConfig server = kafkaConfig(question.get(3));
     Object dynamic = server.dynamicConfig();
-    // 2.8 starts with the static configuration. Later releases do so after this call, here without a store for dynamic
-    // configurations.
+    // In 2.8, `dynamic` already has the static configuration. Later releases load it in `initialize`. The empty options
+    // mean that there is no store for dynamic configurations.
     if (!System.getProperty("release").startsWith("2.")) call(dynamic, "initialize", Option.empty(), Option.empty());
-    call(dynamic, "updateDefaultConfig", properties(question.get(4)), false);
-    call(dynamic, "updateBrokerConfig", 1, properties(question.get(5)), false);
+    int brokerId = 1;
+    boolean doLog = false;
+    call(dynamic, "updateDefaultConfig", properties(question.get(4)), doLog);
+    call(dynamic, "updateBrokerConfig", brokerId, properties(question.get(5)), doLog);
     // Register the checks only now, because they would refuse the earlier values.
     Reconfigurables.register(server);
     call(dynamic, "validate", properties(question.get(1)), question.get(2).booleanValue());
@@ -74,16 +76,16 @@ final class ConfigChecks {
   private static Object logConfig() throws Exception {
     try {
       return Class.forName("org.apache.kafka.storage.internals.log.LogConfig");
-    } catch (ClassNotFoundException before) {
+    } catch (ClassNotFoundException inOlderRelease) {
       return Class.forName("kafka.log.LogConfig$").getField("MODULE$").get(null);
     }
   }
 
-  private static KafkaConfig server(JsonNode properties) {
+  private static KafkaConfig kafkaConfig(JsonNode properties) {
     return kafka.server.KafkaConfig$.MODULE$.fromProps(properties(properties));
   }
 
-  private static Object ask(Object target, String name) throws Exception {
+  private static Object callGetter(Object target, String name) throws Exception {
     return target.getClass().getMethod(name).invoke(target);
   }
 

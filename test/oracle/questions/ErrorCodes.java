@@ -2,7 +2,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Any question -> all errors of the protocol with name, code, exception and message. */
+/** Ignores the question, and answers with all errors of the protocol: [name, code, exception, message] for each. */
 final class ErrorCodes {
   public static void main(String[] args) throws Exception {
     Answers.give(anything -> {

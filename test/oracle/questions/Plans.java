@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * "plan" or ["broker list", "topics to move"] -> [] if kafka-reassign-partitions accepts it, or [exception, message].
+ * Asks kafka-reassign-partitions whether it accepts an input. A question is the text of a plan (--execute), or
+ * [broker list, topics to move] (--generate). The answer is [] if the tool accepts it, or [exception class, message].
  */
 final class Plans {
   public static void main(String[] args) throws Exception {
@@ -28,7 +29,7 @@ final class Plans {
   private static Class<?> command() throws ClassNotFoundException {
     try {
       return Class.forName("org.apache.kafka.tools.reassign.ReassignPartitionsCommand");
-    } catch (ClassNotFoundException before) {
+    } catch (ClassNotFoundException inOlderRelease) {
       return Class.forName("kafka.admin.ReassignPartitionsCommand");
     }
   }

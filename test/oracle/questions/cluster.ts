@@ -8,33 +8,44 @@ type Row = readonly unknown[];
 
 type Texts = Readonly<Record<string, string>>;
 
+/** A case in a fact file. ConfigChecks.java validates it with Kafka's classes. */
 interface ConfigCase {
+  /** The configurations to validate. */
   readonly configs: Texts;
-  /**
-   * The topic's existing overrides, and the controller's properties. If they are given, the controller answers the
-   * question.
-   */
+  /** The topic's existing overrides. They are used only together with `controller`. */
   readonly existing?: Texts;
+  /** Additional server.properties of the controller. If they are given, the controller's check is used (not in 2.8). */
   readonly controller?: Texts;
+  /** Whether `configs` are defaults for all brokers, instead of values for one broker. */
   readonly isDefault?: true;
+  /** The existing dynamic defaults for all brokers. */
   readonly defaultConfigs?: Texts;
+  /** The broker's existing dynamic configurations. */
   readonly brokerConfigs?: Texts;
 }
 
 const ids = Object.keys(profiles) as ProfileId[];
-const serverOf = (id: ProfileId, more: Texts = {}) => new RecordedCluster(id, more).state(1).staticConfigs;
+/** The server.properties of broker 1 in a profile, with `more` added. */
+const serverProperties = (id: ProfileId, more: Texts = {}) => new RecordedCluster(id, more).state(1).staticConfigs;
 
 function topicQuestion(id: ProfileId, { configs, existing, controller }: ConfigCase): readonly unknown[] {
-  // 2.8 does not know the controller's own properties.
+  // In 2.8, the check of a topic's configurations does not use the controller's properties.
   if (controller === undefined || id === '2.8-zk') return ['topic', configs];
   const isWithZooKeeper = id.endsWith('-zk');
   // With ZooKeeper the existing overrides are not checked (AdminZkClient.validateTopicConfig).
   const before = isWithZooKeeper ? {} : (existing ?? {});
-  return ['topic', configs, before, Object.fromEntries(serverOf(id, controller)), isWithZooKeeper];
+  return ['topic', configs, before, Object.fromEntries(serverProperties(id, controller)), isWithZooKeeper];
 }
 
 function brokerQuestion(id: ProfileId, { configs, isDefault, defaultConfigs, brokerConfigs }: ConfigCase) {
-  return ['broker', configs, !isDefault, Object.fromEntries(serverOf(id)), defaultConfigs ?? {}, brokerConfigs ?? {}];
+  return [
+    'broker',
+    configs,
+    !isDefault,
+    Object.fromEntries(serverProperties(id)),
+    defaultConfigs ?? {},
+    brokerConfigs ?? {},
+  ];
 }
 
 /** Each case with the profiles' answers. An answer is omitted if it equals the one of the profile before. */
@@ -57,18 +68,23 @@ function configAnswers(
 
 const entriesOf = (table: unknown) => (table === null ? [] : Object.entries(table as object));
 
-/** Facts about decisions of the cluster. */
+/**
+ * The fact files about decisions of the cluster. Each function gets the current content of its file, asks Kafka's Java
+ * classes the same questions again, and returns the new content. `askAll` also requires that the releases agree.
+ */
 export const clusterFacts: readonly Fact[] = [
   jsonFact<readonly Row[]>('shifted', 'test/cluster/placement/facts/shifted.json', (rows) => {
+    // A row is [broker ids, racks, replication factor, start index, first partition, answer].
     const questions = rows.map((row) => row.slice(0, 5));
-    const [before, now] = [
+    const [in28, in39] = [
       askJava('2.8.2', 'ShiftedPlacementsInScala', questions),
       askJava('3.9.2', 'ShiftedPlacements', questions),
     ];
-    if (JSON.stringify(before) !== JSON.stringify(now)) throw new Error('2.8.2 and 3.9.2 place otherwise');
-    return questions.map((question, at) => [...question, now[at]]);
+    if (JSON.stringify(in28) !== JSON.stringify(in39)) throw new Error('2.8.2 and 3.9.2 place otherwise');
+    return questions.map((question, at) => [...question, in39[at]]);
   }),
   jsonFact<readonly Row[]>('striped', 'test/cluster/placement/facts/striped.json', (rows) => {
+    // A row is [broker ids, racks, fenced ids, replication factor, answer].
     const questions = rows.map((row) => row.slice(0, 4));
     const placed = askAll(['3.9.2', '4.3.1'], 'StripedPlacements', questions);
     return questions.map((question, at) => [...question, placed[at]]);
@@ -80,7 +96,7 @@ export const clusterFacts: readonly Fact[] = [
     configAnswers(cases, brokerQuestion),
   ),
   jsonFact<readonly ConfigCase[]>('serverConfigs', 'test/cluster/configs/facts/serverConfigs.json', (cases) =>
-    configAnswers(cases, (id, { configs }) => ['start', Object.fromEntries(serverOf(id, configs))]),
+    configAnswers(cases, (id, { configs }) => ['start', Object.fromEntries(serverProperties(id, configs))]),
   ),
   jsonFact<unknown>('configTables', 'test/cluster/configs/facts/tables.json', () => {
     const kinds = ['broker', 'topic', 'group', 'clientMetrics', 'user', 'client', 'ip', 'dynamic'];
@@ -119,6 +135,7 @@ export const clusterFacts: readonly Fact[] = [
         ...strategies.map((each) => ['strategy', each.in]),
       ];
       const answers = versions.map((version) => askJava(version, 'Assignors', asked));
+      // A release's answer is omitted if it equals the one of the release before.
       const cases = [...assignments, ...strategies].map((each, at) => {
         const kept = versions.filter(
           (_, index) => index === 0 || JSON.stringify(answers[index]![at]) !== JSON.stringify(answers[index - 1]![at]),

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Created version4.kraft.db.gz, with the output of kafka-lab at that time (version4.kraft.txt): a cluster in a file of schema
-# version 4, with a controller that joined the voters and replicas in several directories. Run with the release of
-# commit 96350b1:
+# Creates version4.kraft.db.gz, a cluster's file with schema version 4. The cluster has a controller that joined the
+# voters, and replicas in several directories. version4.kraft.txt gets the output of two commands for this cluster.
+# Run this script with the kafka-lab of commit 96350b1:
 #   makeVersion4.sh FOLDER-WITH-THE-TOOLS-ON-ITS-PATH
 # where the folder is what `kafka-lab env` puts on the PATH.
 set -u
@@ -19,8 +19,8 @@ run kafka-lab controller add
 kafka-lab controller config 104 >"$KAFKA_LAB_HOME/c104"
 run kafka-metadata-quorum $b --command-config "$KAFKA_LAB_HOME/c104" add-controller
 run kafka-lab broker stop 2
-for look in "kafka-log-dirs $b --describe --topic-list orders" "kafka-lab verify"; do
-  echo "\$ $look"; $look 2>&1 | sed "s|$KAFKA_LAB_HOME|HOME|"
+for command in "kafka-log-dirs $b --describe --topic-list orders" "kafka-lab verify"; do
+  echo "\$ $command"; $command 2>&1 | sed "s|$KAFKA_LAB_HOME|HOME|"
 done >version4.kraft.txt
 gzip -9nc "$KAFKA_LAB_HOME/cluster.db" >version4.kraft.db.gz
 rm -r "$KAFKA_LAB_HOME"

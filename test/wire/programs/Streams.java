@@ -4,7 +4,10 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
-/** Copies a topic to another one with Kafka Streams, exactly once, until its input ends. */
+/**
+ * Copies a topic to another one with Kafka Streams, exactly once, until a byte arrives on standard input.
+ * Arguments: bootstrap servers, source topic, target topic, state directory.
+ */
 public class Streams {
   public static void main(String[] arguments) throws Exception {
     var settings = new Properties();

@@ -10,7 +10,7 @@ const wanted = [
 ];
 
 /** Repeats a request while the worker starts or its group rebalances. */
-async function insist(path, isDone, request) {
+async function retryUntil(path, isDone, request) {
   for (;;) {
     const answer = await fetch(worker + path, request).catch(() => undefined);
     const body = await answer?.json().catch(() => undefined);
@@ -21,9 +21,10 @@ async function insist(path, isDone, request) {
 
 for (const each of wanted) {
   const headers = { 'Content-Type': 'application/json' };
-  // 409 means that an earlier request has created it after its timeout, or that the group is going to rebalance.
-  await insist('', ({ status }) => status === 201, { method: 'POST', headers, body: JSON.stringify(each) });
+  // Only 201 (Created) ends the retries. The worker answers 409 before a rebalance of its group. It also answers 409 if
+  // an earlier request timed out but still created the connector.
+  await retryUntil('', ({ status }) => status === 201, { method: 'POST', headers, body: JSON.stringify(each) });
   const runs = (_, body) => body?.tasks?.length > 0 && body.tasks.every(({ state }) => state === 'RUNNING');
-  await insist(`/${each.name}/status`, runs);
+  await retryUntil(`/${each.name}/status`, runs);
   console.log(`${each.name} runs`);
 }

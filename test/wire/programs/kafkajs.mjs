@@ -1,4 +1,4 @@
-// Writes numbers with kafkajs until its input ends, and reads them in a group. Prints "written N" and "read N".
+// Writes numbers with kafkajs until standard input ends, and reads them in a group. Prints "written N" and "read N".
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 
@@ -6,7 +6,8 @@ const [servers, topic] = process.argv.slice(2);
 const retry = { initialRetryTime: 100, maxRetryTime: 1000, retries: 100 };
 const kafka = new Kafka({ brokers: servers.split(','), logLevel: logLevel.WARN, retry });
 const seen = new Set();
-// After a lost connection it joins as a new member, and the group waits until the old member's session expires.
+// The session is short. After a lost connection, the consumer joins as a new member, and the group waits until the old
+// member's session expires.
 const session = { sessionTimeout: 6000, heartbeatInterval: 500 };
 const consumer = kafka.consumer({ groupId: topic, ...session, maxWaitTimeInMs: 200 });
 await consumer.connect();

@@ -1,4 +1,4 @@
-"""Writes numbers with librdkafka until its input ends, and reads them in a group. Prints "written N" and "read N"."""
+"""Writes numbers with librdkafka until stdin ends, and reads them in a group. Prints "written N" and "read N"."""
 import sys
 import threading
 import time
@@ -6,16 +6,16 @@ import time
 from confluent_kafka import Consumer, Producer
 
 servers, topic = sys.argv[1:]
-quiet = {"bootstrap.servers": servers, "log_level": 0}
-consumer = Consumer({**quiet, "group.id": topic, "auto.offset.reset": "earliest"})
+common = {"bootstrap.servers": servers, "log_level": 0}
+consumer = Consumer({**common, "group.id": topic, "auto.offset.reset": "earliest"})
 consumer.subscribe([topic])
-producer = Producer({**quiet, "enable.idempotence": True, "linger.ms": 0})
+producer = Producer({**common, "enable.idempotence": True, "linger.ms": 0})
 seen = set()
 is_ending = threading.Event()
 threading.Thread(target=lambda: (sys.stdin.read(), is_ending.set()), daemon=True).start()
 
 
-def tell(error, message):
+def print_delivery(error, message):
     print(f"written {message.value().decode()}" if error is None else f"failed {error}", flush=True)
 
 
@@ -30,7 +30,7 @@ def read(seconds):
 sent = 0
 while not is_ending.is_set():
     sent += 1
-    producer.produce(topic, str(sent), on_delivery=tell)
+    producer.produce(topic, str(sent), on_delivery=print_delivery)
     producer.poll(0)
     until = time.monotonic() + 0.03
     while time.monotonic() < until:
