@@ -4,6 +4,7 @@ import { build } from 'esbuild';
 import { moduleTable } from './moduleTable.mjs';
 
 const [modules] = await Promise.all([
+  // Compiles the program into the text of one file, from which the loader takes single modules.
   moduleTable('src/runtime/loader/loader.ts', 'src/main.ts'),
   build({
     entryPoints: ['src/page/page.tsx'],
@@ -18,6 +19,7 @@ const [modules] = await Promise.all([
 // Replace the file instead of overwriting it, because a running command may still load modules from the old file.
 writeFileSync('dist/modules.new', modules);
 renameSync('dist/modules.new', 'dist/modules.js');
+// The loader's cache of compiled code belongs to the old file.
 rmSync('dist/cache', { recursive: true, force: true });
 // bin/kafka-lab.cjs refuses code that other users can change.
 chmodSync('dist', 0o755);

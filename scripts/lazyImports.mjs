@@ -9,21 +9,21 @@ export const importedPath = (importer, relativePath) => resolve(dirname(importer
 /**
  * Rewrites esbuild's CommonJS form of all source files, to save start-up time.
  *
- * - An imported module runs when its first export is used, because a command uses a small part of the program. This is
- *   safe only if there is no import cycle, and no module changes an export or is imported for a side effect.
- *   test/tidy.test.ts checks that.
- * - A module exports an array, because V8 creates a new hidden class for each object with other property names. Only
- *   the entry and modules that are loaded with `import()` or `require()` export an object with names.
+ * - An imported module runs only when one of its exports is first used, because a command needs only a small part of
+ *   the program. This is safe only if there is no import cycle, and no module changes an export or is imported for a
+ *   side effect. test/tidy.test.ts checks that.
+ * - A module exports an array instead of an object, because V8 creates a new hidden class for each new set of property
+ *   names. Only the entry and modules that are loaded with `import()` or `require()` export an object.
  *
  * @param {ReadonlyMap<string, string>} sources the code by the file's path
- * @param {string} entry
+ * @param {string} entry the path of the program's main file
  * @returns {(path: string) => string} returns the new code of a file
  */
 export function withLazyImports(sources, entry) {
-  const keepsNames = new Set([entry]);
+  const pathsThatExportObjects = new Set([entry]);
   for (const [path, code] of sources)
     for (const [, imported = ''] of code.matchAll(/(?<!^var import_\w+ = )require\("(\.[^"]+)"\)/gm))
-      keepsNames.add(importedPath(path, imported));
+      pathsThatExportObjects.add(importedPath(path, imported));
 
   /** @param {string} path */
   const exportsOf = (path) => {
@@ -32,11 +32,16 @@ export function withLazyImports(sources, entry) {
     return Array.from(lines.matchAll(/(\w+): \(\) => ([\w.]+)/g), ([, name, value]) => ({ name, value }));
   };
 
-  /** The code that reads an export. @param {string} path @param {string} load @param {string} name */
+  /**
+   * The code that selects an export of an imported module: `.name` or `[index]`.
+   * @param {string} path the importing file
+   * @param {string} load the code that loads the module, such as `require("./a")`
+   * @param {string} name the name of the export
+   */
   const accessor = (path, load, name) => {
     const relativePath = /"(\.[^"]+)"/.exec(load)?.[1];
     const imported = relativePath && importedPath(path, relativePath);
-    if (!imported || keepsNames.has(imported)) return `.${name}`;
+    if (!imported || pathsThatExportObjects.has(imported)) return `.${name}`;
     const index = exportsOf(imported).findIndex((each) => each.name === name);
     if (index < 0) throw new Error(`${path} imports ${name}, but ${imported} does not export it`);
     return `[${index}]`;
@@ -54,7 +59,7 @@ export function withLazyImports(sources, entry) {
         const load = imports.get(variable);
         return load === undefined ? use : `(${variable} ??= ${load})${accessor(path, load, name)}`;
       });
-    const exported = keepsNames.has(path)
+    const exported = pathsThatExportObjects.has(path)
       ? `{${exportsOf(path).map(({ name, value }) => `${name}: ${value}`)}}`
       : `[${exportsOf(path).map(({ value }) => value)}]`;
     return `'use strict';\n${body}\nmodule.exports = ${exported};`;

@@ -37,7 +37,7 @@ test('a migration alone does not count as two active controllers', () => {
   expect(lab('metrics').stdout).toContain('All metrics are healthy');
 });
 
-test('an order is not safe if a broker stays outside an ISR', () => {
+test('no restart order is safe if a broker stays outside an ISR', () => {
   prepare('4.3-kraft', 'fault cut 1 2');
   const { stdout } = lab('rehearse restart --safe-order');
   expect(stdout).toContain('No safe order was found');
@@ -56,6 +56,8 @@ test('explain names slow links and full disks', () => {
   expect(lab('explain broker 3').stdout).toContain('/var/kafka/data-3 is full');
 });
 
+// The remedy is the command that brings the follower back into the ISR: `kafka-lab fault clear` if a fault keeps it
+// out, or `kafka-lab settle` if it only needs time.
 test.each([
   ['4.3-kraft', ['fault lose-ack orders-0', 'replication stepwise'], 'settle'],
   ['4.3-kraft', ['fault slow-follower 2', 'fault cut 2 3', 'fault delay 3 clients 1s'], 'settle'],

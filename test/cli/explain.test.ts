@@ -8,10 +8,11 @@ const text = async (command: string) => {
   return [...out, ...err].join('\n');
 };
 
-it('explain describes the last change, prefers existing names to terms, and suggests similar names', async () => {
+it('explain describes a term, a partition and the last change, and suggests similar names', async () => {
   expect(await text('kafka-lab explain isr')).toContain('$ kafka-lab init');
   await shell.run('kafka-lab init --seed 7 --broker-config ssl.key.password=secret');
   await shell.run('kafka-topics --bootstrap-server localhost:9092 --create --topic isr --replica-assignment 1:2:3');
+  // Although a topic has this name, "isr" still means the term.
   expect(await text('kafka-lab explain isr')).toContain('In-sync replicas');
   expect(await text('kafka-lab explain isr-0')).toContain('isr-0: leader 1');
 

@@ -11,7 +11,7 @@ import { testedProfiles } from '../testedProfiles';
 
 const servers = '--bootstrap-server localhost:9092';
 const dirs = "--broker-config 'log.dirs=/var/kafka/data-{id},/var/kafka/more-{id}'";
-/** Commands that use every configuration with an effect. */
+/** Commands that make the simulation read the configurations that it implements. The exceptions are listed below. */
 const commandsUsingConfigs = [
   `kafka-topics ${servers} --create --topic orders --replica-assignment 1:2:3`,
   `kafka-topics ${servers} --create --topic sized-by-default`,
@@ -53,16 +53,16 @@ const commandsUsingConfigs = [
     `"log_dirs":["/var/kafka/more-1","/var/kafka/more-2"]}]}' > plan.json`,
   `kafka-reassign-partitions ${servers} --reassignment-json-file plan.json --execute`,
 ];
-const lifeOfQuorum = ['101', '102', '103'].flatMap((id) => [
+const controllerRestarts = ['101', '102', '103'].flatMap((id) => [
   `kafka-lab controller kill ${id}`,
   'kafka-lab clock advance 5s',
   `kafka-lab controller start ${id}`,
 ]);
 /**
- * Configurations that are read directly from server.properties, so that the test cannot observe them. The value is the
- * file below src that reads them.
+ * Configurations that kafka-lab reads directly from server.properties. The spy on `StateView.configs` does not see
+ * these reads. Each value is the file in src that reads the configuration.
  */
-const ofFiles: Readonly<Record<string, string>> = {
+const readDirectly: Readonly<Record<string, string>> = {
   'broker.rack': 'cluster/newNodes',
   'advertised.listeners': 'model/listeners',
   'inter.broker.listener.name': 'model/listeners',
@@ -74,7 +74,7 @@ const ofFiles: Readonly<Record<string, string>> = {
   'metadata.max.retention.ms': 'cluster/kraft/snapshots',
 };
 /** Configurations that brokers read only for kinds of clients that `commandsUsingConfigs` does not run. */
-const ofOtherClients = /^group\.consumer\.|timestamp\.\w+\.max\.ms$|two\.phase|^producer\.id\.expiration\.check/;
+const readForOtherClients = /^group\.consumer\.|timestamp\.\w+\.max\.ms$|two\.phase|^producer\.id\.expiration\.check/;
 
 const shell = new ReplayShell();
 afterAll(() => shell.remove());
@@ -82,38 +82,40 @@ afterAll(() => shell.remove());
 it.each(testedProfiles.map((id) => profiles[id]))(
   '$id: the configurations with an effect are exactly those that the simulation reads',
   async ({ id, mode }) => {
-    const said = readTable(projectFolder, 'configs')
+    // The configurations that have an effect according to `kafka-lab explain`.
+    const documented = readTable(projectFolder, 'configs')
       .filter((each) => each.profiles?.includes(id) ?? true)
       .flatMap(({ configs }) => configs)
-      .filter((name) => !ofOtherClients.test(name));
+      .filter((name) => !readForOtherClients.test(name));
     expect((await shell.run(`kafka-lab init --force --seed 7 --profile ${id} ${dirs}`)).exitCode).toBe(0);
-    const asked = new Set<string>();
+    const readNames = new Set<string>();
     const configs = Reflect.get(StateView.prototype, 'configs') as StateView['configs'];
     const spy = vi.spyOn(StateView.prototype, 'configs').mockImplementation(function (this: StateView, type, name) {
       const found = new Map(configs.call(this, type, name));
       const get = found.get.bind(found);
       found.get = (key) => {
         // Code that validates or describes configurations reads all of them, so it does not count.
-        if (!asked.has(key) && !/cluster\/configs|handlers\/\w+Configs/.test(new Error().stack!)) asked.add(key);
+        if (!readNames.has(key) && !/cluster\/configs|handlers\/\w+Configs/.test(new Error().stack!))
+          readNames.add(key);
         return get(key);
       };
       return found;
     });
-    for (const command of mode === 'kraft' ? [...commandsUsingConfigs, ...lifeOfQuorum] : commandsUsingConfigs) {
+    for (const command of mode === 'kraft' ? [...commandsUsingConfigs, ...controllerRestarts] : commandsUsingConfigs) {
       const { exitCode, out, err } = await shell.run(command);
       expect(exitCode, [command, ...out, ...err].join('\n')).toBe(0);
     }
     spy.mockRestore();
-    expect([...asked].filter((name) => !ofOtherClients.test(name)).sort()).toEqual(
-      said.filter((name) => !(name in ofFiles)).sort(),
+    expect([...readNames].filter((name) => !readForOtherClients.test(name)).sort()).toEqual(
+      documented.filter((name) => !(name in readDirectly)).sort(),
     );
     const known = configNames(id);
-    expect(said.filter((name) => !known.has(name))).toEqual([]);
+    expect(documented.filter((name) => !known.has(name))).toEqual([]);
   },
   60_000,
 );
 
 it('configurations that only server.properties can have are read in the named file', () => {
-  for (const [name, file] of Object.entries(ofFiles))
+  for (const [name, file] of Object.entries(readDirectly))
     expect(readFileSync(join(projectFolder, 'src', `${file}.ts`), 'utf8')).toContain(`'${name}'`);
 });

@@ -5,6 +5,10 @@ import { ReplayShell } from '../conformance/replayShell';
 import { projectFolder } from '../process/sandbox';
 import { testedProfiles } from '../testedProfiles';
 
+/**
+ * The glossary of `kafka-lab explain`. In an entry, `see` has example commands, and `shows` has texts that they print,
+ * in this order. `also` has other names of the term, `more` has related names, and `ko` is the Korean version.
+ */
 const words = readTable(projectFolder, 'words');
 
 describe.each(testedProfiles)('%s', (profile) => {
@@ -17,13 +21,14 @@ describe.each(testedProfiles)('%s', (profile) => {
   };
 
   it.each(words.filter((each) => each.profiles?.includes(profile) ?? true))(
-    '$word: its commands run, print what the text claims, and leave a consistent cluster',
+    '$word: its example commands succeed, print the expected texts, and leave all brokers running',
     async ({ word, shows }) => {
       await run(`kafka-lab init --force --seed 7 --profile ${profile}`);
       const answer = JSON.parse(await run(`kafka-lab explain ${word} --format json`)) as {
         data: { word: { see: string[]; text: string } };
       };
       const { see, text } = answer.data.word;
+      // All placeholders are filled in.
       expect(text).not.toMatch(/[{}]/);
       const printed: string[] = [];
       for (const command of see) printed.push(await run(command));
@@ -39,7 +44,7 @@ describe.each(testedProfiles)('%s', (profile) => {
   );
 });
 
-it('each term is found by all its names, and refers only to existing terms', () => {
+it('each term is found by all its names, and refers only to existing terms and configurations', () => {
   const configs = configNames('4.3-kraft');
   for (const { word, also = [], title, ko, more } of words) {
     for (const name of [

@@ -18,6 +18,7 @@ async function lastOutputOf(...commands: readonly string[]): Promise<string> {
   return out;
 }
 
+/** Runs a command with `--format json`, and returns the field `data` of its output. */
 async function data<T>(command: string): Promise<T> {
   return (JSON.parse(await lastOutputOf(`${command} --format json`)) as { data: T }).data;
 }
@@ -109,7 +110,7 @@ test('status lists a group without a coordinator, and explain names the partitio
   expect(coordinator.offline.mayLead).not.toContain(1);
 });
 
-test('a group command, a number without a unit and an unknown value get the right advice', async () => {
+test('a subcommand without its parent, a number without a unit and an invalid id get advice', async () => {
   await lastOutputOf('kafka-lab init --seed 7');
   const refused = async (command: string) => (await console.run(command)).err;
   expect(await refused('kafka-lab kill 2')).toContain('Did you mean kafka-lab broker kill 2, or');
@@ -169,7 +170,7 @@ test.each([
   expect(await lastOutputOf(`kafka-lab explain ${typed}`)).toContain(text);
 });
 
-test('settle waits for leaders that return without help, and not for anything else', async () => {
+test('settle waits until a running preferred leader leads again, but does not wait for a dead one', async () => {
   await lastOutputOf('kafka-lab init --seed 7', `${create} a --replica-assignment 1:2:3`, 'kafka-lab broker kill 1');
   await lastOutputOf('kafka-lab settle');
   const { nowMs } = await data<{ nowMs: number }>('kafka-lab clock show');
@@ -178,7 +179,7 @@ test('settle waits for leaders that return without help, and not for anything el
   expect(await data('kafka-lab status')).toMatchObject({ partitions: [{ leader: 1 }] });
 });
 
-test('the worst partitions are listed first, internal topics last, and an unknown topic is refused', async () => {
+test('status lists the worst partitions first and counts internal ones apart; unknown topics are refused', async () => {
   await lastOutputOf(
     'kafka-lab init --seed 7',
     `${create} a --replica-assignment 2:3`,

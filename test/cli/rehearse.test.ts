@@ -17,6 +17,7 @@ interface Rehearsal {
   };
 }
 
+/** Runs `kafka-lab rehearse`, which predicts the effects of an action without doing it. Returns its JSON data. */
 function rehearsed(words: string): Rehearsal['data'] {
   const { stdout, stderr } = sandbox.run(`kafka-lab rehearse ${words} --format json`);
   expect(stderr).toBe('');
@@ -32,7 +33,7 @@ const profiles = [
 ] as const;
 
 describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
-  test('lose: finds what dies with a broker, and changes nothing', () => {
+  test('lose: finds the partitions that the death of a broker affects, and changes nothing', () => {
     sandbox.run(`kafka-lab init --seed 7 --profile ${profile}`);
     sandbox.run(`${create} orders --replica-assignment 1:2:3,3:1:2 --config min.insync.replicas=3`);
     sandbox.run(`${create} moved --replica-assignment 3:2,1:2`);
@@ -48,6 +49,7 @@ describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
       interrupted: 1,
       lostRecords: 0,
     });
+    // `withoutLeaderMs` is null if the partition stays offline. `nextLeader` is null if no new leader is elected.
     expect(
       partitions.map(({ topic, partition, withoutLeaderMs, nextLeader }) => [
         `${topic}-${partition}`,
@@ -65,7 +67,7 @@ describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
     expect(stdout).toMatch(/^If broker 3 dies:\n2 partitions offline until a broker returns\n/);
     expect(stdout).toMatch(/\nsingle +0, 2 +until a broker returns +- +offline\n/);
     expect(readFileSync(sandbox.file).equals(before)).toBe(true);
-    // The cluster itself agrees.
+    // When the broker is really killed, the predicted partitions are offline.
     sandbox.run('kafka-lab broker kill 3');
     sandbox.run(`kafka-lab clock advance ${sessionMs}ms`);
     const offline = sandbox.run('kafka-topics --bootstrap-server localhost:9092 --describe --unavailable-partitions');
@@ -126,7 +128,7 @@ describe('kafka-lab rehearse lose', () => {
     expect(rehearsed('lose 2 3')).toMatchObject({ hasController: false, offline: 1, waiting: 1 });
   });
 
-  test('names the brokers that there are if one is unknown', () => {
+  test('lists the existing brokers if an id is unknown', () => {
     sandbox.run('kafka-lab init --seed 7');
     expect(sandbox.run('kafka-lab rehearse lose 9')).toEqual({
       stdout: '',

@@ -5,7 +5,10 @@ import { Sandbox } from '../process/sandbox';
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());
 
-/** Asks a web server under a name. */
+/** For `sandbox.start`: the command's standard input stays open. */
+const openInput = null;
+
+/** Sends a GET request with this Host header. */
 function ask(url: string, host: string): Promise<{ readonly status: number | undefined; readonly text: string }> {
   return new Promise((done, fail) => {
     get(url, { headers: { host } }, (response) => {
@@ -16,11 +19,11 @@ function ask(url: string, host: string): Promise<{ readonly status: number | und
   });
 }
 
-test('kafka-lab serve --metrics offers what all nodes measure, on this machine alone', async () => {
+test('kafka-lab serve --metrics serves the metrics of all nodes, only to this machine', async () => {
   sandbox.run('kafka-lab init --seed 7 --profile 4.3-kraft');
   sandbox.run('kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3');
   sandbox.run('kafka-lab broker stop 3');
-  const { child, answer } = sandbox.start('kafka-lab serve --clock manual --port-offset 31500 --metrics 0', null);
+  const { child, answer } = sandbox.start('kafka-lab serve --clock manual --port-offset 31500 --metrics 0', openInput);
   const url = await new Promise<string>((done) => {
     let text = '';
     child.stdout!.on('data', (part) => {
@@ -46,7 +49,7 @@ test('kafka-lab serve --metrics offers what all nodes measure, on this machine a
 
 test('kafka-lab serve --clock manual stops a live clock', async () => {
   sandbox.run('kafka-lab init --force --clock live');
-  const { child, answer } = sandbox.start('kafka-lab serve --clock manual --port-offset 31500', null);
+  const { child, answer } = sandbox.start('kafka-lab serve --clock manual --port-offset 31500', openInput);
   await new Promise((done) => child.stdout!.once('data', done));
   expect(sandbox.run('kafka-lab clock show').stdout).toContain('manual: it stands still');
   child.kill('SIGINT');

@@ -29,19 +29,24 @@ const facts: InvariantFacts = {
 
 describe('verify finds a wrong partition state', () => {
   test.each<[string, Partial<Partition>, Partial<InvariantFacts>, readonly string[]]>([
-    ['sound', {}, {}, []],
+    ['valid', {}, {}, []],
     ['offline', { leader: -1, isr: [3] }, {}, []],
-    ['led by a stranger to its ISR', { leader: 2, isr: [1] }, {}, ['leaderInIsr']],
+    ['led by a broker outside its ISR', { leader: 2, isr: [1] }, {}, ['leaderInIsr']],
     ['led by a dead broker', { leader: 3, isr: [3] }, {}, ['leaderAlive']],
-    ['led by a dead broker that nobody can replace', { leader: 3, isr: [3] }, { hasController: false }, []],
+    ['led by a dead broker, without a controller', { leader: 3, isr: [3] }, { hasController: false }, []],
     ['without ISR', { leader: -1, isr: [] }, {}, ['isrNotEmpty']],
     ['without ISR, eligible replicas kept', { leader: -1, isr: [], elr: [1] }, { hasElr: true }, []],
     ['never led', { leader: -1, isr: [], leaderEpoch: 0 }, {}, []],
     ['in sync on a broker that has no replica', { isr: [1, 4] }, {}, ['isrOfReplicas']],
     ['eligible and in sync', { elr: [2] }, { hasElr: true }, ['elrApart']],
-    ['eligible after a reassignment took it away', { replicas: [1], isr: [1], elr: [2] }, { hasElr: true }, []],
-    ['nowhere', { replicas: [], isr: [], leader: -1, leaderEpoch: 0 }, {}, ['replicasDiffer']],
-    ['nowhere, with ZooKeeper', { replicas: [], isr: [], leader: -1, leaderEpoch: 0 }, { mayLackReplicas: true }, []],
+    ['eligible on a broker that a reassignment removed', { replicas: [1], isr: [1], elr: [2] }, { hasElr: true }, []],
+    ['without replicas', { replicas: [], isr: [], leader: -1, leaderEpoch: 0 }, {}, ['replicasDiffer']],
+    [
+      'without replicas, with ZooKeeper',
+      { replicas: [], isr: [], leader: -1, leaderEpoch: 0 },
+      { mayLackReplicas: true },
+      [],
+    ],
     ['twice on one broker', { replicas: [1, 2, 2] }, {}, ['replicasDiffer']],
   ])('%s', (_name, fields, more, broken) => {
     expect(
@@ -51,7 +56,7 @@ describe('verify finds a wrong partition state', () => {
 });
 
 describe('verify finds a wrong epoch', () => {
-  const born: ClusterRecord = {
+  const created: ClusterRecord = {
     type: 'PartitionRecord',
     topicId: 'id',
     partitionId: 0,
@@ -72,37 +77,46 @@ describe('verify finds a wrong epoch', () => {
 
   test.each<[string, readonly ClusterRecord[], readonly string[]]>([
     [
-      'grow',
+      'epochs that grow are valid',
       [
-        born,
+        created,
         { ...change, leader: 2, leaderEpoch: 1, partitionEpoch: 1 },
         { ...change, isr: [2], leaderEpoch: 1, partitionEpoch: 2 },
       ],
       [],
     ],
     [
-      'of a new leader that does not grow',
-      [born, { ...change, leader: 2, leaderEpoch: 0, partitionEpoch: 1 }],
+      'a new leader with the old epoch is invalid',
+      [created, { ...change, leader: 2, leaderEpoch: 0, partitionEpoch: 1 }],
       ['leaderEpochGrows'],
     ],
     [
-      'that grow once more where eligible replicas are forgotten',
+      'a ClearElrRecord raises the partition epoch only if the partition has eligible replicas',
       [
         { type: 'TopicRecord', topicId: 'id', name: 'orders' },
-        born,
+        created,
         { ...change, isr: [1], elr: [2], leaderEpoch: 0, partitionEpoch: 1 },
         { type: 'ClearElrRecord', topicName: 'orders' },
         { ...change, isr: [1, 2], leaderEpoch: 0, partitionEpoch: 3 },
+        // An empty name means all topics.
         { type: 'ClearElrRecord', topicName: '' },
         { ...change, isr: [1], leaderEpoch: 0, partitionEpoch: 4 },
       ],
       [],
     ],
-    ['that skip one', [born, { ...change, isr: [1], leaderEpoch: 0, partitionEpoch: 2 }], ['partitionEpochGrows']],
-    ['of controllers', [controller(1, 1), controller(-1, 1), controller(2, 2)], []],
-    ['of a new controller that does not grow', [controller(1, 3), controller(2, 3)], ['controllerEpochGrows']],
+    [
+      'a partition epoch that skips a number is invalid',
+      [created, { ...change, isr: [1], leaderEpoch: 0, partitionEpoch: 2 }],
+      ['partitionEpochGrows'],
+    ],
+    [
+      'the epoch may stay when there is no controller (-1)',
+      [controller(1, 1), controller(-1, 1), controller(2, 2)],
+      [],
+    ],
+    ['a new controller with the old epoch is invalid', [controller(1, 3), controller(2, 3)], ['controllerEpochGrows']],
   ])('%s', (_name, records, broken) => {
-    const watch = new EpochChecker();
-    expect(records.flatMap((record) => watch.check(record)).map(({ invariant }) => invariant)).toEqual(broken);
+    const checker = new EpochChecker();
+    expect(records.flatMap((record) => checker.check(record)).map(({ invariant }) => invariant)).toEqual(broken);
   });
 });

@@ -1,7 +1,11 @@
 import type { ProfileId } from '../../src/profiles/profile';
 
-/** A random part of one recording's answers. src/labs/masks has the rules for random parts of all recordings. */
+/**
+ * A part of a real tool's output that depends on chance, so the comparison with kafka-lab ignores it. It applies only
+ * to the listed recordings. src/labs/masks has the rules that apply to all recordings.
+ */
 export interface ChanceAnswer {
+  /** Describes the random part. "the same" refers to the previous entry. */
   readonly what: string;
   /** The recordings, such as `3.9-zk/members`. */
   readonly in: readonly `${ProfileId}/${string}`[];
@@ -9,6 +13,7 @@ export interface ChanceAnswer {
   readonly command: RegExp;
   /** The random part of a line. Without it only the exit code of the answer is compared. */
   readonly pattern?: RegExp;
+  /** The text that replaces a match of `pattern`, as in `String.replace`. */
   readonly by?: string;
 }
 
@@ -54,6 +59,7 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     pattern: /(Local controller |^LeaderId: +)\d+/,
     by: '$1N',
   },
+  // The order of a Java set of voters depends on their directory ids, which are random.
   {
     what: 'the order of voters, a Java set by ids that are drawn',
     in: ['4.1-kraft/cluster-tools', '4.3-kraft/cluster-tools'],
@@ -225,6 +231,7 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     pattern: /^localhost:\d+ \(id: \d rack: null\) -> .*/,
     by: '(one of three)',
   },
+  // A producer without keys chose a random partition, so describe-producers may not find it in partition 0.
   {
     what: 'the same: whether its state stands in partition 0',
     in: ['4.3-kraft/noticed-meanwhile'],

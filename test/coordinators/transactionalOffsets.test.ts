@@ -7,7 +7,7 @@ import { TestCluster } from '../cluster/testCluster';
 
 let lab: TestCluster;
 beforeEach(() => {
-  lab = new TestCluster('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', /* brokers */ 3);
   lab.create('t', [1, 2, 3]);
 });
 afterEach(() => lab.remove());
@@ -15,6 +15,7 @@ afterEach(() => lab.remove());
 /** Sends a request to the coordinator of group g or of transactional id x. */
 function ask<A extends ApiName>(keyType: 'group' | 'transaction', apiKey: A, request: Request<A>): Response<A> {
   const key = keyType === 'group' ? 'g' : 'x';
+  // Ask twice, because the first FindCoordinator only creates the internal topic.
   for (let round = 0; round < 2; round++) lab.ask('FindCoordinator', { keyType, coordinatorKeys: [key] });
   const { leader } = lab.session.read((view) => coordinatorPartitionOf(view, keyType, key)!);
   const brokers = new Brokers(lab.session, { kind: 'command', words: ['test'] });
@@ -26,15 +27,17 @@ function ask<A extends ApiName>(keyType: 'group' | 'transaction', apiKey: A, req
 }
 
 const committed = () => lab.session.read((view) => findGroup(view, 'g')?.offsets.get('t-0')?.offset);
-const fetched = () => {
+const offsetFetchError = () => {
   const groups = [{ groupId: 'g', topics: [{ name: 't', partitionIndexes: [0] }] }];
   return ask('group', 'OffsetFetch', { groups, requireStable: true }).groups[0]!.topics[0]!.partitions[0]!.errorCode;
 };
 
+/** Begins a transaction that commits this offset for group g, and leaves it open. Returns the producer's ids. */
 function commitInTransaction(offset: number) {
   const request = { transactionalId: 'x', transactionTimeoutMs: 60_000 };
   const { producerId = -1, producerEpoch } = ask('transaction', 'InitProducerId', request);
   const producer = { transactionalId: 'x', producerId, producerEpoch };
+  // This call makes sure that __consumer_offsets exists. Null means all topics.
   ask('group', 'OffsetFetch', { groups: [{ groupId: 'g', topics: null }] });
   expect(ask('transaction', 'AddOffsetsToTxn', { ...producer, groupId: 'g' }).errorCode).toBe('NONE');
   const partitions = [{ partitionIndex: 0, committedOffset: offset, committedMetadata: '' }];
@@ -44,19 +47,20 @@ function commitInTransaction(offset: number) {
 
 test("a transaction's offsets are visible after its commit, and discarded if it aborts", () => {
   const first = commitInTransaction(3);
-  expect([committed(), fetched()]).toEqual([undefined, 'UNSTABLE_OFFSET_COMMIT']);
+  expect([committed(), offsetFetchError()]).toEqual([undefined, 'UNSTABLE_OFFSET_COMMIT']);
   ask('transaction', 'EndTxn', { ...first, committed: true });
-  expect([committed(), fetched()]).toEqual([3, 'NONE']);
+  expect([committed(), offsetFetchError()]).toEqual([3, 'NONE']);
   const second = commitInTransaction(5);
   ask('transaction', 'EndTxn', { ...second, committed: false });
-  expect([committed(), fetched()]).toEqual([3, 'NONE']);
+  expect([committed(), offsetFetchError()]).toEqual([3, 'NONE']);
 });
 
 test('offsets expire after offsets.retention.minutes, and then their group is deleted', () => {
   const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }];
   ask('group', 'OffsetCommit', { groupId: 'g', topics: [{ name: 't', partitions }] });
   const minuteMs = 60_000;
-  lab.session.advance(10_079 * minuteMs);
+  const defaultRetentionMinutes = 10_080;
+  lab.session.advance((defaultRetentionMinutes - 1) * minuteMs);
   expect(committed()).toBe(1);
   // The coordinator checks for expired offsets every ten minutes.
   lab.session.advance(11 * minuteMs);

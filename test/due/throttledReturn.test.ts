@@ -1,12 +1,13 @@
 import { afterEach, expect, test } from 'vitest';
 import { Console } from '../property/console';
 
+/** Runs commands in this process, on a temporary cluster. */
 const console = new Console();
 afterEach(() => {
   console.remove();
 });
 
-test('a throttled follower that led before it stopped fetches slowly after its restart', async () => {
+test('a former leader that restarts as a throttled follower needs time to rejoin the ISR', async () => {
   const servers = '--bootstrap-server localhost:9092';
   const alter = `kafka-configs ${servers} --alter`;
   const setUp = [

@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { compileJavaPattern } from '../../src/jvm/pattern';
 import { topicFilter } from '../../src/jvm/topicFilter';
 import { expectSoon } from '../soon';
-// Answers of JDK 17 for random and for expensive patterns, each with a text "aaa...!" of the given length.
+// Answers of JDK 17. `patterns` are random, with a 1 or 0 for each of `texts` that says whether it matches. `long` has
+// expensive patterns, each with the number of letters of its text "aaa...!".
 import backtracking from './facts/backtracking.json';
-// Answers of JDK 17: the names that each pattern matches, or the message of the PatternSyntaxException.
+// Answers of JDK 17 for each pattern: a 1 or 0 for each of `names`, or the message of the PatternSyntaxException.
 import facts from './facts/regex.json';
 
 function matches(pattern: string, text: string): boolean {
@@ -18,7 +19,7 @@ test('patterns match like Java, and have its error messages', () => {
     // Java's own parser fails with a NullPointerException here.
     if (typeof answer !== 'string' && answer.thrown !== undefined) continue;
     const compiled = compileJavaPattern(pattern);
-    // FIDELITY lists octal and control escapes as not supported.
+    // docs/FIDELITY.md lists octal and control escapes as not supported.
     if (/^\\[0c]/.test(pattern)) {
       expect(compiled).toMatchObject({ message: expect.stringMatching(/^Illegal\/unsupported escape sequence/) });
       continue;
@@ -36,7 +37,8 @@ test('groups, loops, back references and look-around work like Java', () => {
   const different = patterns
     .filter(([pattern, answer]) => texts.map((text) => (matches(pattern, text) ? '1' : '0')).join('') !== answer)
     .map(([pattern]) => pattern);
-  // FIDELITY names both differences: references to groups that did not match, and iterations that match nothing.
+  // docs/FIDELITY.md lists two known differences from Java: back references to groups that did not match, and
+  // iterations that match nothing. Only one pattern without a back reference differs.
   expect(different.filter((pattern) => !/\\[1-9k]/.test(pattern))).toEqual([
     'a(?>(b{0,2}+(?=.[ab])|a{1,3}+(?:[^a]?.++)*)?)',
   ]);
@@ -55,7 +57,7 @@ test.each([
 
 test('patterns that take exponential time in other engines are fast', () => {
   const before = process.cpuUsage();
-  // A nested loop in a look-ahead reaches the time limit instead.
+  // One pattern is skipped, because its nested loop in a look-ahead reaches kafka-lab's time limit.
   for (const [pattern, letters, answer] of backtracking.long as [string, number, boolean][])
     if (pattern !== '(?=(a+)+b)a.*')
       expect([pattern, letters, matches(pattern, `${'a'.repeat(letters)}!`)]).toEqual([pattern, letters, answer]);
@@ -71,7 +73,7 @@ test('patterns that take exponential time in other engines are fast', () => {
     expect([pattern, matches(pattern, `${'a'.repeat(248)}!`)]).toEqual([pattern, false]);
   expect(matches('(a+)+!', `${'a'.repeat(32_000)}!`)).toBe(true);
   const { user, system } = process.cpuUsage(before);
-  expectSoon((user + system) / 1000, 5000);
+  expectSoon((user + system) / 1000, /* limit, ms */ 5000);
 });
 
 test('a pattern that needs too much time ends with an error message', () => {
@@ -95,27 +97,27 @@ test("very deep patterns cause Java's stack overflow", () => {
 });
 
 const topics = ['__consumer_offsets', 'a', 'b', 'pair', 'rep', 'rep-2', 'rep.x'];
-const chosen = (raw: string) => {
+const selectedTopics = (raw: string) => {
   const filter = topicFilter(raw);
   return filter.kind === 'error' ? filter : topics.filter(filter.matches);
 };
 
 test('a topic filter can be a list with spaces and quotes', () => {
-  expect(chosen('rep')).toEqual(['rep']);
-  expect(chosen(' rep , pair ')).toEqual(['pair', 'rep']);
-  expect(chosen(`"'rep,a'"`)).toEqual(['a', 'rep']);
-  expect(chosen('rep.*')).toEqual(['rep', 'rep-2', 'rep.x']);
-  expect(chosen('__consumer_offsets')).toEqual(['__consumer_offsets']);
-  expect(chosen('')).toEqual([]);
+  expect(selectedTopics('rep')).toEqual(['rep']);
+  expect(selectedTopics(' rep , pair ')).toEqual(['pair', 'rep']);
+  expect(selectedTopics(`"'rep,a'"`)).toEqual(['a', 'rep']);
+  expect(selectedTopics('rep.*')).toEqual(['rep', 'rep-2', 'rep.x']);
+  expect(selectedTopics('__consumer_offsets')).toEqual(['__consumer_offsets']);
+  expect(selectedTopics('')).toEqual([]);
 });
 
 test('an invalid pattern is refused', () => {
-  expect(chosen('*, rep')).toEqual({
+  expect(selectedTopics('*, rep')).toEqual({
     kind: 'error',
     exception: 'java.lang.RuntimeException',
     message: '*|rep is an invalid regex.',
   });
-  expect(chosen('[a')).toEqual({
+  expect(selectedTopics('[a')).toEqual({
     kind: 'error',
     exception: 'java.lang.RuntimeException',
     message: '[a is an invalid regex.',

@@ -16,9 +16,10 @@ test('16 zero bytes are the zero id', () => {
 });
 
 test('random ids are version 4, and start with a hyphen only in 2.8', () => {
+  // The "random" bytes. The first array gives an id that starts with a hyphen.
   const draws = [new Uint8Array(16).fill(0xfb), new Uint8Array(16).fill(0x13)];
   const next = () => draws.shift()!;
-  expect(randomUuid(next, true)).toBe('-_v7-_v7S_u7-_v7-_v7-w');
+  expect(randomUuid(next, /* mayStartWithDash, as in 2.8 */ true)).toBe('-_v7-_v7S_u7-_v7-_v7-w');
   draws.unshift(new Uint8Array(16).fill(0xfb));
-  expect(randomUuid(next, false)).toBe('ExMTExMTQxOTExMTExMTEw');
+  expect(randomUuid(next, /* mayStartWithDash */ false)).toBe('ExMTExMTQxOTExMTExMTEw');
 });

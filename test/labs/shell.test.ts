@@ -8,19 +8,20 @@ let folder: string;
 let shell: CommandShell;
 let calls: ToolCall[];
 /** Runs before a tool answers. */
-let before: () => void;
+let beforeAnswer: () => void;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'kafka-lab-shell-'));
   calls = [];
-  before = () => undefined;
+  beforeAnswer = () => undefined;
   const tools = new Map([
     ['reader', { readsInput: true }],
     ['kafka-tool', { readsInput: false }],
   ]);
+  /** A fake tool. It prints its call, a text with shell syntax, and its input. Its exit code counts its arguments. */
   const answer = async (call: ToolCall): Promise<ToolResult> => {
     calls.push(call);
-    before();
+    beforeAnswer();
     return {
       texts: [
         { stream: 1, text: `${call.name} ${call.argv.join('|')}\n` },
@@ -30,7 +31,7 @@ beforeEach(() => {
       exitCode: call.argv.length,
     };
   };
-  shell = new CommandShell(folder, tools, answer, folder);
+  shell = new CommandShell(folder, tools, answer, /* linksFolder */ folder);
 });
 afterEach(() => {
   shell.close();
@@ -74,11 +75,11 @@ test('a shell that has exited is reported', async () => {
   await expect(shell.run('echo on')).rejects.toThrow(ShellEndedError);
 });
 
-test('a shell that exits while a tool runs leaves no waiting process', async () => {
+test('a shell that exits while a tool runs leaves no pending file operation', async () => {
   const pending = () => process.getActiveResourcesInfo().filter((name) => name === 'FSReqPromise').length;
   const bash = (shell as unknown as { bash: { pid: number } }).bash.pid;
-  // Kill bash after the tool has answered, before the test is informed.
-  before = () => setImmediate(() => process.kill(-bash, 'SIGKILL'));
+  // Kill the process group of bash just after the fake tool has returned its result, before `shell.run` has finished.
+  beforeAnswer = () => setImmediate(() => process.kill(-bash, 'SIGKILL'));
   await expect(shell.run('kafka-tool')).rejects.toThrow(ShellEndedError);
   await vi.waitFor(() => expect(pending()).toBe(0));
 });

@@ -30,14 +30,14 @@ beforeEach(() => {
 });
 afterEach(() => console.remove());
 
-async function after(...commands: readonly string[]): Promise<void> {
+async function runAll(...commands: readonly string[]): Promise<void> {
   for (const command of commands) expect((await console.run(command)).exitCode, command).toBe(0);
 }
 
 const reading = <T>(read: (view: StoredCluster) => T): T => console.look((session) => session.read(read));
 
-/** Returns a function that reads on and returns all lines so far. */
-function follower(readsNode = (_: number) => true): () => readonly NodeLogLine[] {
+/** Returns a function that reads the new log lines of the selected nodes, and returns all lines read so far. */
+function logReader(readsNode = (_: number) => true): () => readonly NodeLogLine[] {
   const lines: NodeLogLine[] = [];
   const logs = reading(
     (view) =>
@@ -53,13 +53,13 @@ function follower(readsNode = (_: number) => true): () => readonly NodeLogLine[]
   };
 }
 
-const messagesOf = (node: number) => follower((id) => id === node)().map(({ message }) => message);
+const messagesOf = (node: number) => logReader((id) => id === node)().map(({ message }) => message);
 
 test.each(Object.keys(profiles))(
   '%s: the lines do not depend on when or for which nodes they are read',
   async (profile) => {
-    await after(`kafka-lab init --seed 7 --profile ${profile}`, create, 'kafka-lab produce orders a b c');
-    const followed = follower();
+    await runAll(`kafka-lab init --seed 7 --profile ${profile}`, create, 'kafka-lab produce orders a b c');
+    const readInSteps = logReader();
     const steps = [
       'fault cut 3',
       'broker kill 1',
@@ -72,12 +72,12 @@ test.each(Object.keys(profiles))(
     ];
     for (const step of steps)
       for (const command of [step, 'clock advance 5s', 'clock advance 70s']) {
-        await after(`kafka-lab ${command}`);
-        followed();
+        await runAll(`kafka-lab ${command}`);
+        readInSteps();
       }
-    const all = follower()();
-    expect(followed()).toEqual(all);
-    expect(follower((id) => id === 2)()).toEqual(all.filter(({ node }) => node === 2));
+    const all = logReader()();
+    expect(readInSteps()).toEqual(all);
+    expect(logReader((id) => id === 2)()).toEqual(all.filter(({ node }) => node === 2));
     expect(all.filter((line, at) => at > 0 && line.timeMs < all[at - 1]!.timeMs)).toEqual([]);
     expect(all.filter(({ message, exception }) => /(?<!<)undefined|NaN|\[object/.test(message + exception))).toEqual(
       [],
@@ -86,14 +86,15 @@ test.each(Object.keys(profiles))(
 );
 
 test('a controller without a majority resigns, and a week of failed connections does not fill its log', async () => {
-  await after('kafka-lab init --seed 7', 'kafka-lab controller kill 102 103', 'kafka-lab clock advance 168h');
+  await runAll('kafka-lab init --seed 7', 'kafka-lab controller kill 102 103', 'kafka-lab clock advance 168h');
   const messages = messagesOf(101);
   expect(messages.filter((text) => text.includes('majority of the voters within 3000ms'))).toHaveLength(1);
+  // kafka-lab logs a failed connection once, and repeats the line at most 60 times.
   expect(messages.filter((text) => text.includes('Connection to node 102'))).toHaveLength(61);
 });
 
 test('a broker that restarts right after its crash waits for its old session', async () => {
-  await after(
+  await runAll(
     'kafka-lab init --seed 7',
     'kafka-lab broker kill 2',
     'kafka-lab broker start 2',
@@ -106,7 +107,7 @@ test('a broker that restarts right after its crash waits for its old session', a
 
 test('the controller names the wrong address of a broker', async () => {
   const start = 'kafka-lab broker start 2 --broker-config advertised.listeners=PLAINTEXT://localhost:9999';
-  await after(
+  await runAll(
     'kafka-lab init --seed 7 --profile 3.9-zk',
     create,
     'kafka-lab broker stop 2',
@@ -120,49 +121,53 @@ test.each([
   ['fault pause 2', ['WARN', 'ERROR'], 'java.io.IOException: Client was shutdown before response was read'],
   ['broker kill 2', ['WARN'], 'java.lang.InterruptedException'],
 ])('after %s, the controller logs its unanswered request when the session ends', async (fault, levels, exception) => {
-  await after('kafka-lab init --seed 7 --profile 2.8-zk', `kafka-lab ${fault}`);
-  await after(`kafka-topics ${servers} --create --topic late --replica-assignment 1:2`);
-  const failures = () => follower((id) => id === 1)().filter(({ message }) => message.includes('fails to send'));
+  await runAll('kafka-lab init --seed 7 --profile 2.8-zk', `kafka-lab ${fault}`);
+  await runAll(`kafka-topics ${servers} --create --topic late --replica-assignment 1:2`);
+  const failures = () => logReader((id) => id === 1)().filter(({ message }) => message.includes('fails to send'));
   expect(failures()).toEqual([]);
-  await after('kafka-lab clock advance 30s');
+  await runAll('kafka-lab clock advance 30s');
   expect(failures().map(({ level }) => level)).toEqual(levels);
   expect(failures()[0]!.exception).toBe(exception);
   expect(failures()[0]!.message).toMatch(/LeaderAndIsRequest.*topicName='late'.* isr=\[1, 2\].* isNew=true.*\(id: 2 /);
 });
 
 test('a broker with a full disk names the reason before it ends', async () => {
-  await after('kafka-lab init --seed 7', create, 'kafka-lab fault fill-disk 2', 'kafka-lab clock advance 20s');
-  const errors = follower((id) => id === 2)().filter(({ level }) => level === 'ERROR');
+  await runAll('kafka-lab init --seed 7', create, 'kafka-lab fault fill-disk 2', 'kafka-lab clock advance 20s');
+  const errors = logReader((id) => id === 2)().filter(({ level }) => level === 'ERROR');
   expect(errors[0]!.exception).toBe('java.io.IOException: No space left on device');
   expect(messagesOf(2).at(-1)).toBe('Shutdown broker because all log dirs in /var/kafka/data-2 have failed');
 });
 
-test('alerts and last lines follow the user into the past, and an undo', async () => {
-  await after('kafka-lab init --seed 7', create, 'kafka-lab broker kill 3', 'kafka-lab clock advance 20s');
+test('alerts and the latest log lines match the moment that is shown, also in the past and after an undo', async () => {
+  await runAll('kafka-lab init --seed 7', create, 'kafka-lab broker kill 3', 'kafka-lab clock advance 20s');
   const [past, tail] = [new HistoryReplay(), new LogTail(projectFolder)];
   const ink = { paint: await loadPaint(undefined), translate: english };
+  const rows = 50;
+  /** The screen of `kafka-lab watch`. `steps` is 0 for the present, and -1 for one step back in the history. */
   const screen = (steps: number) => {
-    const wishes = { ...initialOptions, steps };
-    const found = reading((view) => readScreenData(view, past, wishes, 50, english, tail));
-    return screenLines(found, wishes, ink, { columns: 160, rows: 50 }).join('\n');
+    const options = { ...initialOptions, steps };
+    const found = reading((view) => readScreenData(view, past, options, rows, english, tail));
+    return screenLines(found, options, ink, { columns: 160, rows }).join('\n');
   };
   expect(screen(0)).toMatch(/ALERT UnderMinIsrPartitionCount 1[\s\S]*101 INFO .* Fencing broker 3/);
   expect(screen(-1)).toMatch(/UnderMinIsrPartitionCount 0[\s\S]*Leader orders-1/);
   expect(screen(-1)).not.toMatch(/ALERT|Fencing/);
+  // The film has the frames of the web page's timeline.
   const film = new Film(undefined, english, tail);
   const { frames } = reading((view) => film.next(view));
+  // The alerts: ActiveControllerCount, OfflinePartitionsCount, UnderMinIsrPartitionCount, UnderReplicatedPartitions.
   expect(frames.slice(-2).map(({ scene }) => scene.alerts.map(({ value }) => value))).toEqual([
     [1, 0, 0, 0],
     [1, 0, 1, 1],
   ]);
   expect(frames.at(-1)!.logLines.map(({ message }) => message)).toEqual([expect.stringContaining('Fencing broker 3')]);
-  await after('kafka-lab undo');
+  await runAll('kafka-lab undo');
   expect(screen(0)).not.toMatch(/ALERT|Fencing/);
   for (const each of [past, film]) each.close();
 });
 
 describe('explain', () => {
-  test('has an entry for each subject, and no other', () => {
+  test('has an entry for each subject (kind of log line), and no other entries', () => {
     const explained = readTable(projectFolder, 'logs').map(({ subject }) => subject);
     expect(new Set(explained)).toEqual(new Set([...texts.passages.values()].map(({ subject }) => subject)));
   });
@@ -204,7 +209,7 @@ describe('kafka-lab log', () => {
     expect(sandbox.run('kafka-lab log 9').stderr).toContain('There is no node 9');
   });
 
-  test('a name with a line end cannot begin a line', () => {
+  test('a line break in a group id or client id is escaped, so it cannot forge a log line', () => {
     sandbox.run('kafka-lab produce orders a');
     const names = `--group 'g\nFORGED {id}' --consumer-property 'client.id=c\rFORGED'`;
     sandbox.shell(`kafka-console-consumer ${servers} --topic orders --from-beginning --max-messages 1 ${names}`);

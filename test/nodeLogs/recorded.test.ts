@@ -8,8 +8,11 @@ import { projectFolder } from '../process/sandbox';
 import { logRecordings, replayLogs } from './replayLogs';
 
 /**
- * In percent: the least share of equal WARN and ERROR lines, the largest share of our WARN and ERROR lines that Kafka
- * did not write, the least share of INFO lines in order, and the largest share of all lines that only we wrote.
+ * Four limits for each recording, in percent. "Problems" are WARN and ERROR lines.
+ * 1. The minimum share of Kafka's problems that kafka-lab also writes.
+ * 2. The maximum share of kafka-lab's problems that Kafka did not write.
+ * 3. The minimum share of Kafka's INFO lines on simulated subjects that kafka-lab writes in the same order.
+ * 4. The maximum share of all of kafka-lab's lines that Kafka did not write.
  */
 const limits: Readonly<Record<string, readonly [number, number, number, number]>> = {
   '2.8-zk/bad-morning': [98, 8, 93, 2],
@@ -48,7 +51,10 @@ const limits: Readonly<Record<string, readonly [number, number, number, number]>
   '4.3-kraft/rough-evening': [88, 0, 85, 5],
   '4.3-kraft/weekend': [100, 7, 89, 3],
 };
-/** Of the warnings that two real runs have, we must write 95 %. These recordings have not reached that yet. */
+/**
+ * Some scenarios were recorded twice (`repeatable` below). kafka-lab must write 95 % of the problems that are in both
+ * real runs. These recordings have not reached that yet, so they have a lower limit.
+ */
 const lowerRepeatedLimits: Readonly<Record<string, number>> = { '2.8-zk/month-end': 80, '3.9-zk/month-end': 88 };
 const texts = readLogTexts(projectFolder);
 
@@ -64,6 +70,7 @@ test.each(recordings(logRecordings))(
     if (repeatable) expect(repeatable.ours.percent, 'warnings of both real runs').toBeGreaterThanOrEqual(repeated);
     expect(rates.inOrder.percent).toBeGreaterThanOrEqual(inOrder);
     expect(rates.onlyOurs.percent).toBeLessThanOrEqual(onlyOurs);
+    // One example of each kind of line. Lines are of the same kind if they differ only in words with digits.
     const kinds = [...new Map(ours.map(({ text }) => [text.replaceAll(/\S*\d\S*/g, ''), text])).values()];
     expect(kinds.filter((text) => /(?<!<)undefined|NaN|\[object/.test(text))).toEqual([]);
     expect(

@@ -22,13 +22,15 @@ import org.apache.kafka.common.utils.Exit;
 
 /**
  * Runs Kafka's tools in one JVM, one after the other or in parallel, because starting a JVM takes most of the time of a
- * short command. Each tool has its own streams, its own exit, and its own numbering of clients, as if a start script
- * had called it.
+ * short command. Each tool has its own streams and its own exit, as if a start script had called it. The numbers in
+ * client ids begin at 1 again if no other tool is running.
  *
- * The last argument is a folder. Its pipe `calls` gets a line for each call: the name of another folder. That one
- * contains `args` (the class and its arguments, each followed by a zero byte) and optionally `in`, the standard input.
- * The tool's output goes to `out` and `err` there, or all of it to `out` if `joined` exists. Its exit code goes to the
- * pipe `done`.
+ * The last argument is a folder with the named pipe `calls`. To run a tool, write the path of a call folder as a line
+ * to that pipe. The call folder has these files:
+ * - `args`: the tool's class and its arguments, each followed by a zero byte
+ * - `in` (optional): the standard input
+ * - `out` and `err`: they receive the tool's output. If the file `joined` exists, all output goes to `out`.
+ * - `done`: a named pipe that receives the exit code
  */
 public final class ToolHost {
   /** A running tool. Threads that it starts inherit it. */
@@ -115,7 +117,7 @@ public final class ToolHost {
     }
   }
 
-  /** Ends the current tool like System.exit. Its thread is stopped when the answer is written. */
+  /** Ends the current tool like System.exit. The method `answer` writes the exit code, then stops the thread. */
   private static void end(int status) {
     Call own = call.get();
     if (!own.exit.complete(status)) throw new ThreadDeath();
@@ -128,7 +130,7 @@ public final class ToolHost {
     }
   }
 
-  /** Resets the clients' numbers to 1, removes earlier clients, and marks all one-time messages as not printed. */
+  /** Resets the state of earlier tools: counters for client ids, the console consumer's message count, MBeans. */
   private static void forgetClients() throws Exception {
     for (String name : new String[] {"admin.KafkaAdminClient", "consumer.ConsumerConfig", "producer.ProducerConfig",
         "consumer.KafkaConsumer", "producer.KafkaProducer"}) {

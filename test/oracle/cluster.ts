@@ -14,18 +14,18 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { NodeNetwork } from './nodeNetwork';
 import type { Release } from './release';
 
-/** The id of every recorded cluster, so that recordings do not differ. */
+/** The id of every recorded cluster, so that the id is the same in all recordings. */
 const clusterId = 'MkU3OEVBNTcwNTJENDM2Qg';
 const firstController = 101;
 const controllerPort = (id: number) => 19092 + id - firstController;
-/** Directory ids of the first voters in a dynamic quorum, which needs them before it starts. */
+/** Directory ids of the initial voters. A dynamic quorum needs them when its disks are formatted. */
 const directoryIds: Readonly<Record<number, string>> = {
   101: 'pDZWdV0jys65Do3tw7-mAw',
   102: 'ZSm7zIUnRSWyzqzm0m6VnA',
   103: 'sDfIKlg1TkqWvAYNWSQkhw',
 };
 
-/** The lines of the releases' own config/server.properties that differ from the defaults. */
+/** Lines from the file config/server.properties that Kafka's releases include. */
 const shippedProperties = [
   'num.network.threads=3',
   'num.io.threads=8',
@@ -39,7 +39,7 @@ const shippedProperties = [
   'log.retention.check.interval.ms=300000',
   'group.initial.rebalance.delay.ms=0',
 ];
-const started = /started \(kafka\.server\.KafkaServer\)|Kafka Server started/g;
+const startedMessage = /started \(kafka\.server\.KafkaServer\)|Kafka Server started/g;
 
 export interface ClusterShape {
   readonly mode: 'zk' | 'kraft';
@@ -47,7 +47,7 @@ export interface ClusterShape {
   /** Number of controllers with KRaft. Default: 3. */
   readonly controllers?: number;
   readonly racks: readonly string[];
-  /** The quorum is dynamic: the log has the voters, not server.properties. */
+  /** The quorum is dynamic: the voters are stored in the metadata log, not in server.properties. */
   readonly dynamicQuorum?: boolean;
   /** Additional lines for the server.properties of all brokers and controllers. {id} is replaced by the node's id. */
   readonly properties: readonly string[];
@@ -59,7 +59,7 @@ export interface ClusterShape {
 
 /**
  * A real cluster on this machine. Brokers 1, 2, ... use localhost:9092 and the following ports. With KRaft, controllers
- * 101 to 103 use the ports from 19092 on. With ZooKeeper, one server uses 2181. Two clusters at the same time need
+ * 101, 102, ... use the ports from 19092 on. With ZooKeeper, one server uses 2181. Two clusters at the same time need
  * separate network namespaces.
  */
 export class RealCluster {
@@ -74,8 +74,8 @@ export class RealCluster {
   ) {}
 
   /**
-   * Starts all nodes, and returns when the brokers are running. @throws Error with the name of a node that does not
-   * start, and the path of its log
+   * Starts all nodes, and returns when the brokers are running.
+   * @throws Error with the id of a broker that does not start, and the path of its log
    */
   async start(): Promise<void> {
     mkdirSync(join(this.folder, 'cwd'), { recursive: true });
@@ -96,20 +96,20 @@ export class RealCluster {
       this.spawn('zk', 'zookeeper-server-start', config);
       await wait(3000);
     } else for (const id of this.controllers) this.launch(id);
-    // Start them one after the other, so that their order of registration is always the same.
+    // Start the brokers one after the other, so that they always register in the same order.
     for (const id of brokers) {
       this.launch(id);
-      await (this.shape.mode === 'kraft' ? wait(500) : this.isUp(id, 1));
+      await (this.shape.mode === 'kraft' ? wait(500) : this.waitForStart(id, 1));
     }
-    for (const id of brokers) await this.isUp(id, 1);
+    for (const id of brokers) await this.waitForStart(id, 1);
     await wait(2000);
   }
 
-  /** Starts a stopped or killed node with its old disk. Logs it if the node refuses to start. */
+  /** Starts a stopped or killed node with its old disk. If it does not start, prints the end of its log. */
   async startNode(id: number): Promise<void> {
     const before = this.startsOf(id);
     this.launch(id);
-    await this.isUp(id, before + 1).catch((error: Error) => {
+    await this.waitForStart(id, before + 1).catch((error: Error) => {
       const log = readFileSync(join(this.folder, `node-${id}.log`), 'utf8')
         .trimEnd()
         .split('\n');
@@ -117,7 +117,7 @@ export class RealCluster {
     });
   }
 
-  /** Stops a node cleanly. After 90 seconds it is killed. */
+  /** Stops a node cleanly. Kills it if it has not stopped after 90 seconds. */
   async stopNode(id: number): Promise<void> {
     await this.end(this.node(id), 'SIGTERM', 90_000);
     await wait(2000);
@@ -150,7 +150,10 @@ export class RealCluster {
     if (this.shape.mode === 'kraft') this.format(id, clusterId, '--ignore-formatted');
   }
 
-  /** Gives a stopped broker an empty disk. KRaft formats it for the cluster `owner`, unless that is "unformatted". */
+  /**
+   * Gives a stopped broker an empty disk.
+   * @param owner with KRaft, the cluster id to format the disk with, or "unformatted" to leave the disk empty
+   */
   replaceDisk(id: number, owner = clusterId): void {
     const path = join(this.folder, `data-${id}`);
     rmSync(path, { recursive: true });
@@ -228,7 +231,7 @@ export class RealCluster {
     const common = [
       `log.dirs=${join(this.folder, `data-${id}`)}`,
       ...shippedProperties,
-      // Recordings use the path that the cluster's folder has in the simulation.
+      // Scenarios write /var/kafka/, as in the simulation. Here that path stands for the cluster's folder.
       ...this.shape.properties.map((line) =>
         line.replaceAll('{id}', String(id)).replaceAll('/var/kafka/', `${this.folder}/`),
       ),
@@ -268,10 +271,11 @@ export class RealCluster {
 
   private startsOf(id: number): number {
     const log = join(this.folder, `node-${id}.log`);
-    return existsSync(log) ? [...readFileSync(log, 'utf8').matchAll(started)].length : 0;
+    return existsSync(log) ? [...readFileSync(log, 'utf8').matchAll(startedMessage)].length : 0;
   }
 
-  private async isUp(id: number, times: number): Promise<void> {
+  /** Waits until the node's log has reported this number of starts. Throws if the node exits, or after 5 minutes. */
+  private async waitForStart(id: number, times: number): Promise<void> {
     for (let tries = 0; tries < 1500; tries++) {
       if (this.startsOf(id) >= times) return;
       if (this.node(id).exitCode !== null) break;

@@ -21,10 +21,11 @@ fixtures/transcripts.
 Needs JDK 17, Maven and the ports 9092 and up and 19092 and up; a command takes a second or two.`;
 
 /**
- * Commands that need ZooKeeper's port or a node's disk. kafka-lab's own tools run them, so that later commands find
- * their results.
+ * Commands that need ZooKeeper's port or a node's disk. They run with kafka-lab's own tools and are not compared. They
+ * must still run, because later commands depend on their effects.
  */
-const needsNoPort = /zookeeper[-. ]|kafka-(?:dump-log|storage|metadata-shell|run-class|server-start)|\/var\/kafka/;
+const needsZooKeeperOrDisk =
+  /zookeeper[-. ]|kafka-(?:dump-log|storage|metadata-shell|run-class|server-start)|\/var\/kafka/;
 
 interface Played {
   /** Number of commands that reached a node. */
@@ -39,10 +40,11 @@ async function play(profile: ProfileId, path: string, release: Release): Promise
   const differences: Difference[] = [];
   let commands = 0;
   const folder = join(cluster.folder, 'cwd');
+  // The real tools. `binFor` returns the folder of their scripts. kafka-lab's own commands are in `cluster.links`.
   const tools = new ToolHost(release, join(cluster.folder, 'tools'), folder);
-  const run = ({ text, stdin }: Pick<Command, 'text' | 'stdin'>, folders: readonly string[]) => {
+  const run = ({ text, stdin }: Pick<Command, 'text' | 'stdin'>, pathFolders: readonly string[]) => {
     const input = stdin.map((line) => `${line}\n`).join('');
-    return runCommand(text, input, folder, folders, cluster.environment);
+    return runCommand(text, input, folder, pathFolders, cluster.environment);
   };
   const lab = async (text: string) => {
     const { exitCode, err } = await run({ text, stdin: [] }, [cluster.links]);
@@ -54,20 +56,21 @@ async function play(profile: ProfileId, path: string, release: Release): Promise
     for (const step of transcript.steps) {
       if (step.kind === 'fault') {
         comparison.fault(step.verb, step.words);
-        // Real clients use the machine's time for records, so it has to pass for them too.
+        // Really wait, because real clients take the timestamps of records from the machine's clock.
         if (step.verb === 'sleep') await wait(Number(step.words[0]) * 1000);
         else for (const command of faultCommands(profile, step.verb, step.words)) await lab(command);
         continue;
       }
       if (isPassedOver(step)) continue;
-      if (needsNoPort.test(step.text)) {
+      if (needsZooKeeperOrDisk.test(step.text)) {
         await run(step, [cluster.links]);
         continue;
       }
+      // Discard the server's earlier output, so that `hasReachedNode` sees only the connections of this command.
       cluster.news();
       const ask = () => run(step, [tools.binFor(step.text), cluster.links]);
       const first = await ask();
-      const answer = cameTooLate(step, first.err) ? await ask() : first;
+      const answer = consumerTimedOut(step, first.err) ? await ask() : first;
       if (!(await hasReachedNode(cluster))) continue;
       commands++;
       differences.push(
@@ -82,12 +85,12 @@ async function play(profile: ProfileId, path: string, release: Release): Promise
 }
 
 /**
- * Whether a consumer did not start within its `--timeout-ms`, which happens on a busy machine. The command is then
- * repeated.
+ * Whether a consumer read nothing, unlike in the recording. On a busy machine, it may not start within its
+ * `--timeout-ms`. The command is then repeated once.
  */
-function cameTooLate({ err }: Command, now: string): boolean {
+function consumerTimedOut({ err: recordedErr }: Command, actualErr: string): boolean {
   const nothing = 'Processed a total of 0 messages';
-  return now.includes(nothing) && !err.includes(nothing);
+  return actualErr.includes(nothing) && !recordedErr.includes(nothing);
 }
 
 /** Whether the server has logged a connection. On a busy machine it may do so after the command has ended. */

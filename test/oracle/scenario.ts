@@ -29,10 +29,12 @@ export function readScenario(path: string, profile: ProfileId): Scenario {
  * Parses the steps of a scenario for one profile.
  *
  * - `$ command`; a line that ends in \ continues in the next one
- * - `< line` of its standard input
- * - `% stop 3`, a fault: stop, kill, start, pause, resume, or sleep SECONDS. With killnow the next step comes before
- *   the cluster notices. With open-tx TOPIC ID TIMEOUT_MS VALUE... a producer dies within its transaction.
- * - `% cut 1 2`, `% delay 2 200ms` and `% clear` have the words of `kafka-lab fault`. `$(<FILE)` is an id from a file.
+ * - `< line`, a line of standard input for the preceding command
+ * - `% stop 3`, a fault of node 3. Other verbs: kill, start, pause, resume. `% sleep SECONDS` lets time pass.
+ * - `% killnow 3` is like kill, but does not wait until the cluster notices the death
+ * - `% open-tx TOPIC ID TIMEOUT_MS VALUE...`: a producer writes the values in a transaction, and dies before ending it
+ * - `% cut 1 2`, `% delay 2 200ms` and `% clear` take the same arguments as in `kafka-lab fault`. As an argument,
+ *   `$(<FILE)` reads a node id from a file that an earlier command wrote.
  * - `^ key=value`, a line for every server.properties
  * - `# comment`
  * - `@ zk 4.3-kraft`: the next line is only for these profiles, modes or versions

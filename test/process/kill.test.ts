@@ -4,22 +4,23 @@ import { SeededRandom } from '../../src/runtime/seededRandom';
 import { figure, isLong } from '../long';
 import { Sandbox } from './sandbox';
 
-/** Half of the 500 kills of a long run. The second test has the others. */
+/** The number of kills in each of the two tests. */
 const kills = isLong ? 250 : 8;
 /** Checking the whole cluster takes longer than a kill, so it is done once for several kills. */
-const killsPerLook = 5;
+const killsPerCheck = 5;
 const cluster = '--seed 1 --profile 3.9-zk';
 const brokers = '--bootstrap-server localhost:9092,localhost:9093';
 
 let sandbox: Sandbox;
 let chance: SeededRandom;
-let longestMs: number;
+/** How long `kafka-lab init` took, ms. It serves as the estimate for the duration of every command. */
+let estimatedMs: number;
 beforeEach(async () => {
   sandbox = new Sandbox();
   chance = SeededRandom.fromSeed(7n);
   const start = performance.now();
   await sandbox.start(`kafka-lab init ${cluster}`).answer;
-  longestMs = performance.now() - start;
+  estimatedMs = performance.now() - start;
 });
 afterEach(() => {
   sandbox.remove();
@@ -31,10 +32,10 @@ interface Outcome {
   readonly stdout: string;
 }
 
-/** Kills the process at a random moment between its start and its expected end. */
+/** Starts a command and kills it after a random delay of up to 130 % of the estimated duration. It may finish first. */
 async function runAndKill(command: string, input = ''): Promise<Outcome> {
   const { child, answer } = sandbox.start(command, input);
-  const timer = setTimeout(() => child.kill('SIGKILL'), chance.nextInt(Math.ceil(longestMs * 1.3)));
+  const timer = setTimeout(() => child.kill('SIGKILL'), chance.nextInt(Math.ceil(estimatedMs * 1.3)));
   const { exitCode, stdout } = await answer;
   clearTimeout(timer);
   return { wasKilled: exitCode === null, isDone: exitCode === 0, stdout };
@@ -62,7 +63,7 @@ test(
     /** The numbers of partitions that a topic may have now. */
     const expected = new Map<string, readonly number[]>();
     /** The records that a producer sent before it was killed, and whether all were acknowledged. */
-    const sent: { readonly words: readonly string[]; readonly isDone: boolean }[] = [];
+    const sent: { readonly values: readonly string[]; readonly isDone: boolean }[] = [];
     sandbox.run(`kafka-topics ${brokers} --create --topic log --replica-assignment 1:2`);
     const steps: readonly ((n: number) => Promise<Outcome>)[] = [
       async (n) => {
@@ -81,17 +82,17 @@ test(
         return outcome;
       },
       async (n) => {
-        const words = Array.from({ length: 400 }, (_, index) => `${n}:${index}`);
+        const values = Array.from({ length: 400 }, (_, index) => `${n}:${index}`);
         const outcome = await runAndKill(
           `kafka-console-producer ${brokers} --topic log --batch-size 200`,
-          `${words.join('\n')}\n`,
+          `${values.join('\n')}\n`,
         );
-        sent.push({ words, isDone: outcome.isDone });
+        sent.push({ values, isDone: outcome.isDone });
         return outcome;
       },
       async (n) => {
         const outcome = await runAndKill(`kafka-lab produce log ${n}:0 --transactional-id t${n}`);
-        sent.push({ words: [`${n}:0`], isDone: outcome.isDone });
+        sent.push({ values: [`${n}:0`], isDone: outcome.isDone });
         return outcome;
       },
       // These commands may be killed too. Broker 3 leads a third of all partitions.
@@ -108,7 +109,7 @@ test(
       () =>
         runAndKill(`kafka-consumer-groups ${brokers} --group g --reset-offsets --to-earliest --topic log --execute`),
     ];
-    const look = () => {
+    const checkCluster = () => {
       const counts = partitionCounts();
       for (const [topic, allowed] of expected) expect(allowed, topic).toContain(counts.get(topic) ?? 0);
       const log = sandbox.run(
@@ -121,9 +122,9 @@ test(
     for (let n = 0; killed < kills; n++) {
       const { wasKilled } = await steps[n % steps.length]!(n);
       if (!wasKilled) continue;
-      if (++killed % killsPerLook === 0) look();
+      if (++killed % killsPerCheck === 0) checkCluster();
     }
-    look();
+    checkCluster();
     figure(`${killed} kills of commands that change a cluster: nothing lost`);
   },
   kills * 5000,
@@ -135,20 +136,20 @@ test(
  */
 function expectPrefixes(
   log: readonly string[],
-  sent: readonly { readonly words: readonly string[]; readonly isDone: boolean }[],
+  sent: readonly { readonly values: readonly string[]; readonly isDone: boolean }[],
 ): void {
   let at = 0;
-  for (const { words, isDone } of sent) {
+  for (const { values, isDone } of sent) {
     const from = at;
-    while (at - from < words.length && log[at] === words[at - from]) at++;
-    if (isDone) expect(at - from, `records of ${words[0]}`).toBe(words.length);
+    while (at - from < values.length && log[at] === values[at - from]) at++;
+    if (isDone) expect(at - from, `records of ${values[0]}`).toBe(values.length);
   }
   expect(log.slice(at)).toEqual([]);
 }
 
 /**
- * The allowed states after each command. The last one is required if the command has finished. A state is the old
- * cluster, a new one without topics, or none.
+ * The allowed states after each command. The last one is required if the command has finished. A state is the list of
+ * topics: 'old' for the old cluster, '' for a new cluster, and undefined if there is no cluster.
  */
 const wholeFileSteps: readonly { readonly command: string; readonly allowed: readonly (string | undefined)[] }[] = [
   { command: 'kafka-lab destroy --yes', allowed: ['old', undefined] },
@@ -179,10 +180,11 @@ test(
       const after = state();
       expect(isDone ? allowed.slice(-1) : allowed, command).toContain(after);
       if (!wasKilled) continue;
-      // Beside the cluster and its journals, a kill may leave only a draft.
+      // Besides the cluster and SQLite's journal files, a kill may leave only a temporary file (.new-N).
       expect(files().filter((name) => !/^(?:cluster\.db(?:-wal|-shm)?|\.new-\d+)$/.test(name))).toEqual([]);
       if (after === undefined) expect(sandbox.run('kafka-lab status').stderr).toContain('There is no cluster here');
-      else if (killed % killsPerLook === 0) verify();
+      else if (killed % killsPerCheck === 0) verify();
+      // Bytes 18 and 19 of a SQLite file are 2 if the database is in WAL mode.
       if (after !== undefined) expect(readFileSync(sandbox.file).subarray(18, 20)).toEqual(Buffer.from([2, 2]));
       killed++;
     }

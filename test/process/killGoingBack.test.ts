@@ -7,7 +7,7 @@ import { Sandbox } from './sandbox';
 
 const kills = isLong ? 200 : 10;
 /** Checking the whole cluster takes longer than a kill, so it is done once for several kills. */
-const killsPerLook = 5;
+const killsPerCheck = 5;
 const brokers = '--bootstrap-server localhost:9092';
 const create = `kafka-topics ${brokers} --replica-assignment 1:2:3 --create --topic`;
 
@@ -23,10 +23,10 @@ afterEach(() => {
 const topics = (environment = {}) =>
   sandbox.run(`kafka-topics ${brokers} --list`, environment).stdout.trim().split('\n').join();
 
-const done = (command: string, environment = {}) =>
+const expectSuccess = (command: string, environment = {}) =>
   expect(sandbox.run(command, environment), command).toMatchObject({ stderr: '', exitCode: 0 });
 
-/** The command to kill, the command that prepares it, and the topics before and after it. */
+/** The command to kill, a command to run first (empty for none), and the topics before and after the killed command. */
 const steps: readonly (readonly [command: string, first: string, before: string, after: string])[] = [
   ['kafka-lab undo', '', 'one,two', 'one'],
   ['kafka-lab redo', 'kafka-lab undo', 'one', 'one,two'],
@@ -42,23 +42,23 @@ test(
   async () => {
     const chance = SeededRandom.fromSeed(11n);
     const other = { KAFKA_LAB_HOME: join(sandbox.folder, 'other') };
-    done('kafka-lab init --seed 1');
+    expectSuccess('kafka-lab init --seed 1');
     sandbox.run(`${create} one --config min.insync.replicas=2`);
-    done('kafka-lab snapshot save s');
+    expectSuccess('kafka-lab snapshot save s');
     sandbox.run(`${create} three`);
-    done('kafka-lab export three.klab');
-    done('kafka-lab undo');
+    expectSuccess('kafka-lab export three.klab');
+    expectSuccess('kafka-lab undo');
     sandbox.run(`${create} two`);
-    done('kafka-lab export two.klab');
-    done('kafka-lab export out.klab');
+    expectSuccess('kafka-lab export two.klab');
+    expectSuccess('kafka-lab export out.klab');
     /** The last duration of each step, ms. It is measured again each time, because the machine's speed changes. */
     const tookMs: number[] = [];
     let killed = 0;
     const doneSteps = new Set<number>();
     for (let n = 0; killed < kills; n++) {
       const [command, first, before, after] = steps[n % steps.length]!;
-      done('kafka-lab import --force two.klab');
-      if (first !== '') done(first);
+      expectSuccess('kafka-lab import --force two.klab');
+      if (first !== '') expectSuccess(first);
       const begun = performance.now();
       const { child, answer } = sandbox.start(command);
       const lastMs = tookMs[n % steps.length];
@@ -71,24 +71,26 @@ test(
       if (exitCode === 0) tookMs[n % steps.length] = performance.now() - begun;
       expect(exitCode === 0 ? [after] : [before, after], command).toContain(topics());
       if (exitCode === 0) doneSteps.add(n % steps.length);
+      // A killed process has no exit code.
       if (exitCode !== null) continue;
       killed++;
       const known = /^(?:cluster\.db(?:-wal|-shm)?|\.new-\d+(?:-journal)?|snapshots|(?:s|t|imported)\.db)$/;
-      // A kill may leave only a draft. The next command that writes there deletes it.
+      // The only extra files that a kill may leave are temporary ones (.new-N). The next command that writes to their
+      // folder deletes them.
       const left = [...readdirSync(sandbox.home), ...readdirSync(join(sandbox.home, 'snapshots'))];
       expect(left.filter((name) => !known.test(name))).toEqual([]);
-      if (killed % killsPerLook === 0) done('kafka-lab verify');
+      if (killed % killsPerCheck === 0) expectSuccess('kafka-lab verify');
       if (command.includes('export')) {
-        done('kafka-lab import --force out.klab', other);
+        expectSuccess('kafka-lab import --force out.klab', other);
         expect(topics(other)).toBe('one,two');
       }
       if (command.includes('snapshot save')) {
-        done('kafka-lab snapshot restore t');
+        expectSuccess('kafka-lab snapshot restore t');
         expect(topics()).toBe('one,two');
       }
     }
     expect(doneSteps.size).toBe(steps.length);
-    done('kafka-lab verify');
+    expectSuccess('kafka-lab verify');
     figure(`${killed} kills of commands that go back: the cluster as before or as after`);
   },
   kills * 10_000,

@@ -24,7 +24,8 @@ test('the result of npm pack works after installation into an empty folder', () 
     expect(paths).toContain(path);
   expect(paths.filter((path) => /^(src|test|node_modules)\//.test(path) || path.startsWith('dist/path'))).toEqual([]);
 
-  // The dependencies come from this folder, with the compiled addon, so that the test needs no network and no compiler.
+  // Copy the dependencies from the project's node_modules, including the compiled SQLite addon. So the test needs no
+  // network and no compiler.
   const folder = join(sandbox.folder, 'empty');
   mkdirSync(join(folder, 'node_modules'), { recursive: true });
   writeFileSync(join(folder, 'package.json'), '{"private":true}');
@@ -54,6 +55,7 @@ test('the result of npm pack works after installation into an empty folder', () 
     '--no-fund',
   );
 
+  // The spaces and quotes in this name test the quoting of paths.
   const home = join(sandbox.folder, 'home of "it\'s" own');
   const answer = sandbox.shell(
     `cd '${folder}' && eval "$(npx kafka-lab env)" && cd / && kafka-lab init --seed 1 && kafka-topics.sh ` +

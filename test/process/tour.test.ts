@@ -36,12 +36,13 @@ test('the same seed and commands print the same bytes', () => {
 });
 
 test.runIf(hasScript)('on a terminal each step waits for a key, and q quits', async () => {
+  // Pairs of a text to wait for and the key to press then.
   const keys = [
     ['(Step 1 of 10', 'x'],
     ['(Step 2 of 10', 'q'],
   ] as const;
-  const ended = await sandbox.onTerminal('kafka-lab tour', keys, { TMPDIR: sandbox.folder });
-  expect(ended).toContain('(Step 2 of 10. Press any key to go on, q to quit)');
-  expect(ended).not.toContain('(Step 3 of 10');
-  expect(ended).toContain('kafka-lab lab start 1');
+  const output = await sandbox.onTerminal('kafka-lab tour', keys, { TMPDIR: sandbox.folder });
+  expect(output).toContain('(Step 2 of 10. Press any key to go on, q to quit)');
+  expect(output).not.toContain('(Step 3 of 10');
+  expect(output).toContain('kafka-lab lab start 1');
 });

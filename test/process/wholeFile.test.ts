@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { expectRefusal } from './refusal';
 import { canMountDisks, Sandbox } from './sandbox';
 
-/** Between commands the cluster is one complete file. */
+// These tests check that the cluster is one complete file between commands, without SQLite's journal (cluster.db-wal).
 
 const brokers = '--bootstrap-server localhost:9092';
 const list = `kafka-topics ${brokers} --list`;
@@ -33,12 +33,13 @@ test('after the last command there is only one file, also after an error', () =>
     'kafka-lab clock advance 1m',
     'kafka-lab broker stop 2',
     'kafka-lab verify',
-    // These commands are refused: the last two before and after they have read the cluster.
+    // Commands that fail: some before and some after they have opened the cluster.
     `${create} a`,
     'kafka-lab broker stop 2',
     'kafka-preferred-replica-election --zookeeper localhost:2181',
     'kafka-lab broker stop nine',
     'kafka-topics --nonsense',
+    // Two steps of a migration to KRaft, which may be refused too.
     'kafka-lab migrate next',
     'kafka-lab migrate next',
   ];
@@ -48,17 +49,17 @@ test('after the last command there is only one file, also after an error', () =>
   }
 });
 
-test('after a command whose reader exits there is only one file', () => {
+test('after a command whose output pipe closes early there is only one file', () => {
   sandbox.run(`${create} a --partitions 3000 --replication-factor 1`);
-  const looks = [
+  const readCommands = [
     `kafka-topics ${brokers} --describe`,
     'kafka-lab events',
     'kafka-lab events --format json',
     'kafka-lab status --all',
   ];
-  for (const look of looks) {
-    expect(sandbox.shell(`${look} | head -c 10`), look).toMatchObject({ stderr: '', exitCode: 0 });
-    expectOneFile(look);
+  for (const command of readCommands) {
+    expect(sandbox.shell(`${command} | head -c 10`), command).toMatchObject({ stderr: '', exitCode: 0 });
+    expectOneFile(command);
   }
 });
 
@@ -78,11 +79,12 @@ test('a copy of this file has the whole cluster', () => {
   const copy = join(sandbox.folder, 'copy');
   mkdirSync(copy);
   copyFileSync(sandbox.file, join(copy, 'cluster.db'));
-  const looks = [list, `kafka-topics ${brokers} --describe`, 'kafka-lab ledger', 'kafka-lab verify'];
-  for (const look of looks) expect(sandbox.run(look, { KAFKA_LAB_HOME: copy })).toEqual(sandbox.run(look));
+  const readCommands = [list, `kafka-topics ${brokers} --describe`, 'kafka-lab ledger', 'kafka-lab verify'];
+  for (const command of readCommands)
+    expect(sandbox.run(command, { KAFKA_LAB_HOME: copy })).toEqual(sandbox.run(command));
 });
 
-test('while other processes use the cluster, its journal stays, and the last one removes it', () => {
+test('while other processes use the cluster, its journal stays, and the last process removes it', () => {
   const other = new Database(sandbox.file);
   other.prepare('SELECT * FROM meta').all();
   sandbox.run(`${create} a`);
@@ -110,15 +112,15 @@ describe('kafka-lab compact', () => {
     sandbox.run(`kafka-topics ${brokers} --delete --topic big`);
     sandbox.run('kafka-lab settle');
     sandbox.run(`${create} small`);
-    const looks = [`kafka-topics ${brokers} --describe`, 'kafka-lab events --format json', 'kafka-lab verify'];
-    const before = looks.map((look) => sandbox.run(look));
+    const readCommands = [`kafka-topics ${brokers} --describe`, 'kafka-lab events --format json', 'kafka-lab verify'];
+    const before = readCommands.map((command) => sandbox.run(command));
     const { size } = statSync(sandbox.file);
     const answer = sandbox.run('kafka-lab compact');
     expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
     expect(answer.stdout).toMatch(/^Compacted .*cluster\.db: [\d.]+ MB -> [\d.]+ MB\n$/);
     expect(statSync(sandbox.file).size).toBeLessThan(size * 0.8);
     expectOneFile('compact');
-    expect(looks.map((look) => sandbox.run(look))).toEqual(before);
+    expect(readCommands.map((command) => sandbox.run(command))).toEqual(before);
   });
 
   test.runIf(canMountDisks())('changes nothing if the disk is full', () => {

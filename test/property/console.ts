@@ -19,8 +19,8 @@ export interface Answer {
 }
 
 /**
- * A cluster whose commands run in this process, thousands in a minute. The test controls the real-time clock that they
- * see.
+ * Runs commands on a temporary cluster. They run in this process, so a test can run thousands in a minute. The test
+ * controls the real-time clock that they see.
  */
 export class Console {
   readonly home = mkdtempSync(join(tmpdir(), 'kafka-lab-console-'));
@@ -32,8 +32,8 @@ export class Console {
   private startedMs = 0;
 
   /**
-   * @param virtualFile returns the text of a file whose name starts with "plan:"
-   * @param longestMs maximum time of a command, ms; if it reads the clock after that, it fails
+   * @param virtualFile provides the text when a tool reads a path that starts with "plan:", so that no file is needed
+   * @param longestMs maximum processor time of a command, ms; if it reads the clock after that, it fails
    * @param tickMs how far the real-time clock moves whenever a command reads it, because some commands wait for it
    */
   constructor(
@@ -43,8 +43,8 @@ export class Console {
   ) {}
 
   /**
-   * Runs a command line, whose words are separated by spaces, with an optional standard input. An exception in
-   * kafka-lab is reported like in main.ts.
+   * Runs a command line with an optional standard input. Spaces separate the words, and there is no quoting: write ␠
+   * for a space inside a word. An exception in kafka-lab is reported like in main.ts.
    */
   async run(line: string, input = ''): Promise<Answer> {
     const [name = '', ...argv] = line.split(' ').map((word) => word.replaceAll('␠', ' '));
@@ -64,7 +64,7 @@ export class Console {
     return { ...printed, exitCode, tookMs: cpuMs() - this.startedMs };
   }
 
-  /** Reads the cluster like a command. */
+  /** Opens the cluster as a command does, runs the action, and closes the cluster. */
   look<T>(action: (session: ClusterSession) => T): T {
     this.startedMs = cpuMs();
     const session = this.open();
@@ -142,7 +142,7 @@ export class Console {
       err: (text, end = '\n') => (printed.err += text + end),
       write: (text) => (printed.out += text),
       writeBytes: (bytes) => (printed.out += Buffer.from(bytes).toString('latin1')),
-      // Commands that follow the cluster end at once instead of waiting.
+      // A tool that would wait for new data ends at once. 130 is the exit code after Ctrl-C.
       pause: () => Promise.resolve(130),
       hasChanged: () => false,
       isLongRunning: false,

@@ -3,8 +3,9 @@ import { type Clients, findCoordinator, type Identity, isRetriable, topic, write
 import type { SentTransaction } from './promisesModel';
 import { ask, sleep, type Work } from './promisesNetwork';
 
-/** The writes of a transaction, and its end. */
+/** What a transaction writes, and how it ends. */
 export interface TransactionPlan {
+  /** The transactional id. */
   readonly id: string;
   readonly partitions: readonly number[];
   /** The transaction also commits an offset of its group. */
@@ -16,9 +17,13 @@ export interface TransactionPlan {
 }
 
 const backoffMs = 100;
+const acksAll = -1;
 
-/** Repeats a request to a coordinator until it succeeds or fails with a permanent error. */
-function* insist(attempt: () => Work<ErrorCode | undefined>): Work<ErrorCode> {
+/**
+ * Repeats a request to a coordinator until it succeeds or fails with a permanent error. `attempt` returns undefined if
+ * no answer came. A `Work` is a generator: it yields its requests and pauses to the test's simulated network.
+ */
+function* retry(attempt: () => Work<ErrorCode | undefined>): Work<ErrorCode> {
   for (;;) {
     const error = (yield* attempt()) ?? 'NETWORK_EXCEPTION';
     if (!isRetriable(error)) return error;
@@ -26,13 +31,17 @@ function* insist(attempt: () => Work<ErrorCode | undefined>): Work<ErrorCode> {
   }
 }
 
-/** Transactions of several producers. Each transaction has a new identity, which fences the one before it. */
+/**
+ * Runs transactions of several producers. Each transaction gets a new identity (producer id and epoch), which fences
+ * the previous producer with the same transactional id. `clients.promises` is the test's model of what the clients sent
+ * and what the cluster confirmed.
+ */
 export class Transactions {
   private lastOffset = 0;
 
   constructor(
     private readonly clients: Clients,
-    /** Whether the leader of a partition adds it to the transaction (KIP-890). */
+    /** Whether a write itself adds its partition to the transaction (KIP-890), without a separate request. */
     private readonly joinsByWriting: boolean,
   ) {}
 
@@ -55,7 +64,7 @@ export class Transactions {
     if (isEmpty) return;
     let isFirst = true;
     const { id: transactionalId } = plan;
-    const error = yield* insist(
+    const error = yield* retry(
       function* (this: Transactions) {
         const coordinator = yield* findCoordinator(this.clients, 'transaction', transactionalId);
         const answer = yield* ask(coordinator, 'EndTxn', { transactionalId, ...identity, committed });
@@ -73,7 +82,7 @@ export class Transactions {
 
   private *identify(transactionalId: string): Work<Identity | undefined> {
     let identity: Identity | undefined;
-    yield* insist(
+    yield* retry(
       function* (this: Transactions) {
         const coordinator = yield* findCoordinator(this.clients, 'transaction', transactionalId);
         const answer = yield* ask(coordinator, 'InitProducerId', { transactionalId, transactionTimeoutMs: 60_000 });
@@ -92,7 +101,7 @@ export class Transactions {
     const { id } = plan;
     for (const partition of plan.partitions) {
       if (!this.joinsByWriting && (yield* this.addPartition(id, identity, partition)) !== 'NONE') return undefined;
-      if ((yield* write(this.clients, partition, -1, identity, { id, sent })) !== 'written') return undefined;
+      if ((yield* write(this.clients, partition, acksAll, identity, { id, sent })) !== 'written') return undefined;
     }
     if (!plan.commitsOffset) return -1;
     const offset = ++this.lastOffset;
@@ -103,7 +112,7 @@ export class Transactions {
   private *addPartition(transactionalId: string, identity: Identity, partition: number): Work<ErrorCode> {
     const topics = [{ name: topic, partitions: [partition] }];
     const { clients } = this;
-    return yield* insist(function* () {
+    return yield* retry(function* () {
       const coordinator = yield* findCoordinator(clients, 'transaction', transactionalId);
       const request = { transactions: [{ transactionalId, ...identity, topics }] };
       const answer = yield* ask(coordinator, 'AddPartitionsToTxn', request);
@@ -115,14 +124,14 @@ export class Transactions {
     const { clients, joinsByWriting } = this;
     const groupId = Transactions.groupOf(transactionalId);
     if (!joinsByWriting) {
-      const error = yield* insist(function* () {
+      const error = yield* retry(function* () {
         const coordinator = yield* findCoordinator(clients, 'transaction', transactionalId);
         return (yield* ask(coordinator, 'AddOffsetsToTxn', { transactionalId, ...identity, groupId }))?.errorCode;
       });
       if (error !== 'NONE') return error;
     }
     const partitions = [{ partitionIndex: 0, committedOffset: offset, committedMetadata: '' }];
-    return yield* insist(function* () {
+    return yield* retry(function* () {
       const coordinator = yield* findCoordinator(clients, 'group', groupId);
       const request = { transactionalId, groupId, ...identity, topics: [{ name: topic, partitions }] };
       return (yield* ask(coordinator, 'TxnOffsetCommit', request))?.topics[0]?.partitions[0]?.errorCode;
@@ -130,7 +139,7 @@ export class Transactions {
   }
 }
 
-/** The name for the offsets of an id's group in the model. */
+/** The key under which the test's model stores the offsets that this transactional id commits: "GROUP/TOPIC-0". */
 export function placeOf(transactionalId: string): string {
   return `${Transactions.groupOf(transactionalId)}/${topic}-0`;
 }

@@ -13,10 +13,10 @@ function records(values: readonly string[]): Uint8Array {
 
 const hello = 'hello hello hello hello hello';
 
-/** Batch sizes of the real producer of 4.3. */
+/** A title, the values of a batch, and its size in bytes with each codec, recorded with the real producer of 4.3. */
 const recorded = [
   ['one letter', ['a'], { gzip: 89, snappy: 91, lz4: 84, zstd: 81 }],
-  ['what repeats itself', [hello, hello, 'world hello hello'], { snappy: 134, lz4: 123, zstd: 115 }],
+  ['repeated words', [hello, hello, 'world hello hello'], { snappy: 134, lz4: 123, zstd: 115 }],
 ] as const;
 
 describe.each(recorded)('%s', (_, values, sizes) => {
@@ -29,7 +29,7 @@ describe.each(recorded)('%s', (_, values, sizes) => {
   });
 });
 
-test.each([...compressionTypes.entries()])('data that codec %i (%s) enlarges is restored', (number) => {
+test.each([...compressionTypes.entries()])('codec %i (%s) restores a batch of many records', (number) => {
   const whole = records(Array.from({ length: 30_000 }, (_, index) => `record ${index * 7919}`));
   expect(Buffer.from(decompress(number, compress(number, whole))).equals(Buffer.from(whole))).toBe(true);
 });
@@ -38,6 +38,7 @@ const mebibyte = 2 ** 20;
 /** Bytes that no codec can compress. */
 const noise = (size: number) => createHash('shake256', { outputLength: size }).digest();
 
+// Codec 0 is "none".
 describe.each([...compressionTypes.entries()].slice(1))('codec %i (%s)', (number) => {
   test.each([
     ['noise of the size of a zstd window', () => noise(2 * mebibyte)],

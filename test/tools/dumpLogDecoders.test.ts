@@ -15,7 +15,9 @@ const record = (key: string | null, value: string | null): LogRecord => ({
   value: bytes(value),
   headers: [],
 });
+/** A key of __transaction_state in hex: type 0, and the transactional id "a". */
 const idKey = '0000000161';
+/** A key of __share_group_state in hex: type 1, the group "g", a topic id, and partition 2. */
 const shareKey = `0001000167${'11'.repeat(16)}00000002`;
 const skipped = 'Error at offset 0, skipping. ';
 
@@ -33,7 +35,9 @@ test('the tombstone of a transactional id', () => {
 test('before 4.0, the partitions of a transaction have the order of a Scala set', () => {
   const partitions = [0, 1, 2, 4, 17].flatMap((partition) => ['pay', 'audit'].map((topic) => ({ topic, partition })));
   const transaction = { transactionalId: 'a', producerId: 7, producerEpoch: 1, timeoutMs: 5, startMs: 4, partitions };
-  const value = Buffer.from(transactionValue({ ...transaction, state: 'Ongoing' }, false)).toString('hex');
+  const value = Buffer.from(transactionValue({ ...transaction, state: 'Ongoing' }, /* isFlexible */ false)).toString(
+    'hex',
+  );
   expect(scalaTransactionContent(record(idKey, value), dumpRules['3.9']).payload).toBe(
     'producerId:7,producerEpoch:1,state=Ongoing,partitions=[audit-0,pay-4,audit-4,pay-2,audit-1,audit-17,audit-2,' +
       'pay-0,pay-1,pay-17],txnLastUpdateTimestamp=4,txnTimeoutMs=5',

@@ -40,10 +40,11 @@ test("a running node's metadata log is locked, and a dead node's log ends at its
   );
 });
 
+// The second column is the start of a printed ACL. In 4.3 an ACL is a Java record, which prints [] instead of ().
 test.each([
   ['3.9-kraft', '(resourceType=TOPIC'],
   ['4.3-kraft', '[resourceType=TOPIC'],
-])('%s: metadata snapshots are written over time, and both tools can read them', async (profile, entry) => {
+])('%s: metadata snapshots are written over time, and both tools can read them', async (profile, aclStart) => {
   console = new Console();
   const properties = {
     'metadata.log.max.snapshot.interval.ms': '20000',
@@ -51,6 +52,7 @@ test.each([
   };
   const options = Object.entries(properties).map(([name, value]) => `--broker-config ${name}=${value}`);
   await outputOf(`kafka-lab init --seed 7 --profile ${profile} ${options.join(' ')}`);
+  /** The paths of a node's snapshots. The command lists two other files first. */
   const files = async (id: number) => (await outputOf(`kafka-lab metadata files ${id}`)).trim().split('\n').slice(2);
   expect(await files(3)).toEqual([]);
   await outputOf(`kafka-topics ${server} --create --topic t --replica-assignment 3`);
@@ -85,8 +87,9 @@ test.each([
   );
 
   const shell = `kafka-metadata-shell --snapshot ${snapshots[1]}`;
-  expect(await outputOf(`${shell} cat /image/acls/byId/*`)).toContain(`StandardAcl${entry}, resourceName=t,`);
+  expect(await outputOf(`${shell} cat /image/acls/byId/*`)).toContain(`StandardAcl${aclStart}, resourceName=t,`);
   const tree = await outputOf(`${shell} tree /image/clientQuotas`);
+  // The quota of the default user has an empty name and no content. The real shell of 3.9 fails there.
   if (profile === '3.9-kraft') expect(tree).toContain('java.lang.NullPointerException: Cannot invoke');
   else expect(tree).toMatch(/^:$/m);
 });

@@ -14,19 +14,20 @@ const browserPath = (process.env.PATH ?? '')
 if (!browserPath) console.warn('No chromium on the PATH: the page is not tested in a browser.');
 
 const sandbox = new Sandbox();
-/** Processes that end with the tests. */
+/** The processes to stop after the tests. */
 const servers: { kill(signal: NodeJS.Signals): unknown }[] = [];
 let address: URL;
 
 /** Starts a command that keeps running, and returns the page's address from its output. */
-async function served(command: string): Promise<URL> {
-  const { child } = sandbox.start(command, null);
+async function startServer(command: string): Promise<URL> {
+  const { child } = sandbox.start(command, /* input: stays open */ null);
   servers.push(child);
   let text = '';
   while (!/http:\S+/.test(text)) text += String((await once(child.stdout!, 'data'))[0]);
   return new URL(/http:\S+/.exec(text)![0]);
 }
 
+/** Sends a GET request, or a POST request if there is a body. Returns the HTTP status. */
 function status(url: URL, headers: Readonly<Record<string, string>> = {}, body?: string): Promise<number> {
   return new Promise((resolve, reject) => {
     const asked = request(url, { method: body === undefined ? 'GET' : 'POST', headers }, (response) => {
@@ -45,7 +46,7 @@ beforeAll(async () => {
     'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3,2:3:1',
   );
   sandbox.run('kafka-lab produce orders tea milk');
-  address = await served('kafka-lab web');
+  address = await startServer('kafka-lab web');
 });
 
 afterAll(() => {
@@ -54,6 +55,7 @@ afterAll(() => {
 });
 
 describe('the web server of the page', () => {
+  /** The page's address with another path. It keeps the token. */
   const at = (path: string) => Object.assign(new URL(address), { pathname: path });
 
   test('answers requests at its address with the token, and refuses others', async () => {
@@ -72,9 +74,10 @@ describe('the web server of the page', () => {
 
   test('runs only the commands of its buttons, and none if it is read-only', async () => {
     const answers = async (body: string) => (await fetch(at('/act'), { method: 'POST', body })).text();
+    // The server answers null if the body is not the action of a button.
     for (const body of ['{"name":"destroy"}', '{"name":"kill","id":"1 2"}', '{"name":"toString"}', '[]', '"kill"'])
       expect(await answers(body)).toBe('null');
-    const readOnly = await served('kafka-lab web --read-only');
+    const readOnly = await startServer('kafka-lab web --read-only');
     expect(await status(Object.assign(readOnly, { pathname: '/act' }), {}, '{"name":"kill","id":2}')).toBe(403);
     expect(sandbox.run('kafka-lab status').stdout).not.toContain('killed');
   });
@@ -83,13 +86,13 @@ describe('the web server of the page', () => {
 describe.skipIf(!browserPath)('the page in a browser', () => {
   let browser: Browser;
   let page: Page;
-  const troubles: string[] = [];
+  const pageErrors: string[] = [];
 
   beforeAll(async () => {
     browser = await chromium.launch({ executablePath: browserPath!, args: ['--no-sandbox'] });
     page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-    page.on('pageerror', (error) => troubles.push(String(error)));
-    page.on('console', (message) => message.type() === 'error' && troubles.push(message.text()));
+    page.on('pageerror', (error) => pageErrors.push(String(error)));
+    page.on('console', (message) => message.type() === 'error' && pageErrors.push(message.text()));
     await page.goto(address.href);
   });
   afterAll(() => browser?.close());
@@ -99,18 +102,19 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
   test('shows brokers, leaders and records', async () => {
     await leader('orders-0').waitFor();
     expect(await leader('orders-0').getAttribute('data-replica')).toBe('orders-0@1');
+    // A `.roof` is the header of a broker's column.
     expect(await page.locator('.roof').count()).toBe(3);
     expect(await page.locator('[data-replica="orders-0@3"] .record').allTextContents()).toEqual(['tea', 'milk']);
   });
 
   test('describes the element under the pointer, with the reason for its state', async () => {
     await page.locator('[data-replica="orders-0@1"] .role').hover();
-    const said = page.locator('output');
-    await said.filter({ hasText: 'Broker 1 leads orders-0' }).waitFor();
+    const description = page.locator('output');
+    await description.filter({ hasText: 'Broker 1 leads orders-0' }).waitFor();
     await page.locator('[data-replica="orders-0@1"] .record').first().hover();
-    await said.filter({ hasText: 'Record 0 "tea", acknowledged: It is on all in-sync replicas' }).waitFor();
+    await description.filter({ hasText: 'Record 0 "tea", acknowledged: It is on all in-sync replicas' }).waitFor();
     await page.locator('.voter.active').hover();
-    await said.filter({ hasText: 'Last: is the active controller (epoch 1)' }).waitFor();
+    await description.filter({ hasText: 'Last: is the active controller (epoch 1)' }).waitFor();
   });
 
   test('shows changes of another process within a second: a new leader and a smaller ISR', async () => {
@@ -119,7 +123,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     const movedMs = performance.now();
     await page.locator('[data-replica="orders-0@2"].leader').waitFor();
     await page.locator('[data-replica="orders-0@1"]:not(.in-sync):not(.leader)').waitFor();
-    expectSoon(performance.now() - movedMs, 1000, undefined, 'wall');
+    expectSoon(performance.now() - movedMs, /* limit, ms */ 1000, /* label */ undefined, 'wall');
   });
 
   test('can be dragged back to any moment, and returns to the present', async () => {
@@ -151,5 +155,5 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     expect(await page.locator('p.no-cluster').textContent()).toContain('There is no cluster here');
   });
 
-  test('follows its own content security policy and logs no error', () => expect(troubles).toEqual([]));
+  test('follows its own content security policy and logs no error', () => expect(pageErrors).toEqual([]));
 });

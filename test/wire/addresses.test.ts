@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ServedNamespace, whyNoNamespace } from './namespace';
 
-/** Sends Metadata v0 to two ports, and prints the host names in each answer. It does not connect to them. */
+/** Sends Metadata v0 to both listeners of broker 1, and prints the host names in each answer without resolving them. */
 const program = `for (const port of [9092, 29091]) {
   const socket = require('net').connect(port, '127.0.0.1');
   socket.write(Buffer.from('0000000e0003000000000001000000000000', 'hex'));
@@ -11,7 +11,8 @@ const program = `for (const port of [9092, 29091]) {
   });
 }`;
 
-test.skipIf(whyNoNamespace())("serve answers with the listener's addresses, and warns of inner names", async () => {
+// The cluster runs in its own network namespace. The test is skipped if this machine cannot create one.
+test.skipIf(whyNoNamespace())("serve returns each listener's addresses, and warns of non-local hosts", async () => {
   const served = await ServedNamespace.start('3.9-zk', {
     listeners: 'INTERNAL://:2909{id},EXTERNAL://:{port}',
     'advertised.listeners': 'INTERNAL://kafka-{id}:2909{id},EXTERNAL://localhost:{port}',

@@ -48,14 +48,17 @@ export async function consume(kafka: Kafka, topic: string, groupId: string, coun
   return values;
 }
 
-/** Reads a topic from its start in a group until the test ends. Returns the number of its partitions. */
+/**
+ * Starts a group member that reads a topic from its start until the test ends. Returns a function that tells how many
+ * partitions are currently assigned to this member.
+ */
 export async function join(
   kafka: Kafka,
   topic: string,
   groupId: string,
   take: (value: string) => void,
 ): Promise<() => number> {
-  // The client disconnects only after the answer to its last fetch.
+  // maxWaitTimeInMs is short, because the client disconnects only after the answer to its last fetch.
   const options = { sessionTimeout: 30_000, heartbeatInterval: 200, maxWaitTimeInMs: 200 };
   const consumer = await connected(kafka.consumer({ groupId, ...options }));
   let partitions = 0;

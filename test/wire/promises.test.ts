@@ -9,6 +9,7 @@ import { projectFolder } from '../process/sandbox';
 import { connected, consume, join, kafkaJs, serve } from './kafkaJs';
 import type { Served } from './served';
 
+/** Changes the served cluster through a second session, as a command in another process would. */
 const command = (served: Served, act: (turn: Turn) => unknown) =>
   served.others.change({ kind: 'command', words: ['test'] }, act);
 
@@ -35,7 +36,7 @@ test('the ledger lists exactly the lost records that were acknowledged with acks
   command(served, (turn) => killNode(turn, turn.node(1)!));
   served.others.advance(20_000);
   await send(1, 10, 5);
-  // After the slow follower leaves the ISR, consumers can read records that only the leader has.
+  // The new leader's follower is slow too. Consumers can read the last records only after it has left the ISR.
   served.others.advance(30_000);
   const read = await consume(kafkaJs(served), 't', 'g', 10);
   const lost = served.others.read((view) =>
@@ -61,7 +62,7 @@ test.each(['2.8-zk', '4.3-kraft'] as const)('%s: consumers read exactly the comm
   expect(await consume(kafkaJs(served), 't', 'g', 2)).toEqual(['kept', 'kept too']);
 });
 
-/** A member of the group in its own process, so that it can be killed. */
+/** The program of a member of group g. It runs in its own process, so that the test can kill it. */
 const member = `
 const { Kafka, logLevel } = require('kafkajs');
 const kafka = new Kafka({ brokers: process.argv.slice(1), logLevel: logLevel.NOTHING });
@@ -76,6 +77,7 @@ test('after one of three group members is killed, the others read each record on
   const child = spawn(process.execPath, ['-e', member, ...served.bootstrap], { cwd: projectFolder, stdio: 'ignore' });
   const values: string[] = [];
   const kafka = kafkaJs(served);
+  // For each of the two other members: a function that returns how many partitions are assigned to it.
   const others = [
     await join(kafka, 't', 'g', (value) => values.push(value)),
     await join(kafka, 't', 'g', (value) => values.push(value)),
@@ -113,5 +115,6 @@ test.skipIf(!hasKcat)('batches are stored with their compression (skipped withou
     const partition = view.partition(view.topic('t')!, 0)!;
     return Array.from(batchesOf(view, partition, leaderLog(view, partition)), ({ compression }) => compression);
   });
+  // Kafka's numbers for gzip, snappy, lz4 and zstd.
   expect(compressions).toEqual([1, 2, 3, 4]);
 });

@@ -2,7 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProfileId } from '../../src/profiles/profile';
 
-/** A real broker's answers to each question, in the order of the questions (npm run answers). */
+/**
+ * A real broker's answers by question, as `npm run answers` recorded them. A question is the title of a request, such
+ * as "CreateTopics 7, three partitions". An answer is the response as JSON, or "closed" if the broker closed the
+ * connection.
+ */
 export function recordedAnswers(profile: ProfileId): ReadonlyMap<string, readonly string[]> {
   const answers = new Map<string, string[]>();
   let question = '';
@@ -12,7 +16,7 @@ export function recordedAnswers(profile: ProfileId): ReadonlyMap<string, readonl
   return answers;
 }
 
-/** Fields that depend on the computer or on chance, and messages, for which clients have defaults. */
+/** Fields to ignore. Some depend on the computer or on chance. For error messages, clients have defaults. */
 const ignored = /^(logDir|totalBytes|usableBytes|leader|errorMessage|batchIndexErrorMessage)$/;
 
 /** An answer as a sorted list of "path=value". It is sorted because brokers fill many lists from hash maps. */
@@ -26,7 +30,7 @@ function fieldsOf(part: unknown, path: string): string[] {
   return Object.entries(part).flatMap(([name, each]) => (ignored.test(name) ? [] : fieldsOf(each, `${path}.${name}`)));
 }
 
-/** The error codes in an answer. */
+/** The error codes in an answer, sorted and without NONE. */
 export function errorsIn(answer: string): readonly string[] {
   return answer === 'closed' ? [answer] : errorsOf(JSON.parse(answer)).sort();
 }

@@ -39,11 +39,14 @@ export class RecordedCluster {
   readonly brokers = new Map<number, ConfigTexts>();
   readonly groups = new Map<string, ConfigTexts>();
   readonly clientMetrics = new Map<string, ConfigTexts>();
+  /** The dynamic defaults for all brokers (kafka-configs --entity-default). */
   defaultConfigs: ConfigTexts;
+  /** Whether a command has changed a broker configuration, even if the change was removed again. */
   wasReconfigured = false;
 
   constructor(
     readonly id: ProfileId,
+    /** Lines that the recording adds to the server.properties of the profile. */
     private readonly added: Readonly<Record<string, string>>,
     private readonly controllers = 3,
   ) {
@@ -69,34 +72,45 @@ export class RecordedCluster {
     };
   }
 
+  /** The controller's configurations. The test uses those of broker 2, without that broker's own dynamic ones. */
   controllerTexts(): ConfigTexts {
     return effectiveConfigs({ ...this.state(2), brokerConfigs: new Map() });
   }
 }
 
+/** The changes that one `kafka-configs --alter` makes to one entity. */
 export interface Alteration {
+  /** The entity type in the singular, such as `topic`. */
   readonly type: string;
+  /** The entity name. Empty for the default entity. */
   readonly name: string;
+  /** The new values by name. Null deletes a configuration. */
   readonly changes: ReadonlyMap<string, string | null>;
 }
 
-/** Reads the changes of a kafka-configs --alter. Undefined for other commands. */
+/** Parses `kafka-configs --bootstrap-server ... --alter`. Undefined for other commands, and for SCRAM credentials. */
 export function readAlteration(command: string): Alteration | undefined {
   const words = [...command.matchAll(/'([^']*)'|(\S+)/g)].map((match) => match[1] ?? match[2]!);
   if (!words.includes('--alter') || !words.includes('--bootstrap-server') || !words[0]!.startsWith('kafka-configs'))
     return undefined;
   const after = (option: string): string | undefined =>
     words.includes(option) ? words[words.indexOf(option) + 1] : undefined;
-  const short = ['topic', 'broker', 'user', 'client', 'ip', 'group'].find((type) => words.includes(`--${type}`));
-  const ofDefaults = ['broker', 'user', 'client', 'ip'].find((each) => words.includes(`--${each}-defaults`));
-  const type = short ?? ofDefaults ?? after('--entity-type')?.replace(/s$/, '') ?? '';
+  const typeOfShortOption = ['topic', 'broker', 'user', 'client', 'ip', 'group'].find((type) =>
+    words.includes(`--${type}`),
+  );
+  const typeOfDefaultsOption = ['broker', 'user', 'client', 'ip'].find((each) => words.includes(`--${each}-defaults`));
+  const type = typeOfShortOption ?? typeOfDefaultsOption ?? after('--entity-type')?.replace(/s$/, '') ?? '';
   const changes = new Map<string, string | null>();
   for (const [, name, list, value] of (after('--add-config') ?? '').matchAll(/([^=,]+)=(?:\[([^\]]*)\]|([^,]*))/g))
     changes.set(name!, list ?? value!);
   for (const name of after('--delete-config')?.split(',') ?? []) changes.set(name, null);
   // Credentials are not configurations. They have their own request.
   if ([...changes.keys()].some((name) => name.startsWith('SCRAM-'))) return undefined;
-  return { type, name: (short && after(`--${short}`)) ?? after('--entity-name') ?? '', changes };
+  return {
+    type,
+    name: (typeOfShortOption && after(`--${typeOfShortOption}`)) ?? after('--entity-name') ?? '',
+    changes,
+  };
 }
 
 const classes: Readonly<Record<string, string>> = {

@@ -9,18 +9,19 @@ import { TestCluster } from '../testCluster';
 let lab: TestCluster | undefined;
 afterEach(() => lab?.remove());
 
+/** Sets `lab` to a new cluster and updates its features. Returns "done" or the error message for each feature. */
 function update(
   profile: ProfileId,
   ...updates: readonly (readonly [name: string, level: number, type?: UpgradeType])[]
 ): readonly string[] {
   lab?.remove();
-  lab = new TestCluster(profile, 3);
+  lab = new TestCluster(profile, /* brokers */ 3);
   const asked = updates.map(([name, level, type = 'upgrade']) => ({ name, level, type }));
-  const answers = updateFeatures(lab.admin, asked, false);
+  const answers = updateFeatures(lab.admin, asked, /* validateOnly */ false);
   return Array.from(answers.values(), ({ errorCode, errorMessage }) => (errorCode === 'NONE' ? 'done' : errorMessage!));
 }
 
-/** As recorded with 3.9.2 and 4.3.1. */
+// The expected results were recorded with Kafka 3.9.2 and 4.3.1.
 describe('finalized features', () => {
   test('UpdateFeatures returns a result for each feature in 3.9 and one error in 4.3', () => {
     const unknown = 'Invalid update version 1 for feature foo. Local controller 101 does not support this feature.';
@@ -29,7 +30,7 @@ describe('finalized features', () => {
     expect(update('4.3-kraft', ['foo', 1], ['kraft.version', 1])).toEqual([all, all]);
   });
 
-  test('metadata.version cannot be downgraded if the metadata differs', () => {
+  test('metadata.version can be downgraded only to a level with the same metadata format', () => {
     expect(update('3.9-kraft', ['metadata.version', 11, 'safe-downgrade'])).toEqual([
       'Invalid metadata.version 11. Refusing to perform the requested downgrade because it might delete metadata ' +
         'information.',
@@ -55,14 +56,15 @@ describe('finalized features', () => {
   });
 
   test('voters have directory ids after 4.3 has made the quorum dynamic', () => {
-    const directories = () =>
+    /** For each voter: whether its directory id is the zero id. */
+    const lacksDirectoryId = () =>
       describeMetadataQuorum(lab!.admin).currentVoters.map(
         ({ replicaDirectoryId }) => replicaDirectoryId === 'AAAAAAAAAAAAAAAAAAAAAA',
       );
     update('4.3-kraft', ['kraft.version', 1]);
-    expect(directories()).toEqual([false, false, false]);
+    expect(lacksDirectoryId()).toEqual([false, false, false]);
     update('3.9-kraft', ['kraft.version', 1]);
-    expect(directories()).toEqual([true, true, true]);
+    expect(lacksDirectoryId()).toEqual([true, true, true]);
   });
 });
 

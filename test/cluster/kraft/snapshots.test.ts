@@ -10,15 +10,19 @@ import { MetadataImage } from '../../../src/protocol/metadataImage';
 import { decodeRecords } from '../../../src/protocol/records';
 import { metadataText } from '../../../src/tools/dump-log/metadataTexts';
 
+/** Arbitrary data for a snapshot's header and footer. */
 const frame = { epoch: 3, timeMs: 9, lastContainedMs: 8 };
 
-/** Records in the format of kafka-dump-log: a real node's metadata log, and its snapshot of that log. */
+/**
+ * A real node's records in the format of kafka-dump-log, for each paragraph of the file. The first paragraph is a
+ * comment without records. Then come the metadata log (only for 4.3) and the snapshot of that log.
+ */
 function recorded(profile: string): readonly (readonly string[])[] {
   const text = readFileSync(join(import.meta.dirname, 'recorded', `${profile}.txt`), 'utf8');
   return text.split('\n\n').map((part) => part.split('\n').filter((line) => line.startsWith('{')));
 }
 
-/** Parses a printed record. "TOPIC_RECORD" becomes a TopicRecord, and bytes are text. */
+/** Parses a printed record. The type "TOPIC_RECORD" becomes "TopicRecord". Binary fields are decoded from Base64. */
 function readRecord(line: string) {
   const { type, data } = JSON.parse(line) as { type: string; data: MessageFields };
   const name = type.toLowerCase().replaceAll(/(?:^|_)([a-z])/g, (_, letter: string) => letter.toUpperCase());
@@ -28,7 +32,7 @@ function readRecord(line: string) {
 }
 
 /** Sorts configuration records by resource, because their order is random. */
-function withoutChance(lines: readonly string[]): readonly string[] {
+function withSortedConfigs(lines: readonly string[]): readonly string[] {
   const resourceOf = (line: string) => /"CONFIG_RECORD".*"resourceType":\d+,"resourceName":"[^"]*"/.exec(line)?.[0];
   const configs = lines
     .filter(resourceOf)
@@ -47,15 +51,16 @@ function snapshotOf(profile: ProfileId, log: readonly string[]): readonly string
 
 test("a snapshot has the same records as a real node's, in the same order", () => {
   const [, log = [], snapshot = []] = recorded('4.3-kraft');
-  expect(withoutChance(snapshotOf('4.3-kraft', log))).toEqual(withoutChance(snapshot));
+  expect(withSortedConfigs(snapshotOf('4.3-kraft', log))).toEqual(withSortedConfigs(snapshot));
 });
 
-test('3.9 writes its migration state, and has a snapshot', () => {
+test('a snapshot of 3.9 has the same records as a real one, including the migration state', () => {
   const [, snapshot = []] = recorded('3.9-kraft');
-  // The recording has no log here. Sort the records by type, with topics before their partitions.
+  // The recording of 3.9 has no log, so make one from the snapshot. The descending order of types puts topics before
+  // their partitions.
   const kind = (line: string) => line.slice(0, line.indexOf(','));
   const log = [...snapshot].sort((a, b) => (kind(a) > kind(b) ? -1 : Number(kind(a) < kind(b))));
-  expect(withoutChance(snapshotOf('3.9-kraft', log))).toEqual(withoutChance(snapshot));
+  expect(withSortedConfigs(snapshotOf('3.9-kraft', log))).toEqual(withSortedConfigs(snapshot));
 });
 
 test('a snapshot that is too large for one batch has several', () => {
@@ -68,7 +73,7 @@ test('a snapshot that is too large for one batch has several', () => {
     };
   });
   const batches = [...snapshotBatches(frame, records)];
-  // A list of 1024 records always stays in one batch.
+  // Kafka writes records in lists of 1024, and never splits a list. The first and last batch are header and footer.
   expect(batches.map(({ recordCount }) => recordCount)).toEqual([1, 1024, 1024, 52, 1]);
   expect(batches.map(({ baseOffset }) => baseOffset)).toEqual([0, 1, 1025, 2049, 2101]);
 });

@@ -3,10 +3,11 @@ import { profiles } from '../../../src/profiles/profiles';
 import { readExecutablePlan, readMoveRequest } from '../../../src/tools/reassign-partitions/plan';
 import { Thrown } from '../../../src/tools/thrown';
 import type { ToolContext } from '../../../src/tools/tool';
-// Exceptions of parseExecuteAssignmentArgs and parseGenerateAssignmentArgs in each release: class and
-// message, or nothing.
+// Recorded results of Kafka's parseExecuteAssignmentArgs and parseGenerateAssignmentArgs. In each row, column 0 is the
+// input, and each other column is the `Outcome` in one release.
 import facts from './facts/plans.json';
 
+/** The class and message of the exception, or an empty list if the input is accepted. */
 type Outcome = readonly [exception: string, message: string] | readonly [];
 
 function outcome(action: () => unknown): Outcome {

@@ -4,20 +4,21 @@
 import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-// The library is installed beside its own Node, which is newer than the project's.
+// This program runs with a newer Node than the project. The library is installed next to that Node.
 const { Consumer, MessagesStreamModes, Producer, stringDeserializers, stringSerializers } = createRequire(
   process.execPath,
 )('@platformatic/kafka');
 const [servers, topic] = process.argv.slice(2);
 const bootstrapBrokers = servers.split(',');
 const seen = new Set();
-let isDone = false;
+let hasReadAll = false;
 
 /**
  * Reads the topic. The stream ends with an error when the leader changes or dies, and the program then opens a new one.
  */
 async function read() {
-  // After a lost connection it joins as a new member, and the group waits until the old member's session expires.
+  // The session is short. After a lost connection, the consumer joins as a new member, and the group waits until the
+  // old member's session expires.
   const session = { sessionTimeout: 6000, heartbeatInterval: 500 };
   const settings = { bootstrapBrokers, clientId: 'reader', groupId: topic, ...session };
   const consumer = new Consumer({ ...settings, deserializers: stringDeserializers });
@@ -35,7 +36,7 @@ async function read() {
       seen.add(Number(value));
     });
     const broken = new Promise((resolve) => stream.once('error', resolve));
-    while (!isDone && (await Promise.race([broken, sleep(50)])) === undefined);
+    while (!hasReadAll && (await Promise.race([broken, sleep(50)])) === undefined);
   } catch (error) {
     console.log(`reads again: ${error.message}`);
   } finally {
@@ -44,27 +45,27 @@ async function read() {
 }
 
 const reading = (async () => {
-  while (!isDone) await read();
+  while (!hasReadAll) await read();
 })();
 const serializers = stringSerializers;
-const patience = { retries: 200, retryDelay: 100 };
+const retrySettings = { retries: 200, retryDelay: 100 };
 const producer = new Producer({
   bootstrapBrokers,
-  ...patience,
+  ...retrySettings,
   clientId: 'writer',
   serializers,
   idempotent: true,
   acks: -1,
 });
-let isEnding = false;
-process.stdin.on('end', () => (isEnding = true)).resume();
+let hasInputEnded = false;
+process.stdin.on('end', () => (hasInputEnded = true)).resume();
 let written = 0;
-while (!isEnding) {
+while (!hasInputEnded) {
   await producer.send({ messages: [{ topic, value: String(written + 1) }] });
   console.log(`written ${++written}`);
   await sleep(30);
 }
 while (seen.size < written) await sleep(50);
-isDone = true;
+hasReadAll = true;
 await reading;
 await producer.close();
