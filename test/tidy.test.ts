@@ -28,7 +28,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   // The ports of the simulated cluster: brokers and controllers, and ZooKeeper.
   broker: ['cluster', 'coordinators', 'jvm', 'log', 'model', 'profiles', 'protocol'],
   zookeeper: ['broker/host', 'cluster', 'model', 'profiles', 'protocol'],
-  // Kafka's clients have no access to the cluster. They share only code that the real clients have too.
+  // Kafka's clients cannot read the cluster's state. They may import only logic that the real clients contain too.
   clients: [
     'jvm',
     'profiles',
@@ -130,11 +130,11 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Code that may check the mode: profiles, which have it, and the controllers, which implement the differences. */
-const modesHomes = ['profiles/', 'cluster/controllers.ts', 'cluster/kraft/', 'cluster/zookeeper/'];
+/** Code that may check the mode (KRaft or ZooKeeper): profiles define it, and the controllers implement it. */
+const mayCheckMode = ['profiles/', 'cluster/controllers.ts', 'cluster/kraft/', 'cluster/zookeeper/'];
 
 /** Maximum number of lines in a file. */
-const mostLines = 250;
+const maxLines = 250;
 
 /** Longer files with their current maximum. This list may only shrink. */
 const longFiles: Readonly<Record<string, number>> = {
@@ -143,6 +143,7 @@ const longFiles: Readonly<Record<string, number>> = {
 
 interface SourceFile {
   readonly path: string;
+  /** The top-level folder of src that contains the file. Empty for a file directly in src. */
   readonly room: string;
   readonly text: string;
   /** Without comments and strings. */
@@ -153,7 +154,12 @@ const files: readonly SourceFile[] = readdirSync(join(projectFolder, 'src'), { r
   .filter((path) => /\.tsx?$/.test(path))
   .map((path) => {
     const text = readFileSync(join(projectFolder, 'src', path), 'utf8');
-    return { path, room: path.includes('/') ? path.slice(0, path.indexOf('/')) : '', text, code: codeOf(text) };
+    return {
+      path,
+      room: path.includes('/') ? path.slice(0, path.indexOf('/')) : '',
+      text,
+      code: withoutCommentsAndStrings(text),
+    };
   });
 
 describe('the folders of src', () => {
@@ -162,10 +168,10 @@ describe('the folders of src', () => {
       places?.some((place) => target.startsWith(place.includes('/') ? place : `${place}/`)) === true;
     const wrong = files.flatMap(({ path, room, text }) => {
       if (room === '') return [];
-      const values = importsOf(path, text).filter(
+      const forbidden = importsOf(path, text).filter(
         (target) => !isIn(target, [room]) && !isIn(target, allowedImports[room]),
       );
-      return values.map((target) => `${path} -> ${target}`);
+      return forbidden.map((target) => `${path} -> ${target}`);
     });
     expect(wrong).toEqual([]);
   });
@@ -177,18 +183,18 @@ describe('the folders of src', () => {
   });
 
   test('no file imports itself through other files, also not for types', () => {
-    expect(circles(arrows(({ path }) => path.replace(/\.tsx?$/, '')))).toEqual([]);
+    expect(cycles(importGraph(({ path }) => path.replace(/\.tsx?$/, '')))).toEqual([]);
   });
 
   test('no folder imports itself through other folders, also not for types', () => {
-    expect(circles(arrows(({ room }) => room))).toEqual([]);
+    expect(cycles(importGraph(({ room }) => room))).toEqual([]);
   });
 
   test('only the controllers and profiles check whether the mode is kraft or zookeeper', () => {
-    const question = /[!=]==?\s*'(?:kraft|zookeeper)'|'(?:kraft|zookeeper)'\s*[!=]==?|case '(?:kraft|zookeeper)'/;
+    const modeCheck = /[!=]==?\s*'(?:kraft|zookeeper)'|'(?:kraft|zookeeper)'\s*[!=]==?|case '(?:kraft|zookeeper)'/;
     expect(
       files
-        .filter(({ path, text }) => !modesHomes.some((home) => path.startsWith(home)) && question.test(text))
+        .filter(({ path, text }) => !mayCheckMode.some((prefix) => path.startsWith(prefix)) && modeCheck.test(text))
         .map(({ path }) => path),
     ).toEqual([]);
   });
@@ -209,7 +215,7 @@ describe('the folders of src', () => {
     expect(wrong).toEqual([]);
   });
 
-  // Loading a Node module when it is needed is allowed.
+  // process.getBuiltinModule is allowed everywhere, because it only loads a Node module.
   test('only main.ts, commands.ts and runtime use the process, the wall clock and unseeded random numbers', () => {
     expect(
       offenders(
@@ -236,13 +242,13 @@ describe('the folders of src', () => {
 
   /** A release of Kafka or ZooKeeper, or the name of a profile, as a string in the code. */
   const versionLiteral = /'[2-4]\.\d+(?:[-. ][^']*)?'/g;
-  const versionHomes = /^(?:profiles\/|parsing\/toolVersion\.ts|(?:clients|tools)\/(?:[^/]+\/)?versions\.ts)/;
+  const mayNameVersions = /^(?:profiles\/|parsing\/toolVersion\.ts|(?:clients|tools)\/(?:[^/]+\/)?versions\.ts)/;
   const withoutComments = (text: string) => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/[^\n]*/g, '');
   const versionsIn = (text: string) => withoutComments(text).match(versionLiteral)?.length ?? 0;
 
   test('only profiles and versions.ts files contain names of releases', () => {
     expect(versionsIn("const first = { '2.8': 1, '3.9.2': 2 }; // '4.3'")).toBe(2);
-    const found = files.filter(({ path, text }) => !versionHomes.test(path) && versionsIn(text) > 0);
+    const found = files.filter(({ path, text }) => !mayNameVersions.test(path) && versionsIn(text) > 0);
     expect(found.map(({ path }) => path)).toEqual([]);
   });
 
@@ -283,16 +289,16 @@ describe('the folders of src', () => {
     expect(offenders(() => true, /^export default|^export \*/m)).toEqual([]);
   });
 
-  test('modules can run late: none changes an export or is imported for a side effect (scripts/lazyImports)', () => {
+  test('no module changes an export or is imported for a side effect, so scripts/lazyImports can delay it', () => {
     expect(offenders(({ room }) => room !== 'page', /^export (?:let|var) |^import (?:;|\*)/m)).toEqual([]);
   });
 
   test('files have at most 250 lines, except those in a list that may only shrink', () => {
     const lines = files.map(({ path, text }) => [path, text.split('\n').length - 1] as const);
-    const tooLong = lines.filter(([path, count]) => count > Math.max(mostLines, longFiles[path] ?? 0));
+    const tooLong = lines.filter(([path, count]) => count > Math.max(maxLines, longFiles[path] ?? 0));
     expect(Object.fromEntries(tooLong)).toEqual({});
     const now = new Map(lines);
-    expect(Object.keys(longFiles).filter((path) => (now.get(path) ?? 0) <= mostLines)).toEqual([]);
+    expect(Object.keys(longFiles).filter((path) => (now.get(path) ?? 0) <= maxLines)).toEqual([]);
   });
 
   /** Exported functions, classes and values. */
@@ -311,7 +317,7 @@ describe('the folders of src', () => {
     expect(wrong.map(({ path, name }) => `${path} ${name}`)).toEqual([]);
   });
 
-  test('every comment is directly before its subject', () => {
+  test('no doc comment directly follows another block comment', () => {
     expect(files.filter(({ text }) => /\*\/\n *\/\*\*/.test(text)).map(({ path }) => path)).toEqual([]);
   });
 
@@ -361,9 +367,10 @@ describe('every command', () => {
   });
 });
 
-function offenders(concerns: (file: SourceFile) => boolean, pattern: RegExp): string[] {
+/** The selected files whose code matches `pattern`, each as "path: matched text". */
+function offenders(isSelected: (file: SourceFile) => boolean, pattern: RegExp): string[] {
   return files
-    .filter((file) => concerns(file) && pattern.test(file.code))
+    .filter((file) => isSelected(file) && pattern.test(file.code))
     .map((file) => `${file.path}: ${pattern.exec(file.code)?.[0]}`);
 }
 
@@ -372,8 +379,11 @@ function importsOf(path: string, text: string): string[] {
   return [...text.matchAll(/(?:from |import\()'(\.[^']+)'/g)].map((match) => normalize(join(dirname(path), match[1]!)));
 }
 
-/** The imports of each file, with names from `nameOf`. Files outside the folders are omitted. */
-function arrows(nameOf: (file: Pick<SourceFile, 'path' | 'room'>) => string): Map<string, Set<string>> {
+/**
+ * Maps each node to the nodes that it imports. `nameOf` returns the node of a file: its path or its folder. The imports
+ * of files directly in src are omitted.
+ */
+function importGraph(nameOf: (file: Pick<SourceFile, 'path' | 'room'>) => string): Map<string, Set<string>> {
   const found = new Map<string, Set<string>>();
   for (const file of files.filter(({ room }) => room !== '')) {
     const from = nameOf(file);
@@ -387,29 +397,29 @@ function arrows(nameOf: (file: Pick<SourceFile, 'path' | 'room'>) => string): Ma
   return found;
 }
 
-/** The shortest path from each name back to itself, such as "a -> b -> a". Each circle is listed once. */
-function circles(graph: ReadonlyMap<string, ReadonlySet<string>>): string[] {
+/** The shortest path from each name back to itself, such as "a -> b -> a". Each cycle is listed once. */
+function cycles(graph: ReadonlyMap<string, ReadonlySet<string>>): string[] {
   const found = new Map<string, string>();
   for (const start of graph.keys()) {
-    const ways: string[][] = [[start]];
+    const paths: string[][] = [[start]];
     const seen = new Set<string>();
-    for (const way of ways) {
-      for (const next of graph.get(way.at(-1)!) ?? []) {
+    for (const path of paths) {
+      for (const next of graph.get(path.at(-1)!) ?? []) {
         if (next === start) {
-          const key = [...way].sort().join();
-          if (!found.has(key)) found.set(key, [...way, start].join(' -> '));
-          ways.length = 0;
+          const key = [...path].sort().join();
+          if (!found.has(key)) found.set(key, [...path, start].join(' -> '));
+          paths.length = 0;
           break;
         }
         if (seen.has(next)) continue;
         seen.add(next);
-        ways.push([...way, next]);
+        paths.push([...path, next]);
       }
     }
   }
   return [...found.values()];
 }
 
-function codeOf(text: string): string {
+function withoutCommentsAndStrings(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\/|(^|\s)\/\/.*$|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"/gm, '$1');
 }

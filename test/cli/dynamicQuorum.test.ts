@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { profiles } from '../../src/profiles/profiles';
 import { Console } from '../property/console';
 
+/** A cluster whose commands run in this process. `look` opens its file to read the state. */
 let console: Console;
 beforeEach(() => {
   console = new Console();
@@ -58,17 +59,17 @@ test('a voter with a new disk is an observer until it is removed and added again
     [...(await outputOf(`${quorum} describe --replication`)).matchAll(/^2\s+(\S+).*?(\w+)\s*$/gm)].map((row) =>
       row.slice(1),
     );
-  const [[old]] = (await replicas()) as [[string]];
+  const [[oldDirectoryId]] = (await replicas()) as [[string]];
   const file = join(console.home, 'server-2.properties');
   writeFileSync(file, await outputOf('kafka-lab broker config 2'));
   await outputOf('kafka-lab broker stop 2');
   await outputOf('kafka-lab fault lose-disk 2 --unformatted');
   await outputOf(`kafka-storage format -t ${profiles['4.3-kraft'].clusterId} -c ${file} --no-initial-controllers`);
   await outputOf('kafka-lab broker start 2');
-  const [, drawn] = /directory\.id=([\w-]{22})/.exec(await outputOf(`kafka-storage info -c ${file}`))!;
+  const [, newDirectoryId] = /directory\.id=([\w-]{22})/.exec(await outputOf(`kafka-storage info -c ${file}`))!;
   expect(await replicas()).toEqual([
-    [old, 'Follower'],
-    [drawn, 'Observer'],
+    [oldDirectoryId, 'Follower'],
+    [newDirectoryId, 'Observer'],
   ]);
   expect(await outputOf('kafka-lab status')).toContain('; quorum 1, 3; observers 2');
   const hasMajority = () => console.look((session) => session.read((view) => view.controller.quorum.hasMajority(view)));
@@ -77,14 +78,14 @@ test('a voter with a new disk is an observer until it is removed and added again
   expect(hasMajority()).toBe(false);
   await outputOf('kafka-lab broker start 3');
   await outputOf(`${quorum} --command-config ${file} add-controller`, 1);
-  await outputOf(`${quorum} remove-controller --controller-id 2 --controller-directory-id ${old}`);
-  expect(await replicas()).toEqual([[drawn, 'Observer']]);
+  await outputOf(`${quorum} remove-controller --controller-id 2 --controller-directory-id ${oldDirectoryId}`);
+  expect(await replicas()).toEqual([[newDirectoryId, 'Observer']]);
   await outputOf(`${quorum} --command-config ${file} add-controller`);
-  expect(await replicas()).toEqual([[drawn, 'Follower']]);
-  // Files that were written before do not change.
-  const first = '/var/kafka/data-1/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint';
-  expect(await outputOf(`kafka-dump-log --cluster-metadata-decoder --files ${first}`)).toContain(
-    `{"voterId":2,"voterDirectoryId":"${old}"`,
+  expect(await replicas()).toEqual([[newDirectoryId, 'Follower']]);
+  // The first snapshot of the metadata log still names the old directory id.
+  const firstSnapshot = '/var/kafka/data-1/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint';
+  expect(await outputOf(`kafka-dump-log --cluster-metadata-decoder --files ${firstSnapshot}`)).toContain(
+    `{"voterId":2,"voterDirectoryId":"${oldDirectoryId}"`,
   );
   await outputOf('kafka-lab verify');
 });

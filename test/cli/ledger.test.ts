@@ -6,8 +6,10 @@ const create = 'kafka-topics --bootstrap-server localhost:9092 --create --topic'
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());
 
+/** The event that caused the loss of a record. */
 interface Loss {
   readonly what: string;
+  /** The offset of the event in the cluster's history. */
   readonly record: number;
 }
 
@@ -18,7 +20,10 @@ interface Ledger {
   };
 }
 
-/** Creates a topic on brokers 2 and 3, writes a record to each partition while 3 is down, and makes 3 the leader. */
+/**
+ * Creates the topic risk on brokers 2 and 3, writes a record to each partition while 3 is down, and makes 3 the leader.
+ * The topic calm on broker 1 loses nothing.
+ */
 function loseRecords(partitions: number): void {
   const replicas = Array(partitions).fill('2:3').join();
   sandbox.run('kafka-lab init --seed 7 --profile 3.9-kraft');

@@ -30,21 +30,21 @@ const change = {
 describe('a change of a partition', () => {
   test.each([
     [
-      'a leader that leaves hands over',
+      'the leader leaves the ISR, and a follower takes over',
       before,
       { leader: 2, isr: [2, 3] },
       'clean election: leader 1 -> 2, epoch 5; ISR shrinks 1,2,3 -> 2,3',
       'election',
     ],
     [
-      'the first replica takes over from one that stays',
+      'the first replica takes over from a leader that stays in the ISR',
       { ...before, leader: 2 },
       { leader: 1 },
       'preferred election: leader 2 -> 1, epoch 5',
       'election',
     ],
     [
-      'the first replica takes over from one that leaves',
+      'the first replica takes over from a leader that leaves the ISR',
       { ...before, leader: 2 },
       { leader: 1, isr: [1, 3] },
       'clean election: leader 2 -> 1, epoch 5; ISR shrinks 1,2,3 -> 1,3',
@@ -58,7 +58,7 @@ describe('a change of a partition', () => {
       'election',
     ],
     [
-      'nobody is left',
+      'no in-sync replica is left',
       { ...before, isr: [1] },
       { leader: -1, isr: [], elr: [1] },
       'offline: no leader, the last one was 1; ISR shrinks 1 -> none; ELR none -> 1',
@@ -86,15 +86,15 @@ describe('a change of a partition', () => {
       'reassignment ends: replicas 4,1,2,3 -> 4,1,2; ISR changes 1,2,3 -> 1,2,4',
       'reassignment',
     ],
-    ['only the epoch', before, {}, '', 'partition'],
+    ['only the epoch changes', before, {}, '', 'partition'],
   ])('%s', (_name, state, fields, what, kind) => {
-    const told = new PartitionChangeEvent('orders', state, { ...change, ...fields });
-    expect([english(told.what()), told.isInvisible, told.kind]).toEqual([what, what === '', kind]);
+    const event = new PartitionChangeEvent('orders', state, { ...change, ...fields });
+    expect([english(event.what()), event.isInvisible, event.kind]).toEqual([what, what === '', kind]);
   });
 });
 
 const manyPartitions = 1000;
-const born: readonly ClusterRecord[] = [
+const topicCreation: readonly ClusterRecord[] = [
   { type: 'TopicRecord', topicId: 'id', name: 'big' },
   ...Array.from(
     { length: manyPartitions },
@@ -111,33 +111,33 @@ const born: readonly ClusterRecord[] = [
     }),
   ),
 ];
-const moved = Array.from(
+const allLeadersChange = Array.from(
   { length: manyPartitions },
   (_, partitionId): ClusterRecord => ({ ...change, partitionId, leader: 2, isr: [2, 3] }),
 );
-const few = [5, 9].map((partitionId): ClusterRecord => ({ ...change, partitionId, leader: 3, isr: [3] }));
+const twoLeadersChange = [5, 9].map((partitionId): ClusterRecord => ({ ...change, partitionId, leader: 3, isr: [3] }));
 
-/** Writes records into a file. Each list has the records of one cause. */
-function storeRecords(causes: readonly (readonly ClusterRecord[])[]): Statements {
+/** Builds the events of these records, and stores them in an in-memory database. Each list belongs to one cause. */
+function storeEventsOf(causes: readonly (readonly ClusterRecord[])[]): Statements {
   const db = memoryDatabase();
   db.exec(schema);
-  const view = new Statements(db);
-  const events = new EventWriter(view);
-  const retelling = new EventRebuilder(events.addEvent, (cause) => events.finish(cause));
+  const statements = new Statements(db);
+  const events = new EventWriter(statements);
+  const rebuilder = new EventRebuilder(events.addEvent, (cause) => events.finish(cause));
   let offset = 0;
   for (const [id, records] of causes.entries()) {
-    view
+    statements
       .sql('INSERT INTO cause (id, time_ms, data) VALUES (?, 0, ?)')
       .run(id, JSON.stringify({ kind: 'command', words: ['test'] }));
-    for (const record of records) retelling.addRecord(record, offset++, id);
+    for (const record of records) rebuilder.addRecord(record, offset++, id);
   }
-  retelling.finish();
-  return view;
+  rebuilder.finish();
+  return statements;
 }
 
 describe('events', () => {
-  test('thousands of similar events with one cause are stored as one event with a count', () => {
-    const groups = [...eventGroups(storeRecords([born, moved]))];
+  test('a thousand similar events with one cause are stored as one event with a count', () => {
+    const groups = [...eventGroups(storeEventsOf([topicCreation, allLeadersChange]))];
     expect(groups.map(({ first, count }) => [count, first.subject, first.what])).toEqual([
       [1, 'topic big', 'created with 1000 partitions, replication factor 3'],
       [manyPartitions, 'big-0', 'clean election: leader 1 -> 2, epoch 5; ISR shrinks 1,2,3 -> 2,3'],
@@ -145,22 +145,26 @@ describe('events', () => {
   });
 
   test('the number of rows does not depend on the number of records', () => {
-    const view = storeRecords([born, moved, few]);
-    expect(view.sql('SELECT count(*) AS n FROM event').get()).toEqual({ n: 3 });
+    const statements = storeEventsOf([topicCreation, allLeadersChange, twoLeadersChange]);
+    expect(statements.sql('SELECT count(*) AS n FROM event').get()).toEqual({ n: 3 });
   });
 
-  test('the last ones can be selected, oldest first', () => {
-    const view = storeRecords([born, moved, few]);
-    const all = [...eventGroups(view)];
+  test('the last events can be selected, oldest first', () => {
+    const statements = storeEventsOf([topicCreation, allLeadersChange, twoLeadersChange]);
+    const all = [...eventGroups(statements)];
     expect(all).toHaveLength(4);
     for (let count = 1; count <= all.length + 1; count++)
-      expect(lastEventGroups(view, count)).toEqual(all.slice(-count));
+      expect(lastEventGroups(statements, count)).toEqual(all.slice(-count));
   });
 
-  test('those of one topic can be selected', () => {
-    const other = born.map((record) => ({ ...record, topicId: 'other', ...('name' in record && { name: 'small' }) }));
-    const view = storeRecords([born, other as readonly ClusterRecord[], moved]);
-    expect([...eventGroups(view, ['small'])].map(({ first }) => first.subject)).toEqual(['topic small']);
-    expect([...eventGroups(view, ['big'])].map(({ first }) => first.subject)).toEqual(['topic big', 'big-0']);
+  test('the events of one topic can be selected', () => {
+    const other = topicCreation.map((record) => ({
+      ...record,
+      topicId: 'other',
+      ...('name' in record && { name: 'small' }),
+    }));
+    const statements = storeEventsOf([topicCreation, other as readonly ClusterRecord[], allLeadersChange]);
+    expect([...eventGroups(statements, ['small'])].map(({ first }) => first.subject)).toEqual(['topic small']);
+    expect([...eventGroups(statements, ['big'])].map(({ first }) => first.subject)).toEqual(['topic big', 'big-0']);
   });
 });

@@ -11,6 +11,9 @@ import { Console } from '../property/console';
 
 const servers = '--bootstrap-server localhost:9092';
 
+const maxEvents = 50;
+
+/** A cluster whose commands run in this process. `look` opens its file to read the state. */
 let console: Console;
 beforeEach(() => {
   console = new Console();
@@ -24,12 +27,12 @@ async function runAll(...commands: readonly string[]): Promise<void> {
 }
 
 const overviewOf = (scope: OverviewScope = {}): ClusterOverview =>
-  console.look((session) => session.read((view) => clusterOverview(view, { events: 50, ...scope })));
+  console.look((session) => session.read((view) => clusterOverview(view, { events: maxEvents, ...scope })));
 
-/** The text of a screen with this size. Checks that every line fits, except for events, whose causes may be cut off. */
+/** The lines of a screen with this size. Checks the width of every line, except for events (they have a date). */
 async function screen(overview: ClusterOverview, columns: number, rows: number, options = initialOptions) {
-  const ink = { paint: await loadPaint(undefined), translate: english };
-  const lines = screenLines({ overview, position: undefined, alerts: [], logLines: [] }, options, ink, {
+  const paintAndLanguage = { paint: await loadPaint(undefined), translate: english };
+  const lines = screenLines({ overview, position: undefined, alerts: [], logLines: [] }, options, paintAndLanguage, {
     columns,
     rows,
   });
@@ -70,6 +73,7 @@ describe('the screen', () => {
     for (let rows = 1; rows <= 60; rows++) {
       const lines = await screen(overviewOf(), 100, rows);
       expect(lines.at(-1)).toContain('q quit');
+      // A smaller screen may have no space for partitions.
       if (rows < 12) continue;
       const partitions = lines.filter((line) => /^(?:broken|quiet)-\d+ +/.test(line));
       expect(partitions[0]).toContain('offline');
@@ -90,9 +94,14 @@ test('the user can go back in the history, and the screen shows the cluster of t
   );
   const past = new HistoryReplay();
   let untilOffset: number | undefined;
+  const screenRows = 50;
+  /**
+   * Moves through the history; negative steps go back. Returns what the screen then shows: [steps before the present
+   * (undefined in the present), leader of a-0, end offset of the leader's log, subject of the last event].
+   */
   const go = (steps: number) => {
     const { overview, position } = console.look((session) =>
-      session.read((view) => readScreenData(view, past, { ...initialOptions, untilOffset, steps }, 50)),
+      session.read((view) => readScreenData(view, past, { ...initialOptions, untilOffset, steps }, screenRows)),
     );
     untilOffset = position?.offset;
     const [partition] = overview.partitions;

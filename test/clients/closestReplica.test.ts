@@ -9,15 +9,22 @@ import { history } from '../../src/store/history';
 import { TestCluster } from '../cluster/testCluster';
 
 const metadataMaxAgeMs = 60_000;
+const brokerCount = 3;
+const seed = 1n;
+const batchSizeBytes = 1000;
+const acksAll = -1;
+const pollTimeoutMs = 1000;
+const discardLogLine = () => undefined;
 
 describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => {
   let lab: TestCluster;
   let consumer: ConsumerClient;
   beforeEach(() => {
-    lab = new TestCluster(profile, 3, 1n, {
+    lab = new TestCluster(profile, brokerCount, seed, {
       'broker.rack': 'rack-{id}',
       'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector',
     });
+    // Topic t has one partition. Broker 1 leads it, and follower 3 is in the consumer's rack.
     lab.create('t', [1, 2, 3]);
     const properties = new Map([
       ['bootstrap.servers', 'localhost:9092,localhost:9093'],
@@ -25,27 +32,27 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (pr
       ['metadata.max.age.ms', String(metadataMaxAgeMs)],
     ]);
     const subscription = { kind: 'partition', topic: 't', partition: 0, offset: 'earliest' } as const;
-    const made = ConsumerClient.create(
-      commandEnvironment(lab.session, ['read'], () => undefined),
+    const consumerOrError = ConsumerClient.create(
+      commandEnvironment(lab.session, ['read'], discardLogLine),
       properties,
       subscription,
     );
-    if ('thrown' in made) throw new Error(made.thrown.exception);
-    consumer = made;
+    if ('thrown' in consumerOrError) throw new Error(consumerOrError.thrown.exception);
+    consumer = consumerOrError;
   });
   afterEach(() => lab.remove());
 
   const write = (value: string) =>
     lab.session.change({ kind: 'command', words: ['write'] }, (turn) => {
-      const builder = new BatchBuilder(1000);
+      const builder = new BatchBuilder(batchSizeBytes);
       builder.add(turn.nowMs, null, Buffer.from(value));
       const times = { baseTimestampMs: turn.nowMs, maxTimestampMs: turn.nowMs };
       const noProducer = { producerId: -1, producerEpoch: -1, baseSequence: -1, isTransactional: false } as const;
       const batch = { ...times, ...noProducer, recordCount: 1, control: 'none', records: builder.records() } as const;
-      appendBatch(turn, turn.partition(turn.topic('t')!, 0)!, -1, batch);
+      appendBatch(turn, turn.partition(turn.topic('t')!, 0)!, acksAll, batch);
     });
   const read = () => {
-    const record = consumer.poll(1000);
+    const record = consumer.poll(pollTimeoutMs);
     return record && Buffer.from(record.value!).toString();
   };
   /** The brokers that the leader redirected the consumer to, in order. */

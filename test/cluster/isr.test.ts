@@ -17,10 +17,11 @@ async function run(line: string): Promise<string> {
 }
 
 test.each(testedProfiles)(
-  'a silent follower of %s stays in the ISR until the leader has a record that it lacks',
+  '%s: a paused follower stays in the ISR until the leader has a record that it lacks',
   async (profile) => {
-    const sessions = ['broker', 'zookeeper'].map((each) => `--broker-config ${each}.session.timeout.ms=600000`);
-    await run(`kafka-lab init --profile ${profile} --seed 1 ${sessions.join(' ')}`);
+    // The paused broker's session must not expire, because that would also remove the broker from the ISR.
+    const longSessions = ['broker', 'zookeeper'].map((each) => `--broker-config ${each}.session.timeout.ms=600000`);
+    await run(`kafka-lab init --profile ${profile} --seed 1 ${longSessions.join(' ')}`);
     await run(`kafka-topics ${server} --create --topic a --replica-assignment 1:2`);
     await run(`kafka-topics ${server} --create --topic b --replica-assignment 1:2`);
     await run('kafka-lab produce a x --acks all');

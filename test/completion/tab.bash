@@ -1,13 +1,14 @@
-# Prints what Tab offers for a line in a bash without a terminal. The last word of the line is a separate argument.
+# Functions that use kafka-lab's Tab completion in a bash without a terminal.
 eval "$(kafka-lab completion bash)"
+# tab LINE: prints the completions of the last word of LINE, one in each line.
 tab() {
   COMP_LINE="$1" COMP_POINT="${#1}"
   _kafka_lab_complete "${1%% *}" "${1##* }" ""
   printf '%s\n' "${COMPREPLY[@]}"
 }
-# Waits until a companion answers.
+# Waits until the background process that answers this shell's completions (the "companion") is ready.
 warm() { until [ -e "$TMPDIR/kafka-lab-tab-$$/answer" ]; do sleep 0.05; done; }
-# Measures Tab for a line several times, ms.
+# timed LINE COUNT: completes LINE COUNT times, and prints each duration in milliseconds.
 timed() {
   local from time
   for ((time = 0; time < $2; time++)); do

@@ -1,15 +1,19 @@
 const failedConnection = /WARN \[.*\] (?:Error connecting|Connection) to node .*(?= \(org)|^java\.net\.UnknownHostEx.*/;
 
+/** A client's node id for a group coordinator: Integer.MAX_VALUE minus the broker's id. */
+const coordinatorNodeId = /\b21474836\d\d\b/;
+
 /**
- * For recordings about addresses, in which the warnings about connections are the point. Their order and number are
- * random, so each one is kept once, sorted, and in a form that the general masks do not remove. The broker that
- * coordinates a group is random too.
+ * Returns the warnings about failed connections, sorted and without duplicates, followed by all other lines. The order
+ * and number of the warnings are random, but recordings about addresses must compare them. A warning loses its time and
+ * its logger here, so that the later steps of the comparison do not remove it.
  */
 export function withEachWarningOnce(lines: readonly string[]): readonly string[] {
   const warnings = lines
     .flatMap((line) => failedConnection.exec(line)?.[0] ?? [])
-    // Only a repeated attempt has the exception without a reason.
+    // Drop an UnknownHostException without a reason after the host name. Only a repeated attempt prints it.
     .filter((line) => !/UnknownHostException: [^:]+$/.test(line))
-    .map((line) => (/\b21474836\d\d\b/.test(line) ? line.replace(/\d+/g, 'N') : line));
+    // Which broker coordinates a group is random, so hide its id and port.
+    .map((line) => (coordinatorNodeId.test(line) ? line.replace(/\d+/g, 'N') : line));
   return [...[...new Set(warnings)].sort(), ...lines.filter((line) => !failedConnection.test(line))];
 }

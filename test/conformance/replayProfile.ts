@@ -4,8 +4,9 @@ import { replay } from './replay';
 import { recordings } from './transcript';
 
 /**
- * Replays all recordings of a profile, one after the other, because commands in one process share its working directory
- * and streams. Each profile has its own test file, so that they run in parallel.
+ * Defines a test for each recording of a profile. The test runs the commands that were recorded on a real cluster, and
+ * compares the output. These tests run one after the other, because all commands in a process share the working
+ * directory and the streams. Each profile has its own test file, so that the profiles run in parallel.
  */
 export function replayProfile(profile: ProfileId): void {
   describe(profile, () => {

@@ -4,29 +4,34 @@ import { evaluateCheck, parseCheck } from '../../src/labs/checks/check';
 import type { Request } from '../../src/protocol/messages';
 import { GroupCluster } from './groupCluster';
 
+/** A cluster with the topic t. `ask` sends a request to the coordinator of group g. */
 let group: GroupCluster;
 afterEach(() => group.remove());
 
 type Fields = Partial<Request<'ConsumerGroupHeartbeat'>>;
+/** The coordinator's state of group g, which uses the consumer protocol (KIP-848). */
 const state = () => group.lab.session.read((view) => findGroup(view, 'g')?.consumer);
-const beat = (fields: Fields = {}) =>
+const heartbeat = (fields: Fields = {}) =>
   group.ask('ConsumerGroupHeartbeat', {
     ...{ groupId: 'g', memberId: 'm', memberEpoch: state()?.members.get('m')?.epoch ?? 0 },
     ...{ rebalanceTimeoutMs: 60_000, topicPartitions: [], ...fields },
   });
 const described = () => group.ask('ConsumerGroupDescribe', { groupIds: ['g'] }).groups[0]!;
 
-/** The member's topics after two heartbeats. The first lets the coordinator match the pattern. */
+/**
+ * Moves the clock by `ms`, sends two heartbeats, and returns the topics that are assigned to the member. The first
+ * heartbeat lets the coordinator match the subscribed pattern against the topics.
+ */
 function topicsAfter(ms: number, fields: Fields = {}): readonly string[] {
   group.lab.session.advance(ms);
-  beat(fields);
-  beat();
+  heartbeat(fields);
+  heartbeat();
   return described()
     .members[0]!.assignment.topicPartitions.map(({ topicName }) => topicName)
     .sort();
 }
 
-test('a pattern subscribes to whole names, and finds new topics every ten seconds', () => {
+test('a pattern must match the whole topic name, and the coordinator looks for new topics every ten seconds', () => {
   group = new GroupCluster('4.3-kraft');
   group.lab.create('at', [1]);
   expect(topicsAfter(0, { subscribedTopicRegex: 't\\d?' })).toEqual(['t']);
@@ -40,18 +45,20 @@ test('a pattern subscribes to whole names, and finds new topics every ten second
 
 test('the coordinator offers the assignors of group.consumer.assignors', () => {
   group = new GroupCluster('4.3-kraft', { 'group.consumer.assignors': 'range' });
-  expect(beat({ subscribedTopicNames: ['t'], serverAssignor: 'uniform' }).errorCode).toBe('UNSUPPORTED_ASSIGNOR');
-  beat({ subscribedTopicNames: ['t'] });
+  expect(heartbeat({ subscribedTopicNames: ['t'], serverAssignor: 'uniform' }).errorCode).toBe('UNSUPPORTED_ASSIGNOR');
+  heartbeat({ subscribedTopicNames: ['t'] });
   expect(described().assignorName).toBe('range');
 });
 
 test('3.9: a heartbeat without changes keeps the epoch', () => {
   group = new GroupCluster('3.9-kraft', { 'group.coordinator.rebalance.protocols': 'classic,consumer' });
-  expect([beat({ subscribedTopicNames: ['t'] }), beat(), beat()].map((each) => each.memberEpoch)).toEqual([1, 1, 1]);
+  expect(
+    [heartbeat({ subscribedTopicNames: ['t'] }), heartbeat(), heartbeat()].map((each) => each.memberEpoch),
+  ).toEqual([1, 1, 1]);
 });
 
 test("a lab's check counts the members of the consumer protocol", () => {
   group = new GroupCluster('4.3-kraft');
-  beat({ subscribedTopicNames: ['t'] });
+  heartbeat({ subscribedTopicNames: ['t'] });
   expect(group.lab.session.read((view) => evaluateCheck(view, parseCheck('group g members 1')).passed)).toBe(true);
 });

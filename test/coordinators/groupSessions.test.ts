@@ -2,6 +2,11 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ConsumerGroupHeartbeatRequest } from '../../src/protocol/messages/consumerGroups';
 import { GroupCluster, protocolsOf } from './groupCluster';
 
+/**
+ * A cluster with the coordinator of group g. Classic members have a session timeout of 10 s and a rebalance timeout of
+ * 60 s. A new member joins with the id ''. A number after a member's id is the generation in its request. `ask` needs
+ * the response at once. After `send`, `response` is undefined while the coordinator waits.
+ */
 let group: GroupCluster;
 beforeEach(() => {
   group = new GroupCluster('4.3-kraft');
@@ -25,6 +30,7 @@ test('a member leaves the group if it sends no heartbeat within its session time
 
 test('a member in the process that moves the clock keeps sending heartbeats', () => {
   const [member = ''] = group.settle();
+  // Registers the member as running in this process. The call with false removes it again.
   group.lab.session.clients.trackMember(member, true);
   advance(3_600_000);
   expect(group.state()).toBe('Stable');
@@ -72,23 +78,27 @@ test('a member that does not ask for its partitions in time leaves the group', (
 });
 
 test('a static member that returns gets its old place, and the older process is fenced', () => {
-  const here = { groupInstanceId: 'here' };
-  const { memberId: first, generationId } = group.join('', here);
+  const staticMember = { groupInstanceId: 'here' };
+  const { memberId: first, generationId } = group.join('', staticMember);
   expect(first).toMatch(/^here-/);
   expect(generationId).toBe(1);
   const assigned = group.sync(first, 1).response;
-  const second = group.join('', here);
+  const second = group.join('', staticMember);
   expect(second).toMatchObject({ errorCode: 'NONE', generationId: 1, skipAssignment: true });
   expect(second.leader).toBe(second.memberId);
   expect(second.memberId).not.toBe(first);
   expect(group.sync(second.memberId, 1).response).toEqual(assigned);
   expect(group.beat(first, 1, 'here')).toBe('FENCED_INSTANCE_ID');
-  expect(group.join(first, here).errorCode).toBe('FENCED_INSTANCE_ID');
+  expect(group.join(first, staticMember).errorCode).toBe('FENCED_INSTANCE_ID');
   expect(group.ask('DescribeGroups', { groups: ['g'] }).groups[0]!.members).toMatchObject([
     { memberId: second.memberId, groupInstanceId: 'here' },
   ]);
-  // The coordinator names another leader to clients that cannot skip the assignment.
-  expect(group.join('', here, 8)).toMatchObject({ leader: second.memberId, members: [] });
+  // An older client cannot skip the assignment. So the coordinator names the previous member id as the leader.
+  const versionWithoutSkipAssignment = 8;
+  expect(group.join('', staticMember, versionWithoutSkipAssignment)).toMatchObject({
+    leader: second.memberId,
+    members: [],
+  });
 });
 
 test('a follower that rejoins with the same topics causes no rebalance', () => {
@@ -99,46 +109,50 @@ test('a follower that rejoins with the same topics causes no rebalance', () => {
   expect(group.state()).toBe('PreparingRebalance');
 });
 
-/** Sends a heartbeat of the consumer protocol. */
-function beat(memberId: string, memberEpoch: number, changes: Partial<ConsumerGroupHeartbeatRequest> = {}) {
-  const joins = { rebalanceTimeoutMs: 60_000, subscribedTopicNames: ['wide'], topicPartitions: [] };
-  const request = { groupId: 'g', memberId, memberEpoch, ...(memberEpoch === 0 && joins), ...changes };
+/** Sends a heartbeat of the consumer protocol (KIP-848). With epoch 0, the member joins the group. */
+function consumerHeartbeat(
+  memberId: string,
+  memberEpoch: number,
+  changes: Partial<ConsumerGroupHeartbeatRequest> = {},
+) {
+  const joinFields = { rebalanceTimeoutMs: 60_000, subscribedTopicNames: ['wide'], topicPartitions: [] };
+  const request = { groupId: 'g', memberId, memberEpoch, ...(memberEpoch === 0 && joinFields), ...changes };
   return group.ask('ConsumerGroupHeartbeat', request);
 }
 
 test('a member of the consumer protocol that keeps revoked partitions too long is fenced', () => {
   group.lab.create('wide', [1, 2, 3], [1, 2, 3]);
-  const first = beat('a', 0);
+  const first = consumerHeartbeat('a', 0);
   expect(first.assignment?.topicPartitions[0]?.partitions).toEqual([0, 1]);
   const topicPartitions = first.assignment!.topicPartitions;
-  beat('b', 0);
-  const { memberEpoch } = beat('a', first.memberEpoch, { topicPartitions });
+  consumerHeartbeat('b', 0);
+  const { memberEpoch } = consumerHeartbeat('a', first.memberEpoch, { topicPartitions });
   for (let round = 0; round < 2; round++) {
     advance(29_999);
-    expect([beat('a', memberEpoch, { topicPartitions }).errorCode, beat('b', memberEpoch + 1).errorCode]).toEqual([
-      'NONE',
-      'NONE',
-    ]);
+    expect([
+      consumerHeartbeat('a', memberEpoch, { topicPartitions }).errorCode,
+      consumerHeartbeat('b', memberEpoch + 1).errorCode,
+    ]).toEqual(['NONE', 'NONE']);
   }
   advance(2);
-  expect(beat('a', memberEpoch, { topicPartitions }).errorCode).toBe('UNKNOWN_MEMBER_ID');
-  expect(beat('b', memberEpoch + 1).assignment?.topicPartitions[0]?.partitions).toEqual([0, 1]);
+  expect(consumerHeartbeat('a', memberEpoch, { topicPartitions }).errorCode).toBe('UNKNOWN_MEMBER_ID');
+  expect(consumerHeartbeat('b', memberEpoch + 1).assignment?.topicPartitions[0]?.partitions).toEqual([0, 1]);
 });
 
 test('the coordinator checks heartbeats of the consumer protocol', () => {
-  const why = (memberId: string, memberEpoch: number, changes: Partial<ConsumerGroupHeartbeatRequest> = {}) => {
-    const { errorCode, errorMessage } = beat(memberId, memberEpoch, changes);
+  const errorOf = (memberId: string, memberEpoch: number, changes: Partial<ConsumerGroupHeartbeatRequest> = {}) => {
+    const { errorCode, errorMessage } = consumerHeartbeat(memberId, memberEpoch, changes);
     return `${errorCode}: ${errorMessage}`;
   };
-  expect(why('', 1)).toBe("INVALID_REQUEST: MemberId can't be empty.");
-  expect(why('a', 0, { groupId: ' ' })).toBe("INVALID_REQUEST: GroupId can't be empty.");
-  expect(why('a', 0, { rebalanceTimeoutMs: -1 })).toMatch(/RebalanceTimeoutMs must be provided/);
-  expect(why('a', 0, { topicPartitions: null })).toMatch(/TopicPartitions must be empty/);
-  expect(why('a', 0, { subscribedTopicNames: null })).toMatch(/Either SubscribedTopicNames or/);
-  expect(why('a', -2)).toBe("INVALID_REQUEST: InstanceId can't be null.");
-  expect(why('a', -3)).toBe('INVALID_REQUEST: MemberEpoch is invalid.');
-  expect(why('a', 1)).toBe('GROUP_ID_NOT_FOUND: Consumer group g not found.');
-  expect(why('a', 0)).toBe('NONE: null');
-  expect(why('b', 1)).toBe('UNKNOWN_MEMBER_ID: Member b is not a member of group g.');
-  expect(why('a', 9)).toMatch(/^FENCED_MEMBER_EPOCH/);
+  expect(errorOf('', 1)).toBe("INVALID_REQUEST: MemberId can't be empty.");
+  expect(errorOf('a', 0, { groupId: ' ' })).toBe("INVALID_REQUEST: GroupId can't be empty.");
+  expect(errorOf('a', 0, { rebalanceTimeoutMs: -1 })).toMatch(/RebalanceTimeoutMs must be provided/);
+  expect(errorOf('a', 0, { topicPartitions: null })).toMatch(/TopicPartitions must be empty/);
+  expect(errorOf('a', 0, { subscribedTopicNames: null })).toMatch(/Either SubscribedTopicNames or/);
+  expect(errorOf('a', -2)).toBe("INVALID_REQUEST: InstanceId can't be null.");
+  expect(errorOf('a', -3)).toBe('INVALID_REQUEST: MemberEpoch is invalid.');
+  expect(errorOf('a', 1)).toBe('GROUP_ID_NOT_FOUND: Consumer group g not found.');
+  expect(errorOf('a', 0)).toBe('NONE: null');
+  expect(errorOf('b', 1)).toBe('UNKNOWN_MEMBER_ID: Member b is not a member of group g.');
+  expect(errorOf('a', 9)).toMatch(/^FENCED_MEMBER_EPOCH/);
 });

@@ -6,59 +6,74 @@ import type { ProfileId } from '../../src/profiles/profile';
 import type { ProducerIdentity } from '../../src/protocol/fields';
 import { TransactionCluster } from './transactionCluster';
 
+/**
+ * A cluster that sends requests for the transactional id x. The number in its constructor is the number of brokers.
+ * These methods return the error code of a failed request, or 'waiting' if the response is delayed:
+ * - `init(currentProducer?, apiVersion?)` sends InitProducerId, and returns the producer's id and epoch.
+ * - `add(producer, topic, apiVersion?)` sends AddPartitionsToTxn for partition 0.
+ * - `write(topic, producer, baseSequence)` produces one record, and returns its offset.
+ * - `end(producer, commit, apiVersion?)` sends EndTxn. Transaction version 2 needs API version 5.
+ *
+ * `state()` returns the transaction's state, followed by its topics that have no marker yet. `force` overwrites fields
+ * of that state. `slow(brokerId, isSlow)` turns the fault slow-follower on or off.
+ */
 let lab: TransactionCluster;
 afterEach(() => lab.remove());
 
-const producer = (answer: unknown) => answer as ProducerIdentity;
+const asProducer = (answer: unknown) => answer as ProducerIdentity;
 
-const committedEnd = (topic: string) =>
+const lastStableOffset = (topic: string) =>
   lab.session.read((view) => readableEndOffset(view, lab.partition(topic), 'read_committed'));
 
 describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => {
   test('a transaction is complete when all partitions have replicated its marker', () => {
     lab = new TransactionCluster(profile, 4);
-    const { leader: first, replicas } = lab.session.read((view) => coordinatorPartitionOf(view, 'transaction', 'x')!);
-    const outside = [1, 2, 3, 4].find((id) => !replicas.includes(id))!;
-    lab.create('quick', [first]);
-    lab.create('slow', [first, outside]);
-    const open = producer(lab.init());
+    const { leader: coordinator, replicas } = lab.session.read(
+      (view) => coordinatorPartitionOf(view, 'transaction', 'x')!,
+    );
+    const brokerWithoutTxnLog = [1, 2, 3, 4].find((id) => !replicas.includes(id))!;
+    lab.create('quick', [coordinator]);
+    lab.create('slow', [coordinator, brokerWithoutTxnLog]);
+    const open = asProducer(lab.init());
     for (const topic of ['quick', 'slow']) {
       expect(lab.add(open, topic)).toBe('NONE');
       expect(lab.write(topic, open, 0)).toBe(0);
     }
-    lab.slow(outside, true);
+    lab.slow(brokerWithoutTxnLog, true);
     expect(lab.end(open, true)).toMatchObject({ producerId: -1 });
     expect(lab.state()).toBe('PrepareCommit slow');
-    expect(committedEnd('slow')).toBeLessThan(2);
-    lab.slow(outside, false);
+    expect(lastStableOffset('slow')).toBeLessThan(2);
+    lab.slow(brokerWithoutTxnLog, false);
     lab.session.advance(0);
     expect(lab.state()).toBe('CompleteCommit');
-    expect(committedEnd('slow')).toBe(2);
+    expect(lastStableOffset('slow')).toBe(2);
   });
 
   test('a marker is sent again if it was lost with its leader', () => {
     lab = new TransactionCluster(profile, 4);
-    const { leader: first, replicas } = lab.session.read((view) => coordinatorPartitionOf(view, 'transaction', 'x')!);
-    const outside = [1, 2, 3, 4].find((id) => !replicas.includes(id))!;
-    lab.create('t', [outside, first]);
-    const open = producer(lab.init());
+    const { leader: coordinator, replicas } = lab.session.read(
+      (view) => coordinatorPartitionOf(view, 'transaction', 'x')!,
+    );
+    const brokerWithoutTxnLog = [1, 2, 3, 4].find((id) => !replicas.includes(id))!;
+    lab.create('t', [brokerWithoutTxnLog, coordinator]);
+    const open = asProducer(lab.init());
     lab.add(open, 't');
     lab.write('t', open, 0);
-    lab.slow(first, true);
+    lab.slow(coordinator, true);
     lab.end(open, true);
     expect(lab.state()).toMatch(/^(Ongoing|PrepareCommit) t$/);
-    lab.node(outside, killNode);
-    lab.slow(first, false);
+    lab.node(brokerWithoutTxnLog, killNode);
+    lab.slow(coordinator, false);
     lab.session.advance(30_000);
-    expect(lab.partition('t').leader).toBe(first);
+    expect(lab.partition('t').leader).toBe(coordinator);
     expect(lab.state()).toBe('CompleteCommit');
-    expect(committedEnd('t')).toBe(2);
+    expect(lastStableOffset('t')).toBe(2);
   });
 
   test('a coordinator answers after its followers have the new state, and the next coordinator has it too', () => {
     lab = new TransactionCluster(profile);
     lab.create('t', [1, 2, 3]);
-    const open = producer(lab.init());
+    const open = asProducer(lab.init());
     const { coordinator } = lab;
     const others = [1, 2, 3].filter((id) => id !== coordinator);
     for (const id of others) lab.slow(id, true);
@@ -78,30 +93,31 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
     const leader = lab.coordinator;
     const other = leader === 4 ? 3 : 4;
     lab.create('lone', [other]);
-    const first = producer(lab.init());
+    const first = asProducer(lab.init());
     lab.add(first, 'lone');
     lab.write('lone', first, 0);
     lab.node(other, killNode);
     lab.session.advance(30_000);
     lab.end(first, true);
     lab.session.advance(60_000);
-    // 4.3 treats a partition without a leader like a deleted one, so that the transaction stays open there.
+    // The coordinator of 4.3 treats a partition without a leader like a deleted one, and sends no marker to it. So the
+    // transaction stays open in that partition's log.
     const isForgotten = profile === '4.3-kraft';
     expect(lab.state()).toBe(isForgotten ? 'CompleteCommit' : 'PrepareCommit lone');
     if (!isForgotten) expect(lab.init()).toBe('CONCURRENT_TRANSACTIONS');
     lab.node(other, startNode);
     lab.session.advance(10_000);
     expect(lab.state()).toBe('CompleteCommit');
-    expect(committedEnd('lone')).toBe(isForgotten ? 0 : 2);
+    expect(lastStableOffset('lone')).toBe(isForgotten ? 0 : 2);
   });
 
   test('an old producer cannot fence its successor', () => {
     lab = new TransactionCluster(profile);
-    const old = producer(lab.init());
-    const next = producer(lab.init());
+    const old = asProducer(lab.init());
+    const next = asProducer(lab.init());
     expect(next).toEqual({ producerId: old.producerId, producerEpoch: old.producerEpoch + 1 });
     expect([lab.init(old), lab.init(old, 3)]).toEqual(['PRODUCER_FENCED', 'INVALID_PRODUCER_EPOCH']);
-    const later = producer(lab.init(next));
+    const later = asProducer(lab.init(next));
     expect(later.producerEpoch).toBe(next.producerEpoch + 1);
     // The answer was lost, and the producer asks again.
     expect(lab.init(next)).toEqual(later);
@@ -110,11 +126,11 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
 
   test('after the last epoch, the producer gets a new id', () => {
     lab = new TransactionCluster(profile);
-    const { producerId } = producer(lab.init());
+    const { producerId } = asProducer(lab.init());
     lab.force({ producerEpoch: 32765 });
-    const last = producer(lab.init());
+    const last = asProducer(lab.init());
     expect(last).toEqual({ producerId, producerEpoch: 32766 });
-    const next = producer(lab.init(last));
+    const next = asProducer(lab.init(last));
     expect(next.producerId).not.toBe(producerId);
     expect(next.producerEpoch).toBe(0);
     expect(lab.init(last)).toEqual(next);
@@ -123,19 +139,19 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   test('a new producer aborts the open transaction, and has to ask again for its id', () => {
     lab = new TransactionCluster(profile);
     lab.create('t', [1, 2]);
-    const first = producer(lab.init());
+    const first = asProducer(lab.init());
     lab.add(first, 't');
     expect(lab.init()).toBe('CONCURRENT_TRANSACTIONS');
     expect(lab.state()).toBe('CompleteAbort');
-    expect(producer(lab.init()).producerEpoch).toBe(first.producerEpoch + 2);
+    expect(asProducer(lab.init()).producerEpoch).toBe(first.producerEpoch + 2);
     expect([lab.add(first, 't'), lab.add(first, 't', 1)]).toEqual(['PRODUCER_FENCED', 'INVALID_PRODUCER_EPOCH']);
   });
 });
 
-test('with transaction version 2 every end raises the epoch, and an empty transaction can be aborted', () => {
+test('with transaction version 2 every EndTxn raises the epoch, and an empty transaction can be aborted', () => {
   lab = new TransactionCluster('4.3-kraft');
   lab.create('t', [1, 2, 3]);
-  const first = producer(lab.init());
+  const first = asProducer(lab.init());
   const { producerId } = first;
   const epoch = (producerEpoch: number) => ({ producerId, producerEpoch });
   expect(lab.end(first, true, 5)).toBe('INVALID_TXN_STATE');
@@ -154,11 +170,11 @@ test('with transaction version 2 every end raises the epoch, and an empty transa
 test('with transaction version 2 the producer gets a new id when a transaction ends in the last epoch', () => {
   lab = new TransactionCluster('4.3-kraft');
   lab.create('t', [1, 2, 3]);
-  const { producerId } = producer(lab.init());
+  const { producerId } = asProducer(lab.init());
   lab.force({ producerEpoch: 32766 });
   const last = { producerId, producerEpoch: 32766 };
   expect(lab.write('t', last, 0, { apiVersion: 12 })).toBe(0);
-  const next = producer(lab.end(last, true, 5));
+  const next = asProducer(lab.end(last, true, 5));
   expect([next.producerId > producerId, next.producerEpoch]).toEqual([true, 0]);
   expect(lab.end(last, true, 5)).toEqual(next);
   expect(lab.write('t', next, 0, { apiVersion: 12 })).toBe(2);
@@ -168,7 +184,7 @@ test("a leader refuses a transaction's records if its partition was not added", 
   const outcomes = (profile: ProfileId, configs = {}) => {
     const own = new TransactionCluster(profile, 3, configs);
     own.create('t', [1, 2, 3]);
-    const open = producer(own.init());
+    const open = asProducer(own.init());
     const answers = [9, 11].map((apiVersion) => own.write('t', open, 0, { apiVersion }));
     own.remove();
     return answers;
@@ -176,37 +192,38 @@ test("a leader refuses a transaction's records if its partition was not added", 
   expect(outcomes('2.8-zk')).toEqual([0, 0]);
   expect(outcomes('3.9-kraft')).toEqual(['INVALID_TXN_STATE', 'TRANSACTION_ABORTABLE']);
   expect(outcomes('3.9-kraft', { 'transaction.partition.verification.enable': 'false' })).toEqual([0, 0]);
+  // This cluster exists only because afterEach removes `lab`.
   lab = new TransactionCluster('3.9-zk');
 });
 
 test('WriteTxnMarkers is answered when the replicas have the marker, and each replica stores its state', () => {
   lab = new TransactionCluster('3.9-kraft');
   lab.create('t', [1, 2]);
-  const open = producer(lab.init());
+  const open = asProducer(lab.init());
   lab.add(open, 't');
   lab.write('t', open, 0);
   lab.slow(2, true);
-  const place = { name: 't', partitionIndexes: [0] };
-  const abort = { ...open, coordinatorEpoch: 0, transactionResult: false, topics: [place] };
+  const topicPartitions = { name: 't', partitionIndexes: [0] };
+  const abort = { ...open, coordinatorEpoch: 0, transactionResult: false, topics: [topicPartitions] };
   expect(lab.send(1, 'WriteTxnMarkers', { markers: [abort] })).toBe('waiting');
-  const startOn = (id: number) => {
-    const answer = lab.send(id, 'DescribeProducers', { topics: [place] });
+  const txnStartOffsetOn = (id: number) => {
+    const answer = lab.send(id, 'DescribeProducers', { topics: [topicPartitions] });
     return answer === 'waiting' ? answer : answer.topics[0]!.partitions[0]!.activeProducers[0]!.currentTxnStartOffset;
   };
-  expect([startOn(1), startOn(2)]).toEqual([-1, 0]);
-  const late = { ...abort, producerEpoch: -1 };
-  const refused = lab.send(1, 'WriteTxnMarkers', { markers: [late] });
+  expect([txnStartOffsetOn(1), txnStartOffsetOn(2)]).toEqual([-1, 0]);
+  const abortWithOldEpoch = { ...abort, producerEpoch: -1 };
+  const refused = lab.send(1, 'WriteTxnMarkers', { markers: [abortWithOldEpoch] });
   expect(refused).toMatchObject({ markers: [{ topics: [{ partitions: [{ errorCode: 'INVALID_PRODUCER_EPOCH' }] }] }] });
 });
 
 test('transactional ids expire after transactional.id.expiration.ms without use', () => {
   lab = new TransactionCluster('3.9-kraft', 3, { 'transactional.id.expiration.ms': '86400000' });
-  const first = producer(lab.init());
+  const first = asProducer(lab.init());
   lab.session.advance(86_400_000 - 1);
   expect(lab.state()).toBe('Empty');
   lab.session.advance(3_600_001);
   expect(lab.state()).toBe('');
-  const next = producer(lab.init());
+  const next = asProducer(lab.init());
   expect([next.producerId > first.producerId, next.producerEpoch]).toEqual([true, 0]);
 });
 

@@ -12,7 +12,7 @@ afterEach(() => {
 test('date-times for --to-datetime are read like Java', () => {
   for (const [input, answer] of facts.dateTimes as [string, number | string][]) {
     const parsed = parseKafkaDateTime(input);
-    // Java uses the Julian calendar before 1582. The simulation does not.
+    // Skip the year 20: Java uses the Julian calendar before 1582, and the simulation does not.
     if (input.startsWith('20-')) continue;
     expect([input, parsed.kind === 'time' ? parsed.timeMs : parsed.message]).toEqual([input, answer]);
   }
@@ -34,6 +34,8 @@ test('log times and Date.toString use the time zone of the process', () => {
   for (const [zone, timeMs, log, date] of facts.texts as [string, number, string, string][]) {
     process.env.TZ = zone;
     expect([zone, logTime(timeMs)]).toEqual([zone, log]);
+    // The simulation builds a zone's short name from the initials of its long name. That is wrong for these four
+    // zones. The names in 1970 (7 ms after the epoch) are not compared either.
     if (/ (MSK|BRT|SGT|NPT) /.test(date) || timeMs === 7) continue;
     expect([zone, javaDateText(timeMs)]).toEqual([zone, date]);
   }

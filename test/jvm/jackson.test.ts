@@ -4,10 +4,14 @@ import { parseJson } from '../../src/jvm/jackson';
 import { jackson210, jackson216, jackson221 } from '../../src/jvm/jacksonRelease';
 import { jacksonText, jsonNodeText } from '../../src/jvm/jacksonText';
 import { jacksonReleases } from '../../src/parsing/toolVersion';
-// Answers of readTree in Jackson 2.10, 2.16, 2.19 and 2.21: the node's text and type, or getMessage() with R for
-// "REDACTED (...)". An answer is omitted if it equals the one of the release before.
+// Each row has a JSON text, and then the answers of readTree in Jackson 2.10, 2.16, 2.19 and 2.21. If a row has fewer
+// answers, its last answer also applies to the later releases.
 import facts from './facts/jackson.json';
 
+/**
+ * A node as [text, type], a MissingNode, or an exception. In an exception, `text` is getMessage() with R in place of
+ * "REDACTED (...)", and `end` is true for a JsonEOFException.
+ */
 type Answer = [string, string] | { missing: true } | { text: string; end: boolean };
 const numberTypes = { int: 'INT', long: 'LONG', bigInteger: 'BIG_INTEGER', double: 'DOUBLE' };
 

@@ -21,7 +21,7 @@ test('Short, Integer and Long are parsed like Java', () => {
 
 test('Double is parsed like Java', () => {
   for (const [input, expected] of facts.doubles as [string, Answer][]) {
-    // Hexadecimal numbers and the smallest number are not supported.
+    // The simulation does not support hexadecimal numbers and Double.MIN_VALUE.
     if (/0x.*p-?\d/i.test(input) || input === '4.9e-324') continue;
     expect([input, answer(parseJavaDouble(input), javaDoubleText)]).toEqual([input, expected]);
   }
@@ -30,6 +30,7 @@ test('Double is parsed like Java', () => {
 test('Double is printed like Java', () => {
   for (const [bits, text] of facts.texts as [string, string][]) {
     const value = Buffer.from(bits.padStart(16, '0'), 'hex').readDoubleBE();
-    if (value !== 5e-324) expect(javaDoubleText(value)).toBe(text);
+    // Java prints this value as 4.9E-324, which the simulation does not support.
+    if (value !== Number.MIN_VALUE) expect(javaDoubleText(value)).toBe(text);
   }
 });

@@ -4,24 +4,24 @@ import { english } from '../../src/text/phrase';
 import { Sandbox } from '../process/sandbox';
 
 const sandboxes = { kraft: new Sandbox(), zookeeper: new Sandbox() };
-type Name = keyof typeof sandboxes;
-const cluster = 'localhost:9093';
-const preparing = [
-  `kafka-topics --bootstrap-server ${cluster} --create --topic orders --replica-assignment 1:2:3,2:3:1 ` +
+type Mode = keyof typeof sandboxes;
+const server = 'localhost:9093';
+const setupCommands = [
+  `kafka-topics --bootstrap-server ${server} --create --topic orders --replica-assignment 1:2:3,2:3:1 ` +
     '--config min.insync.replicas=2',
-  `printf 'a\\nb\\nb\\n' | kafka-console-producer --bootstrap-server ${cluster} --topic orders --sync`,
-  `kafka-console-consumer --bootstrap-server ${cluster} --topic orders --group billing --from-beginning ` +
+  `printf 'a\\nb\\nb\\n' | kafka-console-producer --bootstrap-server ${server} --topic orders --sync`,
+  `kafka-console-consumer --bootstrap-server ${server} --topic orders --group billing --from-beginning ` +
     '--max-messages 3',
-  `printf 'late\\n' | kafka-console-producer --bootstrap-server ${cluster} --topic orders --sync`,
+  `printf 'late\\n' | kafka-console-producer --bootstrap-server ${server} --topic orders --sync`,
   'kafka-lab broker stop 3',
   'kafka-lab broker kill 1',
   'kafka-lab clock advance 20s',
 ];
 
 beforeAll(() => {
-  for (const [name, sandbox] of Object.entries(sandboxes)) {
-    const profile = name === 'kraft' ? '4.3-kraft' : '2.8-zk';
-    const answer = sandbox.shell([`set -e; kafka-lab init --seed 7 --profile ${profile}`, ...preparing].join('\n'));
+  for (const [mode, sandbox] of Object.entries(sandboxes)) {
+    const profile = mode === 'kraft' ? '4.3-kraft' : '2.8-zk';
+    const answer = sandbox.shell([`set -e; kafka-lab init --seed 7 --profile ${profile}`, ...setupCommands].join('\n'));
     expect(answer.exitCode, answer.stderr).toBe(0);
   }
 });
@@ -29,17 +29,18 @@ afterAll(() => {
   for (const sandbox of Object.values(sandboxes)) sandbox.remove();
 });
 
+/** Runs `kafka-lab assert`. For each check, `says` describes the result and `because` lists its reasons. */
 function verdicts(
-  name: Name,
+  mode: Mode,
   checks: readonly string[],
 ): readonly { holds: boolean; says: string; because: string[] }[] {
   const words = checks.map((check) => `'${check}'`).join(' ');
-  const { stdout, stderr } = sandboxes[name].shell(`kafka-lab assert ${words} --format json`);
+  const { stdout, stderr } = sandboxes[mode].shell(`kafka-lab assert ${words} --format json`);
   expect(stdout, stderr).not.toBe('');
   return (JSON.parse(stdout) as { data: { holds: boolean; says: string; because: string[] }[] }).data;
 }
 
-const holding: Readonly<Record<Name, readonly string[]>> = {
+const trueChecks: Readonly<Record<Mode, readonly string[]>> = {
   kraft: [
     'orders-0 leader 2',
     'orders-0 leader 1 or 2',
@@ -110,16 +111,16 @@ const holding: Readonly<Record<Name, readonly string[]>> = {
   ],
 };
 
-describe.each(Object.keys(holding) as Name[])('checks in %s', (name) => {
-  test('hold', () => {
-    const wrong = verdicts(name, holding[name]).filter(({ holds }) => !holds);
+describe.each(Object.keys(trueChecks) as Mode[])('checks in %s', (mode) => {
+  test('all true checks pass', () => {
+    const wrong = verdicts(mode, trueChecks[mode]).filter(({ holds }) => !holds);
     expect(wrong).toEqual([]);
   });
 });
 
 test('an event of the topic orders-old does not count for orders', () => {
   const sandbox = new Sandbox();
-  const create = `kafka-topics --bootstrap-server ${cluster} --create --replica-assignment`;
+  const create = `kafka-topics --bootstrap-server ${server} --create --replica-assignment`;
   const { stdout, exitCode } = sandbox.shell(`kafka-lab init --seed 7
     ${create} 1:2 --topic orders
     ${create} 3:1 --topic orders-old

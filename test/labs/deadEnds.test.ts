@@ -10,10 +10,10 @@ beforeEach(() => {
 afterEach(() => sandbox.remove());
 
 /**
- * A lab whose second step fails for learners who wrote twice in the first one, unless its check allows more than one
- * record.
+ * The text of a lab with two steps. Step 1 passes with any number of records above 0. If `secondCheck` requires exactly
+ * one record, a learner who wrote twice in step 1 cannot pass step 2.
  */
-const lab = (secondCheck: string) => `---
+const labText = (secondCheck: string) => `---
 id: narrow
 title: Narrow
 minutes: 1
@@ -47,11 +47,11 @@ ${secondCheck}
 `;
 const file = join(sandbox.folder, 'narrow.md');
 const run = (command: string) => sandbox.run(command);
-const data = (command: string) => JSON.parse(run(`${command} --format json`).stdout).data;
+const jsonDataOf = (command: string) => JSON.parse(run(`${command} --format json`).stdout).data;
 
-describe('lint tries wrong commands as learners do', () => {
+describe('lab lint tries the mistakes that learners make', () => {
   test('and reports a command after which the lab cannot be finished', () => {
-    writeFileSync(file, lab('records orders count 1'));
+    writeFileSync(file, labText('records orders count 1'));
     const { stdout, exitCode } = run(`kafka-lab lab lint ${file} --yes`);
     expect(exitCode).toBe(1);
     expect(stdout).toContain('step 1 can be passed with this command twice: kafka-lab produce orders one. Step 2');
@@ -59,14 +59,14 @@ describe('lint tries wrong commands as learners do', () => {
   });
 
   test('and reports nothing if the lab can always be finished', () => {
-    writeFileSync(file, lab('records orders count some'));
+    writeFileSync(file, labText('records orders count some'));
     expect(run(`kafka-lab lab lint ${file} --yes`)).toMatchObject({ stderr: '', exitCode: 0 });
   });
 });
 
 describe('a learner who cannot finish the lab any more', () => {
   beforeEach(() => {
-    writeFileSync(file, lab('records orders count 1'));
+    writeFileSync(file, labText('records orders count 1'));
     expect(run('kafka-lab lab start narrow.md --yes').exitCode).toBe(0);
     run('kafka-lab produce orders one');
   });
@@ -78,7 +78,7 @@ describe('a learner who cannot finish the lab any more', () => {
       expect(exitCode).toBe(1);
       expect(stdout).toContain('All checks pass, but step 2 would not work');
     }
-    expect(data('kafka-lab lab check').stuck).toEqual({
+    expect(jsonDataOf('kafka-lab lab check').stuck).toEqual({
       step: 2,
       wayBack: 'kafka-lab lab reset',
       mistake: 'kafka-lab produce orders two',
@@ -92,10 +92,10 @@ describe('a learner who cannot finish the lab any more', () => {
     expect(run('kafka-lab lab check').exitCode).toBe(0);
   });
 
-  test('gets no message if the next step starts with the command that was already run', () => {
+  test('gets no message if the setup of the next step starts a broker that is already running', () => {
     writeFileSync(
       file,
-      lab('records orders count some').replace(
+      labText('records orders count some').replace(
         '## 2. Stop\n',
         '## 2. Stop\n\n```setup\nkafka-lab broker start 1\n```\n',
       ),
@@ -103,14 +103,14 @@ describe('a learner who cannot finish the lab any more', () => {
     expect(run('kafka-lab lab start narrow.md --again --yes').exitCode).toBe(0);
     run('kafka-lab produce orders one');
     expect(run('kafka-lab lab next')).toMatchObject({ stderr: '', exitCode: 0 });
-    expect(data('kafka-lab lab status').step.number).toBe(2);
+    expect(jsonDataOf('kafka-lab lab status').step.number).toBe(2);
   });
 
   test("gets a message also after the step's check", () => {
     expect(run('kafka-lab lab check').exitCode).toBe(0);
     run('kafka-lab produce orders two');
     expect(run('kafka-lab lab next').stdout).toContain('kafka-lab lab reset');
-    expect(data('kafka-lab lab status').step.number).toBe(1);
+    expect(jsonDataOf('kafka-lab lab status').step.number).toBe(1);
   });
 
   test('gets a message within a step whose solution does not work any more', () => {

@@ -21,9 +21,9 @@ export function* readRecords(
   isolation: Isolation,
 ): Iterable<LogRecord> {
   const log = leaderLog(view, partition);
-  const transactions = isolation === 'read_committed' ? transactionalBatches(view, partition, log) : [];
+  const batchesOfTransactions = isolation === 'read_committed' ? transactionalBatches(view, partition, log) : [];
   const end = readableEndOffset(view, partition, isolation);
-  const markers = new EndMarkers(transactions);
+  const markers = new EndMarkers(batchesOfTransactions);
   const from = Math.max(fromOffset, log.startOffset);
   for (const batch of batchesOf(view, partition, log, from, end)) {
     if (batch.control !== 'none' || markers.isAborted(batch)) continue;

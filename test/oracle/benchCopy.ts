@@ -1,4 +1,5 @@
-// npm run bench:copy: copies a served cluster with 300 brokers, 10,000 topics and 100,000 partitions.
+// npm run bench:copy: measures how long `kafka-lab init --like` takes to copy a cluster that `kafka-lab serve` runs.
+// It then measures commands on the copy. The cluster has 300 brokers, 10,000 topics and 100,000 partitions.
 // Every partition has three replicas, a size and a committed offset. Needs npm run build and the ports 9092 and up.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,27 +7,39 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ServedCluster } from './servedCluster';
 
-const [brokers, topics, partitions, groups] = [300, 10_000, 10, 1000];
+const [brokers, topics, partitionsPerTopic, groups] = [300, 10_000, 10, 1000];
 const original = new ServedCluster();
 
-const lines: string[] = [];
+// The original is created from saved.txt, which imitates the output of kafka-topics, kafka-log-dirs and
+// kafka-consumer-groups. plan.json moves each replica of broker 3 to a spare broker.
+const topicLines: string[] = [];
 const offsets = ['', 'GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID'];
-const held = Array.from({ length: brokers }, (): object[] => []);
+const replicasByBroker = Array.from({ length: brokers }, (): object[] => []);
 const moves: object[] = [];
-for (let index = 0; index < topics * partitions; index++) {
-  const [number, partition] = [Math.floor(index / partitions), index % partitions];
-  const topic = `topic-${number}`;
-  const [spare, ...replicas] = [3, 0, 1, 2].map((step) => ((index + step * (1 + (number % 7))) % brokers) + 1);
-  if (partition === 0) lines.push(`Topic: ${topic} PartitionCount: ${partitions} Configs: min.insync.replicas=2`);
-  lines.push(`Topic: ${topic} Partition: ${partition} Leader: ${replicas[0]} Replicas: ${replicas} Isr: ${replicas}`);
-  offsets.push(`group-${number % groups} ${topic} ${partition} 900 1000 100 - - -`);
-  for (const id of replicas) held[id - 1]!.push({ partition: `${topic}-${partition}`, size: 1e9 });
+for (let index = 0; index < topics * partitionsPerTopic; index++) {
+  const [topicIndex, partition] = [Math.floor(index / partitionsPerTopic), index % partitionsPerTopic];
+  const topic = `topic-${topicIndex}`;
+  const [spare, ...replicas] = [3, 0, 1, 2].map((step) => ((index + step * (1 + (topicIndex % 7))) % brokers) + 1);
+  if (partition === 0)
+    topicLines.push(`Topic: ${topic} PartitionCount: ${partitionsPerTopic} Configs: min.insync.replicas=2`);
+  topicLines.push(
+    `Topic: ${topic} Partition: ${partition} Leader: ${replicas[0]} Replicas: ${replicas} Isr: ${replicas}`,
+  );
+  offsets.push(`group-${topicIndex % groups} ${topic} ${partition} 900 1000 100 - - -`);
+  for (const id of replicas) replicasByBroker[id - 1]!.push({ partition: `${topic}-${partition}`, size: 1e9 });
   if (replicas.includes(3)) moves.push({ topic, partition, replicas: replicas.map((id) => (id === 3 ? spare : id)) });
 }
-const dirs = held.map((each, index) => ({ broker: index + 1, logDirs: [{ logDir: '/data', partitions: each }] }));
-writeFileSync(join(original.folder, 'saved.txt'), [...lines, JSON.stringify({ brokers: dirs }), ...offsets].join('\n'));
+const dirs = replicasByBroker.map((each, index) => ({
+  broker: index + 1,
+  logDirs: [{ logDir: '/data', partitions: each }],
+}));
+writeFileSync(
+  join(original.folder, 'saved.txt'),
+  [...topicLines, JSON.stringify({ brokers: dirs }), ...offsets].join('\n'),
+);
 writeFileSync(join(original.folder, 'plan.json'), JSON.stringify({ version: 1, partitions: moves }));
 
+/** Runs a command on the original ('home') or on the copy. Prints its duration and its first three lines. */
 async function measure(home: 'home' | 'copy', command: string): Promise<void> {
   console.log(`$ ${command}`);
   const env = {

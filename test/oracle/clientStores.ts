@@ -24,28 +24,29 @@ keytool -importkeystore -srckeystore reader.p12 -srcstorepass $secret -srcalias 
   -deststoretype jks -destkeystore reader.jks -deststorepass $secret -destkeypass key-$secret`;
 
 /**
- * Makes an authority in a folder, with certificates for a broker at localhost and for the user CN=reader.
+ * Creates a certificate authority, keystores and truststores in a folder. The authority signs certificates for a broker
+ * at localhost and for the user CN=reader.
  * @returns the user's TLS settings for each kind of store
  */
 export function makeStores(folder: string, hasKeytool: boolean): Readonly<Record<string, readonly string[]>> {
   const script = `secret=${storePassword}${withOpenssl}${hasKeytool ? withKeytool : ''}`;
   execFileSync('bash', ['-ec', script], { cwd: folder, stdio: 'pipe' });
-  const inline = (file: string) => readFileSync(join(folder, file), 'utf8').trim().replaceAll('\n', ' \\\n  ');
-  const files = (trust: string, own: string) => [
-    `ssl.truststore.location=${join(folder, trust)}`,
-    `ssl.keystore.location=${join(folder, own)}`,
+  const asPropertyValue = (file: string) => readFileSync(join(folder, file), 'utf8').trim().replaceAll('\n', ' \\\n  ');
+  const locations = (truststore: string, keystore: string) => [
+    `ssl.truststore.location=${join(folder, truststore)}`,
+    `ssl.keystore.location=${join(folder, keystore)}`,
   ];
   const passwords = [`ssl.truststore.password=${storePassword}`, `ssl.keystore.password=${storePassword}`];
   return {
-    'PEM files': [...files('ca.crt', 'reader.pem'), `ssl.key.password=${storePassword}`],
+    'PEM files': [...locations('ca.crt', 'reader.pem'), `ssl.key.password=${storePassword}`],
     'PEM in the settings': [
-      `ssl.truststore.certificates=${inline('ca.crt')}`,
-      `ssl.keystore.certificate.chain=${inline('reader.crt')}`,
-      `ssl.keystore.key=${inline('reader.key')}`,
+      `ssl.truststore.certificates=${asPropertyValue('ca.crt')}`,
+      `ssl.keystore.certificate.chain=${asPropertyValue('reader.crt')}`,
+      `ssl.keystore.key=${asPropertyValue('reader.key')}`,
     ],
-    PKCS12: [...files(hasKeytool ? 'trust.pkcs12' : 'trust.p12', 'reader.p12'), ...passwords],
+    PKCS12: [...locations(hasKeytool ? 'trust.pkcs12' : 'trust.p12', 'reader.p12'), ...passwords],
     ...(hasKeytool && {
-      JKS: [...files('trust.jks', 'reader.jks'), ...passwords, `ssl.key.password=key-${storePassword}`],
+      JKS: [...locations('trust.jks', 'reader.jks'), ...passwords, `ssl.key.password=key-${storePassword}`],
     }),
   };
 }

@@ -8,7 +8,7 @@ import { profiles } from '../../src/profiles/profiles';
 /** The folder that keeps releases between recordings: their jars, and a small start script for each tool. */
 export const cacheFolder = process.env.ORACLE_DIR ?? join(homedir(), '.cache', 'kafka-oracle');
 
-/** An installed release of Apache Kafka: `libs` has its jars, `bin` its tools. */
+/** An installed release of Apache Kafka. Its jars are in `home`/libs. `bin` is the folder of its start scripts. */
 export interface Release {
   readonly version: string;
   readonly home: string;
@@ -18,7 +18,7 @@ export interface Release {
 /** A Maven artifact, as `group:name:version`. */
 type Coordinates = string;
 
-/** The main classes of the tools. The first one that the release has is used. */
+/** The main classes of the tools. A tool uses the first class of its list that exists in the release. */
 const mainClasses: Readonly<Record<string, readonly string[]>> = {
   'kafka-topics': ['org.apache.kafka.tools.TopicCommand', 'kafka.admin.TopicCommand'],
   'kafka-configs': ['org.apache.kafka.tools.ConfigCommand', 'kafka.admin.ConfigCommand'],
@@ -62,7 +62,7 @@ const mainClasses: Readonly<Record<string, readonly string[]>> = {
   ],
   'kafka-e2e-latency': ['org.apache.kafka.tools.EndToEndLatency'],
   'kafka-jmx': ['org.apache.kafka.tools.JmxTool'],
-  // The user names the class.
+  // This tool has no main class. The user passes the class as an argument.
   'kafka-run-class': [''],
   'kafka-acls': ['org.apache.kafka.tools.AclCommand', 'kafka.admin.AclCommand'],
   'kafka-server-start': ['kafka.Kafka'],
@@ -70,9 +70,9 @@ const mainClasses: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Arguments that a start script puts before the user's. */
-const firstWords: Readonly<Record<string, string>> = { 'zookeeper-shell': '-server' };
+const leadingArguments: Readonly<Record<string, string>> = { 'zookeeper-shell': '-server' };
 
-/** The jars that the official download contains beside Kafka, so that the tools log in the same way. */
+/** Kafka's jars, and the logging jars of the official download, so that the tools log as they do there. */
 function artifacts(version: string): readonly Coordinates[] {
   const kafka = [`org.apache.kafka:kafka_2.13:${version}`, `org.apache.kafka:kafka-tools:${version}`];
   if (version.startsWith('2.')) return kafka;
@@ -128,24 +128,24 @@ function copyJars(home: string, wanted: readonly Coordinates[]): void {
   throw new Error('Maven did not bring the jars; it is needed beside a JDK 17');
 }
 
-const pattern = '[%d] %p %m (%c)%n';
+const logPattern = '[%d] %p %m (%c)%n';
 
 /**
  * The log configuration. Tools log warnings to standard error in the format of the release's config/tools-log4j.
  * Servers log INFO messages.
  */
-function logging(version: string, level: 'WARN' | 'INFO'): string {
+function log4jConfig(version: string, level: 'WARN' | 'INFO'): string {
   if (version.startsWith('4.'))
     return `Configuration:
   Appenders:
-    Console: { name: STDERR, target: SYSTEM_ERR, PatternLayout: { pattern: "${pattern}" } }
+    Console: { name: STDERR, target: SYSTEM_ERR, PatternLayout: { pattern: "${logPattern}" } }
   Loggers:
     Root: { level: ${level}, AppenderRef: [{ ref: STDERR }] }
 `;
   return `log4j.rootLogger=${level}, stderr
 log4j.appender.stderr=org.apache.log4j.ConsoleAppender
 log4j.appender.stderr.layout=org.apache.log4j.PatternLayout
-log4j.appender.stderr.layout.ConversionPattern=${pattern}
+log4j.appender.stderr.layout.ConversionPattern=${logPattern}
 log4j.appender.stderr.Target=System.err
 ${level === 'INFO' ? 'log4j.logger.org.apache.zookeeper=WARN\nlog4j.logger.state.change.logger=TRACE\n' : ''}`;
 }
@@ -153,24 +153,24 @@ ${level === 'INFO' ? 'log4j.logger.org.apache.zookeeper=WARN\nlog4j.logger.state
 function writeLaunchers(version: string, home: string, bin: string): void {
   const libs = join(home, 'libs');
   const classes = classNames(libs);
-  const [property, ending] = version.startsWith('4.')
+  const [property, extension] = version.startsWith('4.')
     ? ['log4j2.configurationFile', 'yaml']
     : ['log4j.configuration', 'properties'];
   mkdirSync(bin, { recursive: true });
   for (const level of ['WARN', 'INFO'] as const)
-    writeFileSync(join(bin, `${level}.${ending}`), logging(version, level));
+    writeFileSync(join(bin, `${level}.${extension}`), log4jConfig(version, level));
   for (const [tool, candidates] of Object.entries(mainClasses)) {
     const main = candidates.find((name) => name === '' || classes.has(name));
     if (main === undefined) continue;
     const isServer = tool.endsWith('-server-start');
     const memory = isServer ? '-Xmx400M' : '-Xmx256M -XX:TieredStopAtLevel=1';
-    const config = join(bin, `${isServer ? 'INFO' : 'WARN'}.${ending}`);
-    const where = property === 'log4j.configuration' ? `file:${config}` : config;
+    const config = join(bin, `${isServer ? 'INFO' : 'WARN'}.${extension}`);
+    const configLocation = property === 'log4j.configuration' ? `file:${config}` : config;
     const words = [
-      `exec java ${memory} -XX:+UseSerialGC -Djava.awt.headless=true -D${property}='${where}' -cp '${libs}/*'`,
+      `exec java ${memory} -XX:+UseSerialGC -Djava.awt.headless=true -D${property}='${configLocation}' -cp '${libs}/*'`,
       '$KAFKA_OPTS',
       main,
-      ...(firstWords[tool] ? [firstWords[tool]] : []),
+      ...(leadingArguments[tool] ? [leadingArguments[tool]] : []),
       '"$@"',
     ];
     writeFileSync(join(bin, `${tool}.sh`), `#!/bin/bash\n${words.join(' ')}\n`, { mode: 0o755 });

@@ -7,47 +7,49 @@ import { kafka43kraft } from '../../src/profiles/kafka43kraft';
 
 const read = (settings: Readonly<Record<string, string>>, profile = kafka43kraft) =>
   readAdminSettings(new Map(Object.entries(settings)), clientVersions[profile.toolVersion].adminClient);
-const message = (settings: Readonly<Record<string, string>>, profile = kafka43kraft) => {
+/** The message of the exception for these settings. Undefined if they are valid. */
+const errorMessage = (settings: Readonly<Record<string, string>>, profile = kafka43kraft) => {
   const result = read(settings, profile);
   return 'thrown' in result ? result.thrown.message : undefined;
 };
 
 describe('an admin client validates its configuration', () => {
   test('checks types and ranges, and reports the first error in the order of the definitions', () => {
-    expect(message({ 'request.timeout.ms': '5000000000' })).toBe(
+    expect(errorMessage({ 'request.timeout.ms': '5000000000' })).toBe(
       'Invalid value 5000000000 for configuration request.timeout.ms: Not a number of type INT',
     );
-    expect(message({ 'metadata.max.age.ms': '5000000000' })).toBeUndefined();
-    expect(message({ 'send.buffer.bytes': '-2' })).toBe(
+    expect(errorMessage({ 'metadata.max.age.ms': '5000000000' })).toBeUndefined();
+    expect(errorMessage({ 'send.buffer.bytes': '-2' })).toBe(
       'Invalid value -2 for configuration send.buffer.bytes: Value must be at least -1',
     );
-    expect(message({ 'connections.max.idle.ms': '-5' })).toBeUndefined();
-    expect(message({ retries: 'y', 'reconnect.backoff.ms': 'x' })).toBe(
+    expect(errorMessage({ 'connections.max.idle.ms': '-5' })).toBeUndefined();
+    expect(errorMessage({ retries: 'y', 'reconnect.backoff.ms': 'x' })).toBe(
       'Invalid value x for configuration reconnect.backoff.ms: Not a number of type LONG',
     );
   });
 
-  test('refuses an unknown security protocol before the client is created since 3.x, and during that in 2.8', () => {
-    expect(message({ 'security.protocol': 'FOO' })).toBe(
+  test('an unknown security protocol fails the validation since 3.x, but the creation of the client in 2.8', () => {
+    expect(errorMessage({ 'security.protocol': 'FOO' })).toBe(
       'Invalid value FOO for configuration security.protocol: String must be one of (case insensitive): SASL_SSL, ' +
         'PLAINTEXT, SSL, SASL_PLAINTEXT',
     );
-    expect(message({ 'security.protocol': 'FOO' }, kafka28zk)).toBe('Failed to create new KafkaAdminClient');
-    expect(message({ 'security.protocol': 'plaintext' }, kafka28zk)).toBeUndefined();
+    expect(errorMessage({ 'security.protocol': 'FOO' }, kafka28zk)).toBe('Failed to create new KafkaAdminClient');
+    expect(errorMessage({ 'security.protocol': 'plaintext' }, kafka28zk)).toBeUndefined();
   });
 
   test('validates new configurations only in releases that know them', () => {
-    expect(message({ 'auto.include.jmx.reporter': 'abc' }, kafka39zk)).toMatch(/^Invalid value abc/);
-    expect(message({ 'auto.include.jmx.reporter': 'abc' })).toBeUndefined();
-    expect(message({ 'enable.metrics.push': 'abc' }, kafka28zk)).toBeUndefined();
-    expect(message({ 'client.dns.lookup': 'default' }, kafka28zk)).toBeUndefined();
-    expect(message({ 'client.dns.lookup': 'default' })).toMatch(/^Invalid value default/);
+    expect(errorMessage({ 'auto.include.jmx.reporter': 'abc' }, kafka39zk)).toMatch(/^Invalid value abc/);
+    expect(errorMessage({ 'auto.include.jmx.reporter': 'abc' })).toBeUndefined();
+    expect(errorMessage({ 'enable.metrics.push': 'abc' }, kafka28zk)).toBeUndefined();
+    expect(errorMessage({ 'client.dns.lookup': 'default' }, kafka28zk)).toBeUndefined();
+    expect(errorMessage({ 'client.dns.lookup': 'default' })).toMatch(/^Invalid value default/);
   });
 
-  test('a longer request.timeout.ms extends a call with a warning; a shorter call timeout is refused', () => {
+  test('request.timeout.ms raises the default API timeout with a warning; an explicit lower one is refused', () => {
     expect(read({ 'request.timeout.ms': '70000', 'client.id': 'mine' })).toEqual({
       apiTimeoutMs: 70_000,
       requestTimeoutMs: 70_000,
+      // The first and the longest pause between two attempts.
       backoffMs: [100, 1000],
       warnings: [
         {
@@ -58,7 +60,7 @@ describe('an admin client validates its configuration', () => {
         },
       ],
     });
-    expect(message({ 'default.api.timeout.ms': '1000' })).toBe('Failed to create new KafkaAdminClient');
+    expect(errorMessage({ 'default.api.timeout.ms': '1000' })).toBe('Failed to create new KafkaAdminClient');
     expect(read({ 'default.api.timeout.ms': '1000', 'request.timeout.ms': '1000' })).toEqual({
       apiTimeoutMs: 1000,
       requestTimeoutMs: 1000,
@@ -67,7 +69,7 @@ describe('an admin client validates its configuration', () => {
     });
   });
 
-  test('2.8 lists unused configurations in the order of its hash table, also ssl.* for a plain connection', () => {
+  test('2.8 warns about unused configurations in HashMap order, including ssl.* if the connection has no TLS', () => {
     const settings = {
       'ssl.truststore.location': '/x',
       'sasl.mechanism': 'PLAIN',

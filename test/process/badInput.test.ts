@@ -31,14 +31,14 @@ afterEach(() => {
   sandbox.remove();
 });
 
-const readers = [list, 'kafka-lab status', 'kafka-lab broker stop 1'];
+const clusterCommands = [list, 'kafka-lab status', 'kafka-lab broker stop 1'];
 
 describe("a cluster's file", () => {
-  test.each(readers)('does not exist: %s', (command) => {
+  test.each(clusterCommands)('does not exist: %s', (command) => {
     expectRefusal(sandbox.run(command), /There is no cluster here .*kafka-lab init/);
   });
 
-  test.each(readers)('is not a database: %s', (command) => {
+  test.each(clusterCommands)('is not a database: %s', (command) => {
     mkdirSync(sandbox.home);
     writeFileSync(sandbox.file, 'not a database, but long enough to look like one\n'.repeat(100));
     expectRefusal(sandbox.run(command), /not a cluster of kafka-lab, or it is badly damaged.*Move it away/);
@@ -115,19 +115,19 @@ describe("a cluster's file", () => {
     const db = new Database(sandbox.file);
     db.exec('DROP TABLE meta; DROP TABLE record; PRAGMA user_version = 1');
     db.close();
-    for (const command of [...readers, 'kafka-lab verify']) expectRefusal(sandbox.run(command), /is damaged/);
+    for (const command of [...clusterCommands, 'kafka-lab verify']) expectRefusal(sandbox.run(command), /is damaged/);
   });
 
   test('is a named pipe', () => {
     sandbox.shell('mkdir home && mkfifo home/cluster.db');
-    for (const command of [...readers, 'kafka-lab init --force', 'kafka-lab destroy --yes'])
+    for (const command of [...clusterCommands, 'kafka-lab init --force', 'kafka-lab destroy --yes'])
       expectRefusal(sandbox.run(command), /a special file.*Move it away/);
   });
 
   test('is a link to itself', () => {
     mkdirSync(sandbox.home);
     symlinkSync('cluster.db', sandbox.file);
-    for (const command of [...readers, 'kafka-lab init', 'kafka-lab init --force', 'kafka-lab destroy --yes'])
+    for (const command of [...clusterCommands, 'kafka-lab init', 'kafka-lab init --force', 'kafka-lab destroy --yes'])
       expectRefusal(sandbox.run(command), /symbolic link/);
     expect(readlinkSync(sandbox.file)).toBe('cluster.db');
   });
@@ -144,7 +144,7 @@ describe("a cluster's file", () => {
   test.runIf(canRunWithoutRights())('cannot be read', () => {
     sandbox.run('kafka-lab init --seed 1');
     chmodSync(sandbox.file, 0o000);
-    for (const command of [...readers, 'kafka-lab init --force', 'kafka-lab destroy --yes'])
+    for (const command of [...clusterCommands, 'kafka-lab init --force', 'kafka-lab destroy --yes'])
       expectRefusal(sandbox.runWithoutRights(command), /may not be read/);
     expect(existsSync(sandbox.file)).toBe(true);
   });
@@ -170,7 +170,7 @@ describe("the cluster's folder", () => {
   test.runIf(canRunWithoutRights())('cannot be read', () => {
     sandbox.run('kafka-lab init --seed 1');
     chmodSync(sandbox.home, 0o000);
-    for (const command of [...readers, 'kafka-lab init', 'kafka-lab init --force', 'kafka-lab destroy --yes'])
+    for (const command of [...clusterCommands, 'kafka-lab init', 'kafka-lab init --force', 'kafka-lab destroy --yes'])
       expectRefusal(sandbox.runWithoutRights(command), /may not be (?:read|written)/);
     chmodSync(sandbox.home, 0o755);
     expect(existsSync(sandbox.file)).toBe(true);
@@ -178,7 +178,7 @@ describe("the cluster's folder", () => {
 
   test.each(['', '.kafka-lab'])('is a link to itself: KAFKA_LAB_HOME=%s', (home) => {
     symlinkSync('.kafka-lab', join(sandbox.folder, '.kafka-lab'));
-    for (const command of [...readers, 'kafka-lab init', 'kafka-lab init --force', 'kafka-lab destroy --yes'])
+    for (const command of [...clusterCommands, 'kafka-lab init', 'kafka-lab init --force', 'kafka-lab destroy --yes'])
       expectRefusal(sandbox.run(command, { KAFKA_LAB_HOME: home }), /a symbolic link in its path leads back to itself/);
   });
 
@@ -188,24 +188,24 @@ describe("the cluster's folder", () => {
     ['in a file', '/dev/null/x', /no cluster here|a part of its path is a file/],
     ['in /proc, where no folder can be made', '/proc/x/y', /no cluster here|cannot be created/],
     ['of several lines', 'one\ntwo\u001b[31m', /one\\ntwo\\x1b\[31m/],
-  ])('has an invalid path: %s', (_, home, words) => {
-    for (const command of [...readers, 'kafka-lab destroy --yes'])
-      expectRefusal(sandbox.run(command, { KAFKA_LAB_HOME: home }), words);
-    if (!home.includes('\n')) expectRefusal(sandbox.run('kafka-lab init', { KAFKA_LAB_HOME: home }), words);
+  ])('has an invalid path: %s', (_, home, expectedError) => {
+    for (const command of [...clusterCommands, 'kafka-lab destroy --yes'])
+      expectRefusal(sandbox.run(command, { KAFKA_LAB_HOME: home }), expectedError);
+    if (!home.includes('\n')) expectRefusal(sandbox.run('kafka-lab init', { KAFKA_LAB_HOME: home }), expectedError);
   });
 
   test('is unknown because the working directory was deleted', () => {
     // The shell that starts the launcher prints its own line about the missing directory.
-    const inRemoved = (command: string) => {
+    const runInRemovedFolder = (command: string) => {
       const answer = sandbox.shell(`mkdir gone; cd gone; rmdir ../gone; ${command}`);
       return { ...answer, stderr: answer.stderr.replace(/^\S+: .*getcwd.*\n/gm, '') };
     };
     for (const home of ['unset KAFKA_LAB_HOME', 'export KAFKA_LAB_HOME=relative'])
       for (const command of [list, 'kafka-lab init'])
-        expectRefusal(inRemoved(`${home}; ${command}`), /working directory was removed/);
-    expect(inRemoved('unset KAFKA_LAB_HOME; kafka-lab --help').exitCode).toBe(0);
-    expect(inRemoved('unset KAFKA_LAB_HOME; kafka-lab tour').exitCode).toBe(0);
-    expect(inRemoved(`kafka-lab init && ${list}`).exitCode).toBe(0);
+        expectRefusal(runInRemovedFolder(`${home}; ${command}`), /working directory was removed/);
+    expect(runInRemovedFolder('unset KAFKA_LAB_HOME; kafka-lab --help').exitCode).toBe(0);
+    expect(runInRemovedFolder('unset KAFKA_LAB_HOME; kafka-lab tour').exitCode).toBe(0);
+    expect(runInRemovedFolder(`kafka-lab init && ${list}`).exitCode).toBe(0);
   });
 
   test.runIf(canMountDisks())('is on a read-only disk', () => {
@@ -239,7 +239,9 @@ describe("the cluster's folder", () => {
     expect(readdirSync(sandbox.home).filter((name) => name.startsWith('.'))).toEqual([]);
     const start = performance.now();
     expect(sandbox.run('kafka-lab destroy --yes')).toMatchObject({ stderr: '', exitCode: 0 });
-    expectSoon(performance.now() - start, 5000, undefined, 'wall');
+    const limitMs = 5000;
+    const noLabel = undefined;
+    expectSoon(performance.now() - start, limitMs, noLabel, 'wall');
     expect(readdirSync(sandbox.home)).toEqual(['ballast']);
   });
 
@@ -259,15 +261,15 @@ describe('kafka-lab init', () => {
 
   test.each(['kafka-lab init', 'kafka-lab init --force'])('can run several times at once: %s', async (command) => {
     const answers = await Promise.all(Array.from({ length: 4 }, () => sandbox.start(command).answer));
-    const made = answers.filter(({ exitCode }) => exitCode === 0).length;
-    if (command.endsWith('--force')) expect(made).toBe(4);
-    else expect(made).toBe(1);
+    const successCount = answers.filter(({ exitCode }) => exitCode === 0).length;
+    if (command.endsWith('--force')) expect(successCount).toBe(4);
+    else expect(successCount).toBe(1);
     for (const answer of answers) if (answer.exitCode !== 0) expectRefusal(answer, /already/);
     expect(sandbox.run('kafka-lab verify').exitCode).toBe(0);
     expect(readdirSync(sandbox.home).filter((name) => name.startsWith('.new'))).toEqual([]);
   });
 
-  test('--force does not wait for a user whose process was killed', () => {
+  test('--force replaces a cluster that has a topic by an empty one', () => {
     sandbox.run('kafka-lab init');
     sandbox.run(`${create} left --partitions 1 --replication-factor 1`);
     expect(sandbox.run('kafka-lab init --force').exitCode).toBe(0);
@@ -293,9 +295,9 @@ describe('wrong usage', () => {
     ['kafka-lab events --last 0', /whole number/],
     ['kafka-lab status --format yaml', /Allowed choices/],
     ['kafka-lab explain orders', /orders-0/],
-  ])('%s', (command, words) => {
+  ])('%s', (command, expectedError) => {
     const answer = sandbox.run(command);
-    expect(answer.stderr).toMatch(words);
+    expect(answer.stderr).toMatch(expectedError);
     expect(answer.stderr.trimEnd().split('\n')).toHaveLength(1);
     expect(answer.exitCode).toBe(2);
     expect(() => statSync(dirname(sandbox.file))).toThrow();

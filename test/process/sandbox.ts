@@ -16,8 +16,9 @@ export interface Answer {
 
 /** As root the tests can use a second user and a full disk. */
 export const isRoot = process.getuid?.() === 0;
-const nobody = 65534;
-const nobodysRights = { uid: nobody, gid: nobody, cwd: '/' };
+/** The user id and group id of the Unix user "nobody". */
+const nobodyId = 65534;
+const spawnAsNobody = { uid: nobodyId, gid: nobodyId, cwd: '/' };
 
 /**
  * Whether a test can run commands as a normal user. This is not possible if only root can read the project's folder.
@@ -25,7 +26,7 @@ const nobodysRights = { uid: nobody, gid: nobody, cwd: '/' };
 export function canRunWithoutRights(): boolean {
   if (!isRoot) return true;
   const argv = [join(projectFolder, 'bin', 'kafka-lab.cjs'), '--help'];
-  return spawnSync(process.execPath, argv, nobodysRights).status === 0;
+  return spawnSync(process.execPath, argv, spawnAsNobody).status === 0;
 }
 
 /** Whether tests can mount a small or read-only disk. */
@@ -37,7 +38,10 @@ export function canMountDisks(): boolean {
   return mounted;
 }
 
-/** A folder with links to the tools and a home for a cluster. Commands run as real processes, except in `run`. */
+/**
+ * A temporary folder with links to the tools, and with a KAFKA_LAB_HOME for one cluster. `shell`, `onTerminal` and
+ * `start` use a new process for each command. The other methods that run commands reuse one process.
+ */
 export class Sandbox {
   readonly folder = mkdtempSync(join(tmpdir(), 'kafka-lab-test-'));
   readonly home = join(this.folder, 'home');
@@ -50,11 +54,12 @@ export class Sandbox {
     return this.answer(command, environment, this.folder)[0];
   }
 
-  /** Like `run`, and also returns the used time and memory. */
+  /** Like `run`, and also returns the command's processor time and the peak memory of the shared process. */
   measure(command: string): readonly [Answer, Used] {
     return this.answer(command, {}, this.folder);
   }
 
+  /** Runs a command in the shared process, with `folder` as its working directory. Spaces separate its words. */
   private answer(
     command: string,
     environment: Readonly<Record<string, string>>,
@@ -89,8 +94,8 @@ export class Sandbox {
   }
 
   /**
-   * Runs a command on a new terminal (util-linux's script), and types an input whenever the expected text appears.
-   * Returns the whole output.
+   * Runs a command on a new terminal (util-linux's script), and returns the whole output.
+   * @param typed the inputs in order: when the text `shown` appears, the method types `keys`
    */
   async onTerminal(
     command: string,
@@ -105,30 +110,30 @@ export class Sandbox {
     });
     let text = '';
     let from = 0;
-    const left = [...typed];
+    const remainingInputs = [...typed];
     for await (const bytes of child.stdout.setEncoding('utf8')) {
       text += bytes;
-      const at = left.length > 0 ? text.indexOf(left[0]![0], from) : -1;
+      const at = remainingInputs.length > 0 ? text.indexOf(remainingInputs[0]![0], from) : -1;
       if (at < 0) continue;
       from = text.length;
-      child.stdin.write(left.shift()![1]);
+      child.stdin.write(remainingInputs.shift()![1]);
     }
     return text.replaceAll('\r', '');
   }
 
   /**
    * Runs a command as a normal user, who becomes the owner of the folder. If the tests run as root, that user is
-   * nobody.
+   * "nobody".
    */
   runWithoutRights(command: string, environment: Readonly<Record<string, string>> = {}): Answer {
     if (!isRoot) return this.run(command, environment);
-    this.giveAway(nobody);
+    this.giveAway(nobodyId);
     return this.asNobody(command, environment);
   }
 
-  /** Runs a command as the user nobody. The tests must run as root. */
+  /** Runs a command as the user "nobody". The tests must run as root. */
   asNobody(command: string, environment: Readonly<Record<string, string>> = {}): Answer {
-    return this.answer(command, environment, '/', nobody)[0];
+    return this.answer(command, environment, '/', nobodyId)[0];
   }
 
   /** Changes the owner of the folder and its content. Only root can do this. */
@@ -166,7 +171,8 @@ export class Sandbox {
   }
 
   /**
-   * Mounts a disk with this size at the home folder, for example 2m. Other options such as ro change the mounted disk.
+   * Mounts a tmpfs at the home folder.
+   * @param options the value of `mount -o`: "size=2m" for a new disk, or "remount,ro" to change the mounted disk
    */
   mountHome(options: string): void {
     mkdirSync(this.home, { recursive: true });
@@ -175,7 +181,7 @@ export class Sandbox {
     this.isMounted = true;
   }
 
-  /** Copies the built package with its dependencies, for tests that damage it. */
+  /** Copies the built package and its SQLite addon, for tests that damage them. Returns the folder of the copy. */
   copyPackage(name = 'package'): string {
     const copy = join(this.folder, name);
     const addon = 'node_modules/better-sqlite3';

@@ -3,13 +3,13 @@ import { apiVersions } from '../../src/profiles/apiVersions';
 import { profiles } from '../../src/profiles/profiles';
 import { commandsOf, readTranscript, recordings } from '../conformance/transcript';
 
-const walks = recordings().filter(({ name }) => name === 'cluster-tools');
+const clusterToolRecordings = recordings().filter(({ name }) => name === 'cluster-tools');
 
-test('every profile has a recording', () => expect(walks.length).toBe(Object.keys(profiles).length));
+test('every profile has a recording', () => expect(clusterToolRecordings.length).toBe(Object.keys(profiles).length));
 
-test.each(walks)('$profile: brokers offer the recorded versions of requests', ({ profile, path }) => {
-  const call = /^kafka-broker-api-versions\.sh --bootstrap-server localhost:9092$/;
-  const { out } = commandsOf(readTranscript(path)).find(({ text }) => call.test(text))!;
+test.each(clusterToolRecordings)('$profile: brokers offer the recorded versions of requests', ({ profile, path }) => {
+  const commandPattern = /^kafka-broker-api-versions\.sh --bootstrap-server localhost:9092$/;
+  const { out } = commandsOf(readTranscript(path)).find(({ text }) => commandPattern.test(text))!;
   // Lines like "\tFetch(1): 4 to 18 [usable: 18]," of the first broker.
   const recorded = out.slice(1, out.indexOf(')')).map((line) => {
     const [, name, key, min, max] = /^\t(\w+)\((\d+)\): (?:UNSUPPORTED|(\d+)(?: to (\d+))?)/.exec(line)!;

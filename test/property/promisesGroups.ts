@@ -1,3 +1,6 @@
+// Clients of consumer groups for the property tests. A "promise" is a guarantee of Kafka, not a JavaScript Promise.
+// `clients.promises` notes what the clients sent and read, and its list `broken` describes each violation.
+// A client is a generator (`Work`). `ask` sends a request, and returns undefined if no response arrives.
 import type { ErrorCode } from '../../src/protocol/errors';
 import { type Clients, findCoordinator, isRetriable, topic } from './promisesClients';
 import { ask, sleep, type Work } from './promisesNetwork';
@@ -11,6 +14,7 @@ const protocolName = 'range';
 export class OffsetKeeper {
   private lastOffset = 0;
   private isBusy = false;
+  /** Names the group and the partition whose offset is committed. */
   private readonly place: string;
 
   constructor(
@@ -35,7 +39,7 @@ export class OffsetKeeper {
   }
 }
 
-/** Reads a group's offset, and compares it with the promises. */
+/** Reads a group's committed offset, and checks that it is not below an offset that was confirmed before the read. */
 export function* lookAtOffset(clients: Clients, groupId: string): Work {
   const place = `${groupId}/${topic}-0`;
   for (;;) {

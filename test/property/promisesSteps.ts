@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { TransactionPlan } from './promisesTransactions';
 
-/** The brokers of each walk. */
+/** The ids of the brokers. In KRaft mode, the controllers have the ids 101 to 103. */
 export const brokers = [1, 2, 3];
 /** The partitions of the topic. */
 export const partitions = [0, 1];
@@ -18,7 +18,7 @@ const step = <Kind extends string, Fields extends object>(
   fields: { [K in keyof Fields]: fc.Arbitrary<Fields[K]> },
 ) => fc.record({ kind: fc.constant(kind), ...fields }) as unknown as fc.Arbitrary<{ readonly kind: Kind } & Fields>;
 
-/** The possible steps of a walk, with their relative frequency. */
+/** The kinds of steps, each as [relative frequency, generator]. A walk is a random sequence of steps. */
 const steps = {
   write: [
     8,
@@ -27,6 +27,7 @@ const steps = {
       acks: fc.constantFrom(-1 as const, -1 as const, 0 as const, 1 as const),
     }),
   ],
+  // An idempotent producer writes.
   writeOnce: [5, step<'writeOnce', { partition: number }>('writeOnce', { partition })],
   transaction: [
     5,
@@ -38,8 +39,11 @@ const steps = {
       end: fc.constantFrom('commit' as const, 'commit' as const, 'commit' as const, 'abort' as const, 'crash' as const),
     }),
   ],
+  // A client commits the next offset of a group.
   commit: [5, step<'commit', object>('commit', {})],
+  // Consumers read the partition and the committed offset.
   look: [4, step<'look', { partition: number }>('look', { partition })],
+  // The member joins the group, or leaves it if it has joined before.
   member: [2, step<'member', { name: string }>('member', { name: fc.constantFrom(...members) })],
   deleteRecords: [1, step<'deleteRecords', { partition: number }>('deleteRecords', { partition })],
   elect: [
@@ -65,6 +69,7 @@ const steps = {
       id: broker,
     }),
   ],
+  // A broker is killed and restarted. Before that, producers write and followers fetch `fetches` times; -1 skips both.
   failover: [
     5,
     step<'failover', { id: number; fetches: number }>('failover', {
@@ -72,10 +77,12 @@ const steps = {
       fetches: fc.integer({ min: -1, max: 6 }),
     }),
   ],
+  // These brokers become slow followers.
   slow: [
     4,
     step<'slow', { ids: readonly number[] }>('slow', { ids: fc.subarray(brokers, { minLength: 1, maxLength: 2 }) }),
   ],
+  // Cuts the link between `id` and `from`. 'session' means the controllers or ZooKeeper, which hold the node's session.
   cut: [
     4,
     step<'cut', { id: number; from: number | 'session' | 'clients' | 'all'; isOutgoing: boolean }>('cut', {
@@ -102,7 +109,9 @@ const steps = {
       delayMs: fc.constantFrom(200, 3000, 12_000, 40_000),
     }),
   ],
+  // Ends all faults of the steps slow, cut, delay and stepwise.
   quick: [1, step<'quick', object>('quick', {})],
+  // Turns stepwise replication on or off. The step `fetch` runs single fetches of followers.
   stepwise: [3, step<'stepwise', { isOn: boolean }>('stepwise', { isOn: fc.constantFrom(true, true, false) })],
   fetch: [3, step<'fetch', { times: number }>('fetch', { times: fc.integer({ min: 1, max: 6 }) })],
   advance: [
@@ -118,8 +127,8 @@ export type Step = {
 }[keyof Steps];
 
 /**
- * Generates walks with a maximum number of steps.
- * @param names the kinds of steps; default: all
+ * Generates walks: random sequences of 3 to `maxLength` steps.
+ * @param kinds the kinds of steps; default: all
  */
 export function walks(
   maxLength: number,

@@ -8,21 +8,22 @@ import { ask } from '../ask';
 import { isLong } from '../long';
 import { actions, clusters, take, withCluster } from './walk';
 
-/** Topics whose logs brokers check periodically. */
-const lookedAfter: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+/** The configurations of topics whose logs the brokers clean periodically, by retention or compaction. */
+const cleanedTopics: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   aged: { 'segment.ms': '60000', 'retention.ms': '600000' },
   sized: { 'segment.bytes': '1048576', 'segment.ms': '60000', 'retention.bytes': '1' },
   compacted: { 'cleanup.policy': 'compact', 'segment.ms': '60000', 'min.cleanable.dirty.ratio': '0.1' },
 };
 
-function createLookedAfter(session: ClusterSession): void {
-  const made = { numPartitions: 3, replicationFactor: 1, assignments: [], configs: [] };
-  const topics = Object.entries(lookedAfter).map(([name, configs]) => ({
-    ...made,
+/** Creates the topics above, and the topic 'lost' for `loseLeaders`. The last argument of `ask` names the cause. */
+function createTopics(session: ClusterSession): void {
+  const topicDefaults = { numPartitions: 3, replicationFactor: 1, assignments: [], configs: [] };
+  const topics = Object.entries(cleanedTopics).map(([name, configs]) => ({
+    ...topicDefaults,
     name,
     configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
   }));
-  topics.push({ ...made, name: 'lost', numPartitions: 9, replicationFactor: 2 });
+  topics.push({ ...topicDefaults, name: 'lost', numPartitions: 9, replicationFactor: 2 });
   ask(session, 'CreateTopics', { topics }, 'create');
 }
 
@@ -37,14 +38,18 @@ function produce(session: ClusterSession): void {
     ]),
   );
   if ('thrown' in producer) throw new Error(producer.thrown.message ?? '');
-  for (const topic of Object.keys(lookedAfter))
+  for (const topic of Object.keys(cleanedTopics))
     for (const key of ['a', 'b', 'a'])
       producer.send({ topic, key: Buffer.from(key), value: Buffer.from('value') }, () => undefined);
   producer.flush();
 }
 
-/** Kills the last in-sync replica while another one returns. That one can lead after the controller's next check. */
+/**
+ * Leaves the partitions on brokers 2 and 3 without a leader: stops 2, kills 3 (the last in-sync replica), and starts 2
+ * again. Then enables unclean elections, so that 2 can lead after the controller's next periodic check.
+ */
 function loseLeaders(session: ClusterSession): void {
+  // `take` runs one action on the cluster. Its field `node` is an index into the list of nodes, not an id.
   const change = (kind: 'stop' | 'kill' | 'start' | 'resume', node: number) => take(session, { kind, node });
   const indexOf = (id: number) => session.read((view) => view.nodes().findIndex((node) => node.id === id));
   for (const id of [2, 3]) {
@@ -63,7 +68,7 @@ function loseLeaders(session: ClusterSession): void {
   ask(session, 'IncrementalAlterConfigs', { resources, validateOnly: false }, 'config');
 }
 
-/** Moves the clock in steps of these lengths, ms, which are repeated. */
+/** Moves the clock by `ms` in several steps. `slices` has their lengths in ms, and is repeated as often as needed. */
 function advance(session: ClusterSession, ms: number, slices: readonly number[]): void {
   let left = ms;
   for (let index = 0; left > 0; index++) {
@@ -80,24 +85,27 @@ const slices = fc.array(fc.constantFrom(400, 1500, 10_000, 29_999, 60_000, 299_9
 
 test('events have the same times, in one step of the clock or in many', () => {
   fc.assert(
-    fc.property(clusters, actions, slices, (cluster, steps, cuts) => {
-      const walk = (pass: (session: ClusterSession, ms: number) => void) =>
+    fc.property(clusters, actions, slices, (cluster, steps, sliceLengths) => {
+      const historyWith = (moveClock: (session: ClusterSession, ms: number) => void) =>
         withCluster({ ...cluster, brokers: Math.max(3, cluster.brokers) }, (session) => {
-          createLookedAfter(session);
-          pass(session, 70_000);
+          createTopics(session);
+          moveClock(session, 70_000);
           produce(session);
-          pass(session, 70_000);
+          moveClock(session, 70_000);
           produce(session);
           for (const step of steps) {
-            if (step.kind === 'advance') pass(session, step.ms);
+            if (step.kind === 'advance') moveClock(session, step.ms);
             else take(session, step);
           }
           loseLeaders(session);
-          pass(session, 2_000_000);
+          moveClock(session, 2_000_000);
           return session.read((view) => [...history(view)]);
         });
-      expect(walk((session, ms) => advance(session, ms, cuts))).toEqual(walk((session, ms) => session.advance(ms)));
+      expect(historyWith((session, ms) => advance(session, ms, sliceLengths))).toEqual(
+        historyWith((session, ms) => session.advance(ms)),
+      );
     }),
+    // `isLong` is true in `npm run test:long`.
     { numRuns: isLong ? 500 : 20 },
   );
 }, 600_000);

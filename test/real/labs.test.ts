@@ -9,33 +9,34 @@ import { projectFolder } from '../process/sandbox';
 import { RealHost } from './realHost';
 
 /** Only `npm run labs:real` runs these tests. Each profile takes ten minutes, mostly of waiting. */
-const isAsked = process.env.KAFKA_LAB_REAL === '1';
-const hasJava = isAsked && spawnSync('java', ['-version']).status === 0;
+const isEnabled = process.env.KAFKA_LAB_REAL === '1';
+const hasJava = isEnabled && spawnSync('java', ['-version']).status === 0;
 
 /**
- * Lab 5 needs the controller's check of preferred leaders, 300 s after the cluster's start. On a slow machine the check
- * may come in the middle of the lab, which then runs again. For the other labs the check is disabled.
+ * Lab 5 needs the controller's check of preferred leaders, which runs 300 s after the cluster's start. On a slow
+ * machine the check may come too early in the lab. The test then fails and is retried. The other labs run on a cluster
+ * without this check.
  */
 const clusters = [
   { properties: ['auto.leader.rebalance.enable=false'], labs: ['01-a-topic', '04-a-broker-stops', '09-the-last-one'] },
   { properties: [], labs: ['05-it-comes-back'] },
 ];
-const plays = (['4.3-kraft', '2.8-zk'] as const).flatMap((profile) =>
+const clusterRuns = (['4.3-kraft', '2.8-zk'] as const).flatMap((profile) =>
   clusters.map((cluster) => ({ profile, ...cluster })),
 );
 
 /** The reason why a profile's labs cannot run. Undefined if they can. */
-function obstacle(profile: ProfileId): string | undefined {
-  if (!isAsked) return 'npm run labs:real plays them';
+function skipReasonOf(profile: ProfileId): string | undefined {
+  if (!isEnabled) return 'npm run labs:real plays them';
   if (!hasJava) return 'there is no JDK';
   const { kafkaVersion } = profiles[profile];
   return existsSync(join(cacheFolder, kafkaVersion, 'libs')) ? undefined : `Kafka ${kafkaVersion} is not in the cache`;
 }
 
-describe.each(plays)('on a real cluster like $profile', ({ profile, properties, labs }) => {
-  const why = obstacle(profile);
-  if (why !== undefined) {
-    test.skip(`no lab is run: ${why}`, () => undefined);
+describe.each(clusterRuns)('on a real cluster like $profile', ({ profile, properties, labs }) => {
+  const skipReason = skipReasonOf(profile);
+  if (skipReason !== undefined) {
+    test.skip(`no lab is run: ${skipReason}`, () => undefined);
     return;
   }
   const host = new RealHost(profile, properties);
@@ -50,7 +51,10 @@ describe.each(plays)('on a real cluster like $profile', ({ profile, properties, 
   });
 });
 
-/** Runs a command in its own process, because this process answers requests for faults. */
+/**
+ * Runs kafka-lab in a child process without blocking. Meanwhile `RealHost` in this process must answer the lab's HTTP
+ * requests, for example to stop a broker.
+ */
 function run(argv: readonly string[]): Promise<{ readonly output: string; readonly exitCode: number | null }> {
   const child = spawn(process.execPath, [join(projectFolder, 'bin', 'kafka-lab.cjs'), ...argv], {
     env: { ...process.env, NO_COLOR: '1' },

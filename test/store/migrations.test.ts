@@ -9,8 +9,11 @@ import { migrate } from '../../src/store/migrations';
 import { schema, schemaVersion } from '../../src/store/schema';
 import { Sandbox } from '../process/sandbox';
 
-/** Files of earlier layouts, with kafka-lab's output for them at that time. facts/makeVersion*.sh created them. */
-const earlier = [
+/**
+ * Cluster files of earlier schema versions, as [version, name]. facts/NAME.db.gz is the file. facts/NAME.txt has
+ * commands with the output that kafka-lab gave at that time. facts/makeVersion*.sh created both.
+ */
+const oldFiles = [
   [1, 'version1.kraft'],
   [1, 'version1.zookeeper'],
   [3, 'version3.kraft'],
@@ -47,7 +50,7 @@ function layoutOf(db: Database.Database): unknown {
   ]);
 }
 
-describe.each(earlier)('a file of version %i (%s)', (version, name) => {
+describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-test-'));
   const path = join(folder, 'cluster.db');
   const sandbox = new Sandbox();
@@ -69,24 +72,26 @@ describe.each(earlier)('a file of version %i (%s)', (version, name) => {
     db.close();
   });
 
-  test('has the same events as before', () => {
+  test('gives the same output as the release that wrote it', () => {
     sandbox.run('kafka-lab init');
     writeFileSync(sandbox.file, unpacked(name));
     const recorded = readFileSync(join(facts, `${name}.txt`), 'utf8')
       .split(/^\$ /m)
       .slice(1);
-    for (const look of recorded) {
-      const [command, ...lines] = look.trimEnd().split('\n');
+    for (const commandWithOutput of recorded) {
+      const [command, ...lines] = commandWithOutput.trimEnd().split('\n');
       const { stdout, stderr } = sandbox.run(command!, { TZ: 'UTC' });
-      const told = stdout.replaceAll(sandbox.home, 'HOME').trimEnd().split('\n');
-      // Later releases check more.
+      const outputLines = stdout.replaceAll(sandbox.home, 'HOME').trimEnd().split('\n');
+      // Today `verify` has more checks, so it may print more lines.
       if (command === 'kafka-lab verify') {
-        expect(told).toEqual(expect.arrayContaining(lines));
+        expect(outputLines).toEqual(expect.arrayContaining(lines));
         expect(stdout).not.toContain('broken');
       } else {
-        // In the files of layout 6, the slow broker also has a cut link. Today that reason comes first.
+        // In the files of version 6, the slow broker also has a cut link. Today the output names the cut link instead.
         const text =
-          version === 6 ? told.join('\n').replace('in sync, link cut', 'in sync, slow    ') : told.join('\n');
+          version === 6
+            ? outputLines.join('\n').replace('in sync, link cut', 'in sync, slow    ')
+            : outputLines.join('\n');
         expect([command, text]).toEqual([command, reworded(lines.join('\n'))]);
       }
       expect(stderr).toBe('');
@@ -139,7 +144,7 @@ test('a failed migration does not change the file', () => {
   expect(db.prepare('SELECT name FROM sqlite_schema').pluck().all()).toEqual(['kept']);
 });
 
-test('a file is migrated once if two processes open it at the same time', () => {
+test('a second call of migrate, as from another process, does not migrate the file again', () => {
   const db = new Database(':memory:');
   db.exec('PRAGMA user_version = 1');
   let runs = 0;

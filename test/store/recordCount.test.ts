@@ -3,14 +3,15 @@ import { killNode } from '../../src/cluster/nodes';
 import type { StateView } from '../../src/store/stateView';
 import { TestCluster } from '../cluster/testCluster';
 
+const brokerCount = 3;
 let lab: TestCluster;
 beforeEach(() => {
-  lab = new TestCluster('4.3-kraft', 3);
+  lab = new TestCluster('4.3-kraft', brokerCount);
 });
 afterEach(() => lab.remove());
 
 const types = new Set(['PartitionRecord', 'PartitionChangeRecord']);
-/** The counts of the history up to a time. */
+/** Counts the history's records of `types` up to a time in two ways: [by `countRecords`, by reading all records]. */
 const counts = (view: StateView, untilMs = view.nowMs) => {
   const all = [...view.history(['PartitionRecord', 'PartitionChangeRecord'])];
   return [view.countRecords(types, untilMs), all.filter(({ timeMs }) => timeMs <= untilMs).length];
@@ -20,7 +21,8 @@ const manyPartitions = Array.from({ length: 1500 }, () => [1, 2, 3]);
 test('only the end of a long history is read, and the count is correct after undo', () => {
   lab.create('t', ...manyPartitions);
   lab.session.change({ kind: 'command', words: ['count'] }, (turn) => turn.countRecords(types, turn.nowMs));
-  const madeMs = lab.session.view.nowMs;
+  const topicCreatedMs = lab.session.view.nowMs;
+  // The table `meta` caches the count as "COUNT up to OFFSET: TYPES". A later count reads only the newer records.
   expect(lab.session.view.meta('counted')).toMatch(/^1500 up to /);
 
   lab.command(['kafka-lab', 'broker', 'kill', '1'], (session) => {
@@ -29,7 +31,7 @@ test('only the end of a long history is read, and the count is correct after und
     const [counted, all] = session.read((view) => counts(view));
     expect(counted).toBe(all);
     expect(counted).toBe(3000);
-    expect(session.read((view) => counts(view, madeMs))).toEqual([1500, 1500]);
+    expect(session.read((view) => counts(view, topicCreatedMs))).toEqual([1500, 1500]);
     session.undo(1);
     expect(session.read((view) => counts(view))).toEqual([1500, 1500]);
   });

@@ -5,6 +5,7 @@ import { shellText } from '../../src/text/shell';
 
 /** The words that bash reads from each text. */
 function readByBash(texts: readonly string[]): string[][] {
+  // Byte 0 ends each word. An extra word that consists of byte 1 ends each text.
   const script = texts.map((text) => String.raw`printf '%s\0' ${text}; printf '\1\0'`).join('\n');
   const printed = execFileSync('bash', ['-c', script], { encoding: 'utf8' });
   return printed
@@ -29,9 +30,9 @@ describe('a command as it was typed', () => {
   it('is one line that a shell reads as the same words', () => {
     const word = fc.string({ unit: 'grapheme' }).filter((text) => !/[\0\u0001]/.test(text));
     const commands = fc.sample(fc.array(word, { minLength: 1 }), { numRuns: 500, seed: 7 });
-    const odd = [['\n', '\t', '\r\n', '\\', "'", '"', '`', '!', '#', '~', '', '-n', 'ü', '日本', '\u007f']];
-    const texts = [...commands, ...odd].map((words) => shellText(words));
+    const edgeCases = [['\n', '\t', '\r\n', '\\', "'", '"', '`', '!', '#', '~', '', '-n', 'ü', '日本', '\u007f']];
+    const texts = [...commands, ...edgeCases].map((words) => shellText(words));
     expect(texts.filter((text) => /[\n\r]/.test(text))).toEqual([]);
-    expect(readByBash(texts)).toEqual([...commands, ...odd]);
+    expect(readByBash(texts)).toEqual([...commands, ...edgeCases]);
   });
 });

@@ -7,7 +7,7 @@ import type { Program } from './namespace';
 /** The folder in which `test/wire/installClients.sh` installs clients. */
 const installed = process.env.KAFKA_LAB_CLIENTS ?? join(homedir(), '.cache', 'kafka-lab-clients');
 
-/** The brokers of the served clusters. */
+/** The addresses of the brokers that `kafka-lab serve` offers in these tests. */
 export const servers = 'localhost:9092,localhost:9093,localhost:9094';
 
 /** The path of a file of an installed client. */
@@ -16,20 +16,23 @@ export const ofClient = (name: string, ...path: readonly string[]) => join(insta
 /** Whether a client is installed. */
 export const isInstalled = (name: string) => existsSync(ofClient(name, 'installed'));
 
-/** The path of a program in this folder. */
+/** The path of a test program in test/wire/programs. */
 export const program = (name: string) => join(projectFolder, 'test', 'wire', 'programs', name);
 
 /** The command line that starts Java with a client's jars. */
 export const java = (name: string, ...words: readonly string[]): readonly [string, ...string[]] => {
-  const quick = ['-Xmx400m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
-  return ['java', ...quick, '-cp', ofClient(name, 'lib', '*'), ...words];
+  const fastStartOptions = ['-Xmx400m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
+  return ['java', ...fastStartOptions, '-cp', ofClient(name, 'lib', '*'), ...words];
 };
 
 /** The numbers that a program printed after a word. */
 export const numbers = ({ lines }: Program, word: string): readonly number[] =>
   lines.flatMap((line) => (line.startsWith(`${word} `) ? [Number(line.slice(word.length + 1))] : []));
 
-/** The last output of a program with only its last numbers. */
+/**
+ * The last 20 lines of a program's output. Progress lines such as "written 7" and "read 7" are left out, unless they
+ * are among the last 4 lines.
+ */
 export const told = ({ lines }: Program): string =>
   lines
     .filter((line, index) => index >= lines.length - 4 || !/^(?:written|read) \d/.test(line))

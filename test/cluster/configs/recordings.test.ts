@@ -18,8 +18,11 @@ import type { ConfigSource } from '../../../src/protocol/fields';
 import { type Command, commandsOf, readTranscript, recordings } from '../../conformance/transcript';
 import { type Alteration, applyChanges, printed, RecordedCluster, readAlteration } from './recordedCluster';
 
+/** The broker whose configurations are used if a command names no broker. */
+const anyBrokerId = 2;
+
 /** Formats an entry like kafka-configs. */
-function line({ name, value, isSensitive, synonyms }: DescribedConfig): string {
+function entryLine({ name, value, isSensitive, synonyms }: DescribedConfig): string {
   const list = synonyms.map((synonym) => `${synonym.source}:${synonym.name}=${synonym.value}`).join(', ');
   return `  ${name}=${value} sensitive=${isSensitive} synonyms={${list}}`;
 }
@@ -31,6 +34,10 @@ function inToolOrder(id: ProfileId, entries: readonly DescribedConfig[]): readon
   return names.map((name) => byName.get(name)!);
 }
 
+/**
+ * Validates the changes of a `kafka-configs --alter`. An empty name means --entity-default, and a null value deletes a
+ * configuration. `controllerTexts` are the controller's own configuration values, as text.
+ */
 function validate(cluster: RecordedCluster, { type, name, changes }: Alteration): Failure | undefined {
   const { catalog } = cluster;
   switch (type) {
@@ -46,7 +53,7 @@ function validate(cluster: RecordedCluster, { type, name, changes }: Alteration)
       return validateBrokerConfigs(catalog, {
         brokerId,
         changes,
-        state: cluster.state(brokerId ?? 2),
+        state: cluster.state(brokerId ?? anyBrokerId),
         hasElr: profiles[cluster.id].hasElr,
       });
     }
@@ -80,8 +87,11 @@ function apply(cluster: RecordedCluster, { type, name, changes }: Alteration): v
   else cluster.brokers.set(Number(name), applyChanges(cluster.brokers.get(Number(name)), changes));
 }
 
-/** The entries below a heading such as "All configs for topic t are:". */
-function announced(
+/**
+ * Computes all entries of the entity in a heading such as "All configs for topic t are:". `source` marks the entries
+ * that the tool prints without --all. Returns undefined for other lines.
+ */
+function entriesForHeading(
   cluster: RecordedCluster,
   heading: string,
 ): { readonly entries: readonly DescribedConfig[]; readonly source: ConfigSource } | undefined {
@@ -89,14 +99,14 @@ function announced(
   const [, type, name] = /configs for (topic|broker|group|client-metric) (\S+) are:/.exec(heading) ?? [];
   if (heading.startsWith('Default configs for brokers')) {
     return {
-      entries: describeDefaultBrokerConfigs(catalog, cluster.state(2)),
+      entries: describeDefaultBrokerConfigs(catalog, cluster.state(anyBrokerId)),
       source: 'DYNAMIC_DEFAULT_BROKER_CONFIG',
     };
   }
   switch (type) {
     case 'topic':
       return {
-        entries: topicConfigDescriber(catalog, cluster.state(2))(cluster.topics.get(name!) ?? new Map()),
+        entries: topicConfigDescriber(catalog, cluster.state(anyBrokerId))(cluster.topics.get(name!) ?? new Map()),
         source: 'DYNAMIC_TOPIC_CONFIG',
       };
     case 'broker':
@@ -106,7 +116,7 @@ function announced(
       };
     case 'group':
       return {
-        entries: describeGroupConfigs(catalog, cluster.state(2), cluster.groups.get(name!) ?? new Map()),
+        entries: describeGroupConfigs(catalog, cluster.state(anyBrokerId), cluster.groups.get(name!) ?? new Map()),
         source: 'DYNAMIC_GROUP_CONFIG',
       };
     case 'client-metric':
@@ -119,31 +129,38 @@ function announced(
   }
 }
 
+/** Compares the recorded output of `kafka-configs --describe` with the simulation. Returns the number of entries. */
 function checkDescriptions(cluster: RecordedCluster, { text: command, out, err }: Command): number {
   // The configurations of controllers are not simulated here.
   if (command.includes('--bootstrap-controller')) return 0;
   let checked = 0;
   for (const [index, heading] of out.entries()) {
-    const described = announced(cluster, heading);
+    const described = entriesForHeading(cluster, heading);
     if (described === undefined || err.length > 0) continue;
     const end = out.findIndex((text, at) => at > index && !text.startsWith('  '));
     const shown = heading.startsWith('All')
       ? described.entries
       : described.entries.filter(({ source }) => source === described.source);
     const all = inToolOrder(cluster.id, described.entries).filter((entry) => shown.includes(entry));
-    expect(all.map(line), `${command}\n${heading}`).toEqual(out.slice(index + 1, end < 0 ? undefined : end));
+    expect(all.map(entryLine), `${command}\n${heading}`).toEqual(out.slice(index + 1, end < 0 ? undefined : end));
     checked += all.length;
   }
   return checked;
 }
 
-/** Checks the topics in the output of kafka-topics --describe. With --zookeeper the topics come from ZooKeeper. */
+/**
+ * Checks the column "Configs:" of `kafka-topics --describe`. Skips commands with --zookeeper, because they read the
+ * topics from ZooKeeper and not from a broker.
+ */
 function checkTopicLines(cluster: RecordedCluster, { text: command, out }: Command): void {
   if (!command.includes('--bootstrap-server')) return;
   for (const text of out) {
     const [, topic, configs] = /^Topic: (\S+)\t.*\tConfigs: (.*)$/.exec(text) ?? [];
     if (topic === undefined || !cluster.topics.has(topic)) continue;
-    const entries = topicConfigDescriber(cluster.catalog, cluster.state(2))(cluster.topics.get(topic) ?? new Map());
+    const entries = topicConfigDescriber(
+      cluster.catalog,
+      cluster.state(anyBrokerId),
+    )(cluster.topics.get(topic) ?? new Map());
     const shown = javaHashMapOrder(entries.map(({ name }) => name)).map(
       (name) => entries.find((entry) => entry.name === name)!,
     );
@@ -175,19 +192,21 @@ function replay(id: ProfileId, path: string): readonly [number, number] {
     const file = /printf '([^']*)' > (\S+); (kafka-configs.*)--add-config-file \2/.exec(step.text);
     const command = file === null ? step.text : `${file[3]}--add-config ${file[1]!.replaceAll('\\n', ',')}`;
     const alteration = readAlteration(command);
-    const refused = step.err
+    const recordedException = step.err
       .map((text) => /^java\.util\.concurrent\.ExecutionException: (.*)$/.exec(text)?.[1])
       .find((text) => text !== undefined);
-    const isJudged =
-      refused !== undefined && !/TimeoutException|UnknownTopicOrPartition|duplicate config keys/.test(refused);
+    const failedValidation =
+      recordedException !== undefined &&
+      !/TimeoutException|UnknownTopicOrPartition|duplicate config keys/.test(recordedException);
     if (
       alteration !== undefined &&
       alteration.type !== 'broker-logger' &&
-      (isJudged || step.out.some((text) => text.startsWith('Completed updating')))
+      (failedValidation || step.out.some((text) => text.startsWith('Completed updating')))
     ) {
       const failure = validate(cluster, alteration);
-      expect(failure && printed(failure), command).toBe(refused);
-      if (refused === undefined) apply(cluster, alteration);
+      // `printed` formats the failure as the Java exception that the tool prints.
+      expect(failure && printed(failure), command).toBe(recordedException);
+      if (recordedException === undefined) apply(cluster, alteration);
       alterations++;
     }
     described += checkDescriptions(cluster, step);
@@ -200,13 +219,13 @@ function replay(id: ProfileId, path: string): readonly [number, number] {
 const withThrottles = ['reassign', 'turnover'];
 
 describe.each(Object.keys(profiles) as ProfileId[])('%s', (id) => {
-  const walks = recordings().filter(({ profile, name }) => profile === id && !withThrottles.includes(name));
+  const profileRecordings = recordings().filter(({ profile, name }) => profile === id && !withThrottles.includes(name));
 
   it('has recordings of configurations', () => {
-    expect(walks.some(({ name }) => name.startsWith('configs-'))).toBe(true);
+    expect(profileRecordings.some(({ name }) => name.startsWith('configs-'))).toBe(true);
   });
 
-  it.each(walks)('describes and changes configurations as recorded in $name', ({ name, path }) => {
+  it.each(profileRecordings)('describes and changes configurations as recorded in $name', ({ name, path }) => {
     const [alterations, described] = replay(id, path);
     if (name.startsWith('configs-')) expect(Math.min(alterations, described)).toBeGreaterThan(10);
   });

@@ -8,7 +8,8 @@ import {
 import { configCatalog } from '../../../src/profiles/configs/configCatalog';
 import type { ProfileId } from '../../../src/profiles/profile';
 
-function refused(id: ProfileId, entity: QuotaEntity, name: string, value: number): string | undefined {
+/** The error message for setting this quota. Undefined if it is valid. Null in `entity` means --entity-default. */
+function errorOf(id: ProfileId, entity: QuotaEntity, name: string, value: number): string | undefined {
   const failure = validateQuotas(configCatalog(id), entity, new Map([[name, value]]));
   expect(failure?.errorCode ?? 'INVALID_REQUEST').toBe('INVALID_REQUEST');
   return failure?.errorMessage ?? undefined;
@@ -16,22 +17,22 @@ function refused(id: ProfileId, entity: QuotaEntity, name: string, value: number
 
 test('ZooKeeper clusters require integers for quotas with an integer type', () => {
   for (const id of ['2.8-zk', '3.9-zk'] as const) {
-    expect(refused(id, { user: 'u' }, 'producer_byte_rate', 1.5)).toBe(
+    expect(errorOf(id, { user: 'u' }, 'producer_byte_rate', 1.5)).toBe(
       'Configuration producer_byte_rate must be a LONG value',
     );
-    // The value is rounded up before it is converted, so that no negative value counts as an integer.
-    expect(refused(id, { user: 'u' }, 'producer_byte_rate', -5)).toBe(
+    // The check adds 1e-6 and then cuts off the fraction, so -5 becomes -4. No negative value counts as an integer.
+    expect(errorOf(id, { user: 'u' }, 'producer_byte_rate', -5)).toBe(
       'Configuration producer_byte_rate must be a LONG value',
     );
-    expect(refused(id, { 'client-id': null }, 'request_percentage', -5)).toBeUndefined();
-    expect(refused(id, { ip: '127.0.0.1' }, 'connection_creation_rate', 99999999999)).toBe(
+    expect(errorOf(id, { 'client-id': null }, 'request_percentage', -5)).toBeUndefined();
+    expect(errorOf(id, { ip: '127.0.0.1' }, 'connection_creation_rate', 99999999999)).toBe(
       'Configuration connection_creation_rate must be a INT value',
     );
-    expect(refused(id, { ip: '127.0.0.1' }, 'producer_byte_rate', 5)).toBe(
+    expect(errorOf(id, { ip: '127.0.0.1' }, 'producer_byte_rate', 5)).toBe(
       'Invalid configuration key producer_byte_rate',
     );
-    // The broker checks the name of the znode for this quota.
-    expect(refused(id, { ip: '::1' }, 'connection_creation_rate', 5)).toBe(
+    // The broker validates the URL-encoded address, which is the name of the quota's znode. So it refuses IPv6.
+    expect(errorOf(id, { ip: '::1' }, 'connection_creation_rate', 5)).toBe(
       '%3A%3A1 is not a valid IP or resolvable host.',
     );
   }
@@ -39,15 +40,15 @@ test('ZooKeeper clusters require integers for quotas with an integer type', () =
 
 test('KRaft clusters require positive quotas', () => {
   for (const id of ['3.9-kraft', '4.3-kraft'] as const) {
-    expect(refused(id, { user: 'u' }, 'producer_byte_rate', 1.5)).toBe(
+    expect(errorOf(id, { user: 'u' }, 'producer_byte_rate', 1.5)).toBe(
       'producer_byte_rate cannot be a fractional value.',
     );
-    expect(refused(id, { user: 'u' }, 'request_percentage', -5)).toBe(
+    expect(errorOf(id, { user: 'u' }, 'request_percentage', -5)).toBe(
       'Quota request_percentage must be greater than 0',
     );
-    expect(refused(id, { user: 'u' }, 'request_percentage', 12.5)).toBeUndefined();
-    expect(refused(id, { ip: '::1' }, 'connection_creation_rate', 5)).toBeUndefined();
-    expect(refused(id, { ip: '127.0.0.1' }, 'connection_creation_rate', 99999999999)).toBe(
+    expect(errorOf(id, { user: 'u' }, 'request_percentage', 12.5)).toBeUndefined();
+    expect(errorOf(id, { ip: '::1' }, 'connection_creation_rate', 5)).toBeUndefined();
+    expect(errorOf(id, { ip: '127.0.0.1' }, 'connection_creation_rate', 99999999999)).toBe(
       'Proposed value for connection_creation_rate is too large for an INT.',
     );
   }

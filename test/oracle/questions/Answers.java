@@ -22,7 +22,7 @@ final class Answers {
     ObjectMapper json = new ObjectMapper();
     json.getFactory().configure(JsonGenerator.Feature.ESCAPE_NON_ASCII, true);
     PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
-    // The release's own output is not part of the answer.
+    // Kafka's classes may print to System.out. That text must not mix with the answers.
     System.setOut(System.err);
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line; (line = in.readLine()) != null; ) {
@@ -35,7 +35,7 @@ final class Answers {
     out.flush();
   }
 
-  /** The text of a value, or {"error": message} if it throws. */
+  /** The text of a value, or {"error": message} if its computation throws. */
   static Object textOr(java.util.concurrent.Callable<Object> value) {
     try {
       return String.valueOf(value.call());

@@ -21,13 +21,15 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Runs the release's assignors.
+ * Runs the partition assignors of a real Kafka release. Each line of standard input is one of two questions in JSON.
  *
- * ["assign", class, {topic: partitions}, rounds], with rounds {member: topics}, returns each member's partitions by
- * round: {member: ["t-0", ...]}. After each round the members get their assignments, in generations 1, 2, ... A
- * cooperative member keeps its partitions while it joins. A member's name up to ":" is its group.instance.id.
+ * ["assign", class, {topic: partition count}, rounds] runs one rebalance for each round. A round is {member: topics}.
+ * The answer has one {member: ["t-0", ...]} for each round. After each round the members get their assignments, in
+ * generations 1, 2, ... A cooperative member keeps its partitions while it joins. If a member's name contains ":", the
+ * part before it is the group.instance.id.
  *
- * ["strategy", value] returns the exceptions of a consumer with this partition.assignment.strategy, outermost first.
+ * ["strategy", value] creates a consumer with this partition.assignment.strategy. The answer lists the exception that
+ * the consumer throws, followed by its causes. The list is empty if there is no exception.
  */
 final class Assignors {
   public static void main(String[] args) throws Exception {
@@ -48,7 +50,7 @@ final class Assignors {
     });
     Cluster cluster = new Cluster("c", List.of(node), infos, Set.of(), Set.of());
     Map<String, ConsumerPartitionAssignor> instances = new HashMap<>();
-    Map<String, List<TopicPartition>> had = new HashMap<>();
+    Map<String, List<TopicPartition>> previousAssignments = new HashMap<>();
     Map<String, Integer> generations = new HashMap<>();
     List<Object> answers = new ArrayList<>();
     for (JsonNode round : rounds) {
@@ -61,18 +63,19 @@ final class Assignors {
         if (!instances.containsKey(member))
           instances.put(member, (ConsumerPartitionAssignor) type.getDeclaredConstructor().newInstance());
         ConsumerPartitionAssignor assignor = instances.get(member);
-        boolean keeps = assignor.supportedProtocols().contains(ConsumerPartitionAssignor.RebalanceProtocol.COOPERATIVE);
+        boolean isCooperative =
+            assignor.supportedProtocols().contains(ConsumerPartitionAssignor.RebalanceProtocol.COOPERATIVE);
         List<TopicPartition> owned = new ArrayList<>();
-        if (keeps)
-          for (TopicPartition partition : had.getOrDefault(member, List.of()))
+        if (isCooperative)
+          for (TopicPartition partition : previousAssignments.getOrDefault(member, List.of()))
             if (subscribed.contains(partition.topic())) owned.add(partition);
-        ByteBuffer said = ConsumerProtocol.serializeSubscription(
+        ByteBuffer serialized = ConsumerProtocol.serializeSubscription(
             subscription(subscribed, assignor.subscriptionUserData(Set.copyOf(subscribed)), owned,
                 generations.getOrDefault(member, -1)));
-        Subscription heard = ConsumerProtocol.deserializeSubscription(said);
+        Subscription received = ConsumerProtocol.deserializeSubscription(serialized);
         int at = member.indexOf(':');
-        heard.setGroupInstanceId(at < 0 ? Optional.empty() : Optional.of(member.substring(0, at)));
-        subscriptions.put(member, heard);
+        received.setGroupInstanceId(at < 0 ? Optional.empty() : Optional.of(member.substring(0, at)));
+        subscriptions.put(member, received);
       }
       ConsumerPartitionAssignor leader = instances.get(members.get(0));
       Map<String, Assignment> assigned = leader.assign(cluster, new GroupSubscription(subscriptions)).groupAssignment();
@@ -83,7 +86,7 @@ final class Assignors {
         List<String> texts = new ArrayList<>();
         given.forEach(partition -> texts.add(partition.toString()));
         answer.put(member, texts);
-        had.put(member, new ArrayList<>(given));
+        previousAssignments.put(member, new ArrayList<>(given));
         generations.put(member, generation);
         instances.get(member).onAssignment(
             assigned.get(member), new ConsumerGroupMetadata("g", generation, member, Optional.empty()));
@@ -93,15 +96,15 @@ final class Assignors {
     return answers;
   }
 
-  /** Creates a subscription. It has a generation only since 3.2. */
+  /** Creates a subscription. Older releases, such as 2.8, have no constructor with a generation. */
   private static Subscription subscription(
-      List<String> topics, ByteBuffer said, List<TopicPartition> owned, int generation) throws Exception {
+      List<String> topics, ByteBuffer userData, List<TopicPartition> owned, int generation) throws Exception {
     try {
       return Subscription.class
           .getConstructor(List.class, ByteBuffer.class, List.class, int.class, Optional.class)
-          .newInstance(topics, said, owned, generation, Optional.empty());
-    } catch (NoSuchMethodException before) {
-      return new Subscription(topics, said, owned);
+          .newInstance(topics, userData, owned, generation, Optional.empty());
+    } catch (NoSuchMethodException olderRelease) {
+      return new Subscription(topics, userData, owned);
     }
   }
 

@@ -6,7 +6,10 @@ import org.apache.kafka.admin.AdminUtils;
 import org.apache.kafka.admin.BrokerMetadata;
 
 /**
- * [broker ids, racks or null, replication factor, start index, first partition] -> replicas of 8 partitions, as of 3.9.
+ * Calls Kafka's replica placement of ZooKeeper mode. This class uses the Java API of Kafka 3.9.
+ *
+ * Each line of standard input is a question in JSON: [broker ids, racks or null, replication factor, start index, first
+ * partition]. The answer lists the replicas of 8 partitions, beginning with that first partition.
  */
 final class ShiftedPlacements {
   public static void main(String[] args) throws Exception {

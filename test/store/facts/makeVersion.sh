@@ -8,43 +8,43 @@
 set -u
 cd "$(dirname "$0")"
 PATH="$1:$PATH"
-layout="$2"
+version="$2"
 export TZ=UTC
-b="--bootstrap-server localhost:9092"
+server="--bootstrap-server localhost:9092"
 run() { "$@" >/dev/null 2>&1; }
 
 make() {
   local name="$1" profile="$2"
   KAFKA_LAB_HOME="$(mktemp -d)"; export KAFKA_LAB_HOME
   run kafka-lab init --seed 7 --profile "$profile" --broker-config 'log.dirs=/var/kafka/a-{id},/var/kafka/b-{id}'
-  run kafka-topics $b --create --topic orders --partitions 2 --replication-factor 3 --config min.insync.replicas=2
-  run kafka-topics $b --create --topic prices --partitions 1 --replication-factor 3 --config cleanup.policy=compact
+  run kafka-topics $server --create --topic orders --partitions 2 --replication-factor 3 --config min.insync.replicas=2
+  run kafka-topics $server --create --topic prices --partitions 1 --replication-factor 3 --config cleanup.policy=compact
   run kafka-lab produce orders one two three --partition 0 --acks all
   for price in 1 2 3 4 5 6; do run kafka-lab produce prices "$price" --key pen; done
-  run kafka-console-consumer $b --topic orders --group readers --from-beginning --max-messages 2
+  run kafka-console-consumer $server --topic orders --group readers --from-beginning --max-messages 2
   run kafka-lab produce orders paid --partition 1 --transactional-id pay
   run kafka-lab produce orders open --partition 1 --transactional-id later --end none
-  run kafka-configs $b --alter --entity-type users --entity-name ann --add-config 'SCRAM-SHA-256=[password=x]'
-  run kafka-configs $b --alter --entity-type clients --entity-name app --add-config producer_byte_rate=1024
+  run kafka-configs $server --alter --entity-type users --entity-name ann --add-config 'SCRAM-SHA-256=[password=x]'
+  run kafka-configs $server --alter --entity-type clients --entity-name app --add-config producer_byte_rate=1024
   echo '{"partitions":[{"topic":"orders","partition":0,"offset":1}],"version":1}' >"$KAFKA_LAB_HOME/delete.json"
-  run kafka-delete-records $b --offset-json-file "$KAFKA_LAB_HOME/delete.json"
+  run kafka-delete-records $server --offset-json-file "$KAFKA_LAB_HOME/delete.json"
   run kafka-lab clock advance 1m
-  run timeout -s KILL 10 kafka-console-consumer $b --topic orders --group team
+  run timeout -s KILL 10 kafka-console-consumer $server --topic orders --group team
   run kafka-lab fault slow-follower 3
   run kafka-lab produce orders four --partition 0 --acks 1
   run kafka-lab replication stepwise
   run kafka-lab produce orders five --partition 0 --acks 1
   run kafka-lab clock step
-  [ "$layout" -lt 6 ] || run kafka-lab fault cut 2 3
-  run kafka-topics $b --create --topic undone
+  [ "$version" -lt 6 ] || run kafka-lab fault cut 2 3
+  run kafka-topics $server --create --topic undone
   run kafka-lab undo
-  for look in 'kafka-lab ledger orders' 'kafka-lab replication show orders-0' 'kafka-lab replication show orders-1' \
-    'kafka-lab replication show prices-0' "kafka-topics $b --describe --topic orders" \
-    "kafka-consumer-groups $b --describe --group team --members" \
-    "kafka-configs $b --describe --entity-type clients" 'kafka-lab verify'; do
-    echo "\$ $look"; $look 2>&1 | sed "s|$KAFKA_LAB_HOME|HOME|"
-  done >"version$layout.$name.txt"
-  gzip -9nc "$KAFKA_LAB_HOME/cluster.db" >"version$layout.$name.db.gz"
+  for query in 'kafka-lab ledger orders' 'kafka-lab replication show orders-0' 'kafka-lab replication show orders-1' \
+    'kafka-lab replication show prices-0' "kafka-topics $server --describe --topic orders" \
+    "kafka-consumer-groups $server --describe --group team --members" \
+    "kafka-configs $server --describe --entity-type clients" 'kafka-lab verify'; do
+    echo "\$ $query"; $query 2>&1 | sed "s|$KAFKA_LAB_HOME|HOME|"
+  done >"version$version.$name.txt"
+  gzip -9nc "$KAFKA_LAB_HOME/cluster.db" >"version$version.$name.db.gz"
   rm -r "$KAFKA_LAB_HOME"
 }
 

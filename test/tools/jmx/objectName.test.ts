@@ -10,6 +10,7 @@ const leaderCount = {
 } as const;
 
 describe('object names of kafka-jmx', () => {
+  // Each row: the object name, whether it matches `leaderCount`, and whether it is a pattern.
   test.each([
     ['kafka.server:type=ReplicaManager,name=LeaderCount', true, false],
     ['kafka.server:name=LeaderCount,type=ReplicaManager', true, false],
