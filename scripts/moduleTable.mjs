@@ -2,7 +2,10 @@ import { resolve } from 'node:path';
 import { build, transform } from 'esbuild';
 import { importedPath, withLazyImports } from './lazyImports.mjs';
 
-/** Node loads these big libraries from node_modules on demand. Our loader replaces `bindings` (for better-sqlite3). */
+/**
+ * Libraries that are not in the module table. Our loader replaces `bindings`, which better-sqlite3 requires. The others
+ * are big, so Node loads them from node_modules on demand.
+ */
 const external = ['bindings', '@colors/colors', '@platformatic/kafka', 'jks-js', 'node-forge', 're2js'];
 
 /** @satisfies {import('esbuild').CommonOptions} */
@@ -14,8 +17,8 @@ const separator = '\n// next module\n';
 const maxLoaderBytes = 8192;
 
 /**
- * Compiles a program into a list of functions: one for each source file, and one for each library. A module requires
- * another one by its index in the list. The list begins with the loader. The entry has the index 1.
+ * Compiles a program into the module table: a text with one function for each source file, and one for each library.
+ * A module requires another one by its index in the table. The loader has the index 0, and the entry has the index 1.
  * @param {string} loader @param {string} entry
  */
 export async function moduleTable(loader, entry) {
@@ -23,7 +26,8 @@ export async function moduleTable(loader, entry) {
   const sources = new Map(outputFiles.map(({ path, text }) => [path.replace(/js$/, 'ts'), text]));
   /** Paths of source files and names of libraries. The list grows while the loop below reads it. */
   const names = [resolve(entry)];
-  // In a template literal, the loader's copy of the separator would be a real separator.
+  // The loader's code contains the separator as a string. esbuild must not turn it into a template literal: that would
+  // have real line breaks, so the table would be split there.
   const modules = [libraryCode(resolve(loader), { 'template-literal': false })];
   const lazyCode = withLazyImports(sources, resolve(entry));
   for (const name of names)
@@ -31,7 +35,8 @@ export async function moduleTable(loader, entry) {
   const texts = await Promise.all(modules);
   const table = texts.map((code) => `(function(module,require,__filename,__dirname){${code}})`).join(separator);
   if (!table.slice(0, maxLoaderBytes).includes(separator)) throw new Error('The loader is too long for the launcher');
-  // The loader reads the table as Latin-1, which is faster than UTF-8. esbuild does not escape regular expressions.
+  // The table must be ASCII, because the loader reads it as Latin-1, which is faster than UTF-8. esbuild escapes other
+  // characters in strings, but not in regular expressions.
   if (Buffer.byteLength(table) !== table.length) throw new Error('Write the characters of patterns as \\uXXXX');
   return table;
 }
@@ -45,6 +50,7 @@ async function linkAndMinify(code, path, names) {
     if (imported.startsWith('node:') || external.includes(imported)) return call;
     const name = imported.startsWith('.') ? importedPath(path, imported) : imported;
     if (!names.includes(name)) names.push(name);
+    // Add 1, because the table begins with the loader, which is not in `names`.
     return `require(${names.indexOf(name) + 1})`;
   });
   return (await transform(linked, { ...nodeOptions, minify: true, treeShaking: true })).code;

@@ -2,28 +2,30 @@ import { execFileSync } from 'node:child_process';
 import { expect } from 'vitest';
 
 /** Time to start Node on a quiet machine with two cores, ms: processor time and real time. */
-const quiet = { processor: 45, wall: 45 };
+const quietStartMs = { processor: 45, wall: 45 };
 
-export type Clock = keyof typeof quiet;
+export type Clock = keyof typeof quietStartMs;
 
 /**
- * Checks that a duration (ms) is within a limit for a quiet machine. If it took longer, the function starts Node a few
- * times to measure the current speed of the machine, and raises the limit accordingly. So other processes do not cause
- * a failure.
+ * Checks that a duration (ms) is below a limit that is meant for a quiet machine. If it is not, the function starts
+ * Node a few times to measure how slow the machine is now, and raises the limit by that factor. So other processes do
+ * not cause a failure.
+ * @param what names the measured action in the failure message
+ * @param clock whether `tookMs` is processor time or real time
  */
-export function expectSoon(tookMs: number, mostMs: number, what?: string, clock: Clock = 'processor'): void {
-  if (tookMs < mostMs) return;
-  const allowedMs = mostMs * slowness(clock);
+export function expectSoon(tookMs: number, limitMs: number, what?: string, clock: Clock = 'processor'): void {
+  if (tookMs < limitMs) return;
+  const allowedMs = limitMs * slowness(clock);
   expect(tookMs, [what, 'ms on a machine as busy as this one'].join(' ')).toBeLessThan(allowedMs);
 }
 
 /** How much slower the machine is now than a quiet one, at least 1. */
 function slowness(clock: Clock): number {
   const script = 'const { user, system } = process.cpuUsage(); console.log((user + system) / 1000)';
-  const longest = Array.from({ length: 5 }, () => {
+  const startTimesMs = Array.from({ length: 5 }, () => {
     const startMs = performance.now();
     const processor = Number(execFileSync(process.execPath, ['-e', script], { encoding: 'utf8' }));
     return { processor, wall: performance.now() - startMs }[clock];
   });
-  return Math.max(1, Math.max(...longest) / quiet[clock]);
+  return Math.max(1, Math.max(...startTimesMs) / quietStartMs[clock]);
 }

@@ -1,5 +1,6 @@
-// npm run bench: compares commands with small programs that do the least necessary work, in one run. It measures whole
-// processes in turn, and prints medians of real time. Run it on a quiet machine.
+// npm run bench: compares commands with baselines. A baseline is a small program that does only the necessary work.
+// The script runs a command and its baseline alternately as whole processes, and prints the medians of their real time.
+// Run it on a quiet machine.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -10,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { Kafka } from 'kafkajs';
 import { chromium } from 'playwright-core';
 
-// Our launcher does not read these certificates, so the programs that we compare it with must not either.
+// Node needs time to read these certificates. bin/kafka-lab.cjs skips them, so the baselines must skip them too.
 delete process.env.NODE_EXTRA_CA_CERTS;
 
 const project = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
@@ -45,14 +46,14 @@ function run(command, args, home, { memory = false } = {}) {
 
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 
-function compare(title, goal, times, ours, bare) {
-  const pairs = Array.from({ length: times }, () => [ours().ms, bare().ms]);
+function compare(title, goal, times, ours, baseline) {
+  const pairs = Array.from({ length: times }, () => [ours().ms, baseline().ms]);
   const [a, b] = [median(pairs.map(([ms]) => ms)), median(pairs.map(([, ms]) => ms))];
   const ratio = median(pairs.map(([ms, other]) => ms / other));
   console.log(`${title}: ${a.toFixed(0)} ms against ${b.toFixed(0)} ms, ratio ${ratio.toFixed(2)} (goal: ${goal})`);
 }
 
-function cluster(name, partitions) {
+function createCluster(name, partitions) {
   const home = join(work, name);
   run('kafka-lab', ['init', '--seed', '1'], home);
   for (let topic = 0; topic * 5000 < partitions; topic++) {
@@ -98,7 +99,7 @@ async function timeInShell(line, times, home) {
   return median(each);
 }
 
-/** The time of Tab in a bash with a running companion, ms. */
+/** The time of Tab in a bash whose companion (the background process that answers Tab) is running, ms. */
 function timeOfTab(line, times, home) {
   const lines = `. "$0"; warm; timed "$1" ${times}`;
   const env = { ...process.env, TMPDIR: work, PATH: `${work}:${process.env.PATH}`, KAFKA_LAB_HOME: home };
@@ -107,8 +108,8 @@ function timeOfTab(line, times, home) {
   return median(stdout.trim().split('\n').map(Number));
 }
 
-/** The processor time of a waiting command in its first twenty seconds, in percent of a core. */
-async function idleShare(command, home) {
+/** The processor use of a waiting command, in percent of a core. It is measured for 20 s, from 3 s after the start. */
+async function idleProcessorPercent(command, home) {
   const child = onTerminal(command, home);
   const ticks = () => {
     const pids = readFileSync(`/proc/${child.pid}/task/${child.pid}/children`, 'utf8').trim().split(' ');
@@ -116,6 +117,7 @@ async function idleShare(command, home) {
       const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
         .replace(/^.*\) /, '')
         .split(' ');
+      // These fields are utime and stime, in ticks of 10 ms. So one tick per second is 1 % of a core.
       return sum + Number(fields[11]) + Number(fields[12]);
     }, 0);
   };
@@ -129,7 +131,7 @@ async function idleShare(command, home) {
 
 /** Creates a cluster with `count` topics of one partition, in one request to kafka-lab serve. */
 async function clusterOfTopics(count) {
-  const home = cluster('topics', 0);
+  const home = createCluster('topics', 0);
   const offset = 20_000;
   const env = { ...process.env, KAFKA_LAB_HOME: home };
   const server = spawn(process.execPath, [join(work, 'kafka-lab'), 'serve', '--port-offset', String(offset)], { env });
@@ -148,17 +150,17 @@ async function clusterOfTopics(count) {
  * The time from the request for the page of kafka-lab web until its partitions are visible, ms. Undefined without a
  * browser.
  */
-async function pageOpens(home) {
+async function timeToOpenPage(home) {
   const found = spawnSync('which', ['chromium'], { encoding: 'utf8' }).stdout.trim();
   if (found === '') return undefined;
   const env = { ...process.env, KAFKA_LAB_HOME: home };
   const server = spawn(process.execPath, [join(work, 'kafka-lab'), 'web', '--read-only', '--port', '0'], { env });
-  let said = '';
-  while (!/http:\S+/.test(said)) said += String((await once(server.stdout, 'data'))[0]);
+  let output = '';
+  while (!/http:\S+/.test(output)) output += String((await once(server.stdout, 'data'))[0]);
   const browser = await chromium.launch({ executablePath: found });
   const page = await browser.newPage();
   const started = process.hrtime.bigint();
-  await page.goto(/http:\S+/.exec(said)[0]);
+  await page.goto(/http:\S+/.exec(output)[0]);
   await page.locator('[data-replica]').first().waitFor();
   const ms = Number(process.hrtime.bigint() - started) / 1e6;
   await browser.close();
@@ -174,13 +176,14 @@ const growthText = (sizes, times) => {
 };
 
 const sqlite = JSON.stringify(join(project, 'node_modules', 'better-sqlite3'));
-const bare = (name, body) => {
+/** Writes a baseline script, and returns its path. In `body`, `db` is the cluster's SQLite database. */
+const writeBaseline = (name, body) => {
   const file = join(work, name);
   writeFileSync(file, `const db = new (require(${sqlite}))(process.env.KAFKA_LAB_HOME + '/cluster.db');\n${body}`);
   return file;
 };
 
-const describeBare = bare(
+const describeBaseline = writeBaseline(
   'describe.cjs',
   `const write = require('node:fs').writeSync; let text = [];
    const rows = db.prepare(
@@ -193,7 +196,7 @@ const describeBare = bare(
    }
    write(1, text.join(''));`,
 );
-const updateBare = bare(
+const updateBaseline = writeBaseline(
   'update.cjs',
   `const rows = db.prepare('SELECT topic, partition, leader, isr, leader_epoch, partition_epoch FROM partition').all();
    const update = db.prepare(
@@ -207,7 +210,7 @@ const updateBare = bare(
 );
 
 try {
-  const small = cluster('small', 3);
+  const small = createCluster('small', 3);
   const list = () => run('kafka-topics', [...bootstrap, '--list'], small);
   list();
   compare('kafka-topics --list, small cluster, against node -e 0', '1.6 or less', 21, list, () =>
@@ -220,7 +223,7 @@ try {
     `the same in kafka-lab shell: ${inShell.toFixed(1)} ms, ratio to a process of its own ` +
       `${(inShell / alone).toFixed(2)} (goal: under 10 ms)`,
   );
-  const idle = await idleShare('watch', small);
+  const idle = await idleProcessorPercent('watch', small);
   console.log(`kafka-lab watch, while nothing changes: ${idle.toFixed(1)} % of a core (goal: under 1)`);
 
   const many = await clusterOfTopics(10_000);
@@ -233,11 +236,11 @@ try {
     () => run('node', ['-e', '0']),
   );
   console.log(`Tab in bash, which has one: ${timeOfTab(typed, 21, many)} ms (goal: under 100)`);
-  const opened = await pageOpens(many);
+  const opened = await timeToOpenPage(many);
   console.log(`the page of 10,000 partitions: ${opened?.toFixed(0) ?? 'no chromium here'} ms (goal: under 2000)`);
 
   const sizes = [1000, 10_000, 100_000];
-  const homes = sizes.map((size) => cluster(`p${size}`, size));
+  const homes = sizes.map((size) => createCluster(`p${size}`, size));
   const describe = (home, options) => run('kafka-topics', [...bootstrap, '--describe'], home, options);
   const big = homes.at(-1);
   compare(
@@ -245,7 +248,7 @@ try {
     '2 or less',
     5,
     () => describe(big),
-    () => run('node', [describeBare], big),
+    () => run('node', [describeBaseline], big),
   );
   describe(big, { memory: true });
   console.log(
@@ -256,7 +259,7 @@ try {
 
   const stops = sizes.map(() => []);
   const undos = [];
-  const bares = [];
+  const baselineTimes = [];
   for (let round = 0; round < 3; round++) {
     homes.forEach((home, index) => {
       stops[index].push(run('kafka-lab', ['broker', 'stop', '2'], home).ms);
@@ -268,12 +271,12 @@ try {
       // Elect the preferred leaders again, so that the next stop also has to move them.
       run('kafka-leader-election', [...bootstrap, '--election-type', 'preferred', '--all-topic-partitions'], home);
     });
-    bares.push(run('node', [updateBare], big).ms);
+    baselineTimes.push(run('node', [updateBaseline], big).ms);
   }
   console.log(
     `kafka-lab broker stop, leader of a third of 100,000 partitions: ${median(stops[2]).toFixed(0)} ms against ` +
-      `${median(bares).toFixed(0)} ms of a bare update of the rows, ratio ` +
-      `${(median(stops[2]) / median(bares)).toFixed(2)} (goal: under 3)`,
+      `${median(baselineTimes).toFixed(0)} ms of a bare update of the rows, ratio ` +
+      `${(median(stops[2]) / median(baselineTimes)).toFixed(2)} (goal: under 3)`,
   );
   console.log(growthText(sizes, stops.map(median)));
   console.log(

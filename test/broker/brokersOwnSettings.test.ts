@@ -16,12 +16,12 @@ let lab: TestCluster;
 let brokers: Brokers;
 afterEach(() => lab.remove());
 
-function begin(profile: ProfileId): void {
+function createCluster(profile: ProfileId): void {
   lab = new TestCluster(profile, 3);
   brokers = new Brokers(lab.session, cause);
 }
 
-/** Starts a broker again with other lines in its server.properties. */
+/** Sets lines of a broker's server.properties. They apply at once, without a restart. */
 function configure(id: number, properties: Readonly<Record<string, string>>): void {
   lab.session.change(cause, (turn) =>
     turn.emit({ type: 'NodeConfigRecord', id, properties: { ...turn.node(id)!.properties, ...properties } }),
@@ -44,7 +44,7 @@ function produce(topic: string, values: readonly string[], { acks = -1, timeoutM
 
 describe.each(allProfiles)('%s', (profile) => {
   test('the leader refuses batches that are larger than its own message.max.bytes', () => {
-    begin(profile);
+    createCluster(profile);
     lab.create('a', [1, 2]);
     lab.create('b', [2, 1]);
     configure(2, { 'message.max.bytes': '200' });
@@ -53,30 +53,30 @@ describe.each(allProfiles)('%s', (profile) => {
     expect(produce('b', [value], { leader: 2 }).errorCode).toBe('MESSAGE_TOO_LARGE');
   });
 
-  test('with acks=all and no time the write happens, and the producer gets REQUEST_TIMED_OUT', () => {
-    begin(profile);
+  test('with acks=all and a timeout of 0 the write happens, and the producer gets REQUEST_TIMED_OUT', () => {
+    createCluster(profile);
     lab.create('t', [1, 2, 3]);
     lab.create('alone', [1]);
     produce('t', ['first']);
     expect(produce('t', ['second'], { timeoutMs: 0 })).toMatchObject({ errorCode: 'REQUEST_TIMED_OUT', baseOffset: 1 });
     expect(lab.session.read((view) => leaderLog(view, lab.partition('t')).endOffset)).toBe(2);
     expect(produce('alone', ['first'], { timeoutMs: 0 })).toMatchObject({ errorCode: 'NONE', baseOffset: 0 });
-    const confirmed = [...history(lab.session.view, { type: 'AcknowledgeRecord' })].map(
+    const acknowledgedOffsets = [...history(lab.session.view, { type: 'AcknowledgeRecord' })].map(
       ({ record }) => (record as RecordOf<'AcknowledgeRecord'>).baseOffset,
     );
-    expect(confirmed).toEqual([0, 0]);
+    expect(acknowledgedOffsets).toEqual([0, 0]);
   });
 
   test('the asked broker decides whether a missing topic is created, and with how many partitions', () => {
-    begin(profile);
+    createCluster(profile);
     configure(2, { 'auto.create.topics.enable': 'false' });
     configure(3, { 'num.partitions': '5' });
     const topics = () => lab.session.read((view) => [...view.topics()].map(({ name }) => name));
-    const need = (broker: number, name: string) =>
+    const askForMetadata = (broker: number, name: string) =>
       ask(broker, 'Metadata', { topics: [{ name }], allowAutoTopicCreation: true });
-    need(2, 'refused');
+    askForMetadata(2, 'refused');
     expect(topics()).toEqual([]);
-    need(3, 'made');
+    askForMetadata(3, 'made');
     expect(topics()).toEqual(['made']);
     expect(lab.session.read((view) => view.partitionCount(view.topic('made')!))).toBe(5);
   });
@@ -86,10 +86,10 @@ test.each([
   ['2.8-zk', 'NOT_ENOUGH_REPLICAS'],
   ['3.9-zk', 'NOT_ENOUGH_REPLICAS'],
   ['3.9-kraft', 'NOT_ENOUGH_REPLICAS'],
-  // With ELR the cluster has a value for all brokers, which counts more than server.properties.
+  // With ELR (KIP-966) the cluster has a cluster-wide min.insync.replicas, which overrides server.properties.
   ['4.3-kraft', 'NONE'],
 ] as const)('%s: a leader with min.insync.replicas=2 in its server.properties answers %s', (profile, expected) => {
-  begin(profile);
+  createCluster(profile);
   lab.create('a', [1, 3]);
   lab.create('b', [2, 3]);
   configure(2, { 'min.insync.replicas': '2' });

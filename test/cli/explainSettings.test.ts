@@ -8,10 +8,15 @@ import { profiles } from '../../src/profiles/profiles';
 import { ReplayShell } from '../conformance/replayShell';
 import { projectFolder } from '../process/sandbox';
 
+/**
+ * The table in fixtures/explain/settings.yaml. An entry (a reader) names a Kafka class and the settings that it reads.
+ * Only entries for client settings have `clients`. `text` describes the effect in this simulation, and `ko` is its
+ * Korean translation.
+ */
 const readers = readTable(projectFolder, 'settings');
 
 /** The beginnings of setting names about replication, elections, retention, groups and transactions. */
-const isAbout = new RegExp(
+const mustHaveReader = new RegExp(
   [
     '^(?:replica\\.|(?:leader|follower)\\.(?!fetch)|unclean|min\\.insync|controlled\\.|auto\\.(?:leader|create)',
     'broker\\.(?:session|heartbeat)|log\\.(?:retention|clean|roll|segment)|local\\.retention|retention',
@@ -20,8 +25,8 @@ const isAbout = new RegExp(
   ].join('|'),
 );
 
-it.each(Object.values(profiles))('$id: the table names a reader for each of these settings', ({ id }) => {
-  const names = [...configNames(id)].filter((name) => isAbout.test(name));
+it.each(Object.values(profiles))('$id: the table names a reader for each setting that needs one', ({ id }) => {
+  const names = [...configNames(id)].filter((name) => mustHaveReader.test(name));
   expect(names.length).toBeGreaterThan(80);
   expect(names.filter((name) => kafkaClassThatReads(readers, name) === undefined)).toEqual([]);
 });
@@ -41,9 +46,9 @@ it('the clients read each client setting that has an effect', () => {
   const folder = join(projectFolder, 'src', 'clients');
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
   const code = files.map((file) => readFileSync(join(folder, file), 'utf8')).join('\n');
-  const decisive = readers.filter(({ clients, text }) => clients && text);
-  expect(decisive.length).toBeGreaterThan(20);
-  for (const { settings, ko } of decisive) {
+  const withEffect = readers.filter(({ clients, text }) => clients && text);
+  expect(withEffect.length).toBeGreaterThan(20);
+  for (const { settings, ko } of withEffect) {
     expect(ko).toBeDefined();
     for (const name of settings) expect(code, name).toContain(`'${name}'`);
   }
@@ -55,13 +60,17 @@ const shell = new ReplayShell();
 afterAll(() => shell.remove());
 
 it("explain names the reader of a setting, and whether a client's setting has an effect here", async () => {
-  const told = async (name: string) => {
+  const explanationOf = async (name: string) => {
     const { out, exitCode } = await shell.run(`kafka-lab explain ${name} --lang en`);
     expect(exitCode).toBe(0);
     return out.join(' ').replaceAll(/\s+/g, ' ');
   };
-  expect(await told('min.insync.replicas')).toContain('Read by the leader of the partition (Partition)');
-  expect(await told('auto.offset.reset')).toContain('Scope a consumer Read by the client itself (SubscriptionState)');
-  expect(await told('partitioner.availability.timeout.ms')).toContain('Decides It has no effect in this simulation.');
-  expect(await told('compression.type')).toMatch(/Scope brokers.*Read by the leader/);
+  expect(await explanationOf('min.insync.replicas')).toContain('Read by the leader of the partition (Partition)');
+  expect(await explanationOf('auto.offset.reset')).toContain(
+    'Scope a consumer Read by the client itself (SubscriptionState)',
+  );
+  expect(await explanationOf('partitioner.availability.timeout.ms')).toContain(
+    'Decides It has no effect in this simulation.',
+  );
+  expect(await explanationOf('compression.type')).toMatch(/Scope brokers.*Read by the leader/);
 });

@@ -49,7 +49,7 @@ test.each([
   expect(inKorean(command)).toEqual({ stdout: '', stderr: expect.stringContaining(message), exitCode });
 });
 
-test('errors of the file and limits are Korean, except in the tools of Kafka', () => {
+test("errors about the cluster's file and about size limits are Korean, except in Kafka's tools", () => {
   const home = join(sandbox.folder, 'broken');
   mkdirSync(join(home, 'cluster.db'), { recursive: true });
   const env = { LC_ALL: 'ko_KR.UTF-8', KAFKA_LAB_HOME: home };

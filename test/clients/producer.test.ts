@@ -11,11 +11,13 @@ import { TestCluster } from '../cluster/testCluster';
 let lab: TestCluster;
 beforeEach(() => {
   lab = new TestCluster('4.3-kraft', 3);
+  // Each array after the topic's name lists the replicas of one partition.
   lab.create('t', [1, 2]);
 });
 afterEach(() => lab.remove());
 
-const neverRead = () =>
+/** The values that were sent to topic t, and that no leader has written so far. */
+const unwrittenValues = () =>
   lab.session.read((view) =>
     [...refusedWrites(view, view.topic('t')!)].map(({ record }) => Buffer.from(record.value!).toString()),
   );
@@ -30,18 +32,18 @@ test('with acks=0 a frozen leader writes the records after it resumes, and loses
   if ('thrown' in producer) throw new Error(producer.thrown.message ?? '');
   const startMs = lab.session.view.nowMs;
   const send = (value: string) => {
-    let failed: unknown = 'nothing heard';
-    producer.send({ topic: 't', key: null, value: Buffer.from(value) }, (undelivered) => (failed = undelivered));
+    let failure: unknown = 'nothing heard';
+    producer.send({ topic: 't', key: null, value: Buffer.from(value) }, (undelivered) => (failure = undelivered));
     producer.flush();
-    expect(failed).toBeUndefined();
+    expect(failure).toBeUndefined();
   };
   send('first');
   lab.node(1, pauseNode);
   send('second');
-  expect(neverRead()).toEqual(['second']);
+  expect(unwrittenValues()).toEqual(['second']);
   lab.node(1, resumeNode);
   send('third');
-  expect(neverRead()).toEqual([]);
+  expect(unwrittenValues()).toEqual([]);
   lab.node(1, pauseNode);
   send('fourth');
   expect(lab.session.view.nowMs).toBe(startMs);
@@ -49,11 +51,11 @@ test('with acks=0 a frozen leader writes the records after it resumes, and loses
   lab.session.advance(20_000);
   send('fifth');
   expect(lab.partition('t')).toMatchObject({ leader: 2 });
-  expect(neverRead()).toEqual(['fourth']);
+  expect(unwrittenValues()).toEqual(['fourth']);
 });
 
-test('a batch with compression is full earlier, as with a real producer of records 1 to 100 and batch.size=200', () => {
-  const countsOf = (codec: number) => {
+test('a batch with compression is full earlier, as in a real producer (values 1 to 100, batch.size=200)', () => {
+  const recordsPerBatch = (codec: number) => {
     const counts: number[] = [];
     let batch = newBatch(200, codec);
     for (let value = 1; value <= 100; value++) {
@@ -64,11 +66,12 @@ test('a batch with compression is full earlier, as with a real producer of recor
     }
     return [...counts, batch.recordCount];
   };
-  expect(countsOf(0)).toEqual([16, 15, 15, 15, 15, 15, 9]);
-  expect(countsOf(1)).toEqual([15, 14, 14, 14, 14, 14, 14, 1]);
+  const [noCompression, gzip] = [0, 1];
+  expect(recordsPerBatch(noCompression)).toEqual([16, 15, 15, 15, 15, 15, 9]);
+  expect(recordsPerBatch(gzip)).toEqual([15, 14, 14, 14, 14, 14, 14, 1]);
 });
 
-const started = (profile: ProfileId, settings: Readonly<Record<string, string>>) => {
+const startProducer = (profile: ProfileId, settings: Readonly<Record<string, string>>) => {
   const environment = commandEnvironment(lab.session, ['test'], () => undefined);
   const properties = new Map([['bootstrap.servers', 'localhost:9092,localhost:9093'], ...Object.entries(settings)]);
   const producer = ProducerClient.create(environment, properties);
@@ -82,7 +85,7 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)(
     lab.remove();
     lab = new TestCluster(profile, 3);
     lab.createWith('t', { 'unclean.leader.election.enable': 'true' }, [[2, 1]]);
-    const producer = started(profile, { 'enable.idempotence': 'true' });
+    const producer = startProducer(profile, { 'enable.idempotence': 'true' });
     const outcomes: unknown[] = [];
     const send = (value: string) => {
       const record = { topic: 't', key: null, value: Buffer.from(value) };
@@ -90,14 +93,15 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)(
       producer.flush();
     };
     send('both have it');
-    const slow = (sinceMs: number | null) =>
+    /** Makes broker 1 a slow follower, which does not fetch. Null ends the fault. */
+    const setSlowSince = (sinceMs: number | null) =>
       lab.session.change({ kind: 'command', words: ['test'] }, (turn) =>
         turn.emit({ type: 'FaultRecord', kind: 'slow-follower', target: '1', sinceMs }),
       );
-    slow(lab.session.view.nowMs);
+    setSlowSince(lab.session.view.nowMs);
     send('the leader alone has it');
     lab.node(2, killNode);
-    slow(null);
+    setSlowSince(null);
     lab.session.advance(600_000);
     expect(lab.partition('t')).toMatchObject({ leader: 1 });
     send('after the gap');
@@ -116,6 +120,7 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)(
 );
 
 test.each([
+  // In 2.8, RoundRobinPartitioner skips a partition that has no open batch (KAFKA-9965).
   ['2.8-zk', 'round-robin', [1, 1, 1]],
   ['4.3-kraft', 'round-robin', [0, 1, 0]],
   ['4.3-kraft', 'by-key', [0, 0, 0]],
@@ -124,13 +129,16 @@ test.each([
   lab = new TestCluster(profile, 3);
   lab.create('t', [1], [2]);
   const setting = { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' };
-  const producer = started(profile, how === 'by-key' ? {} : setting);
+  const producer = startProducer(profile, how === 'by-key' ? {} : setting);
+  // `send` must not wait until a batch is written.
   producer.isBlocking = false;
-  const found: (number | undefined)[] = [];
+  const chosenPartitions: (number | undefined)[] = [];
   for (let count = 0; count < 3; count++)
-    producer.send({ topic: 't', key: Buffer.from('b'), value: null }, (_, written) => found.push(written?.partition));
+    producer.send({ topic: 't', key: Buffer.from('b'), value: null }, (_, written) =>
+      chosenPartitions.push(written?.partition),
+    );
   producer.flush();
-  expect(found.sort()).toEqual([...partitions].sort());
+  expect(chosenPartitions.sort()).toEqual([...partitions].sort());
 });
 
 const uniformSticky = { 'partitioner.class': 'org.apache.kafka.clients.producer.UniformStickyPartitioner' };
@@ -145,26 +153,30 @@ test.each([
   lab.remove();
   lab = new TestCluster(profile, 3);
   lab.create('t', [1], [2], [3]);
-  const producer = started(profile, setting);
+  const producer = startProducer(profile, setting);
   const value = Buffer.alloc(batchEnd === 'full' ? 10_000 : 1);
-  const found: (number | undefined)[] = [];
+  const chosenPartitions: (number | undefined)[] = [];
   for (let count = 0; count < 30; count++) {
-    producer.send({ topic: 't', key: null, value }, (_, written) => (found[count] = written?.partition));
+    producer.send({ topic: 't', key: null, value }, (_, written) => (chosenPartitions[count] = written?.partition));
     if (batchEnd === 'flushed') producer.flush();
   }
   producer.flush();
-  expect(found.filter((partition) => partition !== undefined)).toHaveLength(30);
-  expect(found.some((partition, index) => partition === found[index - 1])).toBe(mayRepeat);
+  expect(chosenPartitions.filter((partition) => partition !== undefined)).toHaveLength(30);
+  expect(chosenPartitions.some((partition, index) => partition === chosenPartitions[index - 1])).toBe(mayRepeat);
 });
 
 test('since KIP-794, a slow producer chooses a partition again after batch.size bytes', () => {
   lab.create('wide', [1], [2], [3]);
-  const producer = started('4.3-kraft', { 'batch.size': '1000' });
-  const found: (number | undefined)[] = [];
+  const producer = startProducer('4.3-kraft', { 'batch.size': '1000' });
+  const chosenPartitions: (number | undefined)[] = [];
   for (let count = 0; count < 60; count++) {
-    producer.send({ topic: 'wide', key: null, value: Buffer.alloc(400) }, (_, at) => found.push(at?.partition));
+    producer.send({ topic: 'wide', key: null, value: Buffer.alloc(400) }, (_, written) =>
+      chosenPartitions.push(written?.partition),
+    );
     producer.flush();
   }
-  expect(new Set(found)).toEqual(new Set([0, 1, 2]));
-  expect(found.filter((partition, index) => index % 3 !== 0 && partition !== found[index - 1])).toEqual([]);
+  expect(new Set(chosenPartitions)).toEqual(new Set([0, 1, 2]));
+  expect(
+    chosenPartitions.filter((partition, index) => index % 3 !== 0 && partition !== chosenPartitions[index - 1]),
+  ).toEqual([]);
 });

@@ -105,6 +105,7 @@ test.each([2, 'clients'] as const)('a real client waits in real time for the lin
   const producer = await connected(kafkaJs(served).producer());
   const send = () => producer.send({ topic: 't', acks: -1, messages: [{ value: 'x' }] });
   await send();
+  // A second session on the cluster's file adds the delay, as `kafka-lab fault delay` in another process would.
   served.others.change({ kind: 'command', words: ['test'] }, (turn) =>
     delayLink(turn, { kind: 'delay', node: 1, other, delayMs: 200 }),
   );

@@ -4,6 +4,7 @@ import { ReplayShell } from './replayShell';
 import { type Recording, readTranscript } from './transcript';
 
 export interface Replayed {
+  /** The number of recorded commands that were run and compared. */
   readonly commands: number;
   readonly differences: readonly Difference[];
 }
@@ -15,20 +16,22 @@ export async function replay({ profile, name, path }: Recording): Promise<Replay
     const transcript = readTranscript(path);
     const comparison = new Comparison(transcript, `${profile}/${name}`);
     const differences: Difference[] = [];
-    // The recorder goes on if a broker dies of a full disk. The next answers show whether the broker runs.
+    // The recorder continues if a full disk stops a broker. So the replay also ignores that it cannot start or stop
+    // such a broker. The next recorded answers show whether the broker must be running.
     const fillsDisk = transcript.steps.some((step) => step.kind === 'fault' && step.verb === 'fill-disk');
-    const lab = async (command: string) => {
+    const runLabCommand = async (command: string) => {
       const { out, err, exitCode } = await shell.run(command);
       const simulator = `${exitCode}: ${[...out, ...err].join('\n')}`;
       if (fillsDisk && /cannot start: \S+ is full|is not running/.test(simulator)) return;
       if (exitCode !== 0) differences.push({ command, stream: 'exit code', real: '0', simulator });
     };
-    for (const command of birthCommands(profile, transcript)) await lab(command);
+    for (const command of birthCommands(profile, transcript)) await runLabCommand(command);
     let commands = 0;
     for (const step of transcript.steps) {
       if (step.kind === 'fault') {
+        // After some faults, more parts of the real answers are random. The comparison must ignore those parts.
         comparison.fault(step.verb, step.words);
-        for (const command of faultCommands(profile, step.verb, step.words)) await lab(command);
+        for (const command of faultCommands(profile, step.verb, step.words)) await runLabCommand(command);
       } else if (!isPassedOver(step)) {
         commands++;
         const answer = await shell.run(step.text, step.stdin.map((line) => `${line}\n`).join(''));

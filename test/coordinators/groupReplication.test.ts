@@ -2,6 +2,14 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { stopNode } from '../../src/cluster/nodes';
 import { errorOf, GroupCluster } from './groupCluster';
 
+/** The flag of OffsetFetch. With it, the coordinator returns no offset while a newer commit is pending. */
+const requireStable = true;
+
+/**
+ * A cluster with topic t and group g. `commit(n)` commits offset n of t-0, and `committed()` fetches that offset.
+ * `slowDown()` stops the fetches of the coordinator's followers, and `slowDown(false)` resumes them. While the
+ * coordinator delays its answer, `sent.response` and `errorOf(sent)` are undefined.
+ */
 let group: GroupCluster;
 afterEach(() => group.remove());
 
@@ -13,9 +21,9 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
     const sent = group.commit(2);
     group.lab.session.advance(1_000);
     expect([errorOf(sent), group.committed()]).toEqual([undefined, 1]);
-    if (profile !== '4.3-kraft') expect(group.committed(true)).toBe('UNSTABLE_OFFSET_COMMIT');
+    if (profile !== '4.3-kraft') expect(group.committed(requireStable)).toBe('UNSTABLE_OFFSET_COMMIT');
     group.slowDown(false);
-    expect([errorOf(sent), group.committed(), group.committed(true)]).toEqual(['NONE', 2, 2]);
+    expect([errorOf(sent), group.committed(), group.committed(requireStable)]).toEqual(['NONE', 2, 2]);
   });
 
   test('an offset commit fails if it is not replicated in time', () => {
@@ -69,7 +77,7 @@ test('with the new coordinator, stable offsets are returned when all are replica
   expect(sent.response?.groups[0]?.topics[0]?.partitions[0]?.committedOffset).toBe(2);
 });
 
-test.each(['2.8-zk', '4.3-kraft'] as const)('%s: a new coordinator gives members a full session', (profile) => {
+test.each(['2.8-zk', '4.3-kraft'] as const)('%s: a new coordinator restarts the session timeout', (profile) => {
   group = new GroupCluster(profile);
   const [member = ''] = group.settle();
   group.lab.session.advance(9_000);
@@ -97,7 +105,7 @@ test('2.8: a commit that timed out is not used until another coordinator loads i
   group.slowDown();
   const sent = group.commit(2);
   group.lab.session.advance(5_000);
-  expect([errorOf(sent), group.committed(true)]).toEqual(['REQUEST_TIMED_OUT', 1]);
+  expect([errorOf(sent), group.committed(requireStable)]).toEqual(['REQUEST_TIMED_OUT', 1]);
   group.slowDown(false);
   expect(group.committed()).toBe(1);
   group.moveCoordinator();
@@ -115,15 +123,18 @@ test('4.3: a consumer that wants stable offsets gets an error if they are not re
 });
 
 test("an offset expires after the retention of its commit, or of the coordinator's broker", () => {
+  // {id} is the broker's id. So the retention is 100 minutes on broker 1, 200 minutes on broker 2, and so on.
   group = new GroupCluster('2.8-zk', { 'offsets.retention.minutes': '{id}00' });
   if (group.coordinator() === 1) group.moveCoordinator();
   const topics = [{ name: 't', partitions: [{ partitionIndex: 0, committedOffset: 4, committedMetadata: '' }] }];
-  const after = (minutes: number) => {
+  const offsetAfterMinutes = (minutes: number) => {
     group.lab.session.advance(minutes * 60_000);
     return group.committed();
   };
-  group.ask('OffsetCommit', { groupId: 'g', retentionTimeMs: 60_000, topics }, 2);
-  expect([after(0), after(11)]).toEqual([4, -1]);
+  const versionWithRetention = 2;
+  group.ask('OffsetCommit', { groupId: 'g', retentionTimeMs: 60_000, topics }, versionWithRetention);
+  // The coordinator looks for expired offsets every 10 minutes. -1 means that the group has no offset.
+  expect([offsetAfterMinutes(0), offsetAfterMinutes(11)]).toEqual([4, -1]);
   group.commit(5);
-  expect([after(group.coordinator() * 100 - 1), after(11)]).toEqual([5, -1]);
+  expect([offsetAfterMinutes(group.coordinator() * 100 - 1), offsetAfterMinutes(11)]).toEqual([5, -1]);
 });

@@ -13,7 +13,7 @@ afterEach(() => {
 });
 
 /** Runs commands that must succeed. Returns the output of the last one. */
-async function all(...lines: readonly string[]): Promise<string> {
+async function runAll(...lines: readonly string[]): Promise<string> {
   let out = '';
   for (const line of lines) {
     const answer = await console.run(line);
@@ -24,24 +24,25 @@ async function all(...lines: readonly string[]): Promise<string> {
   return out;
 }
 
-describe.each(testedProfiles)('a due event does not repeat forever: %s', (profile) => {
+describe.each(testedProfiles)('a timer does not repeat forever: %s', (profile) => {
   test('a slow follower that holds back the high watermark rejoins the ISR only after a fetch', async () => {
-    await all(
+    await runAll(
       `kafka-lab init --seed 7 --profile ${profile}`,
       `kafka-topics ${servers} --create --topic a --replica-assignment 2:1 --config min.insync.replicas=2`,
       'kafka-lab fault slow-follower 1',
     );
     const produced = await console.run('kafka-lab produce a x --acks all');
     expect(produced.err).toContain('NOT_ENOUGH_REPLICAS');
-    expect(await all(`kafka-topics ${servers} --describe --topic a`)).toMatch(/Isr: 2(?:\t|\n)/);
-    await all('kafka-lab fault clear', 'kafka-lab settle');
-    expect(await all(`kafka-topics ${servers} --describe --topic a`)).toMatch(/Isr: 2,1|Isr: 1,2/);
+    expect(await runAll(`kafka-topics ${servers} --describe --topic a`)).toMatch(/Isr: 2(?:\t|\n)/);
+    await runAll('kafka-lab fault clear', 'kafka-lab settle');
+    expect(await runAll(`kafka-topics ${servers} --describe --topic a`)).toMatch(/Isr: 2,1|Isr: 1,2/);
   });
 
   test('a marker is written once, even if the coordinator cannot store the end of the transaction', async () => {
-    await all(
+    await runAll(
       `kafka-lab init --seed 7 --profile ${profile}`,
       `kafka-topics ${servers} --create --topic b --replica-assignment 3`,
+      // `--end none` leaves the transaction open. The coordinator aborts it after its timeout.
       'kafka-lab produce b x --transactional-id t1 --end none',
       'kafka-lab broker kill 3',
       'kafka-lab clock advance 3m',
@@ -57,7 +58,7 @@ describe.each(testedProfiles)('a due event does not repeat forever: %s', (profil
     expect(transaction()).toEqual(
       writesMarker ? { state: 'PrepareAbort', endOfB: 2 } : { state: 'CompleteAbort', endOfB: 1 },
     );
-    await all('kafka-lab broker start 1', 'kafka-lab clock advance 1m');
+    await runAll('kafka-lab broker start 1', 'kafka-lab clock advance 1m');
     expect(transaction()).toEqual({ state: 'CompleteAbort', endOfB: writesMarker ? 2 : 1 });
   });
 });
@@ -72,9 +73,9 @@ function transaction() {
   );
 }
 
-test('an abort that the followers do not replicate lets years pass, and ends when they return', async () => {
-  const read = `kafka-transactions ${servers} describe --transactional-id t`;
-  await all(
+test('the clock can advance 100 years while an abort is not replicated, and the abort completes later', async () => {
+  const describeTransaction = `kafka-transactions ${servers} describe --transactional-id t`;
+  await runAll(
     'kafka-lab init --seed 7 --profile 3.9-kraft --combined',
     'kafka-lab produce a x --transactional-id t --end none',
     'kafka-lab broker kill 2',
@@ -84,13 +85,13 @@ test('an abort that the followers do not replicate lets years pass, and ends whe
     'kafka-lab broker start 2',
     'kafka-lab settle',
   );
-  expect(await all(read)).toContain('CompleteAbort');
+  expect(await runAll(describeTransaction)).toContain('CompleteAbort');
 });
 
-test.each(testedProfiles)('an abort that is too big for its log waits for a higher limit: %s', async (profile) => {
-  const limit = `kafka-configs ${servers} --alter --topic __transaction_state --add-config max.message.bytes=`;
+test.each(testedProfiles)('an abort waits while its record exceeds max.message.bytes: %s', async (profile) => {
+  const setLimit = `kafka-configs ${servers} --alter --topic __transaction_state --add-config max.message.bytes=`;
   const ledger = 'kafka-lab ledger a';
-  await all(`kafka-lab init --seed 7 --profile ${profile}`, 'kafka-lab produce a x --transactional-id t --end none');
-  expect(await all(`${limit}90`, 'kafka-lab clock advance 1h', ledger)).not.toContain('aborted');
-  expect(await all(`${limit}9000`, 'kafka-lab clock advance 1m', ledger)).toContain('aborted');
+  await runAll(`kafka-lab init --seed 7 --profile ${profile}`, 'kafka-lab produce a x --transactional-id t --end none');
+  expect(await runAll(`${setLimit}90`, 'kafka-lab clock advance 1h', ledger)).not.toContain('aborted');
+  expect(await runAll(`${setLimit}9000`, 'kafka-lab clock advance 1m', ledger)).toContain('aborted');
 });

@@ -20,7 +20,7 @@ test("hash codes match Java's", () => {
   for (const [value, hash] of facts.longs as [number, number][]) expect(javaLongHash(value)).toBe(hash);
 });
 
-test("sets of strings have Java's order, also with another first capacity", () => {
+test("sets of strings have Java's order, also with another initial capacity", () => {
   for (const { in: keys, capacity, out } of facts.strings) expect(javaHashMapOrder(keys, capacity)).toEqual(out);
 });
 
@@ -44,20 +44,21 @@ test("sets of topic-partitions have Java's order", () => {
 });
 
 test("a copied map has Java's table size", () => {
-  for (const [size, map] of facts.copies as [number, number][]) {
-    if (size > 0) expect([size, javaMapCopyCapacity(size)]).toEqual([size, map]);
+  for (const [size, tableSize] of facts.copies as [number, number][]) {
+    if (size > 0) expect([size, javaMapCopyCapacity(size)]).toEqual([size, tableSize]);
   }
 });
 
-test('ordering many names is fast', () => {
-  for (const [n, digest] of facts.many as [number, number][]) {
+test("ordering many names is fast, and gives Java's order", () => {
+  for (const [n, javaDigest] of facts.many as [number, number][]) {
     const names = Array.from({ length: n }, (_, i) => `topic-${(i * 7919) % 1000003}`);
-    const place = new Map(names.map((name, i) => [name, i]));
+    const indexOfName = new Map(names.map((name, i) => [name, i]));
     const start = performance.now();
     const ordered = javaHashMapOrder(names);
     expectSoon(performance.now() - start, 1000, undefined, 'wall');
-    let seen = 7n;
-    for (const name of ordered) seen = (seen * 1000003n + BigInt(place.get(name)!)) % 2147483647n;
-    expect(Number(seen)).toBe(digest);
+    // The fact file has only a digest of Java's order, because the whole order would be too long.
+    let ourDigest = 7n;
+    for (const name of ordered) ourDigest = (ourDigest * 1000003n + BigInt(indexOfName.get(name)!)) % 2147483647n;
+    expect(Number(ourDigest)).toBe(javaDigest);
   }
 });

@@ -5,7 +5,10 @@ import { emptyLog, type ReplicaLog, type StoredBatch } from '../../src/model/log
 import { batchSize } from '../../src/protocol/recordBatch';
 import { BatchBuilder, decodeRecords } from '../../src/protocol/records';
 
-/** Creates a log whose epochs start at these offsets. In log(1, 7, [0, 0], [2, 5]) epoch 2 has the offsets 5 to 7. */
+/**
+ * Creates a log with its lineage: the leader epochs and their first offsets. log(1, 7, [0, 0], [2, 5]) is on broker 1
+ * and has the end offset 7. Its epoch 0 has the offsets 0 to 4, and its epoch 2 has the offsets 5 and 6.
+ */
 function log(
   broker: number,
   endOffset: number,
@@ -50,13 +53,15 @@ describe('the epochs of a log', () => {
 
 describe('fetching', () => {
   test('a follower truncates, fetches the rest, and learns the high watermark one fetch later', () => {
+    // A blocked high watermark must not move, for example because the ISR is too small (KIP-966).
+    const [blocked, notBlocked] = [true, false];
     const leader = { ...log(1, 7, [0, 0], [2, 5]), highWatermark: 4 };
     const first = fetchOnce(leader, log(2, 9, [0, 0], [1, 4]));
     expect(first).toMatchObject({ fetchedOffset: 4, endOffset: 7, highWatermark: 4, lineage: leader.lineage });
-    expect(nextHighWatermark(leader, [first], false)).toBe(4);
+    expect(nextHighWatermark(leader, [first], notBlocked)).toBe(4);
     const second = fetchOnce(leader, first);
-    expect(nextHighWatermark(leader, [second], false)).toBe(7);
-    expect(nextHighWatermark(leader, [second], true)).toBe(4);
+    expect(nextHighWatermark(leader, [second], notBlocked)).toBe(7);
+    expect(nextHighWatermark(leader, [second], blocked)).toBe(4);
   });
 
   test('a follower starts a new log if it must truncate to an offset before its first segment', () => {
@@ -100,7 +105,7 @@ describe('batches', () => {
     };
   };
 
-  test('have the recorded sizes', () => {
+  test('have the same sizes as on a real broker', () => {
     expect(batchSize(batchOf(['k2', 'two']))).toBe(73);
     expect(batchSize(batchOf(['k3', 'three'], ['k4', 'five']))).toBe(88);
   });

@@ -4,15 +4,16 @@ import { join } from 'node:path';
 import type { Release } from './release';
 import type { Scenario } from './scenario';
 
-/** Whether a scenario has the line `# network: places`. */
+/** Whether a scenario has the line `# network: places`. Such a scenario runs its tools in different networks. */
 export function hasPlaces({ steps }: Scenario): boolean {
   return steps.some((step) => step.kind === 'comment' && step.text === 'network: places');
 }
 
 /**
- * Builds the network of a scenario with `# network: places`. The brokers have the names kafka-1, kafka-2, ... A tool
- * runs where KAFKA_LAB_FROM says: `inside` and `outside` are in a second network namespace, and only `inside` knows
- * these names. That namespace also has the addresses 172.18.0.201 and up, and drops all packets for them.
+ * Builds the network of a scenario with `# network: places`. The brokers have the names kafka-1, kafka-2, ...
+ * KAFKA_LAB_FROM names the place where a tool runs. The default place `here` is the network namespace of the brokers.
+ * The places `inside` and `outside` are in a second network namespace. Only `inside` can resolve the brokers' names.
+ * The second namespace also has the addresses 172.18.0.201 and up, and drops all packets for them.
  * @returns the folder of the scripts that start the tools in their places
  * @throws Error if the recorder does not run in namespaces of its own
  */
@@ -59,20 +60,22 @@ exec $enter unshare -m sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' ${folde
 
 /** The lines of each broker's server.properties that a scenario sets for brokers only. */
 export class BrokerLines {
+  /** The lines that `change` added, by broker id. */
   private readonly changed = new Map<number, readonly string[]>();
-  /** The scenario's lines for all nodes. Controllers keep their own listeners. */
+  /** The scenario's lines for all nodes. Lines about listeners are left out, because controllers keep their own. */
   readonly common: readonly string[];
 
   constructor(private readonly properties: readonly string[]) {
     this.common = properties.filter((line) => !/^[\w.]*listener/.test(line));
   }
 
+  /** The lines for one broker only: those about listeners, and those that `change` added. */
   readonly of = (id: number): readonly string[] =>
     [...this.properties.filter((line) => !this.common.includes(line)), ...(this.changed.get(id) ?? [])].map((line) =>
       line.replaceAll('{id}', String(id)).replaceAll('{port}', String(9091 + id)),
     );
 
-  /** Takes the words of `% start-with ID KEY=VALUE...`, and returns the id. */
+  /** Adds the KEY=VALUE lines of a scenario's step `% start-with ID KEY=VALUE...` to that broker. Returns the id. */
   change([id, ...lines]: readonly string[]): string {
     this.changed.set(Number(id), [...(this.changed.get(Number(id)) ?? []), ...lines]);
     return id!;

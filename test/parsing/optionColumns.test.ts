@@ -5,8 +5,8 @@ import { optionColumn } from './layouts';
 import { parsers, toolProfiles } from './tools';
 
 /**
- * The left column of the real tool's usage text, wrapped like there. Blank rows are omitted, because their number
- * depends on the descriptions, and those are ours.
+ * The left column of the real tool's usage text, with its line breaks. Undefined if it was not recorded. Blank rows are
+ * omitted: their number depends on the descriptions of the options, and kafka-lab has its own descriptions.
  */
 function realColumn(version: ToolVersion, tool: string): string | undefined {
   const file = new URL(`./optionColumns/${version}/${tool}.txt`, import.meta.url);
@@ -15,9 +15,9 @@ function realColumn(version: ToolVersion, tool: string): string | undefined {
 
 function ourColumn(version: ToolVersion, tool: string): string {
   const profile = toolProfiles[version];
-  const noFile = (): undefined => undefined;
-  const empty = parsers[tool]!([], profile, noFile);
-  const help = empty.kind === 'usage' ? empty : parsers[tool]!(['--help'], profile, noFile);
+  const readNoFile = (): undefined => undefined;
+  const withoutArguments = parsers[tool]!([], profile, readNoFile);
+  const help = withoutArguments.kind === 'usage' ? withoutArguments : parsers[tool]!(['--help'], profile, readNoFile);
   const lines = help.lines.map((line) => line.text);
   return optionColumn(lines);
 }
@@ -26,6 +26,6 @@ const recorded = (['2.8', '3.9', '4.1', '4.3'] as const).flatMap((version) =>
   Object.keys(parsers).flatMap((tool) => (realColumn(version, tool) === undefined ? [] : [[tool, version] as const])),
 );
 
-test.each(recorded)('%s %s', (tool, version) => {
+test.each(recorded)('%s %s lists its options like the real tool', (tool, version) => {
   expect(ourColumn(version, tool)).toBe(realColumn(version, tool));
 });

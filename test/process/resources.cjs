@@ -1,4 +1,5 @@
-// Loaded into a process before it starts: at its end, what it has used goes into the file that RESOURCES names.
+// Tests preload this file with `node --require`. When the process exits, it writes its processor time and its peak
+// memory to the file that the environment variable RESOURCES names.
 const { peakMegabytes } = require('./peakMemory.cjs');
 
 process.on('exit', () => {

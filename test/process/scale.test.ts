@@ -27,9 +27,9 @@ const kafkaTopics = `kafka-topics ${bootstrap}`;
 type Step = string | readonly [command: string, limits: Partial<typeof limits>];
 
 /**
- * The steps for a cluster with this many partitions, in order. Each command of kafka-lab is in one of the two lists,
- * and so are tools that read all partitions. Commands that read the whole history come after the first failover,
- * because it makes the history longer.
+ * The commands to measure, in order. The lists `kraft` and `zooKeeper` together have each command of kafka-lab, except
+ * `lab` and the commands that run until the user stops them. They also have tools that read all partitions. Commands
+ * that read the whole history come after the first failover, because the failover makes the history longer.
  */
 const kraft: readonly Step[] = [
   'kafka-lab broker kill 2',
@@ -133,7 +133,7 @@ const kraft: readonly Step[] = [
 ];
 
 /** Three brokers restart one after the other. */
-const rollingRestart = { seconds: 3 * limits.seconds };
+const limitsOfRollingRestart = { seconds: 3 * limits.seconds };
 const zooKeeper: readonly Step[] = [
   'kafka-lab broker kill 1',
   'kafka-lab clock advance 30s',
@@ -150,29 +150,30 @@ const zooKeeper: readonly Step[] = [
   'kafka-lab broker start 2',
   'kafka-lab migrate status',
   'kafka-lab migrate next',
-  ['kafka-lab migrate next', rollingRestart],
-  ['kafka-lab migrate rollback', rollingRestart],
+  ['kafka-lab migrate next', limitsOfRollingRestart],
+  ['kafka-lab migrate rollback', limitsOfRollingRestart],
 ];
 
-const reads = /^kafka-lab (?:status|metrics|events|explain|metadata|verify|ledger|replication show|\w+ list)\b/;
+const readOnlyCommand =
+  /^kafka-lab (?:status|metrics|events|explain|metadata|verify|ledger|replication show|\w+ list)\b/;
 const attempts = 3;
 
 /**
- * Runs a command and measures it. In short runs all commands share a process, so that the memory is the highest one so
- * far.
+ * Runs a command and measures it. In `npm test` the commands share one process, so the measured memory is the peak of
+ * all commands so far. A command gets its own process in `npm run test:long`, or if its quotes need a shell.
  */
 function measure(sandbox: Sandbox, command: string): readonly [Answer, typeof limits] {
   if (!isLong && !command.includes("'")) return sandbox.measure(command);
-  return [sandbox.shell(command, measuredIn(sandbox)), usedIn(sandbox)];
+  return [sandbox.shell(command, measuringEnvironment(sandbox)), readUsedResources(sandbox)];
 }
 
 /** The environment for a command that writes its use of resources into a file. */
-function measuredIn({ folder }: Sandbox): Readonly<Record<string, string>> {
-  const watch = join(import.meta.dirname, 'resources.cjs');
-  return { NODE_OPTIONS: `--require=${watch}`, RESOURCES: join(folder, 'resources.json') };
+function measuringEnvironment({ folder }: Sandbox): Readonly<Record<string, string>> {
+  const preload = join(import.meta.dirname, 'resources.cjs');
+  return { NODE_OPTIONS: `--require=${preload}`, RESOURCES: join(folder, 'resources.json') };
 }
 
-function usedIn({ folder }: Sandbox): typeof limits {
+function readUsedResources({ folder }: Sandbox): typeof limits {
   return JSON.parse(readFileSync(join(folder, 'resources.json'), 'utf8')) as typeof limits;
 }
 
@@ -180,12 +181,12 @@ test('the list of measured commands is complete', () => {
   const steps = [...kraft, ...zooKeeper].map((step) => (typeof step === 'string' ? step : step[0]));
   // Labs have their own small clusters. Commands that run until the user stops them cannot be measured like this.
   const endless = ['serve', 'shell', 'watch', 'web'];
-  const leaves = commands
+  const leafCommands = commands
     .filter((name) => !endless.includes(name))
     .filter((name) => !commands.some((other) => other.startsWith(`${name} `)))
     .filter((name) => !name.startsWith('lab '));
-  expect(leaves.length).toBeGreaterThan(25);
-  expect(leaves.filter((name) => !steps.some((step) => `${step} `.startsWith(`kafka-lab ${name} `)))).toEqual([]);
+  expect(leafCommands.length).toBeGreaterThan(25);
+  expect(leafCommands.filter((name) => !steps.some((step) => `${step} `.startsWith(`kafka-lab ${name} `)))).toEqual([]);
 });
 
 describe.each([
@@ -204,11 +205,11 @@ describe.each([
 
   test.each(steps.map((step) => (typeof step === 'string' ? ([step, {}] as const) : step)))(
     '%s',
-    (command, own) => {
-      const allowed = { ...limits, ...own };
+    (command, ownLimits) => {
+      const allowed = { ...limits, ...ownLimits };
       let used = { seconds: Number.POSITIVE_INFINITY, megabytes: Number.POSITIVE_INFINITY };
       // Other processes also increase the processor time. So repeat commands that only read.
-      for (let attempt = reads.test(command) ? attempts : 1; attempt > 0; attempt--) {
+      for (let attempt = readOnlyCommand.test(command) ? attempts : 1; attempt > 0; attempt--) {
         const [{ stderr, exitCode }, usedNow] = measure(sandbox, command);
         expect([exitCode, command.startsWith('kafka-lab') ? stderr : '']).toEqual([0, '']);
         used = usedNow;
@@ -229,18 +230,18 @@ describe(`a topic with ${records} records`, () => {
   test('is read by the ledger one record at a time', () => {
     sandbox.run('kafka-lab init --seed 1');
     sandbox.run(`${kafkaTopics} --create --topic many --partitions 6 --replication-factor 3`);
-    const atOnce = 300_000;
-    for (let count = 0; count < records; count += atOnce)
+    const recordsPerRun = 300_000;
+    for (let count = 0; count < records; count += recordsPerRun)
       sandbox.run(
-        `kafka-producer-perf-test --topic many --num-records ${atOnce} --record-size 20 --throughput -1 ` +
+        `kafka-producer-perf-test --topic many --num-records ${recordsPerRun} --record-size 20 --throughput -1 ` +
           '--producer-props bootstrap.servers=localhost:9092',
       );
     for (const command of isLong ? ['ledger --format json', 'ledger', 'ledger --summary'] : ['ledger --format json']) {
       // The output is too long for a string.
-      const { exitCode, stdout } = sandbox.shell(`kafka-lab ${command} | tail -n 12`, measuredIn(sandbox));
+      const { exitCode, stdout } = sandbox.shell(`kafka-lab ${command} | tail -n 12`, measuringEnvironment(sandbox));
       expect([exitCode, stdout]).toEqual([0, expect.stringContaining(String(records))]);
-      figure(`${usedIn(sandbox).megabytes.toFixed(0)} MB kafka-lab ${command} of ${records} records`);
-      expect(usedIn(sandbox).megabytes).toBeLessThan(150);
+      figure(`${readUsedResources(sandbox).megabytes.toFixed(0)} MB kafka-lab ${command} of ${records} records`);
+      expect(readUsedResources(sandbox).megabytes).toBeLessThan(150);
     }
   }, 600_000);
 });

@@ -7,6 +7,10 @@ import { projectFolder, Sandbox } from './sandbox';
 /** Whether `script` of util-linux exists. It runs a command in a new terminal. */
 const hasScript = spawnSync('script', ['--version'], { encoding: 'utf8' }).stdout?.includes('util-linux') === true;
 
+const ctrlC = '\u0003';
+/** Deletes the line that was typed so far. */
+const ctrlU = '\u0015';
+
 let sandbox: Sandbox;
 let child: ChildProcess | undefined;
 beforeEach(() => {
@@ -20,6 +24,7 @@ afterEach(() => {
 /** A kafka-lab shell on a terminal. */
 class Terminal {
   private text = '';
+  /** The length of the part of `text` that `prompt` has already returned. */
   private seen = 0;
 
   /** @param kind a dumb terminal has no Tab completion */
@@ -30,7 +35,7 @@ class Terminal {
     child.stdout!.on('data', (bytes: Buffer) => (this.text += bytes.toString()));
   }
 
-  /** Waits for the next prompt, and returns the output before it. */
+  /** Waits for the next prompt, and returns the new output including that prompt, without escape sequences. */
   async prompt(): Promise<string> {
     for (;;) {
       const shown = this.text.slice(this.seen);
@@ -110,16 +115,17 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
     child!.stdin!.write('kafka-lab broker start \t');
     await sleep(300);
     expect(sandbox.run('kafka-lab reset --yes')).toMatchObject({ stderr: '', exitCode: 0 });
-    expect(await terminal.type('\u0015kafka-lab reset --yes')).toContain('3/3 brokers $ ');
+    expect(await terminal.type(`${ctrlU}kafka-lab reset --yes`)).toContain('3/3 brokers $ ');
   });
 
   test('survives Ctrl-C, which stops only the running command', async () => {
     const terminal = new Terminal();
     await terminal.prompt();
     await terminal.type('kafka-lab init --seed 7');
+    // The terminal also shows the typed line. Because of the quotes, only the command's output contains "begun".
     child!.stdin!.write('echo "be"gun; sleep 100\n');
     await terminal.shows('begun');
-    child!.stdin!.write('\u0003');
+    child!.stdin!.write(ctrlC);
     expect(await terminal.prompt()).toContain('3/3 brokers $ ');
     expect(await terminal.type('echo still here')).toContain('\nstill here\n');
   });

@@ -18,21 +18,22 @@ afterEach(() => {
   sandbox.remove();
 });
 
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await sleep(2);
+async function until(isTrue: () => boolean): Promise<void> {
+  while (!isTrue()) await sleep(2);
 }
 
-describe('the tour deletes its folder', () => {
+describe('kafka-lab tour leaves no temporary folder behind', () => {
   test.each(signals)('after the signal %s', async (signal) => {
     const { child, answer } = sandbox.start('kafka-lab tour', '', { TMPDIR: temporary });
     await until(() => readdirSync(temporary, { recursive: true }).length > 1);
     child.kill(signal);
+    // A process that a signal ends has no exit code.
     expect((await answer).exitCode).toBe(null);
     expect(child.signalCode).toBe(signal);
     expect(readdirSync(temporary)).toEqual([]);
   });
 
-  test('if its reader exits', () => {
+  test('if the program that reads its output exits', () => {
     const answer = sandbox.shell(`kafka-lab tour | head -1; echo "\${PIPESTATUS[0]}"`, { TMPDIR: temporary });
     expect(answer).toMatchObject({ stderr: '', stdout: expect.stringMatching(/^1\. A cluster[^\n]*\n0\n$/) });
     expect(readdirSync(temporary)).toEqual([]);
@@ -48,13 +49,13 @@ describe('the tour deletes its folder', () => {
   });
 });
 
-describe('a command that gets a signal while it holds the lock', () => {
+describe('a command that gets a signal while it holds the write lock of the cluster file', () => {
   test.each(signals)('changes nothing after %s', async (signal) => {
     sandbox.run('kafka-lab init --seed 1');
     const create = 'kafka-topics --bootstrap-server localhost:9092 --create --replication-factor 3';
     sandbox.run(`${create} --topic small --partitions 1`);
     const { child, answer } = sandbox.start(`${create} --topic big --partitions 9000`);
-    // A large transaction writes to the journal before its commit.
+    // A large transaction writes to SQLite's write-ahead log before its commit.
     await until(() => readdirSync(sandbox.home).includes('cluster.db-wal'));
     await sleep(50);
     child.kill(signal);

@@ -3,12 +3,16 @@ import { expect, test } from 'vitest';
 import { Consumers } from './consumers';
 
 const replicas = [1, 2, 3];
+/** The replicas of each partition: topic t0 has four partitions, and t1 has two. */
 const topics = [
   [replicas, replicas, replicas, replicas],
   [replicas, replicas],
 ];
+const recordsPerProduce = 3;
 const newProtocol = { 'group.protocol': 'consumer' };
+/** The number of a consumer, from c0 to c3. */
 const who = fc.nat({ max: 3 });
+/** In a step 'start', `modern` selects the consumer protocol (KIP-848), and `both` subscribes to t0 and t1. */
 const steps = fc.array(
   fc.oneof(
     {
@@ -23,9 +27,10 @@ const steps = fc.array(
   { minLength: 5, maxLength: 25 },
 );
 
-function expectSound(consumers: Consumers): void {
-  const given = [...consumers.assignment().values()].flat();
-  expect(new Set(given).size, given.join()).toBe(given.length);
+/** Checks that no partition has two owners, and that no offset is committed before its record was read. */
+function expectInvariants(consumers: Consumers): void {
+  const assigned = [...consumers.assignment().values()].flat();
+  expect(new Set(assigned).size, assigned.join()).toBe(assigned.length);
   expect(consumers.committedTooFar()).toEqual([]);
 }
 
@@ -33,19 +38,19 @@ test.each(['2.8-zk', '4.3-kraft'] as const)(
   '%s: no partition has two owners, and no offset is committed before its record was read',
   (profile) => {
     fc.assert(
-      fc.property(steps, (walk) => {
+      fc.property(steps, (chosenSteps) => {
         const consumers = new Consumers(profile, topics);
         try {
-          for (const step of walk) {
+          for (const step of chosenSteps) {
             if (step.kind === 'start') {
               const name = `c${step.who}`;
               if (consumers.names.includes(name)) continue;
               const settings = step.modern && profile !== '2.8-zk' ? newProtocol : {};
               consumers.start(name, step.both ? ['t0', 't1'] : ['t0'], settings);
-            } else if (step.kind === 'produce') consumers.produce('t0', step.partition, 3);
+            } else if (step.kind === 'produce') consumers.produce('t0', step.partition, recordsPerProduce);
             else if (step.kind === 'advance') consumers.lab.session.advance(step.ms);
             else if (consumers.names.includes(`c${step.who}`)) consumers[step.kind](`c${step.who}`);
-            expectSound(consumers);
+            expectInvariants(consumers);
           }
         } finally {
           consumers.remove();
@@ -57,16 +62,16 @@ test.each(['2.8-zk', '4.3-kraft'] as const)(
   60_000,
 );
 
-test('a group changes its protocol and back while its members continue (KIP-848)', () => {
+test('a running group changes to the consumer protocol and back to the classic one (KIP-848)', () => {
   const consumers = new Consumers('4.3-kraft', topics);
-  const counts = () => new Map([...consumers.assignment()].map(([name, given]) => [name, given.length]));
+  const partitionCounts = () => new Map([...consumers.assignment()].map(([name, assigned]) => [name, assigned.length]));
   try {
     consumers.start('old', ['t0']);
     consumers.settle();
-    expect(counts()).toEqual(new Map([['old', 4]]));
+    expect(partitionCounts()).toEqual(new Map([['old', 4]]));
     consumers.start('new', ['t0'], newProtocol);
     consumers.settle();
-    expect(counts()).toEqual(
+    expect(partitionCounts()).toEqual(
       new Map([
         ['old', 2],
         ['new', 2],
@@ -75,8 +80,8 @@ test('a group changes its protocol and back while its members continue (KIP-848)
     expect(consumers.lab.ask('ListGroups', { statesFilter: [], typesFilter: ['consumer'] })).toBeDefined();
     consumers.close('new');
     consumers.settle();
-    expect(counts()).toEqual(new Map([['old', 4]]));
-    expectSound(consumers);
+    expect(partitionCounts()).toEqual(new Map([['old', 4]]));
+    expectInvariants(consumers);
   } finally {
     consumers.remove();
   }
@@ -84,17 +89,17 @@ test('a group changes its protocol and back while its members continue (KIP-848)
 
 test('a killed member of the consumer protocol keeps its partitions until its session expires', () => {
   const consumers = new Consumers('4.3-kraft', topics);
-  const namesOf = () => [...consumers.assignment().keys()].sort();
+  const memberNames = () => [...consumers.assignment().keys()].sort();
   try {
     for (const name of ['a', 'b']) consumers.start(name, ['t0'], newProtocol);
     consumers.settle();
-    expect(namesOf()).toEqual(['a', 'b']);
+    expect(memberNames()).toEqual(['a', 'b']);
     consumers.kill('a');
     consumers.settle();
-    expect(namesOf()).toEqual(['a', 'b']);
+    expect(memberNames()).toEqual(['a', 'b']);
     consumers.lab.session.advance(45_000);
     consumers.settle();
-    expect([...consumers.assignment()].map(([name, given]) => [name, given.length])).toEqual([['b', 4]]);
+    expect([...consumers.assignment()].map(([name, assigned]) => [name, assigned.length])).toEqual([['b', 4]]);
   } finally {
     consumers.remove();
   }

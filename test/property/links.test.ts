@@ -4,25 +4,28 @@ import { profiles } from '../../src/profiles/profiles';
 import { isLong } from '../long';
 import { Console } from './console';
 
-/** A line with one of the choices at each place. */
-const line = (...places: readonly string[]) =>
-  fc.tuple(...places.map((place) => fc.constantFrom(...place.split('|')))).map((words) => words.join(' '));
+/**
+ * Generates a command line from parts. A part lists its choices, separated by "|". A choice can be empty. A repeated
+ * choice is more likely.
+ */
+const randomLine = (...parts: readonly string[]) =>
+  fc.tuple(...parts.map((part) => fc.constantFrom(...part.split('|')))).map((words) => words.join(' '));
 
-const writes = line('produce a x --acks', '1|1|all', '--partition', '0|1|2');
+const writes = randomLine('produce a x --acks', '1|1|all', '--partition', '0|1|2');
 const step = fc.oneof(
-  line('fault cut', '1|2|3', '|1|2|3|101|controllers|zookeeper|clients', '||--outgoing'),
-  line('fault cut', '101|102|103', '|101|102|103|controllers', '||--outgoing'),
-  line('fault delay', '1|2|3', '||1|2|3', '1ms|200ms|7s|14s|40s'),
-  line('fault clear', '|1|2|3|101'),
-  line('broker', 'stop|start|start', '1|2|3'),
-  line('settle|clock advance 1s|clock advance 20s|clock advance 20h'),
+  randomLine('fault cut', '1|2|3', '|1|2|3|101|controllers|zookeeper|clients', '||--outgoing'),
+  randomLine('fault cut', '101|102|103', '|101|102|103|controllers', '||--outgoing'),
+  randomLine('fault delay', '1|2|3', '||1|2|3', '1ms|200ms|7s|14s|40s'),
+  randomLine('fault clear', '|1|2|3|101'),
+  randomLine('broker', 'stop|start|start', '1|2|3'),
+  randomLine('settle|clock advance 1s|clock advance 20s|clock advance 20h'),
   writes,
   writes,
 );
 
 test('after any broken and slow links the replicas agree again, and no write with acks=all is lost', async () => {
   const steps = fc.array(step, { minLength: 1, maxLength: 30, size: 'max' });
-  const walk = fc.asyncProperty(fc.constantFrom(...Object.keys(profiles)), steps, async (profile, lines) => {
+  const property = fc.asyncProperty(fc.constantFrom(...Object.keys(profiles)), steps, async (profile, lines) => {
     const console = new Console();
     const lab = (words: string) => console.run(`kafka-lab ${words}`.replaceAll(/ +/g, ' ').trim());
     try {
@@ -44,5 +47,5 @@ test('after any broken and slow links the replicas agree again, and no write wit
       console.remove();
     }
   });
-  await fc.assert(walk, isLong ? { numRuns: 300 } : { numRuns: 15, seed: 7 });
+  await fc.assert(property, isLong ? { numRuns: 300 } : { numRuns: 15, seed: 7 });
 }, 1_200_000);

@@ -6,26 +6,31 @@ import { missingToolMessage, tools } from '../../src/tools/registry';
 import type { ToolContext } from '../../src/tools/tool';
 import { recordedCommands, recordedFiles } from '../parsing/recordings';
 
-/** A call of a tool. All files that it names and its standard input have the same text. */
+/** A call of a tool, usually with unusual arguments. */
 export interface OddCommand {
   readonly tool: string;
   readonly argv: readonly string[];
+  /** The text of every file that the tool reads. Undefined means that no file exists. */
   readonly file: string | undefined;
+  /** The text on standard input. */
   readonly input: string;
 }
 
+/** The result of a tool's run. */
 export interface Ran {
+  /** Standard output and standard error together. */
   readonly out: string;
   readonly exitCode: number;
   readonly cpuMs: number;
 }
 
+const ctrlCExitCode = 130;
 const long = 'x'.repeat(300);
 /**
  * Values that caused errors before: empty values, separators only, numbers out of range, and names of object
  * properties.
  */
-const odd: readonly string[] = [
+const oddValues: readonly string[] = [
   ...[
     '',
     ' ',
@@ -169,7 +174,7 @@ const odd: readonly string[] = [
   ],
 ];
 
-/** A random generator with a seed (mulberry32). */
+/** Creates a random generator with a seed (mulberry32). The generator returns an integer from 0 to `bound` - 1. */
 export function drawer(seed: number): (bound: number) => number {
   let state = seed >>> 0;
   return (bound) => {
@@ -184,7 +189,7 @@ const broker = 'localhost:9092';
 const server = `--bootstrap-server ${broker}`;
 const producer = `--producer-props bootstrap.servers=${broker}`;
 /** Commands that the recordings seldom or never use. */
-const more: readonly string[] = [
+const extraLines: readonly string[] = [
   `kafka-consumer-groups ${server} --describe --group g --members --verbose`,
   `kafka-consumer-groups ${server} --describe --group g --offsets --timeout 5000`,
   `kafka-consumer-groups ${server} --describe --all-groups --state`,
@@ -233,9 +238,10 @@ const more: readonly string[] = [
 ];
 
 type Call = Pick<OddCommand, 'tool' | 'argv'>;
+/** The calls that `oddCommand` starts from, by tool. The extra calls are added twice, so they are picked more often. */
 const calls = new Map<string, Call[]>();
-const written = more.map((line) => ({ tool: line.split(' ')[0]!, argv: line.split(' ').slice(1) }));
-for (const call of [...recordedCommands().filter(({ tool }) => tool in tools), ...written, ...written])
+const extraCalls = extraLines.map((line) => ({ tool: line.split(' ')[0]!, argv: line.split(' ').slice(1) }));
+for (const call of [...recordedCommands().filter(({ tool }) => tool in tools), ...extraCalls, ...extraCalls])
   calls.set(call.tool, [...(calls.get(call.tool) ?? []), call]);
 const files = recordedFiles();
 
@@ -266,7 +272,12 @@ export async function fill(session: ClusterSession): Promise<void> {
   await run('kafka-console-consumer --topic foo --from-beginning --group g --timeout-ms 3000');
 }
 
-/** Takes a recorded command, and replaces one to three of its words and the content of its files. */
+/**
+ * Picks a recorded or an extra call, and makes one or two random changes to its arguments. It also picks the text of
+ * the files and of standard input.
+ * @param draw returns a random integer from 0 to `bound` - 1
+ * @param options the options of each tool
+ */
 export function oddCommand(
   draw: (bound: number) => number,
   options: ReadonlyMap<string, readonly string[]>,
@@ -274,34 +285,34 @@ export function oddCommand(
   const pick = <T>(from: readonly T[]): T => from[draw(from.length)]!;
   const { tool, argv: original } = pick(calls.get(pick([...calls.keys()]))!);
   const argv = original.map((word, index) => {
-    const known = { '--topic': ['foo', 'bar', 't'], '--group': ['g'], '--entity-name': ['1', 'foo'] }[
+    const existingNames = { '--topic': ['foo', 'bar', 't'], '--group': ['g'], '--entity-name': ['1', 'foo'] }[
       original[index - 1] ?? ''
     ];
-    return known && !original.includes('--create') && draw(3) > 0 ? pick(known) : word;
+    return existingNames && !original.includes('--create') && draw(3) > 0 ? pick(existingNames) : word;
   });
   // Usually replace the value of one option, because such a command runs longest before it fails.
-  const values = argv
+  const valueIndexes = argv
     .map((_, index) => index)
     .filter((index) => argv[index - 1]?.startsWith('--') && !argv[index]!.startsWith('--'))
     .filter((index) => !argv[index - 1]!.startsWith('--bootstrap') || draw(10) === 0);
-  const replaceValue = values.length > 0 && draw(3) > 0;
-  if (replaceValue) argv[pick(values)] = pick(odd);
+  const replaceValue = valueIndexes.length > 0 && draw(3) > 0;
+  if (replaceValue) argv[pick(valueIndexes)] = pick(oddValues);
   for (let i = replaceValue ? draw(2) * draw(2) : 1 + draw(2); i > 0; i--) {
     const from = argv[0] === '--bootstrap-server' && draw(5) > 0 ? 2 : 0;
     const at = from + draw(Math.max(1, argv.length - from));
     const word = argv[at] ?? '';
     const changes = [
-      () => argv.splice(at, 1, word.startsWith('--') && draw(3) > 0 ? word : pick(odd)),
-      () => argv.splice(at, 1, word.startsWith('-') ? word : pick(odd)),
+      () => argv.splice(at, 1, word.startsWith('--') && draw(3) > 0 ? word : pick(oddValues)),
+      () => argv.splice(at, 1, word.startsWith('-') ? word : pick(oddValues)),
       () =>
         argv.splice(
           at,
           1,
-          word.replace(/\d+/, () => pick(odd)),
+          word.replace(/\d+/, () => pick(oddValues)),
         ),
-      () => argv.splice(at, 1, draw(2) === 0 ? word + pick(odd) : pick(odd) + word),
-      () => argv.splice(at, 0, pick(options.get(tool)!), pick(odd)),
-      () => argv.splice(at, 0, pick(odd)),
+      () => argv.splice(at, 1, draw(2) === 0 ? word + pick(oddValues) : pick(oddValues) + word),
+      () => argv.splice(at, 0, pick(options.get(tool)!), pick(oddValues)),
+      () => argv.splice(at, 0, pick(oddValues)),
       () => argv.splice(at, 0, word, word),
       () => argv.splice(at, 1),
       () => argv.push(...pick(calls.get(tool)!).argv.slice(draw(4))),
@@ -309,7 +320,7 @@ export function oddCommand(
         argv.splice(
           at,
           1,
-          word.replace(/[=:,].*/, (rest) => rest[0] + pick(odd)),
+          word.replace(/[=:,].*/, (rest) => rest[0] + pick(oddValues)),
         ),
     ];
     pick(changes)();
@@ -317,7 +328,7 @@ export function oddCommand(
   let file: string | undefined = draw(4) === 0 ? undefined : pick(files);
   if (file !== undefined && draw(2) === 0)
     file = file.replace(/(?<=[:,[]\s*)(?:"[^"]*"|\d+)/, () =>
-      pick([...odd, '-1', '"a"', '[]', '{}', 'null', '1.5', '1e99']),
+      pick([...oddValues, '-1', '"a"', '[]', '{}', 'null', '1.5', '1e99']),
     );
   const input = pick([
     '',
@@ -325,9 +336,9 @@ export function oddCommand(
     '\n',
     'a\n',
     'k:v\n',
-    `${pick(odd)}\n${pick(odd)}:${pick(odd)}\n`,
+    `${pick(oddValues)}\n${pick(oddValues)}:${pick(oddValues)}\n`,
     'get /\nls /x\nquit\n',
-    pick(odd),
+    pick(oddValues),
   ]);
   return { tool, argv: argv.filter((word) => !word.includes('\0')), file, input };
 }
@@ -343,7 +354,7 @@ export async function runHere(session: ClusterSession, { tool, argv, file, input
     err: (line, end = '\n') => parts.push(line, end),
     write: (text) => parts.push(text),
     writeBytes: (bytes) => parts.push(Buffer.from(bytes).toString('latin1')),
-    pause: async () => 130,
+    pause: async () => ctrlCExitCode,
     hasChanged: () => false,
     isLongRunning: false,
     isClockManual: true,

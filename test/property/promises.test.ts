@@ -5,15 +5,18 @@ import { testedProfiles } from '../testedProfiles';
 import { walks } from './promisesSteps';
 import { PromisedWorld } from './promisesWorld';
 
-/** A short run always has the same seed. KAFKA_LAB_SEED=n repeats a long run. */
+// A walk is a random list of steps: actions of clients, faults and elections. PromisedWorld runs the steps on a
+// cluster. Its `heal` ends all faults. Its `check` returns the broken promises, such as a lost acknowledged record.
+
+/** `npm test` uses a fixed seed, and `npm run test:long` a random one. KAFKA_LAB_SEED=n repeats a run with seed n. */
 const seed = process.env.KAFKA_LAB_SEED ?? (isLong ? undefined : '7');
-const [numRuns, length] = isLong ? [1000, 40] : [12, 25];
+const [numRuns, maxSteps] = isLong ? [1000, 40] : [12, 25];
 
 test.each(testedProfiles)(
   '%s: acknowledged and committed data stays correct after random failures',
   (profile) => {
     fc.assert(
-      fc.property(walks(length), (steps) => {
+      fc.property(walks(maxSteps), (steps) => {
         const world = new PromisedWorld(profile);
         try {
           world.begin();

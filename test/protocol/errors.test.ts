@@ -14,11 +14,13 @@ test.each(releases)('every error of %s has its code', (_, rows) => {
 
 test('errors have the exceptions and messages of the newest release', () => {
   const [, rows] = releases.at(-1)!;
-  const known = rows.filter(([name]) => name !== 'NONE');
-  // Exceptions outside org.apache.kafka.common.errors have their full names.
-  const simple = Object.entries(exceptionFacts).map(([name, [exception, message]]) => [
+  const realErrors = rows.filter(([name]) => name !== 'NONE');
+  // Remove the package: exceptionFacts has the full names of exceptions outside org.apache.kafka.common.errors.
+  const ourErrors = Object.entries(exceptionFacts).map(([name, [exception, message]]) => [
     name,
     [exception.split('.').at(-1), message],
   ]);
-  expect(Object.fromEntries(simple)).toEqual(Object.fromEntries(known.map(([name, , ...words]) => [name, words])));
+  expect(Object.fromEntries(ourErrors)).toEqual(
+    Object.fromEntries(realErrors.map(([name, , ...classAndMessage]) => [name, classAndMessage])),
+  );
 });

@@ -18,7 +18,7 @@ const nowMs = async () =>
 const failedChecks = async () =>
   (await console.run('kafka-lab verify')).out.split('\n').filter((line) => /^broken/.test(line));
 
-function change(sql: string): void {
+function changeClusterFile(sql: string): void {
   const db = new Database(console.file);
   db.exec(sql);
   db.close();
@@ -40,23 +40,24 @@ describe('kafka-lab clock advance', () => {
     expect(answer).toMatchObject({ exitCode: 0, err: '' });
     expectSoon(answer.tookMs, 2000);
     expect(await nowMs()).toBe(startMs + 876_600 * 3_600_000);
-    change(`UPDATE meta SET value = '${Date.UTC(9999, 0, 1)}' WHERE name = 'nowMs'`);
-    const ending = await console.run('kafka-lab clock advance 10000h');
-    expect(ending.err).toMatch(/time ends with 9999-12-31T23:59:59.999Z.*kafka-lab init --force/);
-    expect(ending.exitCode).toBe(1);
+    changeClusterFile(`UPDATE meta SET value = '${Date.UTC(9999, 0, 1)}' WHERE name = 'nowMs'`);
+    const pastYear9999 = await console.run('kafka-lab clock advance 10000h');
+    expect(pastYear9999.err).toMatch(/time ends with 9999-12-31T23:59:59.999Z.*kafka-lab init --force/);
+    expect(pastYear9999.exitCode).toBe(1);
     expect(await nowMs()).toBe(Date.UTC(9999, 0, 1));
     expect(await failedChecks()).toEqual([]);
   });
 
   test('a live clock stops at the end of the year 9999', async () => {
-    change(`UPDATE meta SET value = '${Date.UTC(9999, 11, 31)}' WHERE name = 'nowMs'`);
+    changeClusterFile(`UPDATE meta SET value = '${Date.UTC(9999, 11, 31)}' WHERE name = 'nowMs'`);
     await console.run('kafka-lab clock live');
+    // Ten days pass on the real-time clock that the commands see.
     console.wallMs += 10 * 86_400_000;
     expect(await nowMs()).toBe(Date.UTC(9999, 11, 31, 23, 59, 59, 999));
     expect((await console.run('kafka-lab status')).exitCode).toBe(0);
   });
 
-  test('a tool with a longer timeout waits for a hundred years', async () => {
+  test('a tool waits for at most a hundred years, even if its timeout is longer', async () => {
     await console.run('kafka-topics --bootstrap-server localhost:9092 --create --topic a');
     const consumer = 'kafka-console-consumer --bootstrap-server localhost:9092 --topic a --timeout-ms';
     for (const timeout of [2147483647, '9223372036854775807']) {
@@ -71,7 +72,7 @@ describe('kafka-lab clock advance', () => {
 
 describe('a damaged clock', () => {
   test.each(['NaN', '', 'soon', '-1', '1.5', '1e300', 'Infinity'])('"%s" in the file is reported', async (value) => {
-    change(`UPDATE meta SET value = '${value}' WHERE name = 'nowMs'`);
+    changeClusterFile(`UPDATE meta SET value = '${value}' WHERE name = 'nowMs'`);
     for (const command of ['kafka-lab status', 'kafka-lab verify', 'kafka-lab clock advance 1s']) {
       const answer = await console.run(command);
       expect(answer.err).toMatch(/is damaged.*kafka-lab init --force/);
@@ -84,18 +85,18 @@ describe('a damaged clock', () => {
   test('verify reports records later than the clock, and time that goes back', async () => {
     await console.run('kafka-topics --bootstrap-server localhost:9092 --create --topic a');
     expect(await failedChecks()).toEqual([]);
-    change(`UPDATE record SET time_ms = ${startMs + 1} WHERE offset = 3`);
+    changeClusterFile(`UPDATE record SET time_ms = ${startMs + 1} WHERE offset = 3`);
     expect(await failedChecks()).toEqual([expect.stringContaining('Time never goes back')]);
   });
 });
 
-describe('deadlines beyond the end of time', () => {
-  const long = '9223372036854775807';
+describe('extreme timeouts and intervals', () => {
+  const maxLong = '9223372036854775807';
   test.each([
-    `replica.lag.time.max.ms=${long}`,
+    `replica.lag.time.max.ms=${maxLong}`,
     'broker.session.timeout.ms=2147483647',
-    `leader.imbalance.check.interval.seconds=${long}`,
-    `unclean.leader.election.interval.ms=${long}`,
+    `leader.imbalance.check.interval.seconds=${maxLong}`,
+    `unclean.leader.election.interval.ms=${maxLong}`,
     'replica.fetch.wait.max.ms=0',
     'replica.lag.time.max.ms=0',
   ])('%s: settle works, and the clock stays valid', async (config) => {

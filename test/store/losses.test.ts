@@ -19,7 +19,10 @@ async function run(...lines: string[]): Promise<string> {
   return output;
 }
 
-/** Only broker 1 has a record, in its directory /a/1. It loses a directory, and later broker 2 is elected. */
+/**
+ * Writes a record that only broker 1 has, in its directory /a/1. Then broker 1 loses the directory `dir`, and broker 2
+ * wins an unclean election. Returns the output of `kafka-lab ledger`, which says why the record was lost.
+ */
 function ledgerAfterLosing(dir: string): Promise<string> {
   return run(
     'kafka-lab init --profile 2.8-zk --seed 7 --broker-config log.dirs=/a/{id},/b/{id}',

@@ -16,12 +16,15 @@ test("with message.timestamp.type=LogAppendTime records have the time of the lea
   await run(`kafka-topics ${servers} --create --topic t --replica-assignment 1 ${config}`);
   await run('kafka-lab clock advance 1h');
   await run('kafka-lab produce t a b');
-  const hour = Date.parse('2026-01-01T01:00:00Z');
+  const appendTimeMs = Date.parse('2026-01-01T01:00:00Z');
   const file = '/var/kafka/data-1/t-0/00000000000000000000.log';
+  // The dump has three timestamps: one for the batch, and one for each record.
   expect((await run(`kafka-dump-log --files ${file} --deep-iteration`)).join('\n').match(/\w+Time: \d+/g)).toEqual(
-    Array(3).fill(`LogAppendTime: ${hour}`),
+    Array(3).fill(`LogAppendTime: ${appendTimeMs}`),
   );
-  const shown = '--from-beginning --max-messages 1 --property print.timestamp=true';
-  expect(await run(`kafka-console-consumer ${servers} --topic t ${shown}`)).toEqual([`LogAppendTime:${hour}\ta`]);
+  const consumerOptions = '--from-beginning --max-messages 1 --property print.timestamp=true';
+  expect(await run(`kafka-console-consumer ${servers} --topic t ${consumerOptions}`)).toEqual([
+    `LogAppendTime:${appendTimeMs}\ta`,
+  ]);
   expect((await run('kafka-lab verify')).filter((line) => !line.startsWith('holds'))).toEqual([]);
 });

@@ -12,8 +12,10 @@ export interface Exchange {
   readonly answer: string;
 }
 
-/** How long to wait for an answer, ms. */
-const patienceMs = 20_000;
+/** An id that no topic has. The questions use the same one. */
+const unknownTopicId = 'AAAAAAAAAAAAAAAAAAAABQ';
+
+const answerTimeoutMs = 20_000;
 
 /**
  * Sends all questions to the brokers of a cluster, one after the other.
@@ -28,7 +30,9 @@ export async function converse(
 ): Promise<readonly Exchange[]> {
   const exchanges: Exchange[] = [];
   const clients = new Map<number, RawClient>();
+  /** Values from earlier answers that later requests use, such as a producer id or a member id. */
   let learnt = {} as Learnt;
+  /** The ids of the topics, by name. */
   const ids = new Map<string, string>();
   const coordinators = new Map<string, number>();
   const request = async (
@@ -39,7 +43,7 @@ export async function converse(
   ): Promise<Fields | undefined> => {
     let client = clients.get(nodeId);
     if (!client) clients.set(nodeId, (client = await connect(nodeId)));
-    const timer = setTimeout(() => client.socket.destroy(), patienceMs);
+    const timer = setTimeout(() => client.socket.destroy(), answerTimeoutMs);
     try {
       return await client.ask(name, version, fields);
     } catch (error) {
@@ -89,13 +93,16 @@ export async function converse(
       const fields = typeof given === 'function' ? given(learnt) : given;
       const send = async () => request(await nodeFor(at), name, version, withIds(fields, ids) as Fields);
       let answer = await send();
-      // A real broker gets its first producer ids on demand.
+      // A real broker fetches its first block of producer ids on demand. Until then it answers with this error.
       for (let left = 50; left > 0 && answer?.errorCode === 'COORDINATOR_LOAD_IN_PROGRESS'; left--) {
         await new Promise((resolve) => setTimeout(resolve, 200));
         answer = await send();
       }
       if (answer?.errorCode === 'NONE' && answer.producerId !== -1) learnt = { ...learnt, ...answer };
-      exchanges.push({ question: `${name} ${version}, ${about}`, answer: answer ? told(answer, ids) : 'closed' });
+      exchanges.push({
+        question: `${name} ${version}, ${about}`,
+        answer: answer ? formatAnswer(answer, ids) : 'closed',
+      });
     }
     if (/^(Create|Delete|Alter|Incremental|EndTxn|ConsumerGroupHeartbeat)/.test(name))
       await new Promise((resolve) => setTimeout(resolve, settleMs));
@@ -113,14 +120,14 @@ async function learnIds(ids: Map<string, string>, metadata: (fields: Fields) => 
 
 /** Replaces "@name" in a request by the id of that topic. */
 function withIds(value: unknown, ids: ReadonlyMap<string, string>): unknown {
-  if (typeof value === 'string' && value.startsWith('@')) return ids.get(value.slice(1)) ?? 'AAAAAAAAAAAAAAAAAAAABQ';
+  if (typeof value === 'string' && value.startsWith('@')) return ids.get(value.slice(1)) ?? unknownTopicId;
   if (Array.isArray(value)) return value.map((each) => withIds(each, ids));
   if (value === null || typeof value !== 'object' || value instanceof Uint8Array) return value;
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, withIds(each, ids)]));
 }
 
 /** Fields that are random or depend on the load of a broker. */
-const chance: ReadonlySet<string> = new Set([
+const unstableFields: ReadonlySet<string> = new Set([
   'throttleTimeMs',
   'producerId',
   'sessionId',
@@ -128,19 +135,20 @@ const chance: ReadonlySet<string> = new Set([
   'port',
   'controllerId',
 ]);
-const knownIds: ReadonlySet<string> = new Set(['AAAAAAAAAAAAAAAAAAAAAA', 'AAAAAAAAAAAAAAAAAAAABQ']);
+/** Topic ids that are the same in each run: the zero id, and the id that no topic has. */
+const fixedTopicIds: ReadonlySet<string> = new Set(['AAAAAAAAAAAAAAAAAAAAAA', unknownTopicId]);
 const isTime = /Timestamp|TimeMs$|^timestamp$/;
 
 /** Formats an answer. Random parts are omitted or get fixed names. */
-function told(answer: Fields, ids: ReadonlyMap<string, string>): string {
+function formatAnswer(answer: Fields, ids: ReadonlyMap<string, string>): string {
   const names = new Map([...ids].map(([name, id]) => [id, `@${name}`]));
   return JSON.stringify(answer, (key, value: unknown) => {
-    if (chance.has(key)) return undefined;
+    if (unstableFields.has(key)) return undefined;
     if (isTime.test(key) && typeof value === 'number') return value > 1_000_000_000_000 ? 'a time' : value;
     if ((key === 'memberId' || key === 'leader') && typeof value === 'string')
       return value.replace(/[\w-]{22,36}$/, 'ID');
     if (key === 'documentation') return typeof value === 'string' ? 'a text' : value;
-    if (key === 'topicId') return names.get(value as string) ?? (knownIds.has(value as string) ? value : 'an id');
+    if (key === 'topicId') return names.get(value as string) ?? (fixedTopicIds.has(value as string) ? value : 'an id');
     if (typeof value === 'object' && value !== null && (value as { type?: string }).type === 'Buffer')
       return `${(value as { data: number[] }).data.length} bytes`;
     return value;

@@ -5,12 +5,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ProfileId } from '../../src/profiles/profile';
 import { projectFolder, Sandbox } from '../process/sandbox';
 
-/** Creates a network namespace that has only a loopback interface, and runs a program in it. */
-const ownNetwork = ['-rn', 'bash', '-c', 'ip link set lo up && exec "$@"', 'own-network'];
+/**
+ * With these arguments, `unshare` creates a network namespace that has only a loopback interface. The arguments after
+ * them are the program to run in it.
+ */
+const unshareArguments = ['-rn', 'bash', '-c', 'ip link set lo up && exec "$@"', 'own-network'];
 
 /** The reason why this machine cannot create a network namespace. Undefined if it can. */
 export function whyNoNamespace(): string | undefined {
-  return spawnSync('unshare', [...ownNetwork, 'true']).status === 0
+  return spawnSync('unshare', [...unshareArguments, 'true']).status === 0
     ? undefined
     : 'this system lets nobody make a network namespace (unshare -rn)';
 }
@@ -32,11 +35,11 @@ export class ServedNamespace {
   private readonly programs: Program[] = [];
 
   private constructor(profile: ProfileId, configs: Readonly<Record<string, string>>) {
-    const words = Object.entries(configs).map(([name, value]) => ` --broker-config ${name}=${value}`);
-    this.tool(`kafka-lab init --profile ${profile} --clock live${words.join('')}`);
+    const options = Object.entries(configs).map(([name, value]) => ` --broker-config ${name}=${value}`);
+    this.tool(`kafka-lab init --profile ${profile} --clock live${options.join('')}`);
     const serve = [process.execPath, join(projectFolder, 'bin', 'kafka-lab.cjs'), 'serve'];
-    const child = spawn('unshare', [...ownNetwork, ...serve], { env: this.environment });
-    this.server = { ...watched(child), pid: child.pid! };
+    const child = spawn('unshare', [...unshareArguments, ...serve], { env: this.environment });
+    this.server = { ...asProgram(child), pid: child.pid! };
   }
 
   /** Creates a cluster of three brokers, and waits until their ports are open. */
@@ -51,10 +54,13 @@ export class ServedNamespace {
     return this.sandbox.folder;
   }
 
-  /** Runs a command on the cluster's file. @throws Error with its output if it fails */
-  tool(words: string): string {
-    const { stdout, stderr, exitCode } = this.sandbox.run(words);
-    if (exitCode !== 0) throw new Error(`${words}: ${stderr}${stdout}`);
+  /**
+   * Runs kafka-lab or a simulated tool directly on the cluster's file, and returns its standard output.
+   * @throws Error with the command's output if it fails
+   */
+  tool(commandLine: string): string {
+    const { stdout, stderr, exitCode } = this.sandbox.run(commandLine);
+    if (exitCode !== 0) throw new Error(`${commandLine}: ${stderr}${stdout}`);
     return stdout;
   }
 
@@ -65,8 +71,8 @@ export class ServedNamespace {
 
   /** Starts a program in the cluster's network. */
   run(command: string, argv: readonly string[]): Program {
-    const enter = ['-t', String(this.server.pid), '-U', '-n', '--preserve-credentials', command, ...argv];
-    const program = watched(spawn('nsenter', enter, { cwd: this.folder, env: this.environment }));
+    const nsenterArguments = ['-t', String(this.server.pid), '-U', '-n', '--preserve-credentials', command, ...argv];
+    const program = asProgram(spawn('nsenter', nsenterArguments, { cwd: this.folder, env: this.environment }));
     this.programs.push(program);
     return program;
   }
@@ -85,7 +91,7 @@ export class ServedNamespace {
   }
 }
 
-function watched(child: ChildProcessWithoutNullStreams): Program {
+function asProgram(child: ChildProcessWithoutNullStreams): Program {
   const lines: string[] = [];
   // A program that has ended does not read its input.
   child.stdin.on('error', () => undefined);

@@ -5,7 +5,7 @@ import { batchOf } from './requests';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The latest values that answers without an error gave to the client. */
+/** Values from earlier answers that a later request can use. Each is from the latest answer without an error. */
 export type Learnt = Readonly<Record<'producerId' | 'producerEpoch' | 'generationId' | 'memberEpoch', number>> & {
   readonly memberId: string;
 };
@@ -15,6 +15,7 @@ export interface Question {
   /** Describes the special part of the request. */
   readonly about: string;
   readonly name: ApiName;
+  /** The fields of the request. A string "@name" is replaced by the id of the topic with that name. */
   readonly request: Fields | ((learnt: Learnt) => Fields);
   /** The versions to ask in: the newest one of the release, all, or those of this list that the release has. */
   readonly versions: 'newest' | 'each' | readonly number[];
@@ -23,6 +24,7 @@ export interface Question {
 }
 
 type Place = Question['at'];
+/** Creates a question. By default it is asked in the newest version, and broker 1 gets it. */
 const ask = (
   name: ApiName,
   about: string,
@@ -31,17 +33,16 @@ const ask = (
   at: Place = 1,
 ): Question => ({ about, name, request, versions, at });
 
-/** An id without a topic. */
-const noTopic = 'AAAAAAAAAAAAAAAAAAAABQ';
-/** The time of the first records. Others have one of the ages below. */
+/** An id that no topic has. */
+const unknownTopicId = 'AAAAAAAAAAAAAAAAAAAABQ';
 const now = () => Date.now();
 const hour = 3_600_000;
 
-const topic = (name: string, numPartitions: number, replicationFactor: number, more: Fields = {}) => ({
+const createTopicRequest = (name: string, numPartitions: number, replicationFactor: number, more: Fields = {}) => ({
   topics: [{ name, numPartitions, replicationFactor, assignments: [], configs: [], ...more }],
   timeoutMs: 10_000,
 });
-const placed = (...brokerIds: readonly (readonly number[])[]) => ({
+const assignedTo = (...brokerIds: readonly (readonly number[])[]) => ({
   numPartitions: -1,
   replicationFactor: -1,
   assignments: brokerIds.map((ids, partitionIndex) => ({ partitionIndex, brokerIds: ids })),
@@ -49,38 +50,46 @@ const placed = (...brokerIds: readonly (readonly number[])[]) => ({
 const config = (name: string, value: string | null) => ({ name, value });
 
 const newTopics = [
-  ask('CreateTopics', 'by hand', topic('a', -1, -1, placed([1, 2])), [7]),
-  ask('CreateTopics', 'three partitions', topic('b', -1, -1, placed([1, 2], [2, 3], [3, 1])), [7]),
+  ask('CreateTopics', 'by hand', createTopicRequest('a', -1, -1, assignedTo([1, 2])), [7]),
+  ask('CreateTopics', 'three partitions', createTopicRequest('b', -1, -1, assignedTo([1, 2], [2, 3], [3, 1])), [7]),
   ask('CreateTopics', 'with configurations', {
-    ...topic('young', -1, -1, {
-      ...placed([1]),
+    ...createTopicRequest('young', -1, -1, {
+      ...assignedTo([1]),
       configs: [config('retention.ms', '1000000000'), config('segment.bytes', '104857600')],
     }),
   }),
   ask(
     'CreateTopics',
     'compacted',
-    topic('compact', -1, -1, { ...placed([1]), configs: [config('cleanup.policy', 'compact')] }),
+    createTopicRequest('compact', -1, -1, { ...assignedTo([1]), configs: [config('cleanup.policy', 'compact')] }),
   ),
-  ask('CreateTopics', 'defaults', topic('defaults', -1, -1)),
-  ask('CreateTopics', 'only validated', { ...topic('dry', 2, 2), validateOnly: true }),
-  ask('CreateTopics', 'only validated, exists', { ...topic('a', 2, 2), validateOnly: true }),
-  ask('CreateTopics', 'only validated, 0 partitions', { ...topic('dry', 0, 1), validateOnly: true }),
-  ask('CreateTopics', '0 partitions', topic('zero', 0, 1)),
-  ask('CreateTopics', '-5 partitions', topic('zero', -5, 1)),
-  ask('CreateTopics', '0 replicas', topic('zero', 1, 0)),
-  ask('CreateTopics', '-5 replicas', topic('zero', 1, -5)),
-  ask('CreateTopics', '4 replicas', topic('zero', 1, 4)),
-  ask('CreateTopics', 'exists and 0 partitions', topic('a', 0, 1)),
-  ask('CreateTopics', 'no name', topic('', 1, 1)),
-  ask('CreateTopics', 'name ..', topic('..', 1, 1)),
-  ask('CreateTopics', 'a wrong name and 0 partitions', topic('..', 0, 1)),
-  ask('CreateTopics', 'partitions and assignments', topic('hand', 1, -1, { assignments: placed([1]).assignments })),
-  ask('CreateTopics', 'replicas and assignments', topic('hand', -1, 1, { assignments: placed([1]).assignments })),
+  ask('CreateTopics', 'defaults', createTopicRequest('defaults', -1, -1)),
+  ask('CreateTopics', 'only validated', { ...createTopicRequest('dry', 2, 2), validateOnly: true }),
+  ask('CreateTopics', 'only validated, exists', { ...createTopicRequest('a', 2, 2), validateOnly: true }),
+  ask('CreateTopics', 'only validated, 0 partitions', { ...createTopicRequest('dry', 0, 1), validateOnly: true }),
+  ask('CreateTopics', '0 partitions', createTopicRequest('zero', 0, 1)),
+  ask('CreateTopics', '-5 partitions', createTopicRequest('zero', -5, 1)),
+  ask('CreateTopics', '0 replicas', createTopicRequest('zero', 1, 0)),
+  ask('CreateTopics', '-5 replicas', createTopicRequest('zero', 1, -5)),
+  ask('CreateTopics', '4 replicas', createTopicRequest('zero', 1, 4)),
+  ask('CreateTopics', 'exists and 0 partitions', createTopicRequest('a', 0, 1)),
+  ask('CreateTopics', 'no name', createTopicRequest('', 1, 1)),
+  ask('CreateTopics', 'name ..', createTopicRequest('..', 1, 1)),
+  ask('CreateTopics', 'a wrong name and 0 partitions', createTopicRequest('..', 0, 1)),
+  ask(
+    'CreateTopics',
+    'partitions and assignments',
+    createTopicRequest('hand', 1, -1, { assignments: assignedTo([1]).assignments }),
+  ),
+  ask(
+    'CreateTopics',
+    'replicas and assignments',
+    createTopicRequest('hand', -1, 1, { assignments: assignedTo([1]).assignments }),
+  ),
   ask(
     'CreateTopics',
     'assignments with a gap',
-    topic('hand', -1, -1, {
+    createTopicRequest('hand', -1, -1, {
       assignments: [
         { partitionIndex: 0, brokerIds: [1] },
         { partitionIndex: 2, brokerIds: [1] },
@@ -90,36 +99,48 @@ const newTopics = [
   ask(
     'CreateTopics',
     'assignments from 1',
-    topic('hand', -1, -1, { assignments: [{ partitionIndex: 1, brokerIds: [1] }] }),
+    createTopicRequest('hand', -1, -1, { assignments: [{ partitionIndex: 1, brokerIds: [1] }] }),
   ),
   ask(
     'CreateTopics',
     'assignments of one partition twice',
-    topic('hand', -1, -1, {
+    createTopicRequest('hand', -1, -1, {
       assignments: [
         { partitionIndex: 0, brokerIds: [1] },
         { partitionIndex: 0, brokerIds: [2] },
       ],
     }),
   ),
-  ask('CreateTopics', 'a broker twice', topic('hand', -1, -1, placed([1, 1]))),
-  ask('CreateTopics', 'no broker', topic('hand', -1, -1, placed([]))),
-  ask('CreateTopics', 'a negative broker', topic('hand', -1, -1, placed([-1]))),
-  ask('CreateTopics', 'different numbers of replicas', topic('hand', -1, -1, placed([1], [1, 2]))),
-  ask('CreateTopics', 'a null configuration', topic('null', 1, 1, { configs: [config('retention.ms', null)] })),
+  ask('CreateTopics', 'a broker twice', createTopicRequest('hand', -1, -1, assignedTo([1, 1]))),
+  ask('CreateTopics', 'no broker', createTopicRequest('hand', -1, -1, assignedTo([]))),
+  ask('CreateTopics', 'a negative broker', createTopicRequest('hand', -1, -1, assignedTo([-1]))),
+  ask('CreateTopics', 'different numbers of replicas', createTopicRequest('hand', -1, -1, assignedTo([1], [1, 2]))),
+  ask(
+    'CreateTopics',
+    'a null configuration',
+    createTopicRequest('null', 1, 1, { configs: [config('retention.ms', null)] }),
+  ),
   ask(
     'CreateTopics',
     'a configuration twice',
-    topic('twice', 1, 1, { configs: [config('retention.ms', '1'), config('retention.ms', '2')] }),
+    createTopicRequest('twice', 1, 1, { configs: [config('retention.ms', '1'), config('retention.ms', '2')] }),
   ),
-  ask('CreateTopics', 'an unknown configuration', topic('null', 1, 1, { configs: [config('no.such', '1')] })),
+  ask(
+    'CreateTopics',
+    'an unknown configuration',
+    createTopicRequest('null', 1, 1, { configs: [config('no.such', '1')] }),
+  ),
   ask('CreateTopics', 'the same topic twice', {
-    topics: [...topic('same', 1, 1).topics, ...topic('same', 1, 1).topics, ...topic('other', 1, 1).topics],
+    topics: [
+      ...createTopicRequest('same', 1, 1).topics,
+      ...createTopicRequest('same', 1, 1).topics,
+      ...createTopicRequest('other', 1, 1).topics,
+    ],
     timeoutMs: 10_000,
   }),
-  ask('CreateTopics', 'the same topic as before', topic('same', 0, 1)),
+  ask('CreateTopics', 'the same topic as before', createTopicRequest('same', 0, 1)),
   ask('CreateTopics', 'nothing', { topics: [], timeoutMs: 10_000 }),
-  ask('CreateTopics', 'the metadata topic', topic('__cluster_metadata', 1, 1)),
+  ask('CreateTopics', 'the metadata topic', createTopicRequest('__cluster_metadata', 1, 1)),
 ];
 
 const partitions = (name: string, count: number, assignments: readonly (readonly number[])[] | null = null) => ({
@@ -153,7 +174,7 @@ const changedTopics = [
   }),
   ask('DeleteTopics', 'name and id', { topics: [{ name: 'b', topicId: '@b' }], timeoutMs: 10_000 }, [6]),
   ask('DeleteTopics', 'neither name nor id', { topics: [{ name: null, topicId: zeroUuid }], timeoutMs: 10_000 }, [6]),
-  ask('DeleteTopics', 'unknown id', { topics: [{ name: null, topicId: noTopic }], timeoutMs: 10_000 }, [6]),
+  ask('DeleteTopics', 'unknown id', { topics: [{ name: null, topicId: unknownTopicId }], timeoutMs: 10_000 }, [6]),
   ask('DeleteTopics', 'unknown name', { topics: [{ name: 'nowhere', topicId: zeroUuid }], timeoutMs: 10_000 }, [6]),
   ask(
     'DeleteTopics',
@@ -183,19 +204,19 @@ const changedTopics = [
   ask('DeleteTopics', 'no name', { topicNames: [''], timeoutMs: 10_000 }, [5]),
 ];
 
-const reassigned = (name: string, partitionIndex: number, replicas: readonly number[] | null) => ({
+const reassignRequest = (name: string, partitionIndex: number, replicas: readonly number[] | null) => ({
   topics: [{ name, partitions: [{ partitionIndex, replicas }] }],
   timeoutMs: 10_000,
 });
 const replicas = [
-  ask('AlterPartitionReassignments', 'no replicas', reassigned('a', 0, [])),
-  ask('AlterPartitionReassignments', 'a negative broker', reassigned('a', 0, [-1])),
-  ask('AlterPartitionReassignments', 'a broker twice', reassigned('a', 0, [1, 1])),
-  ask('AlterPartitionReassignments', 'an unknown broker', reassigned('a', 0, [1, 9])),
-  ask('AlterPartitionReassignments', 'nothing to cancel', reassigned('a', 0, null)),
-  ask('AlterPartitionReassignments', 'unknown partition', reassigned('a', 7, [1])),
+  ask('AlterPartitionReassignments', 'no replicas', reassignRequest('a', 0, [])),
+  ask('AlterPartitionReassignments', 'a negative broker', reassignRequest('a', 0, [-1])),
+  ask('AlterPartitionReassignments', 'a broker twice', reassignRequest('a', 0, [1, 1])),
+  ask('AlterPartitionReassignments', 'an unknown broker', reassignRequest('a', 0, [1, 9])),
+  ask('AlterPartitionReassignments', 'nothing to cancel', reassignRequest('a', 0, null)),
+  ask('AlterPartitionReassignments', 'unknown partition', reassignRequest('a', 7, [1])),
   ask('AlterPartitionReassignments', 'nothing', { topics: [], timeoutMs: 10_000 }),
-  ask('AlterPartitionReassignments', 'as it is', reassigned('a', 0, [1, 2])),
+  ask('AlterPartitionReassignments', 'as it is', reassignRequest('a', 0, [1, 2])),
   ask('ListPartitionReassignments', 'all', { topics: null, timeoutMs: 10_000 }),
   ask('ListPartitionReassignments', 'unknown topic', {
     topics: [{ name: 'nowhere', partitionIndexes: [0] }],
@@ -235,12 +256,17 @@ const described = [
   ask('Metadata', 'nothing', { topics: [] }, [4]),
   ask('Metadata', 'unknown', { topics: [{ name: 'nowhere' }], allowAutoTopicCreation: false }, [9]),
   ask('Metadata', 'no name', { topics: [{ name: '' }], allowAutoTopicCreation: false }, [9]),
-  ask('Metadata', 'unknown id', { topics: [{ name: null, topicId: noTopic }], allowAutoTopicCreation: false }, [12]),
+  ask(
+    'Metadata',
+    'unknown id',
+    { topics: [{ name: null, topicId: unknownTopicId }], allowAutoTopicCreation: false },
+    [12],
+  ),
   ask('Metadata', 'by id', { topics: [{ name: null, topicId: '@a' }], allowAutoTopicCreation: false }, [12]),
   ask(
     'Metadata',
     'a null name in an old version',
-    { topics: [{ name: null, topicId: noTopic }], allowAutoTopicCreation: false },
+    { topics: [{ name: null, topicId: unknownTopicId }], allowAutoTopicCreation: false },
     [11],
   ),
   ask(
@@ -295,7 +321,7 @@ const described = [
   ask('ApiVersions', 'a strange name of the software', { clientSoftwareName: 'a b', clientSoftwareVersion: '1' }, [3]),
 ];
 
-const configsOf = (
+const describeConfigsRequest = (
   resourceType: string | number,
   resourceName: string,
   keys: readonly string[] | null,
@@ -304,8 +330,8 @@ const configsOf = (
   resources: [{ resourceType, resourceName, configurationKeys: keys }],
   ...more,
 });
-const everything = { includeSynonyms: true, includeDocumentation: true };
-const altered = (resourceType: string | number, resourceName: string, ...configs: readonly Fields[]) => ({
+const withDetails = { includeSynonyms: true, includeDocumentation: true };
+const alterConfigsRequest = (resourceType: string | number, resourceName: string, ...configs: readonly Fields[]) => ({
   resources: [{ resourceType, resourceName, configs }],
 });
 const set = (name: string, value: string | null, configOperation: string | number = 'set') => ({
@@ -338,70 +364,94 @@ const brokerKeys = [
   'authorizer.class.name',
 ];
 const configurations = [
-  ask('DescribeConfigs', 'a topic', configsOf('topic', 'young', topicKeys, everything), 'each'),
-  ask('DescribeConfigs', 'a topic, plainly', configsOf('topic', 'young', topicKeys)),
-  ask('DescribeConfigs', 'all of a topic', configsOf('topic', 'young', null, everything)),
-  ask('DescribeConfigs', 'no keys', configsOf('topic', 'a', [])),
-  ask('DescribeConfigs', 'a broker', configsOf('broker', '1', brokerKeys, everything), 'each'),
-  ask('DescribeConfigs', 'another broker', configsOf('broker', '2', brokerKeys, everything)),
-  ask('DescribeConfigs', 'no number of a broker', configsOf('broker', 'x', brokerKeys, everything)),
-  ask('DescribeConfigs', 'the default of brokers', configsOf('broker', '', null, everything)),
-  ask('DescribeConfigs', 'loggers', configsOf('broker-logger', '1', ['kafka'], everything)),
-  ask('DescribeConfigs', 'loggers of another broker', configsOf('broker-logger', '2', ['kafka'], everything)),
-  ask('DescribeConfigs', 'loggers of no broker', configsOf('broker-logger', '', ['kafka'], everything)),
-  ask('DescribeConfigs', 'unknown topic', configsOf('topic', 'nowhere', null)),
-  ask('DescribeConfigs', 'no topic', configsOf('topic', '', null)),
-  ask('DescribeConfigs', 'a group', configsOf('group', 'g', ['consumer.session.timeout.ms'], everything)),
-  ask('DescribeConfigs', 'no group', configsOf('group', '', null)),
-  ask('DescribeConfigs', 'client metrics', configsOf('client-metrics', 'm', null, everything)),
-  ask('DescribeConfigs', 'no such resource', configsOf(77, 'm', null)),
-  ask('IncrementalAlterConfigs', 'set', altered('topic', 'b', set('retention.ms', '5000')), 'each'),
-  ask('IncrementalAlterConfigs', 'a null value', altered('topic', 'b', set('retention.ms', null))),
-  ask('IncrementalAlterConfigs', 'append to no list', altered('topic', 'b', set('retention.ms', '5', 'append'))),
-  ask('IncrementalAlterConfigs', 'append', altered('topic', 'b', set('cleanup.policy', 'compact', 'append'))),
-  ask('DescribeConfigs', 'what was appended', configsOf('topic', 'b', ['cleanup.policy', 'retention.ms'], everything)),
-  ask('IncrementalAlterConfigs', 'subtract', altered('topic', 'b', set('cleanup.policy', 'delete', 'subtract'))),
-  ask('DescribeConfigs', 'what is left', configsOf('topic', 'b', ['cleanup.policy'], everything)),
-  ask('IncrementalAlterConfigs', 'no such operation', altered('topic', 'b', set('retention.ms', '5', 9))),
+  ask('DescribeConfigs', 'a topic', describeConfigsRequest('topic', 'young', topicKeys, withDetails), 'each'),
+  ask('DescribeConfigs', 'a topic, plainly', describeConfigsRequest('topic', 'young', topicKeys)),
+  ask('DescribeConfigs', 'all of a topic', describeConfigsRequest('topic', 'young', null, withDetails)),
+  ask('DescribeConfigs', 'no keys', describeConfigsRequest('topic', 'a', [])),
+  ask('DescribeConfigs', 'a broker', describeConfigsRequest('broker', '1', brokerKeys, withDetails), 'each'),
+  ask('DescribeConfigs', 'another broker', describeConfigsRequest('broker', '2', brokerKeys, withDetails)),
+  ask('DescribeConfigs', 'no number of a broker', describeConfigsRequest('broker', 'x', brokerKeys, withDetails)),
+  ask('DescribeConfigs', 'the default of brokers', describeConfigsRequest('broker', '', null, withDetails)),
+  ask('DescribeConfigs', 'loggers', describeConfigsRequest('broker-logger', '1', ['kafka'], withDetails)),
+  ask(
+    'DescribeConfigs',
+    'loggers of another broker',
+    describeConfigsRequest('broker-logger', '2', ['kafka'], withDetails),
+  ),
+  ask('DescribeConfigs', 'loggers of no broker', describeConfigsRequest('broker-logger', '', ['kafka'], withDetails)),
+  ask('DescribeConfigs', 'unknown topic', describeConfigsRequest('topic', 'nowhere', null)),
+  ask('DescribeConfigs', 'no topic', describeConfigsRequest('topic', '', null)),
+  ask('DescribeConfigs', 'a group', describeConfigsRequest('group', 'g', ['consumer.session.timeout.ms'], withDetails)),
+  ask('DescribeConfigs', 'no group', describeConfigsRequest('group', '', null)),
+  ask('DescribeConfigs', 'client metrics', describeConfigsRequest('client-metrics', 'm', null, withDetails)),
+  ask('DescribeConfigs', 'no such resource', describeConfigsRequest(77, 'm', null)),
+  ask('IncrementalAlterConfigs', 'set', alterConfigsRequest('topic', 'b', set('retention.ms', '5000')), 'each'),
+  ask('IncrementalAlterConfigs', 'a null value', alterConfigsRequest('topic', 'b', set('retention.ms', null))),
+  ask(
+    'IncrementalAlterConfigs',
+    'append to no list',
+    alterConfigsRequest('topic', 'b', set('retention.ms', '5', 'append')),
+  ),
+  ask(
+    'IncrementalAlterConfigs',
+    'append',
+    alterConfigsRequest('topic', 'b', set('cleanup.policy', 'compact', 'append')),
+  ),
+  ask(
+    'DescribeConfigs',
+    'what was appended',
+    describeConfigsRequest('topic', 'b', ['cleanup.policy', 'retention.ms'], withDetails),
+  ),
+  ask(
+    'IncrementalAlterConfigs',
+    'subtract',
+    alterConfigsRequest('topic', 'b', set('cleanup.policy', 'delete', 'subtract')),
+  ),
+  ask('DescribeConfigs', 'what is left', describeConfigsRequest('topic', 'b', ['cleanup.policy'], withDetails)),
+  ask('IncrementalAlterConfigs', 'no such operation', alterConfigsRequest('topic', 'b', set('retention.ms', '5', 9))),
   ask('IncrementalAlterConfigs', 'only validated', {
-    ...altered('topic', 'b', set('retention.ms', '6000')),
+    ...alterConfigsRequest('topic', 'b', set('retention.ms', '6000')),
     validateOnly: true,
   }),
   ask('IncrementalAlterConfigs', 'only validated, wrong', {
-    ...altered('topic', 'b', set('retention.ms', 'x')),
+    ...alterConfigsRequest('topic', 'b', set('retention.ms', 'x')),
     validateOnly: true,
   }),
   ask('IncrementalAlterConfigs', 'a resource twice', {
     resources: [
-      ...altered('topic', 'b', set('retention.ms', '1')).resources,
-      ...altered('topic', 'b', set('retention.ms', '2')).resources,
+      ...alterConfigsRequest('topic', 'b', set('retention.ms', '1')).resources,
+      ...alterConfigsRequest('topic', 'b', set('retention.ms', '2')).resources,
     ],
   }),
   ask(
     'IncrementalAlterConfigs',
     'a key twice',
-    altered('topic', 'b', set('retention.ms', '1'), set('retention.ms', '2')),
+    alterConfigsRequest('topic', 'b', set('retention.ms', '1'), set('retention.ms', '2')),
   ),
-  ask('IncrementalAlterConfigs', 'unknown topic', altered('topic', 'nowhere', set('retention.ms', '1'))),
-  ask('IncrementalAlterConfigs', 'no topic', altered('topic', '', set('retention.ms', '1'))),
-  ask('IncrementalAlterConfigs', 'no such resource', altered(77, 'x', set('retention.ms', '1'))),
-  ask('IncrementalAlterConfigs', 'no number of a broker', altered('broker', 'x', set('log.cleaner.threads', '1'))),
-  ask('IncrementalAlterConfigs', 'another broker', altered('broker', '2', set('log.cleaner.threads', '1'))),
-  ask('IncrementalAlterConfigs', 'nothing', altered('topic', 'b')),
-  ask('AlterConfigs', 'set', altered('topic', 'b', config('retention.ms', '7000')), 'each'),
-  ask('AlterConfigs', 'a null value', altered('topic', 'b', config('retention.ms', null))),
+  ask('IncrementalAlterConfigs', 'unknown topic', alterConfigsRequest('topic', 'nowhere', set('retention.ms', '1'))),
+  ask('IncrementalAlterConfigs', 'no topic', alterConfigsRequest('topic', '', set('retention.ms', '1'))),
+  ask('IncrementalAlterConfigs', 'no such resource', alterConfigsRequest(77, 'x', set('retention.ms', '1'))),
+  ask(
+    'IncrementalAlterConfigs',
+    'no number of a broker',
+    alterConfigsRequest('broker', 'x', set('log.cleaner.threads', '1')),
+  ),
+  ask('IncrementalAlterConfigs', 'another broker', alterConfigsRequest('broker', '2', set('log.cleaner.threads', '1'))),
+  ask('IncrementalAlterConfigs', 'nothing', alterConfigsRequest('topic', 'b')),
+  ask('AlterConfigs', 'set', alterConfigsRequest('topic', 'b', config('retention.ms', '7000')), 'each'),
+  ask('AlterConfigs', 'a null value', alterConfigsRequest('topic', 'b', config('retention.ms', null))),
   ask('AlterConfigs', 'a resource twice', {
-    resources: [...altered('topic', 'b').resources, ...altered('topic', 'b').resources],
+    resources: [...alterConfigsRequest('topic', 'b').resources, ...alterConfigsRequest('topic', 'b').resources],
   }),
-  ask('AlterConfigs', 'no number of a broker', altered('broker', 'x', config('log.cleaner.threads', '1'))),
-  ask('AlterConfigs', 'another broker', altered('broker', '2', config('log.cleaner.threads', '1'))),
-  ask('AlterConfigs', 'no topic', altered('topic', '', config('retention.ms', '1'))),
-  ask('AlterConfigs', 'only validated', { ...altered('topic', 'b'), validateOnly: true }),
-  ask('AlterConfigs', 'no such resource', altered(77, 'x', config('retention.ms', '1'))),
+  ask('AlterConfigs', 'no number of a broker', alterConfigsRequest('broker', 'x', config('log.cleaner.threads', '1'))),
+  ask('AlterConfigs', 'another broker', alterConfigsRequest('broker', '2', config('log.cleaner.threads', '1'))),
+  ask('AlterConfigs', 'no topic', alterConfigsRequest('topic', '', config('retention.ms', '1'))),
+  ask('AlterConfigs', 'only validated', { ...alterConfigsRequest('topic', 'b'), validateOnly: true }),
+  ask('AlterConfigs', 'no such resource', alterConfigsRequest(77, 'x', config('retention.ms', '1'))),
   ask(
     'DescribeConfigs',
     'what AlterConfigs left',
-    configsOf('topic', 'b', ['cleanup.policy', 'retention.ms'], everything),
+    describeConfigsRequest('topic', 'b', ['cleanup.policy', 'retention.ms'], withDetails),
   ),
   ask('ListConfigResources', 'client metrics', {}, [0]),
   ask('ListConfigResources', 'topics', { resourceTypes: ['topic'] }, [1]),
@@ -481,120 +531,134 @@ const configurations = [
   ),
 ];
 
-const producing = (name: string, index: number, records: Uint8Array | null, acks = -1, more: Fields = {}) => ({
+const produceRequest = (name: string, index: number, records: Uint8Array | null, acks = -1, more: Fields = {}) => ({
   acks,
   timeoutMs: 10_000,
   topicData: [{ name, topicId: `@${name}`, partitionData: [{ index, records }] }],
   ...more,
 });
-const value = (...values: readonly string[]) => batchOf(values, now());
+const batchOfNow = (...values: readonly string[]) => batchOf(values, now());
 const written = [
-  ask('Produce', 'plain', producing('a', 0, value('one')), [3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]),
-  ask('Produce', 'acks 1', producing('a', 0, value('one'), 1)),
-  ask('Produce', 'acks 5', producing('a', 0, value('one'), 5), [3, 7, 9]),
-  ask('Produce', 'acks -2', producing('a', 0, value('one'), -2)),
-  ask('Produce', 'unknown partition', producing('a', 7, value('one')), [3, 9]),
-  ask('Produce', 'unknown partition and acks 5', producing('a', 7, value('one'), 5), [9]),
-  ask('Produce', 'unknown topic', producing('nowhere', 0, value('one')), [3, 9, 13]),
-  ask('Produce', 'another leader', producing('a', 0, value('one')), [3, 9, 10, 13], 2),
-  ask('Produce', 'no records', producing('a', 0, new Uint8Array())),
-  ask('Produce', 'null records', producing('a', 0, null)),
-  ask('Produce', 'two batches', producing('a', 0, Buffer.concat([value('one'), value('two')]))),
-  ask('Produce', 'a torn batch', producing('a', 0, value('one').subarray(0, 40))),
-  ask('Produce', 'two hours ahead', producing('a', 0, batchOf(['one'], now() + 2 * hour))),
-  ask('Produce', 'without keys, compacted', producing('compact', 0, value('one', 'two')), [3, 7, 8, 9]),
-  ask('Produce', 'no timeout', producing('a', 0, value('one'), -1, { timeoutMs: 0 })),
-  ask('Produce', 'a negative timeout', producing('a', 0, value('one'), -1, { timeoutMs: -1 })),
-  ask('Produce', 'to an internal topic', producing('__consumer_offsets', 0, value('one'))),
+  ask('Produce', 'plain', produceRequest('a', 0, batchOfNow('one')), [3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]),
+  ask('Produce', 'acks 1', produceRequest('a', 0, batchOfNow('one'), 1)),
+  ask('Produce', 'acks 5', produceRequest('a', 0, batchOfNow('one'), 5), [3, 7, 9]),
+  ask('Produce', 'acks -2', produceRequest('a', 0, batchOfNow('one'), -2)),
+  ask('Produce', 'unknown partition', produceRequest('a', 7, batchOfNow('one')), [3, 9]),
+  ask('Produce', 'unknown partition and acks 5', produceRequest('a', 7, batchOfNow('one'), 5), [9]),
+  ask('Produce', 'unknown topic', produceRequest('nowhere', 0, batchOfNow('one')), [3, 9, 13]),
+  ask('Produce', 'another leader', produceRequest('a', 0, batchOfNow('one')), [3, 9, 10, 13], 2),
+  ask('Produce', 'no records', produceRequest('a', 0, new Uint8Array())),
+  ask('Produce', 'null records', produceRequest('a', 0, null)),
+  ask('Produce', 'two batches', produceRequest('a', 0, Buffer.concat([batchOfNow('one'), batchOfNow('two')]))),
+  ask('Produce', 'a torn batch', produceRequest('a', 0, batchOfNow('one').subarray(0, 40))),
+  ask('Produce', 'two hours ahead', produceRequest('a', 0, batchOf(['one'], now() + 2 * hour))),
+  ask('Produce', 'without keys, compacted', produceRequest('compact', 0, batchOfNow('one', 'two')), [3, 7, 8, 9]),
+  ask('Produce', 'no timeout', produceRequest('a', 0, batchOfNow('one'), -1, { timeoutMs: 0 })),
+  ask('Produce', 'a negative timeout', produceRequest('a', 0, batchOfNow('one'), -1, { timeoutMs: -1 })),
+  ask('Produce', 'to an internal topic', produceRequest('__consumer_offsets', 0, batchOfNow('one'))),
   ask('Produce', 'nothing', { acks: -1, timeoutMs: 1000, topicData: [] }),
   ask(
     'CreateTopics',
     'no old records',
-    topic('fresh', -1, -1, { ...placed([1]), configs: [config('message.timestamp.difference.max.ms', '3600000')] }),
+    createTopicRequest('fresh', -1, -1, {
+      ...assignedTo([1]),
+      configs: [config('message.timestamp.difference.max.ms', '3600000')],
+    }),
   ),
   ask(
     'CreateTopics',
     'no old records, the newer way',
-    topic('before', -1, -1, { ...placed([1]), configs: [config('message.timestamp.before.max.ms', '3600000')] }),
+    createTopicRequest('before', -1, -1, {
+      ...assignedTo([1]),
+      configs: [config('message.timestamp.before.max.ms', '3600000')],
+    }),
   ),
   ask(
     'CreateTopics',
     'no future records',
-    topic('after', -1, -1, { ...placed([1]), configs: [config('message.timestamp.after.max.ms', '60000')] }),
+    createTopicRequest('after', -1, -1, {
+      ...assignedTo([1]),
+      configs: [config('message.timestamp.after.max.ms', '60000')],
+    }),
   ),
   ask(
     'CreateTopics',
     'the time of the log',
-    topic('append', -1, -1, { ...placed([1]), configs: [config('message.timestamp.type', 'LogAppendTime')] }),
+    createTopicRequest('append', -1, -1, {
+      ...assignedTo([1]),
+      configs: [config('message.timestamp.type', 'LogAppendTime')],
+    }),
   ),
   ...['fresh', 'before', 'after', 'append'].flatMap((name) => [
-    ask('Produce', `two hours old, ${name}`, producing(name, 0, batchOf(['one'], now() - 2 * hour))),
-    ask('Produce', `ten minutes ahead, ${name}`, producing(name, 0, batchOf(['one', 'two'], now() + hour / 6))),
+    ask('Produce', `two hours old, ${name}`, produceRequest(name, 0, batchOf(['one'], now() - 2 * hour))),
+    ask('Produce', `ten minutes ahead, ${name}`, produceRequest(name, 0, batchOf(['one', 'two'], now() + hour / 6))),
   ]),
-  ask('Produce', 'without a timestamp', producing('a', 0, batchOf(['one'], -1))),
+  ask('Produce', 'without a timestamp', produceRequest('a', 0, batchOf(['one'], -1))),
 ];
 
-const fetching = (...places: readonly (readonly [string, number, number, Fields?])[]) => ({
+const fetchRequest = (...places: readonly (readonly [string, number, number, Fields?])[]) => ({
   replicaId: -1,
   maxWaitMs: 0,
   minBytes: 1,
   topics: places.map(([name, partition, fetchOffset, more]) => ({
     topic: name,
-    topicId: name.startsWith('nowhere') ? noTopic : `@${name}`,
+    topicId: name.startsWith('nowhere') ? unknownTopicId : `@${name}`,
     partitions: [{ partition, fetchOffset, partitionMaxBytes: 1 << 20, ...more }],
   })),
 });
-const offsets = (partitionIndex: number, timestamp: number, more: Fields = {}, all: Fields = {}) => ({
+const listOffsetsRequest = (partitionIndex: number, timestamp: number, more: Fields = {}, all: Fields = {}) => ({
   replicaId: -1,
   topics: [{ name: 'a', partitions: [{ partitionIndex, timestamp, ...more }] }],
   timeoutMs: 1000,
   ...all,
 });
 const read = [
-  ask('Fetch', 'plain', fetching(['a', 0, 0]), [4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18]),
-  ask('Fetch', 'the end', fetching(['b', 0, 0])),
-  ask('Fetch', 'past the end', fetching(['a', 0, 999])),
-  ask('Fetch', 'offset -1', fetching(['a', 0, -1])),
-  ask('Fetch', 'offset -5', fetching(['a', 0, -5])),
-  ask('Fetch', 'unknown partition', fetching(['a', 7, 0])),
-  ask('Fetch', 'unknown topic', fetching(['nowhere', 0, 0]), [4, 12, 13]),
-  ask('Fetch', 'another leader', fetching(['a', 0, 0]), [4, 11, 12, 16], 2),
-  ask('Fetch', 'a newer epoch', fetching(['a', 0, 0, { currentLeaderEpoch: 9 }])),
-  ask('Fetch', 'read committed', { ...fetching(['a', 0, 0]), isolationLevel: 'read_committed' }),
-  ask('Fetch', 'no such isolation', { ...fetching(['a', 0, 0]), isolationLevel: 7 }),
-  ask('Fetch', 'nothing', fetching()),
-  ask('Fetch', 'a partition of 0 bytes', fetching(['a', 0, 0, { partitionMaxBytes: 0 }])),
-  ask('Fetch', 'a partition of -1 bytes', fetching(['a', 0, 0, { partitionMaxBytes: -1 }])),
+  ask('Fetch', 'plain', fetchRequest(['a', 0, 0]), [4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18]),
+  ask('Fetch', 'the end', fetchRequest(['b', 0, 0])),
+  ask('Fetch', 'past the end', fetchRequest(['a', 0, 999])),
+  ask('Fetch', 'offset -1', fetchRequest(['a', 0, -1])),
+  ask('Fetch', 'offset -5', fetchRequest(['a', 0, -5])),
+  ask('Fetch', 'unknown partition', fetchRequest(['a', 7, 0])),
+  ask('Fetch', 'unknown topic', fetchRequest(['nowhere', 0, 0]), [4, 12, 13]),
+  ask('Fetch', 'another leader', fetchRequest(['a', 0, 0]), [4, 11, 12, 16], 2),
+  ask('Fetch', 'a newer epoch', fetchRequest(['a', 0, 0, { currentLeaderEpoch: 9 }])),
+  ask('Fetch', 'read committed', { ...fetchRequest(['a', 0, 0]), isolationLevel: 'read_committed' }),
+  ask('Fetch', 'no such isolation', { ...fetchRequest(['a', 0, 0]), isolationLevel: 7 }),
+  ask('Fetch', 'nothing', fetchRequest()),
+  ask('Fetch', 'a partition of 0 bytes', fetchRequest(['a', 0, 0, { partitionMaxBytes: 0 }])),
+  ask('Fetch', 'a partition of -1 bytes', fetchRequest(['a', 0, 0, { partitionMaxBytes: -1 }])),
   ask('Fetch', 'one byte of two partitions', {
-    ...fetching(['a', 0, 0], ['compact', 0, 0], ['append', 0, 0]),
+    ...fetchRequest(['a', 0, 0], ['compact', 0, 0], ['append', 0, 0]),
     maxBytes: 1,
   }),
-  ask('Fetch', '0 bytes', { ...fetching(['a', 0, 0]), maxBytes: 0 }),
-  ask('Fetch', '100 bytes', { ...fetching(['a', 0, 0], ['append', 0, 0]), maxBytes: 100 }),
-  ask('Fetch', '200 bytes of a partition', fetching(['a', 0, 0, { partitionMaxBytes: 200 }])),
+  ask('Fetch', '0 bytes', { ...fetchRequest(['a', 0, 0]), maxBytes: 0 }),
+  ask('Fetch', '100 bytes', { ...fetchRequest(['a', 0, 0], ['append', 0, 0]), maxBytes: 100 }),
+  ask('Fetch', '200 bytes of a partition', fetchRequest(['a', 0, 0, { partitionMaxBytes: 200 }])),
   ask('Fetch', 'as a follower that is none', {
-    ...fetching(['a', 0, 0]),
+    ...fetchRequest(['a', 0, 0]),
     replicaId: 3,
     replicaState: { replicaId: 3 },
   }),
-  ask('Fetch', 'as a debugger', { ...fetching(['a', 0, 0]), replicaId: -2, replicaState: { replicaId: -2 } }),
-  ask('Fetch', 'an unknown session', { ...fetching(['a', 0, 0]), sessionId: 5, sessionEpoch: 5 }),
-  ask('ListOffsets', 'the end', offsets(0, -1), 'each'),
-  ask('ListOffsets', 'the start', offsets(0, -2)),
-  ...[-3, -4, -5, -6, -7, -99].map((at) => ask('ListOffsets', `timestamp ${at}`, offsets(0, at), [1, 7, 8, 9, 10, 11])),
-  ask('ListOffsets', 'the distant future', offsets(0, 9_999_999_999_999)),
-  ask('ListOffsets', 'unknown partition', offsets(7, -1), [0, 6]),
-  ask('ListOffsets', 'another leader', offsets(0, -1), [0, 6], 2),
-  ask('ListOffsets', 'a newer epoch', offsets(0, -1, { currentLeaderEpoch: 9 })),
-  ask('ListOffsets', 'no such isolation', offsets(0, -1, {}, { isolationLevel: 7 })),
+  ask('Fetch', 'as a debugger', { ...fetchRequest(['a', 0, 0]), replicaId: -2, replicaState: { replicaId: -2 } }),
+  ask('Fetch', 'an unknown session', { ...fetchRequest(['a', 0, 0]), sessionId: 5, sessionEpoch: 5 }),
+  ask('ListOffsets', 'the end', listOffsetsRequest(0, -1), 'each'),
+  ask('ListOffsets', 'the start', listOffsetsRequest(0, -2)),
+  ...[-3, -4, -5, -6, -7, -99].map((at) =>
+    ask('ListOffsets', `timestamp ${at}`, listOffsetsRequest(0, at), [1, 7, 8, 9, 10, 11]),
+  ),
+  ask('ListOffsets', 'the distant future', listOffsetsRequest(0, 9_999_999_999_999)),
+  ask('ListOffsets', 'unknown partition', listOffsetsRequest(7, -1), [0, 6]),
+  ask('ListOffsets', 'another leader', listOffsetsRequest(0, -1), [0, 6], 2),
+  ask('ListOffsets', 'a newer epoch', listOffsetsRequest(0, -1, { currentLeaderEpoch: 9 })),
+  ask('ListOffsets', 'no such isolation', listOffsetsRequest(0, -1, {}, { isolationLevel: 7 })),
   ask('ListOffsets', 'a partition twice', {
     replicaId: -1,
     timeoutMs: 1000,
     topics: [{ name: 'a', partitions: [0, 0, 7].map((partitionIndex) => ({ partitionIndex, timestamp: -1 })) }],
   }),
-  ask('ListOffsets', 'as a follower', offsets(0, -1, {}, { replicaId: 2 })),
-  ask('ListOffsets', 'as a debugger at a follower', offsets(0, -1, {}, { replicaId: -2 }), 'newest', 2),
-  ask('ListOffsets', 'as no such replica', offsets(0, -1, {}, { replicaId: -7 })),
+  ask('ListOffsets', 'as a follower', listOffsetsRequest(0, -1, {}, { replicaId: 2 })),
+  ask('ListOffsets', 'as a debugger at a follower', listOffsetsRequest(0, -1, {}, { replicaId: -2 }), 'newest', 2),
+  ask('ListOffsets', 'as no such replica', listOffsetsRequest(0, -1, {}, { replicaId: -7 })),
   ...([0, 5, -1, -5] as const).map((leaderEpoch) =>
     ask(
       'OffsetForLeaderEpoch',
@@ -644,8 +708,9 @@ const read = [
   ask('DescribeProducers', 'another leader', { topics: [{ name: 'a', partitionIndexes: [0] }] }, 'newest', 2),
 ];
 
+/** As the last argument of `ask`: the coordinator of group g gets the question. */
 const g = { group: 'g' };
-const joining = (more: Fields) => ({
+const joinRequest = (more: Fields) => ({
   groupId: 'g',
   sessionTimeoutMs: 10_000,
   rebalanceTimeoutMs: 10_000,
@@ -654,7 +719,7 @@ const joining = (more: Fields) => ({
   protocols: [{ name: 'range', metadata: new Uint8Array(6) }],
   ...more,
 });
-const committing = (more: Fields = {}, partition: Fields = {}) => ({
+const commitRequest = (more: Fields = {}, partition: Fields = {}) => ({
   groupId: 'g',
   topics: [
     {
@@ -665,7 +730,7 @@ const committing = (more: Fields = {}, partition: Fields = {}) => ({
   ],
   ...more,
 });
-const beating = (more: Fields) => ({
+const heartbeatRequest = (more: Fields) => ({
   groupId: 'n',
   memberId: 'AAAAAAAAAAAAAAAAAAAABg',
   memberEpoch: 0,
@@ -677,14 +742,14 @@ const beating = (more: Fields) => ({
 const groups = [
   ask('FindCoordinator', 'no group', { key: '', keyType: 'group', coordinatorKeys: [''] }, [0, 4]),
   ask('FindCoordinator', 'no keys', { keyType: 'group', coordinatorKeys: [] }, [4]),
-  ask('JoinGroup', 'no group', joining({ groupId: '' }), 'each', g),
-  ask('JoinGroup', 'a short session', joining({ sessionTimeoutMs: 5 }), [0, 5, 7], g),
-  ask('JoinGroup', 'a long session', joining({ sessionTimeoutMs: 99_999_999 }), 'newest', g),
-  ask('JoinGroup', 'unknown member', joining({ memberId: 'x' }), 'newest', g),
-  ask('JoinGroup', 'no protocols', joining({ protocols: [] }), [3], g),
-  ask('JoinGroup', 'no type of protocols', joining({ protocolType: '' }), [3], g),
-  ask('JoinGroup', 'an id is needed', joining({}), [4, 7], g),
-  ask('JoinGroup', 'a wrong instance', joining({ groupInstanceId: '' }), [7], g),
+  ask('JoinGroup', 'no group', joinRequest({ groupId: '' }), 'each', g),
+  ask('JoinGroup', 'a short session', joinRequest({ sessionTimeoutMs: 5 }), [0, 5, 7], g),
+  ask('JoinGroup', 'a long session', joinRequest({ sessionTimeoutMs: 99_999_999 }), 'newest', g),
+  ask('JoinGroup', 'unknown member', joinRequest({ memberId: 'x' }), 'newest', g),
+  ask('JoinGroup', 'no protocols', joinRequest({ protocols: [] }), [3], g),
+  ask('JoinGroup', 'no type of protocols', joinRequest({ protocolType: '' }), [3], g),
+  ask('JoinGroup', 'an id is needed', joinRequest({}), [4, 7], g),
+  ask('JoinGroup', 'a wrong instance', joinRequest({ groupInstanceId: '' }), [7], g),
   ask('SyncGroup', 'no group', { groupId: '', generationId: 1, memberId: 'x', assignments: [] }, 'each', g),
   ask(
     'SyncGroup',
@@ -699,23 +764,23 @@ const groups = [
   ask('LeaveGroup', 'no group', { groupId: '', memberId: 'x', members: [{ memberId: 'x' }] }, 'each', g),
   ask('LeaveGroup', 'unknown member', { groupId: 'g', memberId: 'x', members: [{ memberId: 'x' }] }, 'each', g),
   ask('LeaveGroup', 'nobody', { groupId: 'g', members: [] }, 'newest', g),
-  ask('OffsetCommit', 'plain', committing(), [2, 3, 4, 5, 6, 7, 8, 9, 10], g),
-  ask('OffsetCommit', 'no group', committing({ groupId: '' }), [2, 8], g),
-  ask('OffsetCommit', 'unknown member', committing({ memberId: 'x', generationIdOrMemberEpoch: 3 }), [2, 8], g),
+  ask('OffsetCommit', 'plain', commitRequest(), [2, 3, 4, 5, 6, 7, 8, 9, 10], g),
+  ask('OffsetCommit', 'no group', commitRequest({ groupId: '' }), [2, 8], g),
+  ask('OffsetCommit', 'unknown member', commitRequest({ memberId: 'x', generationIdOrMemberEpoch: 3 }), [2, 8], g),
   ask(
     'OffsetCommit',
     'unknown topic',
     {
       groupId: 'g',
-      topics: [{ name: 'nowhere', topicId: noTopic, partitions: [{ partitionIndex: 0, committedOffset: 1 }] }],
+      topics: [{ name: 'nowhere', topicId: unknownTopicId, partitions: [{ partitionIndex: 0, committedOffset: 1 }] }],
     },
     'newest',
     g,
   ),
-  ask('OffsetCommit', 'long metadata', committing({}, { committedMetadata: 'x'.repeat(5000) }), 'newest', g),
-  ask('OffsetCommit', 'offset -1', committing({}, { partitionIndex: 0, committedOffset: -1 }), 'newest', g),
-  ask('OffsetCommit', 'offset -5', committing({}, { partitionIndex: 0, committedOffset: -5 }), 'newest', g),
-  ask('OffsetCommit', 'another coordinator', committing({ groupId: 'away' }), [2, 8], g),
+  ask('OffsetCommit', 'long metadata', commitRequest({}, { committedMetadata: 'x'.repeat(5000) }), 'newest', g),
+  ask('OffsetCommit', 'offset -1', commitRequest({}, { partitionIndex: 0, committedOffset: -1 }), 'newest', g),
+  ask('OffsetCommit', 'offset -5', commitRequest({}, { partitionIndex: 0, committedOffset: -5 }), 'newest', g),
+  ask('OffsetCommit', 'another coordinator', commitRequest({ groupId: 'away' }), [2, 8], g),
   ask('OffsetCommit', 'nothing', { groupId: 'g', topics: [] }, 'newest', g),
   ask(
     'OffsetFetch',
@@ -775,37 +840,44 @@ const groups = [
   ),
   ask('DeleteGroups', 'no group', { groupsNames: [''] }, 'newest', g),
   ask('DeleteGroups', 'the same twice', { groupsNames: ['g', 'g'] }, 'newest', g),
-  ask('ConsumerGroupHeartbeat', 'no group', beating({ groupId: '' }), 'newest', { group: 'n' }),
-  ask('ConsumerGroupHeartbeat', 'no member', beating({ memberId: '' }), 'newest', { group: 'n' }),
-  ask('ConsumerGroupHeartbeat', 'no timeout', beating({ rebalanceTimeoutMs: -1 }), 'newest', { group: 'n' }),
+  ask('ConsumerGroupHeartbeat', 'no group', heartbeatRequest({ groupId: '' }), 'newest', { group: 'n' }),
+  ask('ConsumerGroupHeartbeat', 'no member', heartbeatRequest({ memberId: '' }), 'newest', { group: 'n' }),
+  ask('ConsumerGroupHeartbeat', 'no timeout', heartbeatRequest({ rebalanceTimeoutMs: -1 }), 'newest', { group: 'n' }),
   ask(
     'ConsumerGroupHeartbeat',
     'partitions of a new member',
-    beating({ topicPartitions: [{ topicId: '@a', partitions: [0] }] }),
+    heartbeatRequest({ topicPartitions: [{ topicId: '@a', partitions: [0] }] }),
     'newest',
     { group: 'n' },
   ),
-  ask('ConsumerGroupHeartbeat', 'no topics', beating({ subscribedTopicNames: null }), 'newest', { group: 'n' }),
-  ask('ConsumerGroupHeartbeat', 'epoch -5', beating({ memberEpoch: -5 }), 'newest', { group: 'n' }),
-  ask('ConsumerGroupHeartbeat', 'epoch -2 without an instance', beating({ memberEpoch: -2 }), 'newest', { group: 'n' }),
-  ask('ConsumerGroupHeartbeat', 'an empty instance', beating({ instanceId: '' }), 'newest', { group: 'n' }),
-  ask('ConsumerGroupHeartbeat', 'an empty rack', beating({ rackId: '' }), 'newest', { group: 'n' }),
-  ask('ConsumerGroupHeartbeat', 'no such assignor', beating({ serverAssignor: 'x' }), 'newest', { group: 'n' }),
+  ask('ConsumerGroupHeartbeat', 'no topics', heartbeatRequest({ subscribedTopicNames: null }), 'newest', {
+    group: 'n',
+  }),
+  ask('ConsumerGroupHeartbeat', 'epoch -5', heartbeatRequest({ memberEpoch: -5 }), 'newest', { group: 'n' }),
+  ask('ConsumerGroupHeartbeat', 'epoch -2 without an instance', heartbeatRequest({ memberEpoch: -2 }), 'newest', {
+    group: 'n',
+  }),
+  ask('ConsumerGroupHeartbeat', 'an empty instance', heartbeatRequest({ instanceId: '' }), 'newest', { group: 'n' }),
+  ask('ConsumerGroupHeartbeat', 'an empty rack', heartbeatRequest({ rackId: '' }), 'newest', { group: 'n' }),
+  ask('ConsumerGroupHeartbeat', 'no such assignor', heartbeatRequest({ serverAssignor: 'x' }), 'newest', {
+    group: 'n',
+  }),
   ask(
     'ConsumerGroupHeartbeat',
     'a wrong expression',
-    beating({ subscribedTopicNames: null, subscribedTopicRegex: '[' }),
+    heartbeatRequest({ subscribedTopicNames: null, subscribedTopicRegex: '[' }),
     [1],
     { group: 'n' },
   ),
   ask('ConsumerGroupDescribe', 'unknown and none', { groupIds: ['n9', ''] }, 'newest', { group: 'n9' }),
 ];
 
+/** As the last argument of `ask`: the coordinator of the transactional id t gets the question. */
 const t = { transaction: 't' };
-const of = { transactionalId: 't', producerId: 4242, producerEpoch: 0 };
+const unknownProducer = { transactionalId: 't', producerId: 4242, producerEpoch: 0 };
 const inTransactions = [
   ask('FindCoordinator', 'no such type', { key: 'g', keyType: 7, coordinatorKeys: ['g'] }, [1, 4]),
-  ask('OffsetCommit', 'unknown partition', committing({}, { partitionIndex: 7 }), 'newest', g),
+  ask('OffsetCommit', 'unknown partition', commitRequest({}, { partitionIndex: 7 }), 'newest', g),
   ask('InitProducerId', 'idempotent', { transactionalId: null, transactionTimeoutMs: 1000 }, 'each'),
   ask('InitProducerId', 'no id', { transactionalId: '', transactionTimeoutMs: 1000 }),
   ask('InitProducerId', 'no timeout', { transactionalId: 't', transactionTimeoutMs: 0 }, 'newest', t),
@@ -827,7 +899,7 @@ const inTransactions = [
     'AddPartitionsToTxn',
     'unknown',
     {
-      transactions: [{ ...of, verifyOnly: false, topics: [{ name: 'a', partitions: [0] }] }],
+      transactions: [{ ...unknownProducer, verifyOnly: false, topics: [{ name: 'a', partitions: [0] }] }],
       v3AndBelowTransactionalId: 't',
       v3AndBelowProducerId: 4242,
       v3AndBelowProducerEpoch: 0,
@@ -860,15 +932,15 @@ const inTransactions = [
     [3],
     t,
   ),
-  ask('AddOffsetsToTxn', 'unknown', { ...of, groupId: 'g' }, 'each', t),
-  ask('AddOffsetsToTxn', 'no id', { ...of, transactionalId: '', groupId: 'g' }, 'newest', t),
-  ask('EndTxn', 'unknown', { ...of, committed: true }, 'each', t),
-  ask('EndTxn', 'no id', { ...of, transactionalId: '', committed: true }, 'newest', t),
-  ask('TxnOffsetCommit', 'no group', { ...of, groupId: '', topics: committing().topics }, [0, 3], g),
+  ask('AddOffsetsToTxn', 'unknown', { ...unknownProducer, groupId: 'g' }, 'each', t),
+  ask('AddOffsetsToTxn', 'no id', { ...unknownProducer, transactionalId: '', groupId: 'g' }, 'newest', t),
+  ask('EndTxn', 'unknown', { ...unknownProducer, committed: true }, 'each', t),
+  ask('EndTxn', 'no id', { ...unknownProducer, transactionalId: '', committed: true }, 'newest', t),
+  ask('TxnOffsetCommit', 'no group', { ...unknownProducer, groupId: '', topics: commitRequest().topics }, [0, 3], g),
   ask(
     'TxnOffsetCommit',
     'unknown partition',
-    { ...of, groupId: 'g', topics: committing({}, { partitionIndex: 7 }).topics },
+    { ...unknownProducer, groupId: 'g', topics: commitRequest({}, { partitionIndex: 7 }).topics },
     [0, 3],
     g,
   ),
@@ -893,5 +965,6 @@ export const questions: readonly Question[] = [
   ...read,
   ...inTransactions,
   ...groups,
+  // Sequences of questions in which a request depends on earlier requests or answers.
   ...dialogues,
 ];

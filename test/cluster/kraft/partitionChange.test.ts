@@ -20,9 +20,12 @@ const partition: Partition = {
   recovering: false,
 };
 
-function rules(alive: readonly number[], hasElr: boolean, minIsr = 2): PartitionChangeRules {
+/** Whether the controller keeps eligible leader replicas (ELR, KIP-966). */
+const [withElr, withoutElr] = [true, false];
+
+function rules(runningBrokers: readonly number[], hasElr: boolean, minIsr = 2): PartitionChangeRules {
   return {
-    isAcceptableLeader: (id) => alive.includes(id),
+    isAcceptableLeader: (id) => runningBrokers.includes(id),
     hasElr,
     minIsr,
     controllerEpoch: 1,
@@ -30,14 +33,14 @@ function rules(alive: readonly number[], hasElr: boolean, minIsr = 2): Partition
   };
 }
 
-/** The rules of PartitionChangeBuilder. */
+// These tests check the rules of Kafka's PartitionChangeBuilder.
 describe('the record for a partition change', () => {
   test('is not written if nothing changes', () => {
-    expect(changePartition(partition, {}, rules([1, 2, 3], true))).toBeUndefined();
+    expect(changePartition(partition, {}, rules([1, 2, 3], withElr))).toBeUndefined();
   });
 
   test('keeps the leader epoch if the ISR shrinks and the leader stays', () => {
-    expect(changePartition(partition, { isr: [1, 2] }, rules([1, 2], true))).toMatchObject({
+    expect(changePartition(partition, { isr: [1, 2] }, rules([1, 2], withElr))).toMatchObject({
       isr: [1, 2],
       leaderEpoch: 5,
       partitionEpoch: 8,
@@ -45,31 +48,33 @@ describe('the record for a partition change', () => {
   });
 
   test('names the first running in-sync replica as the next leader', () => {
-    expect(changePartition(partition, { isr: [2, 3] }, rules([2, 3], true))).toMatchObject({
+    expect(changePartition(partition, { isr: [2, 3] }, rules([2, 3], withElr))).toMatchObject({
       leader: 2,
       leaderEpoch: 6,
     });
-    expect(changePartition({ ...partition, isr: [1, 3] }, { isr: [3] }, rules([2, 3], false))).toMatchObject({
+    expect(changePartition({ ...partition, isr: [1, 3] }, { isr: [3] }, rules([2, 3], withoutElr))).toMatchObject({
       leader: 3,
     });
   });
 
-  test('makes a replica eligible if it leaves an ISR below min.insync.replicas', () => {
-    expect(changePartition({ ...partition, isr: [1, 2] }, { isr: [1] }, rules([1], true))).toMatchObject({
+  test('makes a replica eligible if the ISR falls below min.insync.replicas when it leaves', () => {
+    expect(changePartition({ ...partition, isr: [1, 2] }, { isr: [1] }, rules([1], withElr))).toMatchObject({
       isr: [1],
       elr: [2],
     });
   });
 
   test('removes the eligible replicas if the ISR is large enough again', () => {
-    expect(changePartition({ ...partition, isr: [1], elr: [2] }, { isr: [1, 3] }, rules([1, 3], true))).toMatchObject({
+    expect(
+      changePartition({ ...partition, isr: [1], elr: [2] }, { isr: [1, 3] }, rules([1, 3], withElr)),
+    ).toMatchObject({
       isr: [1, 3],
       elr: [],
     });
   });
 
   test('allows an empty ISR with ELR, and stores the last leader', () => {
-    expect(changePartition({ ...partition, isr: [1], elr: [2] }, { isr: [] }, rules([], true))).toMatchObject({
+    expect(changePartition({ ...partition, isr: [1], elr: [2] }, { isr: [] }, rules([], withElr))).toMatchObject({
       isr: [],
       elr: [1, 2],
       leader: noLeader,
@@ -78,7 +83,7 @@ describe('the record for a partition change', () => {
   });
 
   test('keeps the last member in the ISR without ELR', () => {
-    const change = changePartition({ ...partition, isr: [1] }, { isr: [] }, rules([], false));
+    const change = changePartition({ ...partition, isr: [1] }, { isr: [] }, rules([], withoutElr));
     expect(change).toMatchObject({ leader: noLeader });
     expect(change).not.toHaveProperty('isr');
   });
@@ -87,7 +92,7 @@ describe('the record for a partition change', () => {
     const change = changePartition(
       { ...partition, isr: [], elr: [1, 2], leader: noLeader, lastKnownElr: [1] },
       {},
-      rules([2], true),
+      rules([2], withElr),
     );
     expect(change).toMatchObject({ leader: 2, isr: [2], elr: [1], lastKnownElr: [] });
     expect(change).not.toHaveProperty('unclean');
@@ -98,21 +103,22 @@ describe('the record for a partition change', () => {
       changePartition(
         { ...partition, isr: [], elr: [1, 2], leader: noLeader, lastKnownElr: [1] },
         { uncleanShutdownReplicas: [1] },
-        rules([], true),
+        rules([], withElr),
       ),
     ).toMatchObject({ elr: [2] });
   });
 
   test('elects the last known leader uncleanly if no replica is eligible', () => {
     expect(
-      changePartition({ ...partition, isr: [], leader: noLeader, lastKnownElr: [3] }, {}, rules([2, 3], true)),
+      changePartition({ ...partition, isr: [], leader: noLeader, lastKnownElr: [3] }, {}, rules([2, 3], withElr)),
     ).toMatchObject({ leader: 3, isr: [3], unclean: true, recovering: true });
   });
 
   test('elects the first running replica uncleanly only if that is allowed', () => {
-    const orphan = { ...partition, isr: [1], leader: noLeader };
-    expect(changePartition(orphan, { election: 'online' }, rules([2, 3], false))).toBeUndefined();
-    expect(changePartition(orphan, { election: 'unclean' }, rules([2, 3], false))).toMatchObject({
+    const leaderless = { ...partition, isr: [1], leader: noLeader };
+    // An 'online' election accepts only a clean leader (PartitionChangeBuilder.Election.ONLINE).
+    expect(changePartition(leaderless, { election: 'online' }, rules([2, 3], withoutElr))).toBeUndefined();
+    expect(changePartition(leaderless, { election: 'unclean' }, rules([2, 3], withoutElr))).toMatchObject({
       leader: 2,
       isr: [2],
       unclean: true,
@@ -122,10 +128,10 @@ describe('the record for a partition change', () => {
 
   test('keeps the leader in a preferred election if the first replica is not in sync', () => {
     expect(
-      changePartition({ ...partition, isr: [2, 3], leader: 2 }, { election: 'preferred' }, rules([1, 2, 3], true)),
+      changePartition({ ...partition, isr: [2, 3], leader: 2 }, { election: 'preferred' }, rules([1, 2, 3], withElr)),
     ).toBeUndefined();
     expect(
-      changePartition({ ...partition, leader: 2 }, { election: 'preferred' }, rules([1, 2, 3], true)),
+      changePartition({ ...partition, leader: 2 }, { election: 'preferred' }, rules([1, 2, 3], withElr)),
     ).toMatchObject({ leader: 1 });
   });
 });

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * "text" -> the result of the release's Jackson: the node's text and type, or getMessage() and whether the text ended
- * too early.
+ * Shows how the Jackson of a Kafka release parses texts. Answers.give reads one question from each input line, and
+ * prints its answer as JSON. A question is the text to parse. The answer is one of:
+ * [the node as JSON, its type] for a valid text;
+ * {"missing": true} for a text without a value;
+ * {"text": the exception's message, "end": whether the text ended too early} for an invalid text.
  */
 final class JacksonReads {
   public static void main(String[] args) throws Exception {

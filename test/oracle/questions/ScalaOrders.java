@@ -11,7 +11,14 @@ import scala.collection.immutable.Set;
 import scala.collection.mutable.HashSet;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** ["set", items], ["topicPartitions", topics, partitions], ["shrunk", items, removed] -> orders of Scala's sets. */
+/**
+ * Shows the iteration order of Scala's sets. Answers.give reads one question from each input line, and prints its
+ * answer as JSON. The questions are:
+ * ["set", items]: the order in a Set ("set"), an immutable HashSet ("trie"), a mutable HashSet that gets the items one
+ * by one ("mutable"), and a mutable HashSet that is created from the whole Set ("sized").
+ * ["topicPartitions", number of topics, partitions per topic]: the order of TopicPartitions, as their indexes.
+ * ["shrunk", items, [item to remove]]: the order in a Set after the removal.
+ */
 final class ScalaOrders {
   public static void main(String[] args) throws Exception {
     Answers.give(ScalaOrders::answer);
@@ -31,18 +38,18 @@ final class ScalaOrders {
         return answer;
       case "topicPartitions":
         int partitions = question.get(2).intValue();
-        Map<Object, Integer> numbers = new HashMap<>();
+        Map<Object, Integer> indexes = new HashMap<>();
         List<Object> all = new ArrayList<>();
         for (int i = 0; i < question.get(1).intValue() * partitions; i++) {
           all.add(new TopicPartition("topic-" + i / partitions, i % partitions));
-          numbers.put(all.get(i), i);
+          indexes.put(all.get(i), i);
         }
-        answer.put("set", numbers(numbers, list(setOf(all).iterator())));
-        answer.put("mutable", numbers(numbers, list(mutable(all).iterator())));
+        answer.put("set", indexesOf(indexes, list(setOf(all).iterator())));
+        answer.put("mutable", indexesOf(indexes, list(mutable(all).iterator())));
         return answer;
       default: // "shrunk"
-        Object without = Answers.values(question.get(2)).get(0);
-        Object shrunk = setOf(Answers.values(question.get(1))).$minus(without);
+        Object removed = Answers.values(question.get(2)).get(0);
+        Object shrunk = setOf(Answers.values(question.get(1))).$minus(removed);
         answer.put("shrunk", list(((Set<?>) shrunk).iterator()));
         answer.put("shrunkText", shrunk.toString());
         return answer;
@@ -70,9 +77,9 @@ final class ScalaOrders {
     return list;
   }
 
-  private static List<Object> numbers(Map<Object, Integer> numbers, List<Object> items) {
+  private static List<Object> indexesOf(Map<Object, Integer> indexes, List<Object> items) {
     List<Object> list = new ArrayList<>();
-    for (Object item : items) list.add(numbers.get(item));
+    for (Object item : items) list.add(indexes.get(item));
     return list;
   }
 }

@@ -31,7 +31,10 @@ const filesOf = (kind: string) =>
     readdirSync(join(folder, kind, minor)).map((file) => ({ minor, tool: file.replace('.txt', ''), file })),
   );
 
-/** Facts about option parsers. The real tools answer. */
+/**
+ * The fact files about option parsers. Each `ask` runs the real tools, and returns the new content of its file. Its
+ * argument is the current content, which has the commands to run again.
+ */
 export const toolFacts: readonly Fact[] = [
   ...filesOf('optionColumns').map(({ minor, tool, file }) => ({
     name: 'optionColumns',
@@ -46,11 +49,12 @@ export const toolFacts: readonly Fact[] = [
   ...filesOf('helpLayouts').map(({ minor, file }) => ({
     name: 'helpLayouts',
     file: `test/parsing/helpLayouts/${minor}/${file}`,
-    ask: (standing: string) =>
-      `${standing
+    ask: (currentContent: string) =>
+      `${currentContent
         .trimEnd()
         .split('\n\n')
         .map((block) => {
+          // The first line of a block is "$ TOOL ARGUMENTS".
           const [command] = block.split('\n') as [string];
           const [tool, ...argv] = command.slice(2).split(' ') as [string, ...string[]];
           const { stdout, stderr, status } = run(minor, tool, argv);
@@ -61,15 +65,15 @@ export const toolFacts: readonly Fact[] = [
   {
     name: 'wrongArguments',
     file: 'test/parsing/facts/wrongArguments.jsonl',
-    ask: (standing) =>
-      standing
+    ask: (currentContent) =>
+      currentContent
         .trimEnd()
         .split('\n')
         .map((line) => {
           const { version, tool, argv } = JSON.parse(line) as WrongArguments;
           const { stdout, stderr, status } = run(version, tool, argv);
-          const kept = (lines: readonly string[]) => withoutUsage(lines.filter((each) => !stackFrame.test(each)));
-          return `${JSON.stringify({ version, tool, argv, stdout: kept(stdout), stderr: kept(stderr), status })}\n`;
+          const strip = (lines: readonly string[]) => withoutUsage(lines.filter((each) => !stackFrame.test(each)));
+          return `${JSON.stringify({ version, tool, argv, stdout: strip(stdout), stderr: strip(stderr), status })}\n`;
         })
         .join(''),
   },

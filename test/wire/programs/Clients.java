@@ -10,7 +10,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Writes numbers until its input ends, and reads them in a group. Prints "written N" and "read N". */
+/**
+ * Produces the numbers 1, 2, 3, ... until a line arrives on standard input. A consumer in a group reads them at the
+ * same time. Prints "written N" or "failed ERROR" for each write, and "read N" for each record that was read.
+ */
 public class Clients {
   public static void main(String[] arguments) throws Exception {
     String servers = arguments[0];
@@ -37,7 +40,7 @@ public class Clients {
   private static void write(String servers, String topic, AtomicInteger sent) {
     var settings = Map.<String, Object>of("bootstrap.servers", servers, "acks", "all", "enable.idempotence", true);
     try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-      // The test sends an empty line at the end of the input.
+      // The test sends an empty line to stop the producer.
       while (System.in.available() == 0) {
         String value = String.valueOf(sent.incrementAndGet());
         producer.send(new ProducerRecord<>(topic, value), (written, error) ->
