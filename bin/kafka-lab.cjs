@@ -65,12 +65,12 @@ function requireTrusted(path) {
 }
 
 // The module table is one file that contains the built code of all modules.
-const tablePath = join(dist, 'modules.js');
+const moduleBundlePath = join(dist, 'modules.js');
 const notBuilt = `kafka-lab is not built yet. Build it: cd ${root} && npm run build`;
-if (!fs.existsSync(tablePath)) fail(notBuilt);
-requireTrusted(tablePath);
+if (!fs.existsSync(moduleBundlePath)) fail(notBuilt);
+requireTrusted(moduleBundlePath);
 // The file stays open, so that an update does not change the modules of a running command.
-const tableFile = fs.openSync(tablePath, 'r');
+const tableFile = fs.openSync(moduleBundlePath, 'r');
 // The file begins with src/runtime/loader, which loads only the modules that this command needs, and runs the command.
 // scripts/moduleTable.mjs limits the loader to this size.
 const maxLoaderBytes = 8192;
@@ -78,7 +78,7 @@ const start = Buffer.alloc(maxLoaderBytes);
 fs.readSync(tableFile, start, 0, start.length, 0);
 /** @type {{ exports: Partial<typeof import('../src/runtime/loader/loader')> }} */
 const loader = { exports: {} };
-runInThisContext(start.toString('latin1', 0, start.indexOf('\n// next module\n')), tablePath)(loader, require);
+runInThisContext(start.toString('latin1', 0, start.indexOf('\n// next module\n')), moduleBundlePath)(loader, require);
 // After an update of the source, dist may still have a build without a loader.
 const runProgram = loader.exports.runProgram ?? fail(notBuilt);
-runProgram({ tablePath, tableFile, trustProblem, requireTrusted, fail });
+runProgram({ moduleBundlePath, tableFile, trustProblem, requireTrusted, fail });

@@ -52,7 +52,7 @@ async function runTool(
     writeBytes: (bytes) => output.write(1, bytes),
     pause: async (ms, isWoken) => {
       // Other processes may move the clock during the pause. They must know that this process's consumers are alive.
-      session.clients.storeOwnMembers();
+      session.runningMembers.storeOwnMembers();
       const exitCode = await pause(streams, ms, isWoken);
       // Every read first runs the expired timers. This empty read runs the timers that expired during the pause.
       session.read(() => undefined);

@@ -2,6 +2,6 @@
 export const isLong = process.env.KAFKA_LAB_LONG === '1';
 
 /** Prints a measured figure for docs/RELIABILITY.md: `npm run test:long | grep figure:`. */
-export function figure(text: string): void {
+export function printFigure(text: string): void {
   if (isLong) console.log(`figure: ${text}`);
 }

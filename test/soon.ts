@@ -13,7 +13,12 @@ export type Clock = keyof typeof quietStartMs;
  * @param what names the measured action in the failure message
  * @param clock whether `tookMs` is processor time or real time
  */
-export function expectSoon(tookMs: number, limitMs: number, what?: string, clock: Clock = 'processor'): void {
+export function expectWithinTimeLimit(
+  tookMs: number,
+  limitMs: number,
+  what?: string,
+  clock: Clock = 'processor',
+): void {
   if (tookMs < limitMs) return;
   const allowedMs = limitMs * slowness(clock);
   expect(tookMs, [what, 'ms on a machine as busy as this one'].join(' ')).toBeLessThan(allowedMs);

@@ -151,18 +151,18 @@ export class CommandNetwork implements Network, ClientClock {
    */
   private trackMember(apiKey: ApiName, request: Request<ApiName>): void {
     if (apiKey === 'SyncGroup' || apiKey === 'Heartbeat')
-      this.host.clients.trackMember(
+      this.host.runningMembers.trackMember(
         (request as Request<'SyncGroup' | 'Heartbeat'>).memberId,
         /* isInThisProcess */ true,
       );
     if (apiKey === 'ConsumerGroupHeartbeat') {
       const { memberId, memberEpoch } = request as Request<'ConsumerGroupHeartbeat'>;
       // A negative epoch means that the member leaves the group.
-      this.host.clients.trackMember(memberId, /* isInThisProcess */ memberEpoch >= 0);
+      this.host.runningMembers.trackMember(memberId, /* isInThisProcess */ memberEpoch >= 0);
     }
     if (apiKey === 'LeaveGroup')
       for (const { memberId } of (request as Request<'LeaveGroup'>).members)
-        this.host.clients.trackMember(memberId, /* isInThisProcess */ false);
+        this.host.runningMembers.trackMember(memberId, /* isInThisProcess */ false);
   }
 
   private send<A extends ApiName, T>(

@@ -22,7 +22,7 @@ export interface ClusterHost {
   /** Moves the cluster's clock forward until `done` is true, at most by `limitMs`. Returns whether it became true. */
   advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean;
   /** Tracks which consumer group members run in this process. Their heartbeats continue while the clock moves. */
-  readonly clients: { trackMember(memberId: string, isInThisProcess: boolean): void };
+  readonly runningMembers: { trackMember(memberId: string, isInThisProcess: boolean): void };
   /** Moves the cluster's clock forward until something in the cluster changes, at most by `limitMs`. */
   advanceUntilChange(limitMs: number): void;
 }

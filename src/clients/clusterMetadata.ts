@@ -38,8 +38,8 @@ export class ClusterMetadata {
   /** Set when the connected node is a controller, which does not serve metadata to clients. */
   fatalError: JavaException | undefined;
 
-  /** @param identity the client's id, bootstrap list and environment */
-  constructor(readonly identity: ClientContext) {}
+  /** @param clientContext the client's id, bootstrap list and environment */
+  constructor(readonly clientContext: ClientContext) {}
 
   /** Ids of connected nodes, in the order of their first connection. */
   get nodeIds(): readonly number[] {
@@ -56,15 +56,15 @@ export class ClusterMetadata {
    * warnings and tries until the timeout (ms). Then the result is undefined.
    */
   bootstrap(timeoutMs: number): NodeConnection | undefined {
-    return (this.nodes.length > 0 ? this.connectToAnyNode() : undefined) ?? connectToAny(this.identity, timeoutMs);
+    return (this.nodes.length > 0 ? this.connectToAnyNode() : undefined) ?? connectToAny(this.clientContext, timeoutMs);
   }
 
   /** A connection to any node that answers now, known nodes first; undefined if there is none. Logs nothing. */
   connectToAnyNode(): NodeConnection | undefined {
-    const { network } = this.identity.environment;
-    for (const address of [...this.nodes, ...this.identity.addresses]) {
+    const { network } = this.clientContext.environment;
+    for (const address of [...this.nodes, ...this.clientContext.addresses]) {
       const connection = network.connect(address);
-      if (connection && isAnswering(this.identity, connection)) return connection;
+      if (connection && isAnswering(this.clientContext, connection)) return connection;
     }
     return undefined;
   }
@@ -77,7 +77,11 @@ export class ClusterMetadata {
     timeoutMs: number,
     extract: (response: Response<A>) => T = (response) => response as unknown as T,
   ): InFlight<T> {
-    const inFlight = awaitAnswer(this.identity, this.send(connection, apiKey, request, timeoutMs, extract), timeoutMs);
+    const inFlight = awaitAnswer(
+      this.clientContext,
+      this.send(connection, apiKey, request, timeoutMs, extract),
+      timeoutMs,
+    );
     if (inFlight.state === 'unsupported' && apiKey === 'Metadata') this.fatalError = unsupportedApiError(apiKey);
     return inFlight;
   }
@@ -90,7 +94,7 @@ export class ClusterMetadata {
     timeoutMs: number,
     extract: (response: Response<A>) => T,
   ): InFlight<T> {
-    const options = { clientId: this.identity.clientId, correlationId: ++this.lastCorrelationId, timeoutMs };
+    const options = { clientId: this.clientContext.clientId, correlationId: ++this.lastCorrelationId, timeoutMs };
     return connection.send(apiKey, request, options, extract);
   }
 
@@ -115,15 +119,15 @@ export class ClusterMetadata {
 
   /** Logs the errors of a Metadata response, such as "orders=UNKNOWN_TOPIC_OR_PARTITION". */
   warnOfTopicErrors(correlationId: number, errors: string): void {
-    const { metadataErrorPrefix } = clientVersions[this.identity.environment.profile.toolVersion];
+    const { metadataErrorPrefix } = clientVersions[this.clientContext.environment.profile.toolVersion];
     const message = `${metadataErrorPrefix} with correlation id ${correlationId} : {${errors}}`;
-    logWithPrefix(this.identity, 'WARN', message, networkClientLogger);
+    logWithPrefix(this.clientContext, 'WARN', message, networkClientLogger);
   }
 
   /** Logs that a broker refused these topic names, and returns the client's exception. */
   reportInvalidTopics(names: string): JavaException {
     const message = `Metadata response reported invalid topics [${names}]`;
-    logWithPrefix(this.identity, 'ERROR', message, 'org.apache.kafka.clients.Metadata');
+    logWithPrefix(this.clientContext, 'ERROR', message, 'org.apache.kafka.clients.Metadata');
     return { exception: 'org.apache.kafka.common.errors.InvalidTopicException', message: `Invalid topics: [${names}]` };
   }
 
@@ -137,9 +141,9 @@ export class ClusterMetadata {
     const openConnection = this.connections.get(nodeId);
     if (openConnection) return { nodeId, connection: openConnection };
     const address = this.findNode(nodeId);
-    const connection = address && this.identity.environment.network.connect(address);
+    const connection = address && this.clientContext.environment.network.connect(address);
     if (address && !connection) this.warnOfAttempts(address);
-    if (!connection || !isAnswering(this.identity, connection)) return undefined;
+    if (!connection || !isAnswering(this.clientContext, connection)) return undefined;
     this.failedConnects.delete(nodeId);
     this.connections.set(nodeId, connection);
     return { nodeId, connection };
@@ -150,7 +154,7 @@ export class ClusterMetadata {
    * the address belongs to no node, neither running nor stopped.
    */
   connectToCoordinator(node: MetadataResponseBroker): NodeConnection | undefined {
-    const { network } = this.identity.environment;
+    const { network } = this.clientContext.environment;
     const connection = network.connect(node);
     if (!connection && network.lookUp(node).hasNoNode) this.warnOfAttempts(node);
     return connection;
@@ -161,7 +165,7 @@ export class ClusterMetadata {
    * address, this includes the attempts in the time that the simulated clock has skipped since the last warning.
    */
   private warnOfAttempts(node: MetadataResponseBroker): void {
-    const { clock, network } = this.identity.environment;
+    const { clock, network } = this.clientContext.environment;
     const { nowMs } = clock;
     const hasWrongAddress = (each: MetadataResponseBroker) => network.lookUp(each).hasNoNode;
     const fromMs = hasWrongAddress(node) ? nowMs - warningWindowMs : nowMs;
@@ -175,7 +179,7 @@ export class ClusterMetadata {
       this.failedConnects.set(each.nodeId, { count, nextMs });
     }
     for (const [atMs, each] of attempts.sort(([a], [b]) => a - b))
-      warnUnreachable(this.identity, each.nodeId, each, atMs);
+      warnUnreachable(this.clientContext, each.nodeId, each, atMs);
   }
 
   /** Drops the connection and marks the metadata as stale, after the connection closed or the node's role changed. */

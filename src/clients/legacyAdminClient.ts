@@ -24,7 +24,7 @@ const sendTimeoutError = timeoutException(`Failed to send request after ${reques
 export class LegacyAdminClient {
   private correlationId = 0;
 
-  private constructor(private readonly identity: ClientContext) {}
+  private constructor(private readonly clientContext: ClientContext) {}
 
   /** Creates a client. Returns its constructor's exception for invalid settings or a list without a usable address. */
   static create(
@@ -48,23 +48,23 @@ export class LegacyAdminClient {
 
   /** The bootstrap list as nodes with the ids -1, -2, ... */
   get bootstrapNodes(): readonly MetadataResponseBroker[] {
-    return bootstrapNodes(this.identity);
+    return bootstrapNodes(this.clientContext);
   }
 
   /** The live brokers in the metadata of the first broker that answers. Undefined if none answers. */
   findAllBrokers(): readonly MetadataResponseBroker[] | undefined {
     // The timeout is so short that the client tries each address only once.
-    const connection = connectToAny(this.identity, /* timeoutMs */ 1);
+    const connection = connectToAny(this.clientContext, /* timeoutMs */ 1);
     if (!connection) return undefined;
     const request = connection.send('Metadata', { topics: [] }, this.sendOptions(), ({ brokers }) => brokers);
-    const { state, value } = awaitAnswer(this.identity, request, requestTimeoutMs);
+    const { state, value } = awaitAnswer(this.clientContext, request, requestTimeoutMs);
     if (state === 'unsupported') this.logExit(unsupportedApiError('Metadata'));
     return value;
   }
 
   /** Logs that the exception has ended the client's network thread. Releases since 4.0 do not log this. */
   private logExit(thrown: JavaException): void {
-    const { environment } = this.identity;
+    const { environment } = this.clientContext;
     const { legacyAdminLogger: logger } = clientVersions[environment.profile.toolVersion];
     if (logger === undefined) return;
     logNow(environment, 'ERROR', 'admin-client-network-thread exited', logger);
@@ -73,21 +73,21 @@ export class LegacyAdminClient {
 
   /** The request types and versions that a broker supports, or the error if the broker does not answer. */
   apiVersions(broker: MetadataResponseBroker): readonly ApiVersion[] | JavaException {
-    const { network, clock } = this.identity.environment;
+    const { network, clock } = this.clientContext.environment;
     const connection = network.connect(broker);
     if (!connection) {
-      warnUnreachable(this.identity, broker.nodeId, broker);
+      warnUnreachable(this.clientContext, broker.nodeId, broker);
       if (!network.lookUp(broker).dropsPackets) return disconnectError;
       clock.sleep(requestTimeoutMs);
       return sendTimeoutError;
     }
     const request = connection.send('ApiVersions', {}, this.sendOptions(), ({ apiKeys }) => apiKeys);
-    const { state, value } = awaitAnswer(this.identity, request, requestTimeoutMs);
+    const { state, value } = awaitAnswer(this.clientContext, request, requestTimeoutMs);
     return value ?? (state === 'waiting' ? sendTimeoutError : disconnectError);
   }
 
   private sendOptions() {
-    const { clientId } = this.identity;
+    const { clientId } = this.clientContext;
     return { clientId, correlationId: this.correlationId++, timeoutMs: requestTimeoutMs };
   }
 }

@@ -1,7 +1,7 @@
 import { brokerLocation } from '../model/listeners';
 import { isController } from '../model/liveness';
 import { allDirsOf } from '../model/logDirs';
-import { controllerPort, freePort, isZooKeeperAt, listenerAt } from '../model/ports';
+import { controllerPort, freePort, isZooKeeperAt, processAtPort } from '../model/ports';
 import type { ClusterView, Turn } from '../model/turn';
 import { configCatalog } from '../profiles/configs/configCatalog';
 import type { Message } from '../text/phrase';
@@ -15,7 +15,7 @@ import {
   type IdAndPort,
   maxControllers,
   newDirectoryId,
-  withoutVoters,
+  withQuorumBootstrapServers,
 } from './newNodes';
 import { type Refusal, refused, startNode } from './nodes';
 
@@ -90,7 +90,7 @@ function register(turn: Turn, idAndPort: IdAndPort, settings: Properties, direct
   // In a quorum that began as dynamic, no node's file lists the voters.
   const isDynamic = nodeWithVoters === undefined && filledSettings[votersConfig] !== undefined;
   const properties = isDynamic
-    ? withoutVoters(filledSettings, turn.nodes().filter(isController).map(controllerPort))
+    ? withQuorumBootstrapServers(filledSettings, turn.nodes().filter(isController).map(controllerPort))
     : filledSettings;
   turn.emit({
     type: 'RegisterNodeRecord',
@@ -129,7 +129,7 @@ function joinRefusal(turn: Turn, fileProperties: ReadonlyMap<string, string>): R
     return refused(['{0}={1} points to another cluster', foreignConfig, fileProperties.get(foreignConfig)!]);
   const { port } = brokerLocation(Object.fromEntries(fileProperties), freePort(turn, firstBrokerPort));
   const listeners = `listeners=PLAINTEXT://localhost:${freePort(turn, firstBrokerPort)}`;
-  const portOwner = listenerAt(turn, port);
+  const portOwner = processAtPort(turn, port);
   if (portOwner !== undefined) return refused(['port {0} is taken by {1}. Use {2}', port, portOwner, listeners]);
   const dirs = allDirsOf({ properties: Object.fromEntries(fileProperties) });
   for (const node of turn.nodes())

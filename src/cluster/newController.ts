@@ -4,7 +4,13 @@ import type { Turn } from '../model/turn';
 import { modeNames } from '../profiles/profiles';
 import type { Message } from '../text/phrase';
 import { isDynamicQuorum } from './kraft/features';
-import { fillPlaceholders, firstControllerId, firstControllerPort, newDirectoryId, withoutVoters } from './newNodes';
+import {
+  fillPlaceholders,
+  firstControllerId,
+  firstControllerPort,
+  newDirectoryId,
+  withQuorumBootstrapServers,
+} from './newNodes';
 import { type Refusal, refused, startNode } from './nodes';
 
 /**
@@ -19,7 +25,7 @@ export function addController(turn: Turn): number | Refusal {
     port: freePort(turn, Math.max(firstControllerPort - 1, ...controllers.map(controllerPort)) + 1),
   };
   // In a dynamic quorum, bootstrap servers (the ports of the existing controllers) replace controller.quorum.voters.
-  const properties = withoutVoters(
+  const properties = withQuorumBootstrapServers(
     fillPlaceholders(turn.profile.controllerProperties, idAndPort, /* voters */ ''),
     controllers.map(controllerPort),
   );

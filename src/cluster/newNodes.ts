@@ -119,7 +119,7 @@ export function fillPlaceholders(
  * Adapts a server.properties to a dynamic quorum (KIP-853): bootstrap servers replace controller.quorum.voters.
  * @param ports the ports of the existing controllers
  */
-export function withoutVoters(
+export function withQuorumBootstrapServers(
   { 'controller.quorum.voters': _, ...properties }: Readonly<Record<string, string>>,
   ports: readonly number[],
 ): Readonly<Record<string, string>> {

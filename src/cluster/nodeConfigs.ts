@@ -18,7 +18,7 @@ export function brokerConfigState(view: ClusterView, broker: ClusterNode | undef
   return {
     // Some releases complete the properties: they set both node.id and broker.id if only one is given.
     staticConfigs: completedStaticConfigs(catalogOf(view), broker?.properties ?? {}),
-    defaultConfigs: view.configs('broker', clusterDefaultName),
+    clusterDefaultConfigs: view.configs('broker', clusterDefaultName),
     brokerConfigs: broker ? view.configs('broker', String(broker.id)) : new Map(),
   };
 }

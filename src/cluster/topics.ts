@@ -56,7 +56,7 @@ export function createTopic(
   turn.emit({ type: 'TopicRecord', topicId, name: topic.name });
   for (const [name, value] of Object.entries(topic.configs))
     turn.emit({ type: 'ConfigRecord', resourceType: 'topic', resourceName: topic.name, name, value });
-  turn.controller.partitions.start(turn, { topicId, name: topic.name }, new Map(assignments.entries()));
+  turn.controller.partitions.createPartitions(turn, { topicId, name: topic.name }, new Map(assignments.entries()));
   return { ok: { topicId } };
 }
 
@@ -86,7 +86,7 @@ export function createPartitions(
   const placement = topics.addedReplicas(turn, manualAssignments, existing, countToPlace);
   if ('errorCode' in placement) return placement;
   const withinLimit = placement.ok.slice(0, maxRecords).map((replicas, index) => [current + index, replicas] as const);
-  partitions.start(turn, topic, new Map(withinLimit));
+  partitions.createPartitions(turn, topic, new Map(withinLimit));
   return added > maxRecords ? failure('UNKNOWN_SERVER_ERROR') : undefined;
 }
 

@@ -207,7 +207,7 @@ export function joinAsClassic(turn: Turn, groupId: string, joiner: JoinRequestMe
  * Answers the heartbeat of a classic member in a consumer protocol group (classicGroupHeartbeatToConsumerGroup).
  * Returns REBALANCE_IN_PROGRESS if the member must join again to release or receive partitions.
  */
-export function classicMemberProblem(view: ClusterView, request: HeartbeatRequest): Failure {
+export function answerClassicHeartbeat(view: ClusterView, request: HeartbeatRequest): Failure {
   const found = classicMember(view, request);
   if ('errorCode' in found) return found;
   const { group, member } = found;

@@ -103,7 +103,7 @@ export interface Step {
 
 /** A lab, as its file describes it. */
 export interface Lab {
-  readonly front: FrontMatter;
+  readonly frontMatter: FrontMatter;
   readonly intro: readonly Part[];
   readonly steps: readonly Step[];
   /** The text after the last step. */
@@ -169,7 +169,7 @@ export function commandsOf(lab: Lab): readonly string[] {
       blocks.flatMap(({ entries }) => entries.map(({ command }) => command)),
     );
   return [
-    ...lab.front.variants.flat(),
+    ...lab.frontMatter.variants.flat(),
     ...inParts(lab.intro),
     ...lab.steps.flatMap((step) => [
       ...step.setup,

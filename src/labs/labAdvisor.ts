@@ -51,7 +51,7 @@ export class LabAdvisor {
         ? 'reset'
         : restartStep
           ? `goto ${restartStep.number}`
-          : `start ${this.lab.front.id} --again`;
+          : `start ${this.lab.frontMatter.id} --again`;
     const correction =
       restartStep === step ? await this.withStepTrial(folder, step, (trial) => trial.findCorrection()) : undefined;
     return { step: blocked.number, wayBack: `kafka-lab lab ${command}`, ...correction };

@@ -41,23 +41,29 @@ export class LabAttempt {
     host: SandboxHost,
     home: string,
     path: string,
-    { front, steps }: Lab,
+    { frontMatter, steps }: Lab,
     options: AttemptOptions,
     allowShell: boolean,
   ): Promise<LabAttempt> {
-    const folder = new LabFolder(home, front.id);
-    folder.requireNoForeignFiles();
+    const folder = new LabFolder(home, frontMatter.id);
+    folder.requireNoUserFilesToOverwrite();
     // Make the cluster first. If the disk is full, the files of an earlier start stay as they are.
-    createLabCluster(folder.cluster, front, options.profile, host.wallClock);
+    createLabCluster(folder.cluster, frontMatter, options.profile, host.wallClock);
     folder.begin(path);
     const number = steps[0]!.number;
     const startedMs = host.wallClock();
     const hasFinished = wasFinished(folder.progress); // True if the learner finished the lab in an earlier attempt.
     const initialState = { startedMs, finishedMs: null, step: number, steps: {}, hasFinished };
-    const progress: Progress = { version: 1, id: front.id, title: front.title, ...options, ...initialState };
+    const progress: Progress = {
+      version: 1,
+      id: frontMatter.id,
+      title: frontMatter.title,
+      ...options,
+      ...initialState,
+    };
     const attempt = new LabAttempt(host, folder, folder.lab(options.language)!, progress);
     // Each variant of a lab is a list of set-up commands. `options.variant` is an index.
-    await runSetup(host, folder.path, front.variants[options.variant] ?? [], allowShell);
+    await runSetup(host, folder.path, frontMatter.variants[options.variant] ?? [], allowShell);
     await attempt.beginStep(number, allowShell);
     return attempt;
   }

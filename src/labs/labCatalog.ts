@@ -46,7 +46,7 @@ export function labsIn(folder: string): readonly LabFile[] {
     const { lab } = readLab(normalizedText(readFileSync(path)));
     return lab ? [{ path, lab }] : [];
   });
-  return sortByFollows(labs, ({ lab }) => lab.front);
+  return sortByFollows(labs, ({ lab }) => lab.frontMatter);
 }
 
 /**
@@ -121,7 +121,7 @@ export function findLab(labs: readonly LabFile[], name: string): LabFile | undef
   return labs.find(({ path, lab }) =>
     number !== undefined
       ? Number(/^\d+/.exec(basename(path))?.[0]) === Number(number)
-      : lab.front.id === name || basename(path, '.md') === name,
+      : lab.frontMatter.id === name || basename(path, '.md') === name,
   );
 }
 

@@ -71,7 +71,7 @@ export class LabFolder {
    * Checks that the lab would not overwrite one of the user's own files.
    * @throws ClusterFileError if it would
    */
-  requireNoForeignFiles(): void {
+  requireNoUserFilesToOverwrite(): void {
     if (!pathExists(this.path)) return;
     withFileErrors(this.path, 'read', () => {
       for (const name of readdirSync(this.path)) {
@@ -115,9 +115,9 @@ export class LabFolder {
     const { lab } = readLab(normalizedText(files[markdownName] ?? Buffer.of()));
     const cluster = files[swapName(presentName)];
     // `front` is the YAML front matter of the lab's Markdown file.
-    if (!progress || !cluster || lab?.front.id !== progress.id || this.path !== labFolder(this.home, progress.id))
+    if (!progress || !cluster || lab?.frontMatter.id !== progress.id || this.path !== labFolder(this.home, progress.id))
       return false;
-    this.requireNoForeignFiles();
+    this.requireNoUserFilesToOverwrite();
     makeFolder(this.path);
     const presentPath = join(this.path, presentName);
     withFileErrors(this.path, 'written', () => writeFileSync(presentPath, cluster, { mode: 0o644 }));

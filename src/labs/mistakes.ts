@@ -70,7 +70,7 @@ export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenari
   for (const [index, { step, solution, restoreBeginning, endFingerprint }] of solvedSteps.slice(0, -1).entries()) {
     // The cluster states that were tried already. The state after the correct solution needs no test.
     const seen = new Set([endFingerprint]);
-    for (const { description, commands } of likelyMistakes(solution, lab.front.brokers)) {
+    for (const { description, commands } of likelyMistakes(solution, lab.frontMatter.brokers)) {
       restoreBeginning();
       await runAll(sandbox, commands);
       let mistakeText = description;

@@ -62,7 +62,7 @@ export function readLab(text: string): ParsedLab {
     if (index > 0 && number <= steps[index - 1]!.number)
       parser.report(line, ['step {0} needs a higher number than the step before it', number]);
   if (steps.length === 0) parser.report(1, ['the lab has no step: add a heading such as "## 1. Title"']);
-  return { lab: front && { front, intro, steps, after }, problems: [...problems, ...parser.problems] };
+  return { lab: front && { frontMatter: front, intro, steps, after }, problems: [...problems, ...parser.problems] };
 }
 
 /** The console blocks of any Markdown file. */

@@ -26,13 +26,13 @@ export type LabAction =
  * All actions of a lab, in order. The list begins with the set-up commands that the front matter has for the variant.
  * @param scenario the profile and the variant in which the lab runs
  */
-export function actionsOf({ front, intro, steps, after }: Lab, scenario: Scenario): readonly LabAction[] {
+export function actionsOf({ frontMatter, intro, steps, after }: Lab, scenario: Scenario): readonly LabAction[] {
   const commands = (texts: readonly string[], line: number) =>
     texts.map((command): LabAction => ({ kind: 'command', command, line }));
   const blocks = (parts: Lab['intro']) =>
     blocksIn(parts, scenario).map((block): LabAction => ({ kind: 'block', block }));
   return [
-    ...commands(front.variants[scenario.variant]!, /* line */ 1),
+    ...commands(frontMatter.variants[scenario.variant]!, /* line */ 1),
     ...blocks(intro),
     ...steps.flatMap((step): readonly LabAction[] => [
       { kind: 'begin', step },

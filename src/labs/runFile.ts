@@ -37,7 +37,9 @@ export async function runFile(
     runCall: (call) => host.runCall({ ...call, language }),
   };
   const scenarios: readonly Scenario[] = lab
-    ? lab.front.profiles.flatMap((profile) => lab.front.variants.map((_, variant) => ({ profile, variant })))
+    ? lab.frontMatter.profiles.flatMap((profile) =>
+        lab.frontMatter.variants.map((_, variant) => ({ profile, variant })),
+      )
     : [{ profile: '', variant: 0 }];
   const results: ScenarioOutput[] = [];
   for (const scenario of scenarios) {
@@ -46,7 +48,7 @@ export async function runFile(
       : blocksIn(readConsoleGroups(text), scenario).map((block): LabAction => ({ kind: 'block', block }));
     const blocks: BlockOutput[] = [];
     await Sandbox.use(localizedHost, async (sandbox) => {
-      if (lab) sandbox.createCluster(lab.front, scenario.profile as ProfileId);
+      if (lab) sandbox.createCluster(lab.frontMatter, scenario.profile as ProfileId);
       // A 'command' is a set-up command. A 'block' has commands with their expected output. The other kinds of action
       // only mark the lab's steps, so they are skipped.
       for (const action of actions)

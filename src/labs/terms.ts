@@ -3,7 +3,7 @@ import { toolsIn } from './commandSafety';
 import { commandsOf, type Lab, type Part } from './lab';
 
 /** The fields of a lab's front matter (its header) that decide which terms the lab may use. */
-export type LabTerms = Pick<Lab['front'], 'id' | 'title' | 'requires' | 'teaches'>;
+export type LabTerms = Pick<Lab['frontMatter'], 'id' | 'title' | 'requires' | 'teaches'>;
 
 /**
  * Returns a message for each term or tool that a lab uses, but that neither this lab nor its required labs teach. A
@@ -13,13 +13,13 @@ export type LabTerms = Pick<Lab['front'], 'id' | 'title' | 'requires' | 'teaches
  */
 export function untaughtTerms(lab: Lab, allLabs: readonly LabTerms[]): readonly Message[] {
   const taughtTerms = new Set(
-    withPrerequisites(lab.front, allLabs)
+    withPrerequisites(lab.frontMatter, allLabs)
       .flatMap(({ teaches }) => teaches.flat())
       .map(lower),
   );
   const text = proseOf(lab);
   const terms = allLabs
-    .filter(({ id }) => id !== lab.front.id)
+    .filter(({ id }) => id !== lab.frontMatter.id)
     .flatMap(({ title, teaches }) => teaches.map((spellings) => ({ title, spellings })));
   const termMessages = terms.flatMap(({ title, spellings }): Message[] => {
     if (spellings.some((each) => taughtTerms.has(lower(each)))) return [];
@@ -35,7 +35,7 @@ export function untaughtTerms(lab: Lab, allLabs: readonly LabTerms[]): readonly 
 
 /** Required labs that do not exist. */
 export function unknownLabs(lab: Lab, allLabs: readonly LabTerms[]): readonly string[] {
-  return lab.front.requires.filter((id) => !allLabs.some((other) => other.id === id));
+  return lab.frontMatter.requires.filter((id) => !allLabs.some((other) => other.id === id));
 }
 
 /** A lab, and all labs that it requires directly or indirectly. */

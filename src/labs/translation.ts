@@ -37,7 +37,7 @@ export function translationsOf(path: string): readonly string[] {
  */
 export function applyTranslation(original: Lab, translation: Lab): Lab {
   return {
-    front: { ...original.front, title: translation.front.title },
+    frontMatter: { ...original.frontMatter, title: translation.frontMatter.title },
     intro: translation.intro.length > 0 ? mergeParts(translation.intro, original.intro) : original.intro,
     steps: original.steps.map((step) => {
       const match = translation.steps.find(({ number }) => number === step.number);
@@ -89,7 +89,8 @@ export function translationProblems(original: Lab, translation: Lab): readonly P
   const compare = (line: number, what: Message, one: unknown, two: unknown) => {
     if (JSON.stringify(one) !== JSON.stringify(two)) report(line, ['{0} not those of the original', what]);
   };
-  if (translation.front.id !== original.front.id) report(1, ["its id is not the original's, {0}", original.front.id]);
+  if (translation.frontMatter.id !== original.frontMatter.id)
+    report(1, ["its id is not the original's, {0}", original.frontMatter.id]);
   compare(1, ['blocks before the first step are'], commandsKey(original.intro), commandsKey(translation.intro));
   compare(1, ['blocks after the last step are'], commandsKey(original.after), commandsKey(translation.after));
   for (const step of original.steps) {

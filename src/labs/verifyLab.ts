@@ -26,11 +26,11 @@ interface RunResult {
  */
 export async function verifyLab(host: SandboxHost, lab: Lab): Promise<readonly Finding[]> {
   const findings: Finding[] = [];
-  for (const profile of lab.front.profiles)
-    for (const variant of lab.front.variants.keys()) {
+  for (const profile of lab.frontMatter.profiles)
+    for (const variant of lab.frontMatter.variants.keys()) {
       const run = () => Sandbox.use(host, (sandbox) => new LabRun(sandbox, lab, { profile, variant }).run());
       const first = await run();
-      const where: Phrase = lab.front.variants.length > 1 ? ['{0}, variant {1}', profile, variant + 1] : profile;
+      const where: Phrase = lab.frontMatter.variants.length > 1 ? ['{0}, variant {1}', profile, variant + 1] : profile;
       const located = (each: Finding): Finding => ({ ...each, message: ['{0}: {1}', where, each.message] });
       findings.push(...first.findings.map(located));
       if (first.findings.length > 0) continue;
@@ -38,8 +38,8 @@ export async function verifyLab(host: SandboxHost, lab: Lab): Promise<readonly F
       if (second.transcript !== first.transcript)
         findings.push({ line: 1, message: ['{0}: two runs give different output or records', where], lines: [] });
       const deadEndFindings = await Sandbox.use(host, async (sandbox) => {
-        sandbox.createCluster(lab.front, profile);
-        await runAll(sandbox, [...lab.front.variants[variant]!, ...commandsIn(lab.intro, { profile, variant })]);
+        sandbox.createCluster(lab.frontMatter, profile);
+        await runAll(sandbox, [...lab.frontMatter.variants[variant]!, ...commandsIn(lab.intro, { profile, variant })]);
         return findDeadEnds(sandbox, lab, { profile, variant });
       });
       findings.push(...deadEndFindings.map(located));
@@ -60,8 +60,8 @@ class LabRun {
 
   async run(): Promise<RunResult> {
     const { sandbox, lab } = this;
-    sandbox.createCluster(lab.front, this.scenario.profile);
-    await this.runWithoutComparing(lab.front.variants[this.scenario.variant]!, /* line */ 1);
+    sandbox.createCluster(lab.frontMatter, this.scenario.profile);
+    await this.runWithoutComparing(lab.frontMatter.variants[this.scenario.variant]!, /* line */ 1);
     for (const block of blocksIn(lab.intro, this.scenario)) await this.checkBlock(block, []);
     for (const step of lab.steps) await this.runStep(step);
     // `lab.after` is the text after the last step.

@@ -83,7 +83,7 @@ export interface ClusterState extends LogView {
   partitions(topic: Topic): readonly Partition[];
   partitionCount(topic: Topic): number;
   /** For commands that only print the partitions. */
-  partitionTexts(topic: Topic): readonly PartitionTexts[];
+  partitionsForPrinting(topic: Topic): readonly PartitionTexts[];
   /** Partitions with a replica on this broker, sorted by `topicKey` (the topic's number in the file) and partition. */
   partitionsOnBroker(brokerId: number, role?: ReplicaRole): PartitionPages;
   partitionsWithoutLeader(): PartitionPages;

@@ -28,7 +28,7 @@ export function bootstrapServer(view: ClusterView): string {
 }
 
 /** The process that already listens at a port of this machine, such as "broker 1"; undefined if the port is free. */
-export function listenerAt(view: ClusterView, port: number): Phrase | undefined {
+export function processAtPort(view: ClusterView, port: number): Phrase | undefined {
   if (isZooKeeperAt(view, port)) return 'ZooKeeper';
   const node = view.nodes().find((each) => each.port === port || controllerPort(each) === port);
   return node && nodePhrase(node.role, node.id);
@@ -37,6 +37,6 @@ export function listenerAt(view: ClusterView, port: number): Phrase | undefined 
 /** The first free port, starting with `from`. */
 export function freePort(view: ClusterView, from: number): number {
   let port = from;
-  while (listenerAt(view, port) !== undefined) port++;
+  while (processAtPort(view, port) !== undefined) port++;
   return port;
 }

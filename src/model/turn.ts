@@ -89,7 +89,11 @@ export interface PartitionControl {
   /** Whether a replica moves to another directory only after the controller knows about it (KIP-858). */
   readonly tracksReplicaDirs: boolean;
   /** Creates partitions from their replicas, by partition number. A partition without a live replica has no leader. */
-  start(turn: Turn, topic: Pick<Topic, 'topicId' | 'name'>, assignments: ReadonlyMap<number, readonly number[]>): void;
+  createPartitions(
+    turn: Turn,
+    topic: Pick<Topic, 'topicId' | 'name'>,
+    assignments: ReadonlyMap<number, readonly number[]>,
+  ): void;
   /** Runs an election that a command asked for. Returns the error if it fails. */
   elect(turn: Turn, partition: Partition, type: ElectionType): Failure | undefined;
   /** Gives leadership back to preferred replicas, as the periodic check does. */

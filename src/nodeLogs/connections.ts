@@ -125,7 +125,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
     return;
   }
   // The remaining failures need a KRaft controller quorum.
-  if (!cluster.hasQuorum) return;
+  if (!cluster.isControllerKraft) return;
   // `lostSinceMs` is null while the elected leader runs and has a majority.
   const hasLeader = controller !== undefined && lastElection.lostSinceMs === null;
   // A follower connects only to its leader. The leader, and a node that has no leader, connect to all voters.

@@ -8,7 +8,7 @@ import type { LoggedNode } from './state';
  * A broker sends a request to the controller. A channel keeps the address of a controller until a request fails. So the
  * first request after an election still goes to the old controller.
  */
-export function useChannel(
+export function sendToController(
   cluster: LoggedCluster,
   node: LoggedNode | undefined,
   channel: 'alter-partition' | 'forwarding',

@@ -36,7 +36,7 @@ export function logEarlyFetches(
  * so it refuses the fetches that `node` still sends.
  * @param states the partition states that the controller sent to `node`. `node` has not applied them yet.
  */
-export function fenceSlowFetches(cluster: LoggedCluster, node: LoggedNode, states: SentStates): void {
+export function logFencedFetches(cluster: LoggedCluster, node: LoggedNode, states: SentStates): void {
   if (!cluster.wouldLog(node, 'fetch-fenced')) return;
   const moved = [...states].flatMap(([partition, { leader, replicas }]) => {
     const replica = node.localReplicas.get(partition);

@@ -1,6 +1,6 @@
 import { noLeader } from '../model/cluster';
 import { javaMapOrder, mutableMapOrder } from './collections';
-import { fenceSlowFetches } from './fetchRaces';
+import { logFencedFetches } from './fetchRaces';
 import { logCoordinatorChanges } from './groups';
 import type { LoggedCluster } from './loggedCluster';
 import { addFetchers, applyRole, removeFetchers, replicaOn, shutDownFetchers, stopFetching } from './replicas';
@@ -33,7 +33,7 @@ export function applyMetadata(cluster: LoggedCluster, node: LoggedNode): void {
   const states = new Map(localPartitions.map((each) => [each, each.state]));
   // During a migration to KRaft, the KRaft controller sends requests to the brokers that still use ZooKeeper.
   if (!node.isKraft) return receiveLeaderAndIsr(cluster, node, states);
-  fenceSlowFetches(cluster, node, states);
+  logFencedFetches(cluster, node, states);
   const replicasInRole = (isLeader: boolean): readonly Replica[] => {
     const inRole = localPartitions.filter(({ state }) => (state.leader === node.id) === isLeader);
     // Kafka fills a HashMap topic by topic. The first topic decides its initial capacity, which affects the order.

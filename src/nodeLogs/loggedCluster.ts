@@ -60,7 +60,7 @@ export class LoggedCluster {
   /** At first there is no controller. `unlisted` counts records of the metadata log that the history does not store. */
   lastElection: ActiveController = { id: noLeader, epoch: 0, sinceMs: 0, lostSinceMs: 0, unlisted: 0 };
   /** True if the controller is a KRaft quorum. False if it is a broker in ZooKeeper mode. */
-  hasQuorum = false;
+  isControllerKraft = false;
   /** The voters of a dynamic quorum. Undefined for a static quorum, in which every controller is a voter. */
   voterIds: readonly number[] | undefined;
   /** The number of history records so far whose types belong to KRaft's metadata log. */
@@ -68,7 +68,7 @@ export class LoggedCluster {
   /** The level of the feature metadata.version. Undefined until a record sets it. */
   metadataLevel: number | undefined;
   /** The caller wants the log of a KRaft controller. Otherwise `replayPassages` stays empty, to save memory. */
-  isControllerWanted = false;
+  isControllerLogWanted = false;
   /** What each KRaft controller logs when it replays the metadata log. A passage is a named group of log lines. */
   readonly replayPassages: { readonly passage: string; readonly values: TemplateValues }[] = [];
   /** KRaft: the reports of brokers about their replicas' new directories. Applying a report removes it from here. */

@@ -5,7 +5,7 @@ import { isController } from '../model/liveness';
 import { type ClusterRecord, type RecordType, readRecord } from '../model/records';
 import type { StoredCluster } from '../model/storedCluster';
 import { checkConnections } from './connections';
-import { useChannel } from './controllerChannels';
+import { sendToController } from './controllerChannels';
 import { logFailedStart } from './failedStarts';
 import { logQuorumDecisions } from './kraftController';
 import { LoggedCluster, type LogReader } from './loggedCluster';
@@ -81,7 +81,7 @@ export class NodeLogs {
   read(view: StoredCluster, lastOffset?: number): void {
     const { cluster } = this;
     cluster.view = view;
-    cluster.isControllerWanted = view
+    cluster.isControllerLogWanted = view
       .nodes()
       .some((node) => isController(node) && cluster.reader.includesNode(node.id));
     const failures = [...view.past.failedActions((this.lastFailure?.id ?? 0) + 1)];
@@ -126,8 +126,8 @@ export class NodeLogs {
     for (const { record } of entries) this.applyEarly(record);
     // A tool sends its request to a random broker, which forwards it to the quorum. We choose the first broker.
     const isFromTool = cluster.cause.kind === 'command' && cluster.cause.words[0] !== 'kafka-lab';
-    if (cluster.hasQuorum && isFromTool && forwardedTypes.has(entries[0]!.record.type))
-      useChannel(cluster, cluster.aliveBrokers[0], 'forwarding');
+    if (cluster.isControllerKraft && isFromTool && forwardedTypes.has(entries[0]!.record.type))
+      sendToController(cluster, cluster.aliveBrokers[0], 'forwarding');
     for (const { record } of entries) {
       if (triggerTypes.has(record.type)) this.logDecisions(record);
       const hasPendingDecisions =
@@ -170,11 +170,11 @@ export class NodeLogs {
     // `reaction` logs how the controller handled the last event.
     cluster.reaction?.();
     cluster.reaction = undefined;
-    (cluster.hasQuorum ? logQuorumDecisions : logZooKeeperDecisions)(cluster, next);
+    (cluster.isControllerKraft ? logQuorumDecisions : logZooKeeperDecisions)(cluster, next);
     // With ZooKeeper, the settings of a new or deleted topic cause no notification.
-    const notifiesBrokers = cluster.hasQuorum || (cluster.newTopicIds.size === 0 && !cluster.isRemovingTopic);
+    const notifiesBrokers = cluster.isControllerKraft || (cluster.newTopicIds.size === 0 && !cluster.isRemovingTopic);
     for (const resource of notifiesBrokers ? cluster.changedConfigs : []) {
-      if (!cluster.hasQuorum) cluster.settingChanges.push({ resource, timeMs: cluster.nowMs });
+      if (!cluster.isControllerKraft) cluster.settingChanges.push({ resource, timeMs: cluster.nowMs });
       for (const node of cluster.filterNodes(({ isLogWanted, memory }) => isLogWanted && memory.hasStarted))
         cluster.runWhenReachable(node, () => logSettings(cluster, node, resource));
     }

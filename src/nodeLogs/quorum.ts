@@ -9,7 +9,7 @@ import type { TemplateValues } from './templates';
 export function logReplay(cluster: LoggedCluster, passage: string, ...values: TemplateValues): void {
   // `hasQuorum`: the controller is a KRaft quorum, with or without a majority.
   // `isControllerWanted` and `isLogWanted`: the caller has asked for the log of a controller, or of that node.
-  if (!cluster.hasQuorum || !cluster.isControllerWanted) return;
+  if (!cluster.isControllerKraft || !cluster.isControllerLogWanted) return;
   cluster.replayPassages.push({ passage, values });
   for (const node of cluster.nodes.values()) logMissingReplays(cluster, node);
 }
@@ -28,7 +28,7 @@ export function discoverController(cluster: LoggedCluster, node: LoggedNode): vo
   const knownController = node.memory.knownController ?? null;
   // `lostSinceMs` is set if the quorum's leader has stopped or has lost its majority.
   if (!controller?.isRunning || lastElection.lostSinceMs !== null || !cluster.hasControllerLink(node)) return;
-  if (node.isKraft ? !cluster.hasQuorum : !node.isAlive) return;
+  if (node.isKraft ? !cluster.isControllerKraft : !node.isAlive) return;
   if (knownController?.epoch !== epoch) {
     node.memory.knownController = { controller, epoch };
     node.memory.firstController ??= controller;

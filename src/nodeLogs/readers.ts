@@ -4,7 +4,7 @@ import { type FaultRecord, parseFault } from '../model/faults';
 import { ignoredRecords } from '../model/ignoredRecords';
 import type { RecordOf, RecordReaders } from '../model/records';
 import { groupBy, hideIfSecret } from './collections';
-import { useChannel } from './controllerChannels';
+import { sendToController } from './controllerChannels';
 import { logDeletedOffsets, logGroup, logGroupRecords } from './groups';
 import { applyMetadata } from './kraftBroker';
 import {
@@ -49,7 +49,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
     const node = cluster.nodes.get(brokerId);
     if (!node) return;
     node.brokerEpoch = brokerEpoch;
-    (cluster.hasQuorum ? logRegistration : logNewSession)(cluster, node);
+    (cluster.isControllerKraft ? logRegistration : logNewSession)(cluster, node);
   },
   UnregisterBrokerRecord({ brokerId }, cluster) {
     const node = cluster.nodes.get(brokerId);
@@ -57,15 +57,15 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
     node.isAlive = false;
     node.incarnation = ''; // Only a registered broker has an incarnation id.
     logReplay(cluster, 'unregistration-replayed', { brokerId, brokerEpoch: node.brokerEpoch });
-    if (!cluster.hasQuorum) logLostSession(cluster, node);
+    if (!cluster.isControllerKraft) logLostSession(cluster, node);
   },
   BrokerRegistrationChangeRecord: logFencing,
   RegisterControllerRecord: logControllerRegistration,
   ControllerChangeRecord({ controllerId: id, epoch, sinceMs, lostSinceMs = null, unlisted }, cluster) {
     cluster.lastElection = { id, epoch, sinceMs, lostSinceMs, unlisted: unlisted ?? 0 };
     // `unlisted` counts records of the metadata log that the history does not store. So only KRaft has this field.
-    cluster.hasQuorum = unlisted !== undefined;
-    if (!cluster.hasQuorum) logFailover(cluster);
+    cluster.isControllerKraft = unlisted !== undefined;
+    if (!cluster.isControllerKraft) logFailover(cluster);
     else if (lostSinceMs !== null && cluster.controller) logLostMajority(cluster, cluster.controller);
     for (const node of cluster.nodes.values()) discoverController(cluster, node);
   },
@@ -148,7 +148,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   ProducerIdsRecord(record, cluster) {
     // Files of older kafka-lab versions have records without `brokerId`.
     if (record.brokerId === undefined) return;
-    useChannel(cluster, cluster.nodes.get(record.brokerId), 'forwarding');
+    sendToController(cluster, cluster.nodes.get(record.brokerId), 'forwarding');
     logReplay(cluster, 'producer-ids-replayed', record);
     const block = { firstId: record.nextProducerId - producerIdBlockSize, version: ++cluster.producerIdBlockCount };
     cluster.write(cluster.controller, 'producer-ids-written', record, block);
@@ -165,7 +165,7 @@ function removeTopic({ topicId, name }: RecordOf<'RemoveTopicRecord'>, cluster: 
   const topic = cluster.topics.get(topicId);
   if (!topic) return;
   const hadSettings = cluster.configs.delete(`topic ${name}`);
-  if (cluster.hasQuorum) {
+  if (cluster.isControllerKraft) {
     cluster.write(cluster.controller, 'topic-deleted', topic);
     logReplay(cluster, 'deletion-replayed', topic);
     // `markUnapplied` notes that the brokers with a replica must still apply the change.
@@ -229,7 +229,7 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
       inShutdown: 0,
       directories,
     });
-    if (cluster.hasQuorum)
+    if (cluster.isControllerKraft)
       logAfterChanges(cluster, 'dir-reported', { peer, dirId: peer.idOfDir(fault.dir), directories });
     else logOfflineReplicas(cluster, peer, fault.dir);
   }

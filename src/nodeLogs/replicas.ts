@@ -1,7 +1,7 @@
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
 import { groupBy, immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf, trieOrder } from './collections';
-import { useChannel } from './controllerChannels';
+import { sendToController } from './controllerChannels';
 import type { LoggedCluster } from './loggedCluster';
 import { type LoggedNode, type LoggedPartition, type PartitionState, Replica, replicaLogOf } from './state';
 
@@ -82,7 +82,7 @@ export function isLeaderRequest(
 ): boolean {
   if (change.isr === undefined || change.leader !== undefined) return false;
   // In ZooKeeper mode (no quorum), the controller raises the leader epoch when it changes the ISR. A leader does not.
-  if (!cluster.hasQuorum) return change.leaderEpoch === before.leaderEpoch;
+  if (!cluster.isControllerKraft) return change.leaderEpoch === before.leaderEpoch;
   // `timerKind` is the kind of the timer that caused this change, if a timer did.
   const isCausedByLag = cluster.timerKind === 'stopped-fetching' || cluster.timerKind === 'fell-behind';
   return isCausedByLag || change.isr.some((id) => !before.isr.includes(id));
@@ -103,7 +103,7 @@ export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition,
   const replica = cluster.nodes.get(before.leader)?.localReplicas.get(partition);
   if (!replica) return;
   // The leader sends the change to the controller. `useChannel` logs it if the controller that it tries first is down.
-  useChannel(cluster, replica.node, 'alter-partition');
+  sendToController(cluster, replica.node, 'alter-partition');
   const dropped = before.isr.filter((id) => !state.isr.includes(id) && state.replicas.includes(id));
   const outOfSync = dropped.map((id) => ({
     id,

@@ -2,7 +2,7 @@ import { zooKeeperPartitions } from '../cluster/zookeeper/partitions';
 import { logFacts } from '../profiles/logFacts';
 import { immutableMapOrder, mutableMapOrder } from './collections';
 import type { SentStates } from './controllerRequests';
-import { fenceSlowFetches } from './fetchRaces';
+import { logFencedFetches } from './fetchRaces';
 import { logCoordinatorChanges } from './groups';
 import type { LoggedCluster } from './loggedCluster';
 import { addFetchers, applyRole, openLog, removeFetchers, replicaOn, shutDownFetchers, stopFetching } from './replicas';
@@ -28,7 +28,7 @@ export function receiveLeaderAndIsr(cluster: LoggedCluster, node: LoggedNode, st
       .replicaCreationOrder(accepted.filter((each) => (states.get(each)!.leader === node.id) === isLeader))
       .map((each) => replicaOn(node, each));
   const leaders = replicasInRole(true);
-  fenceSlowFetches(cluster, node, states);
+  logFencedFetches(cluster, node, states);
   stopFetching(cluster, leaders);
   // If `leaders` is empty, the first argument is undefined, and `write` logs nothing.
   cluster.write(leaders[0]?.node, 'leaders-stop-fetching', { count: leaders.length });

@@ -55,7 +55,7 @@ export class CommandLine<N extends string> extends OptionsReader {
   }
 
   override fail(exception: string, message: string): never {
-    if (this.exceptionsShowUsage && !this.isInCommand) this.usage(message);
+    if (this.exceptionsShowUsage && !this.hasEndedOptionChecks) this.usage(message);
     return super.fail(exception, message);
   }
 

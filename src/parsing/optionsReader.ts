@@ -35,7 +35,7 @@ export class OptionsReader {
     this.phase = 'command';
   }
 
-  get isInCommand(): boolean {
+  get hasEndedOptionChecks(): boolean {
     return this.phase === 'command';
   }
 

@@ -26,7 +26,7 @@ export class ClusterSession implements ClusterHost {
   readonly changes: FileChanges;
   private readonly time: SessionTime;
   private readonly loopGuard = new EndlessEventsGuard();
-  readonly clients: RunningMembers; // The consumer group members whose processes are running.
+  readonly runningMembers: RunningMembers; // The consumer group members whose processes are running.
   /** True while the command waits in real time. If false, waiting moves the cluster's clock forward. */
   isLongRunning = false;
   /** The writer of the open transaction, while `inOneTransaction` runs. */
@@ -43,7 +43,7 @@ export class ClusterSession implements ClusterHost {
     private readonly commandWords?: readonly string[],
   ) {
     this.view = store.view;
-    this.clients = new RunningMembers(store);
+    this.runningMembers = new RunningMembers(store);
     this.changes = new FileChanges(store);
     this.time = new SessionTime(store, wallClock, warn);
     try {
@@ -187,7 +187,7 @@ export class ClusterSession implements ClusterHost {
         try {
           const clock = this.time.clock();
           const wallMs = this.wallClock();
-          const writer = new TransactionWriter(this.store, this.loopGuard, this.clients, this.nextDueMs);
+          const writer = new TransactionWriter(this.store, this.loopGuard, this.runningMembers, this.nextDueMs);
           this.view.nowMs = clock.nowMs;
           // If the due events never end, the clock stops before them. Roll back and start again.
           if (!this.time.advanceToNow(writer, clock)) continue;

@@ -18,7 +18,7 @@ import type { ClusterPlan } from '../model/clusterPlan';
 import { addressConfigs } from '../model/listeners';
 import type { Profile, ProfileId } from '../profiles/profile';
 import { profiles } from '../profiles/profiles';
-import { journalsOf, pathExists, requireOwnFile } from '../store/clusterFile';
+import { journalsOf, pathExists, requireReplaceableCluster } from '../store/clusterFile';
 import { mergeJournal, withExclusiveLock } from '../store/database';
 import { ClusterFileError, withFileErrors } from '../store/fileErrors';
 import { newStoreBytes } from '../store/sqliteStore';
@@ -114,7 +114,7 @@ export function installClusterFile(
 export function requireUsablePath(path: string, mayReplace: boolean, forceCommand = defaultForceCommand): void {
   requireTrusted(path);
   if (!withFileErrors(path, 'written', () => pathExists(path))) return;
-  requireOwnFile(path);
+  requireReplaceableCluster(path);
   if (!mayReplace) throw alreadyExistsError(path, forceCommand);
 }
 

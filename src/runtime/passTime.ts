@@ -16,7 +16,7 @@ const minStepMs = 3000;
  * @throws LimitReached if the clock would move past the year 9999
  */
 export function passTime(session: ClusterSession, ms: number, wallClock: () => number): void {
-  const pauses = session.read(() => session.clients.hasOtherProcess)
+  const pauses = session.read(() => session.runningMembers.hasOtherProcess)
     ? Math.min(maxPauses, Math.max(1, Math.floor(ms / minStepMs)))
     : 1;
   for (let pause = 1; pause <= pauses; pause++) {
@@ -27,7 +27,7 @@ export function passTime(session: ClusterSession, ms: number, wallClock: () => n
 
 /** Waits until consumers in other processes have reacted to the new time. */
 export function waitForClients(session: ClusterSession, wallClock: () => number): void {
-  if (!session.read(() => session.clients.hasOtherProcess)) return;
+  if (!session.read(() => session.runningMembers.hasOtherProcess)) return;
   // `changes.count` grows with every change of the cluster's file.
   let [count, changedMs] = [session.changes.count, wallClock()];
   const areQuiet = () => {

@@ -1,6 +1,6 @@
 import { unlinkSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { journalsOf, requireOwnFile } from '../store/clusterFile';
+import { journalsOf, requireReplaceableCluster } from '../store/clusterFile';
 import { withExclusiveLock } from '../store/database';
 import { withFileErrors } from '../store/fileErrors';
 import { homeFolderName } from './clusterPaths';
@@ -29,7 +29,7 @@ export function removeCluster(path: string): void {
 /** @throws ClusterFileError when there is no cluster, or when it must not be deleted */
 export function requireRemovable(path: string): void {
   requireTrusted(path); // No other user may control the file or its folder.
-  requireOwnFile(path); // The file must be a cluster's file, and not a symbolic link.
+  requireReplaceableCluster(path); // The file must be a cluster's file, and not a symbolic link.
 }
 
 /**

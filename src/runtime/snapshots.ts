@@ -1,6 +1,6 @@
 import { readdirSync, statSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isClusterFile, pathExists, requireCluster, requireOwnFile } from '../store/clusterFile';
+import { isClusterFile, pathExists, requireCluster, requireReplaceableCluster } from '../store/clusterFile';
 import { ClusterFileError, withFileErrors } from '../store/fileErrors';
 import { makeFolder, removeEmptyFolder } from './createCluster';
 import { removeDrafts } from './drafts';
@@ -89,7 +89,7 @@ function requireSnapshot(clusterPath: string, name: string): string {
         : ['There is no snapshot {0}. Saved snapshots: {1}', name, names.join(', ')],
     );
   }
-  requireOwnFile(path);
+  requireReplaceableCluster(path);
   return path;
 }
 

@@ -37,7 +37,7 @@ export function requireCluster(path: string): void {
  * target.
  * @throws ClusterFileError
  */
-export function requireOwnFile(path: string): void {
+export function requireReplaceableCluster(path: string): void {
   requireCluster(path);
   if (lstatSync(path).isSymbolicLink())
     throw new ClusterFileError([

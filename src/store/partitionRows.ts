@@ -18,7 +18,7 @@ export interface PartitionRows {
 export class DirectPartitionRows implements PartitionRows {
   private readonly statements = { insert: new Map<string, Statement>(), update: new Map<string, Statement>() };
 
-  constructor(private readonly file: Statements) {}
+  constructor(private readonly database: Statements) {}
 
   write(action: Action, topic: number, partition: number, change: ColumnValues): void {
     let columns = '';
@@ -31,7 +31,10 @@ export class DirectPartitionRows implements PartitionRows {
     }
     let statement = this.statements[action].get(columns);
     if (!statement)
-      this.statements[action].set(columns, (statement = this.file.sql(writeSql(action, columns, /* isList */ false))));
+      this.statements[action].set(
+        columns,
+        (statement = this.database.sql(writeSql(action, columns, /* isList */ false))),
+      );
     statement.run(values, topic, partition);
   }
 
@@ -68,7 +71,7 @@ export class BufferedPartitionRows implements PartitionRows {
   private empty = emptyChanges();
   private linkCount = 0;
 
-  constructor(private readonly file: Statements) {}
+  constructor(private readonly database: Statements) {}
 
   write(action: Action, topic: number, partition: number, values: ColumnValues): void {
     // Only a damaged history creates a partition twice. SQLite must then see both rows, so that it refuses the second.
@@ -114,7 +117,7 @@ export class BufferedPartitionRows implements PartitionRows {
     const columns = Object.keys(latest).sort();
     const values = columns.map((column) => latest[column]);
     const isList = partitions.length > 1;
-    this.file
+    this.database
       .sql(writeSql(change.action, columns.join(), isList))
       .run(values, topic, isList ? `[${partitions}]` : partitions[0]);
   }

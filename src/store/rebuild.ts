@@ -24,7 +24,7 @@ const replicaTable = 'replica';
  * Replays all records into an empty database and returns the names of tables that differ from the file's.
  * @param onRecord receives each record, so that the caller need not read a long history again
  */
-export function tablesOtherThanReplayed(
+export function tablesThatDifferFromReplay(
   view: StateView,
   onRecord: (entry: HistoryEntry) => void = () => undefined,
 ): string[] {
@@ -83,7 +83,7 @@ export function fileProblems(view: StateView): string[] {
  */
 export function isDamaged(view: StateView): boolean {
   try {
-    return fileProblems(view).length > 0 || tablesOtherThanReplayed(view).length > 0;
+    return fileProblems(view).length > 0 || tablesThatDifferFromReplay(view).length > 0;
   } catch {
     return true;
   }

@@ -12,13 +12,13 @@ export class RecordWriter {
   /** Values of the rows that are not in the table yet. */
   private buffered: (string | number)[] = [];
 
-  constructor(private readonly file: Statements) {}
+  constructor(private readonly statements: Statements) {}
 
   /** @param timeMs cluster time @param cause id of its row in table `cause` */
   add(offset: number, timeMs: number, record: ClusterRecord, cause: number): void {
     this.buffered.push(offset, timeMs, record.type, JSON.stringify(record), cause);
     if (this.buffered.length < rowsPerInsert * columnCount) return;
-    this.file.sql(insertMany).run(this.buffered);
+    this.statements.sql(insertMany).run(this.buffered);
     this.buffered = [];
   }
 
@@ -27,7 +27,7 @@ export class RecordWriter {
     const { buffered } = this;
     if (buffered.length === 0) return;
     this.buffered = [];
-    const insert = this.file.sql(insertOne);
+    const insert = this.statements.sql(insertOne);
     for (let at = 0; at < buffered.length; at += columnCount) insert.run(buffered.slice(at, at + columnCount));
   }
 

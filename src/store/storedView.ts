@@ -13,7 +13,7 @@ import { lastCommand } from './lastCommand';
 import { lostRecords } from './lostRecords';
 import { ReplayedCluster } from './pastCluster';
 import { lastOffset, pastSteps } from './pastSteps';
-import { fileProblems, isDamaged, tablesOtherThanReplayed } from './rebuild';
+import { fileProblems, isDamaged, tablesThatDifferFromReplay } from './rebuild';
 import { recordFates } from './recordFates';
 import { refusedWrites } from './refusedWrites';
 import { StateView } from './stateView';
@@ -55,7 +55,7 @@ export class StoredView extends StateView implements StoredCluster {
   readonly audit: Audit = {
     fileProblems: () => fileProblems(this),
     batchDamage: () => batchDamage(this),
-    tablesThatDifferFromReplay: (onRecord) => tablesOtherThanReplayed(this, onRecord),
+    tablesThatDifferFromReplay: (onRecord) => tablesThatDifferFromReplay(this, onRecord),
     isDamaged: () => isDamaged(this),
   };
 

@@ -14,7 +14,7 @@ import { duplicatesIn } from '../protocol/duplicates';
 import type { TopicPartition } from '../protocol/topicPartition';
 import { partitionText } from '../protocol/topicPartition';
 import { runtimeException, unreadableFile } from './javaExceptions';
-import { operationFailed, Thrown } from './thrown';
+import { adminOperationException, Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
 /** Messages about a file that the tool cannot use. */
@@ -43,10 +43,10 @@ export function readElectionFile(
   const text = context.readFile(path);
   if (text === undefined) throw wrapped(unreadableFile(path));
   const root = parseJson(text, jacksonReleases[profile.toolVersion]);
-  if (root.kind === 'error') throw operationFailed(profile, texts.invalidJson);
+  if (root.kind === 'error') throw adminOperationException(profile, texts.invalidJson);
   try {
     const list = jsonFields(root.value).get('partitions');
-    if (!list) throw operationFailed(profile, texts.noPartitions);
+    if (!list) throw adminOperationException(profile, texts.noPartitions);
     const partitions = jsonItems(list).map((item) => {
       const fields = jsonFields(item);
       return {
@@ -55,7 +55,7 @@ export function readElectionFile(
       };
     });
     const duplicates = [...duplicatesIn(partitions.map(partitionText))];
-    if (duplicates.length > 0) throw operationFailed(profile, texts.duplicates(duplicates));
+    if (duplicates.length > 0) throw adminOperationException(profile, texts.duplicates(duplicates));
     return partitions;
   } catch (error) {
     if (!(error instanceof JsonMappingError)) throw error;

@@ -3,7 +3,7 @@ import type { JsonMessageStyle } from '../jvm/kafkaJson';
 import { JsonMappingError, jsonInt } from '../jvm/kafkaJson';
 import { parseProperties } from '../jvm/properties';
 import { illegalArgument, noSuchFile, unreadableFile } from './javaExceptions';
-import { operationFailed, Thrown } from './thrown';
+import { adminOperationException, Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
 /** Reads a properties file (Utils.loadProps). @throws Thrown if the file is missing or malformed */
@@ -40,5 +40,5 @@ export function requireJsonVersion(
 ): void {
   const node = fields.get('version');
   const version = node ? jsonInt(node, messageStyle) : 1;
-  if (version !== 1) throw operationFailed(profile, `Not supported version field value ${version}`);
+  if (version !== 1) throw adminOperationException(profile, `Not supported version field value ${version}`);
 }

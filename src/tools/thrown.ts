@@ -66,6 +66,6 @@ export function commandFailed(profile: ToolProfile, message: string): Thrown {
 }
 
 /** An AdminOperationException, with the class name of the release. */
-export function operationFailed(profile: ToolProfile, message: string): Thrown {
+export function adminOperationException(profile: ToolProfile, message: string): Thrown {
   return new Thrown({ exception: adminExceptions[profile.toolVersion].operation, message });
 }

@@ -20,7 +20,11 @@ const nodeListFields: Readonly<Partial<Record<ApiName, string>>> = {
 };
 
 /** Replaces the nodes' addresses in a response with those that clients can reach. */
-export function advertise(name: ApiName, response: MessageData, advertised: AdvertiseOptions): MessageData {
+export function withAdvertisedAddresses(
+  name: ApiName,
+  response: MessageData,
+  advertised: AdvertiseOptions,
+): MessageData {
   const listField = nodeListFields[name];
   const nodes = listField === undefined ? undefined : (response[listField] as readonly MessageData[] | undefined);
   if (listField === undefined || !nodes || (advertised.host === undefined && advertised.portOffset === 0))

@@ -12,7 +12,7 @@ import { MalformedMessage, MessageReader, MessageWriter } from './bytes';
 import { checkRequest, hasChecks } from './checkRequest';
 import { codecOf } from './codec';
 import { type Documentation, withConfigDetails } from './configDetails';
-import { type AdvertiseOptions, advertise, withBrokerAsController } from './endpoints';
+import { type AdvertiseOptions, withAdvertisedAddresses, withBrokerAsController } from './endpoints';
 import { FetchSessions } from './fetchSessions';
 import { withLeaderHints } from './leaderHints';
 import { readOnlyRefusal, refusalOf } from './refusals';
@@ -145,7 +145,7 @@ export class Requests {
         return isKraft ? withBrokerAsController(name, withTopicIds) : withTopicIds;
       });
       const shortened = session ? session.shorten(fullResponse) : fullResponse;
-      const withReachableAddresses = advertise(name, shortened, this.options);
+      const withReachableAddresses = withAdvertisedAddresses(name, shortened, this.options);
       const sent = respond(downgradeResponse(name, version, withReachableAddresses));
       return hasNoResponse ? { ...sent, bytes: undefined } : sent;
     };

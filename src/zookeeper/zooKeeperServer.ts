@@ -137,7 +137,7 @@ export class ZooKeeperServer implements ZooKeeper {
           name,
           topicId: topic.topicId,
           markedForDeletion: znodeAt(view, `/admin/delete_topics/${name}`) !== undefined,
-          partitions: view.partitionTexts(topic),
+          partitions: view.partitionsForPrinting(topic),
           configs: view.configs('topic', name),
         }
       );
@@ -167,7 +167,7 @@ export class ZooKeeperServer implements ZooKeeper {
       if (!topic) return;
       const first = turn.partitionCount(topic);
       const assignments = new Map(added.map((replicas, index) => [first + index, replicas]));
-      turn.controller.partitions.start(turn, topic, assignments);
+      turn.controller.partitions.createPartitions(turn, topic, assignments);
     });
   }
 

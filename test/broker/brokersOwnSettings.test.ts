@@ -93,7 +93,7 @@ test.each([
   lab.create('a', [1, 3]);
   lab.create('b', [2, 3]);
   configure(2, { 'min.insync.replicas': '2' });
-  lab.node(3, killNode);
+  lab.applyToNode(3, killNode);
   lab.session.advance(60_000);
   expect(produce('a', ['x']).errorCode).toBe('NONE');
   expect(produce('b', ['x'], { leader: 2 }).errorCode).toBe(expected);

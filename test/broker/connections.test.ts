@@ -114,23 +114,23 @@ describe('two connections in one process', () => {
 
   test('a frozen broker does not answer until it resumes, and a dead one closes its connections and its port', () => {
     const socket = new Socket(9092);
-    lab.node(1, pauseNode);
+    lab.applyToNode(1, pauseNode);
     const delayed = waiting(socket.send('Metadata', { topics: null }));
     expect(lab.session.read(delayed.isReady)).toBe(false);
-    lab.node(1, resumeNode);
+    lab.applyToNode(1, resumeNode);
     expect(lab.session.read(delayed.isReady)).toBe(true);
     expect(response(delayed.resume()).brokers.map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
-    lab.node(1, killNode);
+    lab.applyToNode(1, killNode);
     expect(socket.send('Metadata', { topics: null }).kind).toBe('closed');
     expect(brokers.connect({ host: 'localhost', port: 9092 })).toBeUndefined();
   });
 
   test('without a controller, a change waits until a controller is active', () => {
     const controllers = lab.session.read((view) => view.nodes().filter(({ role }) => role === 'controller'));
-    for (const { id } of controllers.slice(0, 2)) lab.node(id, pauseNode);
+    for (const { id } of controllers.slice(0, 2)) lab.applyToNode(id, pauseNode);
     lab.session.advance(5000);
     const delayed = waiting(new Socket(9092).send('CreateTopics', newTopic('u')));
-    for (const { id } of controllers.slice(0, 2)) lab.node(id, resumeNode);
+    for (const { id } of controllers.slice(0, 2)) lab.applyToNode(id, resumeNode);
     expect(lab.session.advanceUntil(delayed.isReady, 30_000)).toBe(true);
     expect(response(delayed.resume()).topics[0]).toMatchObject({ name: 'u', errorCode: 'NONE' });
   });

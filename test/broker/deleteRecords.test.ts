@@ -49,7 +49,7 @@ test('DeleteRecords is answered when all running replicas have deleted the recor
 });
 
 test('DeleteRecords waits for a dead broker until its session expires', () => {
-  lab.node(3, killNode);
+  lab.applyToNode(3, killNode);
   const answer = deleteAll();
   if (answer.kind !== 'waiting') throw new Error(answer.kind);
   expect(lab.session.read(answer.isReady)).toBe(false);

@@ -4,7 +4,7 @@ import { killNode, pauseNode } from '../../src/cluster/nodes';
 import type { ClusterView } from '../../src/model/turn';
 import type { ApiName, Request, Response } from '../../src/protocol/messages';
 import type { FetchPartition } from '../../src/protocol/messages/fetch';
-import { tablesOtherThanReplayed } from '../../src/store/rebuild';
+import { tablesThatDifferFromReplay } from '../../src/store/rebuild';
 import { TestCluster } from '../cluster/testCluster';
 import { batchOf, produceTo } from '../wire/requests';
 
@@ -68,7 +68,7 @@ function failOverToBroker2(): void {
   produce(1, 'a', -1);
   setFault('slow-follower', '3', true);
   produce(1, 'b');
-  lab.node(1, killNode);
+  lab.applyToNode(1, killNode);
   lab.session.advance(10_000);
   expect(lab.partition('t')).toMatchObject({ leader: 2, isr: [2, 3] });
 }
@@ -106,7 +106,7 @@ test("a new leader learns its followers' offsets from their next fetch", () => {
   produce(1, 'a', -1);
   setFault('slow-follower', '3', true);
   produce(1, 'b');
-  lab.node(1, killNode);
+  lab.applyToNode(1, killNode);
   setFault('slow-follower', '3', false);
   const leads = (view: ClusterView) => view.partition(view.topic('t')!, 0)!.leader === 2;
   expect(lab.session.advanceUntil(leads, 20_000)).toBe(true);
@@ -117,7 +117,7 @@ test("a new leader learns its followers' offsets from their next fetch", () => {
   lab.session.advance(500);
   expect(listOffsets(2, latest)).toMatchObject({ errorCode: 'NONE', offset: 3 });
   expect(written.kind === 'waiting' && lab.session.read(written.isReady)).toBe(true);
-  expect(lab.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
+  expect(lab.session.read((view) => tablesThatDifferFromReplay(view))).toEqual([]);
 });
 
 describe('leader epochs', () => {
@@ -167,10 +167,10 @@ test('a leader that dies closes the connections of waiting writes, and a frozen 
   setFault('slow-follower', '3', true);
   const answer = produce(1, 'a', -1);
   if (answer.kind !== 'waiting') throw new Error(answer.kind);
-  lab.node(1, pauseNode);
+  lab.applyToNode(1, pauseNode);
   expect(lab.session.read(answer.isReady)).toBe(false);
   expect(answer.resume()).toMatchObject({ kind: 'waiting', untilMs: Number.POSITIVE_INFINITY });
-  lab.node(1, killNode);
+  lab.applyToNode(1, killNode);
   expect(lab.session.read(answer.isReady)).toBe(true);
   expect(answer.resume()).toEqual({ kind: 'closed' });
 });

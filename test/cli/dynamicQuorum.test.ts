@@ -72,7 +72,8 @@ test('a voter with a new disk is an observer until it is removed and added again
     [newDirectoryId, 'Observer'],
   ]);
   expect(await outputOf('kafka-lab status')).toContain('; quorum 1, 3; observers 2');
-  const hasMajority = () => console.look((session) => session.read((view) => view.controller.quorum.hasMajority(view)));
+  const hasMajority = () =>
+    console.withSession((session) => session.read((view) => view.controller.quorum.hasMajority(view)));
   expect(hasMajority()).toBe(true);
   await outputOf('kafka-lab broker kill 3');
   expect(hasMajority()).toBe(false);

@@ -46,7 +46,7 @@ test.each(['2.8-zk', '3.9-zk'])(
     await outputOf(`kafka-lab init --seed 7 --profile ${profile}`);
     await writeFileOf(3, ...asBroker4, ['num.io.threads=8', 'broker.rack=b']);
     expect(await outputOf(`kafka-lab broker add --properties ${file}`)).toContain('Added broker 4 on localhost:9095.');
-    expect(console.look((session) => session.view.node(4))).toMatchObject({ rack: 'b', registered: true });
+    expect(console.withSession((session) => session.view.node(4))).toMatchObject({ rack: 'b', registered: true });
     expect(await outputOf('kafka-lab fault lose-disk 4 --unformatted', 1)).toContain(
       'with ZooKeeper it formats its disk',
     );
@@ -73,7 +73,7 @@ test.each(['3.9-kraft', '4.3-kraft'])('%s: a new broker starts after its directo
   await outputOf(format());
   const directoryId = /directory\.id=([\w-]{22})/.exec(await outputOf(`kafka-storage info -c ${file}`))![1];
   expect(await outputOf(add)).toContain('Added broker 4 on localhost:9095.');
-  expect(console.look((session) => session.view.node(4)!.directoryId)).toBe(directoryId);
+  expect(console.withSession((session) => session.view.node(4)!.directoryId)).toBe(directoryId);
   await outputOf(`kafka-topics ${server} --create --topic t --replica-assignment 4`);
   expect(await outputOf(`kafka-storage info -c ${file}`)).toContain(`directory.id=${directoryId}, node.id=4`);
   await verified();

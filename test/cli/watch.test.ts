@@ -27,7 +27,7 @@ async function runAll(...commands: readonly string[]): Promise<void> {
 }
 
 const overviewOf = (scope: OverviewScope = {}): ClusterOverview =>
-  console.look((session) => session.read((view) => clusterOverview(view, { events: maxEvents, ...scope })));
+  console.withSession((session) => session.read((view) => clusterOverview(view, { events: maxEvents, ...scope })));
 
 /** The lines of a screen with this size. Checks the width of every line, except for events (they have a date). */
 async function screen(overview: ClusterOverview, columns: number, rows: number, options = initialOptions) {
@@ -100,7 +100,7 @@ test('the user can go back in the history, and the screen shows the cluster of t
    * (undefined in the present), leader of a-0, end offset of the leader's log, subject of the last event].
    */
   const go = (steps: number) => {
-    const { overview, position } = console.look((session) =>
+    const { overview, position } = console.withSession((session) =>
       session.read((view) => readScreenData(view, past, { ...initialOptions, untilOffset, steps }, screenRows)),
     );
     untilOffset = position?.offset;

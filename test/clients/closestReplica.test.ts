@@ -76,7 +76,7 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (pr
   test('a consumer goes back to the leader when the follower is gone', () => {
     write('one');
     expect(read()).toBe('one');
-    lab.node(3, killNode);
+    lab.applyToNode(3, killNode);
     lab.session.advance(60_000);
     write('two');
     expect(read()).toBe('two');

@@ -57,7 +57,7 @@ test.each(['2.8-zk', '4.3-kraft'] as const)(
     consumers.produce('t0', /* partition */ 0, /* count */ 2);
     consumers.start('a', ['t0'], { 'auto.commit.interval.ms': '600000' });
     consumers.settle();
-    lab.node(
+    lab.applyToNode(
       lab.session.read((view) => coordinatorPartitionOf(view, 'group', 'g')!.leader),
       killNode,
     );

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Console } from '../property/console';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 
 const servers = '--bootstrap-server localhost:9092,localhost:9093,localhost:9094';
 const maxInt = '2147483647';
@@ -18,7 +18,7 @@ afterEach(() => {
   console.remove();
 });
 
-const nowMs = () => console.look((session) => session.read((view) => view.nowMs));
+const nowMs = () => console.withSession((session) => session.read((view) => view.nowMs));
 
 /**
  * Runs a command that waits. Checks that it ends within seconds, and that it moves the cluster's clock by `forMs` or a
@@ -28,7 +28,7 @@ async function expectWait(line: string, forMs: number, input = ''): Promise<stri
   const before = nowMs();
   const { out, err, tookMs } = await console.run(line, input);
   expect(err).not.toContain('bug in kafka-lab');
-  expectSoon(tookMs, 8000);
+  expectWithinTimeLimit(tookMs, 8000);
   const waitedMs = nowMs() - before;
   expect(waitedMs).toBeGreaterThanOrEqual(forMs);
   expect(waitedMs).toBeLessThan(forMs * 1.1 + 60_000);

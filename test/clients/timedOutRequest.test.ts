@@ -25,7 +25,7 @@ test.each([
       };
       send('the connection is open');
       expect(lines.join()).not.toContain('Disconnected');
-      lab.node(1, pauseNode);
+      lab.applyToNode(1, pauseNode);
       send('no answer');
       expect(lines.join('\n')).toContain(`Error: ${text}`);
     } finally {

@@ -24,7 +24,7 @@ test.each<[ProfileId, number]>([
     lab.ask('Produce', produceTo(batchOf(['a'], lab.session.view.nowMs), /* acks */ 1, /* timeoutMs */ 30_000));
   const leaderHighWatermark = () => lab.session.read((view) => leaderLog(view, lab.partition('t')).highWatermark);
   produce();
-  lab.node(3, pauseNode);
+  lab.applyToNode(3, pauseNode);
   produce();
   lab.session.advance(10_000);
   expect(lab.partition('t').isr).toEqual([1, 2]);
@@ -40,7 +40,7 @@ test('a frozen follower leaves the ISR only if it lacks records', () => {
   const produce = () =>
     lab.ask('Produce', produceTo(batchOf(['a'], lab.session.view.nowMs), /* acks */ 1, /* timeoutMs */ 30_000));
   produce();
-  lab.node(3, pauseNode);
+  lab.applyToNode(3, pauseNode);
   lab.session.advance(20_000);
   expect(lab.partition('t').isr).toEqual([1, 2, 3]);
   produce();

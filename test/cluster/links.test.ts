@@ -73,7 +73,7 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
 
   test('a coordinator sends the commit marker when it can reach the leader again', async () => {
     await runAll(init, create('1'), 'kafka-lab produce a x --transactional-id t --end none');
-    const [coordinator, controller] = console.look((session) =>
+    const [coordinator, controller] = console.withSession((session) =>
       session.read((view) => [coordinatorPartitionOf(view, 'transaction', 't')!.leader, view.activeController().id]),
     );
     await runAll('kafka-lab settle', create('1,2,3').replace('--topic a', '--topic b'));
@@ -82,7 +82,7 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
     const other = [1, 2, 3].find((id) => id !== coordinator && id !== controller)!;
     await runAll(`kafka-lab fault cut ${coordinator} ${other} --outgoing`);
     await runAll(`kafka-lab produce b x --partition ${other - 1} --transactional-id t --end commit`);
-    const state = () => console.look((session) => session.read((view) => view.transaction('t')?.state));
+    const state = () => console.withSession((session) => session.read((view) => view.transaction('t')?.state));
     await runAll('kafka-lab clock advance 20s');
     expect(state()).toBe('PrepareCommit');
     await runAll('kafka-lab fault clear', 'kafka-lab clock advance 5s');

@@ -34,7 +34,7 @@ test.each(['2.8-zk', '4.3-kraft'] as const)(
     lab.create('t', [1, 2]);
     lab.reassign('t', [3, 1]);
     expect(lab.state('t')).toBe('3,1 isr 1,3 leader 1');
-    lab.node(2, removeBroker);
+    lab.applyToNode(2, removeBroker);
     expect(
       lab.session.read((view) =>
         view

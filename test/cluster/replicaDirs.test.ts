@@ -3,7 +3,7 @@ import { alterReplicaLogDirs } from '../../src/clients/admin/logDirs';
 import { startNode, stopNode } from '../../src/cluster/nodes';
 import { failDir } from '../../src/cluster/replicaDirs';
 import { dirTargetFormat } from '../../src/model/replicaDirs';
-import { tablesOtherThanReplayed } from '../../src/store/rebuild';
+import { tablesThatDifferFromReplay } from '../../src/store/rebuild';
 import { english } from '../../src/text/phrase';
 import { TestCluster } from './testCluster';
 
@@ -52,32 +52,32 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
       open();
       lab.create('x', [2, 1, 3]);
       lab.create('y', [2, 1, 3]);
-      lab.node(2, (turn, node) => void failDir(turn, node, '/var/kafka/b-2'));
+      lab.applyToNode(2, (turn, node) => void failDir(turn, node, '/var/kafka/b-2'));
       expect(lab.state('x')).toBe('2,1,3 isr 2,1,3 leader 2');
       expect(lab.state('y')).toBe('2,1,3 isr 1,3 leader 1');
       expect(dirs(2)).toBe('a-2: x-0, b-2: KAFKA_STORAGE_ERROR');
       expect(move(2, 'x', '/var/kafka/b-2')).toBe('KAFKA_STORAGE_ERROR');
       lab.session.advance(60_000);
       expect(lab.partition('y').isr).not.toContain(2);
-      lab.node(2, stopNode);
-      lab.node(2, (turn) => {
+      lab.applyToNode(2, stopNode);
+      lab.applyToNode(2, (turn) => {
         // Repair the directory: `sinceMs: null` ends a fault.
         const target = dirTargetFormat.write({ broker: 2, dir: '/var/kafka/b-2' });
         turn.emit({ type: 'FaultRecord', kind: 'failed-dir', target, sinceMs: null });
         return undefined;
       });
-      lab.node(2, startNode);
+      lab.applyToNode(2, startNode);
       lab.session.advance(10_000);
       expect([...lab.partition('y').isr].sort()).toEqual([1, 2, 3]);
       // A replay of the history gives the same tables.
-      expect(lab.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
+      expect(lab.session.read((view) => tablesThatDifferFromReplay(view))).toEqual([]);
     });
 
     it('stop when they lose their last directory', () => {
       open();
-      lab.node(2, (turn, node) => void failDir(turn, node, '/var/kafka/b-2'));
+      lab.applyToNode(2, (turn, node) => void failDir(turn, node, '/var/kafka/b-2'));
       expect(lab.session.read((view) => view.node(2)!.process)).toBe('running');
-      lab.node(2, (turn, node) => void failDir(turn, node, '/var/kafka/a-2'));
+      lab.applyToNode(2, (turn, node) => void failDir(turn, node, '/var/kafka/a-2'));
       expect(lab.session.read((view) => view.node(2)!.process)).toBe('killed');
       const cause = { kind: 'command', words: ['test'] } as const;
       const refusal = lab.session.change(cause, (turn) => startNode(turn, turn.node(2)!));

@@ -22,9 +22,9 @@ async function lab(...lines: readonly string[]): Promise<string> {
   return out;
 }
 
-const nowMs = () => console.look((session) => session.read((view) => view.nowMs));
+const nowMs = () => console.withSession((session) => session.read((view) => view.nowMs));
 const isr = () =>
-  console.look((session) => session.read((view) => view.partition(view.topic('a')!, 0)!.isr.toSorted().join()));
+  console.withSession((session) => session.read((view) => view.partition(view.topic('a')!, 0)!.isr.toSorted().join()));
 
 /** The cluster time that a command takes, ms. */
 async function tookMs(line: string): Promise<number> {
@@ -106,7 +106,7 @@ test.each([2, 'clients'] as const)('a real client waits in real time for the lin
   const send = () => producer.send({ topic: 't', acks: -1, messages: [{ value: 'x' }] });
   await send();
   // A second session on the cluster's file adds the delay, as `kafka-lab fault delay` in another process would.
-  served.others.change({ kind: 'command', words: ['test'] }, (turn) =>
+  served.otherSession.change({ kind: 'command', words: ['test'] }, (turn) =>
     delayLink(turn, { kind: 'delay', node: 1, other, delayMs: 200 }),
   );
   const startMs = performance.now();

@@ -107,7 +107,7 @@ export class TestCluster {
   }
 
   /** Applies an action such as `killNode` to a node. If the action is refused, nothing reports that. */
-  node(id: number, action: (turn: Turn, node: ClusterNode) => Refusal | undefined): void {
+  applyToNode(id: number, action: (turn: Turn, applyToNode: ClusterNode) => Refusal | undefined): void {
     this.session.change({ kind: 'command', words: ['test'] }, (turn) => action(turn, turn.node(id)!));
   }
 

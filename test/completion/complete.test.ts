@@ -111,7 +111,7 @@ test.each([
   ['kafka-topics --bootstrap-server ', /\tall running nodes\n$/, /\t실행 중인 모든 노드\n$/],
   ['kafka-lab lab start ', /^9\tThe last in-sync replica is gone/m, /^9\t.*[가-힣]/m],
 ])('the descriptions after "%s" are in the language of the user', async (line, english, korean) => {
-  const call = { folder, home: '', name: 'kafka-lab', argv: ['complete', '--line', line], input: none };
+  const call = { folder, home: '', name: 'kafka-lab', argv: ['complete', '--line', line], input: noInput };
   const textIn = async (language: string) =>
     (await answerCall({ ...call, language })).texts.map(({ text }) => text).join('');
   expect(await textIn('en')).toMatch(english);

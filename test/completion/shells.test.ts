@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { shellQuote } from '../../src/text/shell';
 import { Sandbox } from '../process/sandbox';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 
 // A companion is a background process of kafka-lab. It answers the Tab presses of one shell, so that Node need not
 // start for each of them. It keeps its files in a folder below TMPDIR. In the sandbox, path/kafka-lab is the command.
@@ -95,7 +95,7 @@ describe.runIf(canTest('bash'))('Tab completion in bash', () => {
     const { stdout } = bash('tab "kafka-topics --topic o"; warm; timed "kafka-topics --topic p" 7');
     const [first, ...times] = stdout.trim().split('\n');
     expect([first, times.length]).toEqual(['orders', 7]);
-    expectSoon(Math.min(...times.map(Number)), 50, 'Tab', 'wall');
+    expectWithinTimeLimit(Math.min(...times.map(Number)), 50, 'Tab', 'wall');
   });
 
   test('starts a new companion without a message if the old one was killed', () => {

@@ -14,7 +14,7 @@ export interface ChanceAnswer {
   /** The random part of a line. Without it only the exit code of the answer is compared. */
   readonly pattern?: RegExp;
   /** The text that replaces a match of `pattern`, as in `String.replace`. */
-  readonly by?: string;
+  readonly replacement?: string;
 }
 
 export const chanceAnswers: readonly ChanceAnswer[] = [
@@ -23,28 +23,28 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     in: ['2.8-zk/addresses', '3.9-zk/addresses'],
     command: /zookeeper-shell/,
     pattern: /("jmx_port":)-?\d+/,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: "the order of entries that a broker read again: a Java set by hash codes of the broker's JVM",
     in: ['3.9-zk/access-lists'],
     command: /zookeeper-shell\.sh .* get -s \/kafka-acl\/Topic\/pay$/,
     pattern: /"operation":"(?:Create|Describe|Write)"/g,
-    by: '"operation":"N"',
+    replacement: '"operation":"N"',
   },
   {
     what: 'whether the time ended during a short attempt to connect, or in the random pause after it',
     in: ['3.9-zk/broken-links', '3.9-kraft/broken-links', '4.1-kraft/broken-links', '4.3-kraft/broken-links'],
     command: /kafka-log-dirs/,
     pattern: /for a node assignment|to send the call/,
-    by: '(one of two)',
+    replacement: '(one of two)',
   },
   {
     what: "a leader does not count an ISR change that it reads in the metadata log before the controller's answer",
     in: ['3.9-kraft/broken-links', '4.1-kraft/broken-links', '4.3-kraft/broken-links'],
     command: /name=Isr\*PerSec/,
     pattern: /(IsrShrinksPerSec:Count=)\d/,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'which controller won the first election',
@@ -57,7 +57,7 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     ],
     command: /kafka-features.* (?:upgrade|disable)|kafka-metadata-quorum.* --status/,
     pattern: /(Local controller |^LeaderId: +)\d+/,
-    by: '$1N',
+    replacement: '$1N',
   },
   // The order of a Java set of voters depends on their directory ids, which are random.
   {
@@ -65,14 +65,14 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     in: ['4.1-kraft/cluster-tools', '4.3-kraft/cluster-tools'],
     command: /remove-controller/,
     pattern: /(from the set of voters )\[.*\]/,
-    by: '$1[...]',
+    replacement: '$1[...]',
   },
   {
     what: 'the order of brokers 2 and 3, which share a bucket of a Java map and arrive shuffled',
     in: ['4.1-kraft/cluster-tools'],
     command: /^kafka-broker-api-versions/,
     pattern: /^localhost:909[34] \(id: [23]/,
-    by: '(one of two)',
+    replacement: '(one of two)',
   },
   {
     what: "how often the client's thread asked for metadata before the tool ended",
@@ -84,14 +84,14 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     in: ['4.1-kraft/changed-in-4'],
     command: /describe --status/,
     pattern: /^(MaxFollowerLag: +)\w+$/,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'the recording took five minutes, so the controller had already moved the leader of rep-2 back',
     in: ['4.1-kraft/elections-and-topics'],
     command: /--describe$/,
     pattern: /(Topic: rep\tPartition: 2\tLeader: )[13](?=.*Isr: 1,3,2)/,
-    by: '$1N',
+    replacement: '$1N',
   },
   { what: 'the same', in: ['4.1-kraft/elections-and-topics'], command: /> parts\.json; .* preferred/ },
   {
@@ -99,35 +99,35 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     in: ['3.9-zk/full-dir'],
     command: /kafka-log-dirs/,
     pattern: /(KafkaStorageException.*"w-0","size":)\d+/,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'where added partitions were placed',
     in: ['3.9-kraft/topics-alter-delete', '4.1-kraft/topics-alter-delete', '4.3-kraft/topics-alter-delete'],
     command: /--describe --topic 'logs-/,
     pattern: /(Topic: logs-[ab]\tPartition: [12]\tLeader: )\d\tReplicas: \d\tIsr: \d/,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'where a topic without an assignment was placed',
     in: ['4.3-kraft/topics-alter-delete'],
     command: /--describe$/,
     pattern: /(Topic: t2\tPartition: 0\tLeader: )\d\tReplicas: \d,\d\tIsr: \d,\d/,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'which partition of a topic placed at random had the stopped broker as its preferred leader',
     in: ['3.9-zk/seed-failover', '4.3-kraft/seed-failover'],
     command: /--election-type preferred --all-topic-partitions/,
     pattern: /test-topic-\d/,
-    by: 'test-topic-N',
+    replacement: 'test-topic-N',
   },
   {
     what: 'which partition a producer without keys took',
     in: ['3.9-kraft/members', '3.9-zk/members', '4.3-kraft/members'],
     command: /kafka-get-offsets\.sh .* --topic m$/,
     pattern: /^m:[01]:[03]$/,
-    by: 'm:N:N',
+    replacement: 'm:N:N',
   },
   {
     what: 'a consumer that was not ready within its five seconds',
@@ -139,35 +139,35 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     in: ['2.8-zk/data-offsets', '3.9-zk/data-offsets', '3.9-kraft/data-offsets', '4.3-kraft/data-offsets'],
     command: /kafka-log-dirs/,
     pattern: /("partition":"words-2","size":)1(?:59|60)/g,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'the same: each of two records',
     in: ['4.3-kraft/small-tools'],
     command: /kafka-log-dirs/,
     pattern: /("partition":"u-0","size":)8[567]/g,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'the same: each batch of several records',
     in: ['4.3-kraft/retention'],
     command: /kafka-log-dirs/,
     pattern: /("partition":"(?:aged|sized|kept)-0","size":)(?:9[3-6]|7[78]|21[56])\b/g,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'the same',
     in: ['2.8-zk/disks', '4.3-kraft/disks'],
     command: /kafka-log-dirs/,
     pattern: /("partition":"(?:u-0|v-[01])","size":)10[1-5]\b/g,
-    by: '$1N',
+    replacement: '$1N',
   },
   {
     what: 'which broker answered: one has a min.insync.replicas of its own',
     in: ['3.9-zk/configs-probe'],
     command: /--describe --all --topic t$/,
     pattern: /^ {2}min\.insync\.replicas=[12] .*/,
-    by: '  min.insync.replicas=N',
+    replacement: '  min.insync.replicas=N',
   },
   {
     what: 'which broker answered: one has a min.insync.replicas of its own',
@@ -179,35 +179,35 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     in: ['2.8-zk/brokers-dynamic', '3.9-kraft/brokers-dynamic', '4.3-kraft/brokers-dynamic'],
     command: /--entity-type topics --entity-name t .*--describe/,
     pattern: /^ {2}(?:cleanup\.policy|compression\.type)=.*/,
-    by: '  (one of two)',
+    replacement: '  (one of two)',
   },
   {
     what: 'which partition a producer without keys took',
     in: ['3.9-zk/crash-window', '3.9-kraft/crash-window', '4.3-kraft/crash-window', '4.3-kraft/noticed-meanwhile'],
     command: /kafka-get-offsets\.sh .* --topic jobs /,
     pattern: /^jobs:\d:[05]$/,
-    by: 'jobs:N:N',
+    replacement: 'jobs:N:N',
   },
   {
     what: 'the same: the sizes of the partitions',
     in: ['4.3-kraft/crash-window'],
     command: /kafka-log-dirs/,
     pattern: /"size":.*/,
-    by: '',
+    replacement: '',
   },
   {
     what: 'whether the broker or the producer notices first that the same timeout is over',
     in: ['3.9-zk/waiting-write'],
     command: /kafka-console-producer\.sh .* --topic strict /,
     pattern: /\. Error Message: Disconnected from node 1 due to timeout/,
-    by: '',
+    replacement: '',
   },
   {
     what: 'how many attempts fit into the timeout',
     in: ['4.3-kraft/tools-while-frozen'],
     command: /--group a .*--reset-offsets/,
     pattern: /\d+ attempt/,
-    by: 'N attempt',
+    replacement: 'N attempt',
   },
   {
     what: 'a call for any broker went to the frozen one',
@@ -229,7 +229,7 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
     in: ['2.8-zk/crash-window', '3.9-zk/crash-window', '3.9-kraft/crash-window'],
     command: /kafka-broker-api-versions\.sh .* \| grep 'id:'/,
     pattern: /^localhost:\d+ \(id: \d rack: null\) -> .*/,
-    by: '(one of three)',
+    replacement: '(one of three)',
   },
   // A producer without keys chose a random partition, so describe-producers may not find it in partition 0.
   {

@@ -4,7 +4,7 @@ import type { Transcript } from './transcript';
  * The kafka-lab commands that create the cluster of a recording.
  * @param clock the options of `kafka-lab init` for the seed and the clock
  */
-export function birthCommands(
+export function initCommands(
   profile: string,
   { brokers, controllers, racks, dynamicQuorum, properties }: Transcript,
   clock = '--seed 7 --clock manual',

@@ -79,7 +79,7 @@ export class Comparison {
 }
 
 /** Replaces `pattern` with the text `by`. Without a pattern, the whole output is random, so no line remains. */
-function withoutRandomPart(lines: readonly string[], { pattern, by }: ChanceAnswer): readonly string[] {
+function withoutRandomPart(lines: readonly string[], { pattern, replacement: by }: ChanceAnswer): readonly string[] {
   return pattern === undefined ? [] : lines.map((line) => line.replace(pattern, by!));
 }
 
@@ -87,7 +87,7 @@ function withoutRandomPart(lines: readonly string[], { pattern, by }: ChanceAnsw
  * Whether a command is skipped: it reads a broker's disk (a path with "../"), sleeps, runs under `timeout`, was ended
  * by a timeout, or uses a tool that the release lacks.
  */
-export function isPassedOver({ text, err, exitCode }: Command): boolean {
+export function isSkipped({ text, err, exitCode }: Command): boolean {
   return (
     text.includes('../') ||
     text.includes('sleep') ||
@@ -111,6 +111,6 @@ export function differencesBetween(first: Transcript, second: Transcript, record
     const other = second.steps[index];
     if (other?.kind !== 'command' || other.text !== step.text)
       return [{ command: step.text, stream: 'stdout', real: step.text, simulator: '(another step)' }];
-    return isPassedOver(step) ? [] : comparison.compare(step, other);
+    return isSkipped(step) ? [] : comparison.compare(step, other);
   });
 }

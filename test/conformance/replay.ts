@@ -1,5 +1,5 @@
-import { birthCommands, faultCommands } from './clusterCommands';
-import { Comparison, type Difference, isPassedOver } from './compare';
+import { faultCommands, initCommands } from './clusterCommands';
+import { Comparison, type Difference, isSkipped } from './compare';
 import { ReplayShell } from './replayShell';
 import { type Recording, readTranscript } from './transcript';
 
@@ -25,14 +25,14 @@ export async function replay({ profile, name, path }: Recording): Promise<Replay
       if (fillsDisk && /cannot start: \S+ is full|is not running/.test(simulator)) return;
       if (exitCode !== 0) differences.push({ command, stream: 'exit code', real: '0', simulator });
     };
-    for (const command of birthCommands(profile, transcript)) await runLabCommand(command);
+    for (const command of initCommands(profile, transcript)) await runLabCommand(command);
     let commands = 0;
     for (const step of transcript.steps) {
       if (step.kind === 'fault') {
         // After some faults, more parts of the real answers are random. The comparison must ignore those parts.
         comparison.fault(step.verb, step.words);
         for (const command of faultCommands(profile, step.verb, step.words)) await runLabCommand(command);
-      } else if (!isPassedOver(step)) {
+      } else if (!isSkipped(step)) {
         commands++;
         const answer = await shell.run(step.text, step.stdin.map((line) => `${line}\n`).join(''));
         differences.push(...comparison.compare(step, answer));

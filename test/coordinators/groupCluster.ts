@@ -84,7 +84,7 @@ export class GroupCluster {
    * Lets `count` members join and sync one after the other. The first one is the group's leader. Afterwards the
    * generation is `count`. Returns the member ids.
    */
-  settle(count = 1, changes: Partial<JoinGroupRequest> = {}): readonly string[] {
+  joinMembers(count = 1, changes: Partial<JoinGroupRequest> = {}): readonly string[] {
     const names: string[] = [];
     for (let round = 0; round < count; round++) {
       const { memberId } = this.join('', changes);
@@ -110,7 +110,7 @@ export class GroupCluster {
     });
   }
 
-  beat(memberId: string, generationId: number, groupInstanceId: string | null = null): ErrorCode {
+  heartbeat(memberId: string, generationId: number, groupInstanceId: string | null = null): ErrorCode {
     return this.ask('Heartbeat', { groupId: 'g', generationId, memberId, groupInstanceId }).errorCode;
   }
 

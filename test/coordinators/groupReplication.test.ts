@@ -79,20 +79,20 @@ test('with the new coordinator, stable offsets are returned when all are replica
 
 test.each(['2.8-zk', '4.3-kraft'] as const)('%s: a new coordinator restarts the session timeout', (profile) => {
   group = new GroupCluster(profile);
-  const [member = ''] = group.settle();
+  const [member = ''] = group.joinMembers();
   group.lab.session.advance(9_000);
   const before = group.coordinator();
-  group.lab.node(before, stopNode);
+  group.lab.applyToNode(before, stopNode);
   expect(group.coordinator()).not.toBe(before);
   group.lab.session.advance(9_999);
-  expect([group.state(), group.beat(member, 1)]).toEqual(['Stable', 'NONE']);
+  expect([group.state(), group.heartbeat(member, 1)]).toEqual(['Stable', 'NONE']);
   group.lab.session.advance(10_000);
   expect(group.state()).toBe('Empty');
 });
 
 test.each(['2.8-zk', '4.3-kraft'] as const)('%s: a waiting join ends at once if the coordinator moves', (profile) => {
   group = new GroupCluster(profile);
-  const [leader] = group.settle(2);
+  const [leader] = group.joinMembers(2);
   const sent = group.send('JoinGroup', group.joinRequest(leader!));
   expect(sent.response).toBeUndefined();
   group.moveCoordinator();

@@ -29,7 +29,7 @@ describe.each(releases)('%s', (profile) => {
     expect(joinError('', { protocols: [] })).toBe('INCONSISTENT_GROUP_PROTOCOL');
     expect(joinError('', { protocolType: '' })).toBe('INCONSISTENT_GROUP_PROTOCOL');
     expect(joinError('')).toBe('MEMBER_ID_REQUIRED');
-    group.settle();
+    group.joinMembers();
     expect(joinError('', { protocolType: 'connect' })).toBe('INCONSISTENT_GROUP_PROTOCOL');
     expect(joinError('', { protocols: protocolsOf(['sticky']) })).toBe('INCONSISTENT_GROUP_PROTOCOL');
     expect(joinError('nobody')).toBe('UNKNOWN_MEMBER_ID');
@@ -41,13 +41,13 @@ describe.each(releases)('%s', (profile) => {
   });
 
   test('a full group refuses new members', () => {
-    const [first = ''] = group.settle(2);
+    const [first = ''] = group.joinMembers(2);
     expect(group.join('')).toMatchObject({ errorCode: 'GROUP_MAX_SIZE_REACHED', memberId: '' });
-    expect(group.beat(first, 2)).toBe('NONE');
+    expect(group.heartbeat(first, 2)).toBe('NONE');
   });
 
   test('SyncGroup and Heartbeat check the member, its generation and its protocol', () => {
-    const [member = ''] = group.settle();
+    const [member = ''] = group.joinMembers();
     const sync = (memberId: string, generation: number, changes = {}) =>
       group.sync(memberId, generation, changes).response?.errorCode;
     expect(sync('nobody', 1)).toBe('UNKNOWN_MEMBER_ID');
@@ -55,7 +55,7 @@ describe.each(releases)('%s', (profile) => {
     expect(sync(member, 1, { protocolType: 'connect' })).toBe('INCONSISTENT_GROUP_PROTOCOL');
     expect(sync(member, 1, { protocols: protocolsOf(['sticky']) })).toBe('INCONSISTENT_GROUP_PROTOCOL');
     expect(sync(member, 1)).toBe('NONE');
-    expect([group.beat('nobody', 1), group.beat(member, 0), group.beat(member, 1)]).toEqual([
+    expect([group.heartbeat('nobody', 1), group.heartbeat(member, 0), group.heartbeat(member, 1)]).toEqual([
       'UNKNOWN_MEMBER_ID',
       'ILLEGAL_GENERATION',
       'NONE',
@@ -68,7 +68,7 @@ describe.each(releases)('%s', (profile) => {
   test('a group with members accepts commits only from them, and not during a rebalance', () => {
     expect(errorOf(group.commit(1))).toBe('NONE');
     expect(errorOf(group.commit(1, 'nobody', 3))).toBe('UNKNOWN_MEMBER_ID');
-    const [member = ''] = group.settle();
+    const [member = ''] = group.joinMembers();
     expect(errorOf(group.commit(2))).toBe('UNKNOWN_MEMBER_ID');
     expect(errorOf(group.commit(2, 'nobody', 1))).toBe('UNKNOWN_MEMBER_ID');
     expect(errorOf(group.commit(2, member, 0))).toBe('ILLEGAL_GENERATION');
@@ -105,7 +105,7 @@ describe.each(releases)('%s', (profile) => {
   });
 
   test('several members can leave at once, static ones also by their instance ids', () => {
-    const [dynamic = ''] = group.settle();
+    const [dynamic = ''] = group.joinMembers();
     const joining = group.send('JoinGroup', group.joinRequest('', { groupInstanceId: 'here' }));
     expect([group.join(dynamic).errorCode, joining.response?.errorCode]).toEqual(['NONE', 'NONE']);
     const leave = (...members: { memberId: string; groupInstanceId?: string }[]) =>
@@ -124,7 +124,7 @@ describe.each(releases)('%s', (profile) => {
 
   test('DescribeGroups returns the metadata that the members sent', () => {
     const connect = { protocolType: 'connect', protocols: [{ name: 'sessioned', metadata: Uint8Array.of(1) }] };
-    group.settle(1, connect);
+    group.joinMembers(1, connect);
     expect(group.ask('DescribeGroups', { groups: ['g'] }).groups[0]).toMatchObject({
       groupState: 'Stable',
       protocolType: 'connect',
@@ -143,7 +143,7 @@ describe.each(releases)('%s', (profile) => {
     const removeOffset = () => group.ask('OffsetDelete', { groupId: 'g', topics });
     expect([remove(), removeOffset().errorCode]).toEqual(['GROUP_ID_NOT_FOUND', 'GROUP_ID_NOT_FOUND']);
     group.commit(1);
-    const [member = ''] = group.settle();
+    const [member = ''] = group.joinMembers();
     expect(remove()).toBe('NON_EMPTY_GROUP');
     expect(removeOffset().topics[0]!.partitions[0]!.errorCode).toBe('GROUP_SUBSCRIBED_TO_TOPIC');
     group.ask('LeaveGroup', { groupId: 'g', members: [{ memberId: member }] });

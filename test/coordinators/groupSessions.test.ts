@@ -16,45 +16,45 @@ afterEach(() => group.remove());
 const advance = (ms: number) => group.lab.session.advance(ms);
 
 test('a member leaves the group if it sends no heartbeat within its session timeout', () => {
-  const [member = ''] = group.settle();
+  const [member = ''] = group.joinMembers();
   for (let round = 0; round < 5; round++) {
     advance(8_000);
-    expect(group.beat(member, 1)).toBe('NONE');
+    expect(group.heartbeat(member, 1)).toBe('NONE');
   }
   advance(9_999);
   expect(group.state()).toBe('Stable');
   advance(1);
   expect(group.state()).toBe('Empty');
-  expect(group.beat(member, 1)).toBe('UNKNOWN_MEMBER_ID');
+  expect(group.heartbeat(member, 1)).toBe('UNKNOWN_MEMBER_ID');
 });
 
 test('a member in the process that moves the clock keeps sending heartbeats', () => {
-  const [member = ''] = group.settle();
+  const [member = ''] = group.joinMembers();
   // Registers the member as running in this process. The call with false removes it again.
-  group.lab.session.clients.trackMember(member, true);
+  group.lab.session.runningMembers.trackMember(member, true);
   advance(3_600_000);
   expect(group.state()).toBe('Stable');
-  group.lab.session.clients.trackMember(member, false);
+  group.lab.session.runningMembers.trackMember(member, false);
   advance(10_000);
   expect(group.state()).toBe('Empty');
 });
 
 test('a member that sends heartbeats can rejoin within its rebalance timeout', () => {
-  const [first = ''] = group.settle();
+  const [first = ''] = group.joinMembers();
   const newcomer = group.join('').memberId;
   const joining = group.send('JoinGroup', group.joinRequest(newcomer));
   for (let round = 0; round < 7; round++) {
     advance(8_000);
-    expect(group.beat(first, 1)).toBe('REBALANCE_IN_PROGRESS');
+    expect(group.heartbeat(first, 1)).toBe('REBALANCE_IN_PROGRESS');
   }
   expect(joining.response).toBeUndefined();
   advance(4_000);
   expect(joining.response).toMatchObject({ errorCode: 'NONE', generationId: 2, leader: newcomer });
-  expect(group.beat(first, 1)).toBe('UNKNOWN_MEMBER_ID');
+  expect(group.heartbeat(first, 1)).toBe('UNKNOWN_MEMBER_ID');
 });
 
 test('a rebalance waits for a silent member at most for its session timeout', () => {
-  group.settle();
+  group.joinMembers();
   const newcomer = group.join('').memberId;
   const joining = group.send('JoinGroup', group.joinRequest(newcomer));
   advance(9_999);
@@ -64,17 +64,20 @@ test('a rebalance waits for a silent member at most for its session timeout', ()
 });
 
 test('a member that does not ask for its partitions in time leaves the group', () => {
-  const [leader = ''] = group.settle();
+  const [leader = ''] = group.joinMembers();
   const follower = group.join('').memberId;
   const joined = [follower, leader].map((name) => group.send('JoinGroup', group.joinRequest(name)));
   expect(joined.map((each) => each.response?.generationId)).toEqual([2, 2]);
   expect(group.sync(leader, 2).response?.errorCode).toBe('NONE');
   for (let round = 0; round < 7; round++) {
     advance(8_000);
-    expect([group.beat(leader, 2), group.beat(follower, 2)]).toEqual(['NONE', 'NONE']);
+    expect([group.heartbeat(leader, 2), group.heartbeat(follower, 2)]).toEqual(['NONE', 'NONE']);
   }
   advance(4_000);
-  expect([group.beat(leader, 2), group.beat(follower, 2)]).toEqual(['REBALANCE_IN_PROGRESS', 'UNKNOWN_MEMBER_ID']);
+  expect([group.heartbeat(leader, 2), group.heartbeat(follower, 2)]).toEqual([
+    'REBALANCE_IN_PROGRESS',
+    'UNKNOWN_MEMBER_ID',
+  ]);
 });
 
 test('a static member that returns gets its old place, and the older process is fenced', () => {
@@ -88,7 +91,7 @@ test('a static member that returns gets its old place, and the older process is 
   expect(second.leader).toBe(second.memberId);
   expect(second.memberId).not.toBe(first);
   expect(group.sync(second.memberId, 1).response).toEqual(assigned);
-  expect(group.beat(first, 1, 'here')).toBe('FENCED_INSTANCE_ID');
+  expect(group.heartbeat(first, 1, 'here')).toBe('FENCED_INSTANCE_ID');
   expect(group.join(first, staticMember).errorCode).toBe('FENCED_INSTANCE_ID');
   expect(group.ask('DescribeGroups', { groups: ['g'] }).groups[0]!.members).toMatchObject([
     { memberId: second.memberId, groupInstanceId: 'here' },
@@ -102,7 +105,7 @@ test('a static member that returns gets its old place, and the older process is 
 });
 
 test('a follower that rejoins with the same topics causes no rebalance', () => {
-  const [leader = '', follower = ''] = group.settle(2);
+  const [leader = '', follower = ''] = group.joinMembers(2);
   expect(group.join(follower)).toMatchObject({ errorCode: 'NONE', generationId: 2, leader, members: [] });
   expect(group.state()).toBe('Stable');
   group.send('JoinGroup', group.joinRequest(follower, { protocols: protocolsOf(['range'], ['t', 'u']) }));

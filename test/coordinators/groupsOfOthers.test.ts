@@ -7,7 +7,7 @@ afterEach(() => group.remove());
 
 test.each(['2.8-zk', '4.3-kraft'] as const)('%s: groups of Kafka Connect are not consumer groups', (profile) => {
   group = new GroupCluster(profile);
-  group.settle(/* member count */ 1, {
+  group.joinMembers(/* member count */ 1, {
     protocolType: 'connect',
     protocols: [{ name: 'sessioned', metadata: Uint8Array.of(1) }],
   });

@@ -93,14 +93,14 @@ export class TransactionCluster extends TestCluster {
   }
 
   /** Changes the stored state of the transaction directly, without a request. */
-  force(change: Partial<TransactionMetadata>): void {
+  overwriteState(change: Partial<TransactionMetadata>): void {
     this.session.change({ kind: 'command', words: ['test'] }, (turn) =>
       turn.emit({ type: 'TransactionStateRecord', ...turn.transaction('x')!, ...change }),
     );
   }
 
   /** Stops or resumes the fetches of a broker as a follower. */
-  slow(id: number, isSlow: boolean): void {
+  setSlowFollower(id: number, isSlow: boolean): void {
     this.session.change({ kind: 'command', words: ['test'] }, (turn) =>
       turn.emit({
         type: 'FaultRecord',

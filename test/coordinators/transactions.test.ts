@@ -39,11 +39,11 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
       expect(lab.add(open, topic)).toBe('NONE');
       expect(lab.write(topic, open, 0)).toBe(0);
     }
-    lab.slow(brokerWithoutTxnLog, true);
+    lab.setSlowFollower(brokerWithoutTxnLog, true);
     expect(lab.end(open, true)).toMatchObject({ producerId: -1 });
     expect(lab.state()).toBe('PrepareCommit slow');
     expect(lastStableOffset('slow')).toBeLessThan(2);
-    lab.slow(brokerWithoutTxnLog, false);
+    lab.setSlowFollower(brokerWithoutTxnLog, false);
     lab.session.advance(0);
     expect(lab.state()).toBe('CompleteCommit');
     expect(lastStableOffset('slow')).toBe(2);
@@ -59,11 +59,11 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
     const open = asProducer(lab.init());
     lab.add(open, 't');
     lab.write('t', open, 0);
-    lab.slow(coordinator, true);
+    lab.setSlowFollower(coordinator, true);
     lab.end(open, true);
     expect(lab.state()).toMatch(/^(Ongoing|PrepareCommit) t$/);
-    lab.node(brokerWithoutTxnLog, killNode);
-    lab.slow(coordinator, false);
+    lab.applyToNode(brokerWithoutTxnLog, killNode);
+    lab.setSlowFollower(coordinator, false);
     lab.session.advance(30_000);
     expect(lab.partition('t').leader).toBe(coordinator);
     expect(lab.state()).toBe('CompleteCommit');
@@ -76,11 +76,11 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
     const open = asProducer(lab.init());
     const { coordinator } = lab;
     const others = [1, 2, 3].filter((id) => id !== coordinator);
-    for (const id of others) lab.slow(id, true);
+    for (const id of others) lab.setSlowFollower(id, true);
     expect(lab.add(open, 't')).toBe('waiting');
     expect([lab.state(), lab.add(open, 't')]).toEqual(['Empty', 'CONCURRENT_TRANSACTIONS']);
-    lab.node(coordinator, killNode);
-    for (const id of others) lab.slow(id, false);
+    lab.applyToNode(coordinator, killNode);
+    for (const id of others) lab.setSlowFollower(id, false);
     lab.session.advance(30_000);
     expect(lab.coordinator).not.toBe(coordinator);
     expect(lab.state()).toBe('Empty');
@@ -96,7 +96,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
     const first = asProducer(lab.init());
     lab.add(first, 'lone');
     lab.write('lone', first, 0);
-    lab.node(other, killNode);
+    lab.applyToNode(other, killNode);
     lab.session.advance(30_000);
     lab.end(first, true);
     lab.session.advance(60_000);
@@ -105,7 +105,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
     const isForgotten = profile === '4.3-kraft';
     expect(lab.state()).toBe(isForgotten ? 'CompleteCommit' : 'PrepareCommit lone');
     if (!isForgotten) expect(lab.init()).toBe('CONCURRENT_TRANSACTIONS');
-    lab.node(other, startNode);
+    lab.applyToNode(other, startNode);
     lab.session.advance(10_000);
     expect(lab.state()).toBe('CompleteCommit');
     expect(lastStableOffset('lone')).toBe(isForgotten ? 0 : 2);
@@ -127,7 +127,7 @@ describe.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (profile) => 
   test('after the last epoch, the producer gets a new id', () => {
     lab = new TransactionCluster(profile);
     const { producerId } = asProducer(lab.init());
-    lab.force({ producerEpoch: 32765 });
+    lab.overwriteState({ producerEpoch: 32765 });
     const last = asProducer(lab.init());
     expect(last).toEqual({ producerId, producerEpoch: 32766 });
     const next = asProducer(lab.init(last));
@@ -171,7 +171,7 @@ test('with transaction version 2 the producer gets a new id when a transaction e
   lab = new TransactionCluster('4.3-kraft');
   lab.create('t', [1, 2, 3]);
   const { producerId } = asProducer(lab.init());
-  lab.force({ producerEpoch: 32766 });
+  lab.overwriteState({ producerEpoch: 32766 });
   const last = { producerId, producerEpoch: 32766 };
   expect(lab.write('t', last, 0, { apiVersion: 12 })).toBe(0);
   const next = asProducer(lab.end(last, true, 5));
@@ -202,7 +202,7 @@ test('WriteTxnMarkers is answered when the replicas have the marker, and each re
   const open = asProducer(lab.init());
   lab.add(open, 't');
   lab.write('t', open, 0);
-  lab.slow(2, true);
+  lab.setSlowFollower(2, true);
   const topicPartitions = { name: 't', partitionIndexes: [0] };
   const abort = { ...open, coordinatorEpoch: 0, transactionResult: false, topics: [topicPartitions] };
   expect(lab.send(1, 'WriteTxnMarkers', { markers: [abort] })).toBe('waiting');

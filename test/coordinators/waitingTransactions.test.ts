@@ -22,9 +22,9 @@ function start(...settings: ConstructorParameters<typeof TransactionCluster>): r
 
 test("4.3: a leader writes the first record once the coordinator's replicas know the partition", () => {
   const [producer, follower] = start('4.3-kraft');
-  lab.slow(follower, true);
+  lab.setSlowFollower(follower, true);
   expect(lab.write('a', producer, firstSequence, { apiVersion: 12 })).toBe('waiting');
-  lab.slow(follower, false);
+  lab.setSlowFollower(follower, false);
   expect(lab.last?.response).toMatchObject({
     responses: [{ partitionResponses: [{ errorCode: 'NONE', baseOffset: 0 }] }],
   });
@@ -37,7 +37,7 @@ test.each(['2.8-zk', '3.9-zk', '4.3-kraft'] as const)(
     const [producer, follower] = start(id);
     lab.add(producer, 'a');
     lab.write('a', producer, firstSequence);
-    lab.node(follower, killNode);
+    lab.applyToNode(follower, killNode);
     expect(lab.end(producer, commit)).toBe('waiting');
     lab.session.advance(20_000);
     expect(lab.last?.response).toMatchObject({ errorCode: 'NONE' });

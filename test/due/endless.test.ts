@@ -65,7 +65,7 @@ describe.each(testedProfiles)('a timer does not repeat forever: %s', (profile) =
 
 /** The state of t1's transaction, and the end offset of b-0, which counts one record and its markers. */
 function transaction() {
-  return console.look((session) =>
+  return console.withSession((session) =>
     session.read((view) => ({
       state: view.transaction('t1')?.state,
       endOfB: view.replicaLogs(view.partition(view.topic('b')!, 0)!).get(3)?.endOffset,

@@ -22,7 +22,8 @@ test('a former leader that restarts as a throttled follower needs time to rejoin
     'kafka-lab broker start 4',
   ];
   for (const line of setUp) expect(await console.run(line), line).toMatchObject({ exitCode: 0 });
-  const isr = () => console.look((session) => session.read((view) => view.partition(view.topic('orders')!, 0)!.isr));
+  const isr = () =>
+    console.withSession((session) => session.read((view) => view.partition(view.topic('orders')!, 0)!.isr));
   await console.run('kafka-lab clock advance 10s');
   expect(isr()).toEqual([2]);
   await console.run('kafka-lab clock advance 1m');

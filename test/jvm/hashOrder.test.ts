@@ -8,7 +8,7 @@ import {
   javaTopicPartitionOrder,
   topicPartitionHash,
 } from '../../src/jvm/hashOrder';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 // Answers of JDK 17.
 import facts from './facts/hashOrder.json';
 
@@ -55,7 +55,7 @@ test("ordering many names is fast, and gives Java's order", () => {
     const indexOfName = new Map(names.map((name, i) => [name, i]));
     const start = performance.now();
     const ordered = javaHashMapOrder(names);
-    expectSoon(performance.now() - start, 1000, undefined, 'wall');
+    expectWithinTimeLimit(performance.now() - start, 1000, undefined, 'wall');
     // The fact file has only a digest of Java's order, because the whole order would be too long.
     let ourDigest = 7n;
     for (const name of ordered) ourDigest = (ourDigest * 1000003n + BigInt(indexOfName.get(name)!)) % 2147483647n;

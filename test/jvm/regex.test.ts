@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compileJavaPattern } from '../../src/jvm/pattern';
 import { topicFilter } from '../../src/jvm/topicFilter';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 // Answers of JDK 17. `patterns` are random, with a 1 or 0 for each of `texts` that says whether it matches. `long` has
 // expensive patterns, each with the number of letters of its text "aaa...!".
 import backtracking from './facts/backtracking.json';
@@ -73,7 +73,7 @@ test('patterns that take exponential time in other engines are fast', () => {
     expect([pattern, matches(pattern, `${'a'.repeat(248)}!`)]).toEqual([pattern, false]);
   expect(matches('(a+)+!', `${'a'.repeat(32_000)}!`)).toBe(true);
   const { user, system } = process.cpuUsage(before);
-  expectSoon((user + system) / 1000, /* limit, ms */ 5000);
+  expectWithinTimeLimit((user + system) / 1000, /* limit, ms */ 5000);
 });
 
 test('a pattern that needs too much time ends with an error message', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { javaStringHash, topicPartitionHash } from '../../src/jvm/hashOrder';
 import { scalaMutableOrder, scalaSetOrder, scalaSetText, scalaTrieOrder } from '../../src/jvm/scalaOrder';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 // Answers of Scala 2.13.5 (Kafka 2.8.2) and 2.13.15 (Kafka 3.9.2), which are the same.
 import facts from './facts/scalaOrder.json';
 
@@ -55,5 +55,5 @@ test('ordering 100,000 items takes less than 2 seconds of wall-clock time', () =
   const start = performance.now();
   scalaSetOrder(names, javaStringHash);
   scalaMutableOrder(names, javaStringHash);
-  expectSoon(performance.now() - start, 2000, undefined, 'wall');
+  expectWithinTimeLimit(performance.now() - start, 2000, undefined, 'wall');
 });

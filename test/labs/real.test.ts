@@ -245,12 +245,12 @@ describe.each(['2.8-zk', '4.3-kraft'] as const)('a cluster of %s that is reached
     const configEntries = [{ name: 'min.insync.replicas', value: '2' }];
     await admin.createTopics({ topics: [{ topic: 't', replicaAssignment, configEntries }] });
     await producer.send({ topic: 't', messages: ['a', 'b', 'c'].map((value) => ({ partition: 0, value })) });
-    served.others.change({ kind: 'command', words: ['test'] }, (turn) => stopNode(turn, turn.node(3)!));
-    served.others.advance(3000);
+    served.otherSession.change({ kind: 'command', words: ['test'] }, (turn) => stopNode(turn, turn.node(3)!));
+    served.otherSession.advance(3000);
 
     for (const text of clientChecks) {
       const check = checkOf(text);
-      const simulated = served.others.read((view) => evaluateCheck(view, check));
+      const simulated = served.otherSession.read((view) => evaluateCheck(view, check));
       const expected: Partial<CheckResult> = { check: text, passed: simulated.passed, message: simulated.message };
       expect(await evaluateOnRealCluster(client, check), text).toMatchObject(expected);
     }

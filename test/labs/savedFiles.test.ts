@@ -37,11 +37,11 @@ test.each([...saveFormats, ['with a space after ---', (text: string) => text.rep
   'a lab file is read after it was saved %s',
   (_, save) => {
     const file = join(sandbox.folder, 'saved.md');
-    writeFileSync(file, save(own));
-    runs(`kafka-lab lab lint ${file} --yes`);
-    expect(runs('kafka-lab lab start saved.md')).toContain('1. Create a topic');
-    runs('kafka-lab lab start saved.md --again');
-    expect(runs('kafka-lab lab')).toContain('Create a topic with the name `orders`');
+    writeFileSync(file, save(labText));
+    outputOf(`kafka-lab lab lint ${file} --yes`);
+    expect(outputOf('kafka-lab lab start saved.md')).toContain('1. Create a topic');
+    outputOf('kafka-lab lab start saved.md --again');
+    expect(outputOf('kafka-lab lab')).toContain('Create a topic with the name `orders`');
     const before = readFileSync(file);
     outputOf(`kafka-lab lab run ${file} --yes --update`);
     expect(readFileSync(file)).toEqual(before);

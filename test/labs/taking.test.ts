@@ -109,9 +109,9 @@ describe('a lab', () => {
     writeFileSync(join(sandbox.folder, 'copy.md'), own.replace('id: a-topic', 'id: copied'));
     runAll('kafka-lab lab start copy.md', create, 'kafka-lab lab next', 'kafka-lab lab quit');
     rmSync(join(sandbox.folder, 'copy.md'));
-    expect(all('kafka-lab lab start copied')).toContain('2. Read the line');
-    expect(all(describeOrders)).toContain('PartitionCount: 3');
-    expect(all('kafka-lab lab start copied --again')).toContain('1. Create a topic');
+    expect(runAll('kafka-lab lab start copied')).toContain('2. Read the line');
+    expect(runAll(describeOrders)).toContain('PartitionCount: 3');
+    expect(runAll('kafka-lab lab start copied --again')).toContain('1. Create a topic');
     expect(sandbox.run(describeOrders).exitCode).toBe(1);
   });
 
@@ -131,14 +131,14 @@ describe('a lab', () => {
   });
 
   test('gives hints in order, and conditional ones only while their condition holds', () => {
-    all(...toStep3, 'kafka-lab lab answer 1');
-    expect(all('kafka-lab lab hint')).toContain('Broker 2 is still running');
-    // It still applies, so it is shown again.
-    expect(all('kafka-lab lab hint')).toMatch(/finish the step from here.*broker stop 2/s);
-    all('kafka-lab lab reset', 'kafka-lab broker stop 2', 'kafka-lab lab next');
-    expect(all('kafka-lab lab hint')).toContain('Broker 2 is stopped');
-    expect(all('kafka-lab lab solution')).toContain('$ kafka-lab broker start 2');
-    expect(data('kafka-lab lab status').step).toMatchObject({ hints: [0], hasSolution: true });
+    runAll(...toStep3, 'kafka-lab lab answer 1');
+    expect(runAll('kafka-lab lab hint')).toContain('Broker 2 is still running');
+    // The hint's condition still holds, so the hint is shown again.
+    expect(runAll('kafka-lab lab hint')).toMatch(/finish the step from here.*broker stop 2/s);
+    runAll('kafka-lab lab reset', 'kafka-lab broker stop 2', 'kafka-lab lab next');
+    expect(runAll('kafka-lab lab hint')).toContain('Broker 2 is stopped');
+    expect(runAll('kafka-lab lab solution')).toContain('$ kafka-lab broker start 2');
+    expect(jsonOf('kafka-lab lab status').step).toMatchObject({ hints: [0], hasSolution: true });
   });
 
   test('stays done in the list when it begins again', () => {
@@ -235,7 +235,7 @@ describe('a lab', () => {
 
 test.runIf(hasScript)('on a terminal, the user selects a lab from a menu, and answers questions there', async () => {
   expect(await sandbox.onTerminal('kafka-lab lab', [['Which', '\r']])).toContain('Create a topic');
-  all(create);
+  runAll(create);
   const asked = await sandbox.onTerminal('kafka-lab lab next', [['Your answer', '2\r']]);
   // The question is printed before the lab waits for an answer.
   expect(asked.indexOf('Before you go on')).toBeGreaterThanOrEqual(0);

@@ -37,7 +37,7 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('a writ
   test('is acknowledged if the follower that lacks it is dead, even in a new leader epoch', () => {
     const position = writeThatWaits(profile);
     expect(statusOf(position)).toBe('waiting');
-    lab.node(3, killNode);
+    lab.applyToNode(3, killNode);
     lab.session.advance(20_000);
     expect(lab.partition('t').isr).toEqual([1, 2]);
     expect(statusOf(position)).toBe('confirmed');
@@ -45,7 +45,7 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('a writ
 
   test('fails if its leader loses the leadership', () => {
     const position = writeThatWaits(profile);
-    lab.node(1, stopNode);
+    lab.applyToNode(1, stopNode);
     expect(lab.partition('t').leader).not.toBe(1);
     expect(statusOf(position)).toMatchObject({ errorCode: 'NOT_LEADER_OR_FOLLOWER' });
   });
@@ -54,17 +54,17 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('a writ
 test('a write that the leader lost is not acknowledged when that broker leads again', () => {
   const position = writeThatWaits('3.9-kraft');
   // Broker 3 lacks the record and leads while the others are down.
-  lab.node(2, stopNode);
-  lab.node(1, killNode);
+  lab.applyToNode(2, stopNode);
+  lab.applyToNode(1, killNode);
   lab.session.advance(20_000);
   expect(lab.partition('t').leader).toBe(3);
   // `sinceMs: null` ends the fault.
   lab.session.change(cause, (turn) =>
     turn.emit({ type: 'FaultRecord', kind: 'slow-follower', target: '3', sinceMs: null }),
   );
-  lab.node(1, startNode);
+  lab.applyToNode(1, startNode);
   lab.session.advance(20_000);
-  lab.node(3, stopNode);
+  lab.applyToNode(3, stopNode);
   expect(lab.partition('t').leader).toBe(1);
   expect(statusOf(position)).toMatchObject({ errorCode: 'NOT_LEADER_OR_FOLLOWER' });
 });

@@ -12,7 +12,7 @@ import type { ProfileId } from '../../src/profiles/profile';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { history } from '../../src/store/history';
 import { ledgerBatches } from '../../src/store/ledgerRows';
-import { tablesOtherThanReplayed } from '../../src/store/rebuild';
+import { tablesThatDifferFromReplay } from '../../src/store/rebuild';
 import type { StateView } from '../../src/store/stateView';
 import { TestCluster } from '../cluster/testCluster';
 import { readRecords } from './readRecords';
@@ -89,10 +89,10 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('record
           lab.create('t', [1, 2, 3]);
           const scenario = new Scenario();
           for (const each of steps) {
-            scenario.take(each);
+            scenario.runStep(each);
             lab.session.read((view) => scenario.check(view));
           }
-          expect(lab.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
+          expect(lab.session.read((view) => tablesThatDifferFromReplay(view))).toEqual([]);
         },
       ),
       { numRuns: 14 },
@@ -106,7 +106,7 @@ class Scenario {
   private readonly aborted = new Set<string>();
   private watermark = { leader: noLeader, leaderEpoch: -1, highWatermark: 0 };
 
-  take(step: Step): void {
+  runStep(step: Step): void {
     const { session } = lab;
     switch (step.kind) {
       case 'produce': {
@@ -167,7 +167,7 @@ class Scenario {
         });
         return;
       default:
-        lab.node(step.broker, processActions[step.kind]);
+        lab.applyToNode(step.broker, processActions[step.kind]);
     }
   }
 
@@ -227,7 +227,7 @@ class Scenario {
       this.checkNothingLost(view, partition);
       this.checkInSyncLogs(view, partition);
     }
-    this.checkHoles(view, partition);
+    this.checkOffsetsHaveNoGaps(view, partition);
     for (const record of readRecords(view, partition, 0, 'read_committed'))
       expect(this.aborted).not.toContain(Buffer.from(record.value!).toString());
   }
@@ -259,7 +259,7 @@ class Scenario {
       );
   }
 
-  private checkHoles(view: StateView, partition: Partition): void {
+  private checkOffsetsHaveNoGaps(view: StateView, partition: Partition): void {
     for (const log of view.replicaLogs(partition).values()) {
       let next = log.startOffset;
       for (const batch of batchesOf(view, partition, log)) {

@@ -7,7 +7,7 @@ import { BatchBuilder } from '../../src/protocol/records';
 import { recordFates } from '../../src/store/recordFates';
 import { english } from '../../src/text/phrase';
 import { TestCluster } from '../cluster/testCluster';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 const hourMs = 3_600_000;
@@ -117,7 +117,7 @@ test('a simulated year in which retention deletes 10,000 segments needs only sec
   lab.session.advance(8760 * hourMs);
   const { user, system } = process.cpuUsage(before);
   expect(segments('long')).toEqual([[count, 0]]);
-  expectSoon((user + system) / 1000, maxCpuMs);
+  expectWithinTimeLimit((user + system) / 1000, maxCpuMs);
 });
 
 test('segment.jitter.ms ends segments earlier, at random times that the seed determines', () => {

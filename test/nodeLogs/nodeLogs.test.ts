@@ -34,7 +34,7 @@ async function runAll(...commands: readonly string[]): Promise<void> {
   for (const command of commands) expect((await console.run(command)).exitCode, command).toBe(0);
 }
 
-const reading = <T>(read: (view: StoredCluster) => T): T => console.look((session) => session.read(read));
+const reading = <T>(read: (view: StoredCluster) => T): T => console.withSession((session) => session.read(read));
 
 /** Returns a function that reads the new log lines of the selected nodes, and returns all lines read so far. */
 function logReader(readsNode = (_: number) => true): () => readonly NodeLogLine[] {

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { profiles } from '../../src/profiles/profiles';
-import { birthCommands, faultCommands } from '../conformance/clusterCommands';
+import { faultCommands, initCommands } from '../conformance/clusterCommands';
 import { ReplayShell } from '../conformance/replayShell';
 import { type Recording, readTranscript } from '../conformance/transcript';
 import { jmxPort } from '../oracle/cluster';
@@ -40,7 +40,7 @@ async function simulatedLogs({ profile, path }: Recording, names: readonly strin
   const transcript = readTranscript(path);
   const shell = new ReplayShell();
   try {
-    for (const command of birthCommands(profile, transcript)) await shell.run(command);
+    for (const command of initCommands(profile, transcript)) await shell.run(command);
     // Brokers begin their periodic tasks 30 s after their start. A real cluster is that old after the first steps.
     await shell.run('kafka-lab clock advance 30s');
     for (const step of transcript.steps) {

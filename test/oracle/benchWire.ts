@@ -150,12 +150,12 @@ try {
   const measureAfterWarmUp = async (command: string) => {
     const rounds: { readonly all: number; readonly answered: number }[] = [];
     for (let round = 0; round < 7; round++) {
-      largeCluster.news();
+      largeCluster.takeOutput();
       const begun = performance.now();
       await run(command, describe, { env, maxBuffer: 1 << 28 });
       const all = performance.now() - begun;
       await wait(100);
-      const logTimes = largeCluster.news().match(/^[\d:.]+(?= \S+ (?:connects|\S+ \w+ v\d))/gm) ?? ['0', '0'];
+      const logTimes = largeCluster.takeOutput().match(/^[\d:.]+(?= \S+ (?:connects|\S+ \w+ v\d))/gm) ?? ['0', '0'];
       const [first, last] = [logTimes[0]!, logTimes.at(-1)!].map((time) => Date.parse(`1970-01-01T${time}Z`));
       rounds.push({ all, answered: last! - first! });
     }

@@ -4,8 +4,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { ProfileId } from '../../src/profiles/profile';
 import { profiles } from '../../src/profiles/profiles';
-import { birthCommands, faultCommands } from '../conformance/clusterCommands';
-import { Comparison, type Difference, isPassedOver } from '../conformance/compare';
+import { faultCommands, initCommands } from '../conformance/clusterCommands';
+import { Comparison, type Difference, isSkipped } from '../conformance/compare';
 import { answerLines, type Command, readTranscript, recordingsFolder } from '../conformance/transcript';
 import { type Release, releaseOf } from './release';
 import { runCommand } from './runCommand';
@@ -51,7 +51,7 @@ async function play(profile: ProfileId, path: string, release: Release): Promise
     if (exitCode !== 0) throw new Error(`${text}: ${err}`);
   };
   try {
-    for (const command of birthCommands(profile, transcript, '--clock live')) await lab(command);
+    for (const command of initCommands(profile, transcript, '--clock live')) await lab(command);
     await cluster.serve('--log', 'requests');
     for (const step of transcript.steps) {
       if (step.kind === 'fault') {
@@ -61,13 +61,13 @@ async function play(profile: ProfileId, path: string, release: Release): Promise
         else for (const command of faultCommands(profile, step.verb, step.words)) await lab(command);
         continue;
       }
-      if (isPassedOver(step)) continue;
+      if (isSkipped(step)) continue;
       if (needsZooKeeperOrDisk.test(step.text)) {
         await run(step, [cluster.links]);
         continue;
       }
       // Discard the server's earlier output, so that `hasReachedNode` sees only the connections of this command.
-      cluster.news();
+      cluster.takeOutput();
       const ask = () => run(step, [tools.binFor(step.text), cluster.links]);
       const first = await ask();
       const answer = consumerTimedOut(step, first.err) ? await ask() : first;
@@ -96,7 +96,7 @@ function consumerTimedOut({ err: recordedErr }: Command, actualErr: string): boo
 /** Whether the server has logged a connection. On a busy machine it may do so after the command has ended. */
 async function hasReachedNode(cluster: ServedCluster): Promise<boolean> {
   for (let tries = 0; tries < 15; tries++) {
-    if (cluster.news().includes(' connects to node ')) return true;
+    if (cluster.takeOutput().includes(' connects to node ')) return true;
     await wait(20);
   }
   return false;

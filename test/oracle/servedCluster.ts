@@ -53,7 +53,7 @@ export class ServedCluster {
   }
 
   /** Returns the server's output since the previous call of this method. */
-  news(): string {
+  takeOutput(): string {
     const { log } = this;
     this.log = '';
     return log;

@@ -16,7 +16,7 @@ interface CommandRequest {
 }
 
 /** The processor time of a command in seconds, and the highest memory use of the process so far in megabytes. */
-export interface Used {
+export interface ResourceUsage {
   readonly seconds: number;
   readonly megabytes: number;
 }
@@ -46,7 +46,10 @@ async function answerAll(): Promise<void> {
     begunMs[0] = 0;
     process.env = before;
     const { userCPUTime, systemCPUTime } = process.resourceUsage();
-    const used: Used = { seconds: (userCPUTime + systemCPUTime - user - system) / 1e6, megabytes: peakMegabytes() };
+    const used: ResourceUsage = {
+      seconds: (userCPUTime + systemCPUTime - user - system) / 1e6,
+      megabytes: peakMegabytes(),
+    };
     let left = Buffer.from(`${JSON.stringify({ ...answer, used })}\n`);
     while (left.length > 0) left = left.subarray(writeSync(answers, left));
   }

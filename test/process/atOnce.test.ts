@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { figure, isLong } from '../long';
+import { isLong, printFigure } from '../long';
 import { type Answer, Sandbox } from './sandbox';
 
 const writers = 8;
@@ -58,7 +58,7 @@ test(`${writers} processes change topics while another stops and starts brokers:
   expect(verified.stdout).not.toContain('broken');
   expect(verified.exitCode).toBe(0);
   // Print the result for docs/RELIABILITY.md.
-  figure(`${writers + 1} processes at once: ${2 * expected.length} changes of topics, none lost`);
+  printFigure(`${writers + 1} processes at once: ${2 * expected.length} changes of topics, none lost`);
 }, 600_000);
 
 function byTopic(a: { topic: string }, b: { topic: string }): number {

@@ -16,7 +16,7 @@ import {
 import { dirname, join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 import { expectRefusal } from './refusal';
 import { canMountDisks, canRunWithoutRights, Sandbox } from './sandbox';
 
@@ -241,7 +241,7 @@ describe("the cluster's folder", () => {
     expect(sandbox.run('kafka-lab destroy --yes')).toMatchObject({ stderr: '', exitCode: 0 });
     const limitMs = 5000;
     const noLabel = undefined;
-    expectSoon(performance.now() - start, limitMs, noLabel, 'wall');
+    expectWithinTimeLimit(performance.now() - start, limitMs, noLabel, 'wall');
     expect(readdirSync(sandbox.home)).toEqual(['ballast']);
   });
 

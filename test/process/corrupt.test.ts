@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { figure, isLong } from '../long';
+import { isLong, printFigure } from '../long';
 import { corrupted } from './corrupted';
 import { type Answer, Sandbox } from './sandbox';
 
@@ -71,7 +71,7 @@ describe.each(profiles)('corrupted files of %s', (profile) => {
         }
       }
       expect(wrong).toEqual([]);
-      figure(
+      printFigure(
         `${filesPerProfile} corrupted files of ${profile} x ${readingCommands.length} commands: an answer or "damaged"`,
       );
     },

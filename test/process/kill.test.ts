@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/runtime/seededRandom';
-import { figure, isLong } from '../long';
+import { isLong, printFigure } from '../long';
 import { Sandbox } from './sandbox';
 
 /** The number of kills in each of the two tests. */
@@ -125,7 +125,7 @@ test(
       if (++killed % killsPerCheck === 0) checkCluster();
     }
     checkCluster();
-    figure(`${killed} kills of commands that change a cluster: nothing lost`);
+    printFigure(`${killed} kills of commands that change a cluster: nothing lost`);
   },
   kills * 5000,
 );
@@ -189,7 +189,7 @@ test(
       killed++;
     }
     makeOld();
-    figure(`${killed} kills of commands about the whole file: the old cluster, a new one or none`);
+    printFigure(`${killed} kills of commands about the whole file: the old cluster, a new one or none`);
   },
   kills * 5000,
 );

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/runtime/seededRandom';
-import { figure, isLong } from '../long';
+import { isLong, printFigure } from '../long';
 import { Sandbox } from './sandbox';
 
 const kills = isLong ? 200 : 10;
@@ -91,7 +91,7 @@ test(
     }
     expect(doneSteps.size).toBe(steps.length);
     expectSuccess('kafka-lab verify');
-    figure(`${killed} kills of commands that go back: the cluster as before or as after`);
+    printFigure(`${killed} kills of commands that go back: the cluster as before or as after`);
   },
   kills * 10_000,
 );

@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { figure, isLong } from '../long';
+import { isLong, printFigure } from '../long';
 import { type Answer, Sandbox } from './sandbox';
 
 const isRoot = process.getuid?.() === 0;
@@ -91,7 +91,7 @@ describe('a damaged code cache is deleted, and the command runs', () => {
       expectHelp(launch());
       expect(readFileSync(cache).equals(spoilt), 'it is replaced').toBe(false);
     }
-    figure(`${damagedCaches} damaged code caches: each was replaced, and the command ran`);
+    printFigure(`${damagedCaches} damaged code caches: each was replaced, and the command ran`);
   });
 
   test('from another build with the same length', () => {

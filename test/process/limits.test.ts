@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 import { testedProfiles } from '../testedProfiles';
 import { type Answer, Sandbox } from './sandbox';
 
@@ -21,7 +21,7 @@ afterEach(() => {
 function run(command: string): Answer {
   const startMs = Date.now();
   const answer = sandbox.run(command, heapLimit);
-  expectSoon(Date.now() - startMs, timeLimitMs, command, 'wall');
+  expectWithinTimeLimit(Date.now() - startMs, timeLimitMs, command, 'wall');
   expect(answer.exitCode, command).not.toBeNull();
   expect(answer.stderr, command).not.toMatch(/bug in kafka-lab|heap out of memory/);
   return answer;

@@ -3,7 +3,7 @@ import { chownSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'n
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { ToolCall, ToolResult } from '../../src/runtime/commandShell';
-import type { Used } from './answering';
+import type { ResourceUsage } from './answering';
 
 /** The bundle of answering.ts, which is built before all tests. */
 export const answeringFile = resolve(import.meta.dirname, '../../node_modules/.cache/kafka-lab/answering.cjs');
@@ -17,7 +17,7 @@ interface Pipes {
 }
 
 /** Settings that only a separate process can have. */
-export interface Answering {
+export interface ProcessSettings {
   readonly uid?: number;
   /** Options for Node. */
   readonly options?: string;
@@ -36,8 +36,8 @@ const processes = new Map<string, Pipes>();
  */
 export function answerInOneProcess(
   call: Omit<ToolCall, 'input'> & { readonly environment: Readonly<Record<string, string>> },
-  settings: Answering,
-): ToolResult & { readonly used: Used } {
+  settings: ProcessSettings,
+): ToolResult & { readonly used: ResourceUsage } {
   const settingsKey = JSON.stringify(settings);
   const pipes = processes.get(settingsKey) ?? startAnswering(settings);
   processes.set(settingsKey, pipes);
@@ -56,7 +56,7 @@ export function answerInOneProcess(
   return JSON.parse(Buffer.concat(chunks).toString()) as ReturnType<typeof answerInOneProcess>;
 }
 
-function startAnswering({ uid, options = '' }: Answering): Pipes {
+function startAnswering({ uid, options = '' }: ProcessSettings): Pipes {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-answers-'));
   const [asked, answered] = [join(folder, 'asked'), join(folder, 'answered')];
   execFileSync('mkfifo', [asked, answered]);

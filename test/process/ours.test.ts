@@ -200,7 +200,7 @@ describe.runIf(isRoot && canRunWithoutRights())("another user's cluster", () => 
 
   test('is refused everywhere until the user trusts it', () => {
     sandbox.run('kafka-lab init');
-    sandbox.giveAway(stranger);
+    sandbox.changeOwner(stranger);
     for (const command of [list, 'kafka-lab status', 'kafka-lab init --force', 'kafka-lab destroy --yes'])
       expectRefusal(sandbox.run(command), /belongs to another user \(uid 4321\).*export KAFKA_LAB_TRUST='.*home'$/);
     expect(sandbox.run(list, { KAFKA_LAB_TRUST: `/x:${sandbox.home}` }).exitCode).toBe(0);
@@ -210,10 +210,10 @@ describe.runIf(isRoot && canRunWithoutRights())("another user's cluster", () => 
   test("is refused to a normal user, but root's is accepted", () => {
     sandbox.run('kafka-lab init');
     expect(sandbox.runWithoutRights('kafka-lab status').exitCode).toBe(0);
-    sandbox.giveAway(0);
+    sandbox.changeOwner(0);
     chmodSync(sandbox.folder, 0o755);
     expectRefusal(sandbox.asNobody('kafka-lab status'), /may not be written/);
-    sandbox.giveAway(stranger);
+    sandbox.changeOwner(stranger);
     expectRefusal(sandbox.asNobody('kafka-lab status'), /belongs to another user/);
   });
 
@@ -238,7 +238,7 @@ describe.runIf(isRoot && canRunWithoutRights())("another user's cluster", () => 
 
   test('in a folder above does not prevent a user from creating a new cluster', () => {
     sandbox.shell('unset KAFKA_LAB_HOME; kafka-lab init; mkdir mine');
-    sandbox.giveAway(stranger);
+    sandbox.changeOwner(stranger);
     const inMine = (line: string) => sandbox.shell(`unset KAFKA_LAB_HOME; cd mine; ${line}`);
     expectRefusal(inMine(list), /another user/);
     const before = readFileSync(join(defaultHome(), 'cluster.db'));

@@ -38,7 +38,7 @@ describe.runIf(isRoot)("a lab in another user's folder", () => {
       writeFileSync(precious, 'hi');
       for (const name of ['active-lab.new', 'labs/a-topic/progress.json.new']) symlinkSync(precious, join(home, name));
       const before = readdirSync(home, { recursive: true });
-      sandbox.giveAway(otherUid);
+      sandbox.changeOwner(otherUid);
       expectRefusal(runInSubfolder(`kafka-lab lab${words}`), /\.kafka-lab belongs to another user/);
       expect(readdirSync(home, { recursive: true })).toEqual(before);
       expect(readFileSync(precious, 'utf8')).toBe('hi');
@@ -49,7 +49,7 @@ describe.runIf(isRoot)("a lab in another user's folder", () => {
     sandbox.shell('mkdir mine; cd mine; unset KAFKA_LAB_HOME; kafka-lab lab start 1');
     const home = join(sandbox.folder, '.kafka-lab');
     mkdirSync(home);
-    sandbox.giveAway(otherUid);
+    sandbox.changeOwner(otherUid);
     sandbox.shell('chown -R 0 mine');
     writeFileSync(join(home, 'active-lab'), 'a-topic\n');
     symlinkSync(join(sandbox.folder, 'mine/.kafka-lab/labs'), join(home, 'labs'));

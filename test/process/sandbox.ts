@@ -2,7 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, lchownSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import type { Used } from './answering';
+import type { ResourceUsage } from './answering';
 import { answerInOneProcess } from './oneProcess';
 
 export const projectFolder = resolve(import.meta.dirname, '../..');
@@ -55,7 +55,7 @@ export class Sandbox {
   }
 
   /** Like `run`, and also returns the command's processor time and the peak memory of the shared process. */
-  measure(command: string): readonly [Answer, Used] {
+  measure(command: string): readonly [Answer, ResourceUsage] {
     return this.answer(command, {}, this.folder);
   }
 
@@ -65,7 +65,7 @@ export class Sandbox {
     environment: Readonly<Record<string, string>>,
     folder: string,
     uid?: number,
-  ): readonly [Answer, Used] {
+  ): readonly [Answer, ResourceUsage] {
     // Some tests delete the folder after each command.
     mkdirSync(this.folder, { recursive: true });
     const [name, ...argv] = command.split(' ');
@@ -127,7 +127,7 @@ export class Sandbox {
    */
   runWithoutRights(command: string, environment: Readonly<Record<string, string>> = {}): Answer {
     if (!isRoot) return this.run(command, environment);
-    this.giveAway(nobodyId);
+    this.changeOwner(nobodyId);
     return this.asNobody(command, environment);
   }
 
@@ -137,7 +137,7 @@ export class Sandbox {
   }
 
   /** Changes the owner of the folder and its content. Only root can do this. */
-  giveAway(uid: number): void {
+  changeOwner(uid: number): void {
     lchownSync(this.folder, uid, uid);
     for (const path of readdirSync(this.folder, { recursive: true, encoding: 'utf8' }))
       lchownSync(join(this.folder, path), uid, uid);
@@ -152,7 +152,7 @@ export class Sandbox {
     environment: Readonly<Record<string, string>> = {},
   ): { readonly child: ChildProcess; readonly answer: Promise<Answer> } {
     const [name, ...argv] = command.split(' ');
-    const child = spawn(process.execPath, [this.tool(name!), ...argv], {
+    const child = spawn(process.execPath, [this.linkTool(name!), ...argv], {
       cwd: this.folder,
       env: this.environment(environment),
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -203,10 +203,10 @@ export class Sandbox {
 
   /** Links the tools that a command line uses into a folder on its PATH. */
   private linkTools(line: string): void {
-    for (const [name] of line.matchAll(/\b(?:kafka-[a-z-]+|zookeeper-shell)\b/g)) this.tool(name);
+    for (const [name] of line.matchAll(/\b(?:kafka-[a-z-]+|zookeeper-shell)\b/g)) this.linkTool(name);
   }
 
-  private tool(name: string): string {
+  private linkTool(name: string): string {
     mkdirSync(this.links, { recursive: true });
     const link = join(this.links, name);
     if (!existsSync(link)) symlinkSync(join(projectFolder, 'bin', 'kafka-lab.cjs'), link);

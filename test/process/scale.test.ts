@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commands } from '../cli/helpTexts';
-import { figure, isLong } from '../long';
-import { expectSoon } from '../soon';
+import { isLong, printFigure } from '../long';
+import { expectWithinTimeLimit } from '../soon';
 import { type Answer, Sandbox } from './sandbox';
 
 /**
@@ -213,10 +213,10 @@ describe.each([
         const [{ stderr, exitCode }, usedNow] = measure(sandbox, command);
         expect([exitCode, command.startsWith('kafka-lab') ? stderr : '']).toEqual([0, '']);
         used = usedNow;
-        figure(`${used.seconds.toFixed(2)} s ${used.megabytes.toFixed(0)} MB ${command} (${profile})`);
+        printFigure(`${used.seconds.toFixed(2)} s ${used.megabytes.toFixed(0)} MB ${command} (${profile})`);
         if (used.seconds < allowed.seconds && used.megabytes < allowed.megabytes) break;
       }
-      expectSoon(used.seconds * 1000, allowed.seconds * 1000);
+      expectWithinTimeLimit(used.seconds * 1000, allowed.seconds * 1000);
       expect(used.megabytes, 'megabytes').toBeLessThan(allowed.megabytes);
     },
     600_000,
@@ -240,7 +240,7 @@ describe(`a topic with ${records} records`, () => {
       // The output is too long for a string.
       const { exitCode, stdout } = sandbox.shell(`kafka-lab ${command} | tail -n 12`, measuringEnvironment(sandbox));
       expect([exitCode, stdout]).toEqual([0, expect.stringContaining(String(records))]);
-      figure(`${readUsedResources(sandbox).megabytes.toFixed(0)} MB kafka-lab ${command} of ${records} records`);
+      printFigure(`${readUsedResources(sandbox).megabytes.toFixed(0)} MB kafka-lab ${command} of ${records} records`);
       expect(readUsedResources(sandbox).megabytes).toBeLessThan(150);
     }
   }, 600_000);

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 import { projectFolder, Sandbox } from './sandbox';
 
 /** Whether `script` of util-linux exists. It runs a command in a new terminal. */
@@ -40,7 +40,7 @@ describe.runIf(hasScript)('kafka-lab watch (skipped where there is no script of 
     sandbox.run('kafka-lab broker kill 1');
     const killedMs = performance.now();
     await until('broker 1: process killed');
-    expectSoon(performance.now() - killedMs, 1000, undefined, 'wall');
+    expectWithinTimeLimit(performance.now() - killedMs, 1000, undefined, 'wall');
     // Other processes can lock the file while watch runs.
     expect(sandbox.run('kafka-lab destroy --yes').exitCode).toBe(0);
     await until('There is no cluster');

@@ -4,10 +4,10 @@ import { clusterViolations, EpochChecker } from '../../src/cluster/invariants';
 import type { ClusterEvent } from '../../src/model/event';
 import { eventGroups, lastEventGroups } from '../../src/store/eventRows';
 import { history } from '../../src/store/history';
-import { tablesOtherThanReplayed } from '../../src/store/rebuild';
+import { tablesThatDifferFromReplay } from '../../src/store/rebuild';
 import { singleEvents } from '../../src/store/topicHistory';
-import { figure, isLong } from '../long';
-import { actions as randomActions, clusters as randomClusters, take as runStep, withCluster } from './walk';
+import { isLong, printFigure } from '../long';
+import { actions as randomActions, clusters as randomClusters, runAction as runStep, withCluster } from './walk';
 
 const numRuns = isLong ? 1000 : 100;
 
@@ -32,12 +32,12 @@ describe('after random changes of a cluster', () => {
           const checker = new EpochChecker();
           const violations = session.read((view) => [...history(view)].flatMap(({ record }) => checker.check(record)));
           expect(violations).toEqual([]);
-          expect(session.read(tablesOtherThanReplayed)).toEqual([]);
+          expect(session.read(tablesThatDifferFromReplay)).toEqual([]);
         }),
       ),
       { numRuns },
     );
-    figure(`${numRuns} stories of random faults: the invariants after each step, replaying gives the same tables`);
+    printFigure(`${numRuns} stories of random faults: the invariants after each step, replaying gives the same tables`);
   }, 600_000);
 
   it('single events, grouped events, the last groups and the events of each topic agree', () => {

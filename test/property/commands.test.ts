@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clusterViolations } from '../../src/cluster/invariants';
-import { figure, isLong } from '../long';
-import { expectSoon } from '../soon';
+import { isLong, printFigure } from '../long';
+import { expectWithinTimeLimit } from '../soon';
 import { planText, type Walk, walks } from './commands';
 import { Console } from './console';
 
@@ -42,15 +42,15 @@ async function runWalk({ init, steps }: Walk): Promise<string> {
       // `kafka-lab init` refuses some combinations of random options with exit code 2.
       if (line === init && answer.exitCode === 2) return 'refused';
       expect(answer.err, line).not.toContain('bug in kafka-lab');
-      expectSoon(answer.tookMs, longestMs, line);
+      expectWithinTimeLimit(answer.tookMs, longestMs, line);
       expect(
-        console.look((session) => session.read((view) => [...clusterViolations(view)])),
+        console.withSession((session) => session.read((view) => [...clusterViolations(view)])),
         line,
       ).toEqual([]);
       printed.push(`$ ${line}\n${answer.out}${answer.err}= ${answer.exitCode}\n`);
     }
     // A cause of the kind 'due' is a timer that expired.
-    const busiestSecond = console.look((session) =>
+    const busiestSecond = console.withSession((session) =>
       session.read(
         ({ db }) =>
           db
@@ -80,6 +80,6 @@ describe('random commands', () => {
       }),
       { numRuns, ...(seed !== undefined && { seed, endOnFailure: true }) },
     );
-    figure(`${commands} random commands, each done twice: the invariants after each, the same bytes again`);
+    printFigure(`${commands} random commands, each done twice: the invariants after each, the same bytes again`);
   }, 7_200_000);
 });

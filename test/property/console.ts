@@ -65,7 +65,7 @@ export class Console {
   }
 
   /** Opens the cluster as a command does, runs the action, and closes the cluster. */
-  look<T>(action: (session: ClusterSession) => T): T {
+  withSession<T>(action: (session: ClusterSession) => T): T {
     this.startedMs = cpuMs();
     const session = this.open();
     try {

@@ -77,7 +77,7 @@ export class Consumers {
       return members.filter(({ clientId }) => clientId === name).map(({ memberId }) => memberId);
     });
     // Mark the members as no longer running in this process, so that their sessions can expire.
-    for (const id of ids) session.clients.trackMember(id, false);
+    for (const id of ids) session.runningMembers.trackMember(id, false);
   }
 
   produce(topic: string, partition: number, count: number): void {

@@ -40,8 +40,8 @@ test('after any broken and slow links the replicas agree again, and no write wit
       }
       expect(await lab('verify')).toMatchObject({ exitCode: 0 });
       const { out } = await lab('ledger');
-      for (const entry of out.match(/the ISR has it.*/g) ?? []) expect(entry).toMatch(/on \d,\d,\d +committed/);
-      const partitions = console.look((session) => session.read((view) => view.partitions(view.topic('a')!)));
+      for (const entry of out.match(/the ISR got it.*/g) ?? []) expect(entry).toMatch(/on \d,\d,\d +committed/);
+      const partitions = console.withSession((session) => session.read((view) => view.partitions(view.topic('a')!)));
       expect(partitions.map(({ isr }) => isr.length)).toEqual([3, 3, 3]);
     } finally {
       console.remove();

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { clusterViolations } from '../../src/cluster/invariants';
-import { tablesOtherThanReplayed } from '../../src/store/rebuild';
+import { tablesThatDifferFromReplay } from '../../src/store/rebuild';
 import { isLong } from '../long';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 import { testedProfiles } from '../testedProfiles';
-import { drawer, fill, oddCommand, optionsOf, runHere } from './oddArguments';
+import { createSampleData, oddCommand, optionsOf, runHere, seededRandom } from './oddArguments';
 import { withCluster } from './walk';
 
 const clusters = isLong ? 25 : 4;
@@ -20,9 +20,9 @@ describe.each(testedProfiles)('%s', (profile) => {
   test('for random arguments a tool ends in time with its own message, and the cluster stays consistent', async () => {
     for (let seed = 0; seed < clusters; seed++) {
       await withCluster({ profile, brokers: 3, seed }, async (session) => {
-        await fill(session);
+        await createSampleData(session);
         const options = await optionsOf(session);
-        const draw = drawer(seed);
+        const draw = seededRandom(seed);
         for (let i = 0; i < commandsPerCluster; i++) {
           // A real command from a recording, with one to three words replaced at random.
           const command = oddCommand(draw, options);
@@ -31,10 +31,10 @@ describe.each(testedProfiles)('%s', (profile) => {
             throw new Error(`${description}: ${error}`, { cause: error });
           });
           expect(out, description).not.toMatch(internalErrorText);
-          expectSoon(cpuMs, maxCpuMs, description);
+          expectWithinTimeLimit(cpuMs, maxCpuMs, description);
         }
         expect(session.read((view) => [...clusterViolations(view)])).toEqual([]);
-        expect(session.read(tablesOtherThanReplayed)).toEqual([]);
+        expect(session.read(tablesThatDifferFromReplay)).toEqual([]);
       });
     }
     // maxRSS is in kilobytes. The test itself needs 200,000.

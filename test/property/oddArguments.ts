@@ -175,7 +175,7 @@ const oddValues: readonly string[] = [
 ];
 
 /** Creates a random generator with a seed (mulberry32). The generator returns an integer from 0 to `bound` - 1. */
-export function drawer(seed: number): (bound: number) => number {
+export function seededRandom(seed: number): (bound: number) => number {
   let state = seed >>> 0;
   return (bound) => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -256,7 +256,7 @@ export async function optionsOf(session: ClusterSession): Promise<ReadonlyMap<st
 }
 
 /** Creates the topics foo, bar and t with records, and commits offsets of group g. */
-export async function fill(session: ClusterSession): Promise<void> {
+export async function createSampleData(session: ClusterSession): Promise<void> {
   const run = (line: string, input = '') => {
     const [tool = '', ...argv] = line.split(' ');
     return runHere(session, { tool, argv: [...argv, '--bootstrap-server', 'localhost:9092'], file: undefined, input });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { figure, isLong } from '../long';
+import { isLong, printFigure } from '../long';
 import { testedProfiles } from '../testedProfiles';
 import { walks } from './promisesSteps';
 import { PromisedWorld } from './promisesWorld';
@@ -29,7 +29,7 @@ test.each(testedProfiles)(
       }),
       { numRuns, ...(seed !== undefined && { seed: Number(seed) }) },
     );
-    figure(`${profile}: ${numRuns} walks of clients, faults and elections: every promise was kept`);
+    printFigure(`${profile}: ${numRuns} walks of clients, faults and elections: every promise was kept`);
   },
   1_200_000,
 );

@@ -23,7 +23,7 @@ export class ElectionWatch {
   /**
    * Reads the records since the last call. An election is unclean if the new leader was neither in sync nor eligible.
    */
-  look(): void {
+  checkNewElections(): void {
     this.session.read((view) => {
       const { topicId } = view.topic(topic)!;
       for (const { offset, record } of history(view, { firstOffset: this.nextRecord, topicId })) {

@@ -40,7 +40,7 @@ export class OffsetKeeper {
 }
 
 /** Reads a group's committed offset, and checks that it is not below an offset that was confirmed before the read. */
-export function* lookAtOffset(clients: Clients, groupId: string): Work {
+export function* checkCommittedOffset(clients: Clients, groupId: string): Work {
   const place = `${groupId}/${topic}-0`;
   for (;;) {
     const atLeast = clients.promises.confirmedOffset(place);
@@ -70,13 +70,13 @@ export class Member {
     this.isLeaving = true;
   }
 
-  *live(): Work {
+  *runUntilLeaving(): Work {
     while (!this.isLeaving) {
       if (!(yield* this.join())) {
         yield* sleep(backoffMs);
         continue;
       }
-      yield* this.stay();
+      yield* this.sendHeartbeatsUntilRejoin();
     }
     const { clients, groupId, id } = this;
     const coordinator = yield* findCoordinator(clients, 'group', groupId);
@@ -113,7 +113,7 @@ export class Member {
   }
 
   /** Sends heartbeats until the member has to rejoin. Meanwhile the coordinator must not remove it. */
-  private *stay(): Work {
+  private *sendHeartbeatsUntilRejoin(): Work {
     const { clients, groupId, generation: generationId, id: memberId } = this;
     while (!this.isLeaving) {
       const coordinator = yield* findCoordinator(clients, 'group', groupId);

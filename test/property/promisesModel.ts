@@ -118,7 +118,11 @@ export class Promises {
   }
 
   /** A consumer read a record. Every consumer must find the same record at this offset. */
-  see(partition: number, { offset, value }: ReadRecord, isolation: 'read_committed' | 'read_uncommitted'): void {
+  noteRecordRead(
+    partition: number,
+    { offset, value }: ReadRecord,
+    isolation: 'read_committed' | 'read_uncommitted',
+  ): void {
     const outcome = this.records.get(value)?.transaction?.outcome;
     if (isolation === 'read_committed' && (outcome === 'open' || outcome === 'aborted'))
       this.broken.push(`read_committed shows ${value}, whose transaction did not commit`);

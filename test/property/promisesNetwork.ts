@@ -74,7 +74,7 @@ export class ClientNetwork {
   }
 
   /** Continues all clients until each one waits. Called after each fault, so that they notice broken connections. */
-  goOnAll(): void {
+  runUntilAllWait(): void {
     for (let round = 0; ; round++) {
       if (round > maxRounds) throw new Error('clients ask again and again while no time passes');
       const ready = this.session.read((view) => this.tasks.filter((task) => this.isReady(view, task)));
@@ -84,10 +84,10 @@ export class ClientNetwork {
   }
 
   /** Moves the clock by `ms` and lets the clients work meanwhile. Stops early when `shouldStop` is true. */
-  pass(ms: number, shouldStop: (view: ClusterView) => boolean = () => false): void {
+  advance(ms: number, shouldStop: (view: ClusterView) => boolean = () => false): void {
     const endMs = this.nowMs + ms;
     for (;;) {
-      this.goOnAll();
+      this.runUntilAllWait();
       const leftMs = endMs - this.nowMs;
       if (leftMs <= 0 || this.session.read(shouldStop)) return;
       const wakeMs = Math.min(endMs, ...this.tasks.map((task) => this.wakeMs(task)));

@@ -107,7 +107,7 @@ export class Reader {
           const record = { offset, value: Buffer.from(value ?? []).toString() };
           this.records.push(record);
           // Check that the record may be visible, and that all consumers find the same record at this offset.
-          clients.promises.see(partition, record, isolation);
+          clients.promises.noteRecordRead(partition, record, isolation);
         }
       this.position = Math.max(this.position, batch.lastOffset + 1);
     }

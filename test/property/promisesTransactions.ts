@@ -77,7 +77,7 @@ export class Transactions {
     );
     if (error !== 'NONE') return;
     sent.outcome = committed ? 'committed' : 'aborted';
-    if (committed && offset >= 0) this.clients.promises.confirmOffset(placeOf(plan.id), offset);
+    if (committed && offset >= 0) this.clients.promises.confirmOffset(offsetKeyOf(plan.id), offset);
   }
 
   private *identify(transactionalId: string): Work<Identity | undefined> {
@@ -105,7 +105,7 @@ export class Transactions {
     }
     if (!plan.commitsOffset) return -1;
     const offset = ++this.lastOffset;
-    this.clients.promises.sendOffset(placeOf(id), offset, sent);
+    this.clients.promises.sendOffset(offsetKeyOf(id), offset, sent);
     return (yield* this.commitOffset(id, identity, offset)) === 'NONE' ? offset : undefined;
   }
 
@@ -140,6 +140,6 @@ export class Transactions {
 }
 
 /** The key under which the test's model stores the offsets that this transactional id commits: "GROUP/TOPIC-0". */
-export function placeOf(transactionalId: string): string {
+export function offsetKeyOf(transactionalId: string): string {
   return `${Transactions.groupOf(transactionalId)}/${topic}-0`;
 }

@@ -9,7 +9,7 @@ import { recordFates } from '../../src/store/recordFates';
 import { TestCluster } from '../cluster/testCluster';
 import { type Clients, findLeader, IdempotentProducer, topic, write } from './promisesClients';
 import { ElectionWatch } from './promisesElections';
-import { lookAtOffset, Member, OffsetKeeper } from './promisesGroups';
+import { checkCommittedOffset, Member, OffsetKeeper } from './promisesGroups';
 import { Promises } from './promisesModel';
 import { ask, ClientNetwork, type Work } from './promisesNetwork';
 import { listOffset, Reader } from './promisesReaders';
@@ -27,7 +27,7 @@ const nodeActions = { stop: stopNode, kill: killNode, start: startNode, pause: p
  * A cluster of three brokers, with clients that check Kafka's promises. A promise is a guarantee of Kafka's
  * documentation, not a JavaScript Promise. `promises.broken` collects a sentence for each violation.
  *
- * Each client is a generator (`Work`) that `network` runs. `network.goOnAll()` runs all clients until each of them
+ * Each client is a generator (`Work`) that `network` runs. `network.runUntilAllWait()` runs all clients until each of them
  * waits. `network.pass(ms)` also moves the cluster's clock. `network.working` counts the unfinished clients.
  */
 export class PromisedWorld {
@@ -73,14 +73,14 @@ export class PromisedWorld {
     for (const id of transactionalIds)
       this.network.start(this.transactions.run({ id, partitions, commitsOffset: true, pauseMs: 0, end: 'commit' }));
     this.network.start(this.keeper.commit());
-    this.network.pass(1000);
+    this.network.advance(1000);
   }
 
   /** Runs one step, and the clients' immediate reactions. */
   take(step: Step): void {
     this.act(step);
-    this.network.goOnAll();
-    this.elections.look();
+    this.network.runUntilAllWait();
+    this.elections.checkNewElections();
   }
 
   /** Ends all faults, and lets the clients finish. */
@@ -92,12 +92,12 @@ export class PromisedWorld {
     this.clearFaults();
     // ZooKeeper refuses a broker that restarts within its old session.
     for (let round = 0; round < 4; round++) {
-      this.network.pass(20_000);
+      this.network.advance(20_000);
       for (const id of brokers) this.node('start', id);
     }
     for (const member of this.members.values()) member.leave();
-    this.network.pass(200_000);
-    this.elections.look();
+    this.network.advance(200_000);
+    this.elections.checkNewElections();
     if (this.network.working > 0) this.promises.broken.push(`${this.network.working} clients never finish`);
   }
 
@@ -108,8 +108,8 @@ export class PromisedWorld {
     );
     for (const reader of [...this.readers, ...last.flat()]) this.network.start(reader.readToEnd());
     for (const group of ['kept', ...transactionalIds.map((id) => Transactions.groupOf(id))])
-      this.network.start(lookAtOffset(this.clients, group));
-    this.network.pass(30_000);
+      this.network.start(checkCommittedOffset(this.clients, group));
+    this.network.advance(30_000);
     if (this.network.working > 0) this.promises.broken.push(`${this.network.working} consumers never reach the end`);
     for (const partition of partitions) {
       const [uncommitted, committed] = last[partition]!;
@@ -160,14 +160,14 @@ export class PromisedWorld {
       case 'fetch':
         return this.fetch(step.times);
       case 'advance':
-        return network.pass(step.ms);
+        return network.advance(step.ms);
     }
   }
 
   /** Starts to read a partition with both isolation levels, and to read the committed offset of the group 'kept'. */
   private startReading(partition: number): void {
     for (const isolation of [0, 1]) this.network.start(this.readers[partition * 2 + isolation]!.readToEnd());
-    this.network.start(lookAtOffset(this.clients, 'kept'));
+    this.network.start(checkCommittedOffset(this.clients, 'kept'));
   }
 
   /** The followers fetch this many times, one after the other. */
@@ -183,18 +183,18 @@ export class PromisedWorld {
   private failOver(id: number, fetches: number): void {
     if (fetches >= 0) {
       for (const producer of this.producers) producer.send();
-      this.network.goOnAll();
+      this.network.runUntilAllWait();
       this.fetch(fetches);
       for (const partition of partitions) this.startReading(partition);
-      this.network.goOnAll();
+      this.network.runUntilAllWait();
     }
     this.node('kill', id);
     const led = (view: ClusterView) => [...view.partitionsOnBroker(id, 'leader')].flat();
-    this.network.pass(sessionsEndMs, (view) => led(view).length === 0);
+    this.network.advance(sessionsEndMs, (view) => led(view).length === 0);
     for (const partition of partitions) this.startReading(partition);
-    this.network.pass(2000);
+    this.network.advance(2000);
     this.node('start', id);
-    this.network.pass(2000);
+    this.network.advance(2000);
   }
 
   private change(act: (turn: Turn) => unknown): void {
@@ -203,7 +203,7 @@ export class PromisedWorld {
 
   private node(does: NodeAction, id: number): void {
     this.change((turn) => nodeActions[does](turn, turn.node(id) as ClusterNode));
-    this.network.goOnAll();
+    this.network.runUntilAllWait();
   }
 
   private fault(kind: FaultKind, target: string, isOn: boolean): void {
@@ -244,7 +244,7 @@ export class PromisedWorld {
     }
     const member = new Member(this.clients, 'joined');
     this.members.set(name, member);
-    this.network.start(member.live());
+    this.network.start(member.runUntilLeaving());
   }
 
   private *deleteRecords(partition: number): Work {

@@ -6,7 +6,7 @@ import { commandEnvironment } from '../../src/runtime/commandEnvironment';
 import { history } from '../../src/store/history';
 import { ask } from '../ask';
 import { isLong } from '../long';
-import { actions, clusters, take, withCluster } from './walk';
+import { actions, clusters, runAction, withCluster } from './walk';
 
 /** The configurations of topics whose logs the brokers clean periodically, by retention or compaction. */
 const cleanedTopics: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -50,7 +50,7 @@ function produce(session: ClusterSession): void {
  */
 function loseLeaders(session: ClusterSession): void {
   // `take` runs one action on the cluster. Its field `node` is an index into the list of nodes, not an id.
-  const change = (kind: 'stop' | 'kill' | 'start' | 'resume', node: number) => take(session, { kind, node });
+  const change = (kind: 'stop' | 'kill' | 'start' | 'resume', node: number) => runAction(session, { kind, node });
   const indexOf = (id: number) => session.read((view) => view.nodes().findIndex((node) => node.id === id));
   for (const id of [2, 3]) {
     change('resume', indexOf(id));
@@ -95,7 +95,7 @@ test('events have the same times, in one step of the clock or in many', () => {
           produce(session);
           for (const step of steps) {
             if (step.kind === 'advance') moveClock(session, step.ms);
-            else take(session, step);
+            else runAction(session, step);
           }
           loseLeaders(session);
           moveClock(session, 2_000_000);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { figure, isLong } from '../long';
+import { isLong, printFigure } from '../long';
 import { planText, walks as randomCommandLists, type Step } from './commands';
 import { Console } from './console';
 import { dumpOf } from './dump';
@@ -30,7 +30,7 @@ class Walker {
 
   /** The content of the database, in a form that can be compared. */
   dump(): Readonly<Record<string, string>> {
-    return this.console.look((session) => session.read(({ db }) => dumpOf(db)));
+    return this.console.withSession((session) => session.read(({ db }) => dumpOf(db)));
   }
 
   /**
@@ -38,7 +38,7 @@ class Walker {
    * large change cannot be undone, nor can the commands before it.
    */
   starts(): readonly string[] {
-    return this.console.look((session) =>
+    return this.console.withSession((session) =>
       session.read(
         ({ db }) => db.prepare('SELECT start FROM command WHERE changes = 1 ORDER BY id').pluck().all() as string[],
       ),
@@ -46,14 +46,14 @@ class Walker {
   }
 
   /** Runs a command, which may fail. Returns its output and exit code as one text. */
-  async take({ line, input }: Step): Promise<string> {
+  async runStep({ line, input }: Step): Promise<string> {
     const { out, err, exitCode } = await this.console.run(line, input);
     expect(err, line).not.toContain('bug in kafka-lab');
     return `${out}${err}= ${exitCode}`;
   }
 
   /** Runs a command, and expects that it succeeds. */
-  async done(line: string): Promise<void> {
+  async expectSuccess(line: string): Promise<void> {
     expect(await this.console.run(line), line).toMatchObject({ err: '', exitCode: 0 });
   }
 }
@@ -78,30 +78,30 @@ describe('random commands', () => {
           const answers: string[] = [];
           for (const [index, step] of steps.entries()) {
             const before = walker.dump();
-            answers.push(await walker.take(step));
+            answers.push(await walker.runStep(step));
             const known = new Map(changes.map((change) => [change.start, change]));
             changes = walker.starts().map((start) => known.get(start) ?? { start, step: index, before });
             expect(changes.filter((change) => change.step === index).length, step.line).toBeLessThan(2);
           }
           const end = walker.dump();
           for (const { step, before } of [...changes].reverse()) {
-            await walker.done('kafka-lab undo');
+            await walker.expectSuccess('kafka-lab undo');
             expect(walker.dump(), `undo ${steps[step]!.line}`).toEqual(before);
           }
           expect((await walker.console.run('kafka-lab undo')).err).toBe('There is nothing to take back\n');
           for (const [index, { step }] of changes.entries()) {
-            await walker.done('kafka-lab redo');
+            await walker.expectSuccess('kafka-lab redo');
             expect(walker.dump(), `redo ${steps[step]!.line}`).toEqual(changes[index + 1]?.before ?? end);
           }
-          await walker.done('kafka-lab verify');
+          await walker.expectSuccess('kafka-lab verify');
           if (changes.length === 0) return;
           // Repeat all commands from a random one on.
           const from = choice % changes.length;
-          await walker.done(`kafka-lab undo ${changes.length - from}`);
-          await walker.done('kafka-lab verify');
+          await walker.expectSuccess(`kafka-lab undo ${changes.length - from}`);
+          await walker.expectSuccess('kafka-lab verify');
           const { step } = changes[from]!;
           for (const [index, each] of steps.slice(step).entries())
-            expect(await walker.take(each), each.line).toBe(answers[step + index]);
+            expect(await walker.runStep(each), each.line).toBe(answers[step + index]);
           expect(walker.dump()).toEqual(end);
         } finally {
           walker.console.remove();
@@ -109,6 +109,6 @@ describe('random commands', () => {
       }),
       { numRuns, ...(seed !== undefined && { seed, endOnFailure: true }) },
     );
-    figure(`${numRuns} walks of ${length} random commands at most: taken back, brought back and done again`);
+    printFigure(`${numRuns} walks of ${length} random commands at most: taken back, brought back and done again`);
   }, 7_200_000);
 });

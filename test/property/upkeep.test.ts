@@ -5,7 +5,7 @@ import { killNode, startNode } from '../../src/cluster/nodes';
 import { noLeader } from '../../src/model/cluster';
 import type { ProfileId } from '../../src/profiles/profile';
 import { commandEnvironment } from '../../src/runtime/commandEnvironment';
-import { tablesOtherThanReplayed } from '../../src/store/rebuild';
+import { tablesThatDifferFromReplay } from '../../src/store/rebuild';
 import { TestCluster } from '../cluster/testCluster';
 import { readRecords } from '../log/readRecords';
 import { isLong } from '../long';
@@ -111,7 +111,7 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
             written[each.topic]!.push(...produce(cluster, each.topic, records));
           } else if (each.kind === 'advance') cluster.session.advance(each.seconds * 1000);
           else {
-            cluster.node(each.broker, each.kind === 'kill' ? killNode : startNode);
+            cluster.applyToNode(each.broker, each.kind === 'kill' ? killNode : startNode);
             // Let the session of a killed broker expire. Until then, writes would wait for that broker.
             cluster.session.advance(afterSessionTimeoutMs);
           }
@@ -127,7 +127,7 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
           for (const [key, value] of last) if (left) expect(lastLeft.get(key) ?? null, key).toBe(value);
         }
         // A replay of the history gives the same tables.
-        expect(cluster.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
+        expect(cluster.session.read((view) => tablesThatDifferFromReplay(view))).toEqual([]);
 
         const dump = () => cluster.session.read(({ db }) => dumpOf(db));
         const before = dump();

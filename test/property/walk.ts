@@ -154,7 +154,7 @@ export function withCluster<T>(
 }
 
 /** Runs one action. The cluster may refuse it. If no controller is available, no request is sent. */
-export function take(session: ClusterSession, action: Action): void {
+export function runAction(session: ClusterSession, action: Action): void {
   if (action.kind === 'advance') return session.advance(action.ms);
   if ('node' in action) {
     session.change({ kind: 'command', words: [action.kind] }, (turn) => {

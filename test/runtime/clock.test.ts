@@ -1,7 +1,7 @@
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Console } from '../property/console';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 
 let console: Console;
 beforeEach(async () => {
@@ -38,7 +38,7 @@ describe('kafka-lab clock advance', () => {
     await console.run('kafka-lab broker kill 1');
     const answer = await console.run('kafka-lab clock advance 876600h');
     expect(answer).toMatchObject({ exitCode: 0, err: '' });
-    expectSoon(answer.tookMs, 2000);
+    expectWithinTimeLimit(answer.tookMs, 2000);
     expect(await nowMs()).toBe(startMs + 876_600 * 3_600_000);
     changeClusterFile(`UPDATE meta SET value = '${Date.UTC(9999, 0, 1)}' WHERE name = 'nowMs'`);
     const pastYear9999 = await console.run('kafka-lab clock advance 10000h');
@@ -63,7 +63,7 @@ describe('kafka-lab clock advance', () => {
     for (const timeout of [2147483647, '9223372036854775807']) {
       const answer = await console.run(`${consumer} ${timeout}`);
       expect(answer.err).not.toContain('bug in kafka-lab');
-      expectSoon(answer.tookMs, 2000);
+      expectWithinTimeLimit(answer.tookMs, 2000);
     }
     expect(await nowMs()).toBeLessThanOrEqual(startMs + 876_600 * 3_600_000 + 2147483647);
     expect(await failedChecks()).toEqual([]);
@@ -114,7 +114,7 @@ describe('extreme timeouts and intervals', () => {
     for (const step of steps) {
       const answer = await console.run(step);
       expect(answer.err, step).not.toContain('bug in kafka-lab');
-      expectSoon(answer.tookMs, 3000, step);
+      expectWithinTimeLimit(answer.tookMs, 3000, step);
     }
     expect(await nowMs()).toBeLessThan(startMs + 100 * 86_400_000);
     expect(await failedChecks()).toEqual([]);

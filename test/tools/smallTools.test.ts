@@ -18,7 +18,7 @@ async function createCluster(profile: string): Promise<void> {
 
 /** Runs a command. Returns its output, and how far it moved the cluster's clock. */
 async function timed(line: string): Promise<{ text: string; elapsedMs: number }> {
-  const now = () => console.look((session) => session.read((view) => view.nowMs));
+  const now = () => console.withSession((session) => session.read((view) => view.nowMs));
   const before = now();
   const { out, err } = await console.run(line);
   return { text: out + err, elapsedMs: now() - before };

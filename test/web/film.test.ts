@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Film } from '../../src/cli/picture/film';
 import { type Scene, type ScenePartition, sceneOf } from '../../src/cli/picture/scene';
 import { Sandbox } from '../process/sandbox';
-import { actions, clusters, take, withCluster } from '../property/walk';
+import { actions, clusters, runAction, withCluster } from '../property/walk';
 
 // A scene is the data that the web page draws for one state of the cluster. The film has a scene for each change.
 
@@ -46,7 +46,7 @@ test('the last frame of the film shows the current state, no matter how often th
           });
         updateAndCheck();
         for (const [index, step] of steps.entries()) {
-          take(session, step);
+          runAction(session, step);
           if (index % (stepsWithoutUpdate + 1) === 0) updateAndCheck();
         }
         updateAndCheck();

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Sandbox } from '../process/sandbox';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 
 const browserPath = (process.env.PATH ?? '')
   .split(delimiter)
@@ -123,7 +123,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     const movedMs = performance.now();
     await page.locator('[data-replica="orders-0@2"].leader').waitFor();
     await page.locator('[data-replica="orders-0@1"]:not(.in-sync):not(.leader)').waitFor();
-    expectSoon(performance.now() - movedMs, /* limit, ms */ 1000, /* label */ undefined, 'wall');
+    expectWithinTimeLimit(performance.now() - movedMs, /* limit, ms */ 1000, /* label */ undefined, 'wall');
   });
 
   test('can be dragged back to any moment, and returns to the present', async () => {

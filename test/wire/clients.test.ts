@@ -41,9 +41,9 @@ test('if a leader is killed under load, no acknowledged record is lost or repeat
   const producer = await connected(kafka.producer({ idempotent: true, maxInFlightRequests: 1 }));
   await sendAll(producer, 60, (index) => {
     if (index === 30) {
-      served.others.change({ kind: 'command', words: ['test'] }, (turn) => killNode(turn, turn.node(1)!));
+      served.otherSession.change({ kind: 'command', words: ['test'] }, (turn) => killNode(turn, turn.node(1)!));
       // Move the clock, so that the test does not wait until the broker's session expires.
-      served.others.advance(20_000);
+      served.otherSession.advance(20_000);
     }
   });
   const values = await consumeValues(kafka, 't', 'g', 60);

@@ -1,7 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { isLong } from '../long';
-import { different, isInstalled, java, numbers, ofClient, program, servers, told } from './clients';
+import {
+  installedClientPath,
+  isInstalled,
+  java,
+  lastOutputOf,
+  numbersPrintedAfter,
+  program,
+  servers,
+  sortedDistinct,
+} from './clients';
 import { ServedNamespace, whyNoNamespace } from './namespace';
 
 /**
@@ -10,8 +19,8 @@ import { ServedNamespace, whyNoNamespace } from './namespace';
  */
 const clients = {
   kafkajs: [process.execPath, program('kafkajs.mjs')],
-  platformatic: [ofClient('platformatic', 'bin', 'node'), program('platformatic.mjs')],
-  librdkafka: [ofClient('librdkafka', 'bin', 'python'), program('librdkafka.py')],
+  platformatic: [installedClientPath('platformatic', 'bin', 'node'), program('platformatic.mjs')],
+  librdkafka: [installedClientPath('librdkafka', 'bin', 'python'), program('librdkafka.py')],
   'kafka-clients-2.8.2': java('kafka-clients-2.8.2', program('Clients.java')),
   'kafka-clients-4.3.1': java('kafka-clients-4.3.1', program('Clients.java')),
 } as const;
@@ -52,10 +61,18 @@ describe.skipIf(!isLong || skipReason !== undefined)(
           setTimeout(() => running.forEach((each) => void each.kill()), 300_000).unref();
           /** Waits until each client has got this many more acknowledgements. */
           const waitForWrites = async (more: number) => {
-            const before = new Map(chosen.map((name) => [name, numbers(running.get(name)!, 'written').length]));
+            const before = new Map(
+              chosen.map((name) => [name, numbersPrintedAfter(running.get(name)!, 'written').length]),
+            );
             for (const [name, each] of running)
-              for (const wanted = before.get(name)! + more; numbers(each, 'written').length < wanted; await sleep(50))
-                expect(await Promise.race([each.ended, sleep(0, 'runs')]), `${name}: ${told(each)}`).toBe('runs');
+              for (
+                const wanted = before.get(name)! + more;
+                numbersPrintedAfter(each, 'written').length < wanted;
+                await sleep(50)
+              )
+                expect(await Promise.race([each.ended, sleep(0, 'runs')]), `${name}: ${lastOutputOf(each)}`).toBe(
+                  'runs',
+                );
           };
           await waitForWrites(20);
           served.tool('kafka-lab broker kill 1');
@@ -76,15 +93,15 @@ describe.skipIf(!isLong || skipReason !== undefined)(
           await waitForWrites(20);
           for (const each of running.values()) each.endInput();
           for (const [name, each] of running) {
-            expect(await each.ended, `${name}: ${told(each)}`).toBe(0);
-            const written = numbers(each, 'written').toSorted((a, b) => a - b);
+            expect(await each.ended, `${name}: ${lastOutputOf(each)}`).toBe(0);
+            const written = numbersPrintedAfter(each, 'written').toSorted((a, b) => a - b);
             const { data } = JSON.parse(served.tool(`kafka-lab ledger ${name} --format json`)) as Ledger;
             const kept = data.records.filter(({ fate }) => fate === 'committed').map(({ value }) => Number(value));
             expect(
               kept.toSorted((a, b) => a - b),
               name,
             ).toEqual(written);
-            expect(different(numbers(each, 'read')), name).toEqual(written);
+            expect(sortedDistinct(numbersPrintedAfter(each, 'read')), name).toEqual(written);
           }
         } finally {
           await served.close();

@@ -112,7 +112,7 @@ async function fuzzProfile(profile: ProfileId, untilMs: number, seed: number): P
       const round = Array.from({ length: parallelConnections }, () => nextSeed++);
       await Promise.all(round.map((each) => send(profile, firstPort + (each % 3), each)));
       const problem = await healthProblem(firstPort);
-      const newProblems = [...(cluster.news().match(/^kafka-lab: .*/gm) ?? []), ...(problem ? [problem] : [])];
+      const newProblems = [...(cluster.takeOutput().match(/^kafka-lab: .*/gm) ?? []), ...(problem ? [problem] : [])];
       for (const line of newProblems)
         if (!problems.has(line)) console.log(`${line} (${profile}, seeds ${round[0]} and on)`);
       for (const line of newProblems) problems.add(line);

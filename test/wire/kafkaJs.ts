@@ -43,7 +43,7 @@ export async function connected<T extends { connect(): Promise<void>; disconnect
 /** Reads a topic from its start in a group until it has this many values. */
 export async function consume(kafka: Kafka, topic: string, groupId: string, count: number): Promise<readonly string[]> {
   const values: string[] = [];
-  await join(kafka, topic, groupId, (value) => values.push(value));
+  await startGroupMember(kafka, topic, groupId, (value) => values.push(value));
   while (values.length < count) await sleep(20);
   return values;
 }
@@ -52,7 +52,7 @@ export async function consume(kafka: Kafka, topic: string, groupId: string, coun
  * Starts a group member that reads a topic from its start until the test ends. Returns a function that tells how many
  * partitions are currently assigned to this member.
  */
-export async function join(
+export async function startGroupMember(
   kafka: Kafka,
   topic: string,
   groupId: string,

@@ -48,8 +48,8 @@ test("the lab's program continues after its leader dies, and each order exists o
     const topic = { name: 'orders', numPartitions: -1, replicationFactor: -1, assignments, configs: [] };
     await (await served.client(2)).ask('CreateTopics', 5, { topics: [topic], timeoutMs: 10_000 });
     const written = await run('write', /order (\d+) is written/g, 5, () => {
-      served.others.change({ kind: 'command', words: ['test'] }, (turn) => killNode(turn, turn.node(1)!));
-      served.others.advance(20_000);
+      served.otherSession.change({ kind: 'command', words: ['test'] }, (turn) => killNode(turn, turn.node(1)!));
+      served.otherSession.advance(20_000);
     });
     expect(written.length).toBeGreaterThanOrEqual(8);
     // Subtract the three additional matches that `run` waits for.

@@ -6,12 +6,12 @@ import { batchesOf, leaderLog } from '../../src/log/read';
 import type { Turn } from '../../src/model/turn';
 import { recordFates } from '../../src/store/recordFates';
 import { projectFolder } from '../process/sandbox';
-import { connected, consume, join, kafkaJs, serve } from './kafkaJs';
+import { connected, consume, kafkaJs, serve, startGroupMember } from './kafkaJs';
 import type { Served } from './served';
 
 /** Changes the served cluster through a second session, as a command in another process would. */
 const command = (served: Served, act: (turn: Turn) => unknown) =>
-  served.others.change({ kind: 'command', words: ['test'] }, act);
+  served.otherSession.change({ kind: 'command', words: ['test'] }, act);
 
 async function create(served: Served, partitions = 1): Promise<void> {
   const admin = await connected(kafkaJs(served).admin());
@@ -34,12 +34,12 @@ test('the ledger lists exactly the lost records that were acknowledged with acks
   });
   await send(1, 5, 5);
   command(served, (turn) => killNode(turn, turn.node(1)!));
-  served.others.advance(20_000);
+  served.otherSession.advance(20_000);
   await send(1, 10, 5);
   // The new leader's follower is slow too. Consumers can read the last records only after it has left the ISR.
-  served.others.advance(30_000);
+  served.otherSession.advance(30_000);
   const read = await consume(kafkaJs(served), 't', 'g', 10);
-  const lost = served.others.read((view) =>
+  const lost = served.otherSession.read((view) =>
     [...recordFates(view, view.topic('t')!)]
       .filter(({ fate }) => fate === 'lost')
       .map(({ record }) => String(Buffer.from(record.value!))),
@@ -79,12 +79,12 @@ test('after one of three group members is killed, the others read each record on
   const kafka = kafkaJs(served);
   // For each of the two other members: a function that returns how many partitions are assigned to it.
   const others = [
-    await join(kafka, 't', 'g', (value) => values.push(value)),
-    await join(kafka, 't', 'g', (value) => values.push(value)),
+    await startGroupMember(kafka, 't', 'g', (value) => values.push(value)),
+    await startGroupMember(kafka, 't', 'g', (value) => values.push(value)),
   ];
   while (!others.every((partitions) => partitions() === 1)) await sleep(20);
   child.kill('SIGKILL');
-  served.others.advance(7000);
+  served.otherSession.advance(7000);
   while (others.reduce((sum, partitions) => sum + partitions(), 0) < 3) await sleep(20);
   const producer = await connected(kafka.producer());
   const messages = Array.from({ length: 30 }, (_, index) => ({ value: String(index), partition: index % 3 }));
@@ -111,7 +111,7 @@ test.skipIf(!hasKcat)('batches are stored with their compression (skipped withou
   const lines = codecs.map((codec) => `${codec} `.repeat(100));
   for (const [index, codec] of codecs.entries()) await kcat(['-P', '-z', codec], `${lines[index]}\n`);
   expect(await kcat(['-C', '-e', '-q'])).toBe(`${lines.join('\n')}\n`);
-  const compressions = served.others.read((view) => {
+  const compressions = served.otherSession.read((view) => {
     const partition = view.partition(view.topic('t')!, 0)!;
     return Array.from(batchesOf(view, partition, leaderLog(view, partition)), ({ compression }) => compression);
   });

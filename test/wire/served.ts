@@ -36,7 +36,7 @@ export class Served {
   readonly portOffset = freePortOffset();
   readonly log: string[] = [];
   /** A second session on the cluster's file. Tests use it to read and change the cluster like another process. */
-  readonly others: ClusterSession;
+  readonly otherSession: ClusterSession;
   private readonly session: ClusterSession;
   private readonly server: WireServer;
 
@@ -56,7 +56,7 @@ export class Served {
     } as const;
     createCluster(this.path, plan, Date.now);
     this.session = new ClusterSession(openStore(this.path), Date.now);
-    this.others = new ClusterSession(openStore(this.path), Date.now, undefined, ['test']);
+    this.otherSession = new ClusterSession(openStore(this.path), Date.now, undefined, ['test']);
     this.server = new WireServer(
       this.session,
       new Brokers(this.session, { kind: 'command', words: ['kafka-lab', 'serve'] }),
@@ -87,7 +87,7 @@ export class Served {
 
   /** The brokers' addresses. */
   get bootstrap(): string[] {
-    return this.others.read((view) =>
+    return this.otherSession.read((view) =>
       view
         .nodes()
         .filter(({ role }) => role !== 'controller')
@@ -98,14 +98,14 @@ export class Served {
   async close(): Promise<void> {
     this.server.stop();
     this.session.close();
-    this.others.close();
+    this.otherSession.close();
     await sleep(0);
     rmSync(this.folder, { recursive: true });
   }
 
   /** Opens a connection for single requests. */
   client(nodeId: number): Promise<RawClient> {
-    const port = this.others.read((view) => view.node(nodeId)!.port) + this.portOffset;
+    const port = this.otherSession.read((view) => view.node(nodeId)!.port) + this.portOffset;
     return RawClient.connect(port, () => this.log.join('\n'));
   }
 }
@@ -179,7 +179,7 @@ export class RawClient {
   }
 
   /** Whether no bytes have arrived, except the responses that were already read. */
-  get isQuiet(): boolean {
+  get hasNoUnreadBytes(): boolean {
     return this.received.length === 0;
   }
 }

@@ -4,7 +4,7 @@ import { delayLink } from '../../src/cluster/linkChanges';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/cluster/nodes';
 import type { Turn } from '../../src/model/turn';
 import type { ProfileId } from '../../src/profiles/profile';
-import { expectSoon } from '../soon';
+import { expectWithinTimeLimit } from '../soon';
 import { batchOf, produceTo } from './requests';
 import { type RawClient, Served } from './served';
 
@@ -25,7 +25,7 @@ function serve(profile: ProfileId = '4.3-kraft', ...rest: [brokerCount?: number,
 
 /** Changes the cluster through a second session, as another process would. */
 function changeCluster(served: Served, act: (turn: Turn) => unknown): void {
-  served.others.change({ kind: 'command', words: ['test'] }, act);
+  served.otherSession.change({ kind: 'command', words: ['test'] }, act);
 }
 
 /** Creates topic t with one partition on these brokers. */
@@ -81,7 +81,7 @@ describe('a port', () => {
 
   test('sends its answers over a slow link before it closes the connection after malformed data', async () => {
     const served = serve();
-    command(served, (turn) => delayLink(turn, { kind: 'delay', brokerId: 1, peer: 'clients', delayMs: 200 }));
+    changeCluster(served, (turn) => delayLink(turn, { node: 1, other: 'clients', delayMs: 200 }));
     const client = await served.client(1);
     client.send('Metadata', 9, { topics: [] });
     client.socket.write(Buffer.from([255, 255, 255, 255]));
@@ -104,7 +104,7 @@ describe('a port', () => {
     changeCluster(served, (turn) => killNode(turn, turn.node(1)!));
     const before = Date.now();
     await client.closed;
-    expectSoon(Date.now() - before, 1000, /* description */ undefined, /* clock */ 'wall');
+    expectWithinTimeLimit(Date.now() - before, 1000, /* description */ undefined, /* clock */ 'wall');
     const port = (nodeId: number) =>
       served.client(nodeId).then(
         () => 'open',
@@ -125,7 +125,7 @@ describe('a port', () => {
     const client = await served.client(1);
     client.send('Metadata', 9, { topics: [] });
     await sleep(200);
-    expect(client.isQuiet).toBe(true);
+    expect(client.hasNoUnreadBytes).toBe(true);
     changeCluster(served, (turn) => resumeNode(turn, turn.node(1)!));
     expect(await client.next('Metadata', 9)).toMatchObject({ errorCode: 'NONE' });
   });
@@ -138,7 +138,7 @@ describe('a fetch', () => {
     await createTopic(writer, [1, 2, 3]);
     reader.send('Fetch', 11, fetchRequest(0, 30_000));
     await sleep(100);
-    expect(reader.isQuiet).toBe(true);
+    expect(reader.hasNoUnreadBytes).toBe(true);
     writer.send('Produce', 8, produceRequest('one', -1));
     const { responses } = await reader.next('Fetch', 11);
     expect(responses).toMatchObject([{ topic: 't', partitions: [{ errorCode: 'NONE', highWatermark: 1 }] }]);

@@ -3,7 +3,16 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { isLong } from '../long';
-import { different, isInstalled, java, numbers, ofClient, program, servers, told } from './clients';
+import {
+  installedClientPath,
+  isInstalled,
+  java,
+  lastOutputOf,
+  numbersPrintedAfter,
+  program,
+  servers,
+  sortedDistinct,
+} from './clients';
 import { ServedNamespace, whyNoNamespace } from './namespace';
 
 const profiles = ['2.8-zk', '4.3-kraft'] as const;
@@ -55,18 +64,19 @@ describe.skipIf(!isLong || skipReason !== undefined)(
           const streamsApp = served.run(command, words);
           const [client, ...others] = java('kafka-clients-4.3.1', program('Clients.java'), servers, 'from');
           const writer = served.run(client, others);
-          while (numbers(writer, 'written').length < 20 || committed(served, 'to').length === 0) await sleep(200);
+          while (numbersPrintedAfter(writer, 'written').length < 20 || committed(served, 'to').length === 0)
+            await sleep(200);
           await moveLeaders(served);
           writer.endInput();
-          expect(await writer.ended, told(writer)).toBe(0);
-          const written = different(numbers(writer, 'written'));
+          expect(await writer.ended, lastOutputOf(writer)).toBe(0);
+          const written = sortedDistinct(numbersPrintedAfter(writer, 'written'));
           for (let waited = 0; waited < 120 && committed(served, 'to').length < written.length; waited++)
             await sleep(500);
           streamsApp.endInput();
           await streamsApp.ended;
           expect(
             committed(served, 'to').toSorted((a, b) => a - b),
-            told(streamsApp),
+            lastOutputOf(streamsApp),
           ).toEqual(written);
         } finally {
           await served.close();
@@ -82,7 +92,7 @@ describe.skipIf(!isLong || skipReason !== undefined)(
         try {
           const pathOf = (name: string) => join(served.folder, name);
           mkdirSync(pathOf('plugins'));
-          symlinkSync(ofClient('connect', 'lib'), pathOf('plugins/file'));
+          symlinkSync(installedClientPath('connect', 'lib'), pathOf('plugins/file'));
           const topics = ['offset', 'config', 'status'].flatMap((kind) => [
             `${kind}.storage.topic=connect-${kind}`,
             `${kind}.storage.replication.factor=3`,
@@ -112,17 +122,20 @@ describe.skipIf(!isLong || skipReason !== undefined)(
             pathOf('out'),
             'lines',
           ]);
-          expect(await Promise.race([connectors.ended, worker.ended, sleep(120_000, 'late')]), told(worker)).toBe(0);
+          expect(
+            await Promise.race([connectors.ended, worker.ended, sleep(120_000, 'late')]),
+            lastOutputOf(worker),
+          ).toBe(0);
           let last = 0;
           const writing = setInterval(() => appendFileSync(pathOf('in'), `${++last}\n`), 50);
           await moveLeaders(served);
           clearInterval(writing);
           const lines = () => readFileSync(pathOf('out'), 'utf8').trim().split('\n').map(Number);
           const all = Array.from({ length: last }, (_, index) => index + 1);
-          for (let waited = 0; waited < 120 && different(lines()).length < last; waited++) await sleep(500);
+          for (let waited = 0; waited < 120 && sortedDistinct(lines()).length < last; waited++) await sleep(500);
           worker.kill();
           await worker.ended;
-          expect(different(lines()), told(worker)).toEqual(all);
+          expect(sortedDistinct(lines()), lastOutputOf(worker)).toEqual(all);
         } finally {
           await served.close();
         }

@@ -1,5 +1,5 @@
 import {
-  classicMemberProblem,
+  answerClassicHeartbeat,
   joinAsClassic,
   supportsClassicProtocols,
   syncAsClassic,
@@ -214,7 +214,9 @@ export const heartbeatHandler: Handler<'Heartbeat'> = {
     const problem = coordinatorProblem(view, groupId, connection.nodeId);
     if (problem !== 'NONE') return { errorCode: problem };
     const isConsumerGroup = findGroup(view, groupId)?.consumer !== undefined;
-    const errorCode = isConsumerGroup ? classicMemberProblem(view, request).errorCode : heartbeatAnswer(view, request);
+    const errorCode = isConsumerGroup
+      ? answerClassicHeartbeat(view, request).errorCode
+      : heartbeatAnswer(view, request);
     const isAccepted = errorCode === 'NONE' || errorCode === 'REBALANCE_IN_PROGRESS';
     const mustJoin = isConsumerGroup && errorCode === 'REBALANCE_IN_PROGRESS';
     if (!isAccepted || !(mustJoin || shouldStoreHeartbeat(view, groupId, memberId))) return { errorCode };

@@ -12,8 +12,8 @@ import type { CliContext } from '../context';
 export function printLabJson(context: CliContext, attempt: LabAttempt, result?: StepResult): void {
   const { lab, progress, step, openQuestion } = attempt;
   printEnvelope(context.print, 'lab', {
-    lab: lab.front.id,
-    title: lab.front.title,
+    lab: lab.frontMatter.id,
+    title: lab.frontMatter.title,
     profile: progress.profile,
     steps: lab.steps.length,
     finished: progress.finishedMs !== null,

@@ -88,7 +88,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
   }
   // `front` is the YAML front matter of a lab's file. It names the labs that the lab requires and the terms it teaches.
   const otherLabs = [...labsIn(bundledLabsFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
-    (each) => each.lab.front,
+    (each) => each.lab.frontMatter,
   );
   for (const id of unknownLabs(lab, otherLabs)) addFinding(1, ['it requires {0}, and there is no such lab', id]);
   for (const message of untaughtTerms(lab, otherLabs)) addFinding(1, message);
@@ -102,7 +102,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
  * limits the block to one profile or variant.
  */
 function unknownLabels(lab: Lab): readonly Problem[] {
-  const { profiles, variants } = lab.front;
+  const { profiles, variants } = lab.frontMatter;
   const isKnown = (label: string) => {
     const variant = variantOf(label); // The label "variant-2" gives 2. Variants in labels count from 1.
     return variant === undefined ? (profiles as readonly string[]).includes(label) : variant <= variants.length;

@@ -36,12 +36,12 @@ export class LabPrinter {
   }
 
   printIntro(): void {
-    const { front, intro } = this.attempt.lab;
-    const { minutes, variants } = front;
+    const { frontMatter, intro } = this.attempt.lab;
+    const { minutes, variants } = frontMatter;
     const { kafkaVersion, id } = profiles[this.attempt.progress.profile];
     const seed = this.attempt.progress.variant + 1; // `variant` counts from 0, but --seed counts from 1.
     this.print(
-      this.paint.heading(front.title),
+      this.paint.heading(frontMatter.title),
       variants.length > 1
         ? ['about {0} minutes. To get the same scenario again: --seed {1}', minutes, seed]
         : ['about {0} minutes', minutes],
@@ -174,7 +174,7 @@ export class LabPrinter {
   }
 
   printEnd(): void {
-    const { id, title } = this.attempt.lab.front;
+    const { id, title } = this.attempt.lab.frontMatter;
     const next = labAfter(bundledLabsFolder(this.context.installedAt), id);
     this.print('', this.paint.heading(this.translate(['"{0}" is done.', title])), [
       'The next one: {0}    Your own cluster: kafka-lab lab quit',

@@ -71,7 +71,7 @@ export async function runReal(
     const cluster = await ClusterClient.connect(options.real);
     const mode = cluster.hasQuorum ? 'kraft' : 'zookeeper';
     // The lab's front matter lists the profiles for which the lab has expected output ("answers").
-    const profile = nearestProfile(lab.front.profiles, home.version, mode)!;
+    const profile = nearestProfile(lab.frontMatter.profiles, home.version, mode)!;
     const releaseAndMode: Message = ['Kafka {0} with {1}', home.version, modeNames[mode]];
     printLine(['{0} on {1}, compared with the expected output for {2}', file, releaseAndMode, profile]);
     const result = await runOnRealCluster(

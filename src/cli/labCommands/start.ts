@@ -50,12 +50,12 @@ interface LabListEntry {
 function labEntries(context: CliContext, { lang = userLanguage(context) }: LanguageOption): readonly LabListEntry[] {
   const { home } = context;
   return labsIn(bundledLabsFolder(context.installedAt)).map((labFile) => {
-    const { id, minutes, profiles } = labFile.lab.front;
+    const { id, minutes, profiles } = labFile.lab.frontMatter;
     const { progress } = new LabFolder(home, id);
     return {
       number: /(\d+)-[^/]*$/.exec(labFile.path)?.[1]?.replace(/^0/, '') ?? '',
       id,
-      title: inLanguage(labFile, lang).front.title,
+      title: inLanguage(labFile, lang).frontMatter.title,
       minutes,
       profiles,
       state: progress ? (wasFinished(progress) ? 'done' : 'begun') : 'new',
@@ -116,7 +116,7 @@ export async function overview(context: CliContext, options: FormatOption): Prom
 export async function start(context: CliContext, name: string, options: StartOptions): Promise<void> {
   const { home } = context;
   const labFile = findLabFile(context, name);
-  const { id, profiles, variants } = labFile.lab.front;
+  const { id, profiles, variants } = labFile.lab.frontMatter;
   const lastAttempt = LabAttempt.find(context, home, id);
   const isResumed = !options.again && lastAttempt !== undefined && lastAttempt.progress.finishedMs === null;
   const language = options.lang ?? (isResumed ? lastAttempt.progress.language : userLanguage(context));

@@ -8,7 +8,7 @@ import type { ClusterSession } from '../../runtime/clusterSession';
 import { importedSnapshotName, saveSnapshot } from '../../runtime/snapshots';
 import type { Phrase } from '../../text/phrase';
 import { deadNodes, killNodes, markDeletions, setPartitions } from './currentState';
-import { assignLogDirs, setBrokerStates, setLogs } from './logs';
+import { assignLogDirs, setFailedDirsAndThrottledFetches, setLogs } from './logs';
 import { plannedBrokers, plannedControllers } from './plan';
 import { commitGroups, type Omissions, populateCluster } from './populate';
 import { reportOf } from './report';
@@ -53,7 +53,7 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
         // their lag.
         session.change(cause, (turn) => {
           setLogs(turn, cluster, (topic) => topic !== offsetsTopic);
-          setBrokerStates(turn, cluster);
+          setFailedDirsAndThrottledFetches(turn, cluster);
           markDeletions(turn, cluster);
           bootstrapAddress = bootstrapServer(turn);
         });

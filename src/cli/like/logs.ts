@@ -88,7 +88,7 @@ export function assignLogDirs(turn: Turn, { logDirs, topics }: SavedCluster): vo
  * Copies the failures of log directories from the original cluster. If a broker has replicas to copy under a
  * replication throttle, this function starts its next throttled fetch.
  */
-export function setBrokerStates(turn: Turn, { logDirs }: SavedCluster): void {
+export function setFailedDirsAndThrottledFetches(turn: Turn, { logDirs }: SavedCluster): void {
   for (const broker of aliveBrokerIds(turn)) {
     for (const { path: dir, hasFailed } of logDirs.get(broker) ?? [])
       if (hasFailed && logDirsOf(turn.node(broker)!).includes(dir))

@@ -48,7 +48,7 @@ export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Om
       else omissions.configs.add(key);
     const partitions = [...topic.partitions].sort(([one], [other]) => one - other);
     const replicas = new Map(partitions.map(([number, partition]) => [number, partition.replicas]));
-    turn.controller.partitions.start(turn, { topicId, name }, replicas);
+    turn.controller.partitions.createPartitions(turn, { topicId, name }, replicas);
   }
 }
 

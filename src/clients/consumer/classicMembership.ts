@@ -45,7 +45,7 @@ export class ClassicMembership extends GroupCoordinatorClient {
     limitMs: number,
     beforeRejoin: () => void,
   ): readonly TopicPartition[] | undefined {
-    const { clock } = this.cluster.identity.environment;
+    const { clock } = this.cluster.clientContext.environment;
     const untilMs = clock.nowMs + limitMs;
     const remainingMs = () => Math.max(0, untilMs - clock.nowMs);
     if (!this.mustJoin && this.mustRejoin(connection, topics)) {
@@ -166,7 +166,7 @@ export class ClassicMembership extends GroupCoordinatorClient {
 
   /** Returns false if the member must wait for a later poll before it can continue. */
   private handleSyncResponse(limitMs: number): boolean {
-    const { clock } = this.cluster.identity.environment;
+    const { clock } = this.cluster.clientContext.environment;
     const sinceMs = clock.nowMs;
     // The leader does not wait for other members, only for the coordinator's replicas.
     const isLeader = this.countsAtAssignment !== undefined;
@@ -195,22 +195,22 @@ export class ClassicMembership extends GroupCoordinatorClient {
     const fatalError = this.fatalError(errorCode);
     if (errorCode !== 'FENCED_INSTANCE_ID') {
       const message = `JoinGroup failed due to fatal error: ${fatalError.thrown.message}`;
-      const { classicMemberLogger } = clientVersions[this.cluster.identity.environment.profile.toolVersion];
+      const { classicMemberLogger } = clientVersions[this.cluster.clientContext.environment.profile.toolVersion];
       const logger = `org.apache.kafka.clients.consumer.internals.${classicMemberLogger}`;
-      logWithPrefix(this.cluster.identity, 'ERROR', message, logger);
+      logWithPrefix(this.cluster.clientContext, 'ERROR', message, logger);
     }
     return fatalError;
   }
 
   private fatalError(errorCode: ErrorCode): ConsumerFailure {
-    const { errorTexts } = clientVersions[this.cluster.identity.environment.profile.toolVersion];
+    const { errorTexts } = clientVersions[this.cluster.clientContext.environment.profile.toolVersion];
     return new ConsumerFailure(exceptionOf(failure(errorCode, errorTexts[errorCode])));
   }
 
   /** Returns 'waiting' if the request is still open after `limitMs`, and undefined if it ended without a response. */
   private awaitResponse<T>(request: InFlight<T> | undefined, limitMs: number): T | 'waiting' | undefined {
     if (!request) return undefined;
-    if (request.state === 'waiting') this.cluster.identity.environment.network.poll([request], limitMs);
+    if (request.state === 'waiting') this.cluster.clientContext.environment.network.poll([request], limitMs);
     return request.state === 'waiting' ? 'waiting' : request.value;
   }
 }

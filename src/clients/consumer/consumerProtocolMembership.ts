@@ -32,7 +32,7 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
 
   constructor(group: string, cluster: ClusterMetadata, metadata: TopicMetadata, settings: ConsumerSettings) {
     super(group, cluster, metadata, settings);
-    const { random } = cluster.identity.environment;
+    const { random } = cluster.clientContext.environment;
     this.memberId = randomUuid(() => random.bytes(16), /* mayStartWithDash */ true);
   }
 
@@ -119,15 +119,15 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
    * (ConsumerHeartbeatRequestManager.handleSpecificFailure).
    */
   private fatalError(refusal: Failure): ConsumerFailure {
-    const { identity } = this.cluster;
+    const { clientContext } = this.cluster;
     // These texts differ between releases. `request` and `state` are parts of the log messages. `manager` and
     // `membership` are the class names of the loggers. `unsupported` replaces the broker's error message.
     const { request, manager, membership, state, unsupported } =
-      clientVersions[identity.environment.profile.toolVersion].heartbeats;
+      clientVersions[clientContext.environment.profile.toolVersion].heartbeats;
     const isUnsupported = refusal.errorCode === 'UNSUPPORTED_VERSION' && unsupported !== undefined;
     const thrown = exceptionOf(isUnsupported ? failure(refusal.errorCode, unsupported) : refusal);
     const log = (message: string, logger: string) =>
-      logWithPrefix(identity, 'ERROR', message, `org.apache.kafka.clients.consumer.internals.${logger}`);
+      logWithPrefix(clientContext, 'ERROR', message, `org.apache.kafka.clients.consumer.internals.${logger}`);
     const reason = isUnsupported ? 'unsupported version response on broker side' : refusal.errorCode;
     log(`${request} failed due to ${reason}: ${thrown.message}`, manager);
     log(`Member ${this.memberId} with epoch ${Math.max(0, this.generation)} transitioned to ${state}`, membership);

@@ -31,7 +31,7 @@ export class Fetcher {
     nodeOf: (position: Position) => number | undefined,
     limitMs: number,
   ): readonly Position[] {
-    const { clock } = this.cluster.identity.environment;
+    const { clock } = this.cluster.clientContext.environment;
     const untilMs = clock.nowMs + limitMs;
     const { outOfRange, isRedirected } = this.fetchOnce(positions, nodeOf, limitMs);
     if (!isRedirected || outOfRange.length > 0) return outOfRange;
@@ -53,7 +53,7 @@ export class Fetcher {
       node === undefined ? [] : this.send(node, nodePositions, Math.min(limitMs, this.settings.fetchMaxWaitMs)),
     );
     if (sent.length > 0 && sent.every(({ request }) => request.state === 'waiting'))
-      this.cluster.identity.environment.network.poll(
+      this.cluster.clientContext.environment.network.poll(
         sent.map(({ request }) => request),
         limitMs,
       );
@@ -143,7 +143,7 @@ export class Fetcher {
 
   /** Remembers the preferred replica for metadata.max.age.ms. Then the consumer asks the leader again. */
   private setPreferredReplica(position: Position, nodeId: number): void {
-    const { nowMs } = this.cluster.identity.environment.clock;
+    const { nowMs } = this.cluster.clientContext.environment.clock;
     position.preferredReplica = { nodeId, untilMs: nowMs + this.settings.metadataMaxAgeMs };
   }
 

@@ -99,7 +99,7 @@ export abstract class GroupCoordinatorClient {
         const message = `Offset commit failed on partition ${name}-${partitionIndex} at offset ${offset}: ${reason}`;
         if (this.settings.protocol !== 'consumer')
           logWithPrefix(
-            this.cluster.identity,
+            this.cluster.clientContext,
             'WARN',
             message,
             'org.apache.kafka.clients.consumer.internals.ConsumerCoordinator',

@@ -26,7 +26,7 @@ export class OffsetFetcher {
   ) {}
 
   private get version(): ClientVersion {
-    return clientVersions[this.cluster.identity.environment.profile.toolVersion];
+    return clientVersions[this.cluster.clientContext.environment.profile.toolVersion];
   }
 
   /**
@@ -70,7 +70,7 @@ export class OffsetFetcher {
         exception: 'org.apache.kafka.clients.consumer.NoOffsetForPartitionException',
         message: `Undefined offset with no reset policy for partitions: [${topic}-${partition}]`,
       });
-    const { nowMs } = this.cluster.identity.environment.clock;
+    const { nowMs } = this.cluster.clientContext.environment.clock;
     // 'earliest' and 'latest' have special timestamps. A policy with `beforeMs` is by_duration (KIP-1106).
     const timestamp = typeof policy === 'string' ? offsetTimestamps[policy] : nowMs - policy.beforeMs;
     const leader = this.metadata.connectToLeader(connection, topic, partition);
@@ -180,7 +180,7 @@ export class OffsetFetcher {
       `Truncation detected for partition ${position.topic}-${position.partition} at offset ` +
       `${positionText(position, this.version)}${end}, but no reset policy is set`;
     logWithPrefix(
-      this.cluster.identity,
+      this.cluster.clientContext,
       'WARN',
       message,
       'org.apache.kafka.clients.consumer.internals.SubscriptionState',

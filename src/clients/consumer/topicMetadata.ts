@@ -45,7 +45,7 @@ export class TopicMetadata {
    * @throws ConsumerFailure
    */
   subscribedTopics(connection: NodeConnection, subscription: TopicSubscription): readonly string[] {
-    const { nowMs } = this.cluster.identity.environment.clock;
+    const { nowMs } = this.cluster.clientContext.environment.clock;
     const isFresh = this.lastRefreshMs !== undefined && nowMs - this.lastRefreshMs < this.settings.metadataMaxAgeMs;
     if (isFresh && this.staleCount === this.cluster.staleCount) return [...this.topics.keys()];
     this.staleCount = this.cluster.staleCount;

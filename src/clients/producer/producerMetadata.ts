@@ -38,7 +38,7 @@ export class ProducerMetadata {
     const known = this.topics.get(topic);
     if (known) return known;
     if (this.invalidTopics.has(topic)) return { thrown: { exception: invalidTopic, message: topic } };
-    const { clock } = this.cluster.identity.environment;
+    const { clock } = this.cluster.clientContext.environment;
     const deadline = new RetryDeadline(clock, this.maxBlockMs);
     const timedOut = () => ({
       thrown: timeoutException(`Topic ${topic} not present in metadata after ${this.maxBlockMs} ms.`),
@@ -80,7 +80,9 @@ export class ProducerMetadata {
   private findLeader(topic: string, partition: number): ConnectedNode | undefined {
     const { metadataSource, cluster } = this;
     const connection =
-      metadataSource && isAnswering(cluster.identity, metadataSource) ? metadataSource : cluster.connectToAnyNode();
+      metadataSource && isAnswering(cluster.clientContext, metadataSource)
+        ? metadataSource
+        : cluster.connectToAnyNode();
     const [answer] = connection
       ? this.cluster.fetchTopics(connection, [topic], /* autoCreate */ false, this.requestTimeoutMs)
       : [];

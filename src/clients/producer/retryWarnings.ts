@@ -12,7 +12,7 @@ const senderLogger = 'org.apache.kafka.clients.producer.internals.Sender';
  * @param retriesLeft the number of remaining retries
  */
 export function warnOfRetry(
-  { correlationId, identity: client }: ClusterMetadata,
+  { correlationId, clientContext: client }: ClusterMetadata,
   failed: Failure,
   partitionName: string,
   retriesLeft: number,
@@ -48,7 +48,7 @@ export function warnOfStaleMetadata(client: ClientContext, failed: Failure, part
 
 /** Like `warnOfRetry`, for a batch that is too large and will be split. A split does not use up a retry. */
 export function warnOfSplit(
-  { correlationId, identity: client }: ClusterMetadata,
+  { correlationId, clientContext: client }: ClusterMetadata,
   { errorCode }: Failure,
   partitionName: string,
   retriesLeft: number,

@@ -76,7 +76,8 @@ export class Sender {
 
   /** Does everything that is possible now, without waiting. */
   run(): void {
-    if (this.unreadRequests.length > 0) this.metadata.cluster.identity.environment.network.poll(this.unreadRequests, 0);
+    if (this.unreadRequests.length > 0)
+      this.metadata.cluster.clientContext.environment.network.poll(this.unreadRequests, 0);
     this.unreadRequests = this.unreadRequests.filter(({ state }) => state === 'waiting');
     for (const [queueKey, queue] of this.queues) {
       while (queue[0] && this.tryComplete(queue[0])) queue.shift();
@@ -88,7 +89,7 @@ export class Sender {
   finish(): void {
     this.run();
     if (this.isIdle) return;
-    const deadline = new RetryDeadline(this.metadata.cluster.identity.environment.clock, maxDurationMs);
+    const deadline = new RetryDeadline(this.metadata.cluster.clientContext.environment.clock, maxDurationMs);
     while (!this.isIdle) {
       deadline.pauseUntilChange(this.timeUntilNextWorkMs());
       this.run();
@@ -97,7 +98,7 @@ export class Sender {
 
   /** Moves the clock and retries until no batch is in its retry backoff. */
   waitForBackoff(): void {
-    const { clock } = this.metadata.cluster.identity.environment;
+    const { clock } = this.metadata.cluster.clientContext.environment;
     for (let backoffMs = this.remainingBackoffMs(); backoffMs > 0; backoffMs = this.remainingBackoffMs()) {
       clock.sleep(backoffMs);
       this.run();
@@ -105,13 +106,13 @@ export class Sender {
   }
 
   private remainingBackoffMs(): number {
-    const { nowMs } = this.metadata.cluster.identity.environment.clock;
+    const { nowMs } = this.metadata.cluster.clientContext.environment.clock;
     return Math.max(0, ...[...this.queues.values()].map(([first]) => first!.notBeforeMs - nowMs));
   }
 
   /** The time until there is work again if nothing in the cluster changes, ms. */
   private timeUntilNextWorkMs(): number {
-    const { nowMs } = this.metadata.cluster.identity.environment.clock;
+    const { nowMs } = this.metadata.cluster.clientContext.environment.clock;
     const next = [...this.queues.values()].map(([first]) => {
       const { request, notBeforeMs, deadlineMs } = first!;
       if (request) return Math.min(request.untilMs, deadlineMs);
@@ -122,7 +123,7 @@ export class Sender {
 
   /** Handles a batch as far as possible now. Returns whether it is finished, written or not. */
   private tryComplete(delivery: Delivery): boolean {
-    const { environment } = this.metadata.cluster.identity;
+    const { environment } = this.metadata.cluster.clientContext;
     const { clock, profile } = environment;
     const isExpired = () => clock.nowMs >= delivery.deadlineMs;
     for (;;) {
@@ -147,7 +148,7 @@ export class Sender {
       if (this.retryOrGiveUp(delivery, result)) {
         finishBatch(delivery.batch, recordErrorLookup(result, profile.toolVersion));
         const { topic, partition } = delivery.batch;
-        warnOfStaleMetadata(this.metadata.cluster.identity, result, `${topic}-${partition}`);
+        warnOfStaleMetadata(this.metadata.cluster.clientContext, result, `${topic}-${partition}`);
         return true;
       }
     }
@@ -159,7 +160,7 @@ export class Sender {
     const queueKey = `${topic}-${partition}`;
     const { cluster } = this.metadata;
     warnOfSplit(cluster, result, queueKey, this.settings.retries - delivery.attempts);
-    const { halvesSplitBatches } = clientVersions[cluster.identity.environment.profile.toolVersion];
+    const { halvesSplitBatches } = clientVersions[cluster.clientContext.environment.profile.toolVersion];
     const sequence = this.sequences.get(queueKey);
     if (sequence !== undefined) this.sequences.set(queueKey, sequence - builder.recordCount);
     // The batch itself is still first in the queue. The caller removes it.
@@ -182,7 +183,7 @@ export class Sender {
       const { errorCode, errorMessage = null, recordErrors, baseOffset } = responses[0]!.partitionResponses[0]!;
       return { errorCode, errorMessage, baseOffset, ...(recordErrors && { recordErrors }) };
     });
-    const untilMs = cluster.identity.environment.clock.nowMs + requestTimeoutMs;
+    const untilMs = cluster.clientContext.environment.clock.nowMs + requestTimeoutMs;
     delivery.request = { answer, leader, untilMs };
     return true;
   }
@@ -191,7 +192,7 @@ export class Sender {
   private outcomeOf(delivery: Delivery): BatchResult | 'waiting' | 'not-sent' {
     const { topic, partition } = delivery.batch;
     const { answer, leader, untilMs } = delivery.request!;
-    const { network, clock } = this.metadata.cluster.identity.environment;
+    const { network, clock } = this.metadata.cluster.clientContext.environment;
     const endedBeforePoll = answer.state !== 'waiting';
     if (!endedBeforePoll) network.poll([answer], 0);
     if (answer.state === 'waiting' && this.settings.acks === 0) {
@@ -213,7 +214,7 @@ export class Sender {
 
   /** Stores the error and the time of the next attempt. Returns true if the batch cannot be retried. */
   private retryOrGiveUp(delivery: Delivery, result: Failure): boolean {
-    const { clock } = this.metadata.cluster.identity.environment;
+    const { clock } = this.metadata.cluster.clientContext.environment;
     const { retries, retryBackoffMs, retryBackoffMaxMs, isIdempotent, transactionalId } = this.settings;
     const { topic, partition } = delivery.batch;
     const retriesLeft = retries - delivery.attempts - 1;
@@ -238,7 +239,7 @@ export class Sender {
   }
 
   private get versions(): ClientVersion {
-    return clientVersions[this.metadata.cluster.identity.environment.profile.toolVersion];
+    return clientVersions[this.metadata.cluster.clientContext.environment.profile.toolVersion];
   }
 
   private encode({ topic, partition, builder }: ReadyBatch, identity: ProducerIdentity | undefined): Uint8Array {

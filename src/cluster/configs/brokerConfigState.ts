@@ -7,7 +7,7 @@ export interface BrokerConfigState {
   /** The settings in its server.properties. */
   readonly staticConfigs: ConfigTexts;
   /** Dynamic cluster-wide defaults. */
-  readonly defaultConfigs: ConfigTexts;
+  readonly clusterDefaultConfigs: ConfigTexts;
   /** Dynamic configurations of this broker. */
   readonly brokerConfigs: ConfigTexts;
 }
@@ -67,7 +67,11 @@ export function overriddenConfigs(base: ConfigTexts, ...layers: readonly ConfigT
  * The unparsed values of a broker's `KafkaConfig`. Dynamic defaults override server.properties, and the broker's own
  * dynamic configurations override both.
  */
-export function effectiveConfigs({ staticConfigs, defaultConfigs, brokerConfigs }: BrokerConfigState): ConfigTexts {
+export function effectiveConfigs({
+  staticConfigs,
+  clusterDefaultConfigs: defaultConfigs,
+  brokerConfigs,
+}: BrokerConfigState): ConfigTexts {
   return overriddenConfigs(staticConfigs, defaultConfigs, brokerConfigs);
 }
 

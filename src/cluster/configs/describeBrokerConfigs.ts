@@ -43,7 +43,7 @@ export function describeBrokerConfigs(
 ): readonly DescribedConfig[] {
   const texts = effectiveConfigs(state);
   const { rules } = catalog;
-  const isReconfigured = wasReconfigured || state.defaultConfigs.size > 0 || state.brokerConfigs.size > 0;
+  const isReconfigured = wasReconfigured || state.clusterDefaultConfigs.size > 0 || state.brokerConfigs.size > 0;
   // Old releases also list the internal configurations, but only after a dynamic change.
   const showsInternals = rules.showsInternalsOnceReconfigured && isReconfigured;
   const defined = [...catalog.broker.values()]
@@ -58,8 +58,8 @@ export function describeDefaultBrokerConfigs(
   catalog: ConfigCatalog,
   state: BrokerConfigState,
 ): readonly DescribedConfig[] {
-  return scalaMutableOrder([...state.defaultConfigs.keys()], javaStringHash).map((name) => {
-    const text = state.defaultConfigs.get(name)!;
+  return scalaMutableOrder([...state.clusterDefaultConfigs.keys()], javaStringHash).map((name) => {
+    const text = state.clusterDefaultConfigs.get(name)!;
     const { isSensitive, synonyms } = describe(catalog, state, name, text);
     const clusterWideSynonyms = synonyms.filter(({ source }) => source === 'DYNAMIC_DEFAULT_BROKER_CONFIG');
     return describedConfig(name, isSensitive ? null : text, clusterWideSynonyms, isSensitive);

@@ -46,7 +46,7 @@ export function brokerSynonymsOf(
 ): readonly ConfigSynonym[] {
   const layers: readonly (readonly [ConfigSource, (synonym: string) => string | null | undefined])[] = [
     ['DYNAMIC_BROKER_CONFIG', (synonym) => state.brokerConfigs.get(synonym)],
-    ['DYNAMIC_DEFAULT_BROKER_CONFIG', (synonym) => state.defaultConfigs.get(synonym)],
+    ['DYNAMIC_DEFAULT_BROKER_CONFIG', (synonym) => state.clusterDefaultConfigs.get(synonym)],
     ['STATIC_BROKER_CONFIG', (synonym) => state.staticConfigs.get(synonym)],
     ['DEFAULT_CONFIG', (synonym) => catalog.broker.get(synonym)?.defaultValue],
   ];

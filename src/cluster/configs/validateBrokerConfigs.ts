@@ -33,7 +33,7 @@ export interface BrokerConfigChange {
  */
 export function validateBrokerConfigs(catalog: ConfigCatalog, change: BrokerConfigChange): Failure | undefined {
   const { brokerId, changes, state, hasElr } = change;
-  const proposed = changedTexts(brokerId === undefined ? state.defaultConfigs : state.brokerConfigs, changes);
+  const proposed = changedTexts(brokerId === undefined ? state.clusterDefaultConfigs : state.brokerConfigs, changes);
   const failure = checkDynamicBrokerConfigs(catalog, proposed, brokerId !== undefined, state);
   if (failure !== undefined) return brokerRefusal(catalog, failure, brokerId);
   return (
@@ -56,7 +56,7 @@ export function checkDynamicBrokerConfigs(
   const failure = checkNamesAndTypes(catalog, proposed, isPerBroker);
   if (failure !== undefined) return failure;
   const after = isPerBroker
-    ? overriddenConfigs(state.staticConfigs, state.defaultConfigs, proposed)
+    ? overriddenConfigs(state.staticConfigs, state.clusterDefaultConfigs, proposed)
     : overriddenConfigs(state.staticConfigs, proposed, state.brokerConfigs);
   return checkBrokerConfigs(catalog, after) ?? checkReconfiguration(catalog, effectiveConfigs(state), after);
 }

@@ -16,7 +16,7 @@ import {
   votersText,
   withControllerListener,
   withoutAddresses,
-  withoutVoters,
+  withQuorumBootstrapServers,
 } from '../newNodes';
 import { metadataEndOffset } from './metadataLog';
 import { voters, votersRecord } from './quorum';
@@ -44,7 +44,7 @@ export function* kraftInitialRecords(turn: Turn, plan: ClusterPlan): Iterable<Pl
   ) => {
     const allProperties = fillPlaceholders({ ...properties, ...overrides }, idAndPort, votersValue);
     // In a dynamic quorum (KIP-853), controller.quorum.bootstrap.servers replaces controller.quorum.voters.
-    return dynamicQuorum ? withoutVoters(allProperties, controllerPorts) : allProperties;
+    return dynamicQuorum ? withQuorumBootstrapServers(allProperties, controllerPorts) : allProperties;
   };
   for (const controller of controllers) {
     if (!brokers.some(({ id }) => id === controller.id)) {

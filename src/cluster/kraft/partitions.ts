@@ -17,7 +17,7 @@ export const kraftPartitions: PartitionControl = {
   allowsEmptyReplicaList: false,
   tracksReplicaDirs: true,
   // Creates new partitions with the assigned replicas.
-  start(turn, topic, assignments) {
+  createPartitions(turn, topic, assignments) {
     for (const record of newPartitions(turn, topic, assignments, () => initialEpoch)) turn.emit(record);
   },
 

@@ -29,7 +29,7 @@ const firstBalanceDelayMs = 2000;
 export const zooKeeperPartitions: PartitionControl = {
   allowsEmptyReplicaList: true,
   tracksReplicaDirs: false,
-  start(turn, topic, assignments) {
+  createPartitions(turn, topic, assignments) {
     const existingTopic = turn.topic(topic.name);
     const before = existingTopic ? turn.partitions(existingTopic) : [];
     // Throws if the replicas of all partitions, old and new, do not fit into the topic's znode.

@@ -60,10 +60,10 @@ interface TopicState {
  */
 export class ZnodeWriteConverter {
   private started = false;
-  private inKraft = false;
-  private readonly topics = new Map<string, TopicState>();
-  private readonly topicIds = new Map<string, string>();
-  private readonly sessions = new Map<number, string>();
+  private brokersAreInKraft = false;
+  private readonly topicsById = new Map<string, TopicState>();
+  private readonly topicIdsByName = new Map<string, string>();
+  private readonly sessionsByBroker = new Map<number, string>();
   private sessionCount = 0n;
   private controllerId: number | undefined;
   private hadController = false;
@@ -123,16 +123,16 @@ export class ZnodeWriteConverter {
   };
 
   private *register(record: RecordOf<'RegisterBrokerRecord'>, write: Write, { zxid }: RecordInfo): Writes {
-    if (this.inKraft) return;
+    if (this.brokersAreInKraft) return;
     const session = (firstSession + this.sessionCount++).toString(16);
-    this.sessions.set(record.brokerId, session);
+    this.sessionsByBroker.set(record.brokerId, session);
     yield write('create', `/brokers/ids/${record.brokerId}`, zxid, session);
     // The registration writes the znode a second time, to learn its zxid (KafkaZkClient.CheckedEphemeral).
     yield write('set', `/brokers/ids/${record.brokerId}`);
   }
 
   private *unregister(record: RecordOf<'UnregisterBrokerRecord'>, write: Write): Writes {
-    if (this.inKraft) return;
+    if (this.brokersAreInKraft) return;
     yield write('delete', `/brokers/ids/${record.brokerId}`);
     // `byHand`: a user deleted the broker's znode. The broker keeps its session, so /controller stays.
     if (this.controllerId === record.brokerId && !record.byHand) {
@@ -146,7 +146,7 @@ export class ZnodeWriteConverter {
     this.controllerId = record.controllerId < 0 ? undefined : record.controllerId;
     if (this.controllerId === undefined) return;
     if (!this.hadController) yield write('create', '/controller_epoch', zxid - 1);
-    yield write('create', '/controller', zxid, this.sessions.get(record.controllerId));
+    yield write('create', '/controller', zxid, this.sessionsByBroker.get(record.controllerId));
     yield write('set', '/controller_epoch');
     if (!this.hadController) yield write('create', '/feature', zxid + 1);
     this.hadController = true;
@@ -154,33 +154,33 @@ export class ZnodeWriteConverter {
 
   private *createTopic(record: RecordOf<'TopicRecord'>, write: Write, { cause, zxid }: RecordInfo): Writes {
     const { name, topicId } = record;
-    this.topics.set(topicId, { name, cause, hasPartitions: false, assignmentCause: cause, isDeleting: false });
-    this.topicIds.set(name, topicId);
+    this.topicsById.set(topicId, { name, cause, hasPartitions: false, assignmentCause: cause, isDeleting: false });
+    this.topicIdsByName.set(name, topicId);
     yield write('create', `/config/topics/${name}`, zxid - 1);
     yield write('create', `/brokers/topics/${name}`);
   }
 
   private *createPartition(record: RecordOf<'PartitionRecord'>, write: Write, { cause, zxid }: RecordInfo): Writes {
-    const topic = this.topics.get(record.topicId);
+    const topic = this.topicsById.get(record.topicId);
     if (!topic) return;
     if (topic.assignmentCause !== cause) yield write('set', `/brokers/topics/${topic.name}`, zxid - 1);
     topic.assignmentCause = cause;
     // The epoch is -1 if no replica is alive. The partition's first leader then gets the epoch 0.
-    if (record.partitionEpoch >= 0) yield* this.startPartition(topic, record.partitionId, write, zxid);
+    if (record.partitionEpoch >= 0) yield* this.createPartitionZnodes(topic, record.partitionId, write, zxid);
   }
 
   private *changePartition(record: RecordOf<'PartitionChangeRecord'>, write: Write, { zxid }: RecordInfo): Writes {
-    const topic = this.topics.get(record.topicId);
+    const topic = this.topicsById.get(record.topicId);
     if (!topic) return;
     // The assignment is in the topic's znode. The rest is in the partition's znode.
     if (record.replicas ?? record.addingReplicas ?? record.removingReplicas)
       yield write('set', `/brokers/topics/${topic.name}`);
-    else if (record.partitionEpoch === 0) yield* this.startPartition(topic, record.partitionId, write, zxid);
+    else if (record.partitionEpoch === 0) yield* this.createPartitionZnodes(topic, record.partitionId, write, zxid);
     else yield write('set', `/brokers/topics/${topic.name}/partitions/${record.partitionId}/state`);
   }
 
   private *markDeleted(record: RecordOf<'TopicDeletionRecord'>, write: Write): Writes {
-    const topic = this.topics.get(record.topicId);
+    const topic = this.topicsById.get(record.topicId);
     if (!topic) return;
     // No `mark`: a deletion is requested. `removed`: a user deleted its znode. `missed`: a new controller found none.
     topic.isDeleting = record.mark !== 'missed';
@@ -188,23 +188,24 @@ export class ZnodeWriteConverter {
   }
 
   private *removeTopic(record: RecordOf<'RemoveTopicRecord'>, write: Write, { zxid }: RecordInfo): Writes {
-    this.topics.delete(record.topicId);
-    this.topicIds.delete(record.name);
+    this.topicsById.delete(record.topicId);
+    this.topicIdsByName.delete(record.name);
     yield write('delete', `/brokers/topics/${record.name}`, zxid - 1);
     yield write('delete', `/config/topics/${record.name}`);
     yield write('delete', `/admin/delete_topics/${record.name}`, zxid + 1);
   }
 
   private *configure(record: ConfigChange, { cause, timeMs, zxid }: RecordInfo): Writes {
-    if (!this.isPartOfTopic(record, cause)) yield* this.configs.writes(record, cause, zxid, timeMs);
+    if (!this.isWrittenWithTopic(record, cause)) yield* this.configs.writes(record, cause, zxid, timeMs);
   }
 
   private *migrate(record: RecordOf<'MigrationRecord'>, write: Write): Writes {
     if (record.phase === 'not-started') yield write('delete', '/migration');
     else yield write(record.phase === 'controllers-provisioned' ? 'create' : 'set', '/migration');
     // Brokers in KRaft mode have no session in ZooKeeper.
-    this.inKraft = record.phase === 'brokers-in-kraft' || record.phase === 'finalised';
-    if (this.inKraft) for (const id of this.sessions.keys()) yield write('delete', `/brokers/ids/${id}`);
+    this.brokersAreInKraft = record.phase === 'brokers-in-kraft' || record.phase === 'finalised';
+    if (this.brokersAreInKraft)
+      for (const id of this.sessionsByBroker.keys()) yield write('delete', `/brokers/ids/${id}`);
   }
 
   private *userChange(record: RecordOf<'ZnodeRecord'>, write: Write, { zxid }: RecordInfo): Writes {
@@ -215,7 +216,7 @@ export class ZnodeWriteConverter {
   }
 
   /** Kafka creates a partition's znodes when the partition gets its first leader. */
-  private *startPartition(topic: TopicState, partition: number, write: Write, zxid: number): Writes {
+  private *createPartitionZnodes(topic: TopicState, partition: number, write: Write, zxid: number): Writes {
     const partitions = `/brokers/topics/${topic.name}/partitions`;
     if (!topic.hasPartitions) yield write('create', partitions, zxid - 1);
     topic.hasPartitions = true;
@@ -224,9 +225,9 @@ export class ZnodeWriteConverter {
   }
 
   /** Whether a record belongs to a topic's creation or deletion. Those already write the topic's configurations. */
-  private isPartOfTopic(record: ConfigChange, cause: number): boolean {
+  private isWrittenWithTopic(record: ConfigChange, cause: number): boolean {
     if (record.type !== 'ConfigRecord' || record.resourceType !== 'topic') return false;
-    const topic = this.topics.get(this.topicIds.get(record.resourceName) ?? '');
+    const topic = this.topicsById.get(this.topicIdsByName.get(record.resourceName) ?? '');
     return !topic || topic.cause === cause || topic.isDeleting;
   }
 }

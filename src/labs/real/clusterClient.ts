@@ -31,7 +31,7 @@ const requireStable = false;
  */
 export class ClusterClient implements RealView {
   /** The nodes that the lab has stopped, killed or paused, by id. The cluster itself cannot report this. */
-  readonly ended = new Map<number, 'stopped' | 'killed' | 'paused'>();
+  readonly downNodes = new Map<number, 'stopped' | 'killed' | 'paused'>();
 
   private constructor(private readonly requests: BrokerRequests) {}
 
@@ -177,7 +177,7 @@ export class ClusterClient implements RealView {
   }
 
   async processState(id: number): Promise<string> {
-    const downState = this.ended.get(id);
+    const downState = this.downNodes.get(id);
     const address = this.requests.addresses.get(id);
     if (downState === 'paused' || !address) return downState ?? 'running';
     return (await this.requests.isListening(address)) ? 'running' : (downState ?? 'stopped');

@@ -82,7 +82,7 @@ export class KafkaLabReplacement {
 
   constructor(
     /** `cluster.ended` has the state of each node that the lab has stopped, killed or paused. */
-    private readonly cluster: RealView & Pick<ClusterClient, 'ended'>,
+    private readonly cluster: RealView & Pick<ClusterClient, 'downNodes'>,
     private readonly actions: ClusterActions,
     private readonly now: () => number,
   ) {}
@@ -108,7 +108,7 @@ export class KafkaLabReplacement {
 
   /** Ends the faults that the lab did not end itself. */
   async restore(): Promise<void> {
-    for (const [id, state] of [...this.cluster.ended]) await this.applyFault(recoveries[state], [id]);
+    for (const [id, state] of [...this.cluster.downNodes]) await this.applyFault(recoveries[state], [id]);
     await this.applyFault('clear', [...this.slowFollowers]);
   }
 
@@ -128,7 +128,7 @@ export class KafkaLabReplacement {
   private async applyFault(fault: Fault, nodeIds: readonly number[]): Promise<void> {
     const ids = fault === 'clear' && nodeIds.length === 0 ? [...this.slowFollowers] : nodeIds;
     this.isIsrOrderRandom ||= fault === 'start' && ids.length > 1;
-    const { ended } = this.cluster;
+    const { downNodes: ended } = this.cluster;
     for (const id of ids) {
       await this.actions.injectFault(fault, id);
       if (fault === 'stop') ended.set(id, 'stopped');

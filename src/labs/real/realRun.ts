@@ -181,7 +181,7 @@ function topicsCreatedBy(commands: readonly string[]): ReadonlySet<string> {
  */
 async function mapAddresses(
   cluster: ClusterClient,
-  { front: frontMatter }: Lab,
+  { frontMatter }: Lab,
   topics: ReadonlySet<string>,
 ): Promise<ReadonlyMap<string, string>> {
   const ids = Array.from({ length: frontMatter.brokers }, (_, index) => index + 1);

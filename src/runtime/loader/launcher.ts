@@ -1,7 +1,7 @@
 /** The values and functions that bin/kafka-lab.cjs passes to the loader. */
 export interface Launcher {
   /** The path of the module table, dist/modules.js. This file has the built code of all modules. */
-  readonly tablePath: string;
+  readonly moduleBundlePath: string;
   /** The file descriptor of the module table. scripts/moduleTable.mjs defines the file's format. */
   readonly tableFile: number;
   /**

@@ -18,8 +18,8 @@ const usageExitCode = 2;
 
 /** Runs main.ts. The modules come from the command's cache if possible. The cache is updated when the command ends. */
 export function runProgram(launcher: Launcher): void {
-  const { tablePath, tableFile: tableDescriptor, trustProblem } = launcher;
-  const dist = dirname(tablePath);
+  const { moduleBundlePath, tableFile: tableDescriptor, trustProblem } = launcher;
+  const dist = dirname(moduleBundlePath);
   const { size, mtimeMs } = fstatSync(tableDescriptor);
   const buildId = `${process.version} ${size} ${mtimeMs}`;
   const sqliteAddon = loadSqliteAddon(launcher);
@@ -30,7 +30,7 @@ export function runProgram(launcher: Launcher): void {
   const cache: CommandCache = unlessFailed(() =>
     trustProblem(dirname(cachePath), 0) || trustProblem(cachePath, 0) ? undefined : readCacheFile(cachePath, buildId),
   ) ?? { source: '({})', code: Buffer.of(), uses: [] };
-  const script = new Script(cache.source, { filename: tablePath, cachedData: cache.code });
+  const script = new Script(cache.source, { filename: moduleBundlePath, cachedData: cache.code });
   const functions = script.runInThisContext() as Record<number, ModuleFunction>;
   /** The exports of the modules that have run. */
   const loaded = new Map<number, unknown>();
@@ -47,9 +47,12 @@ export function runProgram(launcher: Launcher): void {
     }
     if (!loaded.has(moduleId)) {
       if (!functions[moduleId]) table ??= readFileSync(tableDescriptor, 'latin1').split('\n// next module\n');
-      const compiled = (functions[moduleId] ??= runInThisContext(table![moduleId]!, tablePath) as ModuleFunction);
+      const compiled = (functions[moduleId] ??= runInThisContext(
+        table![moduleId]!,
+        moduleBundlePath,
+      ) as ModuleFunction);
       const running = { exports: {} };
-      compiled(running, load, tablePath, dist);
+      compiled(running, load, moduleBundlePath, dist);
       loaded.set(moduleId, running.exports);
     }
     return loaded.get(moduleId);

@@ -4,8 +4,8 @@ import type { Launcher } from './launcher';
 
 /** Loads the compiled part of better-sqlite3. Its JavaScript is bundled in dist/modules.js. */
 export function loadSqliteAddon(launcher: Launcher): unknown {
-  // `tablePath` is the path of dist/modules.js, so `root` is the folder of the package.
-  const root = dirname(dirname(launcher.tablePath));
+  // `moduleBundlePath` is the path of dist/modules.js, so `root` is the folder of the package.
+  const root = dirname(dirname(launcher.moduleBundlePath));
   const searchPaths = require.resolve.paths('better-sqlite3') ?? [];
   const folder = searchPaths.map((each) => join(each, 'better-sqlite3')).find(existsSync);
   if (!folder)

@@ -18,7 +18,7 @@ import type { Session } from '../adminSession';
 import { columnWidth } from '../output';
 import { Thrown } from '../thrown';
 import { printMembers, printState } from './describeMembers';
-import { checkStateForPrinting, wrapFailures } from './messages';
+import { printStateNoticeAndCheckRows, wrapFailures } from './messages';
 import type { ConsumerGroupsOptions } from './options';
 import { missingValue, printTable } from './table';
 import type { OutputRules } from './versions';
@@ -136,7 +136,7 @@ function printOffsets(
 ): void {
   const { group } = description;
   // This call also prints a notice if the group is not stable.
-  const hasRowsToPrint = checkStateForPrinting(session, description, rows.length);
+  const hasRowsToPrint = printStateNoticeAndCheckRows(session, description, rows.length);
   if (!hasRowsToPrint) return;
   const showsEpoch = options.verbose && rules.hasEpochColumns;
   const fittedWidth = (textOf: (row: OffsetRow) => string) => columnWidth(rows.map(textOf), /* minWidth */ 15);

@@ -4,7 +4,7 @@ import { groupByTopic } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import type { Session } from '../adminSession';
 import { columnWidth, formatRow } from '../output';
-import { checkStateForPrinting } from './messages';
+import { printStateNoticeAndCheckRows } from './messages';
 import type { ConsumerGroupsOptions } from './options';
 import { missingValue, printTable } from './table';
 import type { OutputRules } from './versions';
@@ -21,7 +21,7 @@ export function printMembers(
 ): void {
   const { group, members } = description;
   // The check prints a notice if the group is not stable. It returns false if the group is dead or has no members.
-  const showsRows = checkStateForPrinting(session, description, members.length);
+  const showsRows = printStateNoticeAndCheckRows(session, description, members.length);
   if (!showsRows && !rules.printsEmptyMemberTable) return;
   const shown = showsRows ? members : [];
   const hasInstanceIds = shown.some(({ groupInstanceId }) => groupInstanceId !== null);
@@ -104,7 +104,7 @@ export function printState(
   description: GroupDescription,
 ): void {
   const rowCount = 1;
-  if (!checkStateForPrinting(session, description, rowCount)) return;
+  if (!printStateNoticeAndCheckRows(session, description, rowCount)) return;
   const { group, state, members, assignor, groupEpoch, assignmentEpoch } = description;
   const broker = describeNodes(session.admin).find(({ nodeId }) => nodeId === description.coordinator);
   const coordinator = `${broker?.host}:${broker?.port}${rules.coordinatorSeparator}(${description.coordinator})`;

@@ -40,7 +40,11 @@ function wrapped(thrown: JavaException, wrapping: ExceptionWrapping): JavaExcept
  * Prints a notice if the group is not stable. Returns whether the group has rows to print
  * (ConsumerGroupService.shouldPrintMemberState).
  */
-export function checkStateForPrinting(session: Session, { group, state }: GroupDescription, rowCount: number): boolean {
+export function printStateNoticeAndCheckRows(
+  session: Session,
+  { group, state }: GroupDescription,
+  rowCount: number,
+): boolean {
   const { context } = session;
   if (state === 'Dead') printError(context, `Consumer group '${group}' does not exist.`);
   else if (state === 'Empty') context.err(`\nConsumer group '${group}' has no active members.`);

@@ -12,7 +12,7 @@ import { partitionText } from '../../protocol/topicPartition';
 import { openAdmin } from '../adminSession';
 import { readTextFile, wrapJsonErrors } from '../inputFiles';
 import { runCommand } from '../runCommand';
-import { commandFailed, operationFailed } from '../thrown';
+import { adminOperationException, commandFailed } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { parseDeleteRecordsOptions } from './options';
 
@@ -47,13 +47,13 @@ function readDeletions({ profile }: ToolContext, text: string): readonly Records
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
   // 'missing' is Jackson's MissingNode, the result for an empty file.
   if (parsed.kind === 'error' || parsed.value.kind === 'missing')
-    throw operationFailed(profile, 'The input string is not a valid JSON');
+    throw adminOperationException(profile, 'The input string is not a valid JSON');
   const root = jsonFields(parsed.value);
   const versionNode = root.get('version');
   const version = versionNode ? jsonInteger(versionNode, 'Integer') : 1;
-  if (version !== 1) throw operationFailed(profile, `Not supported version field value ${version}`);
+  if (version !== 1) throw adminOperationException(profile, `Not supported version field value ${version}`);
   const partitions = root.get('partitions');
-  if (!partitions) throw operationFailed(profile, 'Missing partitions field');
+  if (!partitions) throw adminOperationException(profile, 'Missing partitions field');
   const deletions = jsonItems(partitions).map((item) => {
     const fields = jsonFields(item);
     return {

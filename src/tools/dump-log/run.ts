@@ -178,7 +178,8 @@ type Decode = (record: LogRecord) => Content;
 
 /** Formats the key and the payload. `startsLine` is true if no metadata is printed before them. */
 function contentText({ key, payload }: Content, startsLine: boolean, rules: DumpRules): string {
-  const startsWithBar = startsLine && (key !== undefined || (payload !== undefined && rules.marksLonePayload));
+  const startsWithBar =
+    startsLine && (key !== undefined || (payload !== undefined && rules.startsPayloadOnlyLineWithBar));
   return (
     (startsWithBar ? '|' : '') +
     (key === undefined ? '' : ` key: ${key}`) +

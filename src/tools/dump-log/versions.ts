@@ -83,7 +83,7 @@ export interface DumpRules {
   /** The format of a record of __transaction_state. 'strict-text' accepts only version 0 of keys and values. */
   readonly transactionFormat: 'strict-text' | 'text' | 'json';
   /** A line that has only a payload begins with "|", like all other lines of records. */
-  readonly marksLonePayload: boolean;
+  readonly startsPayloadOnlyLineWithBar: boolean;
   /** The Java interface of a record. The error about a record without a value names it. */
   readonly recordClass: string;
 }
@@ -119,7 +119,7 @@ export const dumpRules = factsByRelease<DumpRules>({
   '2.8': {
     startOffsetLabel: 'Starting',
     transactionFormat: 'strict-text',
-    marksLonePayload: false,
+    startsPayloadOnlyLineWithBar: false,
     recordClass: 'org.apache.kafka.common.record.Record',
     deleteHorizonText: () => '',
     codecName: (compression) => codecs[compression]!.toUpperCase(),
@@ -165,7 +165,7 @@ export const dumpRules = factsByRelease<DumpRules>({
     listsGapsInReverse: false,
     offsetsNotFoundText: (file) => `The following indexed offsets are not found in :${file}`,
     recordClass: 'org.apache.kafka.common.record.internal.Record',
-    marksLonePayload: true,
+    startsPayloadOnlyLineWithBar: true,
     firstOffsetIsGap: true,
     ignoresNamesWithoutSuffix: true,
   },

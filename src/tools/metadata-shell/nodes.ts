@@ -77,7 +77,7 @@ export function rootOf(image: MetadataImage, profile: Profile): ShellNode {
 }
 
 function* featureNodes({ features }: MetadataImage, profile: Profile): Iterable<readonly [string, ShellNode]> {
-  const { wrapsMetadataVersion, showsMigrationState } = versions[profile.toolVersion];
+  const { printsMetadataVersionAsOptional: wrapsMetadataVersion, showsMigrationState } = versions[profile.toolVersion];
   const level = features.get('metadata.version');
   const name = metadataVersionText(profile, level ?? 0);
   yield [

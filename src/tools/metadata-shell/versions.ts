@@ -10,7 +10,7 @@ interface MetadataShellVersion {
   /** A broker's registration shows its cordoned directories, which get no new replicas. */
   readonly showsCordonedDirectories: boolean;
   /** metadata.version is printed as an Optional, because a MetadataImage may have none. */
-  readonly wrapsMetadataVersion: boolean;
+  readonly printsMetadataVersionAsOptional: boolean;
   /** An access control entry is a Java record, which prints [] instead of (). */
   readonly isAclJavaRecord: boolean;
   /** The command `tree` throws at an entry that is listed but has no node, such as the default quota. */
@@ -36,7 +36,7 @@ export const versions = factsByRelease<MetadataShellVersion>({
     parser: earlyParser,
     showsMigrationState: true,
     showsCordonedDirectories: false,
-    wrapsMetadataVersion: false,
+    printsMetadataVersionAsOptional: false,
     isAclJavaRecord: false,
     treeFailsOnEmptyNode: true,
   },
@@ -46,7 +46,7 @@ export const versions = factsByRelease<MetadataShellVersion>({
       arguments: [{ ...snapshot, required: true, help: 'The metadata snapshot file to read.' }],
     },
     showsMigrationState: false,
-    wrapsMetadataVersion: true,
+    printsMetadataVersionAsOptional: true,
   },
   '4.3': { showsCordonedDirectories: true, isAclJavaRecord: true, treeFailsOnEmptyNode: false },
 });

@@ -1,7 +1,7 @@
 import { exceptionOf } from '../../clients/exceptions';
 import type { BrokerWithRack } from '../../cluster/placement/shiftedPlacer';
 import { readTextFile } from '../inputFiles';
-import { operationFailed, Thrown } from '../thrown';
+import { adminOperationException, Thrown } from '../thrown';
 import { assignmentJson, currentLogDirs, topicAssignments } from './currentAssignment';
 import type { ReassignPartitionsOptions } from './options';
 import { partitionSetOrder } from './partitions';
@@ -44,7 +44,7 @@ export function brokersWithRacks(
     .map(({ id, rack }) => ({ id, rack: isRackAware ? rack : null }));
   const withoutRack = brokers.filter(({ rack }) => rack === null).length;
   if (isRackAware && withoutRack > 0 && withoutRack < brokers.length) {
-    throw operationFailed(
+    throw adminOperationException(
       session.context.profile,
       'Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment ' +
         'without rack information.',

@@ -12,7 +12,7 @@ import { javaSplit } from '../../parsing/javaSplit';
 import { jacksonReleases } from '../../parsing/toolVersion';
 import { partitionText, type TopicPartition } from '../../protocol/topicPartition';
 import { requireJsonVersion, wrapJsonErrors } from '../inputFiles';
-import { commandFailed, operationFailed, Thrown } from '../thrown';
+import { adminOperationException, commandFailed, Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import { duplicates, type Replica } from './partitions';
 import { type ReassignVersion, versions } from './versions';
@@ -42,7 +42,7 @@ export const anyLogDir = 'any';
 export function readPlan({ profile }: ToolContext, text: string): Plan {
   const version = versions[profile.toolVersion];
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
-  if (parsed.kind === 'error') throw operationFailed(profile, parsed.text);
+  if (parsed.kind === 'error') throw adminOperationException(profile, parsed.text);
   return wrapJsonErrors(() => {
     const fields = jsonFields(parsed.value);
     requireJsonVersion(profile, fields, version.jsonMessageStyle);
@@ -136,7 +136,7 @@ export function readMoveRequest(
 function readTopics(profile: ToolContext['profile'], text: string): readonly string[] {
   const version = versions[profile.toolVersion];
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
-  if (parsed.kind === 'error') throw operationFailed(profile, 'The input string is not a valid JSON');
+  if (parsed.kind === 'error') throw adminOperationException(profile, 'The input string is not a valid JSON');
   return wrapJsonErrors(() => {
     const fields = jsonFields(parsed.value);
     requireJsonVersion(profile, fields, version.jsonMessageStyle);

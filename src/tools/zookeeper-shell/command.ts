@@ -31,9 +31,9 @@ export interface ShellCommand {
 export interface ShellRelease {
   readonly commands: Readonly<Record<string, ShellCommand>>;
   /** `get` prints Java's exceptions. Later releases print a message instead. */
-  readonly getShowsExceptions: boolean;
+  readonly printsExceptionsInGet: boolean;
   /** `ls -s` prints a line end after the list of children. If false, that line end follows the znode's metadata. */
-  readonly endsListBeforeStat: boolean;
+  readonly printsNewlineBeforeStatInLs: boolean;
   /** The message for a client without permission (NoAuth). */
   readonly noAuthMessage: string;
   /** The shell logs an exit code other than 0 (ServiceUtils.requestSystemExit). */

@@ -37,7 +37,7 @@ export const get: ShellCommand = {
     // In older releases `get` prints errors as Java exceptions. The argument 'get' applies this to connection errors.
     const client = shell.zooKeeper(path, 'get');
     const problem = !client.read(path) ? 'NoNode' : client.mayRead(path) ? undefined : 'NoAuth';
-    if (problem && shell.release.getShowsExceptions)
+    if (problem && shell.release.printsExceptionsInGet)
       throw new ShellFailure(
         `org.apache.zookeeper.KeeperException$${problem}Exception: KeeperErrorCode = ${problem} for ${path}`,
       );
@@ -64,7 +64,7 @@ export const ls: ShellCommand = {
     } else if (!options.has('s')) {
       shell.out(`[${znode.children.join(', ')}]`);
     } else {
-      const { endsListBeforeStat } = shell.release;
+      const { printsNewlineBeforeStatInLs: endsListBeforeStat } = shell.release;
       shell.write(`[${znode.children.join(', ')}]${endsListBeforeStat ? '\n' : ''}`);
       printStat(shell, shell.zooKeeper(path).stat(path)!);
       if (!endsListBeforeStat) shell.out('');

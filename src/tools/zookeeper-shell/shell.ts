@@ -82,7 +82,7 @@ export class InteractiveShell implements Shell {
   private failure(code: 'AuthFailed' | 'ConnectionLoss', path: string, command: 'get' | undefined): ShellFailure {
     const text = `KeeperErrorCode = ${code} for ${path}`;
     // In older releases, the command `get` also prints the class of the Java exception.
-    const showsClass = command === 'get' && this.release.getShowsExceptions;
+    const showsClass = command === 'get' && this.release.printsExceptionsInGet;
     return new ShellFailure(showsClass ? `org.apache.zookeeper.KeeperException$${code}Exception: ${text}` : text);
   }
 

@@ -72,7 +72,7 @@ export const deleteOne: ShellCommand = {
 };
 
 /** "deleteall" or "rmr": deletes a znode and all znodes below it. `hasBatches` adds the option -b (batch size). */
-export function deleteAll({ hasBatches }: { readonly hasBatches: boolean }): ShellCommand {
+export function deleteAll({ hasBatchSizeOption: hasBatches }: { readonly hasBatchSizeOption: boolean }): ShellCommand {
   return {
     usage: hasBatches ? 'path [-b batch size]' : 'path',
     options: hasBatches ? { b: true } : {},

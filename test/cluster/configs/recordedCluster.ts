@@ -67,7 +67,7 @@ export class RecordedCluster {
     ]);
     return {
       staticConfigs: completedStaticConfigs(this.catalog, Object.fromEntries(filled)),
-      defaultConfigs: this.defaultConfigs,
+      clusterDefaultConfigs: this.defaultConfigs,
       brokerConfigs: this.brokers.get(brokerId) ?? new Map(),
     };
   }

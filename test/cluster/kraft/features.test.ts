@@ -50,7 +50,7 @@ describe('finalized features', () => {
   test('without eligible.leader.replicas.version, no replica is eligible', () => {
     expect(update('4.3-kraft', ['eligible.leader.replicas.version', 0, 'safe-downgrade'])).toEqual(['done']);
     lab!.create('t', [1]);
-    lab!.node(1, killNode);
+    lab!.applyToNode(1, killNode);
     lab!.session.advance(10_000);
     expect(lab!.partition('t')).toMatchObject({ leader: -1, isr: [1], elr: [] });
   });
@@ -70,9 +70,9 @@ describe('finalized features', () => {
 
 test('the leader reports a voter that never fetched, and an observer that stopped fetching', () => {
   lab = new TestCluster('3.9-kraft', 3);
-  lab.node(101, killNode);
+  lab.applyToNode(101, killNode);
   lab.session.advance(20_000);
-  lab.node(3, killNode);
+  lab.applyToNode(3, killNode);
   lab.session.advance(15_000);
   const { leaderId, currentVoters: voters, observers, highWatermark } = describeMetadataQuorum(lab.admin);
   const leader = voters.find(({ replicaId }) => replicaId === leaderId)!;

@@ -37,13 +37,13 @@ function isAnswered<A extends ApiName>(
 describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile) => {
   test('a leader that stops hands over at once, with one new epoch', () => {
     const lab = newCluster(profile);
-    lab.node(101, stopNode);
+    lab.applyToNode(101, stopNode);
     expect(leader(lab)).toBe('102 epoch 2');
   });
 
   test('after a leader is killed, the followers wait for the fetch timeout and split their first vote', () => {
     const lab = newCluster(profile);
-    lab.node(101, killNode);
+    lab.applyToNode(101, killNode);
     lab.session.advance(1999);
     expect(leader(lab)).toBe('none epoch 1');
     lab.session.advance(1);
@@ -52,47 +52,47 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile)
 
   test('a leader stays if a voter stops and a majority remains', () => {
     const lab = newCluster(profile);
-    lab.node(103, killNode);
+    lab.applyToNode(103, killNode);
     lab.session.advance(60_000);
     expect(leader(lab)).toBe('101 epoch 1');
   });
 
   test('a leader stays if its majority returns in time, and resigns otherwise', () => {
     const lab = newCluster(profile);
-    lab.node(102, killNode);
-    lab.node(103, killNode);
+    lab.applyToNode(102, killNode);
+    lab.applyToNode(103, killNode);
     expect(leader(lab)).toBe('none epoch 1');
     lab.session.advance(2000);
-    lab.node(102, startNode);
+    lab.applyToNode(102, startNode);
     expect(leader(lab)).toBe('101 epoch 1');
-    lab.node(102, killNode);
+    lab.applyToNode(102, killNode);
     lab.session.advance(10_000);
-    lab.node(102, startNode);
+    lab.applyToNode(102, startNode);
     lab.session.advance(5000);
     expect(leader(lab)).toMatch(/^101 epoch ([2-9])$/);
   });
 
   test('only a voter with all committed records can be elected', () => {
     const lab = newCluster(profile);
-    lab.node(101, stopNode);
+    lab.applyToNode(101, stopNode);
     lab.session.advance(1000);
     lab.create('missed', [1, 2, 3]);
-    lab.node(103, killNode);
-    lab.node(102, killNode);
+    lab.applyToNode(103, killNode);
+    lab.applyToNode(102, killNode);
     lab.session.advance(10_000);
-    lab.node(101, startNode);
-    lab.node(103, startNode);
+    lab.applyToNode(101, startNode);
+    lab.applyToNode(103, startNode);
     lab.session.advance(10_000);
     expect(leader(lab)).toMatch(/^103 /);
   });
 
   test('a frozen leader is replaced and resumes as a follower', () => {
     const lab = newCluster(profile);
-    lab.node(101, pauseNode);
+    lab.applyToNode(101, pauseNode);
     lab.session.advance(5000);
     expect(leader(lab)).toMatch(/^10[23] epoch 3$/);
     const before = leader(lab);
-    lab.node(101, resumeNode);
+    lab.applyToNode(101, resumeNode);
     lab.session.advance(5000);
     expect(leader(lab)).toBe(before);
   });
@@ -100,24 +100,24 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile)
   test('without a majority, no session ends and no ISR changes, but a running leader still answers reads', () => {
     const lab = newCluster(profile);
     lab.create('t', [1, 2, 3]);
-    lab.node(2, stopNode);
-    lab.node(102, killNode);
-    lab.node(103, killNode);
-    lab.node(1, killNode);
+    lab.applyToNode(2, stopNode);
+    lab.applyToNode(102, killNode);
+    lab.applyToNode(103, killNode);
+    lab.applyToNode(1, killNode);
     lab.session.advance(60_000);
     expect(lab.partition('t')).toMatchObject({ leader: 1, isr: [1, 3] });
     const isReadAnswered = () => isAnswered(lab, 9094, 'ListPartitionReassignments', {});
     expect([isAnswered(lab, 9094, 'CreateTopics', { topics: [] }), isReadAnswered()]).toEqual([false, true]);
-    lab.node(101, killNode);
+    lab.applyToNode(101, killNode);
     expect(isReadAnswered()).toBe(false);
   });
 
   test('a new active controller renews the session of every broker', () => {
     const lab = newCluster(profile);
     lab.create('t', [1, 2, 3]);
-    lab.node(1, killNode);
+    lab.applyToNode(1, killNode);
     lab.session.advance(5000);
-    lab.node(101, killNode);
+    lab.applyToNode(101, killNode);
     // The election takes 2 s. Then the renewed session of broker 1 lasts 9 s.
     lab.session.advance(10_999);
     expect(lab.partition('t').leader).toBe(1);
@@ -129,10 +129,10 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile)
 test('without pre-vote, a voter without a majority raises the epoch with each election that it starts', () => {
   const epochAfterMinuteWithoutMajority = (profile: ProfileId) => {
     const lab = newCluster(profile);
-    lab.node(101, killNode);
-    lab.node(102, killNode);
+    lab.applyToNode(101, killNode);
+    lab.applyToNode(102, killNode);
     lab.session.advance(60_000);
-    lab.node(101, startNode);
+    lab.applyToNode(101, startNode);
     lab.session.advance(5000);
     const { epoch } = lab.session.read((view) => view.activeController());
     lab.remove();

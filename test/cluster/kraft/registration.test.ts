@@ -22,9 +22,9 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
   test('a broker that restarts within its session waits until the session expires before it registers', () => {
     const lab = labOf(profile);
     lab.create('t', [1, 2, 3]);
-    lab.node(1, killNode);
+    lab.applyToNode(1, killNode);
     lab.session.advance(2000);
-    lab.node(1, startNode);
+    lab.applyToNode(1, startNode);
     // The session expires 9000 ms after the kill (broker.session.timeout.ms).
     lab.session.advance(6999);
     expect([lab.partition('t').leader, registrations(lab)]).toEqual([1, 1]);
@@ -35,9 +35,9 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
   test('a heartbeat unfences a broker that was frozen, without a new registration', () => {
     const lab = labOf(profile);
     lab.create('t', [1, 2, 3]);
-    lab.node(1, pauseNode);
+    lab.applyToNode(1, pauseNode);
     lab.session.advance(20_000);
-    lab.node(1, resumeNode);
+    lab.applyToNode(1, resumeNode);
     lab.session.advance(1000);
     expect([[...lab.partition('t').isr].sort(), registrations(lab)]).toEqual([[1, 2, 3], 1]);
   });
@@ -46,7 +46,7 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
     const lab = labOf(profile);
     lab.create('t', [1, 2, 3]);
     const before = log(lab).length;
-    lab.node(1, stopNode);
+    lab.applyToNode(1, stopNode);
     // In the field `fenced`, 0 means "no change" and 1 means "fenced".
     expect(
       log(lab)
@@ -59,7 +59,7 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
     const lab = labOf(profile);
     lab.create('t', [1, 2, 3]);
     const before = log(lab).length;
-    lab.node(3, stopNode);
+    lab.applyToNode(3, stopNode);
     expect(
       log(lab)
         .slice(before)
@@ -74,8 +74,8 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
     lab.session.advance(60_000);
     expect(lab.partition('t').isr).toEqual([2, 3]);
     expect(lab.ask('UnregisterBroker', { brokerId: 1 }).errorCode).toBe('BROKER_ID_NOT_REGISTERED');
-    lab.node(1, killNode);
-    lab.node(1, startNode);
+    lab.applyToNode(1, killNode);
+    lab.applyToNode(1, startNode);
     lab.session.advance(10_000);
     expect([...lab.partition('t').isr].sort()).toEqual([1, 2, 3]);
   });
@@ -85,11 +85,11 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
     lab.create('t', [1, 2, 3]);
     for (const id of [1, 2]) {
       lab.session.advance(7300);
-      lab.node(id, killNode);
+      lab.applyToNode(id, killNode);
       lab.session.advance(12_700);
-      lab.node(id, startNode);
+      lab.applyToNode(id, startNode);
     }
-    lab.node(101, killNode);
+    lab.applyToNode(101, killNode);
     lab.session.advance(30_000);
     const offsets = log(lab).map(({ offset }) => offset);
     expect(offsets).toEqual([...new Set(offsets)].sort((a, b) => a - b));
@@ -101,7 +101,7 @@ describe.each(['3.9-kraft', '4.3-kraft'] as const)('brokers of %s', (profile) =>
 test('without ELR the last replica stays in the ISR of a partition without a leader', () => {
   const lab = labOf('3.9-kraft');
   lab.create('t', [1]);
-  lab.node(1, stopNode);
+  lab.applyToNode(1, stopNode);
   expect(lab.partition('t')).toMatchObject({ leader: -1, isr: [1], elr: [] });
 });
 
@@ -111,8 +111,8 @@ test.each([
 ] as const)('after a clean stop in %s a broker that restarts at once is back after %s ms', (profile, ms) => {
   const lab = labOf(profile);
   lab.create('t', [1, 2]);
-  lab.node(1, stopNode);
-  lab.node(1, startNode);
+  lab.applyToNode(1, stopNode);
+  lab.applyToNode(1, startNode);
   lab.session.advance(ms - 1);
   expect([lab.partition('t').isr, registrations(lab)]).toEqual([[2], 1]);
   lab.session.advance(1);
@@ -122,10 +122,10 @@ test.each([
 test('after a clean stop in 4.3-kraft, another controller accepts the broker at once', () => {
   const lab = labOf('4.3-kraft');
   lab.create('t', [1, 2]);
-  lab.node(1, stopNode);
+  lab.applyToNode(1, stopNode);
   lab.session.advance(1);
-  lab.node(101, stopNode);
-  lab.node(1, startNode);
+  lab.applyToNode(101, stopNode);
+  lab.applyToNode(1, startNode);
   lab.session.advance(1000);
   expect(registrations(lab)).toBe(2);
 });
@@ -134,7 +134,7 @@ test('a shutdown waits until each broker that the controller considers alive kno
   const lab = labOf('3.9-kraft');
   const shutdownWaitMs = () => lab.session.read((view) => view.controller.sessions.shutdownEndMs(view) - view.nowMs);
   expect(shutdownWaitMs()).toBe(0);
-  lab.node(3, killNode);
+  lab.applyToNode(3, killNode);
   lab.session.advance(2000);
   expect(shutdownWaitMs()).toBe(7000);
   lab.session.advance(7000);
@@ -144,14 +144,14 @@ test('a shutdown waits until each broker that the controller considers alive kno
 test('with ELR the last replica is eligible after a clean stop, and only the last known leader after a crash', () => {
   const lab = labOf('4.3-kraft');
   lab.create('t', [1]);
-  lab.node(1, stopNode);
+  lab.applyToNode(1, stopNode);
   expect(lab.partition('t')).toMatchObject({ leader: -1, isr: [], elr: [1], lastKnownElr: [1] });
-  lab.node(1, startNode);
+  lab.applyToNode(1, startNode);
   lab.session.advance(9000);
   expect(lab.partition('t')).toMatchObject({ leader: 1, isr: [1], elr: [], lastKnownElr: [], recovering: false });
-  lab.node(1, killNode);
+  lab.applyToNode(1, killNode);
   lab.session.advance(10_000);
-  lab.node(1, startNode);
+  lab.applyToNode(1, startNode);
   lab.session.advance(5000);
   expect(lab.partition('t')).toMatchObject({ leader: 1, isr: [1], elr: [], lastKnownElr: [] });
 });
@@ -161,7 +161,7 @@ test('a change of min.insync.replicas clears the ELR', () => {
   lab.create('t', [1, 2]);
   const setMinIsr = (value: string) => incrementalAlterConfigs(lab.admin, topicT, [['min.insync.replicas', value]]);
   setMinIsr('2');
-  lab.node(2, stopNode);
+  lab.applyToNode(2, stopNode);
   expect(lab.partition('t').elr).toEqual([2]);
   setMinIsr('1');
   expect(lab.partition('t').elr).toEqual([]);
@@ -171,8 +171,8 @@ test("the effective min.insync.replicas is at most the number of the topic's rep
   const lab = labOf('4.3-kraft');
   lab.create('t', [1]);
   incrementalAlterConfigs(lab.admin, topicT, [['min.insync.replicas', '3']]);
-  lab.node(1, stopNode);
-  lab.node(1, startNode);
+  lab.applyToNode(1, stopNode);
+  lab.applyToNode(1, startNode);
   lab.session.advance(9000);
   expect(lab.partition('t')).toMatchObject({ leader: 1, elr: [] });
 });
@@ -185,17 +185,17 @@ test('a controller registers after each start of its process, once there is an a
       .filter(({ type }) => type === 'RegisterControllerRecord')
       .map(({ fields }) => fields.controllerId)
       .slice(3);
-  lab.node(103, pauseNode);
-  lab.node(103, resumeNode);
+  lab.applyToNode(103, pauseNode);
+  lab.applyToNode(103, resumeNode);
   expect(registered()).toEqual([]);
-  lab.node(103, stopNode);
-  lab.node(103, startNode);
+  lab.applyToNode(103, stopNode);
+  lab.applyToNode(103, startNode);
   expect(registered()).toEqual([103]);
-  for (const id of [101, 102, 103]) lab.node(id, killNode);
+  for (const id of [101, 102, 103]) lab.applyToNode(id, killNode);
   lab.session.advance(60_000);
-  lab.node(101, startNode);
+  lab.applyToNode(101, startNode);
   expect(registered()).toEqual([103]);
-  lab.node(102, startNode);
+  lab.applyToNode(102, startNode);
   lab.session.advance(10_000);
   expect(registered()).toEqual([103, 101, 102]);
 });

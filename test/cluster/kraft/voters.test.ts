@@ -4,7 +4,7 @@ import { addRaftVoter, removeRaftVoter } from '../../../src/clients/admin/quorum
 import { describeQuorum } from '../../../src/cluster/kraft/describeQuorum';
 import { addController } from '../../../src/cluster/newController';
 import { killNode } from '../../../src/cluster/nodes';
-import { tablesOtherThanReplayed } from '../../../src/store/rebuild';
+import { tablesThatDifferFromReplay } from '../../../src/store/rebuild';
 import { TestCluster } from '../testCluster';
 
 let lab: TestCluster;
@@ -42,12 +42,12 @@ describe('voters of a dynamic quorum (KIP-853)', () => {
     expect(quorum()).toBe('leader 101, voters 101,102,103,104, observers 1');
     removeRaftVoter(lab.admin, 101, directoryOf(101));
     expect(quorum()).toBe('leader 102, voters 102,103,104, observers 1,101');
-    lab.node(103, killNode);
+    lab.applyToNode(103, killNode);
     lab.session.advance(10_000);
     expect(lab.session.read((view) => view.controller.quorum.hasMajority(view))).toBe(true);
-    lab.node(104, killNode);
+    lab.applyToNode(104, killNode);
     expect(lab.session.read((view) => view.controller.quorum.hasMajority(view))).toBe(false);
-    expect(lab.session.read((view) => tablesOtherThanReplayed(view))).toEqual([]);
+    expect(lab.session.read((view) => tablesThatDifferFromReplay(view))).toEqual([]);
   });
 
   it.each(['3.9-kraft', '4.3-kraft'] as const)(

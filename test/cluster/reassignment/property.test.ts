@@ -40,9 +40,10 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('%s', (
               run(lab, each, (newTarget) => (target = newTarget));
               expect(lab.session.read((view) => [...clusterViolations(view)])).toEqual([]);
             }
-            for (const id of brokers) for (const fault of ['resume', 'start'] as const) lab.node(id, faults[fault]);
+            for (const id of brokers)
+              for (const fault of ['resume', 'start'] as const) lab.applyToNode(id, faults[fault]);
             lab.session.settle();
-            for (const id of brokers) lab.node(id, startNode); // some had to wait until their old session expired
+            for (const id of brokers) lab.applyToNode(id, startNode); // some had to wait until their old session expired
             lab.session.settle();
             const { addingReplicas, removingReplicas, replicas, isr } = lab.partition('t');
             expect({ addingReplicas, removingReplicas, replicas }).toEqual({
@@ -78,7 +79,7 @@ function run(lab: TestCluster, step: Step, setTarget: (target: readonly number[]
       return;
     }
     case 'fault':
-      lab.node(step.id, faults[step.fault]);
+      lab.applyToNode(step.id, faults[step.fault]);
       return;
     case 'advance':
       lab.session.advance(step.ms);

@@ -31,32 +31,32 @@ describe.each(all)('%s', (profile) => {
   test('waits for a broker that does not answer, and continues when it answers', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, pauseNode);
+    lab.applyToNode(3, pauseNode);
     lab.reassign('t', [2, 3]);
     expect(lab.state('t')).toBe('2,3,1 +3 -1 isr 1,2 leader 1');
-    lab.node(3, resumeNode);
+    lab.applyToNode(3, resumeNode);
     expect(lab.state('t')).toBe('2,3 isr 2,3 leader 2');
   });
 
   test('waits for a leader that does not answer', () => {
     lab = new TestCluster(profile);
     lab.create('t', [2, 1]);
-    lab.node(2, pauseNode);
+    lab.applyToNode(2, pauseNode);
     lab.reassign('t', [2, 3]);
     expect(lab.state('t')).toBe('2,3,1 +3 -1 isr 2,1 leader 2');
-    lab.node(2, resumeNode);
+    lab.applyToNode(2, resumeNode);
     expect(lab.state('t')).toBe('2,3 isr 2,3 leader 2');
   });
 
   test('continues after the expiry of a session and the loss of the leader', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, killNode);
+    lab.applyToNode(3, killNode);
     lab.reassign('t', [2, 3]);
     lab.session.advance(30_000);
-    lab.node(1, stopNode);
+    lab.applyToNode(1, stopNode);
     expect(lab.state('t')).toBe('2,3,1 +3 -1 isr 2 leader 2');
-    lab.node(3, startNode);
+    lab.applyToNode(3, startNode);
     lab.session.settle();
     expect(lab.state('t')).toBe('2,3 isr 2,3 leader 2');
   });
@@ -64,11 +64,11 @@ describe.each(all)('%s', (profile) => {
   test('can be cancelled', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, pauseNode);
+    lab.applyToNode(3, pauseNode);
     lab.reassign('t', [3, 2]);
     expect(lab.reassign('t', null)).toBe('');
     expect(lab.state('t')).toBe('2,1 isr 1,2 leader 1'); // the old order is lost
-    lab.node(3, resumeNode);
+    lab.applyToNode(3, resumeNode);
     lab.session.settle();
     expect(lab.state('t')).toBe('2,1 isr 1,2 leader 2'); // broker 2 is now the preferred leader
     expect(lab.reassign('t', null)).toBe('NO_REASSIGNMENT_IN_PROGRESS: ');
@@ -78,7 +78,7 @@ describe.each(all)('%s', (profile) => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.create('u', [1, 2]);
-    lab.node(4, pauseNode);
+    lab.applyToNode(4, pauseNode);
     lab.reassign('t', [1, 2, 4]);
     const underWay = { partitionIndex: 0, replicas: '1,2,4', addingReplicas: '4', removingReplicas: '' };
     expect(lab.ask('ListPartitionReassignments', {}).topics).toEqual([{ name: 't', partitions: [underWay] }]);
@@ -102,7 +102,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   test('replaces a running reassignment, and removes the replicas that it was adding', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, pauseNode);
+    lab.applyToNode(3, pauseNode);
     lab.reassign('t', [2, 3]);
     lab.reassign('t', [2, 4]);
     expect(lab.state('t')).toBe('2,4 isr 2,4 leader 2');
@@ -111,15 +111,15 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   test('continues under a new controller', () => {
     lab = new TestCluster(profile);
     lab.create('t', [2, 3]);
-    lab.node(4, killNode);
+    lab.applyToNode(4, killNode);
     lab.reassign('t', [3, 4]);
     const before = lab.partition('t').leaderEpoch;
-    lab.node(1, stopNode);
+    lab.applyToNode(1, stopNode);
     lab.session.advance(0);
     expect(lab.state('t')).toBe('3,4,2 +4 -2 isr 2,3 leader 2');
     expect(lab.partition('t').leaderEpoch).toBe(before + 1);
     lab.session.advance(20_000);
-    lab.node(4, startNode);
+    lab.applyToNode(4, startNode);
     lab.session.settle();
     expect(lab.state('t')).toBe('3,4 isr 3,4 leader 3');
   });
@@ -127,7 +127,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   test('prevents new partitions for its topic', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, pauseNode);
+    lab.applyToNode(3, pauseNode);
     lab.reassign('t', [2, 3]);
     const [result] = createPartitions(lab.admin, [{ name: 't', count: 2, assignments: undefined }]);
     expect(result).toMatchObject({
@@ -139,11 +139,11 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
   test('delays the deletion of its topic', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, pauseNode);
+    lab.applyToNode(3, pauseNode);
     lab.reassign('t', [2, 3]);
     deleteTopics(lab.admin, ['t']);
     expect(lab.session.read((view) => view.topic('t')?.deleting)).toBe(true);
-    lab.node(3, resumeNode);
+    lab.applyToNode(3, resumeNode);
     lab.session.settle();
     expect(lab.session.read((view) => view.topic('t'))).toBeUndefined();
   });
@@ -184,7 +184,7 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
   test('calculates the added replicas from all current ones', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, pauseNode);
+    lab.applyToNode(3, pauseNode);
     lab.reassign('t', [2, 3]);
     lab.reassign('t', [2, 4]);
     expect(lab.state('t')).toBe('2,4 isr 2,4 leader 2');
@@ -194,7 +194,7 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
   test('a new target with the original replicas ends the reassignment in 3.9, but 4.3 needs a cancellation', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, pauseNode);
+    lab.applyToNode(3, pauseNode);
     lab.reassign('t', [2, 3]);
     lab.reassign('t', [1, 2]);
     expect(lab.state('t')).toBe(profile === '4.3-kraft' ? '1,2,3 +3 -3 isr 1,2 leader 1' : '1,2 isr 1,2 leader 1');
@@ -205,7 +205,7 @@ describe.each(kraft)('%s, the records of ReplicationControlManager', (profile) =
   test('accepts a dead broker, and waits for it', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
-    lab.node(3, stopNode);
+    lab.applyToNode(3, stopNode);
     expect(lab.reassign('t', [2, 3])).toBe('');
     expect(lab.state('t')).toBe('2,3,1 +3 -1 isr 1,2 leader 1');
   });
@@ -238,7 +238,7 @@ test.each([
 ] as const)('%s: a reassignment ends when all targets (3.9) or the added ones (4.3) are in sync', (profile, state) => {
   lab = new TestCluster(profile);
   lab.create('t', [1, 2]);
-  lab.node(2, stopNode);
+  lab.applyToNode(2, stopNode);
   lab.reassign('t', [1, 2, 3]);
   expect(lab.state('t')).toBe(state);
 });

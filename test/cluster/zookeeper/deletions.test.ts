@@ -23,20 +23,20 @@ describe.each(['2.8-zk', '3.9-zk'] as const)(
   'a topic of %s is deleted when all its brokers have deleted their replicas',
   (profile) => {
     test('a dead broker delays the deletion, also before its session expires', () => {
-      const { cluster, remainingTopics } = deleteAfterFault(profile, (each) => each.node(3, killNode));
+      const { cluster, remainingTopics } = deleteAfterFault(profile, (each) => each.applyToNode(3, killNode));
       expect(remainingTopics()).toEqual([['t', true]]);
       cluster.session.advance(20_000);
       expect(remainingTopics()).toEqual([['t', true]]);
-      cluster.node(3, startNode);
+      cluster.applyToNode(3, startNode);
       cluster.session.advance(2000);
       expect(remainingTopics()).toEqual([]);
     });
 
     test('a frozen broker deletes its replicas after it resumes', () => {
-      const { cluster, remainingTopics } = deleteAfterFault(profile, (each) => each.node(3, pauseNode));
+      const { cluster, remainingTopics } = deleteAfterFault(profile, (each) => each.applyToNode(3, pauseNode));
       cluster.session.advance(5000);
       expect(remainingTopics()).toEqual([['t', true]]);
-      cluster.node(3, resumeNode);
+      cluster.applyToNode(3, resumeNode);
       expect(remainingTopics()).toEqual([]);
     });
   },
