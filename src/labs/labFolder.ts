@@ -114,7 +114,6 @@ export class LabFolder {
     const progress = readProgress(() => files[progressName]?.toString());
     const { lab } = readLab(normalizedText(files[markdownName] ?? Buffer.of()));
     const cluster = files[swapName(presentName)];
-    // `front` is the YAML front matter of the lab's Markdown file.
     if (!progress || !cluster || lab?.frontMatter.id !== progress.id || this.path !== labFolder(this.home, progress.id))
       return false;
     this.requireNoUserFilesToOverwrite();

@@ -16,7 +16,7 @@ interface RunResult {
 
 /**
  * Runs the commands of a lab twice on a new cluster, in each of its profiles and variants. Both are listed in
- * `lab.front`, the front matter of the lab's file. A variant is a list of commands that prepare the cluster.
+ * the front matter of the lab's file. A variant is a list of commands that prepare the cluster.
  *
  * The output must match the output that the lab's file shows. Before a step, at least one of its checks must fail.
  * After the step, all must pass. The condition of each hint must become true at some point.

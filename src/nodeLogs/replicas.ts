@@ -9,6 +9,7 @@ import { type LoggedNode, type LoggedPartition, type PartitionState, Replica, re
 // 'log-created' selects a passage, which is a group of log lines in fixtures/logs. The object after the name has
 // values for the passage's placeholders and conditions. `wouldLog` says whether a passage would write any line.
 // `getsDecisions` says whether a node receives the controller's metadata updates.
+// `node.memory` is the state of the node's process.
 
 /** Uuid.ZERO_UUID as text. It replaces the id of a directory that is not known. */
 const zeroUuid = 'A'.repeat(22);
@@ -102,7 +103,7 @@ export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition,
   const { state } = partition;
   const replica = cluster.nodes.get(before.leader)?.localReplicas.get(partition);
   if (!replica) return;
-  // The leader sends the change to the controller. `useChannel` logs it if the controller that it tries first is down.
+  // `sendToController` logs a failed connection if the leader first tries a controller that is down.
   sendToController(cluster, replica.node, 'alter-partition');
   const dropped = before.isr.filter((id) => !state.isr.includes(id) && state.replicas.includes(id));
   const outOfSync = dropped.map((id) => ({
@@ -189,7 +190,8 @@ export function shutDownFetchers(cluster: LoggedCluster, node: LoggedNode, which
   for (const [leaderId, replicas] of node.memory.fetchers) {
     if (replicas.size > 0 && which === 'idle') continue;
     node.memory.fetchers.delete(leaderId);
-    // A leader answers a waiting fetch when it learns of the change. It cannot if it is frozen or cut off.
+    // The old leader answers a waiting fetch when it learns that the partition's leader or replicas have changed.
+    // The fetch keeps waiting if that broker is frozen or cut off.
     const peer = cluster.nodes.get(leaderId);
     const isWaiting = peer && !peer.isDown && (!cluster.getsDecisions(peer) || cluster.isCut(node, peer));
     const isInterrupted = peer?.isRunning && node.memory.isShuttingDown;

@@ -6,7 +6,7 @@ import { printEnvelope } from '../../text/envelope';
 import type { CliContext } from '../context';
 
 /**
- * Prints the active lab as JSON. `lab.front` is the front matter of the lab's file.
+ * Prints the active lab as JSON.
  * @param result the result of checking the step. Its `stuck` is set if the lab's solution no longer works
  */
 export function printLabJson(context: CliContext, attempt: LabAttempt, result?: StepResult): void {

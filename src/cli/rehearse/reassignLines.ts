@@ -51,8 +51,8 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: bo
 
 /** Says how long the plan takes, or what the user must add to find that out. */
 function durationOrHint({ brokers: [busiest], throttle, durationMs }: Reassignment): Phrase {
-  // `busiest` is undefined if no broker has data to copy. The sizes may only be unknown: `kafka-lab init --like` needs
-  // the output of kafka-log-dirs for them.
+  // `busiest` is undefined if no broker has data to copy. The real partitions may still have data.
+  // `kafka-lab init --like` knows their sizes only if it gets the output of kafka-log-dirs.
   if (!busiest)
     return ['If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe'];
   if (throttle === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
