@@ -28,7 +28,8 @@ export function metadataEndOffset(view: ClusterView, atMs = view.nowMs): number 
 
 /**
  * The time (ms) of the last NoOpRecord up to `atMs`, or of the controller's election if it has written none yet. This
- * is also the time of an idle follower's last fetch. This function assumes that the quorum still works at `atMs`.
+ * is also the time of an idle follower's last fetch. The function ignores `lostSinceMs`. So after the quorum is lost,
+ * the result keeps growing, although no more NoOpRecords are counted.
  */
 export function lastNoOpMs(view: ClusterView, atMs = view.nowMs): number {
   const { sinceMs } = view.activeController();
