@@ -138,7 +138,9 @@ const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   'lose-ack': (fault, turn, ids) => {
     if (ids.length === 0) turn.emit(faultRecord(fault, null));
   },
-  stepwise: 'nothing', // With this fault, followers fetch one at a time. `kafka-lab replication settled` ends it.
+  // With this fault, one follower fetches once at each `kafka-lab clock step`, or after replica.fetch.wait.max.ms.
+  // `kafka-lab replication settled` ends the fault.
+  stepwise: 'nothing',
   'full-disk': (fault, turn, ids) => {
     if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },

@@ -206,7 +206,8 @@ export class Sender {
       this.versions.producerTimesOutFirst && clock.nowMs >= untilMs && answer.value?.errorCode === 'REQUEST_TIMED_OUT';
     const result = (!isTooLate && answer.value) || disconnectError(this.versions, answer.state, leader.nodeId);
     if (staleLeaderErrors.has(result.errorCode)) this.metadata.forgetLeader(topic, partition);
-    // The connection was already closed. A real client notices that before it sends, so this is not an attempt.
+    // The connection was already closed, and the leader cannot be reached again (`connectTo` returns undefined).
+    // A real client notices that before it sends, so this is not an attempt.
     if (endedBeforePoll && answer.state === 'disconnected' && !this.metadata.cluster.connectTo(leader.nodeId))
       return 'not-sent';
     return result;

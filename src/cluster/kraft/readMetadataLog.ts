@@ -98,7 +98,7 @@ export class MetadataLogReader {
     const leaderChange = { epoch, timeMs, type: 'LeaderChangeMessage', fields: { leaderId: controllerId } };
     const endOffset = this.recordCount + unlisted;
     if (!wasInZooKeeper) return [{ ...leaderChange, offset: endOffset - 1 }];
-    // This is the first KRaft leader in the history. In a migration it copies the metadata from ZooKeeper.
+    // This is the first recorded leader of a new quorum. In a migration it copies the metadata from ZooKeeper.
     const copied = [...(this.copied?.records() ?? [])];
     const offset = endOffset - copied.length - 1;
     // No record comes before this election, so the cluster began with KRaft and there is no migration.
